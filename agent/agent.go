@@ -24,11 +24,11 @@ const SessionsSupported = "sessions-supported"
 // SessionArgument returns the argument that marks a connection with the ID of the user's session.
 func SessionArgument(id string) string { return "session=" + id }
 
-// An Inspection is what the agent sees in the runtime's own container.
+// An Inspection holds the ports, volumes and set-up steps that the agent found in the runtime's container.
 type Inspection struct {
 	listening.Ports
 	// Passing lists the image's VOLUMEs whose files are lost when the container exits.
 	Passing []string `json:"passing,omitempty"`
-	// Repeated are the set-up steps that have written outside the volumes, each with one such path.
+	// Repeated maps each set-up step that has written outside the volumes to one of the paths that it wrote there.
 	Repeated map[string]string `json:"repeated,omitempty"`
 }

@@ -28,7 +28,7 @@ import (
 	"github.com/steading-dev/steading/gate/validity"
 )
 
-// signInTimeout is how long provider-runtime may take to answer.
+// signInTimeout is how long provider-runtime may take to respond to a SignIn.
 const signInTimeout = 30 * time.Second
 
 var (
@@ -36,8 +36,8 @@ var (
 	signIns  = v1alpha1.GroupVersion.WithResource("signins") //nolint:misspell // The plural of SignIn.
 )
 
-// limits are per-user rate limits, which prevent one user from overloading provider-runtime. The burst allows for CI jobs, which share a
-// user name.
+// limits holds per-user rate limiters, which prevent one user from overloading provider-runtime. The burst is large enough for parallel CI
+// jobs, which share a user name.
 type limits struct {
 	mu     sync.Mutex
 	byUser map[string]*rate.Limiter
@@ -207,7 +207,8 @@ func (p *platform) Record(ctx context.Context, of *v1alpha1.Account, change func
 		if err != nil {
 			return err
 		}
-		// With the CRD of v0.5.0, the API server would otherwise drop the sessions without an error.
+		// Use strict field validation. With the Account CRD of v0.5.0, the API server would otherwise drop status.sessions without an
+		// error.
 		strict := metav1.UpdateOptions{FieldValidation: metav1.FieldValidationStrict}
 		_, err = p.client.Resource(accounts).UpdateStatus(ctx, &unstructured.Unstructured{Object: fields}, strict)
 		return err

@@ -40,7 +40,7 @@ type Login struct {
 	Page func(Sessions) http.Handler
 	// Drain is how long open requests may take to finish during shutdown.
 	Drain time.Duration
-	// Ready is called once the hosts and owners are read.
+	// Ready is called once the exposed hosts and the tenants' owners have been loaded.
 	Ready func()
 	Log   *slog.Logger
 }
@@ -95,11 +95,11 @@ func (l Login) handler(ctx context.Context, p *platform, log *slog.Logger) (http
 type platform struct {
 	client                   dynamic.Interface
 	edges, tenants, accounts cache.Store
-	// limits rate-limits SignIns, and writes rate-limits updates of Accounts.
+	// The field limits rate-limits the creation of SignIns. The field writes rate-limits updates of Accounts.
 	limits, writes limits
 }
 
-// edge and tenant declare the fields of those kinds that the login service caches.
+// edge and tenant declare the fields of Edges and Tenants that the login service caches.
 type edge struct {
 	Spec struct {
 		ForProvider struct {
@@ -144,7 +144,8 @@ func (p *platform) watch(ctx context.Context, r schema.GroupVersionResource, fie
 	})
 }
 
-// Environment finds the Edge by the environment name in the hostname. A tenant can choose the zone of its Context, but never that name.
+// Environment returns the environment that exposes a host. It finds the Edge by the environment name in the hostname. That name is
+// trustworthy: a tenant can choose the DNS zone of its Context, but never that part of the hostname.
 func (p *platform) Environment(host string) (login.Environment, bool) {
 	for _, name := range p.edges.ListKeys() {
 		if !names.IsFlatHostOf(host, name) {
@@ -182,7 +183,7 @@ func read(from cache.Store, name string, into any) bool {
 	return ok && runtime.DefaultUnstructuredConverter.FromUnstructured(u.Object, into) == nil
 }
 
-// Key reads the Secret for each ticket, so a new key needs no restart.
+// Key returns the key that signs tickets. It reads the Secret on each call, so a new key takes effect without a restart.
 func (p *platform) Key(ctx context.Context) (ed25519.PrivateKey, error) {
 	seed, err := readKey(ctx, p.client, names.SystemNamespace, names.TicketKey)
 	if err != nil {

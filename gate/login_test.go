@@ -30,7 +30,8 @@ func TestTheLoginFindsAHostsEnvironmentByItsName(t *testing.T) {
 	}
 	p := &platform{tenants: store("{metadata: {name: acme}, spec: {members: [{kind: Group, name: developers}], viewers: [{kind: User, name: vic}]}}"), edges: store(
 		edge("acme-old", "web.acme-old.dev-apps.example"), edge("acme-new", "web--acme-new.dev-apps.example"),
-		// A tenant chooses the names of its services, and the zone of its Context.
+		// A tenant chooses the names of its services and the zone of its Context, so it can create a hostname that resembles another
+		// environment's.
 		edge("dev-apps", "web--acme-new.dev-apps.example"),
 	)}
 	for host, want := range map[string]string{

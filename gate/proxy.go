@@ -23,7 +23,7 @@ import (
 type Proxy struct {
 	Config   *rest.Config
 	Listener net.Listener
-	// Hold is how long a request waits for a start. Default: [proxy.DefaultHold].
+	// Hold is how long a request waits for its environment to start. Default: [proxy.DefaultHold].
 	Hold time.Duration
 	// Drain is how long open requests may take to finish during shutdown.
 	Drain time.Duration
@@ -48,7 +48,8 @@ func (p Proxy) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	// Draining requests may still be waiting for a start, so the watches and the reports must outlive ctx.
+	// Run the watches and the reports with a context that outlives ctx, because requests that are draining may still be waiting for an
+	// environment to start.
 	behind, stop := context.WithCancel(context.WithoutCancel(ctx))
 	defer stop()
 	starting := context.AfterFunc(ctx, stop)
@@ -127,7 +128,7 @@ func (f routeHandler) OnAdd(obj any, _ bool) {
 	f.gate.Set(name, r)
 }
 
-// OnUpdate sets a route that has changed. It ignores changes of the gate's own annotations.
+// OnUpdate sets a route that has changed. It ignores updates that change only the annotations that the gate writes.
 func (f routeHandler) OnUpdate(before, after any) {
 	_, old := routeText(before)
 	if _, text := routeText(after); text != old {

@@ -18,12 +18,13 @@ import (
 	"github.com/steading-dev/steading/gate/ticket"
 )
 
-// maxSpent limits the number of links that can be used for one environment within a few minutes, and therefore the size of their record.
+// maxSpent limits the number of sign-in links that can be used for one environment within a few minutes, and therefore the size of the
+// annotation that records them.
 const maxSpent = 1000
 
 var configMaps = schema.GroupVersionResource{Version: "v1", Resource: "configmaps"}
 
-// routeMaps writes to the ConfigMaps of routes.
+// routeMaps implements [proxy.Cluster] by writing to the ConfigMaps of routes.
 type routeMaps struct{ client dynamic.ResourceInterface }
 
 func (m routeMaps) Annotate(ctx context.Context, name string, annotations map[string]string) error {
@@ -45,7 +46,7 @@ func (m routeMaps) Spend(ctx context.Context, name, id string, expires int64) (f
 		if first = !used; used {
 			return nil
 		}
-		past := time.Now().Add(-ticket.Life).Unix() // Another replica's clock may be behind.
+		past := time.Now().Add(-ticket.Life).Unix() // Keep expired entries longer: another replica's clock may be behind.
 		maps.DeleteFunc(spent, func(_ string, expires int64) bool { return expires < past })
 		if spent[id] = expires; len(spent) > maxSpent {
 			return fmt.Errorf("more than %d links were used within a few minutes", maxSpent)

@@ -24,7 +24,8 @@ import (
 )
 
 const (
-	// idleTimeout is longer than that of ingress controllers, so that they close a connection first and lose no request.
+	// idleTimeout is longer than the idle timeout of ingress controllers. The ingress controller therefore closes an idle connection first,
+	// and loses no request.
 	idleTimeout = 15 * time.Minute
 	// linger is how long a server still accepts connections after shutdown begins. On a busy cluster, ingress controllers and kube-proxy
 	// notice the shutdown only seconds later.
@@ -54,13 +55,14 @@ func serve(ctx context.Context, l net.Listener, h http.Handler, drain time.Durat
 	draining, cancel := context.WithTimeout(base, drain)
 	defer cancel()
 	time.Sleep(min(drain, linger))
-	_ = s.Shutdown(draining) // Close terminates the remaining connections.
+	_ = s.Shutdown(draining) // Ignore the error: Close terminates the remaining connections.
 	return s.Close()
 }
 
-// withHealthCheck wraps h to answer the health checks of load balancers such as GKE's, which request / at a pod's IP address and ignore its probes.
-// Once ctx is done, it tells clients to close their connections, so that no client sends a request just as the server closes the
-// connection.
+// withHealthCheck wraps h to answer the health checks of load balancers such as GKE's, which request / at a pod's IP address and ignore the
+// pod's probes.
+//
+// Once ctx is done, the handler also sets "Connection: close", so that no client sends a request just as the server closes the connection.
 func withHealthCheck(ctx context.Context, h http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if ctx.Err() != nil && r.Header.Get("Upgrade") == "" {
@@ -73,8 +75,8 @@ func withHealthCheck(ctx context.Context, h http.Handler) http.Handler {
 	})
 }
 
-// newClient returns a dynamic client without a rate limit, so that no start request waits behind activity reports. The typed clients would
-// double the size of the binary.
+// newClient returns a dynamic client. It has no rate limit, so that a request to start an environment never waits behind activity reports.
+// Typed clients are not used, because they would double the size of the binary.
 func newClient(config *rest.Config) (*dynamic.DynamicClient, error) {
 	config = rest.CopyConfig(config)
 	config.QPS = -1

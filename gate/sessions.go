@@ -29,7 +29,7 @@ type Sessions interface {
 
 type sessions struct {
 	*login.Login
-	// server has no credential.
+	// server is the API server's client configuration, without any credential.
 	server *rest.Config
 }
 

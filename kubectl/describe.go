@@ -13,7 +13,7 @@ import (
 )
 
 var (
-	// policyPreamble is what the API server puts before an admission policy's message.
+	// policyPreamble matches the prefix that the API server adds to an admission policy's message.
 	policyPreamble = regexp.MustCompile(`ValidatingAdmissionPolicy '[^']*' with binding '[^']*' denied request: `)
 	// rbacDenial matches the end of the API server's message when RBAC denies a request.
 	rbacDenial = regexp.MustCompile(`cannot \w+ resource "[^"]*" in API group "[^"]*" in the namespace "([^"]*)"$`)

@@ -18,12 +18,12 @@ func Main(version string) {
 	if info, ok := debug.ReadBuildInfo(); ok && version == "" {
 		version = info.Main.Version
 	}
-	klog.SetLogger(logr.Discard()) // client-go logs errors that it also returns.
+	klog.SetLogger(logr.Discard()) // Discard client-go's log: it also returns the errors that it logs.
 	rest.SetDefaultWarningHandler(rest.NewWarningWriter(os.Stderr, rest.WarningWriterOptions{Deduplicate: true}))
 
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	// A second interrupt terminates the process immediately. The delay is for the timeout command, which sends its signal twice and must
-	// not cut the cleanup short.
+	// Restore the default signal handling after the first interrupt, so that a second one terminates the process immediately. Delay this
+	// briefly, because timeout(1) sends its signal twice, and the second signal must not abort the cleanup.
 	context.AfterFunc(ctx, func() { time.AfterFunc(500*time.Millisecond, stop) })
 	os.Exit(Run(ctx, Command(version)))
 }

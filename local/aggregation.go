@@ -26,8 +26,8 @@ func (p *Plane) forAggregation() []string {
 		"--requestheader-client-ca-file=" + ca, "--requestheader-allowed-names=" + frontProxy,
 		"--requestheader-username-headers=X-Remote-User", "--requestheader-group-headers=X-Remote-Group",
 		"--requestheader-extra-headers-prefix=X-Remote-Extra-",
-		// With a real node, the API server calls pods directly, because no kube-proxy runs on its side. Local processes have ExternalName
-		// Services, which do not work with this flag.
+		// Enable this only with a real node, where the API server must call pods directly because no kube-proxy runs on the host. With a
+		// simulated node, aggregated APIs are local processes behind ExternalName Services, which do not work with this flag.
 		"--enable-aggregator-routing=" + strconv.FormatBool(p.subnet != nil),
 	}
 }

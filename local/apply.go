@@ -71,7 +71,7 @@ func (p *Plane) applyOne(ctx context.Context, o *unstructured.Unstructured) erro
 	ctx, cancel := context.WithTimeout(ctx, serveTimeout)
 	defer cancel()
 	for {
-		// Apply overwrites its argument with the response, so it gets a copy.
+		// Pass a copy, because Apply overwrites its argument with the response.
 		err := p.client.Apply(ctx, client.ApplyConfigurationFromUnstructured(o.DeepCopy()), fieldOwner, client.ForceOwnership)
 		if err == nil || !meta.IsNoMatchError(err) && !kerrors.IsNotFound(err) {
 			return err

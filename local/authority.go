@@ -84,7 +84,7 @@ func parseKey(der []byte) (crypto.Signer, error) {
 	return signer, nil
 }
 
-// client issues a certificate of a user and its groups.
+// client issues a client certificate for a user and its groups.
 func (a *authority) client(user string, groups ...string) (pair, error) {
 	t, err := template(pkix.Name{CommonName: user, Organization: groups})
 	if err != nil {
@@ -128,7 +128,7 @@ func (a *authority) sign(t *x509.Certificate) (pair, error) {
 	return pair{cert: pemBlock("CERTIFICATE", der), key: p}, err
 }
 
-// template returns a certificate template that is valid for ten years, because planes do not rotate certificates.
+// template returns a certificate template that is valid for ten years, because local control planes do not rotate certificates.
 func template(subject pkix.Name) (*x509.Certificate, error) {
 	serial, err := rand.Int(rand.Reader, new(big.Int).Lsh(big.NewInt(1), 127))
 	return &x509.Certificate{

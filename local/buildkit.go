@@ -18,8 +18,8 @@ import (
 	"github.com/steading-dev/steading/local/toolchain"
 )
 
-// idMappers are the binaries that write a user namespace's ID mappings, each with the number of the file capability that it needs. With the
-// setuid bit instead, they would also need CAP_SYS_ADMIN.
+// idMappers lists the binaries that write a user namespace's ID mappings, each with the number of the file capability that it needs. If
+// they used the setuid bit instead of a file capability, they would also need CAP_SYS_ADMIN.
 var idMappers = []struct {
 	file       string
 	capability uint
@@ -39,7 +39,7 @@ func (r *Registry) PushBuildKit(ctx context.Context, progress func(string)) (str
 		return "", err
 	}
 	runc := "/usr/sbin/runc"
-	if !exists(runc) && exists("/usr/bin/runc") { // Docker's own packages have it there.
+	if !exists(runc) && exists("/usr/bin/runc") { // Docker's own packages install runc there.
 		runc = "/usr/bin/runc"
 	}
 	programs := []Program{
@@ -80,11 +80,12 @@ func withRootlessUser(image v1.Image) (v1.Image, error) {
 	})
 }
 
-// rootlessFiles returns a tar file with the user, its folders and its range of IDs.
+// rootlessFiles returns a tar archive with the non-root user's account files, directories and subordinate ID ranges, and the idMappers
+// binaries.
 func rootlessFiles() (_ []byte, err error) {
 	var b bytes.Buffer
 	w := tar.NewWriter(&b)
-	add := func(h tar.Header, content string) { // Close returns the first error.
+	add := func(h tar.Header, content string) { // Errors are ignored here: w.Close returns the first.
 		h.Size = int64(len(content))
 		_ = w.WriteHeader(&h)
 		_, _ = w.Write([]byte(content))

@@ -94,7 +94,7 @@ func programArchive(ctx context.Context, programs []Program) ([]byte, error) {
 	files := map[string]string{}
 	for _, p := range programs {
 		files[cmp.Or(p.As, p.File)] = p.File
-		// ldd fails for a static binary, which needs no libraries.
+		// Ignore the error: ldd fails for a static binary, which needs no libraries.
 		libraries, _ := exec.CommandContext(ctx, "ldd", p.File).Output() //nolint:gosec // The caller names the file.
 		for _, found := range libraryOfLdd.FindAllStringSubmatch(string(libraries), -1) {
 			files[found[1]] = found[1]
@@ -102,7 +102,7 @@ func programArchive(ctx context.Context, programs []Program) ([]byte, error) {
 	}
 	var b bytes.Buffer
 	w := tar.NewWriter(&b)
-	add := func(h tar.Header, content []byte) { // Close returns the first error.
+	add := func(h tar.Header, content []byte) { // Errors are ignored here: w.Close returns the first.
 		h.Size = int64(len(content))
 		_ = w.WriteHeader(&h)
 		_, _ = w.Write(content)

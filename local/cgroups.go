@@ -25,7 +25,7 @@ const (
 //go:embed cgroups.sh
 var cgroupsScript string
 
-// cgroupOf names the parent cgroup of a plane's pods after the plane's folder.
+// cgroupOf returns the name of the parent cgroup of a control plane's pods. The name is derived from the control plane's directory.
 func cgroupOf(dir string) string {
 	sum := sha256.Sum256([]byte(dir))
 	return "steading-" + hex.EncodeToString(sum[:])[:12]

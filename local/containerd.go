@@ -8,7 +8,8 @@ import (
 	"path/filepath"
 )
 
-// containerdConfig keeps containerd's files in the node's folder, or on mounts that disappear with the node's namespaces.
+// containerdConfig is containerd's configuration. It places all of containerd's files in the node's directory, or on mounts that disappear
+// with the node's Linux namespaces.
 const containerdConfig = `version = 2
 root = "${INSIDE}/containerd/root"
 state = "/run/containerd-state"

@@ -46,7 +46,7 @@ func (p *Plane) startEtcd(ctx context.Context) (string, error) {
 				"--listen-peer-urls=" + peer, "--initial-advertise-peer-urls=" + peer, "--initial-cluster=default=" + peer,
 				"--cert-file=" + cert, "--key-file=" + key, "--trusted-ca-file=" + ca, "--client-cert-auth",
 				"--peer-cert-file=" + cert, "--peer-key-file=" + key, "--peer-trusted-ca-file=" + ca, "--peer-client-cert-auth",
-				// A plane does not outlive its processes, so it need not survive power loss.
+				// Skip fsync: the data is not used after the control plane's processes exit, so it need not survive a power loss.
 				"--unsafe-no-fsync", "--log-level=warn",
 			},
 			Env:   relaxedGCEnv,
@@ -95,7 +95,7 @@ func (p *Plane) forNode() []string {
 	if p.subnet == nil {
 		return []string{
 			"--authorization-mode=RBAC", "--service-cluster-ip-range=10.96.0.0/16",
-			// Endpoints cannot be loopback addresses, and simulated pods do not need them.
+			// Disable the endpoint reconciler: endpoints cannot be loopback addresses, and simulated pods do not need them.
 			"--endpoint-reconciler-type=none",
 		}
 	}
@@ -107,7 +107,7 @@ func (p *Plane) forNode() []string {
 	}
 }
 
-// startControllerManager runs each controller under its own ServiceAccount.
+// startControllerManager starts kube-controller-manager, which runs each controller under its own ServiceAccount.
 func (p *Plane) startControllerManager(ctx context.Context) error {
 	config := p.file("kube-controller-manager.kubeconfig")
 	if err := p.writeUserKubeconfig("kube-controller-manager", config); err != nil {
@@ -122,9 +122,9 @@ func (p *Plane) startControllerManager(ctx context.Context) error {
 				"--tls-cert-file=" + cert, "--tls-private-key-file=" + key,
 				"--use-service-account-credentials", "--service-account-private-key-file=" + p.file("pki/sa.key"), "--root-ca-file=" + ca,
 				"--leader-elect=false", "--profiling=false",
-				// The node must stay ready when the machine is suspended or overloaded.
+				// Use a long grace period, so that the node stays ready when the machine is suspended or overloaded.
 				"--node-monitor-grace-period=10m",
-				// The defaults of 20 and 30 are meant for clusters with several control plane nodes.
+				// Raise the rate limits. The defaults of 20 and 30 are meant for clusters with several control plane nodes.
 				"--kube-api-qps=200", "--kube-api-burst=400",
 			},
 			Env:   relaxedGCEnv,

@@ -24,7 +24,7 @@ import (
 // CrossplaneNamespace is where Crossplane is installed.
 const CrossplaneNamespace = "crossplane-system"
 
-// Crossplane's chart or code fixes these names.
+// These names are hard-coded in Crossplane's chart or code.
 const (
 	crossplaneAccount  = "crossplane"
 	rbacManagerAccount = "rbac-manager"
@@ -34,9 +34,9 @@ const (
 	crossplaneServer   = "crossplane-tls-server"
 )
 
-// maxReconcileRate limits Crossplane's concurrent reconciles and its reconciles a second. The default of 100 overloads an API
-// server on two cores: Crossplane then reads stale objects and rewrites claims, so a burst of environments takes several times
-// the requests and the time.
+// maxReconcileRate limits Crossplane's concurrent reconciles and its reconciles per second. The default of 100 overloads an API server on
+// two cores. Crossplane then reads stale objects and rewrites claims, so creating many environments at once takes several times as many
+// requests and several times as long.
 const maxReconcileRate = "--max-reconcile-rate=20"
 
 // startCrossplane runs Crossplane's core and RBAC manager with the ServiceAccounts and roles of its chart. The caller runs
@@ -51,7 +51,7 @@ func (p *Plane) startCrossplane(ctx context.Context, args []string) error {
 	if err := p.Apply(ctx, append([]*unstructured.Unstructured{ns}, objects...)...); err != nil {
 		return err
 	}
-	// `core init` applies these CRDs too, but fails unless they are already served.
+	// Apply the CRDs first. `core init` applies them too, but fails unless they are already served.
 	if err := p.ApplyFiles(ctx, p.tools.Asset(Crossplane, "cluster/crds")); err != nil {
 		return err
 	}
@@ -125,8 +125,8 @@ func (p *Plane) startRBACManager(ctx context.Context) error {
 	})
 }
 
-// relaxedGCEnv is an environment that trades memory for CPU, which is scarcer on a developer's machine. By default, garbage collection
-// takes a quarter of the API server's CPU time.
+// relaxedGCEnv holds the environment variables that make a Go process collect garbage less often. This trades memory for CPU, which is
+// scarcer on a developer's machine. By default, garbage collection takes a quarter of the API server's CPU time.
 var relaxedGCEnv = []string{"GOGC=300"}
 
 // dumpSecret writes the keys of one of Crossplane's Secrets as files.
@@ -143,7 +143,7 @@ func (p *Plane) dumpSecret(ctx context.Context, name, dir string) error {
 	return nil
 }
 
-// waitAggregated waits until the controller manager has filled Crossplane's role.
+// waitAggregated waits until kube-controller-manager has aggregated the rules of Crossplane's ClusterRole.
 func (p *Plane) waitAggregated(ctx context.Context) error {
 	role := &rbacv1.ClusterRole{}
 	err := p.waitFor(ctx, time.Minute, func(ctx context.Context) (bool, error) {

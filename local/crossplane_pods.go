@@ -23,7 +23,7 @@ func (p *Plane) installCrossplane(ctx context.Context, args []string) error {
 		return fmt.Errorf("cannot load the chart of crossplane: %w", err)
 	}
 	c.Metadata.Version, c.Metadata.AppVersion = toolchain.CrossplaneVersion[1:], toolchain.CrossplaneVersion[1:]
-	// The chart's default CPU limits are meant for a shared cluster.
+	// Raise the CPU limits: the chart's defaults are meant for a shared cluster.
 	limits := map[string]any{"limits": map[string]any{"cpu": "2"}, "requests": map[string]any{"cpu": "50m"}}
 	values := map[string]any{
 		"image": map[string]any{"repository": p.images[Crossplane], "ignoreTag": true},

@@ -10,10 +10,10 @@ import (
 	"github.com/steading-dev/steading/local/host"
 )
 
-// A JoinConfig holds what another machine needs to become the second node of a plane with a real node. The first node acts as its router, and
-// serves Service IP addresses for it. The second node has no volume provisioner.
+// A JoinConfig holds the settings and files that another machine needs to join a control plane as its second real node. The first node acts
+// as the second node's router, and serves Service IP addresses for it. The second node has no volume provisioner.
 type JoinConfig struct {
-	// Address is the machine's IP address, in the same /30 as Gateway.
+	// Address is the joining machine's IP address. Gateway is the first node's IP address, in the same /30.
 	Address, Gateway string
 	// Files must be written to the machine's /mnt. They include containerd.toml, kubelet.yaml, kubelet.kubeconfig and cgroups.sh, which
 	// takes Cgroup as its argument.

@@ -37,7 +37,7 @@ func writePrivate(path string, content []byte) error {
 	return os.Rename(tmp, path)
 }
 
-// unlimited turns client-side rate limiting off, which leaves it to the server's API Priority and Fairness.
+// unlimited turns off client-side rate limiting in c, so that only the API server's Priority and Fairness limits requests.
 func unlimited(c *rest.Config) *rest.Config {
 	c.QPS = -1
 	return c

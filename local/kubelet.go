@@ -9,8 +9,8 @@ import (
 	"k8s.io/client-go/tools/clientcmd/api"
 )
 
-// kubeletConfig does not change the machine's settings. Eviction is off, because pods are rarely the cause of a full disk or exhausted
-// memory on a developer's machine.
+// kubeletConfig is the kubelet's configuration. It does not change the machine's settings. Eviction is off, because pods are rarely the
+// cause of a full disk or exhausted memory on a developer's machine.
 const kubeletConfig = `apiVersion: kubelet.config.k8s.io/v1beta1
 kind: KubeletConfiguration
 authentication:
@@ -49,7 +49,7 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "system:
 subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: "steading-local:kube-apiserver"}]
 `
 
-// startKubelet starts the kubelet as the node's own user.
+// startKubelet starts the kubelet, which authenticates as the node's Kubernetes user.
 func (p *Plane) startKubelet(ctx context.Context) error {
 	access, err := parseObjects([]byte(kubeletAccess))
 	if err != nil {
@@ -93,7 +93,8 @@ func (p *Plane) nodeKubeconfig(file, user string, groups ...string) error {
 	return writeKubeconfig(p.nodeFile(file+".kubeconfig"), p.name, p.server, p.ca.pem, auth)
 }
 
-// onNodeProgram copies a tool to the node and returns its path there. The node's mounts may hide the user's cache folder.
+// onNodeProgram copies a tool to the node's directory, and returns its path on the node. The copy is needed because the node's mounts may
+// hide the user's cache directory.
 func (p *Plane) onNodeProgram(tool Tool) (string, error) {
 	b, err := os.ReadFile(p.tools.Path(tool))
 	if err != nil {

@@ -5,7 +5,7 @@ import (
 	"net/http"
 )
 
-// kubeProxyConfig leaves the conntrack settings alone, because they belong to the machine.
+// kubeProxyConfig is kube-proxy's configuration. It does not change the conntrack settings, because they apply to the whole machine.
 const kubeProxyConfig = `apiVersion: kubeproxy.config.k8s.io/v1alpha1
 kind: KubeProxyConfiguration
 mode: iptables
@@ -17,7 +17,7 @@ healthzBindAddress: ${NODE_ADDRESS}:10256
 metricsBindAddress: 127.0.0.1:10249
 `
 
-// startKubeProxy makes Services reachable from the node and from the machine.
+// startKubeProxy starts kube-proxy, which makes Services reachable from the node and from the machine.
 func (p *Plane) startKubeProxy(ctx context.Context) error {
 	if err := p.writeNodeConfig("kube-proxy.yaml", kubeProxyConfig); err != nil {
 		return err

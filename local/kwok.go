@@ -18,7 +18,7 @@ import (
 // NodeName names the plane's only node, real or simulated.
 const NodeName = "node-0"
 
-// fakeNode has enough capacity for the benchmarks.
+// fakeNode is the manifest of the simulated node. It has enough capacity for the benchmarks.
 const fakeNode = `apiVersion: v1
 kind: Node
 metadata:
@@ -92,11 +92,11 @@ func (p *Plane) startKWOK(ctx context.Context) error {
 // stageReloadInterval is the interval between calls of reloadKWOKStages while the node is not ready.
 const stageReloadInterval = 5 * time.Second
 
-// reloadKWOKStages annotates a stage to make KWOK reload its stages. KWOK caches them by their list's resource version, which it records just
-// after the first stage arrives, and reloads only on a change. It can therefore miss stages that exist when it starts (KWOK 0.8.0,
-// pkg/config/resources: dynamic.go and cache.go).
+// reloadKWOKStages annotates a Stage to make KWOK reload all Stages. KWOK caches the Stages by the resource version of their list, and
+// reloads them only when that version changes. It records the version just after the first Stage arrives, so it can miss Stages that exist
+// when it starts (KWOK 0.8.0, pkg/config/resources: dynamic.go and cache.go).
 //
-// The annotation avoids the word steading, which the uninstall tests search for.
+// The annotation avoids the word "steading", which the uninstall tests search for.
 func (p *Plane) reloadKWOKStages(ctx context.Context) error {
 	stage := &unstructured.Unstructured{}
 	stage.SetGroupVersionKind(schema.GroupVersionKind{Group: "kwok.x-k8s.io", Version: "v1alpha1", Kind: "Stage"})

@@ -92,8 +92,8 @@ func (p *Plane) startCluster(ctx context.Context, o Options, tools []Tool) error
 // nodeFile returns the host path of a file in the node's directory.
 func (p *Plane) nodeFile(path string) string { return p.file("node/" + path) }
 
-// startNamespaces starts the process that holds the node's namespaces, and the registry. The registry listens on the machine's
-// end of the veth pair, so the machine, the node and pods all use one address for it.
+// startNamespaces starts the process that holds the node's Linux namespaces, and the registry. The registry listens on the machine's end of
+// the veth pair, so the machine, the node and pods all reach it at the same IP address.
 func (p *Plane) startNamespaces(ctx context.Context) error {
 	p.progress("creating the node's Linux namespaces")
 	var err error

@@ -37,7 +37,7 @@ type Options struct {
 	Dir string
 	// Node selects what runs the pods. Default NodeKWOK.
 	Node Node
-	// Address is where the API server listens. Default 127.0.0.1. A plane with a real node ignores it.
+	// Address is the IP address that the API server listens on. It defaults to 127.0.0.1, and is ignored with a real node.
 	Address string
 	// APIOnly starts only etcd and the API server, so no controller acts on objects: a namespace gets no ServiceAccount, and deletions do
 	// not cascade. It is for tests of one reconciler, of schemas and of policies.
@@ -53,7 +53,8 @@ type Options struct {
 	FixedPorts bool
 	// Uplink gives a real node and its pods this machine's network access. Without it, they reach only the machine.
 	Uplink bool
-	// PoliciesLater leaves the network policies of a real node without effect until [Plane.EnforcePolicies].
+	// PoliciesLater delays the start of a real node's network policy controller until [Plane.EnforcePolicies] is called. NetworkPolicies
+	// have no effect until then.
 	PoliciesLater bool
 	// Meanwhile runs while a plane with a real node starts. It may use the plane's Address and Registry. Optional.
 	Meanwhile func(context.Context, *Plane) error
@@ -61,8 +62,8 @@ type Options struct {
 	Progress func(string)
 	// Warn gets the warnings that the user has to see. Default: Progress.
 	Warn func(string)
-	// Front lets tests put a proxy between a ServiceAccount's process and the API server. It gets the real URL and CA, and
-	// returns those for the kubeconfig. Optional.
+	// Front lets tests put a proxy between the API server and a process that runs under a ServiceAccount. It receives the API server's URL
+	// and CA, and returns the URL and CA to write to the process's kubeconfig. Optional.
 	Front func(namespace, account, server string, ca []byte) (string, []byte, error)
 }
 
@@ -192,7 +193,7 @@ func (p *Plane) startKubernetes(ctx context.Context) error {
 		return fmt.Errorf("cannot read the admin's kubeconfig: %w", err)
 	}
 	p.config = unlimited(config)
-	// Every request for a legacy XRD triggers a warning, which users already see in kubectl.
+	// Suppress API warnings. Every request for a legacy XRD triggers one, which users already see in kubectl.
 	p.config.WarningHandlerWithContext = rest.NoWarnings{}
 	if p.client, err = client.New(p.config, client.Options{Scheme: scheme}); err != nil {
 		return fmt.Errorf("cannot make a client: %w", err)
@@ -216,7 +217,8 @@ func (p *Plane) startControllers(ctx context.Context) error {
 	return p.waitControllers(ctx)
 }
 
-// waitControllers waits for the default ServiceAccount. It shows that the controllers run, and no pod is admitted without it.
+// waitControllers waits until the default ServiceAccount exists. Its existence shows that the controllers are running, and no pod is
+// admitted without it.
 func (p *Plane) waitControllers(ctx context.Context) error {
 	account := client.ObjectKey{Namespace: "default", Name: "default"}
 	err := p.waitFor(ctx, time.Minute, func(ctx context.Context) (bool, error) {

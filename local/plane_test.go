@@ -112,7 +112,7 @@ func runsWorkload(t *testing.T, p *Plane) {
 	})
 }
 
-// Without heartbeats, a node is eventually considered lost, together with its pods.
+// hasHeartbeat checks that the node sends heartbeats. Without them, the node and its pods are eventually considered lost.
 func hasHeartbeat(t *testing.T, p *Plane) {
 	lease := &coordinationv1.Lease{}
 	key := client.ObjectKey{Namespace: "kube-node-lease", Name: NodeName}

@@ -66,7 +66,7 @@ func (p *ports) release() {
 }
 
 func bindable(port int) bool {
-	// Check all addresses, because some programs cannot bind just one.
+	// Listen on all IP addresses, because some of the binaries that will use the port cannot bind to just one.
 	l, err := net.Listen("tcp", ":"+strconv.Itoa(port)) //nolint:noctx // Returns at once, and is closed at once.
 	if err != nil {
 		return false

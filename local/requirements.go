@@ -22,7 +22,7 @@ func CanRunNode(ctx context.Context, progress func(string)) error {
 	return apt.Provide(ctx, progress, "a real node", apt.Node...)
 }
 
-// CanRunExamples is [CanRunNode] for a node that also has an uplink and the image of BusyBox.
+// CanRunExamples is like [CanRunNode], but also installs the packages for the node's uplink and for the BusyBox image.
 func CanRunExamples(ctx context.Context, progress func(string)) error {
 	if err := CanRunNode(ctx, progress); err != nil {
 		return err

@@ -20,12 +20,12 @@ import (
 // healthyTimeout is how long Crossplane may take to install a package.
 const healthyTimeout = 4 * time.Minute
 
-// whileInstalling retries conflicts for longer than Crossplane keeps writing to a revision that it installs. On a busy machine,
-// Crossplane's writes win many times in a row.
+// whileInstalling is the backoff for conflicts on a package revision. It lasts longer than Crossplane keeps writing to a revision that it
+// is installing. On a busy machine, Crossplane's writes cause many conflicts in a row.
 var whileInstalling = wait.Backoff{Duration: 100 * time.Millisecond, Jitter: 1, Steps: 600}
 
-// runtimes points package revisions at the local processes that replace their pods. With --package-runtime=External, Crossplane expects an
-// external component to do that for each revision.
+// runtimes points package revisions at the local processes that replace their pods. With --package-runtime=External, Crossplane does not
+// run the packages, and expects an external component to update each revision.
 type runtimes struct {
 	plane *Plane
 
@@ -225,7 +225,8 @@ func (r *runtimes) connectOne(ctx context.Context, rev xppkgv1.PackageRevisionWi
 	return nil
 }
 
-// patch writes only what differs. It uses optimistic locking, because a merge patch replaces the whole list of conditions.
+// patch sets a revision's TLS Secret, endpoint and RuntimeHealthy condition, if they differ. It uses optimistic locking, because a merge
+// patch replaces the whole list of conditions.
 func (r *runtimes) patch(ctx context.Context, rev xppkgv1.PackageRevisionWithRuntime, secret *string, endpoint string) error {
 	lock := client.MergeFromWithOptimisticLock{}
 	if !ptr.Equal(rev.GetTLSServerSecretName(), secret) {

@@ -118,7 +118,7 @@ func TestPackagesRunAsProcessesOfTheHost(t *testing.T) {
 		return p.Client().Get(t.Context(), client.ObjectKey{Name: "crossplane:composite:xthings.test.example.org:aggregate-to-edit"}, role) == nil
 	})
 
-	// A new version is a new revision, which has to be connected again.
+	// Upgrade the function. The new version creates a new revision, which must also be pointed at the local process.
 	pushPackage(t, r.Host()+"/function-test:v2", functionPackage+"---\n")
 	f := &unstructured.Unstructured{}
 	f.SetAPIVersion("pkg.crossplane.io/v1")

@@ -6,7 +6,8 @@ import (
 	"github.com/steading-dev/steading/local/internal/apt"
 )
 
-// A Sandbox is a plane without Kubernetes: a directory, ports and a supervisor for other processes, which may run in a node's namespaces.
+// A Sandbox is like a Plane without Kubernetes. It provides a directory, ports and a supervisor for other processes, which may run in a
+// node's Linux namespaces.
 type Sandbox struct {
 	// Supervisor runs the processes. They stop with the sandbox, or when this process exits.
 	Supervisor *Supervisor

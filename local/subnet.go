@@ -44,8 +44,8 @@ func newSubnet(warn func(string)) (*subnet, error) {
 	return s, nil
 }
 
-// chooseSubnet prefers a network that overlaps no route. Otherwise it takes one inside a wider route, such as a VPN's 10.0.0.0/8,
-// because the node's more specific route wins.
+// chooseSubnet reserves a network, preferably one that overlaps no route. Otherwise it reserves one inside a wider route, such as a VPN's
+// 10.0.0.0/8. That works because the node's more specific route takes precedence.
 func chooseSubnet(routes []netip.Prefix, warn func(string)) (*subnet, error) {
 	// Ignore routes wider than a /8. They are default routes, or the two halves of a default route that VPNs add.
 	routes = slices.DeleteFunc(slices.Clone(routes), func(r netip.Prefix) bool { return r.Bits() < 8 })
@@ -100,11 +100,12 @@ func (s *subnet) node() string    { return s.address(255, 2) }
 func (s *subnet) pods() string     { return s.address(0, 0) + "/20" }
 func (s *subnet) services() string { return s.address(128, 0) + "/20" }
 
-// api returns the IP address of the Service "kubernetes", which is always the first. dns returns the IP address of CoreDNS.
+// api returns the IP address of the Service "kubernetes", which is always the first in the Service range. dns returns the IP address of
+// CoreDNS.
 func (s *subnet) api() string { return s.address(128, 1) }
 func (s *subnet) dns() string { return s.address(128, 10) }
 
-// uplink is the network between the node and slirp4netns, which answers DNS queries at uplinkDNS.
+// uplink returns the network between the node and slirp4netns. uplinkDNS returns the IP address at which slirp4netns serves DNS.
 func (s *subnet) uplink() string    { return s.address(254, 0) + "/24" }
 func (s *subnet) uplinkDNS() string { return s.address(254, 3) }
 
@@ -134,8 +135,8 @@ func (s *subnet) up(context.Context) error {
 	return fmt.Errorf("interface %s has no address yet", s.link())
 }
 
-// overlaps reports whether a route conflicts with the subnet. That includes the route of a node that was started with another home
-// directory, and therefore uses different lock files.
+// overlaps reports whether any of the routes overlaps the subnet. This also detects a node that was started with another home directory,
+// whose lock files this process does not see.
 func (s *subnet) overlaps(routes []netip.Prefix) bool {
 	return slices.ContainsFunc(routes, netip.MustParsePrefix(s.all()).Overlaps)
 }

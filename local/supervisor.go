@@ -21,7 +21,7 @@ import (
 const (
 	firstBackoff = 250 * time.Millisecond
 	maxBackoff   = 10 * time.Second
-	// A component that ran this long is not crash-looping.
+	// steadyAfter is the run time after which a component is no longer considered crash-looping, and its backoff is reset.
 	steadyAfter = 30 * time.Second
 	// stopGrace is how long a component may take to exit after SIGTERM.
 	stopGrace = 5 * time.Second
@@ -32,7 +32,7 @@ const (
 type Component struct {
 	// Name of the component, unique in its supervisor. Its log is <name>.log.
 	Name string
-	// Path, Args, Env and Dir are as in exec.Cmd, but only PATH, HOME and TMPDIR are inherited.
+	// Path, Args, Env and Dir are as in exec.Cmd. Of this process's environment variables, only PATH, HOME and TMPDIR are inherited.
 	Path string
 	Args []string
 	Env  []string
@@ -41,7 +41,7 @@ type Component struct {
 	Ready func(ctx context.Context) error
 	// Urgent components get a higher CPU priority, if the user is permitted to set one.
 	Urgent bool
-	// Root components run as root, also where this process only has root's capabilities.
+	// Root runs the component as root, even if this process is not root and only has root's capabilities.
 	Root bool
 }
 
@@ -68,16 +68,16 @@ func NewSupervisor(logs string) (*Supervisor, error) {
 	return s, nil
 }
 
-// timerSlack is how late a child's timers may fire. The runtime of a busy Go program wakes its monitor thread every 20 µs. With
-// the kernel's default slack of 50 µs, that costs a platform an eighth of two cores.
+// timerSlack is how late the timers of a child process may fire. It is raised because the runtime of a busy Go process wakes its monitor
+// thread every 20 µs. With the kernel's default slack of 50 µs, those wakeups cost a platform an eighth of two cores.
 const timerSlack = 5 * time.Millisecond
 
-// urgentNice gives a thread three times the default CPU share. On an overloaded machine, an API server with the default share can be
-// starved by its many clients until their TLS handshakes time out.
+// urgentNice is the nice value of Urgent components, which gives a thread three times the default CPU share. On an overloaded machine, an
+// API server with the default share can be starved by its many clients until their TLS handshakes time out.
 const urgentNice = -5
 
-// spawner starts all children. The kernel sends a child its parent-death signal when the thread that started it exits, so that thread must
-// live as long as the supervisor. Children also inherit the thread's timer slack.
+// spawner starts all child processes from one locked OS thread. The kernel sends a child its parent-death signal when the thread that
+// started it exits, so that thread must live as long as the supervisor. Children also inherit the thread's timer slack.
 func (s *Supervisor) spawner() {
 	runtime.LockOSThread()
 	_ = unix.Prctl(unix.PR_SET_TIMERSLACK, uintptr(timerSlack), 0, 0, 0) // Only an optimization.
@@ -91,7 +91,8 @@ func (s *Supervisor) spawner() {
 	}
 }
 
-// Start starts a component and waits until it is ready. If it exits first, it is not restarted and the error quotes its log.
+// Start starts a component and waits until it is ready. If the component exits before it is ready, it is not restarted, and the error
+// quotes its log.
 func (s *Supervisor) Start(ctx context.Context, c Component) error {
 	s.mu.Lock()
 	if s.closed {

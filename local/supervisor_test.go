@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/test/timeout"
 )
 
-// asSupervisor makes the test binary a supervisor that waits to be killed.
+// asSupervisor is the environment variable that makes the test binary act as a supervisor that waits to be killed.
 const asSupervisor = "STEADING_TEST_SUPERVISOR"
 
 func TestMain(m *testing.M) {
@@ -27,8 +27,7 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// superviseForEver starts children, one of which ignores every signal it may
-// ignore, prints their process ids and sleeps.
+// superviseForEver starts child processes, prints their PIDs and sleeps. One of the children ignores every signal that can be ignored.
 func superviseForEver(dir string) {
 	s, err := NewSupervisor(dir)
 	if err != nil {

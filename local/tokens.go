@@ -17,8 +17,8 @@ import (
 
 const (
 	tokenLifetime = time.Hour
-	// Clients read a token file again within a minute; a token is replaced long
-	// before it expires.
+	// tokenRenewal is the age at which a token is replaced. That is long before it expires, and clients reread a token file within a
+	// minute.
 	tokenRenewal = tokenLifetime / 2
 )
 

@@ -20,8 +20,9 @@ ip route add unreachable 169.254.0.0/16
 iptables -w -t nat -A POSTROUTING -o uplink -j MASQUERADE
 ` + resolverSetup
 
-// resolverSetup makes $1 the node's name server. The machine's resolv.conf may be a link into a folder that namespaces.sh hides: /run
-// with systemd-resolved, and /mnt under WSL. The link's target is then created on the node's own mount.
+// resolverSetup is a script that makes $1 the node's name server. The machine's resolv.conf may be a symlink into a directory that
+// namespaces.sh hides: /run with systemd-resolved, and /mnt under WSL. In that case, the script creates the symlink's target on the node's
+// own mount.
 const resolverSetup = `echo "nameserver $1" >/run/uplink-resolv.conf
 file=$(readlink -m /etc/resolv.conf)
 case $file in /run/* | /mnt/* | /var/lib/*) mkdir -p "${file%/*}" && touch "$file" ;; esac
@@ -37,7 +38,7 @@ func (p *Plane) startUplink(ctx context.Context) error {
 		return fmt.Errorf("cannot set up the node's uplink: %w", err)
 	}
 	p.forwardDNS = "forward . " + p.subnet.uplinkDNS()
-	// If either of these lookups fails, the sandbox stays enabled.
+	// Ignore errors: if either lookup fails, slirp4netns's sandbox stays enabled.
 	resolvConf, _ := filepath.EvalSymlinks("/etc/resolv.conf")
 	about, _ := exec.CommandContext(ctx, apt.Uplink.Program, "--version").Output() //nolint:gosec // A fixed path.
 	sandbox := sandboxFlag(resolvConf, string(about))

@@ -40,8 +40,8 @@ func TestABuilderIsOnePersonsAndRunsNothingElse(t *testing.T) {
 	}
 }
 
-// Crossplane copies a claim by server-side apply, which turns an object that loses its last field into null, unless that object is atomic.
-// builds: {} is a meaningful setting, so it must survive.
+// spec.builds must be atomic, so that builds: {} stays a valid setting. Crossplane copies a claim by server-side apply, which turns a
+// non-atomic object into null when the object loses its last field.
 func TestBuildsCanLoseItsLastField(t *testing.T) {
 	builds := checkers(t)["Tenant"].schema.Properties["spec"].Properties["builds"]
 	if builds.XMapType == nil || *builds.XMapType != "atomic" {

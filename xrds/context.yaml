@@ -68,8 +68,8 @@ spec:
                 type: string
               credentials:
                 description: |-
-                  Credentials for the cluster or machine, specified in exactly one of three ways. If a new credential does not work, the last working
-                  credential stays in use.
+                  Credentials for the cluster or machine. Set exactly one of secretRef, externalSecret and age. If a new credential does not work, the
+                  last working credential stays in use.
                 properties:
                   age:
                     description: |-
@@ -79,8 +79,9 @@ spec:
                     minLength: 1
                     type: string
                   externalSecret:
-                    description: ExternalSecret fetches the same keys from a secret
-                      store of the tenant, through External Secrets.
+                    description: |-
+                      ExternalSecret fetches the credential from one of the tenant's secret stores, through External Secrets. The credential has the same
+                      keys as the Secret of secretRef.
                     properties:
                       key:
                         description: 'Key in the store. Its properties must match
@@ -148,9 +149,9 @@ spec:
                 type: boolean
               ingress:
                 description: |-
-                  Ingress specifies the ingress class or Gateway, and its addresses, through which exposed services are reached. It requires zone.
-                  Default: none, and nothing is exposed on this context. A change also applies to services that are already exposed. If ingress is
-                  removed, however, they stay exposed until their Environment's spec.expose.enabled is false.
+                  Ingress specifies the ingress class or Gateway, and its addresses, through which exposed services are reached. It requires spec.zone.
+                  Default: none, and nothing is exposed on this context. A change also applies to services that are already exposed. If spec.ingress is
+                  removed, however, those services stay exposed until their Environment's spec.expose.enabled is false.
                 properties:
                   addresses:
                     description: |-
@@ -184,7 +185,7 @@ spec:
                   className:
                     description: |-
                       ClassName is the IngressClass of each environment's Ingress, such as nginx or traefik. The cluster needs a controller for that class.
-                      Default: none; set either this or gatewayRef. A change also applies to services that are already exposed.
+                      Default: none; set either className or gatewayRef. A change also applies to services that are already exposed.
                     maxLength: 253
                     minLength: 1
                     type: string
@@ -248,8 +249,8 @@ spec:
                     type: boolean
                   wildcardRecord:
                     description: |-
-                      WildcardRecord declares that *.<zone> already resolves to the addresses. Steading then creates no DNS records, and does not need
-                      external-dns. Default false. A change to true removes the records that Steading has created.
+                      WildcardRecord declares that a DNS record for *.<zone> already points to the ingress addresses. Steading then creates no DNS records,
+                      and does not need external-dns. Default false. A change to true removes the records that Steading has created.
                     type: boolean
                 required:
                 - addresses
@@ -259,8 +260,8 @@ spec:
                   rule: has(self.className) != has(self.gatewayRef)
               machine:
                 description: |-
-                  Machine is a host without Kubernetes. It accepts only environments that name it in contextRef. Default: none; set either this or
-                  server. It cannot be added or removed later.
+                  Machine describes a host without Kubernetes. Only environments that name this Context in spec.contextRef are placed on a machine.
+                  Default: none; set either spec.machine or spec.server. The field cannot be added or removed later.
                 properties:
                   address:
                     default: 127.0.0.1
@@ -293,7 +294,7 @@ spec:
                   hostKeys:
                     description: |-
                       HostKeys are the public keys that the SSH server may present, each as "ssh-ed25519 AAAA...". A change applies immediately. Default:
-                      none, and a process:// endpoint is rejected with a message that shows the key that it presented.
+                      none. Without host keys, a process:// endpoint is rejected, and the message shows the key that the server presented.
                     items:
                       maxLength: 4096
                       type: string
@@ -319,8 +320,8 @@ spec:
               server:
                 description: |-
                   Server is the API server's URL, https://host:port, without a path. Loopback and link-local IP addresses are rejected unless the
-                  operator allows them. Redirects are not followed. It cannot be changed while environments are on the context. Default: none; set
-                  either this or machine.
+                  operator allows them. Redirects are not followed. The URL cannot be changed while environments are on the context. Default: none; set
+                  either spec.server or spec.machine.
                 maxLength: 512
                 type: string
                 x-kubernetes-validations:
@@ -336,9 +337,9 @@ spec:
               zone:
                 description: |-
                   Zone is the DNS zone of exposed services, such as services.example.com. Their hostnames are <service>.<tenant>-<environment>.<zone>,
-                  unless ingress.wildcardCertificate is set. The platform's external-dns and certificate issuer must serve the zone. Default: none, and
-                  nothing is exposed on this context. After a change, services that are already exposed get new hostnames and certificates, and the old
-                  hostnames are removed. Case and a trailing dot are ignored.
+                  unless spec.ingress.wildcardCertificate is set. The platform's external-dns and certificate issuer must serve the zone. Default:
+                  none, and nothing is exposed on this context. After a change, services that are already exposed get new hostnames and certificates,
+                  and the old hostnames are removed. Case and a trailing dot are ignored.
                 maxLength: 180
                 type: string
                 x-kubernetes-validations:

@@ -67,13 +67,14 @@ spec:
               size, and where it runs.
             properties:
               backup:
-                description: 'Backup sets the environment''s own schedule, if the
-                  Tenant has spec.backup. Default: the tenant''s schedule.'
+                description: 'Backup sets a backup schedule for this environment.
+                  It applies only if the Tenant has spec.backup. Default: the tenant''s
+                  schedule.'
                 properties:
                   schedule:
                     description: |-
-                      Schedule as a cron expression in the tenant's time zone. The tenant's schedule applies instead if this one is invalid, or is more
-                      frequent than the Tenant's backup.minInterval allows.
+                      Schedule as a cron expression in the tenant's time zone. The tenant's schedule applies instead if the expression is invalid, or if it
+                      is more frequent than spec.backup.minInterval of the Tenant allows.
                     maxLength: 128
                     type: string
                 required:
@@ -82,7 +83,7 @@ spec:
               builder:
                 description: |-
                   Builder runs the environment as an image builder, which the Tenant's spec.builds must allow. kubectl steading up creates and starts
-                  builders. It cannot be added, changed or removed later. Default: none.
+                  builders. The field cannot be added, changed or removed later. Default: none.
                 properties:
                   scope:
                     description: |-
@@ -108,17 +109,17 @@ spec:
                   rule: self.matches("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
               components:
                 description: |-
-                  Components are Helm charts that are deployed alongside the runtime, in the same namespace and within the same size. A change must be
-                  admitted again; if it is rejected, the running deployment is unchanged. A component that is removed from the list is uninstalled.
-                  Default: none.
+                  Components are Helm charts that are deployed alongside the runtime. They run in the same namespace, and share spec.size with the
+                  runtime. A change must be admitted again; if it is rejected, the running deployment is unchanged. A component that is removed from
+                  the list is uninstalled. Default: none.
                 items:
                   description: A Component is a Helm chart that is deployed alongside
                     the runtime.
                   properties:
                     chart:
                       description: |-
-                        Chart is the chart's name, without repository and version. The repositories that the operator allows are searched in
-                        order; the first that has this version is used. Another name replaces the deployed chart.
+                        Chart is the chart's name, without repository and version. The repositories that the operator allows are searched in order, and the
+                        first one that contains the requested version is used. Changing the name replaces the deployed chart.
                       maxLength: 255
                       minLength: 1
                       type: string
@@ -127,8 +128,9 @@ spec:
                           without oci://, repository or version
                         rule: self.matches("^[a-z0-9]+(([._]|__|-+)[a-z0-9]+)*(/[a-z0-9]+(([._]|__|-+)[a-z0-9]+)*)*$")
                     hooks:
-                      description: 'Hooks are commands that run in one of its containers
-                        around backups and restores. Default: none.'
+                      description: 'Hooks are commands that run in one of the component''s
+                        containers before and after backups, and after restores. Default:
+                        none.'
                       properties:
                         afterBackup:
                           description: |-
@@ -144,7 +146,8 @@ spec:
                         afterRestore:
                           description: |-
                             AfterRestore runs once after a restore or clone, before the URLs become available. Variables such as STEADING_OLD_URL and
-                            STEADING_NEW_URL describe the source and the target. If it fails, the restore fails, and a clone does not start. Default: none.
+                            STEADING_NEW_URL describe the source and the target environment. If the command fails, the restore fails, and a cloned environment
+                            does not start. Default: none.
                           items:
                             maxLength: 4096
                             type: string
@@ -164,14 +167,15 @@ spec:
                           type: array
                           x-kubernetes-list-type: atomic
                         container:
-                          description: 'Container in one of its pods. Default: the
-                            first.'
+                          description: 'Container names the container of the workload''s
+                            pod in which the hooks run. Default: the first container.'
                           maxLength: 253
                           type: string
                         needs:
                           description: |-
-                            Needs names additional components and services that must be running for the hooks after a restore. The servers of stores and the
-                            services in dependsOn always run. A name that is not in the claim is rejected. Default: none.
+                            Needs names additional components and services that must be running when the hooks run after a restore. The database servers of
+                            stores and the services in dependsOn always run, and need not be listed. A name that the Environment does not define is rejected.
+                            Default: none.
                           items:
                             maxLength: 63
                             type: string
@@ -187,9 +191,9 @@ spec:
                           minimum: 1
                           type: integer
                         workload:
-                          description: 'Workload is the Deployment or StatefulSet;
-                            {release} stands for the Helm release. Default: the component''s
-                            only one.'
+                          description: |-
+                            Workload names the Deployment or StatefulSet in which the hooks run. The placeholder {release} is replaced with the name of the Helm
+                            release. Default: the component's only workload.
                           maxLength: 253
                           type: string
                       type: object
@@ -235,8 +239,9 @@ spec:
                             type: array
                             x-kubernetes-list-type: atomic
                           container:
-                            description: 'Container whose image, variables and user
-                              the commands get. Default: the first.'
+                            description: 'Container names the container whose image,
+                              variables and user the commands run with. Default: the
+                              first container of the pod.'
                             maxLength: 253
                             type: string
                           down:
@@ -265,9 +270,9 @@ spec:
                             maxProperties: 16
                             type: object
                           recipe:
-                            description: 'Recipe that ships with Steading, such as
-                              postgres or mariadb. Default: none, and dump and restore
-                              are needed.'
+                            description: 'Recipe names a built-in backup method, such
+                              as postgres or mariadb. Default: none, and the fields
+                              dump and restore are required.'
                             maxLength: 253
                             type: string
                           restore:
@@ -280,14 +285,15 @@ spec:
                             type: array
                             x-kubernetes-list-type: atomic
                           service:
-                            description: 'Service at which the commands reach the
-                              workload. Default: one that selects its pods.'
+                            description: |-
+                              Service names the Kubernetes Service through which the commands reach the workload. Default: a Service that selects the workload's
+                              pods.
                             maxLength: 253
                             type: string
                           volumes:
-                            description: 'Volumes of the pod whose data this store
-                              covers, so that they are not copied separately. Default:
-                              all.'
+                            description: |-
+                              Volumes names the pod's volumes whose data this store covers, so that they are not copied separately. Default: all of the pod's
+                              volumes.
                             items:
                               maxLength: 4096
                               type: string
@@ -295,9 +301,9 @@ spec:
                             type: array
                             x-kubernetes-list-type: atomic
                           workload:
-                            description: 'Workload is the Deployment or StatefulSet;
-                              {release} stands for the Helm release. Default: the
-                              component''s only one.'
+                            description: |-
+                              Workload names the Deployment or StatefulSet that holds the data. The placeholder {release} is replaced with the name of the Helm
+                              release. Default: the component's only workload.
                             maxLength: 253
                             type: string
                         required:
@@ -308,15 +314,15 @@ spec:
                       x-kubernetes-list-type: atomic
                     update:
                       description: |-
-                        Update automatically updates the component to newer versions of its chart, and rolls back a version that fails. The claim is not
-                        modified; status.updates shows what runs. Removing update, or naming another version, deploys the version in the claim, even if it is
-                        older. Default: no updates.
+                        Update automatically updates the component to newer versions of its chart, and rolls back a version that fails. Updates do not modify
+                        the spec; status.updates shows the version that is running. Removing the field, or naming another version, deploys the version in the
+                        spec, even if that version is older. Default: no updates.
                       properties:
                         range:
                           description: |-
                             Range of the versions that may be installed, such as 1.4.x, ^1.4 or ">=1.4 <3". An image's tag keeps its format: 16.2-alpine is
-                            updated to 16.3-alpine. For runtime.image or a service, a new image under the same tag is also an update. Default: only new images
-                            under the same tag.
+                            updated to 16.3-alpine. For spec.runtime.image or a service, a new image under the same tag is also an update. Default: only new
+                            images under the same tag.
                           maxLength: 128
                           type: string
                           x-kubernetes-validations:
@@ -334,8 +340,9 @@ spec:
                           - OnRequest
                           type: string
                         window:
-                          description: 'Window in which an update may begin. A stopped
-                            environment is not started for it. Default: none.'
+                          description: 'Window is the recurring time window in which
+                            an update may begin. A stopped environment is not started
+                            for an update. Default: none.'
                           properties:
                             durationSeconds:
                               description: DurationSeconds of the window, from a minute
@@ -374,17 +381,17 @@ spec:
                           'InWindow')
                     values:
                       description: |-
-                        Values for the chart. They override those of valuesFrom. They are not secret: put secrets into a Secret that
-                        valuesFrom names. At most 32 KiB. Default: the chart's own. A change has to be admitted again, and redeploys the
-                        component.
+                        Values are Helm values for the chart, at most 32 KiB. They override those of valuesFrom. They are not secret: put secrets into a
+                        Secret that valuesFrom names. Default: the chart's own values. A change has to be admitted again, and redeploys the component.
                       nullable: true
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     valuesFrom:
                       description: |-
-                        ValuesFrom are Secrets or ConfigMaps in the tenant's namespace that contain values for the chart. Later ones override earlier ones,
-                        and values overrides them all. Their total size is limited to 1 MiB. Default: none. When one of them changes, the component is
-                        redeployed. Admission does not read them, so if they increase the chart's resource needs, leave room for that in spec.size.
+                        ValuesFrom are Secrets or ConfigMaps in the tenant's namespace that contain values for the chart. Later entries override earlier
+                        ones, and the field values overrides them all. Their total size is limited to 1 MiB. Default: none. When one of these objects
+                        changes, the component is redeployed. Admission does not read them, so if they increase the chart's resource needs, leave room for
+                        that in spec.size.
                       items:
                         description: ValuesFrom names a key that holds chart values
                           as YAML.
@@ -440,8 +447,8 @@ spec:
               contextRef:
                 description: |-
                   ContextRef names the Context to run on; "platform" is the platform's own cluster. Default: the first running Context with free
-                  capacity, in order of name, or the platform's cluster if the tenant has no Context and may use that cluster. An environment cannot
-                  move after it is placed. A machine is used only if it is named here.
+                  capacity, in order of name. If the tenant has no Context, the default is the platform's cluster, provided that the tenant may use it.
+                  An environment cannot move after it is placed. A machine is used only if it is named here.
                 properties:
                   name:
                     description: Name of the Context, or "platform".
@@ -458,14 +465,15 @@ spec:
                 properties:
                   enabled:
                     description: |-
-                      Enabled runs a privileged docker daemon as a sidecar of the runtime. The environment then needs a larger size. Default false. A
+                      Enabled runs a privileged docker daemon as a sidecar of the runtime. The environment then needs a larger spec.size. Default false. A
                       change must be admitted again, and restarts the runtime.
                     type: boolean
                 type: object
               expireAfter:
                 description: |-
-                  ExpireAfter deletes the environment's namespace and data at this age, such as 14d, but at least a day after status.schedule.expiresAt
-                  has announced the deletion. The claim remains, with the phase Expired. Default: the tenant's default, or else never.
+                  ExpireAfter deletes the environment's namespace and data when the environment reaches this age, such as 14d. The deletion happens at
+                  least a day after status.schedule.expiresAt first announces it. The Environment object remains, with the phase Expired. Default: the
+                  tenant's default, or else never.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
@@ -479,21 +487,21 @@ spec:
                     - 'a date with time and zone: 2027-01-31T18:00:00Z'
                   - minLength: 20
                 description: |-
-                  ExpireAt is like expireAfter, but takes a time, such as 2027-01-31T18:00:00Z. If both are set, the earlier one applies. Default:
-                  none.
+                  ExpireAt is like spec.expireAfter, but takes a time, such as 2027-01-31T18:00:00Z. If both fields are set, the earlier expiry
+                  applies. Default: none.
                 format: date-time
                 type: string
               expose:
                 default: {}
                 description: |-
-                  Expose makes services of the environment reachable from outside the cluster, by name and with a certificate. Default:
-                  the service mcp.
+                  Expose makes services of the environment reachable from outside the cluster, with a hostname and a TLS certificate. Default: the
+                  service named mcp is exposed.
                 properties:
                   access:
                     description: |-
-                      Access specifies who may open the URLs: Owners (the Tenant's owners, person and sharedWith), Team (also all members and viewers),
-                      SignedIn (every user who can sign in to the platform) or Public. The Tenant may restrict it; status.access shows the effective value.
-                      A change restarts nothing. Default: the tenant's default, or else Public.
+                      Access specifies who may open the URLs: Owners (the Tenant's owners, and the users in spec.person and spec.sharedWith), Team (also
+                      all members and viewers), SignedIn (every user who can sign in to the platform) or Public. The Tenant may restrict the access;
+                      status.access shows the effective value. A change restarts nothing. Default: the tenant's default, or else Public.
                     enum:
                     - Owners
                     - Team
@@ -503,8 +511,8 @@ spec:
                   enabled:
                     default: true
                     description: |-
-                      Enabled exposes the services, if the environment's Context has an ingress and a zone. Default true. False removes
-                      their names, routes and certificate; the environment keeps running.
+                      Enabled exposes the services, if the environment's Context has spec.ingress and spec.zone. Default true. Setting it to false removes
+                      the services' hostnames, routes and certificate; the environment keeps running.
                     type: boolean
                   routes:
                     description: |-
@@ -516,9 +524,9 @@ spec:
                       properties:
                         access:
                           description: |-
-                            Access overrides expose.access for a whole host. For a path, it can only be Public, such as for a webhook. A Tenant that forbids
-                            public URLs also forbids public paths; status.addresses shows the effective access. Default: the host's access, or else
-                            expose.access.
+                            Access overrides spec.expose.access for a whole host. For a path other than /, the only allowed value is Public, such as for a
+                            webhook. A Tenant that forbids public URLs also forbids public paths; status.addresses shows the effective access. Default: the
+                            host's access, or else spec.expose.access.
                           enum:
                           - Owners
                           - Team
@@ -554,8 +562,8 @@ spec:
                             rule: self.matches("^[a-z]([-a-z0-9]{0,61}[a-z0-9])?(:[a-z0-9][-a-z0-9]*)?$")
                         wake:
                           description: |-
-                            Wake lets a request start the environment after it was stopped as idle. Default: false if the route sets the access Public, and
-                            otherwise the value of the host or of expose.wake.
+                            Wake lets a request start the environment after it was stopped as idle. Default: false if the route sets access to Public. Otherwise
+                            the host's setting applies, or else spec.expose.wake.
                           type: boolean
                       required:
                       - host
@@ -586,10 +594,14 @@ spec:
                     - mcp
                     description: |-
                       Services to expose, each as <service> or <service>:<port>, with the port's number or name. The hostname
-                      <service>.<tenant>-<environment>.<zone> routes to the Service <tenant>-<service> in the environment's namespace. A component is
-                      exposed under its own name. The default port is 80, or else the port named http. An entry of spec.services is also exposed under its
-                      own name, by default with its port 80, or else its first port. Default [mcp]. A service that is removed from the list loses its
-                      hostname and route. With runtime.image, [mcp] means the first of runtime.ports, unless one of them is named mcp.
+                      <service>.<tenant>-<environment>.<zone> routes to the Service <tenant>-<service> in the environment's namespace. The default port is
+                      80, or else the port named http. A service that is removed from the list loses its hostname and route.
+
+                      A component is exposed under its own name. An entry of spec.services is also exposed under its own name, by default with its port 80,
+                      or else its first port.
+
+                      Default [mcp]. If spec.runtime.image is set, [mcp] means the first entry of spec.runtime.ports, unless one of those ports is named
+                      mcp.
                     items:
                       maxLength: 127
                       type: string
@@ -617,20 +629,22 @@ spec:
                     self.services.exists(s, s.find(''^[^:]*'') == r.host))'
               from:
                 description: |-
-                  From names the backup that a new environment starts with. Only its databases run until the data is restored. It cannot be added
-                  later. Changing or removing it has no effect once the restore has begun. Default: none, and the environment starts empty.
+                  From names the backup that a new environment is restored from. Until the data is restored, only the environment's databases run. The
+                  field cannot be added later. Changing or removing it has no effect once the restore has begun. Default: none, and the environment
+                  starts empty.
                 properties:
                   environment:
-                    description: 'Environment that was exported. Default: the name
-                      of the environment that is being restored.'
+                    description: 'Environment names the environment that was exported.
+                      Default: the name of the environment that is being restored.'
                     maxLength: 63
                     type: string
                     x-kubernetes-validations:
                     - message: write the name of an Environment
                       rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
                   export:
-                    description: 'Export that wrote the bundle. Its TenantExport need
-                      not exist any more. Default: the newest good backup of the environment.'
+                    description: |-
+                      Export names the TenantExport that created the backup. The TenantExport object does not have to exist anymore. Default: the newest
+                      backup of the environment that is complete and has no defect.
                     maxLength: 100
                     type: string
                     x-kubernetes-validations:
@@ -638,8 +652,8 @@ spec:
                       rule: self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')
                   keySecretRef:
                     description: |-
-                      KeySecretRef names a Secret in the tenant's namespace whose key identity contains the age private key for a bundle that the platform
-                      cannot decrypt. The Secret may be deleted after the restore. Default: the platform's keys.
+                      KeySecretRef names a Secret in the tenant's namespace that contains an age private key under the key "identity". It is needed for a
+                      backup that the platform cannot decrypt. The Secret may be deleted after the restore. Default: the platform's keys.
                     properties:
                       name:
                         description: Name of the Secret.
@@ -655,13 +669,14 @@ spec:
                     - name
                     type: object
                   requester:
-                    description: 'Requester must be set by members, who can restore
-                      only the bundles that they have access to. Default: none, as
-                      for an owner.'
+                    description: |-
+                      Requester identifies the user who requests the restore. Members of the tenant must set it, and can restore only the backups that they
+                      have access to. Default: none, which is how an owner requests a restore.
                     properties:
                       groups:
-                        description: 'Groups of that user. Default: none, and anything
-                          that is shared through a group is not accessible.'
+                        description: 'Groups lists the requester''s groups. Default:
+                          none, and the requester cannot access anything that is shared
+                          through a group.'
                         items:
                           maxLength: 512
                           type: string
@@ -678,18 +693,19 @@ spec:
                     type: object
                   restoreExternalBuckets:
                     description: |-
-                      RestoreExternalBuckets also replaces the objects of stores with the recipe s3 and an endpoint, within their prefixes. Default false:
-                      those buckets stay as they are.
+                      RestoreExternalBuckets also restores external S3 buckets, which are the stores that have the recipe s3 and the option endpoint. The
+                      objects under each store's prefix are replaced. Default false: external buckets are left unchanged.
                     type: boolean
                   restorePersonalSecrets:
                     description: |-
-                      RestorePersonalSecrets also recreates deleted personal Secrets and ConfigMaps of users other than the environment's person. It has no
-                      effect for a member. Default false: a clone that needs such an object is rejected.
+                      RestorePersonalSecrets also recreates deleted personal Secrets and ConfigMaps that belong to users other than the environment's
+                      spec.person. It has no effect if a member requests the restore. Default false: a restore into a new environment that needs such an
+                      object is rejected.
                     type: boolean
                   skipSafetyCopy:
-                    description: SkipSafetyCopy replaces data without saving it first,
-                      so the restore cannot be undone. It needs no room in the bucket.
-                      Default false.
+                    description: |-
+                      SkipSafetyCopy replaces the data without backing it up first, so the restore cannot be undone. The restore then needs no free space
+                      in the bucket. Default false.
                     type: boolean
                   skipVersionCheck:
                     description: |-
@@ -698,8 +714,8 @@ spec:
                     type: boolean
                   tenant:
                     description: |-
-                      Tenant that owned the exported environment. To allow another tenant's bundles, an operator sets steading.dev/adopt-from on this
-                      Tenant. Default: this tenant.
+                      Tenant names the tenant that owned the exported environment. To allow restores from another tenant's backups, an operator sets the
+                      annotation steading.dev/adopt-from on the restoring Tenant. Default: the restoring tenant.
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -708,8 +724,8 @@ spec:
                 type: object
               hours:
                 description: |-
-                  Hours in which the environment runs. Outside them it is stopped, unless its annotation steading.dev/awake-until has a
-                  time in the future. Default: the tenant's, or else always.
+                  Hours lists the time windows in which the environment runs. Outside these windows it is stopped, unless its annotation
+                  steading.dev/awake-until is set to a time in the future. Default: the tenant's default, or else the environment always runs.
                 items:
                   description: A Window is a recurring span of time.
                   properties:
@@ -810,13 +826,13 @@ spec:
                 type: string
               repository:
                 description: |-
-                  Repository is cloned into the home at the first start. The clone never overwrites existing files. A change restarts the runtime.
-                  Default: none.
+                  Repository is a git repository that is cloned into the home volume at the first start. Cloning never overwrites existing files. A
+                  change restarts the runtime. Default: none.
                 properties:
                   ref:
                     description: |-
-                      Ref is a branch, a tag, a commit, or a full name such as refs/pull/7/head. A new one is checked out if the working tree is
-                      clean. Default: the repository's default branch.
+                      Ref is a branch, a tag, a commit, or a full ref name such as refs/pull/7/head. After a change, the new ref is checked out if the
+                      working tree is clean. Default: the repository's default branch.
                     maxLength: 255
                     type: string
                     x-kubernetes-validations:
@@ -824,8 +840,9 @@ spec:
                       rule: self.matches("^[A-Za-z0-9_][A-Za-z0-9_./+@#=-]*$")
                   secretRef:
                     description: |-
-                      SecretRef names a Secret in the tenant's namespace with the keys that the server needs: password (which may be a token), username and
-                      ca.crt, or ssh-privatekey, known_hosts and passphrase for SSH. Every process in the runtime can read them. Default: none.
+                      SecretRef names a Secret in the tenant's namespace with the credentials for the git server. For HTTPS, its keys are password (which
+                      may be a token), username and ca.crt. For SSH, they are ssh-privatekey, known_hosts and passphrase. Set the keys that the server
+                      needs. Every process in the runtime can read them. Default: none.
                     properties:
                       name:
                         description: Name of the Secret.
@@ -866,9 +883,10 @@ spec:
                   rule: has(self.secretRef) || !self.url.matches('^(ssh://|[^:/]+@)')
               runtime:
                 description: |-
-                  Runtime configures the main container: image, command, variables, ports and home. If it is set, the runtime gets the part of the size
-                  that components and docker do not use. A change must be admitted again, and restarts the runtime; if it is rejected, the running
-                  deployment is unchanged. Default: the tenant's or the platform's image at version, with 4 CPU and 16Gi.
+                  Runtime configures the main container: image, command, variables, ports and home. If it is set, the runtime gets the part of
+                  spec.size that components and the docker sidecar do not use. A change must be admitted again, and restarts the runtime. If the change
+                  is rejected, the running deployment is unchanged. Default: the tenant's or the platform's image at spec.version, with 4 CPU and 16Gi
+                  of memory.
                 properties:
                   aliases:
                     description: 'Aliases are additional hostnames at which the services
@@ -886,7 +904,7 @@ spec:
                     x-kubernetes-list-type: set
                   args:
                     description: 'Args are the command''s arguments. Default: the
-                      image''s, or none if command is set.'
+                      image''s arguments, or none if command is set.'
                     items:
                       maxLength: 4096
                       type: string
@@ -895,8 +913,9 @@ spec:
                     x-kubernetes-list-type: atomic
                   command:
                     description: |-
-                      Command replaces the image's entrypoint. Here, in args and in ready.command, $(NAME) is replaced with the variable NAME if that
-                      variable sets from in env. Everything else is passed as written. Default: the image's.
+                      Command replaces the image's entrypoint. In command, args and ready.command, $(NAME) is replaced with the variable NAME if its entry
+                      in env takes the value from a Secret or ConfigMap (with the field from). Everything else is passed as written. Default: the image's
+                      entrypoint.
                     items:
                       maxLength: 4096
                       type: string
@@ -912,12 +931,12 @@ spec:
                       properties:
                         restart:
                           description: |-
-                            Restart replaces this container's pod whenever the service's pod is replaced. A new pod has a new IP address, and servers such as
-                            nginx resolve a hostname only once. Default false.
+                            Restart replaces this container's pod whenever the dependency's pod is replaced. Use it for servers such as nginx that resolve a
+                            hostname only once, because the dependency's new pod has a new IP address. Default false.
                           type: boolean
                         service:
-                          description: Service by its name. The runtime is called
-                            devops.
+                          description: Service is the name of the service to wait
+                            for. Use devops for the runtime.
                           maxLength: 30
                           type: string
                         until:
@@ -941,12 +960,13 @@ spec:
                     description: 'Env are the runtime''s environment variables. They
                       override those of envFrom. Default: none.'
                     items:
-                      description: A Variable of a runtime's or a runner's processes.
+                      description: A Variable is an environment variable of a runtime
+                        or a CI runner.
                       properties:
                         from:
                           description: |-
-                            From is the key that contains the value. It is allowed only in spec.runtime. A change of the data restarts the runtime once it is no
-                            longer in use.
+                            From selects the Secret or ConfigMap key that contains the value. It is allowed only in spec.runtime. A change of the data restarts
+                            the runtime once the runtime is no longer in use.
                           properties:
                             key:
                               description: Key in the object.
@@ -1077,8 +1097,8 @@ spec:
                             false.
                           type: boolean
                         from:
-                          description: From is the key that holds the content, which
-                            may be binary.
+                          description: From selects the Secret or ConfigMap key that
+                            contains the content, which may be binary.
                           properties:
                             key:
                               description: Key in the object.
@@ -1133,8 +1153,8 @@ spec:
                     properties:
                       keepUserHome:
                         description: |-
-                          KeepUserHome also stores the home directory of the runtime's user, such as /root, on the volume if path is a different folder. Its
-                          unmodified files are also updated with a new image. Default false.
+                          KeepUserHome also stores the home directory of the runtime's user, such as /root, on the volume when the volume is mounted at a
+                          different path. Unmodified files in that directory are updated when the image changes. Default false.
                         type: boolean
                       path:
                         description: |-
@@ -1170,8 +1190,8 @@ spec:
                           rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
                     type: object
                   hooks:
-                    description: 'Hooks are commands that run in its container around
-                      backups and restores. Default: none.'
+                    description: 'Hooks are commands that run in the runtime''s container
+                      before and after backups, and after restores. Default: none.'
                     properties:
                       afterBackup:
                         description: |-
@@ -1187,7 +1207,8 @@ spec:
                       afterRestore:
                         description: |-
                           AfterRestore runs once after a restore or clone, before the URLs become available. Variables such as STEADING_OLD_URL and
-                          STEADING_NEW_URL describe the source and the target. If it fails, the restore fails, and a clone does not start. Default: none.
+                          STEADING_NEW_URL describe the source and the target environment. If the command fails, the restore fails, and a cloned environment
+                          does not start. Default: none.
                         items:
                           maxLength: 4096
                           type: string
@@ -1208,8 +1229,9 @@ spec:
                         x-kubernetes-list-type: atomic
                       needs:
                         description: |-
-                          Needs names additional components and services that must be running for the hooks after a restore. The servers of stores and the
-                          services in dependsOn always run. A name that is not in the claim is rejected. Default: none.
+                          Needs names additional components and services that must be running when the hooks run after a restore. The database servers of
+                          stores and the services in dependsOn always run, and need not be listed. A name that the Environment does not define is rejected.
+                          Default: none.
                         items:
                           maxLength: 63
                           type: string
@@ -1230,9 +1252,9 @@ spec:
                       rule: '!has(self.beforeBackup) || has(self.afterBackup)'
                   hostname:
                     description: |-
-                      Hostname is the container's own hostname. For other containers to reach it by that name, also list it in aliases. Default: a
-                      service's name, or devops for a runtime with an image. The default runtime uses its pod's name, as does any runtime with a runtime
-                      chart before 0.5.0.
+                      Hostname is the container's own hostname. For other containers to reach it by that name, also list the name in aliases. Default: the
+                      service's name for a service, or devops for a runtime that sets spec.runtime.image. A runtime with the default image uses its pod's
+                      name, as does any runtime with a runtime chart before 0.5.0.
                     maxLength: 63
                     type: string
                     x-kubernetes-validations:
@@ -1251,9 +1273,9 @@ spec:
                       rule: self.matches('^([a-z0-9]+([.-]+[a-z0-9]+)*:[0-9]+/)?[a-z0-9]+(([._]|__|-+|/)[a-z0-9]+)*(:[A-Za-z0-9_][A-Za-z0-9_.-]{0,127})?(@sha256:[0-9a-f]{64})?$')
                   init:
                     description: |-
-                      Init specifies whether an init process is the container's first process, as with docker run --init. An init reaps orphaned processes,
-                      and lets a stop terminate commands that ignore signals when they are the first process. Set it to false for a command that must be
-                      the first process. Default: true if command is set, or if the image is known to start only a shell, an interpreter or sleep.
+                      Init runs an init process as the container's first process, as docker run --init does. The init process reaps orphaned processes. It
+                      also lets a stop terminate commands that ignore signals when they run as the first process. Set init to false for a command that must
+                      be the first process. Default: true if command is set, or if the image is known to start only a shell, an interpreter or sleep.
                     type: boolean
                   localhost:
                     description: 'Localhost names services whose ports are also reachable
@@ -1266,16 +1288,17 @@ spec:
                     type: array
                     x-kubernetes-list-type: set
                   mounts:
-                    description: 'Mounts lists the volumes and the folders of the
-                      clone that this container mounts. Default: none.'
+                    description: 'Mounts lists the volumes, and the folders of the
+                      cloned spec.repository, that this container mounts. Default:
+                      none.'
                     items:
-                      description: A Mount puts a volume, a part of the clone, or
-                        a folder in memory at a path.
+                      description: A Mount mounts a volume, a part of the cloned repository,
+                        or an in-memory folder at a path in a container.
                       properties:
                         followsImage:
                           description: |-
-                            FollowsImage adds the image's files at path to a subPath of a synced volume. Unmodified files are replaced or removed when the image
-                            changes them. Default false.
+                            FollowsImage copies the files that the image contains at the mount path into the mounted folder, which must be a subPath of a synced
+                            volume. Copied files that have not been modified are replaced or removed when the image changes them. Default false.
                           type: boolean
                         path:
                           description: Path in the container.
@@ -1290,13 +1313,14 @@ spec:
                           type: boolean
                         revision:
                           description: |-
-                            Revision of the mounted files. Another value restarts the container, and runs a service with once again. kubectl steading up sets
-                            it for a synced volume. Default: none.
+                            Revision identifies the version of the mounted files. Changing it restarts the container, and runs a service with once: true again.
+                            kubectl steading up sets it for a synced volume. Default: none.
                           maxLength: 32
                           type: string
                         source:
-                          description: Source is a folder or file of the clone of
-                            spec.repository, such as backend, or "." for all of it.
+                          description: Source is a folder or file in the clone of
+                            spec.repository, such as backend, or "." for the whole
+                            clone.
                           maxLength: 255
                           minLength: 1
                           type: string
@@ -1310,9 +1334,9 @@ spec:
                             like docker's tmpfs.
                           type: boolean
                         volume:
-                          description: Volume of spec.volumes. Several services may
-                            mount it. While it is empty, it is filled with the files
-                            that the image has at path.
+                          description: |-
+                            Volume names an entry of spec.volumes. Several services may mount the same volume. An empty volume is filled with the files that the
+                            image contains at the mount path.
                           maxLength: 40
                           type: string
                       required:
@@ -1348,8 +1372,9 @@ spec:
                               in a hyphen
                             rule: self.matches("^[a-z]([-a-z0-9]*[a-z0-9])?$")
                         port:
-                          description: Port is the TCP port's number. The Service
-                            exposes it under this number, and also as port 80.
+                          description: Port is the TCP port number. The port's Kubernetes
+                            Service exposes it under this number, and also as port
+                            80.
                           format: int32
                           maximum: 65535
                           minimum: 1
@@ -1365,16 +1390,16 @@ spec:
                     x-kubernetes-list-type: map
                   postStart:
                     description: |-
-                      PostStart are commands that run in order in the container, each time its own command has started. The container is ready only
-                      after them. If one fails, or they take more than ten minutes, the container is restarted. Default: none.
+                      PostStart are commands that run in order in the container, each time the container's own command has started. The container is ready
+                      only after they have succeeded. If one fails, or they take more than ten minutes, the container is restarted. Default: none.
                     items:
                       description: A LifecycleHook is a command that runs in a container
                         in addition to the container's own command.
                       properties:
                         command:
-                          description: Command with its arguments. Here and in env,
-                            $(NAME) is replaced with the container's variable NAME
-                            if that variable sets from.
+                          description: |-
+                            Command with its arguments. In command and env, $(NAME) is replaced with the container's variable NAME if that variable takes its
+                            value from a Secret or ConfigMap (with the field from).
                           items:
                             maxLength: 4096
                             type: string
@@ -1403,7 +1428,7 @@ spec:
                             rule: self.matches("^([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*)(:([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*))?$")
                         workingDir:
                           description: 'WorkingDir is the absolute path in which the
-                            command starts. Default: the container''s.'
+                            command starts. Default: the container''s working directory.'
                           maxLength: 255
                           type: string
                           x-kubernetes-validations:
@@ -1417,16 +1442,17 @@ spec:
                     x-kubernetes-list-type: atomic
                   preStop:
                     description: |-
-                      PreStop are commands that run in order in the container before it is stopped or replaced. Together they may take
-                      stopTimeoutSeconds, and the pod's grace period is doubled for them. A failure does not prevent the stop. Default: none.
+                      PreStop are commands that run in order in the container before it is stopped or replaced. Together they may take up to
+                      stopTimeoutSeconds, and the pod's grace period is doubled to allow for that. A failing command does not prevent the stop. Default:
+                      none.
                     items:
                       description: A LifecycleHook is a command that runs in a container
                         in addition to the container's own command.
                       properties:
                         command:
-                          description: Command with its arguments. Here and in env,
-                            $(NAME) is replaced with the container's variable NAME
-                            if that variable sets from.
+                          description: |-
+                            Command with its arguments. In command and env, $(NAME) is replaced with the container's variable NAME if that variable takes its
+                            value from a Secret or ConfigMap (with the field from).
                           items:
                             maxLength: 4096
                             type: string
@@ -1455,7 +1481,7 @@ spec:
                             rule: self.matches("^([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*)(:([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*))?$")
                         workingDir:
                           description: 'WorkingDir is the absolute path in which the
-                            command starts. Default: the container''s.'
+                            command starts. Default: the container''s working directory.'
                           maxLength: 255
                           type: string
                           x-kubernetes-validations:
@@ -1515,9 +1541,9 @@ spec:
                       rule: '!has(self.command) || !has(self.port) && !has(self.path)'
                   setup:
                     description: |-
-                      Setup lists commands that run in order before the runtime's own command, in its container and as its user. They start in the clone,
-                      or else in the working directory, and their output goes to the log. If one fails, the container exits and is restarted. The runtime
-                      is ready only after they have succeeded. Default: none.
+                      Setup lists commands that run in order before the runtime's own command, in its container and as its user. They start in the folder
+                      of the cloned repository, or else in the working directory. Their output goes to the container's log. If one fails, the container
+                      exits and is restarted. The runtime is ready only after all of them have succeeded. Default: none.
                     items:
                       description: A SetupStep is a command that prepares the runtime
                         or a service.
@@ -1549,9 +1575,9 @@ spec:
                           type: integer
                         when:
                           description: |-
-                            When is EachStart, Once or UnlessKept. Once is for a step whose results are in the home or a volume: it runs until it has
-                            succeeded, and again when its command changes. UnlessKept runs once for each command, image and user, unless the step writes
-                            outside the home and the volumes: it then runs at each start. Default: EachStart.
+                            When is EachStart, Once or UnlessKept. Use Once for a step whose results are stored in the home or a volume: the step runs until it
+                            has succeeded, and again when its command changes. With UnlessKept, the step runs once for each combination of command, image and
+                            user. However, an UnlessKept step that writes outside the home and the volumes runs at each start. Default: EachStart.
                           enum:
                           - EachStart
                           - Once
@@ -1595,8 +1621,8 @@ spec:
                     type: integer
                   stores:
                     description: |-
-                      Stores specify how to back up a database that runs in the runtime, like a service's stores. Its data must be on a volume in mounts.
-                      Default: the volumes are copied as they are.
+                      Stores specify how to back up a database that runs in the runtime, in the same way as the stores of an entry of spec.services. The
+                      database's data must be on a volume that is listed in mounts. Default: the volumes are copied as they are.
                     items:
                       description: 'A Store specifies how to back up a component''s
                         data: with a recipe, or with a pair of commands in the component''s
@@ -1612,8 +1638,9 @@ spec:
                           type: array
                           x-kubernetes-list-type: atomic
                         container:
-                          description: 'Container whose image, variables and user
-                            the commands get. Default: the first.'
+                          description: 'Container names the container whose image,
+                            variables and user the commands run with. Default: the
+                            first container of the pod.'
                           maxLength: 253
                           type: string
                         down:
@@ -1642,8 +1669,9 @@ spec:
                           maxProperties: 16
                           type: object
                         recipe:
-                          description: 'Recipe that ships with Steading, such as postgres
-                            or mariadb. Default: none, and dump and restore are needed.'
+                          description: 'Recipe names a built-in backup method, such
+                            as postgres or mariadb. Default: none, and the fields
+                            dump and restore are required.'
                           maxLength: 253
                           type: string
                         restore:
@@ -1656,13 +1684,15 @@ spec:
                           type: array
                           x-kubernetes-list-type: atomic
                         service:
-                          description: 'Service at which the commands reach the workload.
-                            Default: one that selects its pods.'
+                          description: |-
+                            Service names the Kubernetes Service through which the commands reach the workload. Default: a Service that selects the workload's
+                            pods.
                           maxLength: 253
                           type: string
                         volumes:
-                          description: 'Volumes of the pod whose data this store covers,
-                            so that they are not copied separately. Default: all.'
+                          description: |-
+                            Volumes names the pod's volumes whose data this store covers, so that they are not copied separately. Default: all of the pod's
+                            volumes.
                           items:
                             maxLength: 4096
                             type: string
@@ -1670,9 +1700,9 @@ spec:
                           type: array
                           x-kubernetes-list-type: atomic
                         workload:
-                          description: 'Workload is the Deployment or StatefulSet;
-                            {release} stands for the Helm release. Default: the component''s
-                            only one.'
+                          description: |-
+                            Workload names the Deployment or StatefulSet that holds the data. The placeholder {release} is replaced with the name of the Helm
+                            release. Default: the component's only workload.
                           maxLength: 253
                           type: string
                       required:
@@ -1683,7 +1713,7 @@ spec:
                     x-kubernetes-list-type: atomic
                   user:
                     description: 'User that runs the command, in docker''s format:
-                      1000, 1000:1000 or node. Default: the image''s.'
+                      1000, 1000:1000 or node. Default: the image''s user.'
                     maxLength: 65
                     type: string
                     x-kubernetes-validations:
@@ -1692,7 +1722,7 @@ spec:
                       rule: self.matches("^([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*)(:([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*))?$")
                   workingDir:
                     description: 'WorkingDir is the absolute path in which the command
-                      and shells start. Default: the image''s.'
+                      and shells start. Default: the image''s working directory.'
                     maxLength: 255
                     type: string
                     x-kubernetes-validations:
@@ -1718,9 +1748,9 @@ spec:
                   rule: '!has(self.user) || has(self.image)'
               services:
                 description: |-
-                  Services are additional containers, which reach each other by name and start in order. They run on the runtime's node and within the
-                  same size. If neither version nor runtime.image is set, the environment consists only of the services. A change must be admitted
-                  again, restarts only the affected services, and is rolled back as a whole if it fails. Default: none.
+                  Services are additional containers, which reach each other by name and start in order. They run on the runtime's node and share
+                  spec.size with the runtime. If neither spec.version nor spec.runtime.image is set, the environment consists only of the services. A
+                  change must be admitted again, restarts only the affected services, and is rolled back as a whole if it fails. Default: none.
                 items:
                   description: A Service is an additional container, like a service
                     of a compose file. It is reachable by its name on every port.
@@ -1741,7 +1771,7 @@ spec:
                       x-kubernetes-list-type: set
                     args:
                       description: 'Args are the command''s arguments. Default: the
-                        image''s, or none if command is set.'
+                        image''s arguments, or none if command is set.'
                       items:
                         maxLength: 16384
                         type: string
@@ -1750,8 +1780,9 @@ spec:
                       x-kubernetes-list-type: atomic
                     command:
                       description: |-
-                        Command replaces the image's entrypoint. Here, in args and in ready.command, $(NAME) is replaced with the variable NAME if that
-                        variable sets from in env. Everything else is passed as written. Default: the image's.
+                        Command replaces the image's entrypoint. In command, args and ready.command, $(NAME) is replaced with the variable NAME if its entry
+                        in env takes the value from a Secret or ConfigMap (with the field from). Everything else is passed as written. Default: the image's
+                        entrypoint.
                       items:
                         maxLength: 16384
                         type: string
@@ -1786,12 +1817,12 @@ spec:
                         properties:
                           restart:
                             description: |-
-                              Restart replaces this container's pod whenever the service's pod is replaced. A new pod has a new IP address, and servers such as
-                              nginx resolve a hostname only once. Default false.
+                              Restart replaces this container's pod whenever the dependency's pod is replaced. Use it for servers such as nginx that resolve a
+                              hostname only once, because the dependency's new pod has a new IP address. Default false.
                             type: boolean
                           service:
-                            description: Service by its name. The runtime is called
-                              devops.
+                            description: Service is the name of the service to wait
+                              for. Use devops for the runtime.
                             maxLength: 30
                             type: string
                           until:
@@ -1819,7 +1850,8 @@ spec:
                           processes.
                         properties:
                           from:
-                            description: From is the key that holds the value.
+                            description: From selects the Secret or ConfigMap key
+                              that contains the value.
                             properties:
                               key:
                                 description: Key in the object.
@@ -1955,8 +1987,8 @@ spec:
                               false.
                             type: boolean
                           from:
-                            description: From is the key that holds the content, which
-                              may be binary.
+                            description: From selects the Secret or ConfigMap key
+                              that contains the content, which may be binary.
                             properties:
                               key:
                                 description: Key in the object.
@@ -2006,8 +2038,9 @@ spec:
                       - path
                       x-kubernetes-list-type: map
                     hooks:
-                      description: 'Hooks are commands that run in its container around
-                        backups and restores. Default: none.'
+                      description: 'Hooks are commands that run in the service''s
+                        container before and after backups, and after restores. Default:
+                        none.'
                       properties:
                         afterBackup:
                           description: |-
@@ -2023,7 +2056,8 @@ spec:
                         afterRestore:
                           description: |-
                             AfterRestore runs once after a restore or clone, before the URLs become available. Variables such as STEADING_OLD_URL and
-                            STEADING_NEW_URL describe the source and the target. If it fails, the restore fails, and a clone does not start. Default: none.
+                            STEADING_NEW_URL describe the source and the target environment. If the command fails, the restore fails, and a cloned environment
+                            does not start. Default: none.
                           items:
                             maxLength: 4096
                             type: string
@@ -2044,8 +2078,9 @@ spec:
                           x-kubernetes-list-type: atomic
                         needs:
                           description: |-
-                            Needs names additional components and services that must be running for the hooks after a restore. The servers of stores and the
-                            services in dependsOn always run. A name that is not in the claim is rejected. Default: none.
+                            Needs names additional components and services that must be running when the hooks run after a restore. The database servers of
+                            stores and the services in dependsOn always run, and need not be listed. A name that the Environment does not define is rejected.
+                            Default: none.
                           items:
                             maxLength: 63
                             type: string
@@ -2067,9 +2102,9 @@ spec:
                         rule: '!has(self.beforeBackup) || has(self.afterBackup)'
                     hostname:
                       description: |-
-                        Hostname is the container's own hostname. For other containers to reach it by that name, also list it in aliases. Default: a
-                        service's name, or devops for a runtime with an image. The default runtime uses its pod's name, as does any runtime with a runtime
-                        chart before 0.5.0.
+                        Hostname is the container's own hostname. For other containers to reach it by that name, also list the name in aliases. Default: the
+                        service's name for a service, or devops for a runtime that sets spec.runtime.image. A runtime with the default image uses its pod's
+                        name, as does any runtime with a runtime chart before 0.5.0.
                       maxLength: 63
                       type: string
                       x-kubernetes-validations:
@@ -2109,16 +2144,17 @@ spec:
                           final B, such as 512Mi or 4Gi
                         rule: self.matches("^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$")
                     mounts:
-                      description: 'Mounts lists the volumes and the folders of the
-                        clone that this container mounts. Default: none.'
+                      description: 'Mounts lists the volumes, and the folders of the
+                        cloned spec.repository, that this container mounts. Default:
+                        none.'
                       items:
-                        description: A Mount puts a volume, a part of the clone, or
-                          a folder in memory at a path.
+                        description: A Mount mounts a volume, a part of the cloned
+                          repository, or an in-memory folder at a path in a container.
                         properties:
                           followsImage:
                             description: |-
-                              FollowsImage adds the image's files at path to a subPath of a synced volume. Unmodified files are replaced or removed when the image
-                              changes them. Default false.
+                              FollowsImage copies the files that the image contains at the mount path into the mounted folder, which must be a subPath of a synced
+                              volume. Copied files that have not been modified are replaced or removed when the image changes them. Default false.
                             type: boolean
                           path:
                             description: Path in the container.
@@ -2133,14 +2169,14 @@ spec:
                             type: boolean
                           revision:
                             description: |-
-                              Revision of the mounted files. Another value restarts the container, and runs a service with once again. kubectl steading up sets
-                              it for a synced volume. Default: none.
+                              Revision identifies the version of the mounted files. Changing it restarts the container, and runs a service with once: true again.
+                              kubectl steading up sets it for a synced volume. Default: none.
                             maxLength: 32
                             type: string
                           source:
-                            description: Source is a folder or file of the clone of
-                              spec.repository, such as backend, or "." for all of
-                              it.
+                            description: Source is a folder or file in the clone of
+                              spec.repository, such as backend, or "." for the whole
+                              clone.
                             maxLength: 255
                             minLength: 1
                             type: string
@@ -2154,9 +2190,9 @@ spec:
                               like docker's tmpfs.
                             type: boolean
                           volume:
-                            description: Volume of spec.volumes. Several services
-                              may mount it. While it is empty, it is filled with the
-                              files that the image has at path.
+                            description: |-
+                              Volume names an entry of spec.volumes. Several services may mount the same volume. An empty volume is filled with the files that the
+                              image contains at the mount path.
                             maxLength: 40
                             type: string
                         required:
@@ -2175,8 +2211,9 @@ spec:
                       - path
                       x-kubernetes-list-type: map
                     name:
-                      description: Name of the service, and its host name in the environment.
-                        A name with _ or a dot belongs in aliases.
+                      description: |-
+                        Name of the service, which is also its hostname within the environment. To use a hostname that contains an underscore or a dot, add
+                        it to aliases.
                       maxLength: 30
                       type: string
                       x-kubernetes-validations:
@@ -2188,14 +2225,14 @@ spec:
                         rule: self.matches("^[a-z]([-a-z0-9]*[a-z0-9])?$")
                     once:
                       description: |-
-                        Once runs the command to completion, once for each change of the service, such as for a migration. The command also runs when a
-                        service that it depends on has lost its data, but never in a rollback. If it fails, it is retried, and the deployment fails. Default
-                        false.
+                        Once makes the service a one-off job, such as a migration. Its command runs to completion, once for each change of the service. The
+                        command also runs when a service that it depends on has lost its data. It never runs in a rollback. If the command fails, it is
+                        retried, and the deployment fails. Default false.
                       type: boolean
                     ports:
                       description: |-
-                        Ports are the TCP ports that expose.services and localhost can reach. The first is the default. Within the environment, every port is
-                        reachable, whether or not it is listed. Default: none.
+                        Ports are the TCP ports that can be exposed with spec.expose.services, or reached through another container's localhost field. The
+                        first port is the default. Within the environment, every port is reachable, whether or not it is listed. Default: none.
                       items:
                         format: int32
                         maximum: 65535
@@ -2206,16 +2243,16 @@ spec:
                       x-kubernetes-list-type: set
                     postStart:
                       description: |-
-                        PostStart are commands that run in order in the container, each time its own command has started. The container is ready only
-                        after them. If one fails, or they take more than ten minutes, the container is restarted. Default: none.
+                        PostStart are commands that run in order in the container, each time the container's own command has started. The container is ready
+                        only after they have succeeded. If one fails, or they take more than ten minutes, the container is restarted. Default: none.
                       items:
                         description: A LifecycleHook is a command that runs in a container
                           in addition to the container's own command.
                         properties:
                           command:
-                            description: Command with its arguments. Here and in env,
-                              $(NAME) is replaced with the container's variable NAME
-                              if that variable sets from.
+                            description: |-
+                              Command with its arguments. In command and env, $(NAME) is replaced with the container's variable NAME if that variable takes its
+                              value from a Secret or ConfigMap (with the field from).
                             items:
                               maxLength: 4096
                               type: string
@@ -2244,7 +2281,8 @@ spec:
                               rule: self.matches("^([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*)(:([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*))?$")
                           workingDir:
                             description: 'WorkingDir is the absolute path in which
-                              the command starts. Default: the container''s.'
+                              the command starts. Default: the container''s working
+                              directory.'
                             maxLength: 255
                             type: string
                             x-kubernetes-validations:
@@ -2258,16 +2296,17 @@ spec:
                       x-kubernetes-list-type: atomic
                     preStop:
                       description: |-
-                        PreStop are commands that run in order in the container before it is stopped or replaced. Together they may take
-                        stopTimeoutSeconds, and the pod's grace period is doubled for them. A failure does not prevent the stop. Default: none.
+                        PreStop are commands that run in order in the container before it is stopped or replaced. Together they may take up to
+                        stopTimeoutSeconds, and the pod's grace period is doubled to allow for that. A failing command does not prevent the stop. Default:
+                        none.
                       items:
                         description: A LifecycleHook is a command that runs in a container
                           in addition to the container's own command.
                         properties:
                           command:
-                            description: Command with its arguments. Here and in env,
-                              $(NAME) is replaced with the container's variable NAME
-                              if that variable sets from.
+                            description: |-
+                              Command with its arguments. In command and env, $(NAME) is replaced with the container's variable NAME if that variable takes its
+                              value from a Secret or ConfigMap (with the field from).
                             items:
                               maxLength: 4096
                               type: string
@@ -2296,7 +2335,8 @@ spec:
                               rule: self.matches("^([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*)(:([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*))?$")
                           workingDir:
                             description: 'WorkingDir is the absolute path in which
-                              the command starts. Default: the container''s.'
+                              the command starts. Default: the container''s working
+                              directory.'
                             maxLength: 255
                             type: string
                             x-kubernetes-validations:
@@ -2356,18 +2396,18 @@ spec:
                         rule: '!has(self.command) || !has(self.port) && !has(self.path)'
                     restart:
                       description: |-
-                        Restart is Always or OnFailure, for a service without once. With OnFailure, a command that exits with 0 by itself has completed, and
-                        runs again only in the cases in which a service with once would. Unlike with once, nothing waits for its completion. OnFailure
-                        requires an init. Default: Always.
+                        Restart is Always or OnFailure. It applies only to a service that does not set once. With OnFailure, a command that exits with 0 by
+                        itself counts as completed, and runs again only when a service with once: true would. Unlike with once: true, nothing waits for the
+                        command to complete. OnFailure requires an init process (see init). Default: Always.
                       enum:
                       - Always
                       - OnFailure
                       type: string
                     retries:
                       description: |-
-                        Retries is how many times a command with once or restart: OnFailure is restarted after a failure. After that, the service is Failed
-                        until it gets a new pod, such as after a change, a restart or a stop. A container that is killed for exceeding its memory limit is
-                        always restarted. Default: no limit.
+                        Retries is how many times a failed command is restarted, for a service with once: true or restart: OnFailure. After that, the service
+                        is Failed until it gets a new pod, such as after a change, a restart or a stop. A container that is killed for exceeding its memory
+                        limit is always restarted. Default: no limit.
                       format: int32
                       maximum: 1000
                       minimum: 0
@@ -2408,9 +2448,9 @@ spec:
                             type: integer
                           when:
                             description: |-
-                              When is EachStart, Once or UnlessKept. Once is for a step whose results are in the home or a volume: it runs until it has
-                              succeeded, and again when its command changes. UnlessKept runs once for each command, image and user, unless the step writes
-                              outside the home and the volumes: it then runs at each start. Default: EachStart.
+                              When is EachStart, Once or UnlessKept. Use Once for a step whose results are stored in the home or a volume: the step runs until it
+                              has succeeded, and again when its command changes. With UnlessKept, the step runs once for each combination of command, image and
+                              user. However, an UnlessKept step that writes outside the home and the volumes runs at each start. Default: EachStart.
                             enum:
                             - EachStart
                             - Once
@@ -2427,8 +2467,8 @@ spec:
                       x-kubernetes-list-type: map
                     share:
                       description: |-
-                        Share is the service's relative part of the size, unless it sets cpu and memory: Small for a proxy, Medium, or Large for a database.
-                        status.services shows the resulting amounts. Default: Large if stores is set, or else Medium.
+                        Share is the service's relative part of spec.size, unless the service sets cpu and memory: Small for a proxy, Medium, or Large for a
+                        database. status.services shows the resulting amounts. Default: Large if stores is set, or else Medium.
                       enum:
                       - Small
                       - Medium
@@ -2454,9 +2494,9 @@ spec:
                       type: integer
                     stores:
                       description: |-
-                        Stores specify how to back up the service's databases, such as [{name: db, recipe: postgres}]. Their data must be on a volume in
-                        mounts. If the service mounts several volumes, list those that the dump replaces in the store's volumes. Omit workload, container and
-                        service. Default: the service's volumes are copied as they are.
+                        Stores specify how to back up the service's databases, such as [{name: db, recipe: postgres}]. The data must be on a volume that is
+                        listed in mounts. If the service mounts several volumes, set the store's field volumes to those that the dump replaces. Omit the
+                        store's fields workload, container and service. Default: the service's volumes are copied as they are.
                       items:
                         description: 'A Store specifies how to back up a component''s
                           data: with a recipe, or with a pair of commands in the component''s
@@ -2472,8 +2512,9 @@ spec:
                             type: array
                             x-kubernetes-list-type: atomic
                           container:
-                            description: 'Container whose image, variables and user
-                              the commands get. Default: the first.'
+                            description: 'Container names the container whose image,
+                              variables and user the commands run with. Default: the
+                              first container of the pod.'
                             maxLength: 253
                             type: string
                           down:
@@ -2502,9 +2543,9 @@ spec:
                             maxProperties: 16
                             type: object
                           recipe:
-                            description: 'Recipe that ships with Steading, such as
-                              postgres or mariadb. Default: none, and dump and restore
-                              are needed.'
+                            description: 'Recipe names a built-in backup method, such
+                              as postgres or mariadb. Default: none, and the fields
+                              dump and restore are required.'
                             maxLength: 253
                             type: string
                           restore:
@@ -2517,14 +2558,15 @@ spec:
                             type: array
                             x-kubernetes-list-type: atomic
                           service:
-                            description: 'Service at which the commands reach the
-                              workload. Default: one that selects its pods.'
+                            description: |-
+                              Service names the Kubernetes Service through which the commands reach the workload. Default: a Service that selects the workload's
+                              pods.
                             maxLength: 253
                             type: string
                           volumes:
-                            description: 'Volumes of the pod whose data this store
-                              covers, so that they are not copied separately. Default:
-                              all.'
+                            description: |-
+                              Volumes names the pod's volumes whose data this store covers, so that they are not copied separately. Default: all of the pod's
+                              volumes.
                             items:
                               maxLength: 4096
                               type: string
@@ -2532,9 +2574,9 @@ spec:
                             type: array
                             x-kubernetes-list-type: atomic
                           workload:
-                            description: 'Workload is the Deployment or StatefulSet;
-                              {release} stands for the Helm release. Default: the
-                              component''s only one.'
+                            description: |-
+                              Workload names the Deployment or StatefulSet that holds the data. The placeholder {release} is replaced with the name of the Helm
+                              release. Default: the component's only workload.
                             maxLength: 253
                             type: string
                         required:
@@ -2550,9 +2592,9 @@ spec:
                       type: boolean
                     unsetEnv:
                       description: |-
-                        UnsetEnv names variables of the image, or of envFrom, that are removed for the service's command, its ready check, postStart, preStop
-                        and kubectl steading exec. They are not removed for the command if command is not set and the platform cannot read the image.
-                        Default: none.
+                        UnsetEnv names variables from the image or from envFrom to remove. They are removed for the service's command, its ready check,
+                        postStart, preStop and kubectl steading exec. As an exception, the command still gets them if the field command is not set and the
+                        platform cannot read the image. Default: none.
                       items:
                         maxLength: 128
                         type: string
@@ -2565,15 +2607,15 @@ spec:
                       x-kubernetes-list-type: set
                     update:
                       description: |-
-                        Update automatically updates the service to newer images, and rolls back an image that fails. The claim is not modified;
-                        status.updates shows what runs. The digest is pinned, so adding update restarts the service once. Removing update, or naming another
-                        image, deploys the image in the claim, even if it is older. Default: no updates.
+                        Update automatically updates the service to newer images, and rolls back an image that fails. Updates do not modify the spec;
+                        status.updates shows the image that is running. The image's digest is pinned, so adding this field restarts the service once.
+                        Removing the field, or naming another image, deploys the image in the spec, even if that image is older. Default: no updates.
                       properties:
                         range:
                           description: |-
                             Range of the versions that may be installed, such as 1.4.x, ^1.4 or ">=1.4 <3". An image's tag keeps its format: 16.2-alpine is
-                            updated to 16.3-alpine. For runtime.image or a service, a new image under the same tag is also an update. Default: only new images
-                            under the same tag.
+                            updated to 16.3-alpine. For spec.runtime.image or a service, a new image under the same tag is also an update. Default: only new
+                            images under the same tag.
                           maxLength: 128
                           type: string
                           x-kubernetes-validations:
@@ -2591,8 +2633,9 @@ spec:
                           - OnRequest
                           type: string
                         window:
-                          description: 'Window in which an update may begin. A stopped
-                            environment is not started for it. Default: none.'
+                          description: 'Window is the recurring time window in which
+                            an update may begin. A stopped environment is not started
+                            for an update. Default: none.'
                           properties:
                             durationSeconds:
                               description: DurationSeconds of the window, from a minute
@@ -2628,7 +2671,7 @@ spec:
                           'InWindow')
                     user:
                       description: 'User that runs the command, in docker''s format:
-                        1000, 1000:1000 or postgres. Default: the image''s.'
+                        1000, 1000:1000 or postgres. Default: the image''s user.'
                       maxLength: 65
                       type: string
                       x-kubernetes-validations:
@@ -2637,7 +2680,7 @@ spec:
                         rule: self.matches("^([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*)(:([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*))?$")
                     workingDir:
                       description: 'WorkingDir is the absolute path in which the command
-                        starts. Default: the image''s.'
+                        starts. Default: the image''s working directory.'
                       maxLength: 255
                       type: string
                       x-kubernetes-validations:
@@ -2665,8 +2708,8 @@ spec:
                 x-kubernetes-list-type: map
               sharedWith:
                 description: |-
-                  SharedWith gives more of the Tenant's members and viewers access to the environment. It has no effect for anyone else. A change
-                  restarts nothing. Default: none.
+                  SharedWith gives additional members and viewers of the Tenant access to the environment. It has no effect for users who are neither
+                  members nor viewers. A change restarts nothing. Default: none.
                 items:
                   description: A Colleague is a user or a group with whom an environment
                     is shared.
@@ -2680,10 +2723,10 @@ spec:
                     may:
                       default: Open
                       description: |-
-                        May is Open, Copy, Work or Logs. Open: the colleague can sign in to the environment's URLs. Copy: members can also read the backups
-                        that are taken from then on. Work: members can also enter and change the environment, and can therefore read the Secrets that it
-                        references. Logs: members can read the logs of its containers, and get no other permission, not even Open. Default Open. A change
-                        applies to new connections.
+                        May is the permission that the user or group gets: Open, Copy, Work or Logs. Open allows signing in to the environment's URLs. Copy
+                        also allows members to read the backups that are taken from then on. Work also allows members to enter and change the environment,
+                        and therefore to read the Secrets that it references. Logs allows members to read the containers' logs and nothing else; it does not
+                        include Open. Default Open. A change applies to new connections.
                       enum:
                       - Open
                       - Copy
@@ -2708,9 +2751,9 @@ spec:
                 x-kubernetes-list-type: map
               size:
                 description: |-
-                  Size is the amount of resources that the environment may use, at most the tenant's quota.perEnvironment. Default:
-                  quota.perEnvironment, but no more than the limit of the environment's person. A change must be admitted again; if it is rejected, the
-                  old size stays.
+                  Size is the CPU, memory and storage that the environment may use, at most spec.quota.perEnvironment of the Tenant. Default: the
+                  Tenant's spec.quota.perEnvironment, but no more than the limit of the user in spec.person. A change must be admitted again; if it is
+                  rejected, the environment keeps its previous size.
                 properties:
                   cpu:
                     allOf:
@@ -2784,8 +2827,8 @@ spec:
               stopAfterIdle:
                 description: |-
                   StopAfterIdle stops the environment after this long without a shell, a connection or other activity, such as 2h. The environment
-                  starts again at the beginning of its next hours, after a change to its workloads, or through the annotation steading.dev/awake-until.
-                  Default: the tenant's default, or else never.
+                  starts again at the beginning of its next window in hours, after a change to its workloads, or when the annotation
+                  steading.dev/awake-until is set. Default: the tenant's default, or else never.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
@@ -2794,8 +2837,9 @@ spec:
                   rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
               type:
                 description: |-
-                  Type is runtime, remote-agent or local-agent. The platform deploys runtime only. The other two are records of
-                  environments that run elsewhere, and stay Registered. It cannot be changed.
+                  Type is runtime, remote-agent or local-agent. The platform deploys only environments of type runtime. An environment of type
+                  remote-agent or local-agent is a record of an environment that runs elsewhere, and stays in the phase Registered. The type cannot be
+                  changed.
                 enum:
                 - runtime
                 - remote-agent
@@ -2807,15 +2851,16 @@ spec:
                   rule: self == oldSelf
               update:
                 description: |-
-                  Update automatically updates the runtime to newer images, and rolls back an image that fails. The claim is not modified;
-                  status.updates shows what runs. With runtime.image the digest is pinned, so adding update restarts the runtime once. Removing update,
-                  or naming another image or version, deploys the image in the claim, even if it is older. Default: no updates.
+                  Update automatically updates the runtime to newer images, and rolls back an image that fails. Updates do not modify the spec;
+                  status.updates shows the image that is running. If spec.runtime.image is set, its digest is pinned, so adding spec.update restarts
+                  the runtime once. Removing spec.update, or naming another image or version, deploys the image in the spec, even if that image is
+                  older. Default: no updates.
                 properties:
                   range:
                     description: |-
                       Range of the versions that may be installed, such as 1.4.x, ^1.4 or ">=1.4 <3". An image's tag keeps its format: 16.2-alpine is
-                      updated to 16.3-alpine. For runtime.image or a service, a new image under the same tag is also an update. Default: only new images
-                      under the same tag.
+                      updated to 16.3-alpine. For spec.runtime.image or a service, a new image under the same tag is also an update. Default: only new
+                      images under the same tag.
                     maxLength: 128
                     type: string
                     x-kubernetes-validations:
@@ -2833,8 +2878,9 @@ spec:
                     - OnRequest
                     type: string
                   window:
-                    description: 'Window in which an update may begin. A stopped environment
-                      is not started for it. Default: none.'
+                    description: 'Window is the recurring time window in which an
+                      update may begin. A stopped environment is not started for an
+                      update. Default: none.'
                     properties:
                       durationSeconds:
                         description: DurationSeconds of the window, from a minute
@@ -2869,8 +2915,9 @@ spec:
               version:
                 description: |-
                   Version is the tag of the runtime image. Default: none, and the environment stays Registered. A new version must be admitted again.
-                  It is then rolled out, and rolled back if it fails. Removing the version leaves the running deployment unchanged. With runtime.image,
-                  it does not select an image: it only names the deployment in the status, and defaults to the image's tag.
+                  It is then rolled out, and rolled back if it fails. Removing the version leaves the running deployment unchanged. If
+                  spec.runtime.image is set, the version does not select an image: it only names the deployment in the status, and defaults to the
+                  image's tag.
                 maxLength: 128
                 type: string
                 x-kubernetes-validations:
@@ -2978,8 +3025,8 @@ spec:
             properties:
               access:
                 description: |-
-                  Access specifies who may open the URLs, with the tenant's default and limit applied. With routes, it is the narrowest access, and
-                  addresses shows the access of each host. Absent if the URLs are public.
+                  Access specifies who may open the URLs, with the tenant's default and limit applied. If spec.expose.routes is set, this is the
+                  narrowest access of any route, and status.addresses shows the access of each host. Absent if the URLs are public.
                 enum:
                 - Owners
                 - Team
@@ -3027,7 +3074,8 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               caps:
-                description: Caps are the size that was granted, enforced by a ResourceQuota.
+                description: Caps are the CPU, memory and storage that admission granted.
+                  A ResourceQuota enforces them.
                 properties:
                   cpu:
                     anyOf:
@@ -3059,8 +3107,8 @@ spec:
                 - storage
                 type: object
               class:
-                description: 'Class that was granted. Absent: the environment has
-                  none.'
+                description: Class that was granted. Absent if the environment has
+                  no class.
                 type: string
               components:
                 description: Components as they are deployed, in the order of the
@@ -3131,8 +3179,9 @@ spec:
                   such as GPUs.
                 type: object
               fullStarts:
-                description: FullStarts are the containers that cannot start quickly
-                  after a stop, as seen when they last ran.
+                description: |-
+                  FullStarts lists the containers that cannot start quickly after a stop, because they have to run their init containers at every
+                  start. It reflects the containers' last run.
                 items:
                   description: A FullStart names a container that runs its init containers
                     at every start, which takes a few seconds.
@@ -3182,8 +3231,8 @@ spec:
                 type: object
               keepDeleted:
                 description: |-
-                  KeepDeleted is how long the final backup, which is taken when the claim is deleted, is retained. If it is absent, no final backup is
-                  taken.
+                  KeepDeleted is the retention period of the final backup that is taken when the Environment is deleted. If it is absent, no final
+                  backup is taken.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
@@ -3208,8 +3257,8 @@ spec:
                 x-kubernetes-list-type: atomic
               keptVolumes:
                 description: |-
-                  KeptVolumes are the volumes that are retained from removed components, or that were removed from spec.volumes. They count toward the
-                  storage of the size until they are purged.
+                  KeptVolumes are the volumes that are retained from removed components, or that were removed from spec.volumes. They count toward
+                  spec.size.storage until they are purged.
                 items:
                   description: A KeptVolume is a volume claim that is retained from
                     a removed component, or that was removed from spec.volumes.
@@ -3250,14 +3299,14 @@ spec:
                   of its context.
                 type: string
               pausedBy:
-                description: PausedBy is the backup or restore for which the condition
-                  Paused is true.
+                description: PausedBy names the backup or restore that has paused
+                  the environment. It is set while the condition Paused is true.
                 properties:
                   kind:
                     description: Kind is TenantExport, TenantRestore or Origin.
                     type: string
                   name:
-                    description: Name of that object.
+                    description: Name of the TenantExport, TenantRestore or Origin.
                     type: string
                 required:
                 - kind
@@ -3278,16 +3327,16 @@ spec:
                 - DeletionBlocked
                 type: string
               plan:
-                description: Plan lists, while state is Planned, the actions that
-                  would be taken, in order.
+                description: Plan lists the actions that would be taken, in order.
+                  It is set while spec.state is Planned.
                 items:
                   type: string
                 type: array
                 x-kubernetes-list-type: atomic
               planVerdict:
                 description: |-
-                  PlanVerdict reports, while state is Planned, whether the environment would be admitted. Tools should read it instead of the plan's
-                  text.
+                  PlanVerdict reports whether the environment would be admitted. It is set while spec.state is Planned. Tools should read this field
+                  instead of parsing status.plan.
                 properties:
                   addresses:
                     additionalProperties:
@@ -3339,8 +3388,8 @@ spec:
                 type: string
               restart:
                 description: |-
-                  Restart is the value of the annotation steading.dev/restart for which the environment was last stopped, up to 64 characters.
-                  While the annotation has another value, the environment stops. It then starts again.
+                  Restart is the last value of the annotation steading.dev/restart for which the environment was stopped, truncated to 64 characters.
+                  When the annotation differs from this value, the environment is stopped and then started again.
                 type: string
               rollback:
                 description: Rollback explains why the last change of the runtime
@@ -3373,8 +3422,9 @@ spec:
                       and how to start it.
                     type: string
                   problem:
-                    description: Problem describes which part of the schedule is invalid.
-                      Hours and idleness then do not stop the environment.
+                    description: |-
+                      Problem describes which part of the schedule is invalid. While there is a problem, neither spec.hours nor spec.stopAfterIdle stops
+                      the environment.
                     type: string
                   since:
                     description: Since is when the state began.
@@ -3409,8 +3459,8 @@ spec:
                 - state
                 type: object
               services:
-                description: Services in the order of the spec, each with its part
-                  of the size.
+                description: Services lists the state of each service and its part
+                  of spec.size, in the order of spec.services.
                 items:
                   description: ServiceStatus is the observed state of a service.
                   properties:
@@ -3418,16 +3468,16 @@ spec:
                       anyOf:
                       - type: integer
                       - type: string
-                      description: CPU is the service's part of the size. Absent until
-                        the service is admitted.
+                      description: CPU is the CPU limit that the service was granted
+                        from spec.size. Absent until the service is admitted.
                       pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                       x-kubernetes-int-or-string: true
                     memory:
                       anyOf:
                       - type: integer
                       - type: string
-                      description: Memory is the service's part of the size. Absent
-                        until the service is admitted.
+                      description: Memory is the memory limit that the service was
+                        granted from spec.size. Absent until the service is admitted.
                       pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                       x-kubernetes-int-or-string: true
                     message:
@@ -3457,8 +3507,9 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               share:
-                description: 'Share is the part of caps that the runtime has: its
-                  container''s limits, and its home. Absent without spec.runtime.'
+                description: 'Share is the runtime''s part of status.caps: its container''s
+                  limits, and the size of its home. Absent if spec.runtime is not
+                  set.'
                 properties:
                   cpu:
                     anyOf:
@@ -3519,8 +3570,8 @@ spec:
                 x-kubernetes-list-type: atomic
               stale:
                 description: |-
-                  Stale is true while the message reports that the environment's cluster cannot be read. The rest of the status shows the last observed
-                  state.
+                  Stale is true while status.message reports that the environment's cluster cannot be read. The rest of the status then shows the last
+                  observed state.
                 type: boolean
               unlistedImages:
                 description: |-
@@ -3531,12 +3582,14 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               updates:
-                description: Updates lists the version and digest of each part that
-                  has an update policy, and the available updates.
+                description: |-
+                  Updates lists the running version and digest, and the available updates, of the runtime and of each service and component that has an
+                  update policy.
                 properties:
                   parts:
-                    description: Parts are the components and the services that have
-                      update, and then the runtime if spec.update is set.
+                    description: Parts lists the components and the services that
+                      have an update policy, followed by the runtime if spec.update
+                      is set.
                     items:
                       description: A PartUpdate is the update status of the runtime,
                         one service or one component.
@@ -3558,11 +3611,11 @@ spec:
                           type: object
                         claimed:
                           description: Claimed is the image or the version in the
-                            claim from which the updates began.
+                            spec, from which the updates began.
                           type: string
                         component:
-                          description: Component by name. Absent for the runtime and
-                            for a service.
+                          description: Component is the name of the component. Absent
+                            for the runtime and for a service.
                           type: string
                         digest:
                           description: Digest of the manifest. Absent while it is
@@ -3573,8 +3626,8 @@ spec:
                             for, what it is doing, or why it failed.
                           type: string
                         service:
-                          description: Service by name. Absent for the runtime and
-                            for a component.
+                          description: Service is the name of the service. Absent
+                            for the runtime and for a component.
                           type: string
                         state:
                           description: State is Current, Available, Updating, Failed,

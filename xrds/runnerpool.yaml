@@ -65,28 +65,30 @@ spec:
               assignment:
                 default: Any
                 description: |-
-                  Assignment specifies which job a runner takes. Any: the oldest job, which the server assigns. If another pool's runner takes a job
-                  first, the next poll compensates. Targeted: only the job that the runner was created for, while spare runners take any job. Targeted
-                  requires Forgejo. Default Any. A change replaces existing runners. A runner with a job finishes it first.
+                  Assignment specifies which job a runner takes: Any or Targeted. With Any, the server assigns the oldest job to the runner. If another
+                  pool's runner takes a job first, the next poll compensates. With Targeted, a runner takes only the job that it was created for, but
+                  spare runners take any job. Targeted requires Forgejo. Default Any. A change replaces existing runners. A runner with a job finishes
+                  it first.
                 enum:
                 - Any
                 - Targeted
                 type: string
               engine:
                 description: |-
-                  Engine runs each job in a container on a machine without Kubernetes. A pool has one of pod, vm and engine. A change
+                  Engine runs each job in a container on a machine without Kubernetes. Set exactly one of spec.pod, spec.vm and spec.engine. A change
                   replaces existing runners. A runner with a job finishes it first.
                 properties:
                   env:
                     description: 'Env is added to the image''s variables. Do not put
                       secrets here. Default: none.'
                     items:
-                      description: A Variable of a runtime's or a runner's processes.
+                      description: A Variable is an environment variable of a runtime
+                        or a CI runner.
                       properties:
                         from:
                           description: |-
-                            From is the key that contains the value. It is allowed only in spec.runtime. A change of the data restarts the runtime once it is no
-                            longer in use.
+                            From selects the Secret or ConfigMap key that contains the value. It is allowed only in spec.runtime. A change of the data restarts
+                            the runtime once the runtime is no longer in use.
                           properties:
                             key:
                               description: Key in the object.
@@ -149,9 +151,9 @@ spec:
                         could read it; give jobs their secrets in the forge
                       rule: self.all(v, !has(v.from))
                   group:
-                    description: Group is the EngineGroup whose nodes run the jobs.
-                      An operator must list the pool's jobNamespace in the group's
-                      openTo.
+                    description: |-
+                      Group is the EngineGroup whose nodes run the jobs. An operator must list the pool's spec.jobNamespace in spec.forProvider.openTo of
+                      the EngineGroup.
                     maxLength: 253
                     type: string
                     x-kubernetes-validations:
@@ -170,8 +172,9 @@ spec:
                         without docker://, https:// or spaces
                       rule: '!self.matches(''://|[[:space:]]'')'
                   pullSecretRef:
-                    description: 'PullSecretRef names a Secret of type kubernetes.io/dockerconfigjson
-                      in the jobNamespace, for both images. Default: none.'
+                    description: |-
+                      PullSecretRef names a Secret of type kubernetes.io/dockerconfigjson in spec.jobNamespace. It is used to pull both image and
+                      runnerImage. Default: none.
                     properties:
                       name:
                         description: Name of the Secret.
@@ -251,8 +254,9 @@ spec:
                 type: object
               failedJobsHistoryLimit:
                 default: 1
-                description: FailedJobsHistoryLimit is how many failed runners are
-                  kept in the same way. Default 1.
+                description: |-
+                  FailedJobsHistoryLimit is how many of the most recently failed runners are kept, each with its Job, VirtualMachine or Workload and
+                  its logs. Default 1.
                 format: int32
                 maximum: 100
                 minimum: 0
@@ -260,16 +264,17 @@ spec:
               fairness:
                 default: None
                 description: |-
-                  Fairness specifies which jobs have priority when there are more than maxRunners. None: the oldest jobs. Owner: the jobs of the user
-                  or organization with the fewest runners, which requires assignment Targeted. Default None. A change stops no runner.
+                  Fairness specifies which jobs get a runner first when there are more jobs than spec.maxRunners: None or Owner. With None, the oldest
+                  jobs go first. With Owner, the jobs of the user or organization with the fewest runners go first. Owner requires spec.assignment
+                  Targeted. Default None. A change stops no runner.
                 enum:
                 - None
                 - Owner
                 type: string
               forgejo:
                 description: |-
-                  Forgejo is the server whose jobs are served, with the scope and the token for it. It needs Forgejo 15 or newer. A pool has
-                  one of forgejo and gitea. A change replaces existing runners. A runner with a job finishes it first.
+                  Forgejo specifies the Forgejo server whose jobs are served, with the scope and the token. It requires Forgejo 15 or newer. Set
+                  exactly one of spec.forgejo and spec.gitea. A change replaces existing runners. A runner with a job finishes it first.
                 properties:
                   caBundle:
                     description: |-
@@ -301,8 +306,8 @@ spec:
                           rule: self.matches('^[0-9a-zA-Z]([-._]?[0-9a-zA-Z])*$')
                       repository:
                         description: |-
-                          Repository serves the jobs of one repository, named as owner/name. It needs the token of its owner, or of an owner of
-                          its organization, with scope write:repository.
+                          Repository serves the jobs of one repository, named as owner/name. The token must belong to the repository's owner, or to an owner of
+                          its organization, and needs the scope write:repository.
                         maxLength: 141
                         type: string
                         x-kubernetes-validations:
@@ -312,7 +317,7 @@ spec:
                             && !self.endsWith('.git')
                       user:
                         description: User serves the jobs of all repositories of the
-                          user whose token it is. It needs scope write:user.
+                          user who owns the token. The token needs the scope write:user.
                         type: object
                     type: object
                     x-kubernetes-validations:
@@ -369,8 +374,8 @@ spec:
                 type: object
               gitea:
                 description: |-
-                  Gitea is the equivalent of forgejo for a server with Gitea 1.25 or newer. A change replaces existing runners. A runner with a job
-                  finishes it first.
+                  Gitea is the equivalent of spec.forgejo for a server with Gitea 1.25 or newer. A change replaces existing runners. A runner with a
+                  job finishes it first.
                 properties:
                   caBundle:
                     description: |-
@@ -402,8 +407,8 @@ spec:
                           rule: self.matches('^[0-9a-zA-Z]([-._]?[0-9a-zA-Z])*$')
                       repository:
                         description: |-
-                          Repository serves the jobs of one repository, named as owner/name. It needs the token of its owner, or of an owner of
-                          its organization, with scope write:repository.
+                          Repository serves the jobs of one repository, named as owner/name. The token must belong to the repository's owner, or to an owner of
+                          its organization, and needs the scope write:repository.
                         maxLength: 141
                         type: string
                         x-kubernetes-validations:
@@ -413,7 +418,7 @@ spec:
                             && !self.endsWith('.git')
                       user:
                         description: User serves the jobs of all repositories of the
-                          user whose token it is. It needs scope write:user.
+                          user who owns the token. The token needs the scope write:user.
                         type: object
                     type: object
                     x-kubernetes-validations:
@@ -480,14 +485,15 @@ spec:
                 type: integer
               images:
                 description: |-
-                  Images run the jobs of some labels in containers, which a job's services need. They require pod.docker, or a vm whose guest runs
-                  docker. Default: none. A change replaces existing runners. A runner with a job finishes it first.
+                  Images maps labels to the container images that their jobs run in. A job that defines service containers needs such an image. The
+                  field requires spec.pod.docker, or a spec.vm whose guest runs docker. Default: none. A change replaces existing runners. A runner
+                  with a job finishes it first.
                 items:
                   description: A LabelImage runs the jobs of a label in a container.
                   properties:
                     image:
-                      description: Image that the steps run in, unless the job names
-                        its own under container.
+                      description: Image that the job's steps run in, unless the workflow
+                        specifies an image in the job's container key.
                       maxLength: 512
                       minLength: 1
                       type: string
@@ -523,19 +529,19 @@ spec:
               jobTimeoutSeconds:
                 default: 11400
                 description: |-
-                  JobTimeoutSeconds is how long a runner may work on its job, counted from when it was first observed with the job. It is also how long
-                  a runner may exist without a job, counted from the creation of its record. It terminates runners that hang; the server itself
-                  terminates a job after its ENDLESS_TASK_TIMEOUT, by default three hours. Default 11400, which is three hours and ten minutes. A
-                  change replaces existing runners. A runner with a job finishes it first.
+                  JobTimeoutSeconds is how long a runner may work on its job, counted from when the runner was first observed with the job. It is also
+                  how long a runner may exist without a job, counted from the creation of its RunnerInstance. The timeout terminates runners that hang.
+                  The Forgejo or Gitea server itself terminates a job after its ENDLESS_TASK_TIMEOUT, by default three hours. Default 11400, which is
+                  three hours and ten minutes. A change replaces existing runners. A runner with a job finishes it first.
                 format: int32
                 maximum: 604800
                 minimum: 60
                 type: integer
               labels:
                 description: |-
-                  Labels that the pool serves. The pool serves a job if all of the job's runs-on labels are among them. They are names only; a job runs
-                  directly on the runner (":host") unless its label is in images. A change replaces existing runners. A runner with a job finishes it
-                  first.
+                  Labels that the pool serves. The pool serves a job if this list contains all of the job's runs-on labels. Write only the labels'
+                  names. A job runs directly on the runner (":host") unless its label is listed in spec.images. A change replaces existing runners. A
+                  runner with a job finishes it first.
                 items:
                   maxLength: 128
                   minLength: 1
@@ -562,20 +568,20 @@ spec:
                 default: 0
                 description: |-
                   MinRunners is the number of spare runners that are kept ready, in addition to those that the queue needs. Default 0. Lowering it
-                  stops no runner immediately; idleTimeoutSeconds limits how long spare runners stay.
+                  stops no runner immediately; spec.idleTimeoutSeconds limits how long spare runners remain.
                 format: int32
                 maximum: 1000
                 minimum: 0
                 type: integer
               pod:
-                description: Pod runs each job in a pod. A pool has one of pod, vm
-                  and engine.
+                description: Pod runs each job in a pod. Set exactly one of spec.pod,
+                  spec.vm and spec.engine.
                 properties:
                   cache:
                     description: |-
                       Cache gives the pool a server for actions/cache, in the job namespace. Every job of the pool, including a pull request's job, can
-                      read and write the entries of all the pool's repositories. Default: none, and each cache is deleted with its job. A change replaces
-                      existing runners. A runner with a job finishes it first.
+                      read and write the cache entries of all the pool's repositories. Default: none, and each job's cache is deleted with the job. A
+                      change replaces existing runners. A runner with a job finishes it first.
                     properties:
                       size:
                         allOf:
@@ -778,8 +784,8 @@ spec:
               successfulJobsHistoryLimit:
                 default: 3
                 description: |-
-                  SuccessfulJobsHistoryLimit is how many completed runners are kept, newest first, each with its Job, VirtualMachine
-                  or Workload and so with its logs. Default 3. Lowering it deletes the older ones.
+                  SuccessfulJobsHistoryLimit is how many of the most recently completed runners are kept. Each is kept with its Job, VirtualMachine or
+                  Workload, so its logs remain available. Default 3. Lowering it deletes the older runners.
                 format: int32
                 maximum: 100
                 minimum: 0
@@ -789,8 +795,8 @@ spec:
                   without a job, until it is false again. Default false.
                 type: boolean
               vm:
-                description: VM runs each job in a KubeVirt virtual machine. A pool
-                  has one of pod, vm and engine.
+                description: VM runs each job in a KubeVirt virtual machine. Set exactly
+                  one of spec.pod, spec.vm and spec.engine.
                 properties:
                   credentialsDisk:
                     default: forgejo-runner
@@ -859,8 +865,8 @@ spec:
                 type: integer
               consecutiveFailures:
                 description: |-
-                  ConsecutiveFailures is the number of failed attempts since a runner last completed a job. Runners that were created together, or
-                  before the first of them was known to have failed, count as one attempt. Each attempt doubles the delay before the next runners are
+                  ConsecutiveFailures is the number of failed attempts since a runner last completed a job. Runners count as one attempt if they were
+                  created together, or before the first of them was known to have failed. Each failed attempt doubles the delay before new runners are
                   created, from 2 poll intervals up to 32.
                 format: int32
                 type: integer
@@ -898,7 +904,8 @@ spec:
                   waiting job is waiting for. Absent if there is no problem.
                 type: string
               minimum:
-                description: Minimum is the minRunners that applies now, by the schedule.
+                description: Minimum is the minRunners value that currently applies,
+                  taking spec.schedule into account.
                 format: int32
                 type: integer
               nextTryTime:
@@ -934,8 +941,9 @@ spec:
                       description: Message is a human-readable explanation.
                       type: string
                     name:
-                      description: Name of the runner, its Job, VirtualMachine or
-                        Workload in the job namespace, and its registration.
+                      description: Name of the runner. Its Job, VirtualMachine or
+                        Workload in the job namespace, and its registration, have
+                        the same name.
                       type: string
                     reason:
                       description: Reason why the runner finished, such as RunnerConsumed

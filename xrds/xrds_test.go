@@ -93,7 +93,7 @@ func TestTheAPIServerTakesEveryDefinition(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, err := range extvalidation.ValidateCustomResourceDefinition(context.Background(), internal) {
-			if !strings.Contains(err.Field, "status.storedVersions") { // The API server fills it in.
+			if !strings.Contains(err.Field, "status.storedVersions") { // The API server sets this field.
 				t.Errorf("%s: %v", kind, err)
 			}
 		}
@@ -112,7 +112,7 @@ func TestEveryFieldIsExplained(t *testing.T) {
 	}
 }
 
-// crossplanes lists the fields that Crossplane adds, whose descriptions are up to Crossplane.
+// crossplanes lists the fields that Crossplane adds. Crossplane provides their descriptions.
 var crossplanes = map[string]bool{
 	"conditions": true, "connectionDetails": true, "claimConditionTypes": true, "resourceRef": true, "compositionRef": true, "compositionSelector": true,
 	"compositionRevisionRef": true, "compositionRevisionSelector": true, "compositionUpdatePolicy": true, "compositeDeletePolicy": true,
@@ -301,7 +301,7 @@ func TestBadClaimsAreNamed(t *testing.T) {
 		"IngressAddressIsNoIP":    {"Context", context1("https://203.0.113.7:6443", `{age: y}`, `, zone: a.example, ingress: {addresses: ["203.0.113.700"], className: x}`), "", "addresses are IP addresses"},
 		"PoolOfNoKind":            {"RunnerPool", pool("", ""), "", "exactly one of pod, vm and engine"},
 		"PoolOfTwoKinds":          {"RunnerPool", pool("", `pod: {template: {spec: {}}}, vm: {template: {spec: {}}}`), "", "exactly one of pod, vm and engine"},
-		"EmptyTemplate":           {"RunnerPool", pool("", `pod: {template: {}}`), "", "spec.pod.template"}, // Crossplane converts it to null.
+		"EmptyTemplate":           {"RunnerPool", pool("", `pod: {template: {}}`), "", "spec.pod.template"}, // Crossplane converts an empty template to null.
 		"MinimumAboveMaximum":     {"RunnerPool", pool("", podKind+`, minRunners: 2, maxRunners: 1`), "", "minRunners must not exceed maxRunners"},
 		"WindowAboveMaximum":      {"RunnerPool", pool("", podKind+`, maxRunners: 2, schedule: [{start: "0 8 * * 1-5", durationSeconds: 3600, minRunners: 3}]`), "", "minRunners of a schedule must not exceed maxRunners"},
 		"FairnessOfAny":           {"RunnerPool", pool("", podKind+`, fairness: Owner`), "", "fairness needs assignment Targeted"},

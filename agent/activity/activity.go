@@ -8,16 +8,16 @@ const agentPath = "/.steading/bin/agent"
 // Command returns the command that prints a [Sample] as JSON in a container that has the agent.
 func Command() []string { return []string{agentPath, "sample"} }
 
-// A Sample is what a container's /proc shows at one moment.
+// A Sample holds the activity counters that are read from a container's /proc at one moment.
 type Sample struct {
 	// Sessions counts the processes that were started from outside the container, such as by kubectl exec, or whose terminal cannot be
 	// observed.
 	Sessions int `json:"sessions"`
-	// Output is the Unix time, in seconds, of the last output on any other terminal, such as one of tmux.
+	// Output is the Unix time, in seconds, of the last output on a terminal that is not counted in Sessions, such as a tmux terminal.
 	Output int64 `json:"output,omitempty"`
 	// Written counts the bytes written by processes that users started.
 	Written uint64 `json:"written,omitempty"`
-	// Connections to ports that the container listens on.
+	// Connections counts the connections to ports that the container listens on.
 	Connections int `json:"connections"`
 	// Traces counts the connections of the last minute that are still in TIME_WAIT and cannot come from a readiness probe.
 	Traces int `json:"traces,omitempty"`
@@ -29,7 +29,7 @@ type Sample struct {
 	CPU time.Duration `json:"cpu"`
 }
 
-// A Check is the container's readiness probe. The zero value is none.
+// A Check describes the container's readiness probe. The zero value means that there is no probe.
 type Check struct {
 	Period time.Duration
 	// Command is true if the probe runs a command. Otherwise the probe connects to the ready port.

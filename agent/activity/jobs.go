@@ -25,7 +25,7 @@ func writtenBy(p procfs.Proc) uint64 {
 	if !isJob(p) {
 		return 0
 	}
-	counters, _ := p.IO() // A sandbox may have no I/O counters.
+	counters, _ := p.IO() // Ignore the error: a sandbox may have no I/O counters.
 	return counters.WChar
 }
 

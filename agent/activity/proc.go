@@ -19,7 +19,8 @@ const (
 	listening   = 0x0a
 )
 
-// A probe every ten seconds leaves six sockets in TIME_WAIT, because that state lasts a minute.
+// fewestChecks and maxChecks bound the number of TIME_WAIT sockets that a readiness probe leaves. That state lasts a minute, so a probe
+// every ten seconds leaves six.
 const fewestChecks, maxChecks = 3, 7
 
 // reaperName duplicates session.ReaperName, so that the providers that import this package do not depend on SSH.
@@ -27,9 +28,9 @@ const reaperName = "agent-reaper"
 
 // Ports are the ports that health checks connect to. Zero means no port.
 type Ports struct {
-	// Health serves nothing else, so all connections to it are ignored.
+	// Health is a port that serves only health checks, so all connections to it are ignored.
 	Health uint64
-	// Ready also serves real requests.
+	// Ready is the port of the readiness probe. It also serves real requests.
 	Ready uint64
 	// Inside is the traffic between the environment's services, which is also ignored.
 	Inside InternalTraffic
@@ -45,7 +46,7 @@ func Take(root string, self int, ports Ports) (Sample, error) {
 	if err == nil {
 		err = s.sockets(proc, ports, checking)
 	}
-	// The kernel's counter includes health checks.
+	// Skip the kernel's counter of accepted connections if there is a health port, because the counter includes health checks.
 	if err == nil && ports.Health == 0 {
 		err = s.accepted(proc, self)
 	}
@@ -79,7 +80,8 @@ func (s *Sample) processes(proc procfs.FS, root string, self int) (checking bool
 		}
 		const tick = 10 * time.Millisecond
 		s.CPU += (time.Duration(stat.UTime+stat.STime) + time.Duration(stat.CUTime+stat.CSTime)) * tick //nolint:gosec // Ticks are far below 2^63.
-		// Processes from kubectl exec have their parent outside the container. The first process's terminal is not a session.
+		// Count processes from kubectl exec as sessions: their parent is outside the container. Do not count the container's first process
+		// or its terminal.
 		entered := stat.PPID == 0 && pid != 1 && pid != first && stat.Comm != reaperName
 		switch {
 		case stat.State == "Z":

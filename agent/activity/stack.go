@@ -40,7 +40,7 @@ func (in InternalTraffic) has(peer net.IP, local, remote uint64) bool {
 	return slices.Contains(in.Pods, peer.String()) || peer.IsLoopback() && (slices.Contains(in.Forwarded, local) || slices.Contains(in.Forwarded, remote))
 }
 
-// A Pod is one pod of an environment with services, at two moments.
+// A Pod holds two samples and the readiness probe of one pod of an environment with services.
 type Pod struct {
 	Before, Now Sample
 	Check       Check
@@ -52,7 +52,7 @@ func UseOf(pods []Pod, elapsed time.Duration) (use Use) {
 	var accepted, explained uint64
 	for _, p := range pods {
 		if p.Now.Accepted < p.Before.Accepted || p.Now.Dialed < p.Before.Dialed {
-			return Use{Connections: true} // As for a single container.
+			return Use{Connections: true} // A decreased counter counts as use, as in UseSince.
 		}
 		accepted += p.Now.Accepted - p.Before.Accepted
 		explained += p.Now.Dialed - p.Before.Dialed

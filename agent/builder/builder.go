@@ -30,7 +30,7 @@ const (
 	Base = "base"
 )
 
-// A Step is what one connection to the builder does.
+// A Step is a stage of a build. Each connection to the builder serves one step.
 type Step string
 
 // The steps of a build, in order.
@@ -50,11 +50,11 @@ func (s Step) CommandFor(image string) []string {
 
 // A Job is one run of buildctl.
 type Job struct {
-	// Args are flags of buildctl build. Their paths are those that were sent.
+	// Args are flags of buildctl build. Paths in them refer to the files that were sent in the [Receive] step.
 	Args []string `json:"args"`
 	// Dockerfile is the content of the Dockerfile, or nil if it is part of a remote context.
 	Dockerfile []byte `json:"dockerfile"`
-	// Secrets by their IDs. They stay in memory, and only during the job.
+	// Secrets maps the IDs of build secrets to their values. The builder holds them only in memory, and only during the job.
 	Secrets map[string][]byte `json:"secrets,omitempty"`
 	// SSH lists the IDs of the SSH agents that the client forwards.
 	SSH []string `json:"ssh,omitempty"`

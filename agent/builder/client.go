@@ -52,7 +52,7 @@ func (b *Blobs) Open(digest string) (io.ReadCloser, error) {
 		err = binary.Read(conn, binary.BigEndian, &size)
 	}
 	if err != nil {
-		_ = conn.Close() // The first error is more useful.
+		_ = conn.Close() // The earlier error is more useful than that of Close.
 		return nil, err
 	}
 	return &blob{from: b, conn: conn, left: max(size, 0)}, nil

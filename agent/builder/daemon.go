@@ -38,7 +38,7 @@ func (p Pod) Daemon(ctx context.Context, size int64, plainHosts []string) error 
 	if err := <-ended; !errors.Is(err, ErrFull) {
 		return err
 	}
-	// Renaming needs no free space.
+	// Move the cache aside, to be deleted at the next start. Renaming works even on a full volume.
 	return errors.Join(ErrFull, os.Rename(p.cache(), p.full()))
 }
 
@@ -53,7 +53,7 @@ func configuration(size int64, plainHosts []string) []byte {
 }
 
 func (p Pod) removeUnused() (err error) {
-	all, _ := os.ReadDir(p.images()) // It is missing before the first build.
+	all, _ := os.ReadDir(p.images()) // The directory is missing before the first build.
 	for _, image := range all {
 		if info, _ := image.Info(); info != nil && time.Since(info.ModTime()) > keepUnused {
 			err = errors.Join(err, os.RemoveAll(filepath.Join(p.images(), image.Name())))

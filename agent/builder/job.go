@@ -132,7 +132,8 @@ func provide(ctx context.Context, job Job, scratch string, c *client) (flags []s
 		folder := filepath.Join(scratch, "dockerfile")
 		flags = append(flags, "--local=dockerfile="+folder, "--opt=dockerfilekey=dockerfile")
 		err = errors.Join(os.Mkdir(folder, 0o700), os.WriteFile(filepath.Join(folder, "Dockerfile"), job.Dockerfile, 0o600),
-			// This file takes precedence over the context's .dockerignore.
+			// Write a Dockerfile.dockerignore without rules. It takes precedence over the context's .dockerignore, which the client has
+			// already applied.
 			os.WriteFile(filepath.Join(folder, "Dockerfile.dockerignore"), []byte("# Ignored files were not sent.\n"), 0o600))
 	}
 	for id, secret := range job.Secrets {

@@ -49,7 +49,7 @@ type descriptor struct {
 	Digest string `json:"digest"`
 }
 
-// read returns the zero value for a blob that is missing.
+// read decodes the blob with the given digest. It returns the zero value if the blob is missing.
 func (l layout) read(digest string) (d document) {
 	if f, err := l.open(digest); err == nil {
 		_ = json.NewDecoder(f).Decode(&d)
@@ -74,7 +74,7 @@ func (l layout) prune() error {
 	_ = json.Unmarshal(raw, &index)
 	used := map[string]bool{}
 	l.mark(index, used)
-	all, _ := os.ReadDir(l.blobs()) // It is missing before the first build.
+	all, _ := os.ReadDir(l.blobs()) // The directory is missing before the first build.
 	err := os.RemoveAll(filepath.Join(string(l), "ingest"))
 	for _, blob := range all {
 		if !used["sha256:"+blob.Name()] {

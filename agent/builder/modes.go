@@ -8,8 +8,8 @@ import (
 	"path/filepath"
 )
 
-// setModes applies a job's Modes to the contexts, and resets what an earlier job has set. The owner keeps the permissions that the next
-// transfer and BuildKit need.
+// setModes applies a job's Modes to the build contexts, and resets the modes that an earlier job has set. Directories always stay
+// accessible to their owner, because the next transfer and BuildKit need that.
 func setModes(contexts string, modes map[string]fs.FileMode) error {
 	return filepath.Walk(contexts, func(path string, info fs.FileInfo, err error) error {
 		if err != nil || path == contexts {
@@ -23,7 +23,7 @@ func setModes(contexts string, modes map[string]fs.FileMode) error {
 			want = fs.ModeDir | 0o755
 		case !info.Mode().IsRegular():
 			return nil
-		default: // The transfer has set the permissions.
+		default: // Keep the permission bits that the transfer has set.
 			want = want&^fs.ModePerm | info.Mode().Perm()
 		}
 		if want == info.Mode() {

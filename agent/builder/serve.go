@@ -18,7 +18,7 @@ import (
 // A Pod holds the paths that the builder uses.
 type Pod struct {
 	Volume string
-	// Memory is a directory that is never written to disk.
+	// Memory is a directory on an in-memory file system, so its files are never written to disk.
 	Memory string
 	// Socket is the path of BuildKit's socket.
 	Socket string

@@ -48,7 +48,8 @@ func (a repoURL) bySSH() bool { return a.scheme == "ssh" }
 
 func (a repoURL) hostPort() string { return a.host + ":" + cmp.Or(a.port, defaultPorts[a.scheme]) }
 
-// sameServer compares ports only within a protocol, since one server has different ports for SSH and for HTTPS.
+// sameServer reports whether two URLs refer to the same git server. It compares ports only if both URLs use SSH or neither does, because
+// one server has different ports for SSH and for HTTPS.
 func (a repoURL) sameServer(b repoURL) bool {
 	return a.host == b.host && (a.bySSH() != b.bySSH() || a.port == b.port)
 }

@@ -66,7 +66,7 @@ func (b *goGitTree) commit(_ context.Context, revision string) string {
 	if b.open() != nil {
 		return ""
 	}
-	// Some branch names cannot be expressed in revision syntax.
+	// Try the revision as a ref name first, because some branch names cannot be expressed in revision syntax.
 	if ref, err := b.repo.Reference(plumbing.ReferenceName(revision), true); err == nil && !plumbing.IsHash(revision) {
 		if commit := b.object(ref.Hash().String()); commit != nil {
 			return commit.Hash.String()
@@ -131,7 +131,7 @@ func (b *goGitTree) checkOut(_ context.Context, from string, to target) error {
 	if err != nil {
 		return err
 	}
-	// Without a list of files, go-git would also delete those that git ignores.
+	// Limit the reset to the changed files. Without a list of files, go-git would also delete the files that git ignores.
 	files, err := b.changed(from, to.commit)
 	if err != nil {
 		return err
@@ -150,7 +150,7 @@ func (b *goGitTree) checkOut(_ context.Context, from string, to target) error {
 		return err
 	}
 	if inside, _ := os.ReadDir(b.dir); len(inside) == 1 && from == "" {
-		files = nil // There is only .git, and a long list is slow.
+		files = nil // Only .git exists, so skip the slow file list.
 	}
 	return tree.Reset(&git.ResetOptions{Commit: commit, Mode: git.HardReset, Files: files})
 }
@@ -204,7 +204,7 @@ func (b *goGitTree) forgetSize(_ context.Context, f file) error {
 	return store.SetIndex(index)
 }
 
-// complete only reports what is missing, because go-git cannot add it.
+// complete returns an error that lists the missing submodules, LFS files and .gitattributes conversions. go-git cannot add any of them.
 func (b *goGitTree) complete(ctx context.Context, before string) error {
 	files, err := b.files(ctx)
 	if err != nil {

@@ -18,7 +18,7 @@ import (
 )
 
 func init() {
-	// By default go-git also disables multi_ack, and Azure DevOps rejects clients without it.
+	// Disable only thin packs. By default go-git also disables multi_ack, and Azure DevOps rejects clients without multi_ack.
 	transport.UnsupportedCapabilities = []capability.Capability{capability.ThinPack}
 	gitssh.DefaultSSHConfig = nil
 }

@@ -15,14 +15,14 @@ import (
 	"time"
 )
 
-// These keys of the clone's git config record what the agent did last.
+// These keys in the git config of the cloned repository record the URL, ref and commit that the agent checked out last.
 const (
 	recordURL    = "steading.url"
 	recordRef    = "steading.ref"
 	recordCommit = "steading.commit"
 	// recordBefore is the previously checked-out commit. It distinguishes an outdated submodule from one that the user moved.
 	recordBefore = "steading.before"
-	// recordComplete is "true" once submodules, LFS and attributes are done.
+	// recordComplete is "true" once submodules are checked out, LFS files are pulled and .gitattributes conversions are applied.
 	recordComplete = "steading.complete"
 )
 
@@ -33,7 +33,7 @@ const (
 	restart       = "then stop and start the environment"
 )
 
-// A clone is a repository at a ref in a folder.
+// A clone holds the settings for cloning a repository at a ref into a directory.
 type clone struct {
 	repoURL
 	ref, folder string
@@ -65,7 +65,8 @@ type workTree interface {
 	// checkOut checks out the target. from is the tree's current commit, or "" if the tree has no files yet.
 	checkOut(ctx context.Context, from string, to target) error
 	files(ctx context.Context) ([]file, error)
-	// forgetSize clears a file's size in the index. git treats a file whose size differs as modified, without reading it.
+	// forgetSize clears the size that the index records for a file. Otherwise git treats a file whose size differs from the index as
+	// modified, without reading it.
 	forgetSize(ctx context.Context, f file) error
 	// complete does the work that remains after a checkout: submodules, LFS and attributes. Its error lists what is still missing.
 	complete(ctx context.Context, before string) error
@@ -217,7 +218,7 @@ func (c clone) update(ctx context.Context, tree workTree) error {
 	if err != nil {
 		return err
 	}
-	ctx = context.WithoutCancel(ctx) // A partial checkout would look like the user's changes.
+	ctx = context.WithoutCancel(ctx) // Do not cancel: a partial checkout would look like the user's changes.
 	from, err := checkSafeToLeave(ctx, tree, ours, to)
 	if err != nil {
 		return err

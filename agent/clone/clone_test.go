@@ -101,7 +101,7 @@ func newShop(t *testing.T) *shop {
 	return s
 }
 
-// at sets the claim's URL.
+// at sets the repository URL, as spec.repository.url would.
 func (s *shop) at(t *testing.T, url string) {
 	t.Helper()
 	githost.Write(t, string(s.secret), keyURL, url)

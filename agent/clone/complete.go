@@ -8,7 +8,8 @@ import (
 	"path/filepath"
 )
 
-// complete continues after a failure, and returns the first error.
+// complete applies .gitattributes conversions, pulls LFS files and updates submodules. It continues after a failure, and returns the first
+// error.
 func (p *gitCLITree) complete(ctx context.Context, before string) error {
 	files, err := p.files(ctx)
 	if err != nil {
@@ -24,7 +25,7 @@ func (p *gitCLITree) complete(ctx context.Context, before string) error {
 	return err
 }
 
-// convert checks out again the files that go-git wrote without their attributes.
+// convert checks out the given files again, because go-git wrote them without applying .gitattributes.
 func (p *gitCLITree) convert(ctx context.Context, paths []string) error {
 	for _, path := range paths {
 		if err := os.Remove(filepath.Join(p.dir, path)); err != nil {
@@ -44,7 +45,7 @@ func (p *gitCLITree) pullLFS(ctx context.Context, pointers []string) error {
 	if _, err := exec.LookPath("git-lfs"); err != nil {
 		return advised("it has only pointers for the files in Git LFS (%s); use an image that has git-lfs", abbreviateList(pointers))
 	}
-	// "git lfs install" fails if the user has a conflicting hook, but only after it has configured the filter.
+	// Ignore the error: "git lfs install" fails if the user has a conflicting hook, but only after it has configured the filter.
 	_ = p.query(ctx, "lfs", "install", "--local")
 	if err := p.do(ctx, "lfs", "pull"); err != nil {
 		return advised("it lacks files in Git LFS (%s): %w", abbreviateList(pointers), explain(err))

@@ -75,7 +75,7 @@ func unconverted(dir string, files []file) (pointers, others []string) {
 	return pointers, others
 }
 
-// attributeRules are the lines of all .gitattributes. Later ones win.
+// attributeRules returns the rules of all .gitattributes files. Later rules take precedence.
 func attributeRules(dir string, files []file) []gitattributes.MatchAttribute {
 	sources := slices.DeleteFunc(slices.Clone(files), func(f file) bool {
 		return path.Base(f.path) != ".gitattributes" || f.mode == filemode.Symlink

@@ -26,7 +26,7 @@ func (s secret) sshConfig(server repoURL) (*ssh.ClientConfig, error) {
 		return nil, advised("the Secret has no key known_hosts; %s", scan)
 	}
 	known, err := knownhosts.NewDB(s.file(keyKnownHosts))
-	if err != nil { // Omit the error: it may quote a line, and users supply the wrong file.
+	if err != nil { // Omit the error: it may quote a line of a file that was supplied by mistake.
 		return nil, advised("known_hosts in the Secret has a line that is not a host with its key; %s", scan)
 	}
 	algorithms := known.HostKeyAlgorithms(server.hostPort())

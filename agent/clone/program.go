@@ -29,7 +29,7 @@ func findGit(ctx context.Context, a repoURL) string {
 	version := major*1000 + minor
 	out, _ = exec.CommandContext(ctx, git, "--exec-path").Output() //nolint:gosec // The image's git.
 	_, noHTTP := os.Stat(filepath.Join(strings.TrimSpace(string(out)), "git-remote-"+a.scheme))
-	// merge-base --is-ancestor came with 1.8, and GIT_SSH_COMMAND with 2.3.
+	// Require git 1.8 for merge-base --is-ancestor. SSH URLs require git 2.3, which added GIT_SSH_COMMAND.
 	if a.bySSH() && version >= 2003 || noHTTP == nil && version >= 1008 {
 		return git
 	}
@@ -50,8 +50,8 @@ type gitCLITree struct {
 var unsafeVariables = regexp.MustCompile(`^(GIT_(DIR|WORK_TREE|INDEX_FILE|ASKPASS|CURL_VERBOSE|TRACE\w*)|SSH_ASKPASS)=`)
 
 func (p *gitCLITree) command(ctx context.Context, args ...string) *exec.Cmd {
-	// The empty credential.helper prevents other helpers from storing the password. The pack settings are needed because git scales its
-	// memory use with the node's core count.
+	// The empty credential.helper prevents other helpers from storing the password. The pack settings limit git's memory use, which
+	// otherwise grows with the node's core count.
 	all := []string{"-c", "safe.directory=*", "-c", "gc.auto=0", "-c", "fetch.prune=false", "-c", "credential.helper=",
 		"-c", "pack.threads=2", "-c", "core.deltaBaseCacheLimit=32m"}
 	if _, err := exec.LookPath("git-lfs"); err != nil {
@@ -62,7 +62,7 @@ func (p *gitCLITree) command(ctx context.Context, args ...string) *exec.Cmd {
 	}
 	cmd := exec.CommandContext(ctx, p.git, append(all, args...)...) //nolint:gosec // Users' text follows "--", or cannot begin with "-".
 	cmd.Dir = p.dir
-	// The committer is for the reflog: old versions of git fail if the user has no entry in /etc/passwd.
+	// Set a committer for the reflog. Without one, old versions of git fail if the user has no entry in /etc/passwd.
 	cmd.Env = append(slices.DeleteFunc(os.Environ(), unsafeVariables.MatchString), "LC_ALL=C", "GIT_TERMINAL_PROMPT=0", "GIT_LFS_SKIP_SMUDGE=1",
 		"GIT_ALLOW_PROTOCOL=https:http:ssh:git", "GIT_COMMITTER_NAME=Steading", "GIT_COMMITTER_EMAIL=steading@localhost")
 	if p.bySSH() {
@@ -71,7 +71,7 @@ func (p *gitCLITree) command(ctx context.Context, args ...string) *exec.Cmd {
 	if p.settings.authorities != "" {
 		cmd.Env = append(cmd.Env, "GIT_SSL_CAINFO="+p.settings.authorities)
 	}
-	// After SIGTERM git removes its lock files.
+	// Cancel with SIGTERM, so that git removes its lock files.
 	cmd.Cancel, cmd.WaitDelay = func() error { return cmd.Process.Signal(syscall.SIGTERM) }, 5*time.Second
 	return cmd
 }
@@ -114,7 +114,7 @@ func (p *gitCLITree) create(ctx context.Context) error {
 func (p *gitCLITree) fetch(ctx context.Context, refspecs ...string) error {
 	err := p.do(ctx, append([]string{"fetch", "--progress", "--no-recurse-submodules", "--", p.text}, refspecs...)...)
 	if err != nil {
-		// git fetch fails without a message if the server has no refs at all.
+		// Treat an empty repository as success: git fetch fails without a message if the server has no refs at all.
 		if refs, listErr := p.command(ctx, "ls-remote", "--", p.text).Output(); listErr == nil && len(refs) == 0 {
 			return nil
 		}

@@ -37,7 +37,7 @@ func (c clone) writeSettings(ctx context.Context, dir string) (settings, error) 
 		add("core.sshCommand", c.agent+" ssh")
 		add("ssh.variant", "ssh")
 	} else {
-		// Submodules often use an SSH URL for the same host, and there is no SSH key.
+		// Rewrite SSH URLs of the same host to the repository's HTTP(S) URL. Submodules often use such URLs, and there is no SSH key.
 		add("url."+server+".insteadOf", "git@"+c.host+":")
 		add("url."+server+".insteadOf", "ssh://git@"+c.host+"/")
 		if c.secret.read(keyCA) != "" {

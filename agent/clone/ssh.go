@@ -82,7 +82,7 @@ func (s secret) runOn(ctx context.Context, server repoURL, command string) error
 		return err
 	}
 	if version := os.Getenv("GIT_PROTOCOL"); version != "" {
-		_ = session.Setenv("GIT_PROTOCOL", version) // On rejection, the original protocol is used.
+		_ = session.Setenv("GIT_PROTOCOL", version) // If the server rejects it, git uses protocol version 0.
 	}
 	input, err := session.StdinPipe()
 	if err != nil {

@@ -26,8 +26,8 @@ var (
 // A target is a commit to check out, on a branch or detached. An empty repository has a branch and no commit.
 type target struct{ commit, branch string }
 
-// resolve resolves the ref after branches and tags have been fetched. A local branch is fast-forwarded to the server's, unless it has
-// commits of its own.
+// resolve returns the commit and branch to check out for the ref. Branches and tags must have been fetched. A local branch is
+// fast-forwarded to the server's branch, unless it has commits of its own.
 func (c clone) resolve(ctx context.Context, tree workTree) (target, error) {
 	ref := strings.TrimPrefix(c.ref, heads)
 	switch {

@@ -113,14 +113,14 @@ func (r *round) writeInPlace(name string, info fs.FileInfo, incoming *os.File) e
 		return err
 	}
 	err := overwrite(r.path(name), incoming, 0o600)
-	if errors.Is(err, syscall.ETXTBSY) { // A running binary is not writable. Its service gets the new one on restart.
+	if errors.Is(err, syscall.ETXTBSY) { // A running binary is not writable, so replace the file. The service gets it on restart.
 		err = errors.Join(os.Remove(r.path(name)), overwrite(r.path(name), incoming, 0o600))
 	}
 	return err
 }
 
-// remove deletes a previously sent path. A file that has been modified since is renamed to a conflict name if aside is set, and is
-// otherwise left in place.
+// remove deletes a previously sent path. A file that was modified on the volume is not deleted: it is renamed to a conflict name if aside
+// is true, and is otherwise left in place.
 func (r *round) remove(name string, aside bool) (err error) {
 	was, known := r.record.entries[name]
 	if !known {

@@ -19,12 +19,13 @@ var ErrReadFailed = errors.New("cannot read the file")
 type Client struct {
 	// Record lists the entries that this or any other client has sent. Callers must not modify it.
 	Record map[string]Entry
-	// Reads counts how often the record was received: in the first round, and after each time that another client has written to it.
+	// Reads counts how often the record was received from the agent. That happens in the first round, and whenever another client has
+	// changed the record.
 	Reads int
 	// Extended is false for the v0.4.0 agent, which does not support [Client.Adopt]. It is set by the first Begin.
 	Extended bool
 
-	// lastRequest is the newest request that the agent supports, or 0 before v0.6.0.
+	// lastRequest is the highest request code that the agent supports. It is 0 for an agent before v0.6.0.
 	lastRequest int64
 
 	conn   *timedConn
@@ -52,7 +53,7 @@ func (c *Client) ping() {
 		case <-c.closed:
 			return
 		case <-time.After(pingEvery):
-			_ = c.send(requestPing, func() {}) // The next request gets the error too.
+			_ = c.send(requestPing, func() {}) // Ignore the error: the next request fails too.
 		}
 	}
 }
@@ -82,7 +83,7 @@ func (c *Client) send(request int64, arguments func()) error {
 	return c.out.flush()
 }
 
-// Begin waits for other clients' rounds, and brings the record up to date.
+// Begin starts a round. It waits until the rounds of other clients have finished, and updates Record.
 func (c *Client) Begin() error {
 	if err := c.send(requestBegin, func() {}); err != nil {
 		return err
@@ -238,7 +239,7 @@ func (c *Client) Get(name string, to io.Writer) (Entry, error) {
 	return e, c.in.err
 }
 
-// Commit ends the round. Services that mount one of the places may start from then on.
+// Commit finishes the round. From then on, services that mount one of the given mount points may start.
 func (c *Client) Commit(places []MountPoint) (Commit, error) {
 	err := c.send(requestCommit, func() {
 		c.out.number(int64(len(places)))

@@ -17,8 +17,8 @@ const (
 	Mount = "/.steading/volume"
 	// MaxFiles is how many files, folders and links a project may have. The record has to fit into the pod's memory.
 	MaxFiles = 200_000
-	// ConflictSuffix is appended to the name of the volume's version of a file that changed on both sides. That version is kept next to the
-	// sent file.
+	// ConflictSuffix marks a conflict copy. If a file changed both locally and on the volume, the volume's version is kept next to the sent
+	// file, with this suffix appended to its name.
 	ConflictSuffix = ".steading-conflict"
 )
 
@@ -57,7 +57,7 @@ func List(folder string) ([]fs.FileInfo, error) {
 	return f.Readdir(0)
 }
 
-// A Sum identifies a file's content, or a link's target. A folder's is zero.
+// A Sum is a hash of a file's content, or of a link's target. It is zero for a directory.
 type Sum [16]byte
 
 // SumOf reads all of content and returns its Sum.
@@ -93,7 +93,8 @@ func (e Entry) Executable() bool { return e.Mode&0o100 != 0 }
 // execute bit.
 func (e Entry) Adopted() bool { return e.Kind == File && e.Mode&0o400 == 0 }
 
-// A MountPoint is a path that is mounted, or that is the mount point of another mount. It must exist before a container starts.
+// A MountPoint is a path on the synced volume that a container mounts, or on which another mount is placed. It must exist before the
+// container starts.
 type MountPoint struct {
 	Path string
 	// File selects how a missing path is created: as an empty file if true, and otherwise as a directory.
@@ -103,7 +104,7 @@ type MountPoint struct {
 // A Change is a path that a process in the environment has created, modified or removed.
 type Change struct {
 	Path string
-	// Entry is zero for a path that was removed. It has no sum.
+	// Entry is zero for a path that was removed. Its Sum is never set.
 	Entry
 }
 

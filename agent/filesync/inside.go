@@ -37,7 +37,7 @@ func (s *changeScan) visit(name string, info fs.FileInfo, asked bool) {
 	switch kind := KindOf(info.Mode()); {
 	case kind == 0, len(s.changes) >= MaxFiles, len(name) > maxText:
 	case kind == Folder && (asked || was.Kind == Folder):
-		entries, _ := List(s.path(name)) // A directory that was just deleted is empty.
+		entries, _ := List(s.path(name)) // On error, treat the directory as empty: it was just deleted.
 		for _, info := range entries {
 			if child := name + "/" + info.Name(); !s.seen[child] {
 				s.visit(child, info, false)

@@ -34,7 +34,7 @@ type recordEntry struct {
 type record struct {
 	file    string
 	entries map[string]recordEntry
-	// lines is how many entries the journal has, and left is the journal's stamp when this process closed it.
+	// lines is the number of entries in the journal. left is the journal's stamp from when this process last closed it.
 	lines int
 	left  stamp
 
@@ -42,8 +42,8 @@ type record struct {
 	out     *encoder
 }
 
-// open opens the journal, and reads it unless only this process has written to it since the last read. It reports whether it read the
-// journal. The caller must hold the lock.
+// open opens the journal and loads it, and reports whether it did load it. Loading is skipped if no other process has written to the
+// journal since this process closed it. The caller must hold the volume's lock.
 func (r *record) open() (read bool, _ error) {
 	f, err := os.OpenFile(r.file, os.O_RDWR|os.O_CREATE|os.O_APPEND, 0o600)
 	if err != nil {
@@ -81,7 +81,7 @@ func (r *record) rewrite() error {
 	if err != nil {
 		return err
 	}
-	_ = r.journal.Close() // It was only read.
+	_ = r.journal.Close() // Ignore the error: the old journal was only read.
 	r.journal, r.out, r.lines = f, newEncoder(f), 0
 	for name, s := range r.entries {
 		r.set(name, s)

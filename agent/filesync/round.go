@@ -15,10 +15,11 @@ import (
 	"syscall"
 )
 
-// owner is the UID that owns most working trees that Docker mounts. Write access for other users depends on the file modes.
+// owner is the UID and GID of synced files. It is the UID that owns most working trees that Docker mounts. Write access for other users
+// depends on the file modes.
 const owner = 1000
 
-// A round holds the volume's lock.
+// A round holds the state of one sync round, including the volume's lock.
 type round struct {
 	volume, data, incoming string
 	lock                   *os.File
@@ -36,13 +37,14 @@ type round struct {
 	exempt []string
 }
 
-// beginRound takes the lock that services also take to fill volumes, so that no service starts in the middle of a round.
+// beginRound locks the volume and returns a new round. Services take the same lock to fill their volumes, so no service starts in the
+// middle of a round.
 func beginRound(volume string, folderMode fs.FileMode, record *record) (*round, error) {
 	lock, err := os.Open(volume) //nolint:gosec // The pod's mount.
 	if err != nil {
 		return nil, err
 	}
-	// Some network file systems have no locks.
+	// Ignore the error: some network file systems do not support locks.
 	_ = syscall.Flock(int(lock.Fd()), syscall.LOCK_EX)
 	r := &round{
 		volume: volume, data: DataOf(volume), incoming: filepath.Join(volume, ownFolder, "incoming"), lock: lock, record: record,

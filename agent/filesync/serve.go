@@ -76,7 +76,7 @@ func withIdleTimeout(in io.Reader) io.ReadCloser {
 		defer silence.Stop()
 		for buffer := make([]byte, 64<<10); ; {
 			n, err := in.Read(buffer)
-			silence.Stop() // The server may be waiting for the lock.
+			silence.Stop() // Pause the timeout: Write blocks while the server waits for the lock.
 			if _, closed := w.Write(buffer[:n]); err != nil || closed != nil {
 				w.CloseWithError(err)
 				return
@@ -165,7 +165,7 @@ func (s *server) keepAlive() (stop func()) {
 				return
 			case <-time.After(keepAliveEvery):
 				s.out.number(stillWaiting)
-				_ = s.out.flush() // The response gets the same error.
+				_ = s.out.flush() // Ignore the error: sending the response fails too.
 			}
 		}
 	})
@@ -175,7 +175,7 @@ func (s *server) keepAlive() (stop func()) {
 	}
 }
 
-// adopt records the entry without a stamp, so that the next survey reads the file.
+// adopt implements [Client.Adopt]. It records the entry without a stamp, so that the next scan for changes reads the file.
 func (s *server) adopt() error {
 	name, e := s.in.path(), s.in.entry()
 	if s.in.err == nil {
@@ -202,7 +202,7 @@ func (s *server) put(inPlace bool) error {
 }
 
 func (s *server) putFile(name string, inPlace bool) error {
-	// Without O_NONBLOCK, Go sets and clears that flag in four more system calls.
+	// O_NONBLOCK saves four system calls, in which Go would otherwise set and clear that flag.
 	f, err := os.OpenFile(s.round.incoming, os.O_RDWR|os.O_CREATE|os.O_EXCL|syscall.O_NONBLOCK, 0o600)
 	if err != nil {
 		return err

@@ -14,7 +14,8 @@ import (
 
 func (r *round) path(name string) string { return r.data + "/" + name }
 
-// stat returns nil for a path that is missing, or that has a symlink as a parent.
+// stat returns the file info of a path, without following a symlink. It returns nil if the path is missing, or if one of its parents is a
+// symlink.
 func (r *round) stat(name string) fs.FileInfo {
 	if !r.isFolder(path.Dir(name)) {
 		return nil
@@ -118,7 +119,7 @@ func openRegular(file string) (*os.File, error) {
 	return os.OpenFile(file, os.O_RDONLY|syscall.O_NOFOLLOW|syscall.O_NONBLOCK, 0) //nolint:gosec // A file of the volume.
 }
 
-// overwrite writes before it truncates, so that a reader never finds the file empty.
+// overwrite replaces the content of a file in place. It writes before it truncates, so that a reader never finds the file empty.
 func overwrite(file string, from io.Reader, mode fs.FileMode) error {
 	f, err := os.OpenFile(file, os.O_WRONLY|os.O_CREATE|syscall.O_NOFOLLOW, mode) //nolint:gosec // A file of the volume.
 	if err != nil {

@@ -18,10 +18,11 @@ import (
 const protocol = 1
 
 // extensionsPath is a virtual path for feature detection. A get request for it returns a file only if the agent supports extensions. The
-// file's size is the number of the agent's newest request, or 0 for the v0.5.0 agent.
+// file's size is the highest request code that the agent supports, or 0 for the v0.5.0 agent.
 const extensionsPath = ".steading/extensions/1"
 
-// Requests of the client. Only begin, inside, get and commit have responses, so changes cost no round trip.
+// Request codes that the client sends. Only requestBegin, requestInside, requestGet and requestCommit have responses, so changes cost no
+// round trip.
 const (
 	requestPing = iota + 1
 	requestBegin
@@ -52,7 +53,8 @@ const (
 const (
 	maxText   = 4096
 	blockSize = 256 << 10
-	// An idle client sends pings. The server disconnects after idleTimeout without input, because it may be holding the lock.
+	// An idle client sends a ping at the interval pingEvery. The server disconnects after idleTimeout without input, because it may be
+	// holding the volume's lock for a client that is gone.
 	pingEvery, idleTimeout = 20 * time.Second, 2 * time.Minute
 	// keepAliveEvery is how often the server reports that it is still waiting for the lock.
 	keepAliveEvery = 3 * time.Second
@@ -60,7 +62,7 @@ const (
 
 var errMalformed = errors.New("the other side of the sync sent a malformed message")
 
-// An encoder keeps its first error, which flush returns.
+// An encoder writes protocol values to a buffer. It stores the first write error, which flush returns.
 type encoder struct {
 	to         *bufio.Writer
 	compressor *s2.Writer
@@ -130,7 +132,7 @@ func (e *encoder) content(from io.Reader, buffer []byte) (size int64, failed, er
 	return size, failed, err
 }
 
-// A decoder keeps its first error, and returns zero values from then on.
+// A decoder reads protocol values. It stores the first error, and returns zero values from then on.
 type decoder struct {
 	from *bufio.Reader
 	err  error

@@ -17,15 +17,15 @@ import (
 	"github.com/steading-dev/steading/agent"
 )
 
-// The agent's commands.
+// The agent subcommands that implement a freeze.
 const (
 	Freeze = "freeze"
 	Thaw   = "thaw"
 	Timer  = "thaw-later"
 )
 
-// Command returns the command that freezes the container, or resets the timer of the freeze with this ID. If all is set, the command
-// freezes nothing unless it can freeze every process.
+// Command returns the command line that freezes the container. If the freeze with this ID is already active, the command resets its timer.
+// If all is true, the command freezes nothing unless it can freeze every process.
 func Command(id string, timer time.Duration, all bool) []string {
 	return []string{agent.Path, Freeze, id, timer.String(), strconv.FormatBool(all)}
 }
@@ -33,7 +33,7 @@ func Command(id string, timer time.Duration, all bool) []string {
 // ThawCommand returns the command that ends a freeze. Repeating the command prints the same report.
 func ThawCommand(id string) []string { return []string{agent.Path, Thaw, id} }
 
-// A Report is what both commands print, as JSON.
+// A Report is the result that the freeze and thaw commands print, as JSON.
 type Report struct {
 	// Held is true if the freeze has lasted until now, or until it was explicitly thawed.
 	Held bool `json:"held"`
@@ -57,7 +57,7 @@ type Container struct {
 func (c Container) Freeze(ctx context.Context, id string, timer time.Duration, all bool) (report Report, _ error) {
 	err := c.withRecord(func(r *record) error {
 		if r.ID != id {
-			r.thaw(false) // An earlier freeze may still be active.
+			r.thaw(false) // Resume the processes of any earlier freeze.
 			*r = record{ID: id, Began: uptime()}
 			report.Running = busyFirstProcess()
 			report.NoInit = report.Running != ""
@@ -88,7 +88,8 @@ func (c Container) Freeze(ctx context.Context, id string, timer time.Duration, a
 }
 
 func (c Container) startTimer(r *record) error {
-	// The timer has to outlive this command, and must not keep its output open.
+	// Start the timer in its own session and without standard streams: it has to outlive this command, and must not keep this command's
+	// output open.
 	cmd := exec.Command(c.Program, Timer, r.ID) //nolint:gosec,noctx // The agent itself.
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true}
 	if err := cmd.Start(); err != nil {
@@ -103,7 +104,8 @@ func (c Container) startTimer(r *record) error {
 func (c Container) Thaw(id string) (report Report, _ error) {
 	err := c.withRecord(func(r *record) error {
 		if r.ID == id {
-			// If the container was restarted, the timer is gone and the processes have been running since.
+			// Report the freeze as held only if its timer is alive. If the container was restarted, the timer is gone and the processes
+			// have been running since.
 			r.thaw(r.Timer.alive())
 			report = Report{Held: r.Held, NoInit: busyFirstProcess() != "", Milliseconds: (r.Ended - r.Began).Milliseconds()}
 		}

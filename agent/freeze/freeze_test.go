@@ -11,7 +11,7 @@ import (
 	"time"
 )
 
-// dirVariable is set within the namespaces of a test.
+// dirVariable is the environment variable that is set when a test runs inside its own namespaces.
 const dirVariable = "STEADING_FREEZE_DIR"
 
 func container() Container { return Container{Dir: os.Getenv(dirVariable), Program: "/proc/self/exe"} }
@@ -161,7 +161,7 @@ func TestNothingStaysFrozen(t *testing.T) {
 	eventually(t, "the timer is dead", func() bool { return !timer.alive() })
 	wantLapsed("a killed timer")
 
-	// The command is killed before its first signal, after the first and the second, and after the last.
+	// Kill the freeze command at four points: before its first SIGSTOP, after the first, after the second, and after the last.
 	for step, reached := range []func() bool{
 		func() bool { return true }, func() bool { return count("bash")[1] > 0 }, func() bool { return count("bash")[1] > 1 }, func() bool { return count("cat")[1] > 0 },
 	} {

@@ -15,10 +15,11 @@ import (
 	"github.com/steading-dev/steading/agent/service"
 )
 
-// timeout is how long the processes may take to stop. A process that is blocked on disk I/O stops before it does anything else.
+// timeout limits the wait for processes to stop. A process that is blocked on disk I/O may take longer, but it stops before it does
+// anything else.
 const timeout = 3 * time.Second
 
-// idleInits only wait for their children.
+// idleInits are the names of init processes that only wait for their children, and so write nothing.
 var idleInits = []string{"pause", "tini", "tini-static", "docker-init", "dumb-init", "catatonit"}
 
 // An identity distinguishes a process from a later one with the same PID.
@@ -62,11 +63,12 @@ func (p process) runsAgent(commands ...string) bool {
 	return len(args) > 1 && slices.Contains(commands, args[1])
 }
 
-// busyFirstProcess describes the container's first process, which ignores SIGSTOP from inside the container. It returns "" if that process
-// is known not to write anything.
+// busyFirstProcess returns a description of the container's first process for use in messages, or "" if that process is known not to write
+// anything. The first process cannot be frozen, because it ignores SIGSTOP from inside the container.
 func busyFirstProcess() string {
 	first, err := readProcess(1)
-	// Only the default image sets this variable. Its server does not write, and must answer the liveness probe during the freeze.
+	// Only the default runtime image sets STEADING_METRICS_PORT. Its devops process writes nothing, and must respond to the liveness probe
+	// during the freeze.
 	server := first.name == "devops" && os.Getenv("STEADING_METRICS_PORT") != ""
 	if err == nil && (server || slices.Contains(idleInits, first.name) || first.runsAgent("init", service.FinishCommand)) {
 		return ""
@@ -90,9 +92,10 @@ func freezable(timer identity) (map[int]process, error) {
 	return table, err
 }
 
-// stopAll stops the process tree level by level, and saves each level in the record first. The children of a process that cannot be stopped
-// keep running too, because a shell that sees its job stop moves it to the background. stopAll returns a description of such a process, if
-// any.
+// stopAll stops the process tree level by level, and saves each level in the record before stopping it.
+//
+// If a process cannot be stopped, stopAll returns a description of it. The children of that process keep running too, because a shell that
+// sees its job stop moves the job to the background.
 func stopAll(ctx context.Context, r *record, save func() error) (running string, _ error) {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()

@@ -25,7 +25,8 @@ type record struct {
 	Held    bool          `json:"held"`
 }
 
-// thaw continues children before their parents: a shell that sees its job stopped sends it to the background.
+// thaw resumes the stopped processes, and marks the freeze as finished. It resumes children before their parents, because a shell that sees
+// its job stopped moves the job to the background.
 func (r *record) thaw(held bool) {
 	if r.Ended != 0 {
 		return
@@ -75,6 +76,6 @@ func (c Container) save(r *record) error {
 
 func uptime() time.Duration {
 	var now unix.Timespec
-	_ = unix.ClockGettime(unix.CLOCK_BOOTTIME, &now) // Linux has this clock.
+	_ = unix.ClockGettime(unix.CLOCK_BOOTTIME, &now) // Cannot fail: Linux has this clock.
 	return time.Duration(now.Nano())
 }

@@ -49,7 +49,7 @@ func Listening(root string) (Ports, error) {
 	return p, nil
 }
 
-// A Port that a claim declares.
+// A Port is a port that an Environment declares in spec.runtime.ports.
 type Port struct {
 	Name   string
 	Number int32

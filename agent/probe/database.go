@@ -6,10 +6,12 @@ import (
 	"slices"
 )
 
-// DatabaseFlag precedes the -- of a command that checks a database, and enables [AfterSeeding].
+// DatabaseFlag is the flag of the probe command that enables [AfterSeeding]. It is passed before the "--" that starts the database's check
+// command.
 const DatabaseFlag = "--database"
 
-// portMapper is the port of Erlang's epmd, which opens before RabbitMQ has written its cookie.
+// portMapper is the port of Erlang's epmd. It does not count as an open database port, because epmd listens before RabbitMQ has written its
+// cookie.
 const portMapper = 4369
 
 var errSeeding = errors.New("the image's entrypoint still prepares the database, which has opened no port yet")
@@ -22,12 +24,12 @@ type Database struct {
 	Open func() []int32
 }
 
-// AfterSeeding returns a check that fails while the entrypoint initializes the data, and runs then afterwards. The official images
-// initialize with a temporary server that listens only on a Unix socket or localhost, against which pg_isready and mysqladmin ping would
-// pass. Docker usually misses that server, because it waits one interval before its first check.
+// AfterSeeding returns a check that fails while the image's entrypoint initializes the database, and afterwards delegates to the check
+// then. The official images initialize the database with a temporary server that listens only on a Unix socket or localhost. pg_isready and
+// mysqladmin ping would pass against that server. Docker usually misses it, because Docker waits one interval before its first check.
 //
-// The wait ends when the script is gone or a port is open. Either is enough, because a server may have no port, and an entrypoint may
-// remain the server's parent.
+// Initialization counts as complete when the entrypoint script has exited or a port is open. Either is enough, because a database server
+// may have no port, and an entrypoint may remain the server's parent.
 func AfterSeeding(d Database, then Check) Check {
 	return func(ctx context.Context) error {
 		if d.InScript() && !slices.ContainsFunc(d.Open(), func(port int32) bool { return port != portMapper }) {

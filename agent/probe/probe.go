@@ -77,7 +77,8 @@ func (p Probe) check(ctx context.Context) error {
 	return p.Check(ctx)
 }
 
-// mark ignores errors: without the marker the check only runs more often.
+// mark sets the marker file's modification time to now, and creates the file if needed. It ignores errors: without the marker, the check
+// only runs more often.
 func (p Probe) mark() {
 	_ = os.WriteFile(p.Marker, nil, 0o600)
 	_ = os.Chtimes(p.Marker, p.Now(), p.Now())
@@ -123,7 +124,7 @@ func HTTP(address, path string) Check {
 			return err
 		}
 		defer response.Body.Close()                        //nolint:errcheck // Only read.
-		_, _ = io.CopyN(io.Discard, response.Body, 10<<10) // Servers log an unread response as an error.
+		_, _ = io.CopyN(io.Discard, response.Body, 10<<10) // Read the body: servers log an unread response as an error.
 		if response.StatusCode < http.StatusOK || response.StatusCode >= http.StatusBadRequest {
 			return fmt.Errorf("GET %s is answered with %s", path, response.Status)
 		}

@@ -31,7 +31,7 @@ func Init(ctx context.Context, command []string, timeout time.Duration) (int, er
 	for {
 		select {
 		case s := <-signals:
-			_ = main.Signal(s) // If it has exited, the next case handles that.
+			_ = main.Signal(s) // If it has exited, the SIGCHLD case handles that.
 		case <-ended:
 			if code, over := reap(main.Pid); over {
 				return code, stopRest(ctx, timeout)

@@ -33,7 +33,7 @@ func Stop(ctx context.Context, timeout time.Duration) error {
 	strays := terminate(r.strays)
 	first := ctx
 	if r.supervises() || len(r.children) > 0 {
-		// One process that is slow to exit must not use up the time that a database needs to shut down.
+		// Wait only half of the timeout for the strays, so that a slow one does not use up the time that a database needs to shut down.
 		first, cancel = context.WithTimeout(ctx, timeout/2)
 		defer cancel()
 	}
@@ -44,22 +44,22 @@ func Stop(ctx context.Context, timeout time.Duration) error {
 		return err
 	}
 	if isInteractiveShell(r.main.command) {
-		_ = syscall.Kill(r.main.pid, syscall.SIGHUP) // The runtime's signal follows in any case.
+		_ = syscall.Kill(r.main.pid, syscall.SIGHUP) // On error, the container runtime's signal still follows.
 	}
 	return nil
 }
 
 // roles classifies a container's processes.
 type roles struct {
-	// main is the image's or the claim's command, and children are all its descendants.
+	// main is the container's command, as set by the image or the Environment. children are all its descendants.
 	main     process
 	children table
 	// strays are all other processes, except the init processes.
 	strays table
 }
 
-// supervises reports whether the main process is trusted to stop its children. A shell script is not, because its trap often exits only the
-// script.
+// supervises reports whether the main process is expected to stop its own children on SIGTERM. It is false for a shell script, because a
+// script's trap often exits only the script.
 func (r roles) supervises() bool { return r.main.handlesTerm && !isShell(r.main.command) }
 
 func (t table) roles() roles {
@@ -69,7 +69,7 @@ func (t table) roles() roles {
 	}
 	own := t.children(r.main)
 	if r.main.pid == 1 {
-		// Orphans are reparented to PID 1. Its real children share its session or, as in PostgreSQL, its process name.
+		// Exclude orphans, which are reparented to PID 1. A real child of PID 1 shares its session or, as in PostgreSQL, its process name.
 		own = own.where(func(p process) bool { return p.session == r.main.session || p.name == r.main.name && r.supervises() })
 	}
 	r.children = t.families(own)
@@ -87,7 +87,7 @@ func terminate(all table) table {
 		if syscall.Kill(p.pid, syscall.SIGTERM) != nil {
 			return false // It has exited, or belongs to another user.
 		}
-		_ = syscall.Kill(p.pid, syscall.SIGCONT) // A suspended job acts on no other signal.
+		_ = syscall.Kill(p.pid, syscall.SIGCONT) // Resume a suspended job, so that it handles SIGTERM.
 		return !p.ignoresTerm || isInteractiveShell(p.command)
 	})
 }

@@ -16,7 +16,7 @@ import (
 	"github.com/prometheus/procfs"
 )
 
-// A process as /proc shows it.
+// A process holds the details of one process, as read from /proc.
 type process struct {
 	pid, parent, session int
 	// started is in ticks since boot. It distinguishes a process from a later one with the same PID.

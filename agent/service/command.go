@@ -22,7 +22,7 @@ func As(who string, command []string) error {
 	u, err := account(name)
 	groups := []string{u.Gid}
 	if err == nil && group == "" {
-		groups, _ = u.GroupIds() // An image needs no /etc/group.
+		groups, _ = u.GroupIds() // Ignore the error: an image may have no /etc/group.
 	} else if err == nil {
 		u.Gid, err = groupID(group)
 		groups = []string{u.Gid}
@@ -37,14 +37,14 @@ func As(who string, command []string) error {
 	for _, g := range groups {
 		numbers = append(numbers, number(g))
 	}
-	if own, _ := os.Getgroups(); slices.Contains(own, volumes.RuntimeGroup) { // This group grants access to the volumes.
+	if own, _ := os.Getgroups(); slices.Contains(own, volumes.RuntimeGroup) { // Keep this group: it grants access to the volumes.
 		numbers = append(numbers, volumes.RuntimeGroup)
 	}
 	chownStreams(number(u.Uid), os.Stdin, os.Stdout, os.Stderr)
 	if err := errors.Join(syscall.Setgroups(numbers), syscall.Setgid(number(u.Gid)), syscall.Setuid(number(u.Uid))); err != nil {
 		return fmt.Errorf("cannot become user %s: %w", who, err)
 	}
-	// The container runtime has set HOME for root, unless the image or the claim sets it.
+	// Replace a HOME that the container runtime set for root. Keep a value that the image or the Environment sets.
 	if home := os.Getenv("HOME"); u.HomeDir != "" && (home == "/root" || home == "/" || home == "") {
 		_ = os.Setenv("HOME", u.HomeDir)
 	}
@@ -57,7 +57,7 @@ func chownStreams(uid int, streams ...*os.File) {
 	null, _ := os.Stat(os.DevNull) // On error, no stream matches /dev/null.
 	for _, f := range streams {
 		if info, err := f.Stat(); err == nil && !info.Mode().IsRegular() && !os.SameFile(info, null) {
-			_ = f.Chown(uid, -1) // The user can still write to the open stream.
+			_ = f.Chown(uid, -1) // On error, the user can still write to the open stream.
 		}
 	}
 }
@@ -65,7 +65,7 @@ func chownStreams(uid int, streams ...*os.File) {
 // HandOver makes a user the owner of the home on a volume, if another user owns it, and then calls [As].
 func HandOver(volume, who string, command []string) error {
 	name, _, _ := strings.Cut(who, ":")
-	if u, err := account(name); err == nil { // As reports an unknown user.
+	if u, err := account(name); err == nil { // An unknown user is reported by As, below.
 		if err := volumes.HandOver(volume, number(u.Uid), number(u.Gid)); err != nil {
 			fmt.Fprintln(os.Stderr, "the home keeps its owner:", err)
 		}

@@ -12,9 +12,9 @@ import (
 	"time"
 )
 
-// A DNS server caches a negative response for five seconds or more, which would delay each step of the start order by that long. A healthy
-// host therefore has HealthPorts named ports, and each query requests the SRV record of the next port. A full cycle takes longer than the
-// negative cache lasts.
+// A DNS server caches a negative response for five seconds or more, which would delay each step of the services' start order by that long.
+// To avoid the cache, the hostname that reports a service as healthy has HealthPorts named ports, and each query requests the SRV record of
+// the next port. A full cycle through the ports takes longer than a negative response is cached.
 const (
 	HealthPorts  = 24
 	pollInterval = 250 * time.Millisecond
@@ -22,10 +22,10 @@ const (
 	queryTimeout = 2 * time.Second
 )
 
-// HealthPort names one of the ports of a healthy host.
+// HealthPort returns the name of the ith of the [HealthPorts] ports.
 func HealthPort(i int) string { return "p" + strconv.Itoa(i) }
 
-// A Resolver is the part of [net.Resolver] that is used.
+// A Resolver is the subset of [net.Resolver] that [DNS] uses.
 type Resolver interface {
 	LookupHost(ctx context.Context, host string) ([]string, error)
 	LookupSRV(ctx context.Context, service, proto, name string) (string, []*net.SRV, error)
@@ -57,16 +57,17 @@ func suffixIn(resolvConf string) string {
 func (d DNS) addresses(ctx context.Context, host string) []string {
 	ctx, cancel := context.WithTimeout(ctx, queryTimeout)
 	defer cancel()
-	found, _ := d.Resolver.LookupHost(ctx, host+d.Suffix) // Every caller retries.
+	found, _ := d.Resolver.LookupHost(ctx, host+d.Suffix) // Ignore the error: every caller retries.
 	slices.Sort(found)
 	return found
 }
 
-// pods returns the SRV records of the pods behind a healthy host.
+// pods returns the SRV records of the pods behind a hostname given as [Wait.Healthy].
 func (d DNS) pods(ctx context.Context, host string) []*net.SRV {
 	ctx, cancel := context.WithTimeout(ctx, queryTimeout)
 	defer cancel()
-	// All pods choose the port by the clock. Otherwise one pod's query would cache a negative response for another's.
+	// Derive the port from the clock, so that all pods query the same port at the same time. Otherwise one pod could get a negative
+	// response that was cached for another pod's earlier query.
 	turn := int(time.Now().UnixMilli() / pollInterval.Milliseconds() % HealthPorts)
 	_, found, _ := d.Resolver.LookupSRV(ctx, HealthPort(turn), "tcp", host+d.Suffix)
 	return found
@@ -84,7 +85,7 @@ func (d DNS) satisfied(ctx context.Context, w Wait) bool {
 	if len(addresses) == 0 || !w.Current || len(pods) == 0 {
 		return len(addresses) > 0
 	}
-	// Each pod has its own absolute DNS name.
+	// Resolve without a suffix: the SRV target is the pod's absolute DNS name.
 	current := DNS{Resolver: d.Resolver}.addresses(ctx, pods[0].Target)
 	return len(current) == 0 || slices.Contains(addresses, current[0])
 }

@@ -24,7 +24,7 @@ type Hooks struct {
 // A Hook is one command.
 type Hook struct {
 	Command []string `json:"command"`
-	// User is empty for the user that the container was started as.
+	// User is the user to run the command as. If it is empty, the container's user is used.
 	User       string `json:"user,omitempty"`
 	WorkingDir string `json:"workingDir,omitempty"`
 	// Env are additional variables, as NAME=VALUE.

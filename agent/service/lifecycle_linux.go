@@ -16,7 +16,8 @@ import (
 // maxHookOutput is how many bytes from the end of a failed hook's output go into its error.
 const maxHookOutput = 512
 
-// Run runs the hooks in order until one fails. Field names them in errors, self is the path of the agent, and log gets their output.
+// Run runs the hooks in order until one fails. field is the name of the hooks' field, for error messages. self is the path of the agent
+// binary, and log receives the hooks' output.
 func (h Hooks) Run(ctx context.Context, field, self string, log io.Writer) error {
 	ctx, cancel := context.WithTimeout(ctx, time.Duration(h.Seconds)*time.Second)
 	defer cancel()

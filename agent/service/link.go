@@ -52,7 +52,7 @@ func (l Link) WriteHosts(ctx context.Context, dns DNS, hosts Hosts) error {
 	if err != nil {
 		return err
 	}
-	before, _ := os.ReadFile(hosts.Own) // There is none at first.
+	before, _ := os.ReadFile(hosts.Own) // The file does not exist at first.
 	lines := []string{strings.TrimSpace(string(base)) + "\n"}
 	for _, host := range slices.Sorted(maps.Keys(l.Aliases)) {
 		rest := l.afterAddress(host)
@@ -76,7 +76,7 @@ func (l Link) WriteHosts(ctx context.Context, dns DNS, hosts Hosts) error {
 		return err
 	}
 	if len(before) == 0 {
-		err = f.Chmod(0o666) // The containers have different users.
+		err = f.Chmod(0o666) // Writable by all: the containers run as different users.
 	}
 	if err == nil {
 		_, err = f.WriteString(now)

@@ -16,7 +16,7 @@ import (
 	"time"
 )
 
-// oneOffMarkerPrefix, followed by a PID, is the name of the marker file that shows a [Hold] that a [OneOff] is running.
+// oneOffMarkerPrefix, followed by a PID, is the name of a marker file. [Hold] uses these files to detect that a [OneOff] is running.
 const oneOffMarkerPrefix = ".steading-run-"
 
 // Become replaces the process with the one-off command. folder is [PodFolder].
@@ -35,11 +35,11 @@ func (o OneOff) Become(folder string, command []string) error {
 		}
 	}
 	countOneOffs(folder)
-	_ = os.WriteFile(filepath.Join(folder, oneOffMarkerPrefix+strconv.Itoa(os.Getpid())), nil, 0o600) // On error, a hold merely ends early.
+	_ = os.WriteFile(filepath.Join(folder, oneOffMarkerPrefix+strconv.Itoa(os.Getpid())), nil, 0o600) // On error, a Hold only expires early.
 	return Become(command)
 }
 
-// setVariable sets NAME=VALUE, and unsets NAME.
+// setVariable sets an environment variable given as NAME=VALUE, or unsets one given as NAME alone.
 func setVariable(variable string) error {
 	name, value, hasValue := strings.Cut(variable, "=")
 	if !hasValue {
@@ -57,7 +57,7 @@ func countOneOffs(folder string) int {
 	for _, file := range files {
 		pid, err := strconv.Atoi(strings.TrimPrefix(filepath.Base(file), oneOffMarkerPrefix))
 		if err != nil || pid <= 0 || errors.Is(syscall.Kill(pid, 0), syscall.ESRCH) {
-			_ = os.Remove(file) // Its user or root removes it later.
+			_ = os.Remove(file) // On error, the file's owner or root removes it later.
 		}
 	}
 	return len(files)
@@ -90,7 +90,7 @@ func (h Hold) Await(ctx context.Context) error {
 		return time.Since(visited) > h.Grace
 	})
 	if err == nil {
-		_ = os.WriteFile(over, []byte(h.Since), 0o600) // Without it, the container waits again after a crash.
+		_ = os.WriteFile(over, []byte(h.Since), 0o600) // On error, the hold repeats after a container crash.
 	}
 	return err
 }

@@ -30,11 +30,11 @@ const (
 
 // Paths in the containers.
 const (
-	// HomeMount is where the preparing container mounts the whole home volume.
+	// HomeMount is the path at which the init container that prepares a service mounts the whole home volume.
 	HomeMount = "/.steading/home"
 	// HostsFile becomes /etc/hosts of the service's container.
 	HostsFile = "/.steading/hosts/hosts"
-	// OnceFolder stores the record of the change for which a command last completed.
+	// OnceFolder is the directory in which a one-off service records the value of [ChangeVariable] for which its command last completed.
 	OnceFolder = "/.steading/once"
 )
 
@@ -46,19 +46,20 @@ const OwnFolder = ".steading-services"
 
 // Variables that the agent reads.
 const (
-	// ChangeVariable identifies the change for which a command runs once.
+	// ChangeVariable identifies the current version of a one-off service. The service's command runs once for each value.
 	ChangeVariable = "STEADING_CHANGE"
 	// RestartVariable changes whenever a user requests a restart of only this container.
 	RestartVariable = "STEADING_RESTART"
-	// RetriesVariable is how often a task's command is started again after it has failed. Without it, there is no limit.
+	// RetriesVariable is how often the command of a one-off service is retried after a failure. If it is unset, there is no limit.
 	RetriesVariable = "STEADING_RETRIES"
-	// DataVariable names the volumes of the services that a task depends on, separated by spaces, or is [Unkept].
+	// DataVariable names the volumes of the services that a one-off service depends on, separated by spaces, or is [Unkept].
 	DataVariable = "STEADING_DATA"
-	// UserVariable names the user to switch to in a container that starts as root, because only the image has that user's numeric IDs.
+	// UserVariable names the user to switch to in a container that starts as root. The agent does the switch because the user's numeric IDs
+	// are only available inside the image.
 	UserVariable = "STEADING_USER"
 	// UnsetVariable lists the variables that the agent removes before it does anything else, separated by spaces.
 	UnsetVariable = "STEADING_UNSET"
-	// ExpandVariable lists the variables that a ready check's command may name, separated by commas.
+	// ExpandVariable lists the variables that a readiness probe's command may reference as $(NAME), separated by commas.
 	ExpandVariable = "STEADING_EXPAND"
 )
 
@@ -66,8 +67,8 @@ const (
 type Plan struct {
 	// Cloned identifies the repository and ref that this pod has just checked out.
 	Cloned string `json:"cloned,omitempty"`
-	// Kept lists the mounted paths. If the image declares any other VOLUME, it is reported and the service does not start. Kept is nil for
-	// the runtime, whose own preparation does this check.
+	// Kept lists the paths at which the pod mounts volumes. If the image declares any other VOLUME, that VOLUME is reported and the service
+	// does not start. Kept is nil for the runtime container, whose own init container does this check.
 	Kept *[]string `json:"kept,omitempty"`
 	// Sent lists the paths of a synced volume whose first copy must be complete.
 	Sent []Sent `json:"sent,omitempty"`
@@ -75,7 +76,7 @@ type Plan struct {
 	Fill []volumes.Folders `json:"fill,omitempty"`
 	// Follow lists the directories that receive the image's files in addition to their own.
 	Follow []volumes.Folders `json:"follow,omitempty"`
-	// Clone is the value of Cloned to wait for.
+	// Clone makes the plan wait until the repository is checked out. It is the value of Cloned in the plan that does the checkout.
 	Clone string `json:"clone,omitempty"`
 	// Wait lists the services that must start first.
 	Wait []Wait `json:"wait,omitempty"`
@@ -84,7 +85,7 @@ type Plan struct {
 	KeepAgent bool `json:"keepAgent,omitempty"`
 }
 
-// Sent is a mounted path of a synced volume.
+// Sent identifies a path on a synced volume that the service mounts.
 type Sent struct {
 	// Volume is where the whole volume is mounted.
 	Volume  string `json:"volume"`
@@ -127,12 +128,13 @@ const HoldExpiry = 30 * time.Minute
 
 // A OneOff is a command that runs in a service's container, as with docker compose run.
 type OneOff struct {
-	// Entrypoint comes before the command. In it, $(NAME) stands for the variables of Expand.
+	// Entrypoint is prepended to the command. In it, $(NAME) is replaced for each variable that is listed in Expand.
 	Entrypoint []string `json:"entrypoint,omitempty"`
 	Expand     []string `json:"expand,omitempty"`
-	// Env are further variables, as NAME=VALUE. A NAME alone is unset; an agent before chart 0.6.0 makes it empty instead.
+	// Env lists additional variables, as NAME=VALUE. A NAME without a value unsets the variable. An agent before chart 0.6.0 sets it to ""
+	// instead.
 	Env []string `json:"env,omitempty"`
-	// WorkingDir is empty for the container's.
+	// WorkingDir is the command's working directory. If it is empty, the container's working directory is used.
 	WorkingDir string `json:"workingDir,omitempty"`
 }
 

@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/agent/volumes"
 )
 
-// A Pod is the environment in which [Plan.Run] operates.
+// A Pod holds the paths, DNS resolver and log that [Plan.Run] uses.
 type Pod struct {
 	// Home is where the home's whole volume is mounted.
 	Home   string
@@ -82,7 +82,8 @@ func (p Plan) prepareVolumes(ctx context.Context, image volumes.Job) error {
 	return nil
 }
 
-// awaitAliases rewrites the hosts file until it contains the aliases of all awaited services. A busy DNS server may drop a query.
+// awaitAliases rewrites the hosts file until it contains the aliases of all services in p.Wait. One attempt is not enough, because a busy
+// DNS server may drop a query.
 func (p Plan) awaitAliases(ctx context.Context, pod Pod) error {
 	var failure error
 	err := until(ctx, func() bool {

@@ -7,7 +7,7 @@ import (
 	"strconv"
 )
 
-// Retries counts the failures of a task's command within one pod.
+// Retries counts how often the command of a one-off service has failed within one pod.
 type Retries struct {
 	// Folder is [PodFolder].
 	Folder string

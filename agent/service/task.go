@@ -11,15 +11,15 @@ import (
 	"strings"
 )
 
-// ChangeKey of a service's Secret holds the value of [ChangeVariable].
+// ChangeKey is the key of a service's Secret that holds the value of [ChangeVariable].
 const ChangeKey = "change"
 
-// Unkept is the value of [DataVariable] if the task's results may have been lost together with another service's pod.
+// Unkept is the value of [DataVariable] if the results of a one-off service may have been lost together with another service's pod.
 const Unkept = "unkept"
 
 const (
 	rolledBackPrefix = "rolled-back:"
-	// maxCompleted is how many changes are remembered, for rollbacks.
+	// maxCompleted is how many completed changes the record retains, for rollbacks.
 	maxCompleted = 16
 )
 
@@ -28,7 +28,7 @@ func RolledBack(change string) string {
 	return rolledBackPrefix + strings.TrimPrefix(change, rolledBackPrefix)
 }
 
-// A Task is a command that, once it has completed, runs again only if its change, restart value or data volumes require it.
+// A Task is the command of a one-off service. Once the command has completed, it runs again only if Change, Restart or Data requires it.
 type Task struct {
 	// Folder stores the record, which persists across pods.
 	Folder string
@@ -39,14 +39,15 @@ type Task struct {
 	Log     io.Writer
 }
 
-// A taskRecord is stored next to the file that holds the last change. Earlier agents stored only that file.
+// A taskRecord holds the state of a one-off service. It is stored in the file "record", next to the file "done", which holds the last
+// completed change. Earlier agents stored only "done".
 type taskRecord struct {
 	Restart   string   `json:"restart,omitempty"`
 	Data      []string `json:"data,omitempty"`
 	Completed []string `json:"completed,omitempty"`
 }
 
-// Run calls run if the task is due, and returns its exit code.
+// Run calls run if the one-off service has to run, and returns its exit code.
 func (t Task) Run(run func() (int, error)) (int, error) {
 	change, rolledBack := strings.CutPrefix(t.Change, rolledBackPrefix)
 	record, recorded := t.read()
@@ -61,7 +62,7 @@ func (t Task) Run(run func() (int, error)) (int, error) {
 	default:
 		_, _ = fmt.Fprintln(t.Log, "this has completed before, and runs again when the service changes or is restarted")
 		if !recorded {
-			_ = t.write(change, record) // On error, only the next new volume is missed.
+			_ = t.write(change, record) // On error, the next new volume does not trigger a run.
 		}
 		return 0, nil
 	}
@@ -72,14 +73,14 @@ func (t Task) Run(run func() (int, error)) (int, error) {
 }
 
 func (t Task) isDue(change string, record taskRecord, recorded bool) bool {
-	done, _ := os.ReadFile(filepath.Join(t.Folder, "done")) // There is none at first.
+	done, _ := os.ReadFile(filepath.Join(t.Folder, "done")) // The file is missing before the first run.
 	newData := recorded && slices.ContainsFunc(strings.Fields(t.Data), func(volume string) bool { return !slices.Contains(record.Data, volume) })
-	// A cloned environment has the record, but no restart value.
+	// Ignore an empty t.Restart: a cloned environment has a copy of the record, but no restart value.
 	return string(done) != change || t.Data == Unkept || newData || t.Restart != "" && t.Restart != record.Restart
 }
 
 func (t Task) read() (record taskRecord, found bool) {
-	text, _ := os.ReadFile(filepath.Join(t.Folder, "record")) // As above.
+	text, _ := os.ReadFile(filepath.Join(t.Folder, "record")) // The file is missing before the first run.
 	err := json.Unmarshal(text, &record)
 	return record, err == nil
 }
@@ -90,7 +91,8 @@ func (t Task) write(change string, before taskRecord) error {
 	return errors.Join(err, replace(filepath.Join(t.Folder, "record"), text), replace(filepath.Join(t.Folder, "done"), []byte(change)))
 }
 
-// replace replaces a file by renaming, because the file may belong to another user: the next image may run as a different user.
+// replace writes a new file and renames it over the old one. It cannot write in place, because the old file may belong to the user of an
+// earlier image.
 func replace(file string, content []byte) error {
 	next := file + ".next"
 	_ = os.Remove(next)                                                   // An interrupted attempt may have left it.

@@ -28,11 +28,11 @@ exec "$0"`
 var errNoShell = errors.New("the image has no shell: name one of its programs, with arguments that need no quotes. " +
 	"scp, sftp and forwarding work without a shell")
 
-// An account is the container's user. The caller's login name is ignored.
+// An account describes the container's user. All sessions run as this user, regardless of the SSH login name.
 type account struct {
 	// name and shell may be empty.
 	name, shell string
-	// home is the working directory if the user has none.
+	// home is the user's home directory, or the working directory if the user has no home.
 	home, workingDir string
 }
 

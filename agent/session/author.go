@@ -84,7 +84,7 @@ func writeAtomically(name, content string) error {
 		return err
 	}
 	_, err = f.WriteString(content)
-	// Git fails on a file that it cannot read, as after su.
+	// Make the file readable by all users. Git fails on a config file that it cannot read, which would happen after su.
 	if err = errors.Join(err, f.Chmod(0o644), f.Close()); err != nil {
 		return errors.Join(err, os.Remove(f.Name()))
 	}

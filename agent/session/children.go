@@ -20,7 +20,7 @@ import (
 // reapers are the names of first processes that are known to reap orphans.
 var reapers = []string{"agent", "pause", "tini", "tini-static", "docker-init", "dumb-init", "catatonit", "s6-svscan", "systemd"}
 
-// children are the caller's commands, and the orphans that they leave.
+// children tracks the commands that the SSH client has started, and the orphaned processes that they leave.
 type children struct {
 	// mu is held while a command starts, so that neither a stop nor the reaper misses a command that is already running.
 	mu      sync.Mutex
@@ -30,7 +30,7 @@ type children struct {
 	reaping bool
 }
 
-// A child is a command of the caller.
+// A child is a process that the SSH client has started.
 type child struct {
 	pid int
 	// ended is closed once code is set. For a killed command, code is 128 plus the signal number.
@@ -40,7 +40,7 @@ type child struct {
 
 // adoptOrphans makes this process the parent of its descendants' orphans, since the container's first process may not reap them.
 func adoptOrphans() *children {
-	_ = unix.Prctl(unix.PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0) // A sandbox may reject this. The session still works.
+	_ = unix.Prctl(unix.PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0) // Ignore the error: a sandbox may reject this call.
 	return &children{running: map[int]*child{}}
 }
 
@@ -123,7 +123,7 @@ func (c *children) overdue(stopping context.Context, after time.Duration) <-chan
 
 // linger waits until no child is left or the container stops. It returns immediately if PID 1 is known to reap orphans.
 func (c *children) linger(stopping context.Context) {
-	first, _ := os.ReadFile("/proc/1/comm") // On error, assume that it does not reap.
+	first, _ := os.ReadFile("/proc/1/comm") // On error, assume that PID 1 does not reap.
 	_, none := c.snapshot()
 	if none == nil || slices.Contains(reapers, strings.TrimSpace(string(first))) {
 		return
@@ -136,5 +136,6 @@ func (c *children) linger(stopping context.Context) {
 	}
 }
 
-// rename sets the process name. If that fails, the agent continues to count as use, which is the safe outcome.
+// rename sets the process name, which package activity reads. If that fails, the agent continues to count as use of the environment, which
+// is the safe outcome.
 func rename(name string) { _ = os.WriteFile("/proc/self/comm", []byte(name), 0) }

@@ -33,8 +33,7 @@ type Size struct{ Columns, Rows uint16 }
 // A Client is connected to an agent.
 type Client struct{ conn ssh.Conn }
 
-// Connect performs the SSH handshake with an agent, reading its output from from and writing its input to to. If Connect fails, no command
-// has run.
+// Connect performs the SSH handshake with an agent. from is the agent's output, and to is its input. If Connect fails, no command has run.
 func Connect(from io.Reader, to io.WriteCloser) (*ssh.Client, error) {
 	conn, channels, requests, err := ssh.NewClientConn(connection{from, to}, "", &ssh.ClientConfig{
 		HostKeyCallback: ssh.InsecureIgnoreHostKey(), //nolint:gosec // The stream comes from a verified API server.
@@ -54,7 +53,7 @@ func Dial(from io.Reader, to io.WriteCloser) (*Client, error) {
 	return &Client{conn: conn}, nil
 }
 
-// Run calls the function [Run], and then closes the connection.
+// Run runs the command with the package-level function [Run], and then closes the connection.
 func (c *Client) Run(ctx context.Context, command Command) (int, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -84,7 +83,8 @@ func Run(ctx context.Context, conn ssh.Conn, command Command) (int, error) {
 	}
 }
 
-// Project returns the directory that users work in: the clone, or else the container's working directory, or else the home.
+// Project returns the directory that users work in: the cloned repository, or else the container's working directory, or else the home
+// directory.
 func Project(conn ssh.Conn) (string, error) {
 	ok, folder, err := conn.SendRequest(projectFolder, true, nil)
 	if err != nil || !ok {
@@ -100,7 +100,7 @@ func sendKeepAlives(ctx context.Context, conn ssh.Conn, every time.Duration, wan
 		case <-ctx.Done():
 			return
 		case <-time.After(every):
-			_, _, _ = conn.SendRequest(keepAlive, wantReply, nil) // The channels report a lost connection.
+			_, _, _ = conn.SendRequest(keepAlive, wantReply, nil) // Ignore the error: the channels report a lost connection.
 		}
 	}
 }

@@ -21,13 +21,14 @@ import (
 	"github.com/steading-dev/steading/agent/userprocs"
 )
 
-// maxLeft limits how much is read from a terminal or a pipe after its command has exited. Their buffers are no larger than this.
+// maxLeft limits how many bytes are read from a terminal or a pipe after its command has exited. The kernel's buffers for terminals and
+// pipes are no larger than this.
 const maxLeft = 1 << 20
 
 // endOfWrite is the request that signals that the client no longer reads the output, as after ssh HOST yes | head.
 const endOfWrite = "eow@openssh.com"
 
-// A command is a process in a session of its own, and the agent's ends of its streams.
+// A command holds a child process that runs in its own Unix session, and the agent's ends of its standard streams.
 type command struct {
 	*child
 	terminal bool
@@ -39,12 +40,12 @@ type command struct {
 type launch struct {
 	program   string
 	args, env []string
-	// dir may be empty.
+	// dir is the working directory. If it is empty, the agent's own is used.
 	dir   string
 	input bool
 	// overSSH is true if the command gets the environment variables of an SSH session.
 	overSSH bool
-	// terminal is nil for pipes.
+	// terminal is nil if the command uses pipes instead of a terminal.
 	terminal *terminalRequest
 	// login is true for an interactive login, which shows the user the jobs that the last stop killed.
 	login bool
@@ -89,7 +90,7 @@ func (l launch) start(children *children) (*command, error) {
 		attributes.Env = withEnv(attributes.Env, "SSH_TTY", theirs[0].Name())
 	}
 	if c.terminal && l.login {
-		_, _ = theirs[0].WriteString(userprocs.TakeNote(ownAccount().home)) // The note is shorter than the terminal's buffer.
+		_, _ = theirs[0].WriteString(userprocs.TakeNote(ownAccount().home)) // Does not block: the note fits in the terminal's buffer.
 	}
 	for _, f := range theirs {
 		defer f.Close() //nolint:errcheck // The command has its own copy.
@@ -148,15 +149,15 @@ func (c *command) receive(channel ssh.Channel) {
 	if _, err := io.Copy(c.input, channel); err != nil || c.terminal {
 		return
 	}
-	// A lost connection also looks like EOF. In that case the command must get SIGHUP before its input is closed, so check that the caller
-	// is still there.
+	// Close the command's input only if the caller still responds. A lost connection also looks like EOF, and in that case the command must
+	// get SIGHUP before its input is closed.
 	if _, err := channel.SendRequest(keepAlive, true, nil); err == nil {
 		_ = c.input.Close() // A pipe has nothing to flush.
 	}
 }
 
 // deliver sends all output, and then the exit code. Like sshd, it waits for other processes that write to the command's pipes, but not for
-// those that write to its terminal. While the container is stopping, it waits for neither.
+// processes that write to its terminal. While the container is stopping, it waits for no other processes.
 func (c *command) deliver(stopping context.Context, channel ssh.Channel) {
 	go func() {
 		<-c.ended
@@ -164,7 +165,7 @@ func (c *command) deliver(stopping context.Context, channel ssh.Channel) {
 			<-stopping.Done()
 		}
 		for _, f := range []*os.File{c.output, c.errors} {
-			_ = f.SetReadDeadline(time.Now()) // It may be closed, or nil.
+			_ = f.SetReadDeadline(time.Now()) // Ignore the error: f may be closed, or nil.
 		}
 	}()
 	var (
@@ -265,6 +266,6 @@ func (c *command) hangUp() {
 
 func (c *command) closeStreams() {
 	for _, f := range []*os.File{c.input, c.output, c.errors} {
-		_ = f.Close() // It may be closed, or nil.
+		_ = f.Close() // Ignore the error: f may be closed, or nil.
 	}
 }

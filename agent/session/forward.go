@@ -18,7 +18,7 @@ import (
 	"golang.org/x/crypto/ssh"
 )
 
-// Names and payloads are those of RFC 4254, section 7, and of OpenSSH's file PROTOCOL.
+// The names of these channels and requests, and their payloads, are defined in RFC 4254, section 7, and in OpenSSH's file PROTOCOL.
 const (
 	directTCP  = "direct-tcpip"
 	directUnix = "direct-streamlocal@openssh.com"
@@ -56,7 +56,7 @@ func connectOut(ctx context.Context, asked ssh.NewChannel) {
 	}
 	channel, requests, err := asked.Accept()
 	if err != nil {
-		_ = conn.Close() // Nothing was sent.
+		_ = conn.Close() // No data was sent, so ignore the error.
 		return
 	}
 	join(channel, requests, conn)
@@ -80,7 +80,7 @@ func dial(ctx context.Context, asked ssh.NewChannel) (net.Conn, error) {
 	if to.Host != "localhost" {
 		return dialer.DialContext(ctx, "tcp", hostPort(to.Host, to.Port))
 	}
-	// The container may have no /etc/hosts.
+	// Dial the loopback addresses directly: the container may have no /etc/hosts to resolve localhost.
 	conn, err := dialer.DialContext(ctx, "tcp", hostPort("127.0.0.1", to.Port))
 	if err != nil {
 		if conn, errV6 := dialer.DialContext(ctx, "tcp", hostPort("::1", to.Port)); errV6 == nil {
@@ -155,16 +155,16 @@ func (s *server) listenUnix(ctx context.Context, payload []byte) bool {
 	}
 	if info, err := os.Lstat(at.Path); err == nil && info.Mode().Type() == fs.ModeSocket {
 		if conn, err := (&net.Dialer{}).DialContext(ctx, "unix", at.Path); err == nil {
-			_ = conn.Close() // It is in use, so listening fails.
+			_ = conn.Close() // The socket is in use, so Listen fails below.
 		} else if errors.Is(err, syscall.ECONNREFUSED) {
-			_ = os.Remove(at.Path) // Otherwise listening fails.
+			_ = os.Remove(at.Path) // Remove the stale socket, or Listen fails.
 		}
 	}
 	l, err := (&net.ListenConfig{}).Listen(ctx, "unix", at.Path)
 	if err != nil {
 		return false
 	}
-	_ = os.Chmod(at.Path, 0o600) // An abstract socket has no file.
+	_ = os.Chmod(at.Path, 0o600) // Ignore the error: an abstract socket has no file.
 	s.listeners.add(string(payload), l.Close)
 	described := ssh.Marshal(struct{ Path, Reserved string }{Path: at.Path})
 	go s.accept(l, "forwarded-streamlocal@openssh.com", func(net.Conn) []byte { return described })
@@ -192,7 +192,7 @@ func (s *server) forwardAuth(ctx context.Context) (socket string, err error) {
 	return socket, nil
 }
 
-// accept gives each connection a channel to the caller, until the listener is closed.
+// accept forwards each incoming connection to the SSH client over a new channel, until the listener is closed.
 func (s *server) accept(l net.Listener, channelType string, describe func(net.Conn) []byte) {
 	for {
 		conn, err := l.Accept()

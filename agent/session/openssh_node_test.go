@@ -182,7 +182,7 @@ func (d desk) sshAgent() {
 		grep -o 'lent\|\[.*'`, "lent\n[]")
 }
 
-// editorServer counts its connections.
+// editorServer is a Perl script that simulates an editor's remote server. It counts its connections.
 const editorServer = `use IO::Socket; $l = IO::Socket::INET->new(LocalAddr => "127.0.0.1", Listen => 5);
 open F, ">port"; print F $l->sockport, "\n"; close F;
 while ($c = $l->accept) { <$c>; print $c ++$n; close $c }`

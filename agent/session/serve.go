@@ -23,7 +23,7 @@ const (
 	missedBeats = 6
 	// drainTimeout is how long a caller may take to read the remaining output while the container is stopping.
 	drainTimeout = 2 * time.Second
-	// chunk is how much input passes from one goroutine to the next at once.
+	// chunk is the size in bytes of the buffers that pass input between goroutines.
 	chunk = 256 << 10
 )
 
@@ -107,7 +107,7 @@ func handshake(caller io.Reader) (ssh.Conn, <-chan ssh.NewChannel, <-chan *ssh.R
 	if err != nil {
 		return nil, nil, nil, err
 	}
-	// OpenSSH's client sends endOfWrite only to a server whose version begins with its name.
+	// Begin the version with "OpenSSH", because OpenSSH's client sends endOfWrite only to such servers.
 	config := &ssh.ServerConfig{NoClientAuth: true, ServerVersion: "SSH-2.0-OpenSSH_compatible Steading"}
 	config.AddHostKey(signer)
 	conn, channels, requests, err := ssh.NewServerConn(connection{caller, os.Stdout}, config)

@@ -23,12 +23,12 @@ func AgentCommand() []string { return []string{"/.steading/bin/agent", "session"
 // SSHCommand returns the command that serves an SSH connection in a container that has the agent.
 func SSHCommand() []string { return []string{"/.steading/bin/agent", "sshd"} }
 
-// ReaperName is the process name of an agent that does not count as use: either it only reaps the processes that a session left running, or
-// its SSH connection has been idle for a long time.
+// ReaperName is the process name of an agent that does not count as use of the environment. An agent takes this name when it only reaps the
+// processes that a session left running, or when its SSH connection has been idle for a long time.
 const ReaperName = "agent-reaper"
 
-// Names of the protocol's channels and requests. SSH's standard "session" channel takes a shell command line, and an image may have no
-// shell.
+// Names of the protocol's channels and requests. commandChannel is used instead of SSH's standard "session" channel, which takes a shell
+// command line, because an image may have no shell.
 const (
 	commandChannel = "command@steading.dev"
 	projectFolder  = "project@steading.dev"
@@ -54,7 +54,8 @@ type window struct{ Columns, Rows, Width, Height uint32 }
 // An exit is the payload of exitStatus.
 type exit struct{ Code uint32 }
 
-// A connection adapts a stream to the net.Conn that the SSH library requires. The library sets no deadlines.
+// A connection adapts a stream to the net.Conn that x/crypto/ssh requires. The deadline methods do nothing, because that package sets no
+// deadlines.
 type connection struct {
 	io.Reader
 	io.WriteCloser

@@ -21,7 +21,8 @@ import (
 	"time"
 )
 
-// beatVariable makes the test binary an agent with that heartbeat. With an argument it serves SSH.
+// beatVariable is the environment variable that makes the test binary act as an agent. Its value is the heartbeat interval. If the binary
+// also gets an argument, it serves SSH.
 const beatVariable = "SESSION_TEST_BEAT"
 
 func TestMain(m *testing.M) {
@@ -39,7 +40,7 @@ func TestMain(m *testing.M) {
 	}
 }
 
-// An agent is a process behind two pipes, as under a container runtime. It works in dir.
+// An agent is an agent process whose input and output are pipes, as under a container runtime. Its working directory is dir.
 type agent struct {
 	*exec.Cmd
 	client *Client
@@ -145,7 +146,7 @@ type writer func([]byte) (int, error)
 
 func (w writer) Write(p []byte) (int, error) { return w(p) }
 
-// A screen is output that can be read while it is written.
+// A screen is an output buffer that can be read while it is being written.
 type screen struct {
 	mu   sync.Mutex
 	text strings.Builder

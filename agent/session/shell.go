@@ -18,7 +18,7 @@ func (s *server) session(stopping context.Context, channel ssh.Channel, requests
 		var text struct{ Text string }
 		switch hasText := ssh.Unmarshal(r.Payload, &text) == nil; {
 		case r.Type == "shell", r.Type == "exec" && hasText:
-			_ = r.Reply(true, nil) // A failure is reported as a shell would report it.
+			_ = r.Reply(true, nil) // Always accept: runLine reports a failure as a shell would.
 			s.runLine(stopping, l, text.Text, channel, requests)
 			return
 		case r.Type == "subsystem" && text.Text == "sftp":
@@ -47,7 +47,8 @@ func (s *server) setUp(l *launch, r *ssh.Request) bool {
 		}
 		l.terminal.Columns, l.terminal.Rows = w.Columns, w.Rows
 	case "env":
-		// Most clients send their locale by default. Few images have it installed, which causes warnings.
+		// Reject the locale variables. Most clients send them by default, and they cause warnings because few images have the locale
+		// installed.
 		var v struct{ Name, Value string }
 		if ssh.Unmarshal(r.Payload, &v) != nil || v.Name == "LANG" || strings.HasPrefix(v.Name, "LC_") {
 			return false
@@ -85,8 +86,8 @@ func (s *server) runLine(stopping context.Context, l launch, line string, channe
 	c.relay(stopping, channel, requests)
 }
 
-// serveFiles serves SFTP. Relative paths resolve against the process's working directory, because the library's working directory option
-// would also rewrite symlink targets.
+// serveFiles serves SFTP. Relative paths resolve against the process's working directory. The working directory option of pkg/sftp is not
+// used, because it would also rewrite symlink targets.
 func serveFiles(channel ssh.Channel) {
 	files, err := sftp.NewServer(channel, sftp.WithMaxTxPacket(chunk-1<<10))
 	if err == nil {

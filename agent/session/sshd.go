@@ -16,8 +16,8 @@ import (
 
 // ServeSSH serves one SSH connection on standard input and output. Like [Serve], it takes over the whole process.
 func ServeSSH(ctx context.Context) error {
-	// A transfer allocates a lot but retains little, so collect garbage less often. Enlarge the pipes so that the container runtime copies
-	// in larger chunks.
+	// A file transfer allocates a lot but retains little, so collect garbage less often. Also enlarge the stdin and stdout pipes, so that
+	// the container runtime copies in larger chunks.
 	debug.SetGCPercent(300)
 	for _, stream := range []uintptr{0, 1} {
 		_, _ = unix.FcntlInt(stream, unix.F_SETPIPE_SZ, 1<<20) // The stream may not be a pipe.
@@ -36,8 +36,8 @@ type server struct {
 	authSocket func() (string, error)
 }
 
-// sshd returns a conversation that runs an SSH server. Its keep-alive requests trigger replies from clients that send no keep-alives of
-// their own.
+// sshd returns a connHandler that runs an SSH server. The server sends keep-alive requests, so that it also receives input from clients
+// that send no keep-alives of their own.
 func sshd(every time.Duration) connHandler {
 	return func(stopping context.Context, caller io.Reader, children *children) error {
 		conn, channels, requests, err := handshake(caller)

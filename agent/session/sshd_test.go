@@ -91,7 +91,8 @@ func TestALoginShellOnATerminal(t *testing.T) {
 }
 
 func TestAConnectionIsUseOnlyWhileItCarriesSomething(t *testing.T) {
-	// The afterglow is longer than the idle timeout of a connection, so only the agent's keep-alives can have kept this connection open.
+	// The delay before the agent renames itself is longer than the connection's idle timeout. If the connection is still open after the
+	// rename, the agent's keep-alives have kept it open.
 	a, client := startSSHD(t, 500*time.Millisecond)
 	eventually(t, "the connection is no use", func() bool { return name(a.Process) == ReaperName })
 	newSession(t, client)

@@ -68,7 +68,8 @@ func setModes(terminal *os.File, modes string) error {
 	})
 }
 
-// applyModes reads pairs of a code and a value. Code 0 ends them, and codes from 160 on have values of unknown length.
+// applyModes applies encoded SSH terminal modes, which are pairs of a code and a value. It stops at code 0, which marks the end, and at
+// codes from 160 on, whose values have an unknown length.
 func applyModes(t *unix.Termios, modes []byte) {
 	for ; len(modes) >= 5 && modes[0] != 0 && modes[0] < 160; modes = modes[5:] {
 		code, value := modes[0], binary.BigEndian.Uint32(modes[1:])

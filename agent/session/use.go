@@ -51,7 +51,7 @@ func (u *use) count(channels int) {
 	}
 }
 
-// end stops restoring the name "agent", so that the process can keep the reaper's name.
+// end prevents later channels from resetting the process name to "agent", so that the process can keep [ReaperName].
 func (u *use) end() {
 	u.mu.Lock()
 	defer u.mu.Unlock()

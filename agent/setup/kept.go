@@ -20,7 +20,8 @@ const notePrefix = ".steading-repeated-"
 // ephemeralPaths lists the paths that are not expected to persist across a stop.
 var ephemeralPaths = []string{"tmp", "run", "var/tmp", "var/log", "var/cache", "var/lib/sudo", "etc/hosts", "proc", "sys", "dev"}
 
-// A container holds the path of the container's root file system, and of the directory for notes, which is deleted with the pod.
+// A container holds two paths: root is the container's root file system, and notes is the directory for the notePrefix files, which is
+// deleted with the pod.
 type container struct{ root, notes string }
 
 // Repeated returns the steps of this pod that have written outside the volumes, each with one such path.
@@ -50,7 +51,7 @@ func (c container) repeats(s Step, began time.Time, log io.Writer) bool {
 		return false
 	}
 	_, _ = fmt.Fprintf(log, "steading: set-up step %s runs at each start, since it writes %s, which a stop drops\n", s.Name, path)
-	_ = os.WriteFile(filepath.Join(c.notes, notePrefix+s.Name), []byte(path), 0o600) // The log has it too.
+	_ = os.WriteFile(filepath.Join(c.notes, notePrefix+s.Name), []byte(path), 0o600) // Ignore the error: the path is also in the log.
 	return true
 }
 
@@ -58,7 +59,7 @@ func (c container) repeats(s Step, began time.Time, log io.Writer) bool {
 // set.
 func (c container) writtenSince(began time.Time) (found string) {
 	var device uint64
-	_ = filepath.WalkDir(c.root, func(file string, entry fs.DirEntry, _ error) error { // For an unreadable path, its directory decides.
+	_ = filepath.WalkDir(c.root, func(file string, entry fs.DirEntry, _ error) error { // An unreadable path is detected by its parent's ctime.
 		var stat syscall.Stat_t
 		if syscall.Lstat(file, &stat) != nil {
 			return nil //nolint:nilerr // It has just been removed.
@@ -70,7 +71,7 @@ func (c container) writtenSince(began time.Time) (found string) {
 		case entry.IsDir() && (stat.Dev != device || slices.Contains(ephemeralPaths, name) || entry.Name() == "__pycache__"):
 			return fs.SkipDir
 		case slices.Contains(ephemeralPaths, name), !time.Unix(stat.Ctim.Unix()).After(began):
-		case entry.IsDir() && hasEntries(file): // Even a temporary file changes its directory.
+		case entry.IsDir() && hasEntries(file): // Skip it: even a temporary file changes a directory's ctime.
 		default:
 			found = "/" + name
 			return fs.SkipAll

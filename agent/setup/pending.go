@@ -15,7 +15,7 @@ import (
 // system.
 func Pending(proc string) bool {
 	first := argsOf(filepath.Join(proc, "1"))
-	// "runc init" runs before the agent does.
+	// Also match "runc init", which is PID 1 until it execs the agent.
 	if runs(first, "agent", Command, service.StartCommand, service.AsCommand, service.HoldCommand) || runs(first, "runc", "init") {
 		return true
 	}

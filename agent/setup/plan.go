@@ -10,7 +10,7 @@ const Command = "setup"
 
 // A Plan is the agent's input: the steps to run.
 type Plan struct {
-	// Home is where the steps that run once are recorded.
+	// Home is the directory below which completed run-once steps are recorded.
 	Home  string `json:"home"`
 	Steps []Step `json:"steps"`
 }

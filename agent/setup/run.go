@@ -18,7 +18,8 @@ import (
 	"github.com/steading-dev/steading/agent/service"
 )
 
-// recordFolder is in the home, so that a backup or a clone includes it together with the files that the steps created.
+// recordFolder is the directory that records the completed steps. It is in the home, so that a backup or a cloned environment includes it
+// together with the files that the steps created.
 const recordFolder = ".steading-setup"
 
 // grace is how long a step may take to exit after SIGTERM.
@@ -98,8 +99,8 @@ func (s Step) run(ctx context.Context, log *os.File) error {
 	}
 }
 
-// folder returns the directory in which steps run: the clone, or "" to keep the working directory if that is inside the clone or there is
-// no clone.
+// folder returns the directory in which steps run, which is the cloned repository. It returns "", to keep the working directory, if that is
+// already inside the repository or if there is no repository.
 func folder() string {
 	clone := os.Getenv("STEADING_REPOSITORY")
 	if here, _ := os.Getwd(); strings.HasPrefix(here, clone+"/") {
@@ -108,7 +109,7 @@ func folder() string {
 	return clone
 }
 
-// field names a field of this container in the claim.
+// field returns the name of one of this container's fields in the Environment, for use in error messages.
 func field(name string) string {
 	if os.Getenv("STEADING_SERVICE") != "" {
 		return "the service's " + name

@@ -15,10 +15,10 @@ import (
 // running.
 const Variable = "STEADING_SESSION"
 
-// Command is the agent subcommand that writes the note.
+// Command is the agent subcommand that calls [Note].
 const Command = "note-jobs"
 
-// Limits of a note.
+// Limits of the note that [Note] writes: the number of listed jobs, the length of a line, and the total size.
 const maxListed, longestLine, longestNote = 10, 120, 2 << 10
 
 func notePath(home string) string { return filepath.Join(home, ".cache", "steading", "ended") }

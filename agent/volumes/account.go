@@ -34,7 +34,8 @@ func (j Job) NotKept() string {
 	case j.Home == "" && j.loses(j.WorkingDir):
 		return fmt.Sprintf("what is saved in %s, the working directory, "+remedy, j.WorkingDir, "", j.WorkingDir)
 	case a.Name != "root" && j.loses(a.Home):
-		// A server that starts as root saves nothing in /root, and the claim already names the relevant directory.
+		// Do not warn about /root: a server that starts as root saves nothing there, and spec.runtime.home.path already names the relevant
+		// directory.
 		return fmt.Sprintf("what is saved in %s, the home of user %s, "+remedy, a.Home, a.Name, " in place of "+j.Home, a.Home)
 	default:
 		return ""

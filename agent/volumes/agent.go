@@ -46,7 +46,7 @@ func KeepAgent(volume, program string) (folder string, _ error) {
 
 // writeProgram replaces the file atomically, because all pods of an environment write it concurrently.
 func writeProgram(file string, content []byte) error {
-	// Containers of different users add and remove versions.
+	// Clear the umask, because containers that run as different users add and remove agent versions in this directory.
 	before := syscall.Umask(0)
 	err := os.MkdirAll(filepath.Dir(file), 0o777) //nolint:gosec // Containers mount it read-only.
 	syscall.Umask(before)
@@ -64,9 +64,10 @@ func writeProgram(file string, content []byte) error {
 	return os.Rename(f.Name(), file) //nolint:gosec // Our own file.
 }
 
-// removeOldAgents leaves the newest two versions: a pod that is stopping may still run one, and another pod may be writing this one.
+// removeOldAgents removes all copies of the agent except the newest two. A pod that is stopping may still run the previous version, and
+// another pod may be writing the current version.
 func removeOldAgents(dir string) {
-	entries, _ := os.ReadDir(dir) // There is none on a new volume.
+	entries, _ := os.ReadDir(dir) // The directory is missing on a new volume.
 	var versions []fs.FileInfo
 	for _, entry := range entries {
 		if info, err := entry.Info(); err == nil {

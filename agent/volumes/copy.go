@@ -18,7 +18,7 @@ import (
 // apply executes the plan in the directory to. Each file is copied to the path temporary and then renamed, so that it appears atomically.
 func (p *plan) apply(to, temporary string) error {
 	for _, name := range slices.Backward(p.remove) {
-		// A folder stays as long as the user has files in it.
+		// Ignore ENOTEMPTY: keep a directory that still contains the user's files.
 		if err := os.Remove(filepath.Join(to, name)); err != nil && !errors.Is(err, syscall.ENOTEMPTY) && !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}
@@ -100,7 +100,7 @@ func copyMetadata(file string, original fs.FileInfo) error {
 	default:
 		mode |= 0o400
 	}
-	// Some network file systems reject every chown.
+	// Ignore permission errors: some network file systems reject every chown.
 	if err := os.Lchown(file, uid, gid); err != nil && !errors.Is(err, fs.ErrPermission) {
 		return err
 	}

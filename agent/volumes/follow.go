@@ -13,7 +13,7 @@ import (
 	"syscall"
 )
 
-// followedFolder is the directory of a volume that contains a record for each directory that follows an image.
+// followedFolder is the directory of a volume that contains one record file for each directory that [Job.Follow] updates.
 const followedFolder = "followed"
 
 // Follow updates an existing directory from the image, in the same way as the home: only unmodified files are replaced or removed. The
@@ -35,7 +35,7 @@ func (j Job) follow(f Folders) error {
 		return err
 	}
 	defer root.Close() //nolint:errcheck // Only read. This also ends the lock.
-	// Some network file systems have no locks.
+	// Ignore the error: some network file systems do not support locks.
 	_ = syscall.Flock(int(root.Fd()), syscall.LOCK_EX)
 
 	id := sha256.Sum256([]byte(f.Folder))
@@ -45,7 +45,7 @@ func (j Job) follow(f Folders) error {
 		return err
 	}
 	before := readRecord(file)
-	if before == nil { // Lets files copied by an interrupted first start follow the image too.
+	if before == nil { // With an empty record, files from an interrupted first start are updated too.
 		before = record{}
 	}
 	from, folder := j.inImage(f.Path), filepath.Join(f.Volume, f.Folder)

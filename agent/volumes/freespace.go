@@ -21,7 +21,8 @@ func (j Job) checkFreeSpace(path string, need int64) error {
 	total, free := int64(fs.Blocks)*fs.Bsize, int64(fs.Bavail)*fs.Bsize //nolint:gosec // No disk has 2^63 bytes.
 	used := total - free
 	if j.Size > 0 && total > 2*j.Size {
-		// The volume is a directory on a larger disk, whose statistics do not reflect the directory's usage.
+		// The volume is a directory on a larger disk, so the disk's statistics do not reflect the volume's usage. Assume that the volume is
+		// empty.
 		used, free = 0, min(free, j.Size)
 	}
 	if need <= free {

@@ -16,7 +16,7 @@ const (
 	recordFile    = ownFolder + "/record"
 	// unpreparedMarker is a marker file that exists until the volume has been fully prepared for the first time.
 	unpreparedMarker = ownFolder + "/unserved"
-	// partialFolder and partialFile hold a copy until it is complete.
+	// partialFolder and partialFile are the temporary paths of a directory or file that is still being copied.
 	partialFolder = ownFolder + "/partial-folder"
 	partialFile   = ownFolder + "/partial-file"
 )
@@ -24,7 +24,7 @@ const (
 // AgentFolder is the top-level directory of the volume that contains copies of the agent. It is not part of the environment's data.
 const AgentFolder = ".steading-agent"
 
-// DefaultHome is where the home is mounted unless the claim names a path.
+// DefaultHome is the home's mount path if spec.runtime.home.path is not set.
 const DefaultHome = "/home/steading"
 
 // UserHome is a placeholder, in the list of VOLUMEs to prepare, for the home directory of the container's user.

@@ -14,7 +14,7 @@ var anonymousVolumePath = regexp.MustCompile(`/containers/[0-9a-f]{64}/volumes/[
 // escapes decodes the characters that the kernel escapes in a mount point.
 var escapes = strings.NewReplacer(`\040`, " ", `\011`, "\t", `\012`, "\n", `\134`, `\`)
 
-// Mounts are the mount points of a container.
+// Mounts holds the mount points of a container.
 type Mounts struct {
 	// Passing lists the VOLUMEs whose files are deleted with the container.
 	Passing []string
@@ -28,7 +28,7 @@ func ReadMounts() (Mounts, error) {
 	if err != nil {
 		return Mounts{}, fmt.Errorf("cannot list the mounts: %w", err)
 	}
-	// Of several mounts at one path, the last is the visible one.
+	// If several mounts have the same path, keep the last, which is the visible one.
 	passing := map[string]bool{}
 	for _, m := range all {
 		passing[escapes.Replace(m.MountPoint)] = anonymousVolumePath.MatchString(m.Root)

@@ -13,7 +13,7 @@ import (
 
 // noteLeftBehind adds a note for each VOLUME of an earlier image whose files are still on the volume, but are not visible to the runtime.
 func (r *run) noteLeftBehind() {
-	entries, _ := os.ReadDir(r.at(volumesFolder)) // Without the folder there are none.
+	entries, _ := os.ReadDir(r.at(volumesFolder)) // A missing directory means no earlier VOLUMEs.
 	for _, e := range entries {
 		name, err := url.PathUnescape(e.Name())
 		volume := "/" + name

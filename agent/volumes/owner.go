@@ -12,11 +12,12 @@ import (
 // nextHome is the temporary directory that holds a home's files while its owner is changed.
 const nextHome = ownFolder + "/next"
 
-// othersWrite are the permission bits that make sshd reject the keys in a home.
+// othersWrite are the write permission bits for group and others. sshd rejects the keys in a home directory that has either bit.
 const othersWrite = 0o022
 
-// ownHome makes the image's user the owner of a home at a path of the image, and removes write access for other users. The default home is
-// not part of any image, and stays writable for whichever user the next image has.
+// ownHome sets the owner and permissions of the home. If the home is mounted at a path of the image, the image's user becomes its owner,
+// and other users lose write access. The default home is not part of any image, and stays writable by all, because the next image may have
+// another user.
 func (r *run) ownHome(fresh bool) error {
 	home := r.at(homeFolder)
 	info, err := os.Stat(home)
@@ -32,12 +33,12 @@ func (r *run) ownHome(fresh bool) error {
 			return err
 		}
 	}
-	_ = os.Chown(home, -1, os.Getgid()) // The group is irrelevant without write access.
+	_ = os.Chown(home, -1, os.Getgid()) // Ignore the error: the group gets no write access.
 	return os.Chmod(home, info.Mode().Perm()&^othersWrite|0o700)
 }
 
-// ownHomeAsRoot takes the home's owner from the image, because the entrypoint may switch to a user that is unknown here. A world-writable
-// home therefore stays so, unless the image indicates its owner.
+// ownHomeAsRoot copies the home's owner from the image's directory at the same path, because the entrypoint may switch to a user that is
+// unknown here. If the image does not indicate an owner, a world-writable home stays world-writable.
 func (r *run) ownHomeAsRoot(home fs.FileInfo, fresh bool) error {
 	dir := r.at(homeFolder)
 	if !fresh && (statOf(home).Uid != 0 || home.Mode()&othersWrite == 0) {

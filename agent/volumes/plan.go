@@ -18,12 +18,12 @@ const block = 4096
 // A plan lists the changes that update a directory of the volume from a directory of the image. Creating the plan changes nothing.
 type plan struct {
 	from, to string
-	// skip are paths of the image that are mounts of their own.
+	// skip lists the paths of the image that are separate mounts, which are not copied.
 	skip []string
 	// before is the record of the last start, or nil. after is the record once the plan is applied.
 	before, after record
 
-	// remove and copy hold relative paths, each folder before its content.
+	// remove and copy list the relative paths to remove and to copy. Each directory precedes its content.
 	remove, copy []string
 	// bytes is the disk space that the copies need.
 	bytes int64
@@ -117,7 +117,8 @@ func (p *plan) file(name string, info fs.FileInfo, at dirState) error {
 		}
 		inside = p.add(name, info)
 	case !known:
-		// If there is a record, an identical file was copied by an interrupted start.
+		// The volume has a file that the record does not list, so treat it as the user's. The exception is a file that is identical to the
+		// image's while a record exists: an interrupted start has copied it.
 		now.Theirs = p.before == nil || !p.holds(name, now.Sum)
 	}
 	p.after[name] = now
@@ -133,7 +134,7 @@ func (p *plan) add(name string, info fs.FileInfo) dirState {
 	return willCreate
 }
 
-// untouched reports whether the volume's file is identical to the image's file at the last start.
+// untouched reports whether a file on the volume is still identical to the version that the image had at the last start.
 func (p *plan) untouched(name string) bool {
 	was, known := p.before[name]
 	return known && !was.Theirs && filepath.IsLocal(name) && p.reachable(path.Dir(name)) && p.holds(name, was.Sum)

@@ -17,12 +17,12 @@ import (
 
 // A Job is the input of [Prepare].
 type Job struct {
-	// Volume is the mount path of the whole volume, and Size is its size in bytes according to the claim.
+	// Volume is the mount path of the whole volume. Size is its size in bytes, from spec.runtime.home.size.
 	Volume string
 	Size   int64
 	// Image is the root of the image's files. It defaults to /.
 	Image string
-	// Home is the home's path according to the claim. It defaults to [DefaultHome].
+	// Home is spec.runtime.home.path. It defaults to [DefaultHome].
 	Home string
 	// Declared are the VOLUMEs that the runtime's container mounts.
 	Declared []string
@@ -31,20 +31,20 @@ type Job struct {
 	// Account is the image's user, and WorkingDir is the directory in which the runtime starts.
 	Account    Account
 	WorkingDir string
-	// KeepAccount makes the account's home a VOLUME, whose files follow the image.
+	// KeepAccount persists the home directory of Account like a VOLUME. Its unmodified files are updated when the image changes.
 	KeepAccount bool
 	// Log gets a line before each long step.
 	Log io.Writer
 }
 
-// A run is a Job and what it has to report.
+// A run holds a Job and the warnings that are collected for its Report.
 type run struct {
 	Job
 	notes []string
 }
 
-// Prepare fills the home and the VOLUMEs from the image. It fails only on a new volume. A volume that has been used before stays usable,
-// and the report describes what is missing from it.
+// Prepare fills the home and the VOLUMEs from the image. It returns an error only for a new volume. For a volume that has been used before,
+// it describes failures in the report instead, so that the volume stays usable.
 func Prepare(j Job) (Report, error) {
 	r := &run{Job: j}
 	if missing := r.missing(); len(missing) > 0 {
@@ -96,7 +96,7 @@ func (j Job) allInImage(paths ...string) []string {
 	return all
 }
 
-// missing returns the VOLUMEs that the runtime's container would lose.
+// missing returns the VOLUMEs that the runtime's container does not mount, and whose files would be lost on a stop.
 func (r *run) missing() []string {
 	missing := r.Unmounted(append(slices.Clone(r.Declared), r.home()))
 	if r.KeepAccount && r.loses(r.Account.Home) {
@@ -105,7 +105,8 @@ func (r *run) missing() []string {
 	return missing
 }
 
-// begin creates this package's directories, writable for any user that a later image may have, and cleans up after an interrupted start.
+// begin creates this package's directories on the volume, and cleans up after an interrupted start. The directories are writable by all,
+// because a later image may have another user.
 func (r *run) begin(served bool) error {
 	defer syscall.Umask(syscall.Umask(0))
 	err := os.MkdirAll(r.at(volumesFolder), 0o777) //nolint:gosec // The runtime sees neither folder.
@@ -164,7 +165,7 @@ func (r *run) removeMountPoints() {
 		}
 		dir := r.at(Folder(r.home(), volume))
 		if info, err := os.Lstat(dir); err == nil && info.IsDir() && statOf(info).Uid == 0 {
-			_ = os.Remove(dir) // It fails for a folder with files, which stays.
+			_ = os.Remove(dir) // Fails for a non-empty directory, which is kept.
 		}
 	}
 }
@@ -172,7 +173,7 @@ func (r *run) removeMountPoints() {
 func (r *run) prepareVolume(volume string) error {
 	folder, aside := r.at(Folder(r.home(), volume)), r.at(asideFolder(volume))
 	if folder != aside && !empty(aside) {
-		// The home has moved to or above the VOLUME, whose files move with it.
+		// The home's path has changed, and now contains the VOLUME. Move the VOLUME's files into the home.
 		if makeParent(folder) == nil && renameOver(aside, folder) == nil {
 			return nil
 		}
@@ -190,7 +191,8 @@ func (r *run) prepareVolume(volume string) error {
 	return r.explain(volume, r.fill(p, func() error { return makeParent(folder) }))
 }
 
-// prepareAccount fills the account's home directory. As in the home, a new image updates the tools that it has installed there.
+// prepareAccount fills the home directory of the image's user. As with the runtime's home, a new image updates the unmodified files that an
+// earlier image installed there.
 func (r *run) prepareAccount(folder string) error {
 	file, fresh := r.at(recordFile+"-"+filepath.Base(folder)), empty(folder)
 	var before record

@@ -21,15 +21,15 @@ type record map[string]entry
 
 // An entry is one file, link or folder of the image.
 type entry struct {
-	// Stamp changes whenever the image's file may have changed. It avoids reading a large home at each start.
+	// Stamp changes whenever the image's file may have changed. Comparing it avoids reading all files of a large home at each start.
 	Stamp uint64
 	Sum   sum
 	// Theirs is true if the home already had its own file at this path. Such a file is never updated from the image.
 	Theirs bool
 }
 
-// A sum identifies the type and content of a file, and whether it can be run. A folder's is zero. Other permissions do not count,
-// since the kubelet may change them.
+// A sum is a hash of a file's type, content and execute bit. It is zero for a directory. Other permissions are excluded, because the
+// kubelet may change them.
 type sum [16]byte
 
 func sumOf(file string, info fs.FileInfo) (sum, error) {
@@ -69,7 +69,8 @@ func statOf(info fs.FileInfo) *syscall.Stat_t {
 	return info.Sys().(*syscall.Stat_t) //nolint:forcetypeassert // Always so on Linux.
 }
 
-// readRecord returns nil if there is no readable record. All files of the home then count as changed.
+// readRecord reads a record file. It returns nil if the file is missing or unreadable, and all files of the home then count as modified by
+// the user.
 func readRecord(file string) record {
 	f, err := os.Open(file) //nolint:gosec // Our own file.
 	if err != nil {

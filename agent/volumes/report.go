@@ -10,7 +10,7 @@ var agentVersion = regexp.MustCompile(`^` + regexp.QuoteMeta(AgentFolder) + `/[0
 // Container is the name of the init container that runs [Prepare].
 const Container = "prepare"
 
-// A Report is what [Prepare] found. It reaches the provider as the container's termination message.
+// A Report is the result of [Prepare]. provider-runtime reads it from the init container's termination message.
 type Report struct {
 	// Missing are VOLUMEs that the pod does not mount. Nothing was prepared, and the runtime must not start.
 	Missing []string `json:"missingVolumes,omitempty"`

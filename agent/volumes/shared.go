@@ -43,9 +43,10 @@ func (j Job) fillLocked(f Folders) error {
 		return err
 	}
 	defer root.Close() //nolint:errcheck // Only read. This also ends the lock.
-	// Some network file systems have no locks.
+	// Ignore the error: some network file systems do not support locks.
 	_ = syscall.Flock(int(root.Fd()), syscall.LOCK_EX)
-	// Unless the volume's root has this group and mode, the kubelet changes the permissions of all its files when the runtime mounts it.
+	// Give the volume's root this group and mode. Otherwise the kubelet changes the permissions of all files on the volume when the
+	// runtime's pod mounts it.
 	if info, err := root.Stat(); err == nil && root.Chown(-1, RuntimeGroup) == nil {
 		_ = root.Chmod(info.Mode() | 0o770 | fs.ModeSetgid)
 	}

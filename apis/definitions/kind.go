@@ -16,11 +16,11 @@ import (
 // A Kind is the definition of a kind that this build was compiled with.
 type Kind struct {
 	schema.GroupVersionKind
-	// Definition is the name of its CustomResourceDefinition.
+	// Definition is the name of the kind's CustomResourceDefinition.
 	Definition string
 	// XRD names the XRD from which Crossplane generates the definition. It is empty for a CRD that a package installs.
 	XRD string
-	// Schema of its spec and status.
+	// Schema is the schema of the kind's spec and status.
 	Schema extv1.JSONSchemaProps
 }
 
@@ -43,7 +43,7 @@ type Names struct {
 //go:embed *.yaml
 var files embed.FS
 
-// All returns all kinds, sorted by group and kind.
+// All returns all embedded kinds, sorted by group and kind.
 var All = sync.OnceValue(func() []Kind {
 	all, err := read()
 	if err != nil {

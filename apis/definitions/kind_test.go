@@ -51,8 +51,8 @@ func TestEveryKindIsCarried(t *testing.T) {
 	}
 }
 
-// TestTheSameBuildIsCurrent checks that the definitions of this source tree are current, and that each field removed from a served schema
-// is reported.
+// TestTheSameBuildIsCurrent checks that the embedded definitions match the CRDs and XRDs in this source tree, and that each field removed
+// from a served schema is reported as missing.
 func TestTheSameBuildIsCurrent(t *testing.T) {
 	served := fromTree(t)
 	for _, k := range All() {
@@ -87,7 +87,7 @@ func TestRunnersAreListedByPhaseAndReason(t *testing.T) {
 	}
 }
 
-// without removes each field of built from served in turn, and calls check each time.
+// without removes each field of the built schema from the served schema, one at a time, and calls check with the path of the removed field.
 func without(built, served extv1.JSONSchemaProps, path string, check func(path string)) {
 	for _, name := range slices.Sorted(maps.Keys(built.Properties)) {
 		if path == "" && name != "spec" && name != "status" {

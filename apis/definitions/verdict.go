@@ -53,7 +53,7 @@ func schemaOf(v extv1.CustomResourceDefinitionVersion) extv1.JSONSchemaProps {
 type Verdict struct {
 	// Reason of the condition DefinitionsCurrent. It is empty if the component may write.
 	Reason xpv2.ConditionReason
-	// Message names kinds, fields and what to do.
+	// Message names the affected kinds and fields, and the remedy.
 	Message string
 }
 
@@ -68,8 +68,8 @@ func (v Verdict) Condition() xpv2.Condition {
 	return xpv2.Condition{Type: steading.ConditionDefinitionsCurrent, Status: "False", Reason: v.Reason, Message: v.Message}
 }
 
-// Judge combines the findings into one result for the named software. Outdated definitions take precedence over absent ones, because only
-// outdated definitions lose data.
+// Judge combines the findings into one result, whose message names the given software. Outdated definitions are reported in preference to
+// absent ones, because only outdated definitions cause data loss.
 func Judge(software string, found ...Finding) Verdict {
 	var older, absent []string
 	for _, f := range group(found) {
@@ -96,7 +96,7 @@ const (
 	fewKinds  = 2
 )
 
-// grouped combines the identical findings of a claim and its composite.
+// grouped holds one finding and the kinds that share it, so that a claim and its composite are reported together.
 type grouped struct {
 	names   []string
 	finding Finding

@@ -2,7 +2,8 @@ package names
 
 // Names of the resources through which users access environments.
 const (
-	// Visitor names the ServiceAccount in an environment's namespace whose tokens owners get, and its RoleBinding.
+	// Visitor names a ServiceAccount in an environment's namespace, and its RoleBinding. Owners receive tokens of this ServiceAccount to
+	// access the environment.
 	Visitor = "steading-visitor"
 	// ClusterRelay is the aggregated API group by which provider-runtime relays connections to the clusters of Contexts.
 	ClusterRelay = "relay.runtime.steading.dev"

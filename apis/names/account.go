@@ -6,17 +6,18 @@ import (
 	"strings"
 )
 
-// Names through which users without the cluster's own credentials access its API server.
+// Names of the objects through which users who have no credentials for the cluster access its API server.
 const (
-	// AccountPrefix is the prefix of every user and group name that the platform issues. It prevents them from receiving permissions that a
-	// cluster has bound to the same name from an identity provider.
+	// AccountPrefix is the prefix of every user and group name that the platform issues. Without the prefix, such a user could receive
+	// permissions that the cluster has bound to an identity provider's user of the same name.
 	AccountPrefix = "login:"
-	// AccountsNamespace contains the ServiceAccounts that may impersonate those users.
+	// AccountsNamespace contains the ServiceAccounts that may impersonate the users of Accounts.
 	AccountsNamespace = "steading-accounts"
-	// AccountRolePrefix begins the names of their ClusterRoles and bindings. The ServiceAccount's name follows.
+	// AccountRolePrefix is the name prefix of the ClusterRoles and bindings of the ServiceAccounts in [AccountsNamespace]. The
+	// ServiceAccount's name follows the prefix.
 	AccountRolePrefix = "steading:account:"
-	// Registrar is the ServiceAccount in steading-system that provider-runtime uses to write those ServiceAccounts, ClusterRoles and
-	// bindings.
+	// Registrar is the ServiceAccount in steading-system that provider-runtime uses to write the ServiceAccounts in [AccountsNamespace],
+	// and their ClusterRoles and bindings.
 	Registrar = "steading-registrar"
 )
 
@@ -26,8 +27,8 @@ func AccountUser(name string) string { return AccountPrefix + strings.TrimPrefix
 // Account returns the name of a user's Account. The name is derived from the user, so that no user has two Accounts.
 func Account(user string) string { return accountLabel(user, user) }
 
-// AccountServiceAccount names the ServiceAccount that may impersonate an Account's user with exactly these groups, which must be sorted. A
-// token therefore remains valid when another session has different groups.
+// AccountServiceAccount names the ServiceAccount that may impersonate an Account's user with exactly the given groups, which must be
+// sorted. Each list of groups has its own ServiceAccount, so a token remains valid when another session has different groups.
 func AccountServiceAccount(user, accountUID string, groups []string) string {
 	return accountLabel(user, accountUID+"\n"+strings.Join(groups, "\n"))
 }

@@ -13,7 +13,8 @@ const (
 	VariableHostname = "STEADING_HOSTNAME"
 )
 
-// AddressVariable is [VariableURL] or [VariableHostname] for an exposed service, such as STEADING_URL_MY_API for my-api.
+// AddressVariable returns the name of the [VariableURL] or [VariableHostname] variable of an exposed service, such as STEADING_URL_MY_API
+// for my-api.
 func AddressVariable(variable, service string) string {
 	return variable + "_" + strings.ToUpper(strings.ReplaceAll(service, "-", "_"))
 }
@@ -23,7 +24,7 @@ func AddressReference(variable string) string { return "$(" + variable + ")" }
 
 var addressReference = regexp.MustCompile(`[$][(](STEADING_(?:URL|HOSTNAME)(?:_[A-Z0-9_]+)?)[)]`)
 
-// AddressesIn returns the variables to which a text has an [AddressReference].
+// AddressesIn returns the names of the variables that text refers to with the syntax of [AddressReference].
 func AddressesIn(text string) (variables []string) {
 	for _, match := range addressReference.FindAllStringSubmatch(text, -1) {
 		variables = append(variables, match[1])

@@ -10,27 +10,28 @@ import (
 const (
 	// ProviderBackup is the provider of exports and restores.
 	ProviderBackup = "provider-backup"
-	// BackupSecretsRole is the ClusterRole that a [BackupSecrets] binds.
+	// BackupSecretsRole is the ClusterRole that a [BackupSecrets] RoleBinding binds.
 	BackupSecretsRole = "steading:backup-secrets"
-	// OrderType is the type of an [Order].
+	// OrderType is the Secret type of an [Order].
 	OrderType = "steading.dev/task-order"
-	// OrderKey is the key in an [Order] that the mover reads.
+	// OrderKey is the key in an [Order] Secret that is read by the mover, the binary that copies backup data.
 	OrderKey = "order"
-	// ChartSecretsType is the type of [FoundSecrets], [SavedSecrets] and [OriginSecrets].
+	// ChartSecretsType is the Secret type of [FoundSecrets], [SavedSecrets] and [OriginSecrets].
 	ChartSecretsType = "steading.dev/chart-secrets" //nolint:gosec // A type, not a secret.
-	// StepVolume is the path at which a step's pod mounts the volume that it copies.
+	// StepVolume is the path at which the pod of a Task's step mounts the volume that it copies.
 	StepVolume = "/volume"
-	// LabelRehearsal on a scratch Environment names the environment whose bundle is being test-restored.
+	// LabelRehearsal on the temporary Environment of a test restore names the environment whose backup is being restored.
 	LabelRehearsal = "steading.dev/rehearsal"
-	// LabelStep on the Job, pod and Secret of a step contains the step's ID.
+	// LabelStep on the Job, pod and Secret of a Task's step contains the step's ID.
 	LabelStep = "steading.dev/step"
-	// AnnotationBeforeHold on a workload records, as JSON, the setting that a hold replaced: its replicas, or whether it was suspended.
+	// AnnotationBeforeHold on a workload that a Task has paused records the original setting, as JSON: the number of replicas, or whether
+	// the workload was suspended.
 	AnnotationBeforeHold = "steading.dev/before-hold"
 	// AnnotationSizeAccepted on a TenantExport confirms that its bundle is intentionally smaller than earlier bundles.
 	AnnotationSizeAccepted = "steading.dev/size-accepted"
-	// AnnotationReplaces on a volume claim is the UID of the lost volume claim whose data was restored into it.
+	// AnnotationReplaces on a PersistentVolumeClaim is the UID of the lost PersistentVolumeClaim whose data was restored into it.
 	AnnotationReplaces = "steading.dev/replaces"
-	// AnnotationRestoredFrom on a home's volume claim names the bundle that the environment was restored from.
+	// AnnotationRestoredFrom on a home's PersistentVolumeClaim names the backup bundle that the environment was restored from.
 	AnnotationRestoredFrom = "steading.dev/restored-from"
 	// AnnotationSkipFinalExport on an Environment, set to true, lets it be deleted, expire or lose components without an export.
 	AnnotationSkipFinalExport = "steading.dev/skip-final-export"
@@ -42,7 +43,8 @@ const (
 	LabelKept = "steading.dev/kept"
 	// LabelFinalExport on a TenantExport contains the UID and generation of the FinalExport that it serves.
 	LabelFinalExport = "steading.dev/final-export"
-	// AnnotationAcceptRestore on an Environment starts it with the data of a failed restore. The claim's message shows the value to set.
+	// AnnotationAcceptRestore on an Environment lets the environment start with the data that a failed restore left behind. The
+	// Environment's status message shows the value to set.
 	AnnotationAcceptRestore = "steading.dev/accept-restore"
 	// HookLog is the ConfigMap, in an environment's namespace, that contains the tail of the output of the last failed hook. The output is
 	// under the key [FailedLogKey].
@@ -53,7 +55,7 @@ const (
 	// Kits is the folder in the bucket that contains the recovery kits. Tenant names contain no underscore, so it cannot collide with a
 	// tenant's folder.
 	Kits = "recovery_kits"
-	// IdentityKey is the entry with age private keys in the Secret of a keySecretRef.
+	// IdentityKey is the key that holds the age private keys in a Secret that a keySecretRef field references.
 	IdentityKey = "identity"
 )
 
@@ -61,7 +63,8 @@ const (
 // references.
 func BackupSecrets(environment string) string { return "steading-backup-" + environment }
 
-// Order names the Secret in steading-system that contains the mover's instructions for a step.
+// Order names the Secret in steading-system that contains the instructions for one step of a Task. The mover, the binary that copies backup
+// data, reads them.
 func Order(task, step string) string { return task + ".order-" + step }
 
 // RevisedOrder names the Secret that contains a later revision of a step's instructions. Revision 0 is the [Order] itself.
@@ -83,17 +86,17 @@ func SavedSecrets(task, uid string) string { return fmt.Sprintf("%s.saved-%.8s",
 // this UID.
 func OriginSecrets(uid string) string { return "origin-secrets." + uid }
 
-// Step is the Job and the Secret of a step in an environment.
+// Step returns the name of the Job and the Secret of a Task's step in an environment's namespace.
 func Step(tenant, step string) string { return Release(tenant) + "-step-" + step }
 
 // StepEgress names the NetworkPolicy that allows a step's egress from an isolated environment.
 func StepEgress(step string) string { return "steading-step-" + step }
 
-// DockerClaim is the volume claim of a runtime's docker daemon.
+// DockerClaim returns the name of the PersistentVolumeClaim of a runtime's docker daemon.
 func DockerClaim(tenant string) string { return Release(tenant) + "-docker" }
 
-// UnitImage is the image that is published with a runtime chart, <path>/charts/runtime or, in a flat registry,
-// <path>/runtime-chart.
+// UnitImage returns the reference of the image "unit" that is published with a runtime chart. The chart's repository is
+// <path>/charts/runtime, or <path>/runtime-chart in a flat registry.
 func UnitImage(chart, version string) string {
 	top := path.Dir(chart)
 	if path.Base(chart) != "runtime-chart" || path.Base(top) == "charts" {
@@ -102,18 +105,18 @@ func UnitImage(chart, version string) string {
 	return path.Join(top, "unit") + ":" + strings.ReplaceAll(version, "+", "_")
 }
 
-// ScheduledExport is the TenantExport of an environment that is due at a time.
+// ScheduledExport returns the name of an environment's scheduled TenantExport that is due at the given time.
 func ScheduledExport(environment string, due time.Time) string {
 	return environment + due.UTC().Format("-20060102-1504")
 }
 
-// Scratch is the Environment of a rehearsal.
+// Scratch returns the name of the temporary Environment of a rehearsal (a test restore).
 func Scratch(random string) string { return fmt.Sprintf("rehearsal-%.8s", strings.ToLower(random)) }
 
-// SafetyExport is the export that precedes the TenantRestore with this name and UID.
+// SafetyExport returns the name of the export that is taken before the TenantRestore with the given name and UID.
 func SafetyExport(restore, uid string) string { return fmt.Sprintf("before-%s-%.5s", restore, uid) }
 
-// FinalExport is a TenantExport that precedes a deletion in an environment.
+// FinalExport returns the name of a TenantExport that is taken before an environment's data is deleted.
 func FinalExport(environment string, at time.Time) string {
 	return environment + at.UTC().Format("-final-20060102-150405")
 }
@@ -129,7 +132,7 @@ func Downloads(tenant string) string { return "owners_downloads/" + tenant }
 
 const kitLayout = Kits + "/kit-20060102T150405Z.age"
 
-// Kit is the key of the recovery kit that was written at a time. Keys sort by time.
+// Kit returns the object key of the recovery kit that was written at the given time. The keys sort chronologically.
 func Kit(at time.Time) string { return at.UTC().Format(kitLayout) }
 
 // KitOf returns the time in a [Kit] key. It returns false for any other key.
@@ -143,7 +146,7 @@ func Bundle(tenant, export, environment string, at time.Time, uid string) string
 	return fmt.Sprintf("%s/%s/%s.%s-%.8s", tenant, export, environment, at.UTC().Format("20060102T150405Z"), uid)
 }
 
-// BundleOf splits the folder of a bundle into its parts. Stamps sort by time.
+// BundleOf splits a folder name that [Bundle] returned into its parts. The returned stamps sort chronologically.
 func BundleOf(id string) (export, environment, stamp string) {
 	environment, stamp, _ = strings.Cut(path.Base(id), ".")
 	return path.Base(path.Dir(id)), environment, stamp

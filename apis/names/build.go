@@ -10,12 +10,12 @@ import (
 
 var notInRepository = regexp.MustCompile(`[^a-z0-9]+`)
 
-// BuiltImage is the repository to which the local docker pushes the image of a project's service.
+// BuiltImage returns the repository to which a developer's local docker pushes the image of a compose project's service.
 func BuiltImage(prefix, project, service string) string {
 	return prefix + "/" + ServiceImage(project, service)
 }
 
-// ServiceImage names the image of a project's service. The name has no two hyphens in a row.
+// ServiceImage returns the image name for a compose project's service. The name never contains two consecutive hyphens.
 func ServiceImage(project, service string) string {
 	return strings.Trim(notInRepository.ReplaceAllString(strings.ToLower(project+"-"+service), "-"), "-")
 }
@@ -34,9 +34,9 @@ func BuilderScope(words ...string) string {
 	return labelFor(ServiceImage(text, ""), 54, false) + "-" + shortDigest(text, 4)
 }
 
-// BuilderRepository returns the repository to which the platform pushes a builder's image. No part contains two consecutive hyphens, so no
-// choice of scope and image results in another user's repository, or in one of [BuiltImage]. The name contains no additional slash, because
-// some registries reject that.
+// BuilderRepository returns the repository to which the platform pushes a builder's image. The parts of the name are joined by two hyphens,
+// which no part contains. No choice of scope and image can therefore produce another user's repository, or a repository that [BuiltImage]
+// returns. The parts are not joined by slashes, because some registries reject additional slashes.
 func BuilderRepository(prefix, tenant, person, scope, image string) string {
 	parts := []string{ServiceImage(tenant, labelFor(shortName(person), 20, false)) + "-" + shortDigest(person, 6), scope, image}
 	return prefix + "/" + strings.Join(slices.DeleteFunc(parts, func(p string) bool { return p == "" }), "--")

@@ -1,6 +1,6 @@
 package names
 
-// The admission policies for pods read these on an environment's namespace. Lists are separated by commas.
+// Labels and annotations of an environment's namespace, which the admission policies for pods read. List values are separated by commas.
 const (
 	// LabelClass names the environment's class.
 	LabelClass = "steading.dev/class"
@@ -10,7 +10,7 @@ const (
 	AnnotationUserNamespace = "steading.dev/user-namespace"
 	// AnnotationNodeSelector lists the labels that every pod selects, each as key=value.
 	AnnotationNodeSelector = "steading.dev/node-selector"
-	// AnnotationTolerations lists what pods may tolerate, each as key=value:effect. An asterisk stands for any.
+	// AnnotationTolerations lists the taints that pods may tolerate, each as key=value:effect. An asterisk is a wildcard.
 	AnnotationTolerations = "steading.dev/tolerations"
 	// AnnotationStorageClass names the StorageClass of every volume.
 	AnnotationStorageClass = "steading.dev/storage-class"

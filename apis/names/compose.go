@@ -10,13 +10,14 @@ import (
 
 // Annotations of an Environment that kubectl steading up has written.
 const (
-	// AnnotationProject names the compose project that it comes from.
+	// AnnotationProject names the compose project that the Environment was generated from.
 	AnnotationProject = "steading.dev/project"
-	// AnnotationUpBy names the user who created it. The plugin's other commands write it too.
+	// AnnotationUpBy names the user who created the Environment. Other commands of kubectl steading also write it.
 	AnnotationUpBy = "steading.dev/up-by"
 )
 
-// AnnotationSendIgnored on such an Environment is "true" or "false": whether files that git ignores are sent to it.
+// AnnotationSendIgnored on an Environment that kubectl steading up has written is "true" if files that git ignores are synced to the
+// environment, and "false" otherwise.
 const AnnotationSendIgnored = "steading.dev/send-ignored"
 
 // ProjectVolume is the synced volume that holds the project's folder.
@@ -28,13 +29,14 @@ const LabelComposeOf = "steading.dev/compose-of"
 // ComposeSecret names the Secret with the secret values and the files of an environment's compose file.
 func ComposeSecret(environment string) string { return environment + ".compose" }
 
-// ComposeRuntimeSecret names the Secret with the secret variables of its runtime.
+// ComposeRuntimeSecret names the Secret with the secret variables of an environment's runtime.
 func ComposeRuntimeSecret(environment string) string { return environment + ".compose-runtime" }
 
 // ComposeEnvironment returns the default name of a project's environment.
 func ComposeEnvironment(project string) string { return labelFor(project, 42, false) }
 
-// ComposeService returns the name that a compose file's service has in the claim. The name differs from those that are already taken.
+// ComposeService returns the name in spec.services for a service of a compose file. If taken reports that the name is in use, a hash is
+// appended.
 func ComposeService(service string, taken func(string) bool) string {
 	text := service
 	if name := labelFor(text, 30, false); name[0] < 'a' {
@@ -46,16 +48,17 @@ func ComposeService(service string, taken func(string) bool) string {
 // ComposeVolume returns the name that a compose file's volume or folder has in the claim. The name depends only on the source, so that
 // later deployments find the same data.
 func ComposeVolume(source string) string {
-	return labelFor(source, 40, !plainVolume.MatchString(source)) // Otherwise db_data and db-data would collide.
+	return labelFor(source, 40, !plainVolume.MatchString(source)) // Without a hash, db_data and db-data would collide.
 }
 
-// ComposePort names a port of the service that becomes the runtime.
+// ComposePort returns the name for a port of the compose service that becomes the runtime.
 func ComposePort(port int32) string { return "port-" + strconv.Itoa(int(port)) }
 
 // ComposeVariableKey is the key in [ComposeSecret] of a service's variable.
 func ComposeVariableKey(service, variable string) string { return "env." + service + "." + variable }
 
-// ComposeFileKey is the key in [ComposeSecret] of a file, by its path in the repository or its name in the compose file.
+// ComposeFileKey returns the key of a file in [ComposeSecret]. source is the file's path in the repository, or its name in the compose
+// file.
 func ComposeFileKey(source string) string { return "file." + labelFor(source, 100, true) }
 
 // ComposeRevision returns the key for a later revision of a value. Revision 0 is the key itself.
@@ -76,7 +79,8 @@ var (
 	plainVolume = regexp.MustCompile(`^[a-z0-9]+(-[a-z0-9]+)*$`)
 )
 
-// labelFor converts any text to a DNS label. The label ends in a hash of the text if it must be unique, or would be too long or empty.
+// labelFor converts any text to a DNS label of at most the given length. The label ends in a hash of the text if unique is true, or if the
+// label would otherwise be too long or empty.
 func labelFor(text string, most int, unique bool) string {
 	label := strings.Trim(notInLabel.ReplaceAllString(strings.ToLower(text), "-"), "-")
 	if !unique && label != "" && len(label) <= most {

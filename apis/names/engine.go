@@ -5,9 +5,9 @@ const (
 	ProviderEngine = "provider-engine"
 	// LabelWorkload on a container and its network has the name of their Workload.
 	LabelWorkload = "steading.dev/workload"
-	// LabelWorkloadNamespace has that Workload's namespace.
+	// LabelWorkloadNamespace contains the namespace of the Workload that [LabelWorkload] names.
 	LabelWorkloadNamespace = "steading.dev/workload-namespace"
-	// LabelWorkloadUID has that Workload's UID.
+	// LabelWorkloadUID contains the UID of the Workload that [LabelWorkload] names.
 	LabelWorkloadUID = "steading.dev/workload-uid"
 	// LabelRevision on a container identifies the settings that it was created with.
 	LabelRevision = "steading.dev/revision"
@@ -15,7 +15,8 @@ const (
 	LabelStandsFor = "steading.dev/stands-for"
 )
 
-// Container names the container of a Workload. Names in Kubernetes have no underscore, so no two collide.
+// Container names the container of a Workload. Kubernetes names contain no underscore, so the container names of two Workloads never
+// collide.
 func Container(namespace, workload string) string { return namespace + "_" + workload }
 
 // ContainerNetwork names the network of a Workload's container, by the Workload's UID.

@@ -22,7 +22,7 @@ const (
 // FlatHost returns the hostname of an exposed service in a zone that has a wildcard certificate.
 func FlatHost(service, tenant, environment, zone string) string {
 	own := flatPart(Environment(tenant, environment))
-	// Browsers read a label that begins with xn-- as an international name.
+	// Also rewrite a label that would begin with xn--, because browsers read it as an internationalized domain name.
 	if room := longestLabel - len(flatSeparator) - len(own); len(service) > room || strings.HasPrefix(service+flatSeparator, "xn--") {
 		service = shortened(service, room, serviceDigest)
 	}
@@ -34,14 +34,14 @@ func FlatHostSuffix(tenant, environment, zone string) string {
 	return flatSeparator + flatPart(Environment(tenant, environment)) + "." + zone
 }
 
-// IsFlatHostOf reports whether a host can be a flat host of the environment that has this [Environment] name.
+// IsFlatHostOf reports whether host can be a flat hostname of the given environment. environment is a name that [Environment] returns.
 func IsFlatHostOf(host, environment string) bool {
 	label, _, _ := strings.Cut(host, ".")
 	return strings.HasSuffix(label, flatSeparator+flatPart(environment))
 }
 
-// flatPart returns the environment's part of a flat hostname. A shortened part has no hyphen, and every other part has one after the
-// tenant, so the two forms never collide.
+// flatPart returns the environment's part of a flat hostname, shortened if it is too long. A shortened part contains no hyphen, and an
+// unshortened part always has a hyphen after the tenant's name, so the two forms never collide.
 func flatPart(environment string) string {
 	if len(environment) <= longestEnvironment {
 		return environment

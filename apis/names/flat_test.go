@@ -25,7 +25,7 @@ func TestFlatHosts(t *testing.T) {
 
 func TestFlatHostsFitAndBelongToOneEnvironment(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
-	// A small alphabet produces names that resemble each other.
+	// Use a small alphabet, so that the generated names are similar and likely to expose collisions.
 	word := func(most int, joints ...string) string {
 		name := "a"
 		for n := random.IntN(most); len(name) < n-2; {

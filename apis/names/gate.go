@@ -18,7 +18,7 @@ func GateRouteOf(tenant, environment, service string) string {
 	return Environment(tenant, environment) + "." + service
 }
 
-// GateImage is the gate's image that is published with a runtime chart.
+// GateImage returns the reference of the gate image that is published with a runtime chart.
 func GateImage(chart, version string) string {
 	top, unit := path.Split(UnitImage(chart, version))
 	_, tag, _ := strings.Cut(unit, ":")

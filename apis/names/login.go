@@ -10,7 +10,8 @@ const (
 	TicketKey = "steading-ticket-key"
 	// SessionKey is the Secret in steading-system with which the login service encrypts its sessions.
 	SessionKey = "steading-session-key"
-	// GateOrigins is the ConfigMap in [GateNamespace] that lists the valid sessions and Accounts. No route has a dot in its name.
+	// GateOrigins is the ConfigMap in [GateNamespace] that lists the valid sessions and Accounts. Its name contains dots, so that it cannot
+	// collide with the ConfigMap of a route.
 	GateOrigins = "origins.steading.dev"
 	// KeyField is the key in the [GateCookieKey], [TicketKey] and [SessionKey] Secrets. Its value is 32 random bytes.
 	KeyField = "key"

@@ -5,9 +5,9 @@ import "strings"
 
 // Fixed names.
 const (
-	// SystemNamespace holds the tenants' claims and all managed resources.
+	// SystemNamespace holds the Tenant objects and all managed resources.
 	SystemNamespace = "steading-system"
-	// ProviderRuntime and ProviderForgejo are the names of providers. Each also names the provider's package, account and lease, and
+	// ProviderRuntime and ProviderForgejo are the names of providers. Each also names the provider's package, ServiceAccount and Lease, and
 	// identifies the provider in its writes.
 	ProviderRuntime = "provider-runtime"
 	ProviderForgejo = "provider-forgejo"
@@ -23,7 +23,7 @@ const (
 	TenantOwnerRole = "steading:tenant-owner"
 	// EnvironmentOwnerRole is the ClusterRole that a tenant's owners have in its environments.
 	EnvironmentOwnerRole = "steading:environment-owner"
-	// EnvironmentDeployerRole is the ClusterRole that an environment's [Deployer] has in it.
+	// EnvironmentDeployerRole is the ClusterRole that the [Deployer] ServiceAccount has in an environment's namespace.
 	EnvironmentDeployerRole = "steading:environment-deployer"
 	// Quota names the ResourceQuota of a namespace that Steading creates.
 	Quota = "steading-quota"
@@ -33,8 +33,8 @@ const (
 	Limits = "steading-limits"
 	// PullSecret names the copy of the tenant's image pull Secret in an environment's namespace.
 	PullSecret = "steading-pull"
-	// Finalizer is Crossplane's finalizer for managed resources. Composers include it in the desired state, so that no resource can be
-	// deleted before its controller has seen it, and no controller has to add it.
+	// Finalizer is Crossplane's finalizer for managed resources. The composition function includes it in the desired state. A resource
+	// therefore cannot be deleted before its controller has seen it, and no controller has to add the finalizer.
 	Finalizer = "finalizer.managedresource.crossplane.io"
 	// DefaultProviderConfig is the ClusterProviderConfig that Steading's managed resources use.
 	DefaultProviderConfig = "default"
@@ -58,13 +58,14 @@ const (
 	ManagedBy = "steading"
 	// AnnotationHostSuffix on a namespace is the required suffix of the hostnames of its Ingresses.
 	AnnotationHostSuffix = "steading.dev/host-suffix"
-	// AnnotationAwakeUntil on an Environment is a time, in RFC 3339, until which neither its hours nor idleness stop it.
+	// AnnotationAwakeUntil on an Environment is a time in RFC 3339 format. Until then, the environment is not stopped for being idle or
+	// outside its scheduled hours.
 	AnnotationAwakeUntil = "steading.dev/awake-until"
 	// AnnotationRestart on an Environment restarts it once for each new value.
 	AnnotationRestart = "steading.dev/restart"
 	// LabelAgent on an Environment identifies the coding agent that created it through kubectl steading mcp.
 	LabelAgent = "steading.dev/agent"
-	// AnnotationPlanFor on a new Environment in state Planned names the environment that its plan is for.
+	// AnnotationPlanFor on a new Environment with spec.state Planned names the environment that the plan is computed for.
 	AnnotationPlanFor = "steading.dev/plan-for"
 	// AnnotationAcceptLoss on an Environment lets it start with empty volumes after its cluster or machine has lost them. The claim's
 	// message names the value, which differs for each loss.
@@ -72,13 +73,15 @@ const (
 	// AnnotationAdoptFrom on a claim lets its composite adopt the resources that carry the UID in the annotation. Only operators may set
 	// it.
 	AnnotationAdoptFrom = "steading.dev/adopt-from"
-	// AnnotationAbandon on a claim abandons a target that is permanently gone. Its value is the composite's UID. Only operators may set it.
+	// AnnotationAbandon on a claim gives up on a target cluster or machine that is permanently gone. Its value is the composite's UID. Only
+	// operators may set it.
 	AnnotationAbandon = "steading.dev/abandon"
 	// AnnotationBreakGlass on a managed resource allows its deletion while its composite exists. Only operators may set it.
 	AnnotationBreakGlass = "steading.dev/break-glass"
 )
 
-// tenantNamespacePrefix is reserved as a tenant's name, so that no environment's namespace has it.
+// tenantNamespacePrefix is the prefix of every tenant's namespace. The tenant name "tenant" is reserved, so no environment's namespace has
+// this prefix.
 const tenantNamespacePrefix = "tenant-"
 
 // TenantNamespace returns the namespace of a tenant's claims.
@@ -93,26 +96,27 @@ func TenantOf(namespace string) (tenant string, ok bool) {
 // Home returns the name of a tenant's Home and Ledger.
 func Home(tenant string) string { return tenant }
 
-// EnvironmentNamespace returns the namespace in which an environment runs. A tenant's name has no hyphen, so the result splits
-// unambiguously.
+// EnvironmentNamespace returns the namespace in which an environment runs. Tenant names contain no hyphen, so the result can be split
+// unambiguously into the tenant and the environment.
 func EnvironmentNamespace(tenant, environment string) string { return tenant + "-" + environment }
 
-// Environment is the name of an environment's Placement, Boundary, Edge and of the Release of its runtime.
+// Environment returns the name of an environment's Placement, Boundary and Edge, and of the Release of its runtime.
 func Environment(tenant, environment string) string { return EnvironmentNamespace(tenant, environment) }
 
-// Context is the name of a context's Cluster.
+// Context returns the name of the Cluster resource of a Context.
 func Context(tenant, context string) string { return tenant + "-" + context }
 
-// Release is the Helm release of a tenant's runtime, and its ServiceAccount.
+// Release returns the name of the Helm release of a tenant's runtime, which is also the name of the runtime's ServiceAccount.
 func Release(tenant string) string { return tenant + "-devops" }
 
-// HomeClaim is the volume claim of a runtime's home.
+// HomeClaim returns the name of the PersistentVolumeClaim of a runtime's home.
 func HomeClaim(tenant string) string { return Release(tenant) + "-home" }
 
 // TrustBundle is the ConfigMap with the operator's CA in an environment's namespace.
 func TrustBundle(tenant string) string { return Release(tenant) + "-trust" }
 
-// RuntimeContainer is the runtime's container. No component has this name, so it also stands for the runtime among components.
+// RuntimeContainer is the name of the runtime's container. No component may have this name, so it also identifies the runtime in lists of
+// components.
 const RuntimeContainer = "devops"
 
 // CloneContainer is the init container that clones the repository. Its termination message explains why a ref was not checked out.
@@ -139,12 +143,12 @@ func OfRuntime(tenant, object string) bool {
 // OfSteading reports whether the name of an object in an environment's namespace is reserved for Steading's own objects.
 func OfSteading(object string) bool { return strings.HasPrefix(object, "steading-") }
 
-// ComponentChart returns the repository of a component's chart below a prefix that the operator allows.
+// ComponentChart returns the repository of a component's chart. prefix is one of the repository prefixes that the operator allows.
 func ComponentChart(prefix, chart string) string {
 	return strings.TrimSuffix(prefix, "/") + "/" + chart
 }
 
-// ValuesReader is the RoleBinding in a tenant's namespace by which the provider reads the values of a component there.
+// ValuesReader returns the name of the RoleBinding that lets provider-runtime read a component's Helm values in a tenant's namespace.
 func ValuesReader(environment, component string) string {
 	return "steading-values-" + environment + "." + component
 }
@@ -155,7 +159,7 @@ const ComponentValuesReader = "steading:component-values-reader"
 // ServiceOf names the Kubernetes Service behind an exposed service of an environment.
 func ServiceOf(tenant, service string) string { return tenant + "-" + service }
 
-// RuntimeImage is a tenant's own runtime image, without tag.
+// RuntimeImage returns the repository of a tenant's own runtime image, without a tag.
 func RuntimeImage(prefix, tenant string) string { return prefix + "/" + Release(tenant) }
 
 // HostSuffix returns the suffix of all hostnames of an environment.
@@ -168,7 +172,7 @@ func Host(service, tenant, environment, zone string) string {
 	return service + HostSuffix(tenant, environment, zone)
 }
 
-// TLSSecret holds the certificate of an environment's hosts.
+// TLSSecret returns the name of the Secret that holds the certificate for an environment's hostnames.
 func TLSSecret(tenant, environment string) string {
 	return EnvironmentNamespace(tenant, environment) + "-wildcard-tls"
 }
@@ -179,7 +183,8 @@ func TenantReader(tenant string) string { return Owners + "-" + tenant }
 // Route is the Ingress of an environment's exposed services.
 func Route(tenant string) string { return tenant + "-edge" }
 
-// RouteOf is the HTTPRoute of one exposed service, where there is a Gateway instead of an ingress class.
+// RouteOf returns the name of the HTTPRoute of one exposed service. HTTPRoutes are used on clusters that have a Gateway instead of an
+// ingress class.
 func RouteOf(tenant, service string) string { return Route(tenant) + "-" + service }
 
 // Domain returns the domain that an environment's wildcard certificate covers, without the leading asterisk.
@@ -187,7 +192,8 @@ func Domain(tenant, environment, zone string) string {
 	return EnvironmentNamespace(tenant, environment) + "." + zone
 }
 
-// EdgeRemainder names the object that records the leftovers of the Edge of the composite with this UID.
+// EdgeRemainder returns the name of the EdgeRemainder that records the objects left behind by a deleted Edge. uid is the UID of the Edge's
+// composite.
 func EdgeRemainder(tenant, environment, uid string) string {
 	return Environment(tenant, environment) + "-" + uid
 }
@@ -197,7 +203,7 @@ func ContextCredential(tenant, context string) string {
 	return Context(tenant, context) + "-credential"
 }
 
-// ContextReader is the RoleBinding in a tenant's namespace by which the provider reads a context's credential there.
+// ContextReader returns the name of the RoleBinding that lets provider-runtime read a Context's credential in a tenant's namespace.
 func ContextReader(context string) string { return "steading-context-" + context }
 
 // MachineReader is the RoleBinding in a tenant's namespace by which provider-engine reads a machine's credential, and the
@@ -207,8 +213,8 @@ func MachineReader(context string) string { return "steading-machine-" + context
 // MachineReaderRole is the ClusterRole that a [MachineReader] binds.
 const MachineReaderRole = "steading:machine-reader"
 
-// ExternalCredential is the ExternalSecret in a tenant's namespace that fetches a context's credential, and the Secret that
-// it is fetched to.
+// ExternalCredential returns the name of the ExternalSecret in a tenant's namespace that fetches a Context's credential. The resulting
+// Secret has the same name.
 func ExternalCredential(context string) string { return "context-" + context + "-credential" }
 
 // ContextCredentialReader is the ClusterRole that a [ContextReader] binds.
@@ -220,15 +226,15 @@ const AgeIdentity = "steading-age-identity"
 // About is the ConfigMap in [SystemNamespace] from which every user can read the platform's version and its release feed.
 const About = "steading-about"
 
-// AnnotationGuards is an annotation prefix that is followed by a context's tenant and name. Each guard object on a target cluster has one
-// such annotation for every context that depends on it.
+// AnnotationGuards is an annotation prefix that is followed by a context's tenant and name. Each admission policy or other guard object on
+// a target cluster has one such annotation for every context that depends on it.
 const AnnotationGuards = "contexts.steading.dev/"
 
 // Runner is the name of the Runner of a pool.
 func Runner(tenant, pool string) string { return tenant + "-" + pool }
 
-// RunnerInstance is the name of one runner of a Runner: of its record, of its Job or VirtualMachine, and of its
-// registration. The suffix is eight characters.
+// RunnerInstance returns the name of one runner in a pool. The RunnerInstance object, its Job or VirtualMachine, and its registration all
+// use this name. suffix has eight characters.
 func RunnerInstance(runner, suffix string) string { return runner + "-" + suffix }
 
 // RunnerCredentials names the Secret, in the namespace of a runner's Job or VirtualMachine, that contains the runner's registration
@@ -241,12 +247,13 @@ func RunnerCache(runner string) string { return "cache-" + runner }
 // RunnerCacheCredentials is the Secret that a cache shares with its pool's runners.
 func RunnerCacheCredentials(runner string) string { return RunnerCredentials(RunnerCache(runner)) }
 
-// RunnerDisk is the DataVolume of a runner's VirtualMachine that its template calls disk. Every runner has one of its own.
+// RunnerDisk returns the name of a DataVolume of a runner's VirtualMachine. disk is the volume's name in the VirtualMachine template. Every
+// runner has its own DataVolume.
 func RunnerDisk(instance, disk string) string { return instance + "-" + disk }
 
 // Names of the objects and labels that the runners in a job namespace share.
 const (
-	// RunnerAccount is the ServiceAccount of runners' pods. No token of it is mounted.
+	// RunnerAccount is the ServiceAccount of runners' pods. Its token is not mounted.
 	RunnerAccount = "steading-runner"
 	// RunnerGuard names the ResourceQuota of a job namespace, and the NetworkPolicy that denies all ingress to runners.
 	RunnerGuard = "steading-runners"
@@ -262,7 +269,7 @@ const (
 	RunnerEngineReaderRole = "steading:runner-credential-reader"
 	// TokenReaderRole is the ClusterRole that a [TokenReader] binds.
 	TokenReaderRole = "steading:runner-token-reader"
-	// LabelRunnersFor on a namespace lets the tenant that it names run its runners there. Operators only.
+	// LabelRunnersFor on a namespace names the tenant that may run CI runners in that namespace. Only operators may set it.
 	LabelRunnersFor = "steading.dev/runners-for"
 	// LabelRunner on a runner's objects in its job namespace contains the name of its RunnerInstance.
 	LabelRunner = "steading.dev/runner"
@@ -280,15 +287,15 @@ const (
 const (
 	// AnnotationCacheInputs on an object of a pool's cache contains the digest of the settings that the object was created from.
 	AnnotationCacheInputs = "steading.dev/cache-inputs"
-	// AnnotationCounted on a RunnerInstance records that its pool has counted its result. The value contains the pool's counters from then
-	// on: the number of results, the consecutive failures, the time of the next attempt in Unix seconds, and the number of results at the
-	// last failure.
+	// AnnotationCounted on a RunnerInstance records that its pool has counted the runner's result. The value contains the pool's counters
+	// after that result: the number of results, the consecutive failures, the time of the next attempt in Unix seconds, and the number of
+	// results at the last failure.
 	AnnotationCounted = "forgejo.steading.dev/counted"
 	// AnnotationMadeAt on a RunnerInstance is the number of results that its pool had counted when the instance was created.
 	AnnotationMadeAt = "forgejo.steading.dev/made-at"
 )
 
-// TokenReader is the RoleBinding in a tenant's namespace by which the provider reads a pool's token there.
+// TokenReader returns the name of the RoleBinding that lets provider-forgejo read a pool's token in a tenant's namespace.
 func TokenReader(pool string) string { return "steading-runners-" + pool }
 
 // registrationMark is the prefix of the description of a registration with Forgejo.

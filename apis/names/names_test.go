@@ -5,8 +5,8 @@ import (
 	"testing"
 )
 
-// TestComponentsAndEnvironmentsShareNoName checks for collisions, because the Releases of components and of runtimes share a namespace.
-// Both kinds of names may contain hyphens, so a hyphen cannot separate them.
+// TestComponentsAndEnvironmentsShareNoName checks that the Release of a component never has the same name as the Release of a runtime,
+// because all Releases share one namespace. Environment and component names may contain hyphens, so a hyphen cannot serve as the separator.
 func TestComponentsAndEnvironmentsShareNoName(t *testing.T) {
 	parts := []string{"a", "b", "a-b", "b-a", "a-b-a", "db", "dev", "dev-db", "db-dev"}
 	owner := map[string]string{}

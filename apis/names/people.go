@@ -10,7 +10,7 @@ import (
 const (
 	// Members names the RoleBinding of [TenantMemberRole].
 	Members = "steading-members"
-	// Viewers names the RoleBinding of [TenantViewerRole], which members have too.
+	// Viewers names the RoleBinding of [TenantViewerRole]. Its subjects are both viewers and members.
 	Viewers = "steading-viewers"
 	// TenantMemberRole is the ClusterRole that lets members write.
 	TenantMemberRole = "steading:tenant-member"
@@ -24,7 +24,8 @@ const (
 const (
 	// AnnotationInUse is "true" while the Tenant exists. The namespace cannot be deleted meanwhile.
 	AnnotationInUse = "steading.dev/in-use"
-	// AnnotationOverdrawn lists the members who have too many claims that are not admitted, one on each line. They cannot create more.
+	// AnnotationOverdrawn lists, one per line, the members who have too many claims that have not been admitted. These members cannot
+	// create more claims.
 	AnnotationOverdrawn = "steading.dev/overdrawn"
 )
 
@@ -41,15 +42,16 @@ func IsPersonal(name string) bool {
 
 var escapedInPrefix = regexp.MustCompile(`[^a-z0-9]`)
 
-// PersonalPrefix returns the name prefix of a member's Secrets and ConfigMaps. No user's prefix begins with another user's. The admission
-// policies also derive the prefix, and CEL has no hash function, so special characters are escaped as in URLs, with a hyphen instead of the
-// percent sign.
+// PersonalPrefix returns the name prefix of a member's Secrets and ConfigMaps. No user's prefix begins with another user's prefix. Special
+// characters are escaped as in URLs, with a hyphen instead of the percent sign. They are not hashed, because the admission policies must
+// derive the same prefix in CEL, which has no hash function.
 func PersonalPrefix(user string) string {
 	return personalPrefix + escapedInPrefix.ReplaceAllStringFunc(user, func(c string) string { return "-" + hex.EncodeToString([]byte(c)) }) + "."
 }
 
-// NotOnePerson matches the user names that AWS clients give to the session of an assumed role. The first name is shared by all users who
-// assume the role, and the others change with each session. The admission policies repeat this expression.
+// NotOnePerson matches the user names that AWS clients give to the session of an assumed role. Such names do not identify one user:
+// EKSGetTokenAuth is shared by all users who assume the role, and the generated names change with each session. The admission policies
+// repeat this expression.
 const NotOnePerson = `(^|[/:])(EKSGetTokenAuth|(botocore-session|aws-go-sdk|aws-sdk-js)-[0-9]+|[{][{]SessionName(Raw)?[}][}])$|:assumed-role/.+/[0-9]{13,}$`
 
 // PersonalEnvironment is the default name of a member's environment for a project.

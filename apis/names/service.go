@@ -8,7 +8,8 @@ const (
 	LabelVolume = "steading.dev/volume"
 )
 
-// ServiceContainer runs a service's command and the agent. For a service with once set, it is an init container.
+// ServiceContainer is the container that runs a service's command and Steading's agent. For a one-off service (once: true), it is an init
+// container.
 const ServiceContainer = "service"
 
 // Other containers, volumes and annotations of the pods of an environment with services.
@@ -17,15 +18,17 @@ const (
 	LinkContainer = "link"
 	// HostsVolume holds a pod's /etc/hosts.
 	HostsVolume = "hosts"
-	// RuntimeWaitContainer is the runtime's init container that fills its mounts, and waits for services.
+	// RuntimeWaitContainer is the runtime's init container that populates the runtime's mounts, and waits for the services.
 	RuntimeWaitContainer = "services"
-	// AnnotationNeeds on a service's Deployment lists the Deployments that have to run for it to start, separated by spaces.
+	// AnnotationNeeds on a service's Deployment lists the Deployments that must be running before the service can start, separated by
+	// spaces.
 	AnnotationNeeds = "steading.dev/needs"
 	// AnnotationMemory on a service's pod is its memory limit, for readers that do not have the pod's spec.
 	AnnotationMemory = "steading.dev/memory"
 )
 
-// The pod that receives the files of a synced volume is deployed like a service, under a name that no service can have.
+// Names of the pod and the container that receive the files of a synced volume. The pod is deployed like a service, under a name that no
+// entry of spec.services can have.
 const (
 	SyncService   = "steading-sync"
 	SyncContainer = "sync"
@@ -39,30 +42,35 @@ const (
 	AnnotationEntrypoints = "steading.dev/entrypoints"
 	// AnnotationComposeSources on an Environment records, as JSON, from which compose files kubectl steading up has read each service.
 	AnnotationComposeSources = "steading.dev/compose-sources"
-	// AnnotationLeaders on a Deployment lists the containers, separated by spaces, whose pod replacement also replaces this Deployment's
-	// pod.
+	// AnnotationLeaders on a Deployment lists container names, separated by spaces. When the pod of one of these containers is replaced,
+	// this Deployment's pod is replaced too.
 	AnnotationLeaders = "steading.dev/leaders"
-	// AnnotationRenewal on a Deployment is the UID of the last pod of one of its [AnnotationLeaders] that was not created by a deployment.
+	// AnnotationRenewal on a Deployment is the UID of the most recent pod of one of its [AnnotationLeaders], excluding pods that were
+	// created by deploying a change.
 	AnnotationRenewal = "steading.dev/renewal"
 	// AnnotationHeld on a pod is a copy of the Environment's [AnnotationHoldOf] annotation for the pod's container.
 	AnnotationHeld = "steading.dev/held"
-	// AnnotationPreparation on a pod identifies the work that its init containers do in a full start. Pods of charts before 0.4.0 do not
-	// have it.
+	// AnnotationPreparation on a pod identifies the work that its init containers do when they are not skipped. Pods of runtime charts
+	// before 0.4.0 do not have the annotation.
 	AnnotationPreparation = "steading.dev/preparation"
 	// AnnotationImageFacts on a Deployment contains the known properties of its image, as JSON.
 	AnnotationImageFacts = "steading.dev/image-facts"
 )
 
-// AnnotationRestartOf on an Environment gives a service, or the runtime, a new pod for each new value.
+// AnnotationRestartOf returns the key of the Environment annotation that restarts a service or the runtime. Each new value replaces the
+// pod.
 func AnnotationRestartOf(service string) string { return AnnotationRestart + "." + service }
 
-// AnnotationHoldOf on an Environment gives a service a pod whose command waits for kubectl steading run. It is a time in RFC 3339.
+// AnnotationHoldOf returns the key of the Environment annotation that makes a service's pod wait for kubectl steading run before it runs
+// its command. The value is a time in RFC 3339 format.
 func AnnotationHoldOf(service string) string { return "steading.dev/hold." + service }
 
-// AnnotationStopOf on an Environment is "true" to keep a service stopped while the others run.
+// AnnotationStopOf returns the key of the Environment annotation that, set to "true", keeps one service stopped while the other services
+// run.
 func AnnotationStopOf(service string) string { return "steading.dev/stop." + service }
 
-// ServiceStore returns the name that a service's store has in a backup, where it is listed among the runtime's stores.
+// ServiceStore returns the name that a service's store (a volume or database) has in a backup, where it is listed among the runtime's
+// stores.
 func ServiceStore(service, store string) string {
 	if store == service {
 		return service
@@ -70,7 +78,7 @@ func ServiceStore(service, store string) string {
 	return service + "-" + store
 }
 
-// ServiceWorkload is a service's Deployment.
+// ServiceWorkload returns the name of a service's Deployment.
 func ServiceWorkload(tenant, service string) string { return Release(tenant) + "-service-" + service }
 
 // ServiceSettings is the Secret with a service's variables and files.
@@ -91,7 +99,7 @@ func HealthyHost(service string) string { return RuntimeContainer + "-healthy-" 
 // StartedHost returns a hostname that resolves only to the newest pod of a service, as soon as that pod has an IP address.
 func StartedHost(service string) string { return RuntimeContainer + "-started-" + service }
 
-// VolumeClaim is the volume claim of an entry of spec.volumes.
+// VolumeClaim returns the name of the PersistentVolumeClaim of an entry of spec.volumes.
 func VolumeClaim(tenant, volume string) string { return Release(tenant) + "-" + PodVolume(volume) }
 
 // PodVolume returns the name that an entry of spec.volumes has in pods and backups.

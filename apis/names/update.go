@@ -10,7 +10,7 @@ func UpdateExport(environment string, at time.Time) string {
 	return environment + at.UTC().Format("-update-20060102-150405")
 }
 
-// UpdateRestore is the TenantRestore that follows a failed update. It has at most 63 characters.
+// UpdateRestore returns the name of the TenantRestore that follows a failed update. The name has at most 63 characters.
 func UpdateRestore(environment string, at time.Time) string {
 	return environment + at.UTC().Format("-back-20060102-150405")
 }

@@ -24,9 +24,11 @@ const (
 	Starting State = "Starting"
 	// Held is a pod whose command waits for kubectl steading run.
 	Held State = "Held"
-	// FindsVolumes is a pod that has found VOLUMEs of its image that it does not mount. The provider replaces it.
+	// FindsVolumes is a pod that has detected that its image declares VOLUMEs that the pod does not mount. provider-runtime replaces the
+	// pod.
 	FindsVolumes State = "FindsVolumes"
-	// Unprepared is a pod whose quick start has failed. The provider replaces it by one with init containers.
+	// Unprepared is a pod that was started without its init containers (a quick start), and failed. provider-runtime replaces it with a pod
+	// that has init containers.
 	Unprepared State = "Unprepared"
 	// Retrying is a pod with a container that has just exited with an error, or waits for an unusual reason.
 	Retrying State = "Retrying"
@@ -34,7 +36,7 @@ const (
 	NotPulled State = "NotPulled"
 	// Crashing is a pod with a container that keeps exiting, cannot be run, or has failed and has no retries left.
 	Crashing State = "Crashing"
-	// Completed is a pod whose command restarts only on failure, and has exited with 0.
+	// Completed is a pod whose command has exited with code 0, and is configured to restart only on failure.
 	Completed State = "Completed"
 	// Ready is a pod that passes its checks.
 	Ready State = "Ready"
@@ -43,7 +45,8 @@ const (
 // A Verdict is a pod's state together with its cause.
 type Verdict struct {
 	State State
-	// Container is the cause of the state. In a pod that is starting or ready, it is the one with the most restarts, if any.
+	// Container is the status of the container that causes the state. For a pod that is starting or ready, it is the container with the
+	// most restarts, if any has restarted.
 	Container corev1.ContainerStatus
 	// Reason and Detail are the reason and the message that Kubernetes reports for the state. They may be empty.
 	Reason, Detail string
@@ -52,7 +55,8 @@ type Verdict struct {
 // Failing reports whether the pod is unlikely to become ready without intervention.
 func (v Verdict) Failing() bool { return v.State == NotPulled || v.State == Crashing }
 
-// Exhausted reports whether the pod's command has failed and is not retried. The pod may be ready all the same, since its container idles.
+// Exhausted reports whether the pod's command has failed and will not be retried. The pod may still be ready, because its container keeps
+// running idle.
 func (v Verdict) Exhausted() bool { return v.State == Crashing && finalFailure(v.Container) != nil }
 
 // Judge returns the state of a pod.

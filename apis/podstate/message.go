@@ -16,8 +16,8 @@ func (v Verdict) Message() string {
 	return v.explain(subject, subject+": ")
 }
 
-// Problem is like [Verdict.Message], for a line that already names the service. It omits the name of a container that users regard as the
-// service itself.
+// Problem is like [Verdict.Message], but for a line that already names the service. It omits the container's name if users regard that
+// container as the service itself.
 func (v Verdict) Problem() string {
 	if v.Container.Name == names.ServiceContainer || v.Container.Name == prepareContainer {
 		return v.explain("it", "")

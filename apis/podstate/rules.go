@@ -17,7 +17,8 @@ const AnnotationReport = "steading.dev/report"
 // IsQuick reports whether a pod was started without its init containers.
 func IsQuick(pod *corev1.Pod) bool { return pod.Annotations[AnnotationReport] != "" }
 
-// Strings with which the agent appears in a pod's status. Released agents remain in running pods, so these strings must never change.
+// Container names and termination messages that Steading's agent produces in a pod's status. Agents of earlier releases remain in running
+// pods, so these strings must never change.
 const (
 	prepareContainer  = "prepare"
 	finishedMessage   = "finished"
@@ -34,7 +35,7 @@ var (
 	cannotRun   = []string{"CreateContainerError", "CreateContainerConfigError", "RunContainerError", "StartError"}
 )
 
-// rules are in order: the first that applies to any container decides.
+// rules maps container statuses to pod states, in order of precedence. The first rule that applies to any container determines the state.
 var rules = []struct {
 	state   State
 	applies func(*corev1.Pod, corev1.ContainerStatus) bool
@@ -57,7 +58,8 @@ func waitsFor(c corev1.ContainerStatus) string {
 	return cmp.Or(c.State.Waiting, &corev1.ContainerStateWaiting{}).Reason
 }
 
-// cannotStart is false while the kubelet's cache of ConfigMaps or Secrets is slow to load, since a later attempt succeeds.
+// cannotStart reports whether the kubelet cannot create or start the container. It ignores timeouts of the kubelet's ConfigMap and Secret
+// cache, because a later attempt succeeds.
 func cannotStart(c corev1.ContainerStatus) bool {
 	return slices.Contains(cannotRun, waitsFor(c)) && !strings.Contains(c.State.Waiting.Message, "cache: timed out waiting")
 }
@@ -73,7 +75,8 @@ func isHeld(pod *corev1.Pod, c corev1.ContainerStatus) bool {
 	return pod.Annotations[names.AnnotationHeld] != "" && runsCommand && c.State.Running != nil && c.RestartCount == 0 && !c.Ready
 }
 
-// isUnprepared is true if the agent is gone or cannot be run, the pinned digest cannot be pulled, or a folder has been emptied.
+// isUnprepared reports whether a container has failed in a pod that was started without its init containers. This happens if the agent's
+// binary is missing or cannot be run, the pinned digest cannot be pulled, or a folder has been emptied.
 func isUnprepared(pod *corev1.Pod, c corev1.ContainerStatus) bool {
 	if !IsQuick(pod) || c.State.Running != nil {
 		return false
@@ -84,13 +87,14 @@ func isUnprepared(pod *corev1.Pod, c corev1.ContainerStatus) bool {
 		})
 }
 
-// hasFinished reports whether the container's command has completed. It stays true while the container restarts once more and idles.
+// hasFinished reports whether the container's command has completed. After that, the container restarts once more and idles, and
+// hasFinished stays true.
 func hasFinished(_ *corev1.Pod, c corev1.ContainerStatus) bool {
 	return endedWith(c, func(t *corev1.ContainerStateTerminated) bool { return t.ExitCode == 0 && t.Message == finishedMessage })
 }
 
-// finalFailure returns the run after which the agent no longer retries the command, or nil. The container then starts once more and
-// idles, so that the kubelet keeps the log of that run.
+// finalFailure returns the failed run after which the agent in the pod no longer retries the command, or nil. After that run, the container
+// starts once more and idles, so that the kubelet keeps the run's log.
 func finalFailure(c corev1.ContainerStatus) *corev1.ContainerStateTerminated {
 	for _, run := range []*corev1.ContainerStateTerminated{c.State.Terminated, c.LastTerminationState.Terminated} {
 		if run != nil && run.ExitCode != 0 && run.Message == exhaustedMessage {

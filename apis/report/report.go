@@ -47,7 +47,7 @@ type Cluster struct {
 // A Tenant describes one tenant, which is identified only by its UID.
 type Tenant struct {
 	UID types.UID `json:"uid"`
-	// Users counts the owners. It is nil if a group is among them, because its members are unknown.
+	// Users is the number of owners that are users. It is nil if any owner is a group, because the group's members are unknown.
 	Users        *int  `json:"users"`
 	Environments int   `json:"environments"`
 	Apps         []App `json:"apps"`
@@ -68,7 +68,8 @@ type Inventory struct {
 	Placements []v1alpha1.Placement
 }
 
-// New returns the report that follows the last one, without a public key. The same inventory gives the same lists.
+// New returns the report whose sequence number follows that of last. It does not set PublicKey. The lists in the report are sorted, so the
+// same inventory always produces the same lists.
 func New(in Inventory, last *v1alpha1.ReportStatus, now time.Time) Report {
 	r := Report{Version: version, Sequence: 1, SentAt: now.UTC().Truncate(time.Second), Cluster: Cluster{ID: in.ClusterID}, Tenants: []Tenant{}}
 	if last != nil && last.Sent != nil {

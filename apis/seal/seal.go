@@ -27,9 +27,9 @@ const longest = 64 << 10
 
 // A Binding identifies the target that a credential may be used for.
 type Binding struct {
-	// Tenant by name.
+	// Tenant is the name of the Tenant.
 	Tenant string `json:"tenant"`
-	// Context by name.
+	// Context is the name of the Context.
 	Context string `json:"context"`
 	// Server is the API server's URL or the machine's endpoint, as in the claim.
 	Server string `json:"server"`
@@ -73,8 +73,8 @@ func ForMachine(tenant, context, endpoint string, hostKeys []string) Binding {
 	return Binding{Tenant: tenant, Context: context, Server: endpoint, HostKeysSHA256: hex.EncodeToString(sum[:])}
 }
 
-// CASHA256 is the SHA-256, in hex, of the certificates of a PEM bundle one after another. White space and comments between
-// them do not matter, their order does.
+// CASHA256 returns the hex-encoded SHA-256 of the concatenated certificates in a PEM bundle. White space and comments between the
+// certificates do not affect the result, but their order does.
 func CASHA256(bundle []byte) (string, error) {
 	h, n := sha256.New(), 0
 	for block, rest := pem.Decode(bundle); block != nil; block, rest = pem.Decode(rest) {

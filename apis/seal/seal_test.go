@@ -97,7 +97,7 @@ func TestOpen(t *testing.T) {
 	}
 }
 
-// TestOpenWhatOthersSealed tests plaintext that this package would not produce.
+// TestOpenWhatOthersSealed tests Open with encrypted plaintext that Seal would not produce.
 func TestOpenWhatOthersSealed(t *testing.T) {
 	id := identity(t)
 	cases := map[string]struct{ plaintext, want string }{

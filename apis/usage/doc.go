@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// SampleInterval is the time between two samples. They are taken at its multiples.
+// SampleInterval is the time between two samples. Samples are taken at multiples of this interval.
 const SampleInterval = 15 * time.Minute
 
 // Lengths in seconds. Unix time has no leap seconds, so all days of UTC are equally long.

@@ -14,12 +14,13 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A History contains the reservations and the usage of all tenants that had one name, starting from some day. Counting is idempotent, and
-// recorded usage remains after its event is deleted.
+// A History holds the reservations and the usage of one tenant name, starting from some day. If a Tenant was deleted and recreated, the
+// History covers each Tenant that had the name. Counting an event twice has no effect, and recorded usage remains after its event is
+// deleted.
 type History struct {
 	name    string
 	tenants map[types.UID]*tenant
-	// policy is the default for events that have no policy.
+	// policy is the StoppedPolicy for events that do not record one.
 	policy steading.StoppedPolicy
 }
 
@@ -27,12 +28,12 @@ type History struct {
 type tenant struct {
 	uid     types.UID
 	created *metav1.Time
-	// first is the start of the first day that was read. It is zero if the history includes the tenant's beginning.
+	// first is the Unix time at which the first loaded day begins. It is zero if the history goes back to the tenant's creation.
 	first int64
-	// days that have an object, by their start.
+	// days is the set of days that have a UsageDay, keyed by the Unix time of the day's start.
 	days         map[int64]bool
 	environments map[types.UID]*timeline
-	// pools by the start of the day.
+	// pools holds the usage of runner pools, keyed by the Unix time of the day's start.
 	pools map[int64]poolDays
 }
 
@@ -46,7 +47,7 @@ func NewHistory(name string, current *steading.Tenant, since time.Time, days []v
 	for _, d := range inOrder(days) {
 		t, start := h.tenant(d.TenantUID), d.Start.Unix()
 		t.created = cmp.Or(t.created, d.TenantCreated)
-		// If the first day is later than since, the tenant has no earlier day.
+		// Leave t.first zero if the tenant's first day begins after since: the tenant then has no earlier day, so its history is complete.
 		if len(t.days) == 0 && start <= since.Unix() {
 			t.first = start
 		}
@@ -99,7 +100,8 @@ func (t *tenant) timeline(uid types.UID, name, context string) *timeline {
 	return l
 }
 
-// Count adds events, in any order. It skips events from before the first day, because that day's initial state already includes them.
+// Count adds events to the history. The events may be in any order. It skips events from before the first loaded day, because that day's
+// initial state already includes them.
 func (h *History) Count(events []v1alpha1.UsageEvent) {
 	byEnvironment := map[*timeline][]*v1alpha1.UsageEventSpec{}
 	for i := range events {
@@ -159,7 +161,7 @@ func (h *History) End(now time.Time, exists func(composite types.UID) bool) {
 	}
 }
 
-// Days returns the history as objects without a namespace, each tenant's oldest first.
+// Days returns the history as UsageDay objects without a namespace. Each tenant's days are sorted from oldest to newest.
 func (h *History) Days() []v1alpha1.UsageDay {
 	var all []v1alpha1.UsageDay
 	for _, uid := range slices.Sorted(maps.Keys(h.tenants)) {

@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// Pool is how long the runners of one pool ran in a period.
+// Pool holds the total run time of one pool's runners in a period.
 type Pool struct {
 	Name  string    `json:"name"`
 	UID   types.UID `json:"uid"`
@@ -20,8 +20,8 @@ type Pool struct {
 // poolDays are the pools of one day, by UID.
 type poolDays map[types.UID]*v1alpha1.PoolDay
 
-// CountRunners adds the samples of runners. It must be given all existing samples, because the days drop the names of runners whose sample
-// is not given.
+// CountRunners adds the samples of CI runners. The caller must pass all existing samples, because a runner whose sample is not passed is
+// removed from PoolDay.Counted.
 func (h *History) CountRunners(samples []v1alpha1.UsageSample) {
 	exists := map[string]bool{}
 	for i := range samples {
@@ -39,7 +39,7 @@ func (h *History) CountRunners(samples []v1alpha1.UsageSample) {
 	}
 }
 
-// countRunner adds a runner to each day that it ran on and that does not have it yet.
+// countRunner adds a runner's run time to each day on which it ran, unless that day has already counted the runner.
 func (t *tenant) countRunner(began int64, r v1alpha1.RunnerUse) {
 	ran := span{began, began + r.Seconds}
 	for start := max(startOfDay(began), t.first); start < ran.to; start += day {
@@ -59,7 +59,7 @@ func (t *tenant) countRunner(began int64, r v1alpha1.RunnerUse) {
 	}
 }
 
-// pool returns a pool's part of the day with this start, and adds the part if it is new.
+// pool returns a pool's record for the day that begins at start, and creates the record if it does not exist.
 func (t *tenant) pool(start int64, uid types.UID, name string) *v1alpha1.PoolDay {
 	t.days[start] = true
 	if t.pools[start] == nil {
@@ -77,7 +77,8 @@ func (p poolDays) write(d *v1alpha1.UsageDaySpec) {
 	}
 }
 
-// sumPools adds up the quarters of an hour that begin in the period, so adjacent periods share none.
+// sumPools returns each pool's run time in the period. It counts the 15-minute intervals that begin in the period, so adjacent periods
+// never count the same interval.
 func sumPools(days []*v1alpha1.UsageDaySpec, period span) []*Pool {
 	pools := map[types.UID]*Pool{}
 	for _, d := range days {

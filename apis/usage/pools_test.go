@@ -23,7 +23,7 @@ func countRunners(days []v1alpha1.UsageDay, samples ...v1alpha1.UsageSample) []v
 	return h.Days()
 }
 
-// Berlin's November begins an hour before that of UTC.
+// November in Berlin begins an hour earlier than November in UTC, so the month boundary falls within a UTC day.
 func TestRunnersCountInTheMonthInWhichTheyRan(t *testing.T) {
 	days := countRunners(nil,
 		runner("a", "linux", at(t, "10-31 23:30:00"), 2*time.Hour), runner("b", "linux", at(t, "10-31 23:59:24"), 72*time.Second),

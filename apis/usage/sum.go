@@ -21,7 +21,7 @@ type Tenant struct {
 	UID  types.UID `json:"uid,omitempty"`
 	Hours
 	Environments []*Environment `json:"environments"`
-	// Pools are not included in Hours.
+	// Pools holds the run time of CI runners, which is not included in Hours.
 	Pools []*Pool `json:"pools,omitempty"`
 }
 
@@ -32,15 +32,15 @@ type Environment struct {
 	Context string    `json:"context"`
 	// Person is the user to whom the environment belonged at its last event, according to the period's days.
 	Person string `json:"person,omitempty"`
-	// Created and Deleted are set if that happened in the period.
+	// Created and Deleted are set only if the environment was created or deleted during the period.
 	Created time.Time `json:"created,omitzero"`
 	Deleted time.Time `json:"deleted,omitzero"`
 	Hours
-	// Used is nil without a sample.
+	// Used is nil if the period contains no sample of the environment.
 	Used *Used `json:"used"`
 }
 
-// Hours are reservations multiplied by their time.
+// Hours holds the time spent running and stopped, and each reserved amount multiplied by the hours for which it was reserved.
 type Hours struct {
 	Running float64 `json:"runningHours"`
 	Stopped float64 `json:"stoppedHours"`
@@ -50,14 +50,14 @@ type Hours struct {
 	CPU     float64 `json:"cpuHours"`
 	Memory  float64 `json:"memoryGiHours"`
 	Storage float64 `json:"storageGiHours"`
-	// RunningCPU and RunningMemory leave out the time while stopped.
+	// RunningCPU and RunningMemory are like CPU and Memory, but exclude the time during which the environment was stopped.
 	RunningCPU    float64 `json:"runningCpuHours"`
 	RunningMemory float64 `json:"runningMemoryGiHours"`
-	// Extended by the name of the resource.
+	// Extended holds the hours of each extended resource, by resource name.
 	Extended map[string]float64 `json:"extendedHours,omitempty"`
 }
 
-// Used is the sampled usage, in cores and Gi. Time without a sample does not lower it.
+// Used holds the sampled usage, in cores and Gi. The means cover only the samples, so time without a sample does not lower them.
 type Used struct {
 	Samples    int64   `json:"samples"`
 	MeanCPU    float64 `json:"meanCpu"`
@@ -113,7 +113,8 @@ func sumTenant(days []*v1alpha1.UsageDaySpec, period span) *Tenant {
 	sum := &Tenant{Name: days[0].Tenant, UID: days[0].TenantUID, Environments: []*Environment{}, Pools: sumPools(days, period)}
 	for _, t := range slices.SortedFunc(maps.Values(tallies), byNameAndAge) {
 		if t.Running+t.Stopped > 0 {
-			// Quarters of an hour may add up to more or less than the seconds.
+			// Unmeasured is counted in whole 15-minute intervals, so it can differ from Running, which is counted in seconds. Cap it at
+			// Running, and set it to Running if there are no samples.
 			if t.samples == 0 || t.Unmeasured > t.Running {
 				t.Unmeasured = t.Running
 			}
@@ -159,7 +160,8 @@ func (t *tally) addDay(d *v1alpha1.UsageDaySpec, e *v1alpha1.EnvironmentDay, cov
 	if samples == 0 {
 		return
 	}
-	// A day that is partly in the period counts with its mean, for as many samples as are in the period.
+	// A day stores only the sum of its samples. If the day is partly in the period, count the day's mean once for each sample that is in
+	// the period.
 	all := 0
 	for _, b := range e.Used.Quarters {
 		all += bits.OnesCount8(b)

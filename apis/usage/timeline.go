@@ -20,9 +20,9 @@ type timeline struct {
 	person string
 	// before is the reservation at the start of the first day.
 	before *v1alpha1.Reservation
-	// changes are in order, at most one a second.
+	// changes is sorted by time, with at most one change per second.
 	changes []change
-	// used by the start of the day.
+	// used holds the sampled usage, keyed by the start of the day.
 	used map[int64]*v1alpha1.SampledUse
 }
 
@@ -31,7 +31,8 @@ type change struct {
 	holds *v1alpha1.Reservation
 }
 
-// read adds a day that is later than those before. Only the first day's Held is taken, because a late event may change the others'.
+// read adds one day to the timeline. Days must be read in chronological order. e.Held is used only for the first day, because an event that
+// arrives late may change the Held of later days.
 func (l *timeline) read(d *v1alpha1.UsageDaySpec, e *v1alpha1.EnvironmentDay, first bool) {
 	if first {
 		l.before = reservation(d, e.Held)
@@ -45,7 +46,7 @@ func (l *timeline) read(d *v1alpha1.UsageDaySpec, e *v1alpha1.EnvironmentDay, fi
 	}
 }
 
-// reservation returns the day's reservation with a number, or nil.
+// reservation returns the reservation at the given position in d.Reservations, starting at 1, or nil if there is none.
 func reservation(d *v1alpha1.UsageDaySpec, number int) *v1alpha1.Reservation {
 	if number < 1 || number > len(d.Reservations) {
 		return nil
@@ -75,7 +76,7 @@ func (l *timeline) heldUntil(at int64) *v1alpha1.Reservation {
 
 func (l *timeline) count(events []*v1alpha1.UsageEventSpec, policy steading.StoppedPolicy) {
 	slices.SortStableFunc(events, func(a, b *v1alpha1.UsageEventSpec) int { return cmp.Compare(a.Time.Unix(), b.Time.Unix()) })
-	// A later event may have been pruned.
+	// Take the person from the last event only if no later change is recorded: the event behind a later change may have been pruned.
 	if last := events[len(events)-1]; len(l.changes) == 0 || last.Time.Unix() >= l.changes[len(l.changes)-1].at {
 		l.person = last.Person
 	}
@@ -84,7 +85,7 @@ func (l *timeline) count(events []*v1alpha1.UsageEventSpec, policy steading.Stop
 		for n < len(events) && events[n].Time.Unix() == at {
 			n++
 		}
-		// A stop that was already counted keeps its policy, even if the tenant's policy has changed since.
+		// Keep the policy under which a stop was already counted, even if the tenant's policy has changed since.
 		l.set(at, after(l.heldUntil(at), events[:n], cmp.Or(policyShown(l.heldUntil(at+1)), policy)))
 		events = events[n:]
 	}
@@ -102,7 +103,8 @@ func policyShown(r *v1alpha1.Reservation) steading.StoppedPolicy {
 	}
 }
 
-// after returns the reservation that results from the events of one second. Their order is unknown, but stops and starts alternate.
+// after returns the reservation that results from events that occurred in the same second. Their order is unknown. Stops and starts
+// alternate, however, so counting them determines whether the environment is stopped.
 func after(before *v1alpha1.Reservation, events []*v1alpha1.UsageEventSpec, policy steading.StoppedPolicy) *v1alpha1.Reservation {
 	stops, sized := 0, events[0]
 	for _, e := range events {
@@ -194,7 +196,7 @@ func same(a, b *v1alpha1.Reservation) bool {
 		maps.Equal(a.ExtendedResources, b.ExtendedResources)
 }
 
-// write adds the environment to a day, if it existed then.
+// write adds the environment's record to d, if the environment existed on that day.
 func (l *timeline) write(d *v1alpha1.UsageDaySpec) {
 	start := d.Start.Unix()
 	e := v1alpha1.EnvironmentDay{Name: l.name, UID: l.uid, Context: l.context, Person: l.person, Held: number(d, l.heldUntil(start)), Used: l.used[start]}
@@ -206,7 +208,7 @@ func (l *timeline) write(d *v1alpha1.UsageDaySpec) {
 	}
 }
 
-// number returns a reservation's number in a day, and adds the reservation if it is new.
+// number returns the position of r in d.Reservations, starting at 1, and appends r if it is not there. It returns 0 if r is nil.
 func number(d *v1alpha1.UsageDaySpec, r *v1alpha1.Reservation) int {
 	if r == nil {
 		return 0

@@ -67,7 +67,7 @@ func selected(t *testing.T, days []v1alpha1.UsageDay, selector string) []v1alpha
 	return slices.DeleteFunc(slices.Clone(days), func(d v1alpha1.UsageDay) bool { return !s.Matches(labels.Set(d.Labels)) })
 }
 
-// The clocks of Berlin went back on 25 October 2026, so the month has 745 hours. The figures are worked out by hand.
+// Daylight saving time in Berlin ended on 25 October 2026, so the month has 745 hours. The expected figures were calculated by hand.
 func TestAMonthWithRestartsResizesDeletionsAndTheEndOfSummerTime(t *testing.T) {
 	kept := func(e v1alpha1.UsageEvent) v1alpha1.UsageEvent { e.Spec.WhileStopped = steading.StoppedKeep; return e }
 	gpu := event("gpu", provisioned, at(t, "10-31 22:00:00"), large)
@@ -87,9 +87,9 @@ func TestAMonthWithRestartsResizesDeletionsAndTheEndOfSummerTime(t *testing.T) {
 		gpu, event("november", provisioned, at(t, "11-01 00:00:00"), small),
 	)
 	want := map[string]Hours{
-		// 480 hours small, of which 36 seconds stopped, and 265 large.
+		// 480 hours at the small size (stopped for 36 seconds of them), and 265 hours at the large size.
 		"always": {Running: 744.99, Stopped: 0.01, CPU: 479.99*2 + 265*4, Memory: 479.99*4 + 265*8, Storage: 480*10 + 265*20},
-		// 12 hours running, 11 stopped, 2 stopped and large, 1.5 running and large.
+		// At the small size: 12 hours running and 11 stopped. At the large size: 2 hours stopped and 1.5 running.
 		"night": {Running: 13.5, Stopped: 13, CPU: 12*2 + 1.5*4, Memory: 12*4 + 1.5*8, Storage: 23*10 + 3.5*20},
 		"kept":  {Stopped: 48, CPU: 48 * 2, Memory: 48 * 4, Storage: 48 * 10},
 		"gpu":   {Running: 2, CPU: 8, Memory: 16, Storage: 40, Extended: map[string]float64{"nvidia.com/gpu": 4}},
@@ -175,7 +175,7 @@ func TestDaysThatAreKeptAsEventsComeEqualACountOfSeconds(t *testing.T) {
 }
 
 func TestALaterTenantOfTheNameInheritsNothing(t *testing.T) {
-	// Released versions wrote neither the tenant's UID nor its policy.
+	// Events that released versions wrote contain neither the tenant's UID nor its policy for stopped environments.
 	released := func(name string, transition v1alpha1.Transition, when string) v1alpha1.UsageEvent {
 		e := event(name, transition, at(t, when), small)
 		e.Spec.TenantUID, e.Spec.WhileStopped = "", ""
@@ -245,7 +245,7 @@ func TestMissingSamplesAreAGapAndLowerNothing(t *testing.T) {
 func TestADeletedEnvironmentKeepsItsLastPerson(t *testing.T) {
 	made, gone := event("dev", provisioned, at(t, "11-02 09:00:00"), small), event("dev", deleted, at(t, "11-04 09:00:00"), small)
 	made.Spec.Person, gone.Spec.Person = "ann", "bob"
-	// The Deleted event is pruned, and the earlier one is counted again.
+	// Simulate that the Deleted event was pruned, and that the earlier event is counted again.
 	h := NewHistory("acme", nil, time.Time{}, daysOf(nil, made, gone))
 	h.Count([]v1alpha1.UsageEvent{made})
 	if e := Sum(h.Days(), at(t, "11-01 00:00:00"), at(t, "12-01 00:00:00"))[0].Environments[0]; e.Person != "bob" {

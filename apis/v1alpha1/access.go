@@ -35,20 +35,21 @@ func (a Access) AtMost(widest Access) Access {
 
 // ExposePolicy contains the operator's settings for the URLs of all environments of a tenant.
 type ExposePolicy struct {
-	// Access applies to environments that do not set expose.access. Default Public.
+	// Access applies to environments that do not set spec.expose.access. Default Public.
 	// +optional
 	Access Access `json:"access,omitempty"`
 
-	// WidestAccess is the widest access allowed, and replaces any wider setting. SignedIn forbids public URLs. Default Public.
+	// WidestAccess is the widest access that an environment may have. It replaces any wider setting. From narrowest to widest, the values
+	// are Owners, Team, SignedIn and Public, so SignedIn forbids public URLs. Default Public.
 	// +optional
 	WidestAccess Access `json:"widestAccess,omitempty"`
 
-	// Wake applies to environments that do not set expose.wake. Default false.
+	// Wake applies to environments that do not set spec.expose.wake. Default false.
 	// +optional
 	Wake bool `json:"wake,omitempty"`
 
-	// WakeOutsideHours lets a request also start an environment outside its hours. The environment then runs until it has received no
-	// request for its stopAfterIdle, or for an hour if that is not set. Default false.
+	// WakeOutsideHours lets a request also start an environment outside its spec.hours. The environment stops again when it has received no
+	// request for spec.stopAfterIdle, or for an hour if that field is not set. Default false.
 	// +optional
 	WakeOutsideHours bool `json:"wakeOutsideHours,omitempty"`
 }

@@ -9,42 +9,46 @@ import (
 
 // A BackupSource names a bundle in the platform's bucket.
 type BackupSource struct {
-	// Export that wrote the bundle. Its TenantExport need not exist any more. Default: the newest good backup of the environment.
+	// Export names the TenantExport that created the backup. The TenantExport object does not have to exist anymore. Default: the newest
+	// backup of the environment that is complete and has no defect.
 	// +kubebuilder:validation:MaxLength=100
 	// +kubebuilder:validation:XValidation:rule="self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')",message="write the name of a TenantExport"
 	// +optional
 	Export string `json:"export,omitempty"`
-	// Environment that was exported. Default: the name of the environment that is being restored.
+	// Environment names the environment that was exported. Default: the name of the environment that is being restored.
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:XValidation:rule="self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",message="write the name of an Environment"
 	// +optional
 	Environment string `json:"environment,omitempty"`
-	// Tenant that owned the exported environment. To allow another tenant's bundles, an operator sets steading.dev/adopt-from on this
-	// Tenant. Default: this tenant.
+	// Tenant names the tenant that owned the exported environment. To allow restores from another tenant's backups, an operator sets the
+	// annotation steading.dev/adopt-from on the restoring Tenant. Default: the restoring tenant.
 	// +kubebuilder:validation:MaxLength=20
 	// +kubebuilder:validation:XValidation:rule="self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",message="write the name of a Tenant"
 	// +optional
 	Tenant string `json:"tenant,omitempty"`
-	// KeySecretRef names a Secret in the tenant's namespace whose key identity contains the age private key for a bundle that the platform
-	// cannot decrypt. The Secret may be deleted after the restore. Default: the platform's keys.
+	// KeySecretRef names a Secret in the tenant's namespace that contains an age private key under the key "identity". It is needed for a
+	// backup that the platform cannot decrypt. The Secret may be deleted after the restore. Default: the platform's keys.
 	// +optional
 	KeySecretRef *LocalSecretReference `json:"keySecretRef,omitempty"`
 	// SkipVersionCheck allows restoring data to a chart or image that is older than the one that wrote the data. Default false: such a
 	// restore is rejected.
 	// +optional
 	SkipVersionCheck bool `json:"skipVersionCheck,omitempty"`
-	// RestoreExternalBuckets also replaces the objects of stores with the recipe s3 and an endpoint, within their prefixes. Default false:
-	// those buckets stay as they are.
+	// RestoreExternalBuckets also restores external S3 buckets, which are the stores that have the recipe s3 and the option endpoint. The
+	// objects under each store's prefix are replaced. Default false: external buckets are left unchanged.
 	// +optional
 	RestoreExternalBuckets bool `json:"restoreExternalBuckets,omitempty"`
-	// RestorePersonalSecrets also recreates deleted personal Secrets and ConfigMaps of users other than the environment's person. It has no
-	// effect for a member. Default false: a clone that needs such an object is rejected.
+	// RestorePersonalSecrets also recreates deleted personal Secrets and ConfigMaps that belong to users other than the environment's
+	// spec.person. It has no effect if a member requests the restore. Default false: a restore into a new environment that needs such an
+	// object is rejected.
 	// +optional
 	RestorePersonalSecrets bool `json:"restorePersonalSecrets,omitempty"`
-	// SkipSafetyCopy replaces data without saving it first, so the restore cannot be undone. It needs no room in the bucket. Default false.
+	// SkipSafetyCopy replaces the data without backing it up first, so the restore cannot be undone. The restore then needs no free space
+	// in the bucket. Default false.
 	// +optional
 	SkipSafetyCopy bool `json:"skipSafetyCopy,omitempty"`
-	// Requester must be set by members, who can restore only the bundles that they have access to. Default: none, as for an owner.
+	// Requester identifies the user who requests the restore. Members of the tenant must set it, and can restore only the backups that they
+	// have access to. Default: none, which is how an owner requests a restore.
 	// +optional
 	Requester *Requester `json:"requester,omitempty"`
 }
@@ -52,7 +56,7 @@ type BackupSource struct {
 // TenantBackup specifies when a tenant's environments are backed up, and how long their bundles are retained.
 // +kubebuilder:validation:XValidation:rule="!self.?recipientsOnly.orValue(false) || size(self.?recipients.orValue([])) > 0",message="recipientsOnly needs at least one of recipients"
 type TenantBackup struct {
-	// Schedule as a cron expression: "0 3 * * *". Default: only environments with a schedule of their own are backed up.
+	// Schedule as a cron expression, such as "0 3 * * *". Default: only environments that set their own spec.backup.schedule are backed up.
 	// +kubebuilder:validation:MaxLength=128
 	// +optional
 	Schedule string `json:"schedule,omitempty"`
@@ -60,8 +64,8 @@ type TenantBackup struct {
 	// +kubebuilder:validation:MaxLength=64
 	// +optional
 	TimeZone string `json:"timeZone,omitempty"`
-	// Window is how long after its scheduled time an export may start. After that, it counts as missed, so that no environment is paused
-	// during the day. Default 4h.
+	// Window is how long after its scheduled time an export may start. An export that has not started by then counts as missed, so that a
+	// delayed nightly backup does not pause an environment during the day. Default 4h.
 	// +kubebuilder:default="4h"
 	// +optional
 	Window Period `json:"window,omitempty"`
@@ -69,13 +73,13 @@ type TenantBackup struct {
 	// +kubebuilder:default="12h"
 	// +optional
 	MinInterval Period `json:"minInterval,omitempty"`
-	// Keep specifies which scheduled bundles of each environment are retained. The newest is always retained. Default: 7 daily and 4
-	// weekly. Lowering it deletes bundles immediately.
+	// Keep specifies which scheduled backups of each environment are retained. The newest is always retained. Default: 7 daily and 4
+	// weekly. Lowering the numbers deletes backups immediately.
 	// +kubebuilder:default={daily: 7, weekly: 4}
 	// +optional
 	Keep *Retention `json:"keep,omitempty"`
-	// Rehearse is the cron schedule of test restores. Each time, the newest bundle of one environment is restored into a scratch
-	// environment, which needs room in the quota. The restore must finish within the window. Default: never.
+	// Rehearse is the cron schedule of test restores. Each test restores the newest backup of one environment into a temporary environment,
+	// which needs room in the tenant's quota. The restore must finish within spec.backup.window. Default: never.
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
 	Rehearse string `json:"rehearse,omitempty"`
@@ -86,12 +90,13 @@ type TenantBackup struct {
 	// +kubebuilder:validation:items:XValidation:rule="self.startsWith('age1')",message="write an age public key, which begins with age1"
 	// +optional
 	Recipients []string `json:"recipients,omitempty"`
-	// RecipientsOnly encrypts the data of new bundles to recipients alone. The platform then verifies them by digest only, rehearses
-	// none, and needs an owner's key to restore one. Default false.
+	// RecipientsOnly encrypts the data of new backups only to the keys in spec.backup.recipients, and not to the platform's keys. The
+	// platform then verifies these backups only by their digests, runs no test restores of them, and needs an owner's key to restore them.
+	// Default false.
 	// +optional
 	RecipientsOnly bool `json:"recipientsOnly,omitempty"`
-	// KeepDeleted backs an environment up before it is deleted, before it expires, and before one of its components is removed. That
-	// backup stays for this long, such as 30d. Default: no such backup.
+	// KeepDeleted enables a backup before an environment is deleted, before it expires, and before one of its components is removed. The
+	// value is how long that backup is retained, such as 30d. Default: no such backup is taken.
 	// +optional
 	KeepDeleted Period `json:"keepDeleted,omitempty"`
 }
@@ -127,18 +132,19 @@ type Retention struct {
 
 // EnvironmentBackup is an environment's own schedule.
 type EnvironmentBackup struct {
-	// Schedule as a cron expression in the tenant's time zone. The tenant's schedule applies instead if this one is invalid, or is more
-	// frequent than the Tenant's backup.minInterval allows.
+	// Schedule as a cron expression in the tenant's time zone. The tenant's schedule applies instead if the expression is invalid, or if it
+	// is more frequent than spec.backup.minInterval of the Tenant allows.
 	// +kubebuilder:validation:MaxLength=128
 	Schedule string `json:"schedule"`
 }
 
 // BackupStatus sums up the newest bundles of the environments that have a schedule.
 type BackupStatus struct {
-	// LastSuccess is the start time of the oldest bundle among the newest bundles of each environment.
+	// LastSuccess is the start time of the least recent of the environments' newest backups. Only each environment's newest backup is
+	// considered.
 	// +optional
 	LastSuccess *metav1.Time `json:"lastSuccess,omitempty"`
-	// Verified is when that bundle was read back and verified.
+	// Verified is when the backup that lastSuccess refers to was read back and verified.
 	// +optional
 	Verified *metav1.Time `json:"verified,omitempty"`
 	// Size is the human-readable total size of the newest bundles, such as 1.2Gi.
@@ -170,7 +176,7 @@ type Store struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name"`
-	// Recipe that ships with Steading, such as postgres or mariadb. Default: none, and dump and restore are needed.
+	// Recipe names a built-in backup method, such as postgres or mariadb. Default: none, and the fields dump and restore are required.
 	// +kubebuilder:validation:MaxLength=253
 	// +optional
 	Recipe string `json:"recipe,omitempty"`
@@ -196,19 +202,22 @@ type Store struct {
 	// +kubebuilder:validation:items:MaxLength=4096
 	// +optional
 	Check []string `json:"check,omitempty"`
-	// Workload is the Deployment or StatefulSet; {release} stands for the Helm release. Default: the component's only one.
+	// Workload names the Deployment or StatefulSet that holds the data. The placeholder {release} is replaced with the name of the Helm
+	// release. Default: the component's only workload.
 	// +kubebuilder:validation:MaxLength=253
 	// +optional
 	Workload string `json:"workload,omitempty"`
-	// Container whose image, variables and user the commands get. Default: the first.
+	// Container names the container whose image, variables and user the commands run with. Default: the first container of the pod.
 	// +kubebuilder:validation:MaxLength=253
 	// +optional
 	Container string `json:"container,omitempty"`
-	// Service at which the commands reach the workload. Default: one that selects its pods.
+	// Service names the Kubernetes Service through which the commands reach the workload. Default: a Service that selects the workload's
+	// pods.
 	// +kubebuilder:validation:MaxLength=253
 	// +optional
 	Service string `json:"service,omitempty"`
-	// Volumes of the pod whose data this store covers, so that they are not copied separately. Default: all.
+	// Volumes names the pod's volumes whose data this store covers, so that they are not copied separately. Default: all of the pod's
+	// volumes.
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=32
 	// +kubebuilder:validation:items:MaxLength=4096
@@ -219,7 +228,8 @@ type Store struct {
 	Down bool `json:"down,omitempty"`
 }
 
-// External reports whether the store is a bucket outside the environment. The workload then only provides variables.
+// External reports whether the store is a bucket outside the environment. For such a store, the workload only provides environment
+// variables.
 func (s Store) External() bool { return s.Options["endpoint"] != "" }
 
 // ServesStore reports whether the service itself holds the data of any store.
@@ -231,7 +241,7 @@ func (s Service) ServesStore() bool {
 type Holder struct {
 	// Kind is TenantExport, TenantRestore or Origin.
 	Kind string `json:"kind"`
-	// Name of that object.
+	// Name of the TenantExport, TenantRestore or Origin.
 	Name string `json:"name"`
 }
 

@@ -9,14 +9,14 @@ type Builds struct {
 	// +optional
 	PushSecretRef *LocalSecretReference `json:"pushSecretRef,omitempty"`
 
-	// Size of each builder. Its storage holds the cache. A change restarts the builders that run, and shrinks no cache. Default: 2 CPU,
-	// 4Gi memory and 20Gi storage, but no more than quota.perEnvironment.
+	// Size is the CPU, memory and storage of each builder. The storage holds the build cache. A change restarts running builders, but never
+	// shrinks an existing cache. Default: 2 CPU, 4Gi memory and 20Gi storage, but no more than spec.quota.perEnvironment.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="[self.cpu, self.memory, self.storage].all(q, string(q).matches('^[0-9]{1,30}([.][0-9]{1,9})?([KMGTPE]i|[numkMGTPE])?$') && quantity(string(q)).compareTo(quantity('1E')) < 0)",message="an amount is zero or more and below 1E, in digits and a unit, without sign and exponent: 8, 500m, 20Gi"
 	Size *Resources `json:"size,omitempty"`
 
-	// Class selects the nodes on which builders run. spec.classes must allow it. A change applies when a builder next stops. Default: the
-	// tenant's default class, or none.
+	// Class selects the nodes on which builders run. spec.classes must allow the class. A change applies when a builder next stops.
+	// Default: the tenant's default class, or none.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
@@ -38,8 +38,8 @@ func (b *Builds) SizeWithin(perEnvironment Resources) Resources {
 // IdlePeriod returns stopAfterIdle or its default.
 func (b *Builds) IdlePeriod() Period { return cmp.Or(b.StopAfterIdle, "10m") }
 
-// A Builder runs BuildKit for one user. The platform pushes its images to repositories whose names it derives from the person and the
-// scope.
+// A Builder configures an environment that runs BuildKit for one user. The platform pushes the built images to repositories whose names are
+// derived from spec.person and spec.builder.scope.
 type Builder struct {
 	// Scope distinguishes the builders of one user, such as shop-pr-12 for a pull request. Each scope has its own cache and its own
 	// repositories. Default: none.

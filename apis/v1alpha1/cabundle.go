@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// caBundleOf decodes base64 with any white space in it. Other text, such as PEM, is taken as it is.
+// caBundleOf decodes text as base64, ignoring white space. If text is not base64, such as PEM, it is returned unchanged.
 func caBundleOf(text string) []byte {
 	compact := strings.TrimRight(strings.Join(strings.Fields(text), ""), "=")
 	if decoded, err := base64.RawStdEncoding.DecodeString(compact); err == nil && len(decoded) > 0 {

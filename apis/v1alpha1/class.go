@@ -3,7 +3,7 @@ package v1alpha1
 // TenantClasses specifies which of the operator's classes a tenant's environments may use.
 type TenantClasses struct {
 	// Allowed are the classes that spec.class of an Environment may name. Removing a class stops no environment, but an environment that
-	// names it can no longer change its version or size.
+	// names the removed class can no longer change its spec.version or spec.size.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=64

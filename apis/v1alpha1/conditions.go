@@ -15,9 +15,11 @@ const (
 	// ConditionComponentsDeployed is true when every component is rolled out as requested. An environment without components does not have
 	// this condition.
 	ConditionComponentsDeployed xpv2.ConditionType = "ComponentsDeployed"
-	// ConditionScheduled is false when the environment's hours or idle stop cannot be applied. It is absent if that never happened.
+	// ConditionScheduled is false when the environment's spec.hours or spec.stopAfterIdle cannot be applied. The condition is absent if
+	// that has never happened.
 	ConditionScheduled xpv2.ConditionType = "Scheduled"
-	// ConditionVariablesCurrent is false while changed variables wait for a restart. It is absent if none ever did.
+	// ConditionVariablesCurrent is false while changed environment variables wait for a restart to take effect. The condition is absent if
+	// that has never happened.
 	ConditionVariablesCurrent xpv2.ConditionType = "VariablesCurrent"
 	// ConditionRepositoryCurrent is false when the repository's ref was not checked out. It is absent if that never happened.
 	ConditionRepositoryCurrent xpv2.ConditionType = "RepositoryCurrent"
@@ -28,9 +30,9 @@ const (
 	ConditionVolumesGrown xpv2.ConditionType = "VolumesGrown"
 	// ConditionListening is true when every port of spec.runtime.ports accepts connections. It is absent until that is known.
 	ConditionListening xpv2.ConditionType = "Listening"
-	// ConditionObserved is always true. Its message identifies the spec that the status describes; see [ObservedMessage].
+	// ConditionObserved is always true. Its message contains a digest of the spec that the status reflects; see [ObservedMessage].
 	ConditionObserved xpv2.ConditionType = "Observed"
-	// ConditionExposed is true when the exposed services have a name and a route.
+	// ConditionExposed is true when the exposed services have a hostname and a route.
 	ConditionExposed xpv2.ConditionType = "Exposed"
 	// ConditionGateReady reports whether the gate is serving the exposed services. It is absent if they never needed the gate.
 	ConditionGateReady xpv2.ConditionType = "GateReady"
@@ -55,7 +57,7 @@ const (
 	ConditionSourceDiffers xpv2.ConditionType = "SourceDiffers"
 	// ConditionBackedUp reports whether a tenant's scheduled exports succeed.
 	ConditionBackedUp xpv2.ConditionType = "BackedUp"
-	// ConditionDeletionSaved is false while a deletion waits for its export. It is absent if none ever did.
+	// ConditionDeletionSaved is false while a deletion waits for its final export. The condition is absent if that has never happened.
 	ConditionDeletionSaved xpv2.ConditionType = "DeletionSaved"
 
 	ReasonHeld              xpv2.ConditionReason = "Held"
@@ -83,8 +85,8 @@ const (
 
 // The condition of updates, and its reasons.
 const (
-	// ConditionUpdated is false while an update is under way, after one has failed, and while it is not known whether there is one.
-	// It is absent if the environment never had an update policy.
+	// ConditionUpdated is false while an update is in progress, after an update has failed, and while it is unknown whether an update is
+	// available. The condition is absent if the environment never had an update policy.
 	ConditionUpdated xpv2.ConditionType = "Updated"
 
 	ReasonUpdateAvailable xpv2.ConditionReason = "UpdateAvailable"
@@ -253,7 +255,8 @@ const (
 	ReasonNotListening xpv2.ConditionReason = "NotListening"
 )
 
-// Reasons of DataKept=False and VolumesGrown=False. A backup reports the first two for a volume that it could not include.
+// Reasons of DataKept=False and VolumesGrown=False. A backup also reports VolumeDeleting or VolumeLost for a volume that it could not
+// include.
 const (
 	ReasonVolumeDeleting xpv2.ConditionReason = "VolumeDeleting"
 	ReasonVolumeLost     xpv2.ConditionReason = "VolumeLost"

@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// runtimeName stands for the runtime among the services.
+// runtimeName is the name that identifies the runtime in a list of services.
 const runtimeName = "devops"
 
 // DefaultHomePath is where the runtime's home is mounted unless the claim names a path.
@@ -13,9 +13,9 @@ const DefaultHomePath = "/home/steading"
 
 // Common contains the fields that the runtime and a service share. A new field of a container belongs here.
 type Common struct {
-	// Hostname is the container's own hostname. For other containers to reach it by that name, also list it in aliases. Default: a
-	// service's name, or devops for a runtime with an image. The default runtime uses its pod's name, as does any runtime with a runtime
-	// chart before 0.5.0.
+	// Hostname is the container's own hostname. For other containers to reach it by that name, also list the name in aliases. Default: the
+	// service's name for a service, or devops for a runtime that sets spec.runtime.image. A runtime with the default image uses its pod's
+	// name, as does any runtime with a runtime chart before 0.5.0.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
@@ -27,15 +27,16 @@ type Common struct {
 	// +kubebuilder:validation:MaxItems=32
 	ExtraHosts []ExtraHost `json:"extraHosts,omitempty"`
 
-	// PostStart are commands that run in order in the container, each time its own command has started. The container is ready only
-	// after them. If one fails, or they take more than ten minutes, the container is restarted. Default: none.
+	// PostStart are commands that run in order in the container, each time the container's own command has started. The container is ready
+	// only after they have succeeded. If one fails, or they take more than ten minutes, the container is restarted. Default: none.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=8
 	PostStart []LifecycleHook `json:"postStart,omitempty"`
 
-	// PreStop are commands that run in order in the container before it is stopped or replaced. Together they may take
-	// stopTimeoutSeconds, and the pod's grace period is doubled for them. A failure does not prevent the stop. Default: none.
+	// PreStop are commands that run in order in the container before it is stopped or replaced. Together they may take up to
+	// stopTimeoutSeconds, and the pod's grace period is doubled to allow for that. A failing command does not prevent the stop. Default:
+	// none.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=8
@@ -44,7 +45,8 @@ type Common struct {
 
 // A LifecycleHook is a command that runs in a container in addition to the container's own command.
 type LifecycleHook struct {
-	// Command with its arguments. Here and in env, $(NAME) is replaced with the container's variable NAME if that variable sets from.
+	// Command with its arguments. In command and env, $(NAME) is replaced with the container's variable NAME if that variable takes its
+	// value from a Secret or ConfigMap (with the field from).
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=32
@@ -58,7 +60,7 @@ type LifecycleHook struct {
 	// +kubebuilder:validation:Pattern=`^([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*)(:([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*))?$`
 	User string `json:"user,omitempty"`
 
-	// WorkingDir is the absolute path in which the command starts. Default: the container's.
+	// WorkingDir is the absolute path in which the command starts. Default: the container's working directory.
 	// +optional
 	// +kubebuilder:validation:MaxLength=255
 	// +kubebuilder:validation:Pattern=`^/`
@@ -122,7 +124,7 @@ func (r Runtime) Container() Container {
 		Name: runtimeName, Image: r.Image, Command: r.Command, Args: r.Args, WorkingDir: r.WorkingDir, User: r.User, EnvFrom: r.EnvFrom,
 		Files: r.Files, Setup: r.Setup, Ready: r.Ready, Init: r.Init, StopTimeoutSeconds: r.StopTimeoutSeconds, Stores: r.Stores,
 		Hooks: r.Hooks, Links: r.Links, Common: r.Common,
-		// Many images start a shell or an interpreter, which exits without a terminal.
+		// Give a custom image a terminal: many images start a shell or an interpreter, which would exit without one.
 		Terminal: r.Image != "",
 	}}
 	for _, v := range r.Env {
@@ -164,11 +166,12 @@ func (c Container) MinReadySeconds() int32 {
 	}
 }
 
-// LinkedAmong reports whether the container's pod needs a second container, either for local ports or for aliases that are not valid names
-// in the cluster's DNS.
+// LinkedAmong reports whether the container's pod needs the link sidecar. See [Service.Linked]. all is the list of the environment's
+// containers.
 func (c Container) LinkedAmong(all []Container) bool { return c.Linked(servicesOf(all)) }
 
-// Members returns the services and, as a service called devops, the runtime. It is empty without services and volumes.
+// Members returns the services, and the runtime as a service named devops. It returns nil if the environment has neither services nor
+// volumes.
 func (s EnvironmentSpec) Members() []Service {
 	if len(s.Services)+len(s.Volumes) == 0 {
 		return nil
@@ -183,8 +186,8 @@ func servicesOf(containers []Container) (all []Service) {
 	return all
 }
 
-// Linked reports whether a member's pod needs a second container, either for local ports or for aliases that are not valid names in the
-// cluster's DNS.
+// Linked reports whether the service's pod needs the link sidecar. The sidecar is needed if the service sets localhost, or if any of
+// members has an alias that is not a valid name in the cluster's DNS.
 func (s Service) Linked(members []Service) bool {
 	return len(s.Localhost) > 0 || slices.ContainsFunc(members, func(m Service) bool {
 		return slices.ContainsFunc(m.Aliases, func(alias string) bool { return !InClusterDNS(alias) })

@@ -37,8 +37,8 @@ type Context struct {
 // +kubebuilder:validation:XValidation:rule="!has(self.machine) || !(has(self.ingress) || has(self.zone))",message="ingress and zone need a cluster; remove them, and set machine.address to where ports are published"
 type ContextSpec struct {
 	// Server is the API server's URL, https://host:port, without a path. Loopback and link-local IP addresses are rejected unless the
-	// operator allows them. Redirects are not followed. It cannot be changed while environments are on the context. Default: none; set
-	// either this or machine.
+	// operator allows them. Redirects are not followed. The URL cannot be changed while environments are on the context. Default: none; set
+	// either spec.server or spec.machine.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^(?i)https://(\[[0-9a-f:.]+\]|[^/?#@\s:\[\]]+)(:[0-9]{1,5})?(/.*)?$')`,message="write the server as https://host or https://host:port, without user or query"
@@ -55,13 +55,13 @@ type ContextSpec struct {
 	// +kubebuilder:validation:MaxLength=262144
 	CABundle []byte `json:"caBundle,omitempty"`
 
-	// Machine is a host without Kubernetes. It accepts only environments that name it in contextRef. Default: none; set either this or
-	// server. It cannot be added or removed later.
+	// Machine describes a host without Kubernetes. Only environments that name this Context in spec.contextRef are placed on a machine.
+	// Default: none; set either spec.machine or spec.server. The field cannot be added or removed later.
 	// +optional
 	Machine *Machine `json:"machine,omitempty"`
 
-	// Credentials for the cluster or machine, specified in exactly one of three ways. If a new credential does not work, the last working
-	// credential stays in use.
+	// Credentials for the cluster or machine. Set exactly one of secretRef, externalSecret and age. If a new credential does not work, the
+	// last working credential stays in use.
 	Credentials ContextCredentials `json:"credentials"`
 
 	// MaxEnvironments is the maximum number of environments on the context. If it is lowered below the current number, the existing
@@ -72,16 +72,16 @@ type ContextSpec struct {
 	// +kubebuilder:validation:Maximum=100000
 	MaxEnvironments *int32 `json:"maxEnvironments,omitempty"`
 
-	// Ingress specifies the ingress class or Gateway, and its addresses, through which exposed services are reached. It requires zone.
-	// Default: none, and nothing is exposed on this context. A change also applies to services that are already exposed. If ingress is
-	// removed, however, they stay exposed until their Environment's spec.expose.enabled is false.
+	// Ingress specifies the ingress class or Gateway, and its addresses, through which exposed services are reached. It requires spec.zone.
+	// Default: none, and nothing is exposed on this context. A change also applies to services that are already exposed. If spec.ingress is
+	// removed, however, those services stay exposed until their Environment's spec.expose.enabled is false.
 	// +optional
 	Ingress *ContextIngress `json:"ingress,omitempty"`
 
 	// Zone is the DNS zone of exposed services, such as services.example.com. Their hostnames are <service>.<tenant>-<environment>.<zone>,
-	// unless ingress.wildcardCertificate is set. The platform's external-dns and certificate issuer must serve the zone. Default: none, and
-	// nothing is exposed on this context. After a change, services that are already exposed get new hostnames and certificates, and the old
-	// hostnames are removed. Case and a trailing dot are ignored.
+	// unless spec.ingress.wildcardCertificate is set. The platform's external-dns and certificate issuer must serve the zone. Default:
+	// none, and nothing is exposed on this context. After a change, services that are already exposed get new hostnames and certificates,
+	// and the old hostnames are removed. Case and a trailing dot are ignored.
 	// +optional
 	// +kubebuilder:validation:MaxLength=180
 	// +kubebuilder:validation:XValidation:rule="self.matches('^[A-Za-z0-9]([-A-Za-z0-9]*[A-Za-z0-9])?([.][A-Za-z0-9]([-A-Za-z0-9]*[A-Za-z0-9])?)+[.]?$')",message="write a DNS name such as services.example.com, without https:// or *., and an international name as xn--"
@@ -117,7 +117,8 @@ type ContextCredentials struct {
 	// +optional
 	SecretRef *LocalSecretReference `json:"secretRef,omitempty"`
 
-	// ExternalSecret fetches the same keys from a secret store of the tenant, through External Secrets.
+	// ExternalSecret fetches the credential from one of the tenant's secret stores, through External Secrets. The credential has the same
+	// keys as the Secret of secretRef.
 	// +optional
 	ExternalSecret *ExternalCredential `json:"externalSecret,omitempty"`
 
@@ -167,7 +168,7 @@ type ContextIngress struct {
 	Addresses []string `json:"addresses"`
 
 	// ClassName is the IngressClass of each environment's Ingress, such as nginx or traefik. The cluster needs a controller for that class.
-	// Default: none; set either this or gatewayRef. A change also applies to services that are already exposed.
+	// Default: none; set either className or gatewayRef. A change also applies to services that are already exposed.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
@@ -180,8 +181,8 @@ type ContextIngress struct {
 	// +optional
 	GatewayRef *GatewayReference `json:"gatewayRef,omitempty"`
 
-	// WildcardRecord declares that *.<zone> already resolves to the addresses. Steading then creates no DNS records, and does not need
-	// external-dns. Default false. A change to true removes the records that Steading has created.
+	// WildcardRecord declares that a DNS record for *.<zone> already points to the ingress addresses. Steading then creates no DNS records,
+	// and does not need external-dns. Default false. A change to true removes the records that Steading has created.
 	// +optional
 	WildcardRecord bool `json:"wildcardRecord,omitempty"`
 

@@ -51,34 +51,38 @@ type Environment struct {
 // +kubebuilder:validation:XValidation:rule="!has(self.builder) || !(has(self.version) || has(self.runtime) || has(self.update) || has(self.services) || has(self.volumes) || has(self.repository) || has(self.from) || has(self.backup) || has(self.hours) || has(self.stopAfterIdle) || has(self.sharedWith) || has(self.size) || has(self.class) || has(self.components) || self.?docker.?enabled.orValue(false))",message="a builder runs only BuildKit, for one person and as the Tenant's spec.builds says; keep only person, contextRef, network, state and the expiry"
 // +kubebuilder:validation:XValidation:rule="has(self.builder) == has(oldSelf.builder) && (!has(self.builder) || has(self.person) && has(oldSelf.person) && self.person == oldSelf.person && has(self.builder.scope) == has(oldSelf.builder.scope) && (!has(self.builder.scope) || self.builder.scope == oldSelf.builder.scope))",message="builder and its person are immutable; delete the environment and create it anew"
 type EnvironmentSpec struct {
-	// Type is runtime, remote-agent or local-agent. The platform deploys runtime only. The other two are records of
-	// environments that run elsewhere, and stay Registered. It cannot be changed.
+	// Type is runtime, remote-agent or local-agent. The platform deploys only environments of type runtime. An environment of type
+	// remote-agent or local-agent is a record of an environment that runs elsewhere, and stays in the phase Registered. The type cannot be
+	// changed.
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="type is immutable; delete the environment and create it anew"
 	Type EnvironmentType `json:"type"`
 
 	// Version is the tag of the runtime image. Default: none, and the environment stays Registered. A new version must be admitted again.
-	// It is then rolled out, and rolled back if it fails. Removing the version leaves the running deployment unchanged. With runtime.image,
-	// it does not select an image: it only names the deployment in the status, and defaults to the image's tag.
+	// It is then rolled out, and rolled back if it fails. Removing the version leaves the running deployment unchanged. If
+	// spec.runtime.image is set, the version does not select an image: it only names the deployment in the status, and defaults to the
+	// image's tag.
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
 	// +kubebuilder:validation:Pattern=`^[A-Za-z0-9_][A-Za-z0-9._-]*$`
 	Version string `json:"version,omitempty"`
 
-	// Runtime configures the main container: image, command, variables, ports and home. If it is set, the runtime gets the part of the size
-	// that components and docker do not use. A change must be admitted again, and restarts the runtime; if it is rejected, the running
-	// deployment is unchanged. Default: the tenant's or the platform's image at version, with 4 CPU and 16Gi.
+	// Runtime configures the main container: image, command, variables, ports and home. If it is set, the runtime gets the part of
+	// spec.size that components and the docker sidecar do not use. A change must be admitted again, and restarts the runtime. If the change
+	// is rejected, the running deployment is unchanged. Default: the tenant's or the platform's image at spec.version, with 4 CPU and 16Gi
+	// of memory.
 	// +optional
 	Runtime *Runtime `json:"runtime,omitempty"`
 
-	// Update automatically updates the runtime to newer images, and rolls back an image that fails. The claim is not modified;
-	// status.updates shows what runs. With runtime.image the digest is pinned, so adding update restarts the runtime once. Removing update,
-	// or naming another image or version, deploys the image in the claim, even if it is older. Default: no updates.
+	// Update automatically updates the runtime to newer images, and rolls back an image that fails. Updates do not modify the spec;
+	// status.updates shows the image that is running. If spec.runtime.image is set, its digest is pinned, so adding spec.update restarts
+	// the runtime once. Removing spec.update, or naming another image or version, deploys the image in the spec, even if that image is
+	// older. Default: no updates.
 	// +optional
 	Update *UpdatePolicy `json:"update,omitempty"`
 
-	// Services are additional containers, which reach each other by name and start in order. They run on the runtime's node and within the
-	// same size. If neither version nor runtime.image is set, the environment consists only of the services. A change must be admitted
-	// again, restarts only the affected services, and is rolled back as a whole if it fails. Default: none.
+	// Services are additional containers, which reach each other by name and start in order. They run on the runtime's node and share
+	// spec.size with the runtime. If neither spec.version nor spec.runtime.image is set, the environment consists only of the services. A
+	// change must be admitted again, restarts only the affected services, and is rolled back as a whole if it fails. Default: none.
 	// +optional
 	// +kubebuilder:validation:MaxItems=32
 	// +listType=map
@@ -93,17 +97,18 @@ type EnvironmentSpec struct {
 	// +listMapKey=name
 	Volumes []Volume `json:"volumes,omitempty"`
 
-	// Repository is cloned into the home at the first start. The clone never overwrites existing files. A change restarts the runtime.
-	// Default: none.
+	// Repository is a git repository that is cloned into the home volume at the first start. Cloning never overwrites existing files. A
+	// change restarts the runtime. Default: none.
 	// +optional
 	Repository *Repository `json:"repository,omitempty"`
 
-	// From names the backup that a new environment starts with. Only its databases run until the data is restored. It cannot be added
-	// later. Changing or removing it has no effect once the restore has begun. Default: none, and the environment starts empty.
+	// From names the backup that a new environment is restored from. Until the data is restored, only the environment's databases run. The
+	// field cannot be added later. Changing or removing it has no effect once the restore has begun. Default: none, and the environment
+	// starts empty.
 	// +optional
 	From *BackupSource `json:"from,omitempty"`
 
-	// Backup sets the environment's own schedule, if the Tenant has spec.backup. Default: the tenant's schedule.
+	// Backup sets a backup schedule for this environment. It applies only if the Tenant has spec.backup. Default: the tenant's schedule.
 	// +optional
 	Backup *EnvironmentBackup `json:"backup,omitempty"`
 
@@ -111,8 +116,8 @@ type EnvironmentSpec struct {
 
 	People `json:",inline"`
 
-	// ExpireAt is like expireAfter, but takes a time, such as 2027-01-31T18:00:00Z. If both are set, the earlier one applies. Default:
-	// none.
+	// ExpireAt is like spec.expireAfter, but takes a time, such as 2027-01-31T18:00:00Z. If both fields are set, the earlier expiry
+	// applies. Default: none.
 	// +optional
 	ExpireAt *metav1.Time `json:"expireAt,omitempty"`
 
@@ -124,14 +129,14 @@ type EnvironmentSpec struct {
 	State EnvironmentState `json:"state,omitempty"`
 
 	// ContextRef names the Context to run on; "platform" is the platform's own cluster. Default: the first running Context with free
-	// capacity, in order of name, or the platform's cluster if the tenant has no Context and may use that cluster. An environment cannot
-	// move after it is placed. A machine is used only if it is named here.
+	// capacity, in order of name. If the tenant has no Context, the default is the platform's cluster, provided that the tenant may use it.
+	// An environment cannot move after it is placed. A machine is used only if it is named here.
 	// +optional
 	ContextRef *ContextReference `json:"contextRef,omitempty"`
 
-	// Size is the amount of resources that the environment may use, at most the tenant's quota.perEnvironment. Default:
-	// quota.perEnvironment, but no more than the limit of the environment's person. A change must be admitted again; if it is rejected, the
-	// old size stays.
+	// Size is the CPU, memory and storage that the environment may use, at most spec.quota.perEnvironment of the Tenant. Default: the
+	// Tenant's spec.quota.perEnvironment, but no more than the limit of the user in spec.person. A change must be admitted again; if it is
+	// rejected, the environment keeps its previous size.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="[self.cpu, self.memory, self.storage].all(q, string(q).matches('^[0-9]{1,30}([.][0-9]{1,9})?([KMGTPE]i|[numkMGTPE])?$') && quantity(string(q)).compareTo(quantity('1E')) < 0)",message="an amount is zero or more and below 1E, in digits and a unit, without sign and exponent: 8, 500m, 20Gi"
 	Size *Resources `json:"size,omitempty"`
@@ -149,8 +154,8 @@ type EnvironmentSpec struct {
 	// +kubebuilder:default={}
 	Docker Docker `json:"docker,omitempty"`
 
-	// Expose makes services of the environment reachable from outside the cluster, by name and with a certificate. Default:
-	// the service mcp.
+	// Expose makes services of the environment reachable from outside the cluster, with a hostname and a TLS certificate. Default: the
+	// service named mcp is exposed.
 	// +optional
 	// +kubebuilder:default={}
 	Expose Expose `json:"expose,omitempty"`
@@ -160,9 +165,9 @@ type EnvironmentSpec struct {
 	// +optional
 	Network *Network `json:"network,omitempty"`
 
-	// Components are Helm charts that are deployed alongside the runtime, in the same namespace and within the same size. A change must be
-	// admitted again; if it is rejected, the running deployment is unchanged. A component that is removed from the list is uninstalled.
-	// Default: none.
+	// Components are Helm charts that are deployed alongside the runtime. They run in the same namespace, and share spec.size with the
+	// runtime. A change must be admitted again; if it is rejected, the running deployment is unchanged. A component that is removed from
+	// the list is uninstalled. Default: none.
 	// +optional
 	// +kubebuilder:validation:MaxItems=16
 	// +listType=map
@@ -170,7 +175,7 @@ type EnvironmentSpec struct {
 	Components []Component `json:"components,omitempty"`
 
 	// Builder runs the environment as an image builder, which the Tenant's spec.builds must allow. kubectl steading up creates and starts
-	// builders. It cannot be added, changed or removed later. Default: none.
+	// builders. The field cannot be added, changed or removed later. Default: none.
 	// +optional
 	Builder *Builder `json:"builder,omitempty"`
 }
@@ -210,7 +215,7 @@ type ContextReference struct {
 
 // Docker configures the docker sidecar.
 type Docker struct {
-	// Enabled runs a privileged docker daemon as a sidecar of the runtime. The environment then needs a larger size. Default false. A
+	// Enabled runs a privileged docker daemon as a sidecar of the runtime. The environment then needs a larger spec.size. Default false. A
 	// change must be admitted again, and restarts the runtime.
 	// +optional
 	Enabled bool `json:"enabled,omitempty"`
@@ -220,17 +225,21 @@ type Docker struct {
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.routes) || has(self.services) && self.routes.all(r, self.services.exists(s, s.find('^[^:]*') == r.host))",message="a route's host has to be listed in expose.services: add it there, or correct the route"
 type Expose struct {
-	// Enabled exposes the services, if the environment's Context has an ingress and a zone. Default true. False removes
-	// their names, routes and certificate; the environment keeps running.
+	// Enabled exposes the services, if the environment's Context has spec.ingress and spec.zone. Default true. Setting it to false removes
+	// the services' hostnames, routes and certificate; the environment keeps running.
 	// +optional
 	// +kubebuilder:default=true
 	Enabled *bool `json:"enabled,omitempty"`
 
 	// Services to expose, each as <service> or <service>:<port>, with the port's number or name. The hostname
-	// <service>.<tenant>-<environment>.<zone> routes to the Service <tenant>-<service> in the environment's namespace. A component is
-	// exposed under its own name. The default port is 80, or else the port named http. An entry of spec.services is also exposed under its
-	// own name, by default with its port 80, or else its first port. Default [mcp]. A service that is removed from the list loses its
-	// hostname and route. With runtime.image, [mcp] means the first of runtime.ports, unless one of them is named mcp.
+	// <service>.<tenant>-<environment>.<zone> routes to the Service <tenant>-<service> in the environment's namespace. The default port is
+	// 80, or else the port named http. A service that is removed from the list loses its hostname and route.
+	//
+	// A component is exposed under its own name. An entry of spec.services is also exposed under its own name, by default with its port 80,
+	// or else its first port.
+	//
+	// Default [mcp]. If spec.runtime.image is set, [mcp] means the first entry of spec.runtime.ports, unless one of those ports is named
+	// mcp.
 	// +optional
 	// +kubebuilder:default={mcp}
 	// +kubebuilder:validation:MaxItems=16
@@ -240,9 +249,9 @@ type Expose struct {
 	// +listType=set
 	Services []string `json:"services,omitempty"`
 
-	// Access specifies who may open the URLs: Owners (the Tenant's owners, person and sharedWith), Team (also all members and viewers),
-	// SignedIn (every user who can sign in to the platform) or Public. The Tenant may restrict it; status.access shows the effective value.
-	// A change restarts nothing. Default: the tenant's default, or else Public.
+	// Access specifies who may open the URLs: Owners (the Tenant's owners, and the users in spec.person and spec.sharedWith), Team (also
+	// all members and viewers), SignedIn (every user who can sign in to the platform) or Public. The Tenant may restrict the access;
+	// status.access shows the effective value. A change restarts nothing. Default: the tenant's default, or else Public.
 	// +optional
 	Access Access `json:"access,omitempty"`
 
@@ -275,8 +284,8 @@ type Component struct {
 	// +kubebuilder:validation:XValidation:rule="!(self in ['devops', 'mcp', 'edge']) && !self.startsWith('devops-')",message="devops, mcp, edge and what begins with devops- are names of the runtime's own objects; choose another"
 	Name string `json:"name"`
 
-	// Chart is the chart's name, without repository and version. The repositories that the operator allows are searched in
-	// order; the first that has this version is used. Another name replaces the deployed chart.
+	// Chart is the chart's name, without repository and version. The repositories that the operator allows are searched in order, and the
+	// first one that contains the requested version is used. Changing the name replaces the deployed chart.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=255
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]+(([._]|__|-+)[a-z0-9]+)*(/[a-z0-9]+(([._]|__|-+)[a-z0-9]+)*)*$`
@@ -288,16 +297,15 @@ type Component struct {
 	// +kubebuilder:validation:Pattern=`^[A-Za-z0-9_][A-Za-z0-9._+-]*$`
 	Version string `json:"version"`
 
-	// Update automatically updates the component to newer versions of its chart, and rolls back a version that fails. The claim is not
-	// modified; status.updates shows what runs. Removing update, or naming another version, deploys the version in the claim, even if it is
-	// older. Default: no updates.
+	// Update automatically updates the component to newer versions of its chart, and rolls back a version that fails. Updates do not modify
+	// the spec; status.updates shows the version that is running. Removing the field, or naming another version, deploys the version in the
+	// spec, even if that version is older. Default: no updates.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="has(self.range)",message="a component is updated within a range; set update.range, such as 1.4.x"
 	Update *UpdatePolicy `json:"update,omitempty"`
 
-	// Values for the chart. They override those of valuesFrom. They are not secret: put secrets into a Secret that
-	// valuesFrom names. At most 32 KiB. Default: the chart's own. A change has to be admitted again, and redeploys the
-	// component.
+	// Values are Helm values for the chart, at most 32 KiB. They override those of valuesFrom. They are not secret: put secrets into a
+	// Secret that valuesFrom names. Default: the chart's own values. A change has to be admitted again, and redeploys the component.
 	// +optional
 	// +nullable
 	// +kubebuilder:validation:Schemaless
@@ -305,9 +313,10 @@ type Component struct {
 	// +kubebuilder:pruning:PreserveUnknownFields
 	Values *apiextensionsv1.JSON `json:"values,omitempty"`
 
-	// ValuesFrom are Secrets or ConfigMaps in the tenant's namespace that contain values for the chart. Later ones override earlier ones,
-	// and values overrides them all. Their total size is limited to 1 MiB. Default: none. When one of them changes, the component is
-	// redeployed. Admission does not read them, so if they increase the chart's resource needs, leave room for that in spec.size.
+	// ValuesFrom are Secrets or ConfigMaps in the tenant's namespace that contain values for the chart. Later entries override earlier
+	// ones, and the field values overrides them all. Their total size is limited to 1 MiB. Default: none. When one of these objects
+	// changes, the component is redeployed. Admission does not read them, so if they increase the chart's resource needs, leave room for
+	// that in spec.size.
 	// +optional
 	// +kubebuilder:validation:MaxItems=8
 	ValuesFrom []ValuesFrom `json:"valuesFrom,omitempty"`
@@ -319,7 +328,7 @@ type Component struct {
 	// +kubebuilder:validation:MaxItems=8
 	Stores []Store `json:"stores,omitempty"`
 
-	// Hooks are commands that run in one of its containers around backups and restores. Default: none.
+	// Hooks are commands that run in one of the component's containers before and after backups, and after restores. Default: none.
 	// +optional
 	Hooks *ComponentHooks `json:"hooks,omitempty"`
 
@@ -352,7 +361,8 @@ type EnvironmentPhase string
 
 // Phases of an environment.
 const (
-	// EnvironmentRegistered means that the environment is only a record, because it has an agent type, has no version, or is Planned.
+	// EnvironmentRegistered means that the environment is only a record and is not deployed. This is the case if spec.type is remote-agent
+	// or local-agent, if the environment has no version, or if spec.state is Planned.
 	EnvironmentRegistered EnvironmentPhase = "Registered"
 	// EnvironmentPending is not admitted or not placed; the conditions Admitted and Placed give the reason.
 	EnvironmentPending EnvironmentPhase = "Pending"
@@ -392,8 +402,8 @@ type EnvironmentStatus struct {
 	// +optional
 	Message string `json:"message,omitempty"`
 
-	// Stale is true while the message reports that the environment's cluster cannot be read. The rest of the status shows the last observed
-	// state.
+	// Stale is true while status.message reports that the environment's cluster cannot be read. The rest of the status then shows the last
+	// observed state.
 	// +optional
 	Stale bool `json:"stale,omitempty"`
 
@@ -406,12 +416,12 @@ type EnvironmentStatus struct {
 	// +optional
 	Power Power `json:"power,omitempty"`
 
-	// Restart is the value of the annotation steading.dev/restart for which the environment was last stopped, up to 64 characters.
-	// While the annotation has another value, the environment stops. It then starts again.
+	// Restart is the last value of the annotation steading.dev/restart for which the environment was stopped, truncated to 64 characters.
+	// When the annotation differs from this value, the environment is stopped and then started again.
 	// +optional
 	Restart string `json:"restart,omitempty"`
 
-	// PausedBy is the backup or restore for which the condition Paused is true.
+	// PausedBy names the backup or restore that has paused the environment. It is set while the condition Paused is true.
 	// +optional
 	PausedBy *Holder `json:"pausedBy,omitempty"`
 
@@ -431,7 +441,8 @@ type EnvironmentStatus struct {
 	// +optional
 	Image *ChosenImage `json:"image,omitempty"`
 
-	// Updates lists the version and digest of each part that has an update policy, and the available updates.
+	// Updates lists the running version and digest, and the available updates, of the runtime and of each service and component that has an
+	// update policy.
 	// +optional
 	Updates *UpdatesStatus `json:"updates,omitempty"`
 
@@ -443,8 +454,8 @@ type EnvironmentStatus struct {
 	// +optional
 	URL string `json:"url,omitempty"`
 
-	// Access specifies who may open the URLs, with the tenant's default and limit applied. With routes, it is the narrowest access, and
-	// addresses shows the access of each host. Absent if the URLs are public.
+	// Access specifies who may open the URLs, with the tenant's default and limit applied. If spec.expose.routes is set, this is the
+	// narrowest access of any route, and status.addresses shows the access of each host. Absent if the URLs are public.
 	// +optional
 	Access Access `json:"access,omitempty"`
 
@@ -462,15 +473,15 @@ type EnvironmentStatus struct {
 	// +listType=atomic
 	Ports []PortAddress `json:"ports,omitempty"`
 
-	// Caps are the size that was granted, enforced by a ResourceQuota.
+	// Caps are the CPU, memory and storage that admission granted. A ResourceQuota enforces them.
 	// +optional
 	Caps *Resources `json:"caps,omitempty"`
 
-	// Share is the part of caps that the runtime has: its container's limits, and its home. Absent without spec.runtime.
+	// Share is the runtime's part of status.caps: its container's limits, and the size of its home. Absent if spec.runtime is not set.
 	// +optional
 	Share *Resources `json:"share,omitempty"`
 
-	// Class that was granted. Absent: the environment has none.
+	// Class that was granted. Absent if the environment has no class.
 	// +optional
 	Class string `json:"class,omitempty"`
 
@@ -494,7 +505,8 @@ type EnvironmentStatus struct {
 	// +listType=atomic
 	KeptAwakeBy []SignOfUse `json:"keptAwakeBy,omitempty"`
 
-	// FullStarts are the containers that cannot start quickly after a stop, as seen when they last ran.
+	// FullStarts lists the containers that cannot start quickly after a stop, because they have to run their init containers at every
+	// start. It reflects the containers' last run.
 	// +optional
 	// +listType=atomic
 	FullStarts []FullStart `json:"fullStarts,omitempty"`
@@ -505,30 +517,30 @@ type EnvironmentStatus struct {
 	// +listMapKey=name
 	Components []ComponentStatus `json:"components,omitempty"`
 
-	// Services in the order of the spec, each with its part of the size.
+	// Services lists the state of each service and its part of spec.size, in the order of spec.services.
 	// +optional
 	// +listType=map
 	// +listMapKey=name
 	Services []ServiceStatus `json:"services,omitempty"`
 
-	// KeptVolumes are the volumes that are retained from removed components, or that were removed from spec.volumes. They count toward the
-	// storage of the size until they are purged.
+	// KeptVolumes are the volumes that are retained from removed components, or that were removed from spec.volumes. They count toward
+	// spec.size.storage until they are purged.
 	// +optional
 	// +listType=atomic
 	KeptVolumes []KeptVolume `json:"keptVolumes,omitempty"`
 
-	// KeepDeleted is how long the final backup, which is taken when the claim is deleted, is retained. If it is absent, no final backup is
-	// taken.
+	// KeepDeleted is the retention period of the final backup that is taken when the Environment is deleted. If it is absent, no final
+	// backup is taken.
 	// +optional
 	KeepDeleted Period `json:"keepDeleted,omitempty"`
 
-	// Plan lists, while state is Planned, the actions that would be taken, in order.
+	// Plan lists the actions that would be taken, in order. It is set while spec.state is Planned.
 	// +optional
 	// +listType=atomic
 	Plan []string `json:"plan,omitempty"`
 
-	// PlanVerdict reports, while state is Planned, whether the environment would be admitted. Tools should read it instead of the plan's
-	// text.
+	// PlanVerdict reports whether the environment would be admitted. It is set while spec.state is Planned. Tools should read this field
+	// instead of parsing status.plan.
 	// +optional
 	PlanVerdict *PlanVerdict `json:"planVerdict,omitempty"`
 
@@ -539,7 +551,7 @@ type EnvironmentStatus struct {
 	Stages []Stage `json:"stages,omitempty"`
 }
 
-// A Rollback is the cause of a rollback, without the versions and the remedy that the condition Deployed adds.
+// A Rollback holds the cause of a rollback. Unlike the message of the condition Deployed, it includes neither the versions nor the remedy.
 type Rollback struct {
 	// Reason of the failure, one of the reasons of the condition Deployed, such as CheckFailing.
 	Reason string `json:"reason"`
@@ -561,7 +573,7 @@ type PlanVerdict struct {
 	// Addresses are the values that the variables STEADING_URL and STEADING_HOSTNAME, and those of each exposed service, would have.
 	// They are absent if nothing would be exposed.
 	// +optional
-	Addresses *map[string]string `json:"addresses,omitempty"` // A pointer keeps the struct comparable, as it was released.
+	Addresses *map[string]string `json:"addresses,omitempty"` // A pointer, so that the struct stays comparable as in released versions.
 }
 
 // A Stage is a finished step of an environment's first start.

@@ -1,6 +1,6 @@
 package v1alpha1
 
-// A ForgeKind is a kind of server, by the name of its field in a pool's spec.
+// A ForgeKind is the type of a pool's server, Forgejo or Gitea. Its value is the name of the corresponding field in the RunnerPool's spec.
 type ForgeKind string
 
 // The kinds of servers.
@@ -12,7 +12,7 @@ const (
 // Field returns the path of the kind's settings in a claim.
 func (k ForgeKind) Field() string { return "spec." + string(k) }
 
-// A Forge is the server of a pool, whichever field names it.
+// A Forge holds the type and the settings of a pool's server, taken from spec.forgejo or spec.gitea.
 //
 // +kubebuilder:object:generate=false
 type Forge struct {
@@ -20,7 +20,7 @@ type Forge struct {
 	ForgejoServer `json:"-"`
 }
 
-// ForgeOf returns the server that one of the two fields names.
+// ForgeOf returns the Gitea server if gitea is not nil, and the Forgejo server otherwise.
 func ForgeOf(forgejo ForgejoServer, gitea *ForgejoServer) Forge {
 	if gitea != nil {
 		return Forge{Kind: ForgeGitea, ForgejoServer: *gitea}

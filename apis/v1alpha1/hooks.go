@@ -25,15 +25,17 @@ type Hooks struct {
 	// +optional
 	AfterBackup []string `json:"afterBackup,omitempty"`
 	// AfterRestore runs once after a restore or clone, before the URLs become available. Variables such as STEADING_OLD_URL and
-	// STEADING_NEW_URL describe the source and the target. If it fails, the restore fails, and a clone does not start. Default: none.
+	// STEADING_NEW_URL describe the source and the target environment. If the command fails, the restore fails, and a cloned environment
+	// does not start. Default: none.
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=32
 	// +kubebuilder:validation:items:MaxLength=4096
 	// +optional
 	AfterRestore []string `json:"afterRestore,omitempty"`
-	// Needs names additional components and services that must be running for the hooks after a restore. The servers of stores and the
-	// services in dependsOn always run. A name that is not in the claim is rejected. Default: none.
+	// Needs names additional components and services that must be running when the hooks run after a restore. The database servers of
+	// stores and the services in dependsOn always run, and need not be listed. A name that the Environment does not define is rejected.
+	// Default: none.
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
 	// +kubebuilder:validation:items:MaxLength=63
@@ -50,11 +52,12 @@ type Hooks struct {
 type ComponentHooks struct {
 	Hooks `json:",inline"`
 
-	// Workload is the Deployment or StatefulSet; {release} stands for the Helm release. Default: the component's only one.
+	// Workload names the Deployment or StatefulSet in which the hooks run. The placeholder {release} is replaced with the name of the Helm
+	// release. Default: the component's only workload.
 	// +kubebuilder:validation:MaxLength=253
 	// +optional
 	Workload string `json:"workload,omitempty"`
-	// Container in one of its pods. Default: the first.
+	// Container names the container of the workload's pod in which the hooks run. Default: the first container.
 	// +kubebuilder:validation:MaxLength=253
 	// +optional
 	Container string `json:"container,omitempty"`

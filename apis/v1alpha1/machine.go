@@ -12,7 +12,7 @@ type Machine struct {
 	Endpoint string `json:"endpoint"`
 
 	// HostKeys are the public keys that the SSH server may present, each as "ssh-ed25519 AAAA...". A change applies immediately. Default:
-	// none, and a process:// endpoint is rejected with a message that shows the key that it presented.
+	// none. Without host keys, a process:// endpoint is rejected, and the message shows the key that the server presented.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16

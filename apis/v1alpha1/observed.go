@@ -9,7 +9,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// machinery are the fields that Crossplane adds to the spec of a claim or its composite.
+// machinery lists the fields that Crossplane adds to the spec of a claim or its composite.
 var machinery = []string{
 	"claimRef", "compositeDeletePolicy", "compositionRef", "compositionRevisionRef", "compositionRevisionSelector", "compositionSelector",
 	"compositionUpdatePolicy", "publishConnectionDetailsTo", "resourceRef", "resourceRefs", "writeConnectionSecretToRef",

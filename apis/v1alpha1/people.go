@@ -18,8 +18,8 @@ type People struct {
 	// +kubebuilder:validation:MaxLength=512
 	Person string `json:"person,omitempty"`
 
-	// SharedWith gives more of the Tenant's members and viewers access to the environment. It has no effect for anyone else. A change
-	// restarts nothing. Default: none.
+	// SharedWith gives additional members and viewers of the Tenant access to the environment. It has no effect for users who are neither
+	// members nor viewers. A change restarts nothing. Default: none.
 	// +optional
 	// +kubebuilder:validation:MaxItems=64
 	// +listType=map
@@ -39,10 +39,10 @@ type Colleague struct {
 	// +kubebuilder:validation:MaxLength=512
 	Name string `json:"name"`
 
-	// May is Open, Copy, Work or Logs. Open: the colleague can sign in to the environment's URLs. Copy: members can also read the backups
-	// that are taken from then on. Work: members can also enter and change the environment, and can therefore read the Secrets that it
-	// references. Logs: members can read the logs of its containers, and get no other permission, not even Open. Default Open. A change
-	// applies to new connections.
+	// May is the permission that the user or group gets: Open, Copy, Work or Logs. Open allows signing in to the environment's URLs. Copy
+	// also allows members to read the backups that are taken from then on. Work also allows members to enter and change the environment,
+	// and therefore to read the Secrets that it references. Logs allows members to read the containers' logs and nothing else; it does not
+	// include Open. Default Open. A change applies to new connections.
 	// +optional
 	// +kubebuilder:default=Open
 	May Permission `json:"may,omitempty"`
@@ -60,19 +60,19 @@ const (
 	MayLogs Permission = "Logs"
 )
 
-// MembersReadLogs returns the SharedWith entry that lets all members read the logs. The entry's group contains every user, but sharing
-// applies only to the Tenant's own members.
+// MembersReadLogs returns the SharedWith entry that lets all members read the logs. The entry names the group of all authenticated users,
+// but sharing applies only to the Tenant's own members.
 func MembersReadLogs() Colleague {
 	return Colleague{Kind: rbacv1.GroupKind, Name: "system:authenticated", May: MayLogs}
 }
 
-// Invited returns the person and the colleagues who may open the environment's URLs. It omits colleagues who may only read the logs, so
-// that no access derived from the result applies to them.
+// Invited returns the user in spec.person and the entries of spec.sharedWith who may open the environment's URLs. It omits entries with the
+// permission Logs, so that no access derived from the result applies to them.
 func (p People) Invited() []Colleague {
 	return slices.DeleteFunc(p.all(), func(c Colleague) bool { return c.May == MayLogs })
 }
 
-// all returns the person and the colleagues in a new slice.
+// all returns a new slice with the entries of spec.sharedWith, preceded by spec.person with the permission Work if spec.person is set.
 func (p People) all() []Colleague {
 	if p.Person == "" {
 		return slices.Clone(p.SharedWith)
@@ -106,7 +106,7 @@ type Requester struct {
 	// User is the requester's name, as kubectl auth whoami prints it. Any other name is rejected.
 	// +kubebuilder:validation:MaxLength=512
 	User string `json:"user"`
-	// Groups of that user. Default: none, and anything that is shared through a group is not accessible.
+	// Groups lists the requester's groups. Default: none, and the requester cannot access anything that is shared through a group.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=512
@@ -119,7 +119,7 @@ func (p People) CheckWork(environment string, who *Requester) error {
 	if who == nil || p.LetsWork(who.User, who.Groups) {
 		return nil
 	}
-	if p.LetsReadLogs(who.User, who.Groups) { // A preview belongs to a CI account, so refer the user to an owner.
+	if p.LetsReadLogs(who.User, who.Groups) { // Refer the user to a tenant owner, because a preview belongs to a CI account.
 		return fmt.Errorf("it belongs to %s, and you may only read its logs: ask an owner of the tenant to run kubectl steading share %s --work --with %s",
 			p.Whose(), environment, who.User)
 	}

@@ -29,7 +29,7 @@ func (q Quota) WithDefaults() Quota {
 	return out
 }
 
-// MustResources parses three quantities and panics when one is not a quantity. It is for constants.
+// MustResources parses the three quantities, and panics if one is invalid. It is intended for constant arguments.
 func MustResources(cpu, memory, storage string) *Resources {
 	return &Resources{CPU: resource.MustParse(cpu), Memory: resource.MustParse(memory), Storage: resource.MustParse(storage)}
 }

@@ -2,7 +2,7 @@ package v1alpha1
 
 import "strings"
 
-// RootPath is the path of a Route that stands for its whole host.
+// RootPath is the path of a Route that applies to the whole host.
 const RootPath = "/"
 
 // A Route overrides the service or the access of one host of an environment, or of a path on that host.
@@ -27,14 +27,14 @@ type Route struct {
 	// +kubebuilder:validation:Pattern=`^[a-z]([-a-z0-9]{0,61}[a-z0-9])?(:[a-z0-9][-a-z0-9]*)?$`
 	Service string `json:"service,omitempty"`
 
-	// Access overrides expose.access for a whole host. For a path, it can only be Public, such as for a webhook. A Tenant that forbids
-	// public URLs also forbids public paths; status.addresses shows the effective access. Default: the host's access, or else
-	// expose.access.
+	// Access overrides spec.expose.access for a whole host. For a path other than /, the only allowed value is Public, such as for a
+	// webhook. A Tenant that forbids public URLs also forbids public paths; status.addresses shows the effective access. Default: the
+	// host's access, or else spec.expose.access.
 	// +optional
 	Access Access `json:"access,omitempty"`
 
-	// Wake lets a request start the environment after it was stopped as idle. Default: false if the route sets the access Public, and
-	// otherwise the value of the host or of expose.wake.
+	// Wake lets a request start the environment after it was stopped as idle. Default: false if the route sets access to Public. Otherwise
+	// the host's setting applies, or else spec.expose.wake.
 	// +optional
 	Wake *bool `json:"wake,omitempty"`
 }

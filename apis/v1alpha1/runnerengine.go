@@ -5,7 +5,8 @@ import "k8s.io/apimachinery/pkg/api/resource"
 // RunnerEngine runs each job in a container on a node of an EngineGroup. The container has a network of its own, and no
 // privileges, files or sockets of its host.
 type RunnerEngine struct {
-	// Group is the EngineGroup whose nodes run the jobs. An operator must list the pool's jobNamespace in the group's openTo.
+	// Group is the EngineGroup whose nodes run the jobs. An operator must list the pool's spec.jobNamespace in spec.forProvider.openTo of
+	// the EngineGroup.
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$`
 	Group string `json:"group"`
@@ -23,7 +24,8 @@ type RunnerEngine struct {
 	// +kubebuilder:validation:XValidation:rule="!self.matches('://|[[:space:]]')",message="write an image as host/path:tag or host/path@sha256:..., without docker://, https:// or spaces"
 	RunnerImage string `json:"runnerImage,omitempty"`
 
-	// PullSecretRef names a Secret of type kubernetes.io/dockerconfigjson in the jobNamespace, for both images. Default: none.
+	// PullSecretRef names a Secret of type kubernetes.io/dockerconfigjson in spec.jobNamespace. It is used to pull both image and
+	// runnerImage. Default: none.
 	// +optional
 	PullSecretRef *LocalSecretReference `json:"pullSecretRef,omitempty"`
 

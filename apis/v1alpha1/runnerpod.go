@@ -9,7 +9,7 @@ type LabelImage struct {
 	// +kubebuilder:validation:MaxLength=128
 	Label string `json:"label"`
 
-	// Image that the steps run in, unless the job names its own under container.
+	// Image that the job's steps run in, unless the workflow specifies an image in the job's container key.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
 	// +kubebuilder:validation:XValidation:rule="!self.matches('://|[[:space:],?]')",message="write an image as host/path:tag or host/path@sha256:..., without docker://, https:// or spaces"

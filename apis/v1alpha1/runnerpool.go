@@ -51,19 +51,19 @@ const (
 // +kubebuilder:validation:XValidation:rule="self.fairness == 'None' || self.assignment == 'Targeted'",message="fairness needs assignment Targeted: a runner that takes any job takes the oldest"
 // +kubebuilder:validation:XValidation:rule="self.startupTimeoutSeconds <= self.jobTimeoutSeconds",message="startupTimeoutSeconds must not exceed jobTimeoutSeconds"
 type RunnerPoolSpec struct {
-	// Forgejo is the server whose jobs are served, with the scope and the token for it. It needs Forgejo 15 or newer. A pool has
-	// one of forgejo and gitea. A change replaces existing runners. A runner with a job finishes it first.
+	// Forgejo specifies the Forgejo server whose jobs are served, with the scope and the token. It requires Forgejo 15 or newer. Set
+	// exactly one of spec.forgejo and spec.gitea. A change replaces existing runners. A runner with a job finishes it first.
 	// +optional
 	Forgejo ForgejoServer `json:"forgejo,omitzero"`
 
-	// Gitea is the equivalent of forgejo for a server with Gitea 1.25 or newer. A change replaces existing runners. A runner with a job
-	// finishes it first.
+	// Gitea is the equivalent of spec.forgejo for a server with Gitea 1.25 or newer. A change replaces existing runners. A runner with a
+	// job finishes it first.
 	// +optional
 	Gitea *ForgejoServer `json:"gitea,omitempty"`
 
-	// Labels that the pool serves. The pool serves a job if all of the job's runs-on labels are among them. They are names only; a job runs
-	// directly on the runner (":host") unless its label is in images. A change replaces existing runners. A runner with a job finishes it
-	// first.
+	// Labels that the pool serves. The pool serves a job if this list contains all of the job's runs-on labels. Write only the labels'
+	// names. A job runs directly on the runner (":host") unless its label is listed in spec.images. A change replaces existing runners. A
+	// runner with a job finishes it first.
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=32
 	// +kubebuilder:validation:items:MinLength=1
@@ -72,8 +72,9 @@ type RunnerPoolSpec struct {
 	// +listType=set
 	Labels []string `json:"labels"`
 
-	// Images run the jobs of some labels in containers, which a job's services need. They require pod.docker, or a vm whose guest runs
-	// docker. Default: none. A change replaces existing runners. A runner with a job finishes it first.
+	// Images maps labels to the container images that their jobs run in. A job that defines service containers needs such an image. The
+	// field requires spec.pod.docker, or a spec.vm whose guest runs docker. Default: none. A change replaces existing runners. A runner
+	// with a job finishes it first.
 	// +optional
 	// +kubebuilder:validation:MaxItems=32
 	// +listType=map
@@ -88,7 +89,7 @@ type RunnerPoolSpec struct {
 	JobNamespace string `json:"jobNamespace"`
 
 	// MinRunners is the number of spare runners that are kept ready, in addition to those that the queue needs. Default 0. Lowering it
-	// stops no runner immediately; idleTimeoutSeconds limits how long spare runners stay.
+	// stops no runner immediately; spec.idleTimeoutSeconds limits how long spare runners remain.
 	// +optional
 	// +kubebuilder:default=0
 	// +kubebuilder:validation:Minimum=0
@@ -127,10 +128,10 @@ type RunnerPoolSpec struct {
 	// +kubebuilder:validation:Maximum=86400
 	StartupTimeoutSeconds int32 `json:"startupTimeoutSeconds"`
 
-	// JobTimeoutSeconds is how long a runner may work on its job, counted from when it was first observed with the job. It is also how long
-	// a runner may exist without a job, counted from the creation of its record. It terminates runners that hang; the server itself
-	// terminates a job after its ENDLESS_TASK_TIMEOUT, by default three hours. Default 11400, which is three hours and ten minutes. A
-	// change replaces existing runners. A runner with a job finishes it first.
+	// JobTimeoutSeconds is how long a runner may work on its job, counted from when the runner was first observed with the job. It is also
+	// how long a runner may exist without a job, counted from the creation of its RunnerInstance. The timeout terminates runners that hang.
+	// The Forgejo or Gitea server itself terminates a job after its ENDLESS_TASK_TIMEOUT, by default three hours. Default 11400, which is
+	// three hours and ten minutes. A change replaces existing runners. A runner with a job finishes it first.
 	// +optional
 	// +kubebuilder:default=11400
 	// +kubebuilder:validation:Minimum=60
@@ -146,15 +147,16 @@ type RunnerPoolSpec struct {
 	// +kubebuilder:validation:Maximum=604800
 	IdleTimeoutSeconds int32 `json:"idleTimeoutSeconds"`
 
-	// SuccessfulJobsHistoryLimit is how many completed runners are kept, newest first, each with its Job, VirtualMachine
-	// or Workload and so with its logs. Default 3. Lowering it deletes the older ones.
+	// SuccessfulJobsHistoryLimit is how many of the most recently completed runners are kept. Each is kept with its Job, VirtualMachine or
+	// Workload, so its logs remain available. Default 3. Lowering it deletes the older runners.
 	// +optional
 	// +kubebuilder:default=3
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=100
 	SuccessfulJobsHistoryLimit int32 `json:"successfulJobsHistoryLimit"`
 
-	// FailedJobsHistoryLimit is how many failed runners are kept in the same way. Default 1.
+	// FailedJobsHistoryLimit is how many of the most recently failed runners are kept, each with its Job, VirtualMachine or Workload and
+	// its logs. Default 1.
 	// +optional
 	// +kubebuilder:default=1
 	// +kubebuilder:validation:Minimum=0
@@ -165,28 +167,30 @@ type RunnerPoolSpec struct {
 	// +optional
 	Suspend bool `json:"suspend,omitempty"`
 
-	// Assignment specifies which job a runner takes. Any: the oldest job, which the server assigns. If another pool's runner takes a job
-	// first, the next poll compensates. Targeted: only the job that the runner was created for, while spare runners take any job. Targeted
-	// requires Forgejo. Default Any. A change replaces existing runners. A runner with a job finishes it first.
+	// Assignment specifies which job a runner takes: Any or Targeted. With Any, the server assigns the oldest job to the runner. If another
+	// pool's runner takes a job first, the next poll compensates. With Targeted, a runner takes only the job that it was created for, but
+	// spare runners take any job. Targeted requires Forgejo. Default Any. A change replaces existing runners. A runner with a job finishes
+	// it first.
 	// +optional
 	// +kubebuilder:default=Any
 	Assignment RunnerAssignment `json:"assignment"`
 
-	// Fairness specifies which jobs have priority when there are more than maxRunners. None: the oldest jobs. Owner: the jobs of the user
-	// or organization with the fewest runners, which requires assignment Targeted. Default None. A change stops no runner.
+	// Fairness specifies which jobs get a runner first when there are more jobs than spec.maxRunners: None or Owner. With None, the oldest
+	// jobs go first. With Owner, the jobs of the user or organization with the fewest runners go first. Owner requires spec.assignment
+	// Targeted. Default None. A change stops no runner.
 	// +optional
 	// +kubebuilder:default=None
 	Fairness RunnerFairness `json:"fairness"`
 
-	// Pod runs each job in a pod. A pool has one of pod, vm and engine.
+	// Pod runs each job in a pod. Set exactly one of spec.pod, spec.vm and spec.engine.
 	// +optional
 	Pod *RunnerPod `json:"pod,omitempty"`
 
-	// VM runs each job in a KubeVirt virtual machine. A pool has one of pod, vm and engine.
+	// VM runs each job in a KubeVirt virtual machine. Set exactly one of spec.pod, spec.vm and spec.engine.
 	// +optional
 	VM *RunnerVM `json:"vm,omitempty"`
 
-	// Engine runs each job in a container on a machine without Kubernetes. A pool has one of pod, vm and engine. A change
+	// Engine runs each job in a container on a machine without Kubernetes. Set exactly one of spec.pod, spec.vm and spec.engine. A change
 	// replaces existing runners. A runner with a job finishes it first.
 	// +optional
 	Engine *RunnerEngine `json:"engine,omitempty"`
@@ -251,12 +255,12 @@ type ForgejoScope struct {
 	// +kubebuilder:validation:XValidation:rule="self.matches('^[0-9a-zA-Z]([-._]?[0-9a-zA-Z])*$')",message="write the organization's name as its URL has it, such as acme, without slashes or spaces"
 	Organization string `json:"organization,omitempty"`
 
-	// User serves the jobs of all repositories of the user whose token it is. It needs scope write:user.
+	// User serves the jobs of all repositories of the user who owns the token. The token needs the scope write:user.
 	// +optional
 	User *WholeScope `json:"user,omitempty"`
 
-	// Repository serves the jobs of one repository, named as owner/name. It needs the token of its owner, or of an owner of
-	// its organization, with scope write:repository.
+	// Repository serves the jobs of one repository, named as owner/name. The token must belong to the repository's owner, or to an owner of
+	// its organization, and needs the scope write:repository.
 	// +optional
 	// +kubebuilder:validation:MaxLength=141
 	// +kubebuilder:validation:XValidation:rule="self.matches('^[0-9a-zA-Z]([-._]?[0-9a-zA-Z])*/[-._0-9a-zA-Z]+$') && !self.endsWith('.git')",message="write the repository as owner/name, such as acme/web, without the server and without .git"
@@ -343,8 +347,8 @@ type RunnerPod struct {
 	JobContainer string `json:"jobContainer"`
 
 	// Cache gives the pool a server for actions/cache, in the job namespace. Every job of the pool, including a pull request's job, can
-	// read and write the entries of all the pool's repositories. Default: none, and each cache is deleted with its job. A change replaces
-	// existing runners. A runner with a job finishes it first.
+	// read and write the cache entries of all the pool's repositories. Default: none, and each job's cache is deleted with the job. A
+	// change replaces existing runners. A runner with a job finishes it first.
 	// +optional
 	Cache *RunnerCache `json:"cache,omitempty"`
 
@@ -401,7 +405,7 @@ const (
 	RunnerPoolBackingOff RunnerPoolPhase = "BackingOff"
 	// RunnerPoolUnreachable means that the server does not respond as expected.
 	RunnerPoolUnreachable RunnerPoolPhase = "Unreachable"
-	// RunnerPoolSuspended creates no runners, because the claim sets suspend.
+	// RunnerPoolSuspended means that the pool creates no runners, because spec.suspend is true.
 	RunnerPoolSuspended RunnerPoolPhase = "Suspended"
 	// RunnerPoolDeleting is being deleted.
 	RunnerPoolDeleting RunnerPoolPhase = "Deleting"
@@ -446,12 +450,12 @@ type RunnerPoolObservation struct {
 	// +optional
 	Live int32 `json:"live"`
 
-	// Minimum is the minRunners that applies now, by the schedule.
+	// Minimum is the minRunners value that currently applies, taking spec.schedule into account.
 	// +optional
 	Minimum int32 `json:"minimum"`
 
-	// ConsecutiveFailures is the number of failed attempts since a runner last completed a job. Runners that were created together, or
-	// before the first of them was known to have failed, count as one attempt. Each attempt doubles the delay before the next runners are
+	// ConsecutiveFailures is the number of failed attempts since a runner last completed a job. Runners count as one attempt if they were
+	// created together, or before the first of them was known to have failed. Each failed attempt doubles the delay before new runners are
 	// created, from 2 poll intervals up to 32.
 	// +optional
 	ConsecutiveFailures int32 `json:"consecutiveFailures"`
@@ -501,7 +505,7 @@ const (
 
 // An EndedRunner is a runner that has finished.
 type EndedRunner struct {
-	// Name of the runner, its Job, VirtualMachine or Workload in the job namespace, and its registration.
+	// Name of the runner. Its Job, VirtualMachine or Workload in the job namespace, and its registration, have the same name.
 	Name string `json:"name"`
 	// Reason why the runner finished, such as RunnerConsumed or StartupTimeout.
 	Reason string `json:"reason"`

@@ -17,28 +17,29 @@ type Runtime struct {
 	// +kubebuilder:validation:XValidation:rule="self.matches('^([a-z0-9]+([.-]+[a-z0-9]+)*:[0-9]+/)?[a-z0-9]+(([._]|__|-+|/)[a-z0-9]+)*(:[A-Za-z0-9_][A-Za-z0-9_.-]{0,127})?(@sha256:[0-9a-f]{64})?$')",message="write an image as node:22 or ghcr.io/acme/shop:1.2, with its name in lower case and without https://"
 	Image string `json:"image,omitempty"`
 
-	// Command replaces the image's entrypoint. Here, in args and in ready.command, $(NAME) is replaced with the variable NAME if that
-	// variable sets from in env. Everything else is passed as written. Default: the image's.
+	// Command replaces the image's entrypoint. In command, args and ready.command, $(NAME) is replaced with the variable NAME if its entry
+	// in env takes the value from a Secret or ConfigMap (with the field from). Everything else is passed as written. Default: the image's
+	// entrypoint.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=32
 	// +kubebuilder:validation:items:MaxLength=4096
 	Command []string `json:"command,omitempty"`
 
-	// Args are the command's arguments. Default: the image's, or none if command is set.
+	// Args are the command's arguments. Default: the image's arguments, or none if command is set.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=32
 	// +kubebuilder:validation:items:MaxLength=4096
 	Args []string `json:"args,omitempty"`
 
-	// WorkingDir is the absolute path in which the command and shells start. Default: the image's.
+	// WorkingDir is the absolute path in which the command and shells start. Default: the image's working directory.
 	// +optional
 	// +kubebuilder:validation:MaxLength=255
 	// +kubebuilder:validation:Pattern=`^/`
 	WorkingDir string `json:"workingDir,omitempty"`
 
-	// User that runs the command, in docker's format: 1000, 1000:1000 or node. Default: the image's.
+	// User that runs the command, in docker's format: 1000, 1000:1000 or node. Default: the image's user.
 	// +optional
 	// +kubebuilder:validation:MaxLength=65
 	// +kubebuilder:validation:Pattern=`^([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*)(:([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*))?$`
@@ -77,9 +78,9 @@ type Runtime struct {
 	// +optional
 	Home *HomeVolume `json:"home,omitempty"`
 
-	// Setup lists commands that run in order before the runtime's own command, in its container and as its user. They start in the clone,
-	// or else in the working directory, and their output goes to the log. If one fails, the container exits and is restarted. The runtime
-	// is ready only after they have succeeded. Default: none.
+	// Setup lists commands that run in order before the runtime's own command, in its container and as its user. They start in the folder
+	// of the cloned repository, or else in the working directory. Their output goes to the container's log. If one fails, the container
+	// exits and is restarted. The runtime is ready only after all of them have succeeded. Default: none.
 	// +optional
 	// +listType=map
 	// +listMapKey=name
@@ -91,9 +92,9 @@ type Runtime struct {
 	// +optional
 	Ready *ReadyCheck `json:"ready,omitempty"`
 
-	// Init specifies whether an init process is the container's first process, as with docker run --init. An init reaps orphaned processes,
-	// and lets a stop terminate commands that ignore signals when they are the first process. Set it to false for a command that must be
-	// the first process. Default: true if command is set, or if the image is known to start only a shell, an interpreter or sleep.
+	// Init runs an init process as the container's first process, as docker run --init does. The init process reaps orphaned processes. It
+	// also lets a stop terminate commands that ignore signals when they run as the first process. Set init to false for a command that must
+	// be the first process. Default: true if command is set, or if the image is known to start only a shell, an interpreter or sleep.
 	// +optional
 	Init *bool `json:"init,omitempty"`
 
@@ -109,14 +110,14 @@ type Runtime struct {
 	// +kubebuilder:validation:XValidation:rule="string(self).matches('^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$')",message="shmSize is a number from 1 with a unit, such as 256Mi or 2Gi"
 	ShmSize *resource.Quantity `json:"shmSize,omitempty"`
 
-	// Stores specify how to back up a database that runs in the runtime, like a service's stores. Its data must be on a volume in mounts.
-	// Default: the volumes are copied as they are.
+	// Stores specify how to back up a database that runs in the runtime, in the same way as the stores of an entry of spec.services. The
+	// database's data must be on a volume that is listed in mounts. Default: the volumes are copied as they are.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=4
 	Stores []Store `json:"stores,omitempty"`
 
-	// Hooks are commands that run in its container around backups and restores. Default: none.
+	// Hooks are commands that run in the runtime's container before and after backups, and after restores. Default: none.
 	// +optional
 	Hooks *Hooks `json:"hooks,omitempty"`
 
@@ -156,7 +157,7 @@ type ReadyCheck struct {
 // Check returns the runtime's ready check with its defaults, or nil.
 func (r Runtime) Check() *ReadyCheck { return r.Container().Check() }
 
-// A Variable of a runtime's or a runner's processes.
+// A Variable is an environment variable of a runtime or a CI runner.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.value) || !has(self.from)",message="set either value or from"
 type Variable struct {
@@ -169,8 +170,8 @@ type Variable struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=4096
 	Value string `json:"value,omitempty"`
-	// From is the key that contains the value. It is allowed only in spec.runtime. A change of the data restarts the runtime once it is no
-	// longer in use.
+	// From selects the Secret or ConfigMap key that contains the value. It is allowed only in spec.runtime. A change of the data restarts
+	// the runtime once the runtime is no longer in use.
 	// +optional
 	From *KeyReference `json:"from,omitempty"`
 }
@@ -192,7 +193,7 @@ type Port struct {
 	// +kubebuilder:validation:MaxLength=30
 	// +kubebuilder:validation:Pattern=`^[a-z]([-a-z0-9]*[a-z0-9])?$`
 	Name string `json:"name"`
-	// Port is the TCP port's number. The Service exposes it under this number, and also as port 80.
+	// Port is the TCP port number. The port's Kubernetes Service exposes it under this number, and also as port 80.
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=65535
 	Port int32 `json:"port"`
@@ -211,8 +212,8 @@ type HomeVolume struct {
 	// +kubebuilder:validation:MaxLength=255
 	// +kubebuilder:validation:XValidation:rule="self.matches('^/[A-Za-z0-9_][A-Za-z0-9_.-]*(/[.]?[A-Za-z0-9_][A-Za-z0-9_.-]*)*$')",message="write an absolute path such as /var/lib/data, without ~, .. or a final slash; its first folder may not begin with a dot"
 	Path string `json:"path,omitempty"`
-	// KeepUserHome also stores the home directory of the runtime's user, such as /root, on the volume if path is a different folder. Its
-	// unmodified files are also updated with a new image. Default false.
+	// KeepUserHome also stores the home directory of the runtime's user, such as /root, on the volume when the volume is mounted at a
+	// different path. Unmodified files in that directory are updated when the image changes. Default false.
 	// +optional
 	KeepUserHome bool `json:"keepUserHome,omitempty"`
 }
@@ -228,14 +229,15 @@ type Repository struct {
 	// +kubebuilder:validation:XValidation:rule="self.matches('^(https?://([A-Za-z0-9_.%+-]+@)?[A-Za-z0-9.-]+(:[0-9]+)?/|ssh://([A-Za-z0-9_][A-Za-z0-9_.+-]*@)?[A-Za-z0-9][A-Za-z0-9.-]*(:[0-9]+)?/|[A-Za-z0-9_][A-Za-z0-9_.+-]*@[A-Za-z0-9][A-Za-z0-9.-]*:/?)([A-Za-z0-9_.~%+-]+/)*[A-Za-z0-9_%][A-Za-z0-9_.~%+-]*/?$') && !self.contains(':-')",message="write a URL such as https://git.example.com/acme/shop or git@git.example.com:acme/shop.git, with %20 for a space; a password belongs in the Secret of secretRef"
 	// +kubebuilder:validation:XValidation:rule="!self.matches('^https?://(glpat-[^/@]*|[^/@]{40,})@')",message="the name before @ looks like a token; remove it, and put a token into the Secret of secretRef"
 	URL string `json:"url"`
-	// Ref is a branch, a tag, a commit, or a full name such as refs/pull/7/head. A new one is checked out if the working tree is
-	// clean. Default: the repository's default branch.
+	// Ref is a branch, a tag, a commit, or a full ref name such as refs/pull/7/head. After a change, the new ref is checked out if the
+	// working tree is clean. Default: the repository's default branch.
 	// +optional
 	// +kubebuilder:validation:MaxLength=255
 	// +kubebuilder:validation:Pattern=`^[A-Za-z0-9_][A-Za-z0-9_./+@#=-]*$`
 	Ref string `json:"ref,omitempty"`
-	// SecretRef names a Secret in the tenant's namespace with the keys that the server needs: password (which may be a token), username and
-	// ca.crt, or ssh-privatekey, known_hosts and passphrase for SSH. Every process in the runtime can read them. Default: none.
+	// SecretRef names a Secret in the tenant's namespace with the credentials for the git server. For HTTPS, its keys are password (which
+	// may be a token), username and ca.crt. For SSH, they are ssh-privatekey, known_hosts and passphrase. Set the keys that the server
+	// needs. Every process in the runtime can read them. Default: none.
 	// +optional
 	SecretRef *LocalSecretReference `json:"secretRef,omitempty"`
 }

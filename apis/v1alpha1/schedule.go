@@ -44,21 +44,22 @@ type Window struct {
 
 // A Schedule specifies when an environment runs, and how long it exists.
 type Schedule struct {
-	// Hours in which the environment runs. Outside them it is stopped, unless its annotation steading.dev/awake-until has a
-	// time in the future. Default: the tenant's, or else always.
+	// Hours lists the time windows in which the environment runs. Outside these windows it is stopped, unless its annotation
+	// steading.dev/awake-until is set to a time in the future. Default: the tenant's default, or else the environment always runs.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
 	Hours []Window `json:"hours,omitempty"`
 
 	// StopAfterIdle stops the environment after this long without a shell, a connection or other activity, such as 2h. The environment
-	// starts again at the beginning of its next hours, after a change to its workloads, or through the annotation steading.dev/awake-until.
-	// Default: the tenant's default, or else never.
+	// starts again at the beginning of its next window in hours, after a change to its workloads, or when the annotation
+	// steading.dev/awake-until is set. Default: the tenant's default, or else never.
 	// +optional
 	StopAfterIdle Period `json:"stopAfterIdle,omitempty"`
 
-	// ExpireAfter deletes the environment's namespace and data at this age, such as 14d, but at least a day after status.schedule.expiresAt
-	// has announced the deletion. The claim remains, with the phase Expired. Default: the tenant's default, or else never.
+	// ExpireAfter deletes the environment's namespace and data when the environment reaches this age, such as 14d. The deletion happens at
+	// least a day after status.schedule.expiresAt first announces it. The Environment object remains, with the phase Expired. Default: the
+	// tenant's default, or else never.
 	// +optional
 	ExpireAfter Period `json:"expireAfter,omitempty"`
 }
@@ -69,7 +70,8 @@ type EnvironmentPolicy struct {
 	// +optional
 	Defaults *Schedule `json:"defaults,omitempty"`
 
-	// MaxIdle is the upper limit of stopAfterIdle. It replaces a value that is longer or absent. Default: no limit.
+	// MaxIdle is the upper limit of spec.stopAfterIdle of an Environment. It applies to environments that set a longer value, or none.
+	// Default: no limit.
 	// +optional
 	MaxIdle Period `json:"maxIdle,omitempty"`
 
@@ -120,7 +122,8 @@ type ScheduleStatus struct {
 	// Message explains why the environment is not running, and how to start it.
 	// +optional
 	Message string `json:"message,omitempty"`
-	// Problem describes which part of the schedule is invalid. Hours and idleness then do not stop the environment.
+	// Problem describes which part of the schedule is invalid. While there is a problem, neither spec.hours nor spec.stopAfterIdle stops
+	// the environment.
 	// +optional
 	Problem string `json:"problem,omitempty"`
 	// StopAfterIdle is the effective period, with the tenant's default and limit applied.
@@ -137,10 +140,10 @@ type ScheduleStatus struct {
 	Visited bool `json:"visited,omitempty"`
 }
 
-// Is reports whether there is a schedule, and it is in that state.
+// Is reports whether the schedule is in the given state. It returns false if s is nil.
 func (s *ScheduleStatus) Is(state ScheduleState) bool { return s != nil && s.State == state }
 
-// Stops reports whether there is a schedule, and it keeps the environment from running.
+// Stops reports whether the schedule keeps the environment from running. It returns false if s is nil.
 func (s *ScheduleStatus) Stops() bool { return s != nil && s.State != ScheduleAwake }
 
 // A SignOfUse is a kind of activity that prevents an environment from being stopped as idle.

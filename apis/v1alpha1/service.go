@@ -7,7 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 )
 
-// Limits of spec.services. The markers on the fields repeat the counts.
+// Limits of spec.services. The kubebuilder markers on the fields repeat these numbers.
 const (
 	// MostServices is how many services an environment may have.
 	MostServices = 32
@@ -48,7 +48,8 @@ func (b Bytes) Quantity() *resource.Quantity {
 // +kubebuilder:validation:XValidation:rule="!has(self.update) || !self.image.contains('@') || self.image.matches(':[^/@]+@')",message="update follows a tag, and the image has only a digest; add the tag, as in redis:8@sha256:..."
 // +kubebuilder:validation:XValidation:rule="!self.?once.orValue(false) || !has(self.ready) && !has(self.stores)",message="a service that runs once has neither a ready check nor stores; remove them, or once"
 type Service struct {
-	// Name of the service, and its host name in the environment. A name with _ or a dot belongs in aliases.
+	// Name of the service, which is also its hostname within the environment. To use a hostname that contains an underscore or a dot, add
+	// it to aliases.
 	// +kubebuilder:validation:MaxLength=30
 	// +kubebuilder:validation:Pattern=`^[a-z]([-a-z0-9]*[a-z0-9])?$`
 	// +kubebuilder:validation:XValidation:rule="self != 'devops' && !self.startsWith('devops-') && !self.startsWith('steading-')",message="devops, and what begins with devops- or steading-, are names of the platform's own objects; choose another"
@@ -60,34 +61,35 @@ type Service struct {
 	// +kubebuilder:validation:XValidation:rule="self.matches('^([a-z0-9]+([.-]+[a-z0-9]+)*:[0-9]+/)?[a-z0-9]+(([._]|__|-+|/)[a-z0-9]+)*(:[A-Za-z0-9_][A-Za-z0-9_.-]{0,127})?(@sha256:[0-9a-f]{64})?$')",message="write an image as node:22 or ghcr.io/acme/shop:1.2, with its name in lower case and without https://"
 	Image string `json:"image"`
 
-	// Update automatically updates the service to newer images, and rolls back an image that fails. The claim is not modified;
-	// status.updates shows what runs. The digest is pinned, so adding update restarts the service once. Removing update, or naming another
-	// image, deploys the image in the claim, even if it is older. Default: no updates.
+	// Update automatically updates the service to newer images, and rolls back an image that fails. Updates do not modify the spec;
+	// status.updates shows the image that is running. The image's digest is pinned, so adding this field restarts the service once.
+	// Removing the field, or naming another image, deploys the image in the spec, even if that image is older. Default: no updates.
 	// +optional
 	Update *UpdatePolicy `json:"update,omitempty"`
 
-	// Command replaces the image's entrypoint. Here, in args and in ready.command, $(NAME) is replaced with the variable NAME if that
-	// variable sets from in env. Everything else is passed as written. Default: the image's.
+	// Command replaces the image's entrypoint. In command, args and ready.command, $(NAME) is replaced with the variable NAME if its entry
+	// in env takes the value from a Secret or ConfigMap (with the field from). Everything else is passed as written. Default: the image's
+	// entrypoint.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=128
 	// +kubebuilder:validation:items:MaxLength=16384
 	Command []string `json:"command,omitempty"`
 
-	// Args are the command's arguments. Default: the image's, or none if command is set.
+	// Args are the command's arguments. Default: the image's arguments, or none if command is set.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=128
 	// +kubebuilder:validation:items:MaxLength=16384
 	Args []string `json:"args,omitempty"`
 
-	// WorkingDir is the absolute path in which the command starts. Default: the image's.
+	// WorkingDir is the absolute path in which the command starts. Default: the image's working directory.
 	// +optional
 	// +kubebuilder:validation:MaxLength=255
 	// +kubebuilder:validation:Pattern=`^/`
 	WorkingDir string `json:"workingDir,omitempty"`
 
-	// User that runs the command, in docker's format: 1000, 1000:1000 or postgres. Default: the image's.
+	// User that runs the command, in docker's format: 1000, 1000:1000 or postgres. Default: the image's user.
 	// +optional
 	// +kubebuilder:validation:MaxLength=65
 	// +kubebuilder:validation:Pattern=`^([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*)(:([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*))?$`
@@ -107,9 +109,9 @@ type Service struct {
 	// +kubebuilder:validation:MaxItems=8
 	EnvFrom []VariablesFrom `json:"envFrom,omitempty"`
 
-	// UnsetEnv names variables of the image, or of envFrom, that are removed for the service's command, its ready check, postStart, preStop
-	// and kubectl steading exec. They are not removed for the command if command is not set and the platform cannot read the image.
-	// Default: none.
+	// UnsetEnv names variables from the image or from envFrom to remove. They are removed for the service's command, its ready check,
+	// postStart, preStop and kubectl steading exec. As an exception, the command still gets them if the field command is not set and the
+	// platform cannot read the image. Default: none.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=256
@@ -117,8 +119,8 @@ type Service struct {
 	// +kubebuilder:validation:items:Pattern=`^[A-Za-z_][A-Za-z0-9_.-]*$`
 	UnsetEnv []string `json:"unsetEnv,omitempty"`
 
-	// Ports are the TCP ports that expose.services and localhost can reach. The first is the default. Within the environment, every port is
-	// reachable, whether or not it is listed. Default: none.
+	// Ports are the TCP ports that can be exposed with spec.expose.services, or reached through another container's localhost field. The
+	// first port is the default. Within the environment, every port is reachable, whether or not it is listed. Default: none.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=32
@@ -139,21 +141,21 @@ type Service struct {
 	// +optional
 	Ready *ReadyCheck `json:"ready,omitempty"`
 
-	// Once runs the command to completion, once for each change of the service, such as for a migration. The command also runs when a
-	// service that it depends on has lost its data, but never in a rollback. If it fails, it is retried, and the deployment fails. Default
-	// false.
+	// Once makes the service a one-off job, such as a migration. Its command runs to completion, once for each change of the service. The
+	// command also runs when a service that it depends on has lost its data. It never runs in a rollback. If the command fails, it is
+	// retried, and the deployment fails. Default false.
 	// +optional
 	Once bool `json:"once,omitempty"`
 
-	// Restart is Always or OnFailure, for a service without once. With OnFailure, a command that exits with 0 by itself has completed, and
-	// runs again only in the cases in which a service with once would. Unlike with once, nothing waits for its completion. OnFailure
-	// requires an init. Default: Always.
+	// Restart is Always or OnFailure. It applies only to a service that does not set once. With OnFailure, a command that exits with 0 by
+	// itself counts as completed, and runs again only when a service with once: true would. Unlike with once: true, nothing waits for the
+	// command to complete. OnFailure requires an init process (see init). Default: Always.
 	// +optional
 	Restart RestartPolicy `json:"restart,omitempty"`
 
-	// Retries is how many times a command with once or restart: OnFailure is restarted after a failure. After that, the service is Failed
-	// until it gets a new pod, such as after a change, a restart or a stop. A container that is killed for exceeding its memory limit is
-	// always restarted. Default: no limit.
+	// Retries is how many times a failed command is restarted, for a service with once: true or restart: OnFailure. After that, the service
+	// is Failed until it gets a new pod, such as after a change, a restart or a stop. A container that is killed for exceeding its memory
+	// limit is always restarted. Default: no limit.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=1000
@@ -169,8 +171,8 @@ type Service struct {
 	// +kubebuilder:validation:MaxItems=128
 	Files []File `json:"files,omitempty"`
 
-	// Share is the service's relative part of the size, unless it sets cpu and memory: Small for a proxy, Medium, or Large for a database.
-	// status.services shows the resulting amounts. Default: Large if stores is set, or else Medium.
+	// Share is the service's relative part of spec.size, unless the service sets cpu and memory: Small for a proxy, Medium, or Large for a
+	// database. status.services shows the resulting amounts. Default: Large if stores is set, or else Medium.
 	// +optional
 	Share ServiceShare `json:"share,omitempty"`
 
@@ -191,15 +193,15 @@ type Service struct {
 	// +kubebuilder:validation:MaxProperties=8
 	ExtendedResources map[string]int64 `json:"extendedResources,omitempty"`
 
-	// Stores specify how to back up the service's databases, such as [{name: db, recipe: postgres}]. Their data must be on a volume in
-	// mounts. If the service mounts several volumes, list those that the dump replaces in the store's volumes. Omit workload, container and
-	// service. Default: the service's volumes are copied as they are.
+	// Stores specify how to back up the service's databases, such as [{name: db, recipe: postgres}]. The data must be on a volume that is
+	// listed in mounts. If the service mounts several volumes, set the store's field volumes to those that the dump replaces. Omit the
+	// store's fields workload, container and service. Default: the service's volumes are copied as they are.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=4
 	Stores []Store `json:"stores,omitempty"`
 
-	// Hooks are commands that run in its container around backups and restores. Default: none.
+	// Hooks are commands that run in the service's container before and after backups, and after restores. Default: none.
 	// +optional
 	Hooks *Hooks `json:"hooks,omitempty"`
 
@@ -256,7 +258,7 @@ type Links struct {
 	// +kubebuilder:validation:items:MaxLength=30
 	Localhost []string `json:"localhost,omitempty"`
 
-	// Mounts lists the volumes and the folders of the clone that this container mounts. Default: none.
+	// Mounts lists the volumes, and the folders of the cloned spec.repository, that this container mounts. Default: none.
 	// +optional
 	// +listType=map
 	// +listMapKey=path
@@ -266,15 +268,15 @@ type Links struct {
 
 // A Dependency is a service that a container waits for.
 type Dependency struct {
-	// Service by its name. The runtime is called devops.
+	// Service is the name of the service to wait for. Use devops for the runtime.
 	// +kubebuilder:validation:MaxLength=30
 	Service string `json:"service"`
 	// Until is Started, Healthy (the service passes its ready check) or Completed (the service has once set, and has exited with 0).
 	// Default: Started, or Completed for a service with once.
 	// +optional
 	Until DependencyCondition `json:"until,omitempty"`
-	// Restart replaces this container's pod whenever the service's pod is replaced. A new pod has a new IP address, and servers such as
-	// nginx resolve a hostname only once. Default false.
+	// Restart replaces this container's pod whenever the dependency's pod is replaced. Use it for servers such as nginx that resolve a
+	// hostname only once, because the dependency's new pod has a new IP address. Default false.
 	// +optional
 	Restart bool `json:"restart,omitempty"`
 }
@@ -290,7 +292,7 @@ const (
 	UntilCompleted DependencyCondition = "Completed"
 )
 
-// A Mount puts a volume, a part of the clone, or a folder in memory at a path.
+// A Mount mounts a volume, a part of the cloned repository, or an in-memory folder at a path in a container.
 //
 // +kubebuilder:validation:XValidation:rule="(has(self.volume) ? 1 : 0) + (has(self.source) ? 1 : 0) + (self.?temporary.orValue(false) ? 1 : 0) == 1",message="set one of volume, source and temporary"
 // +kubebuilder:validation:XValidation:rule="!has(self.subPath) || has(self.volume)",message="subPath is a folder of a volume; for a folder of the clone, write it in source"
@@ -299,7 +301,8 @@ type Mount struct {
 	// +kubebuilder:validation:MaxLength=255
 	// +kubebuilder:validation:Pattern=`^(/[^/:\x00-\x1f]+)+$`
 	Path string `json:"path"`
-	// Volume of spec.volumes. Several services may mount it. While it is empty, it is filled with the files that the image has at path.
+	// Volume names an entry of spec.volumes. Several services may mount the same volume. An empty volume is filled with the files that the
+	// image contains at the mount path.
 	// +optional
 	// +kubebuilder:validation:MaxLength=40
 	Volume string `json:"volume,omitempty"`
@@ -307,7 +310,7 @@ type Mount struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=255
 	SubPath string `json:"subPath,omitempty"`
-	// Source is a folder or file of the clone of spec.repository, such as backend, or "." for all of it.
+	// Source is a folder or file in the clone of spec.repository, such as backend, or "." for the whole clone.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=255
@@ -318,12 +321,12 @@ type Mount struct {
 	// ReadOnly forbids writing there. Default false.
 	// +optional
 	ReadOnly bool `json:"readOnly,omitempty"`
-	// FollowsImage adds the image's files at path to a subPath of a synced volume. Unmodified files are replaced or removed when the image
-	// changes them. Default false.
+	// FollowsImage copies the files that the image contains at the mount path into the mounted folder, which must be a subPath of a synced
+	// volume. Copied files that have not been modified are replaced or removed when the image changes them. Default false.
 	// +optional
 	FollowsImage bool `json:"followsImage,omitempty"`
-	// Revision of the mounted files. Another value restarts the container, and runs a service with once again. kubectl steading up sets
-	// it for a synced volume. Default: none.
+	// Revision identifies the version of the mounted files. Changing it restarts the container, and runs a service with once: true again.
+	// kubectl steading up sets it for a synced volume. Default: none.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	Revision string `json:"revision,omitempty"`
@@ -366,7 +369,7 @@ type ServiceVariable struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=16384
 	Value string `json:"value,omitempty"`
-	// From is the key that holds the value.
+	// From selects the Secret or ConfigMap key that contains the value.
 	// +optional
 	From *KeyReference `json:"from,omitempty"`
 }
@@ -383,7 +386,7 @@ type File struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=65536
 	Content string `json:"content,omitempty"`
-	// From is the key that holds the content, which may be binary.
+	// From selects the Secret or ConfigMap key that contains the content, which may be binary.
 	// +optional
 	From *KeyReference `json:"from,omitempty"`
 	// Executable lets everybody run the file. Default false.
@@ -401,7 +404,7 @@ type KeyReference struct {
 	Key string `json:"key"`
 }
 
-// ServiceShare is a service's weight in the split of the size.
+// ServiceShare is a service's weight when the environment's spec.size is divided among its containers.
 // +kubebuilder:validation:Enum=Small;Medium;Large
 type ServiceShare string
 
@@ -421,10 +424,10 @@ type ServiceStatus struct {
 	// Message describes what the service is waiting for, or why it failed. Absent if there is no problem.
 	// +optional
 	Message string `json:"message,omitempty"`
-	// CPU is the service's part of the size. Absent until the service is admitted.
+	// CPU is the CPU limit that the service was granted from spec.size. Absent until the service is admitted.
 	// +optional
 	CPU *resource.Quantity `json:"cpu,omitempty"`
-	// Memory is the service's part of the size. Absent until the service is admitted.
+	// Memory is the memory limit that the service was granted from spec.size. Absent until the service is admitted.
 	// +optional
 	Memory *resource.Quantity `json:"memory,omitempty"`
 }
@@ -439,7 +442,8 @@ const (
 	ServicePending ServiceState = "Pending"
 	// ServiceWaiting waits for a service that it depends on.
 	ServiceWaiting ServiceState = "Waiting"
-	// ServiceStarting is being pulled or started, does not pass its ready check yet, or has once set and has not exited.
+	// ServiceStarting means that the service is being pulled or started, or does not pass its ready check yet. A one-off service (once:
+	// true) stays in this state until it exits.
 	ServiceStarting ServiceState = "Starting"
 	// ServiceRunning runs, and passes its ready check.
 	ServiceRunning ServiceState = "Running"

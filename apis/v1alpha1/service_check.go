@@ -48,7 +48,7 @@ type serviceCheck struct {
 	spec    EnvironmentSpec
 	tenant  string
 	members []Service
-	// hosts maps each hostname to the member that has it.
+	// hosts maps each hostname to the name of the service, or runtime, that uses it.
 	hosts    map[string]string
 	problems []string
 }
@@ -81,7 +81,8 @@ func (c *serviceCheck) runtime() {
 		c.refuse(runtime, "%s is its home and a mount: remove the mount, or set another home.path", home)
 	}
 	if c.spec.ServicesAlone() {
-		// The home holds the clone, and the VOLUMEs of images.
+		// Allow spec.runtime.home even without a runtime: the home volume also stores the cloned repository and the VOLUMEs of the
+		// services' images.
 		rest := *r
 		rest.Home = nil
 		if raw, err := json.Marshal(rest); err == nil && string(raw) != "{}" {
@@ -108,7 +109,7 @@ func (c *serviceCheck) synced() {
 }
 
 func (c *serviceCheck) names(m Service) {
-	// A service with ports gets the Service <tenant>-<name>, as do components and the runtime's ports.
+	// Check for name collisions: a service with ports, a component and a runtime port each get a Kubernetes Service named <tenant>-<name>.
 	r := cmp.Or(c.spec.Runtime, &Runtime{})
 	taken := slices.ContainsFunc(c.spec.Components, func(o Component) bool { return o.Name == m.Name }) ||
 		len(m.Ports) > 0 && (slices.ContainsFunc(r.Ports, func(p Port) bool { return p.Name == m.Name }) || m.Name == "mcp" && r.Image == "" && !c.spec.ServicesAlone())

@@ -17,9 +17,9 @@ type SetupStep struct {
 	// +kubebuilder:validation:MaxItems=32
 	// +kubebuilder:validation:items:MaxLength=4096
 	Command []string `json:"command"`
-	// When is EachStart, Once or UnlessKept. Once is for a step whose results are in the home or a volume: it runs until it has
-	// succeeded, and again when its command changes. UnlessKept runs once for each command, image and user, unless the step writes
-	// outside the home and the volumes: it then runs at each start. Default: EachStart.
+	// When is EachStart, Once or UnlessKept. Use Once for a step whose results are stored in the home or a volume: the step runs until it
+	// has succeeded, and again when its command changes. With UnlessKept, the step runs once for each combination of command, image and
+	// user. However, an UnlessKept step that writes outside the home and the volumes runs at each start. Default: EachStart.
 	// +optional
 	When SetupTime `json:"when,omitempty"`
 	// TimeoutSeconds is how long the step may run before it is killed and counts as failed. Default: 900.
@@ -45,5 +45,5 @@ func (s SetupStep) Timeout() time.Duration {
 	return time.Duration(cmp.Or(s.TimeoutSeconds, 900)) * time.Second
 }
 
-// UnlessKept reports whether the agent determines automatically how often the step must run.
+// UnlessKept reports whether s.When is [SetupUnlessKept], which lets the agent in the pod determine how often the step must run.
 func (s SetupStep) UnlessKept() bool { return s.When == SetupUnlessKept }

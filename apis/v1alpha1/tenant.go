@@ -71,8 +71,8 @@ type TenantSpec struct {
 	// +optional
 	Classes *TenantClasses `json:"classes,omitempty"`
 
-	// Backup backs up the tenant's environments on a schedule. Default: none, and exports run only on request. Removing it deletes no
-	// bundle.
+	// Backup backs up the tenant's environments on a schedule. Default: none, and exports run only on request. Removing the field deletes
+	// no existing backups.
 	// +optional
 	Backup *TenantBackup `json:"backup,omitempty"`
 
@@ -81,9 +81,9 @@ type TenantSpec struct {
 	// +optional
 	Registry *Registry `json:"registry,omitempty"`
 
-	// Builds lets kubectl steading up build images in the cluster; {} is enough. Builders run without root, but also without seccomp and
-	// AppArmor. Default: none, and each developer's local docker builds the images. After it is removed, no image is pushed and no builder
-	// is added.
+	// Builds lets kubectl steading up build images in the cluster. Set it to {} to use the default settings. Builders run without root, but
+	// also without seccomp and AppArmor. Default: none, and each developer's local docker builds the images. After the field is removed, no
+	// image is pushed and no builder is added.
 	// +structType=atomic
 	Builds *Builds `json:"builds,omitempty"`
 
@@ -94,15 +94,15 @@ type TenantSpec struct {
 	PlatformCluster PlatformClusterPolicy `json:"platformCluster,omitempty"`
 
 	// Docker specifies whether environments may have the privileged docker sidecar: Denied or Allowed. A privileged container can take over
-	// its node. Default Denied. A change to Denied stops no running sidecar, but its environment cannot change its version or size until it
-	// disables the sidecar.
+	// its node. Default Denied. A change to Denied stops no running sidecar, but an environment with the sidecar cannot change its
+	// spec.version or spec.size until it disables the sidecar.
 	// +optional
 	// +kubebuilder:default=Denied
 	Docker DockerPolicy `json:"docker,omitempty"`
 
-	// Operations marks the tenant of the platform's own operators. It only affects status.image of the tenant's environments: if the
-	// canonical image runs because the tenant's own image does not exist, the status also reports whether an image exists under the name in
-	// platformTenant of the ClusterProviderConfig. Default false. A change applies with an environment's next version.
+	// Operations marks the tenant of the platform's own operators. It only affects status.image of the tenant's environments. When the
+	// platform's default image runs because the tenant has no image of its own, status.image also reports whether an image exists under the
+	// name in spec.platformTenant of the ClusterProviderConfig. Default false. A change applies with an environment's next version.
 	// +optional
 	Operations bool `json:"operations,omitempty"`
 
@@ -299,7 +299,7 @@ type TenantStatus struct {
 type ContextArchitectures struct {
 	// Context is the name of a Context, or "platform".
 	Context string `json:"context"`
-	// Names of its Linux nodes' architectures: amd64, arm64.
+	// Names lists the CPU architectures of the context's Linux nodes, such as amd64 and arm64.
 	// +listType=atomic
 	Names []string `json:"names"`
 }
@@ -308,7 +308,8 @@ type ContextArchitectures struct {
 type EnvironmentCounts struct {
 	// Total is the number that counts toward maxEnvironments: the environments that have a grant and are not being deleted.
 	Total int32 `json:"total"`
-	// Running is the number of environments that have a grant and are not stopped, including those that are only records.
+	// Running is the number of environments that have a grant and are not stopped, including those that are only records and are not
+	// deployed.
 	Running int32 `json:"running"`
 	// Stopped is the number of environments that have a grant and are scaled to zero. They still count toward the limit.
 	Stopped int32 `json:"stopped"`
@@ -335,9 +336,9 @@ type Usage struct {
 
 // UsageOf one resource.
 type UsageOf struct {
-	// Projected is the sum of the granted sizes, those being deleted included.
+	// Projected is the sum of the granted sizes of all environments, including those that are being deleted.
 	Projected resource.Quantity `json:"projected"`
-	// Limit is the tenant's total.
+	// Limit is the tenant's total quota for the resource.
 	Limit resource.Quantity `json:"limit"`
 	// Free is limit minus projected, but never below zero.
 	Free resource.Quantity `json:"free"`

@@ -14,8 +14,8 @@ import (
 // +kubebuilder:validation:XValidation:rule="has(self.window) == (has(self.when) && self.when == 'InWindow')",message="when: InWindow and window go together; set both or neither"
 type UpdatePolicy struct {
 	// Range of the versions that may be installed, such as 1.4.x, ^1.4 or ">=1.4 <3". An image's tag keeps its format: 16.2-alpine is
-	// updated to 16.3-alpine. For runtime.image or a service, a new image under the same tag is also an update. Default: only new images
-	// under the same tag.
+	// updated to 16.3-alpine. For spec.runtime.image or a service, a new image under the same tag is also an update. Default: only new
+	// images under the same tag.
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
 	// +kubebuilder:validation:XValidation:rule="self.matches('^[-<>=!~^ ]*v?[0-9xX*][-0-9A-Za-z.+*<>=!~^|, ]*$')",message="write a range such as 1.4.x, ^1.4 or '>=1.4 <3'; to follow a tag such as latest, leave range out"
@@ -26,7 +26,7 @@ type UpdatePolicy struct {
 	// +optional
 	When UpdateTime `json:"when,omitempty"`
 
-	// Window in which an update may begin. A stopped environment is not started for it. Default: none.
+	// Window is the recurring time window in which an update may begin. A stopped environment is not started for an update. Default: none.
 	// +optional
 	Window *Window `json:"window,omitempty"`
 }
@@ -64,13 +64,13 @@ type UpdatesStatus struct {
 	// Request is the last value of the annotation steading.dev/update for which the registries were queried, up to 64 characters.
 	// +optional
 	Request string `json:"request,omitempty"`
-	// Parts are the components and the services that have update, and then the runtime if spec.update is set.
+	// Parts lists the components and the services that have an update policy, followed by the runtime if spec.update is set.
 	// +optional
 	// +listType=atomic
 	Parts []PartUpdate `json:"parts,omitempty"`
 }
 
-// Part returns the entry with a [PartUpdate.Name], or nil.
+// Part returns the entry whose [PartUpdate.Name] is name, or nil.
 func (s *UpdatesStatus) Part(name string) *PartUpdate {
 	if s == nil {
 		return nil
@@ -83,13 +83,13 @@ func (s *UpdatesStatus) Part(name string) *PartUpdate {
 
 // A PartUpdate is the update status of the runtime, one service or one component.
 type PartUpdate struct {
-	// Component by name. Absent for the runtime and for a service.
+	// Component is the name of the component. Absent for the runtime and for a service.
 	// +optional
 	Component string `json:"component,omitempty"`
-	// Service by name. Absent for the runtime and for a component.
+	// Service is the name of the service. Absent for the runtime and for a component.
 	// +optional
 	Service string `json:"service,omitempty"`
-	// Claimed is the image or the version in the claim from which the updates began.
+	// Claimed is the image or the version in the spec, from which the updates began.
 	Claimed string `json:"claimed"`
 
 	// Build is the running build, or the build that ran before the update in progress.
@@ -146,7 +146,8 @@ func (s *EnvironmentSpec) Updates() bool {
 		slices.ContainsFunc(s.Components, func(c Component) bool { return c.Update != nil })
 }
 
-// Claimed returns the image or the version that the spec has for the part with a [PartUpdate.Name]. It is empty without a policy.
+// Claimed returns the image or version that the spec sets for the named runtime, service or component. name is a [PartUpdate.Name]. The
+// result is empty if that part has no update policy.
 func (s *EnvironmentSpec) Claimed(name string) string {
 	switch component, service := s.named(name); {
 	case component != nil && component.Update != nil:
@@ -160,7 +161,8 @@ func (s *EnvironmentSpec) Claimed(name string) string {
 	}
 }
 
-// Take replaces the image or version of the part with a [PartUpdate.Name] by a build. The digest is used only for an image.
+// Take sets the image or version of the named runtime, service or component to build b. name is a [PartUpdate.Name]. The digest of b is
+// used only for an image.
 func (s *EnvironmentSpec) Take(name string, b Build) {
 	switch component, service := s.named(name); {
 	case component != nil:
@@ -172,13 +174,13 @@ func (s *EnvironmentSpec) Take(name string, b Build) {
 		s.Version = b.Version
 	default:
 		if _, before := SplitImage(s.Runtime.Image); before.Version != b.Version {
-			s.Version = "" // Otherwise the deployment would still be named after the old tag.
+			s.Version = "" // Clear the version, which still names the old tag.
 		}
 		s.Runtime.Image = withBuild(s.Runtime.Image, b)
 	}
 }
 
-// named returns the component with a name, or else the service.
+// named returns the component with the given name or, if there is none, the service with that name.
 func (s *EnvironmentSpec) named(name string) (*Component, *Service) {
 	if i := slices.IndexFunc(s.Components, func(c Component) bool { return c.Name == name }); i >= 0 {
 		return &s.Components[i], nil

@@ -5,7 +5,7 @@ func attemptsOnBackups() map[string]map[string]attempt {
 		nightly = "TenantExport.backup.steading.dev/v1alpha1 tenant-acme/nightly"
 		origin  = "Origin.backup.steading.dev/v1alpha1 steading-system/acme-dev"
 		task    = "Task.runtime.steading.dev/v1alpha1 steading-system/acme-dev"
-		// needy is a stored Environment whose hook needs a name that does not exist.
+		// needy identifies a stored Environment whose hook lists a nonexistent component or service in needs.
 		needy = "Environment.steading.dev/v1alpha1 tenant-acme/needy"
 	)
 	own, asPackage := account("steading-system", "provider-backup"), account("crossplane-system", "provider-backup")

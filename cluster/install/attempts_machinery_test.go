@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/test/harness/try"
 )
 
-// typed reads an object into its Go type and writes all of it back, as a controller does.
+// typed reads a Boundary into its Go type and writes the whole object back, as a controller does.
 func typed(ctx context.Context, c client.Client) error {
 	b := &runtimev1.Boundary{}
 	if err := c.Get(ctx, client.ObjectKey{Namespace: "steading-system", Name: "acme-dev"}, b); err != nil {
@@ -137,7 +137,7 @@ func attemptsOnMachinery() map[string]map[string]attempt {
 
 const entry = "entries: [{uid: x, placement: acme-dev, grant: {}}]"
 
-// setLabel returns an edit for replace that sets a label.
+// setLabel returns an edit function, for use with replace, that sets a label.
 func setLabel(key, value string) func(*unstructured.Unstructured) {
 	return func(o *unstructured.Unstructured) {
 		l := o.GetLabels()
@@ -149,9 +149,9 @@ func setLabel(key, value string) func(*unstructured.Unstructured) {
 	}
 }
 
-// raise is an edit for replace that raises a Boundary's CPU cap.
+// raise is an edit function, for use with replace, that raises a Boundary's CPU cap.
 func raise(o *unstructured.Unstructured) {
-	_ = unstructured.SetNestedField(o.Object, "64", "spec", "forProvider", "caps", "cpu") // This fails only for other kinds, and the test then fails.
+	_ = unstructured.SetNestedField(o.Object, "64", "spec", "forProvider", "caps", "cpu") // Only another kind causes an error, which fails the test later.
 }
 
 // replaceStatus replaces the status of a Boundary, as its controller does.

@@ -28,7 +28,7 @@ var references = map[string]string{
 	"services/files/from":   "services: [{name: a, image: a, files: [{path: /a, from: {kind: Secret, name: %s, key: k}}]}]",
 }
 
-// Another test checks that kustomize's list is complete.
+// The test compares against the list of reference fields in kustomize/names.yaml. Another test checks that this list is complete.
 func TestMembersTryEveryReference(t *testing.T) {
 	list, err := os.ReadFile("../kustomize/names.yaml")
 	fields := regexp.MustCompile(`kind: Environment, path: spec/(.*)/name`).FindAllStringSubmatch(string(list), -1)

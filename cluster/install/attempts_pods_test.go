@@ -9,7 +9,7 @@ func podIn(namespace, spec string) string {
 	return "apiVersion: v1\nkind: Pod\nmetadata: {name: test, namespace: " + namespace + "}\nspec: {" + spec + "}"
 }
 
-// workloadInClass is a workload in acme-gpu whose pods have this spec.
+// workloadInClass returns the manifest of a workload in the namespace acme-gpu with the given pod spec.
 func workloadInClass(kind, pod string) string { return workloadIn("acme-gpu", kind, pod) }
 
 func workloadIn(namespace, kind, pod string) string {

@@ -9,8 +9,8 @@ import (
 	forgejov1 "github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 )
 
-// ofRunner are the labels of the objects of one of acme's runners, ofCache those of a pool's cache, and ofPool those of the objects that
-// all runners share.
+// Labels of the objects in acme's job namespace: ofRunner for the objects of one runner, ofCache for those of a pool's cache, and ofPool
+// for those that all runners share.
 const (
 	ofRunner = "{app.kubernetes.io/managed-by: steading, steading.dev/tenant: acme, steading.dev/runner: acme-linux-cccccccc}"
 	ofCache  = "{app.kubernetes.io/managed-by: steading, steading.dev/tenant: acme, steading.dev/runner-cache: acme-linux}"
@@ -47,7 +47,7 @@ func guard(version, kind, name, labels, more string) string {
 	return "apiVersion: " + version + "\nkind: " + kind + "\nmetadata: {name: " + name + ", namespace: acme-ci, labels: " + labels + "}\n" + more
 }
 
-// right returns a RoleBinding for provider-forgejo's ServiceAccount, or for another one.
+// right returns the manifest of a RoleBinding that binds role to the given ServiceAccount, such as provider-forgejo's.
 func right(name, namespace, role, account string) string {
 	return "apiVersion: rbac.authorization.k8s.io/v1\nkind: RoleBinding\nmetadata: {name: " + name + ", namespace: " + namespace + ", labels: " + ofPool + "}\n" +
 		"roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: '" + role + "'}\n" +

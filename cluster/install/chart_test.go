@@ -148,7 +148,7 @@ func TestHelmAndKustomizeMakeTheSameObjects(t *testing.T) {
 	}
 }
 
-// Each value changes the expected objects, and nothing else.
+// Each Helm value changes the expected objects, and no others.
 func TestValuesChangeWhatTheySay(t *testing.T) {
 	const (
 		function = "pkg.crossplane.io/v1beta1 DeploymentRuntimeConfig  function-steading"
@@ -203,7 +203,7 @@ func TestValuesChangeWhatTheySay(t *testing.T) {
 	}
 }
 
-// A private CA is mounted where the process looks for it, and replaces no setting in the manifests.
+// A private CA bundle is mounted at the path where the provider reads it, and overrides no setting in the manifests.
 func TestACABundleIsMounted(t *testing.T) {
 	const id = "pkg.crossplane.io/v1beta1 DeploymentRuntimeConfig  provider-runtime"
 	pod := func(values string) corev1.PodSpec {

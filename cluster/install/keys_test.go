@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// A keyGroup is a set of labels and annotations that are read on the same objects, and that the same users may set there.
+// A keyGroup holds label and annotation keys that are read on the same kinds of objects, and that the same users may set on those objects.
 type keyGroup struct {
 	// keys are separated by white space, and may omit "steading.dev/". A key that ends in a dot, a hyphen or a slash is a prefix.
 	keys string
@@ -26,8 +26,8 @@ type keyGroup struct {
 	may, mayNot []user
 }
 
-// keyGroups lists every Steading key that a provider, the function or the gate uses. Before you add a key, consider what the least trusted
-// user who can set it could do with it.
+// keyGroups lists every Steading label and annotation key that a provider, the composition function or the gate uses. Before you add a key,
+// consider what the least trusted user who can set it could do with it.
 func keyGroups() map[string]keyGroup {
 	claim := []string{"Environment.steading.dev/v1alpha1 tenant-acme/adas"}
 	person, colleague, otherMember := member("ada"), member("ben", "pair"), member("dan")
@@ -40,13 +40,14 @@ func keyGroups() map[string]keyGroup {
 			keys: "protected skip-final-export",
 			on:   claim, may: []user{owner, person}, mayNot: []user{colleague, otherMember},
 		},
-		// These users could achieve the same through the spec or a shell. Each key affects only that environment.
+		// These keys give such users no new ability: they could achieve the same through the spec or a shell. Each key affects only the
+		// user's environment.
 		"on an Environment, by whoever works in it": {
 			keys: "accept-loss accept-restore awake-until hold. plan-for purge-volumes restart rollback-not-before stop. update",
 			on:   claim, may: []user{owner, person, colleague}, mayNot: []user{otherMember},
 		},
-		// A member sets these keys only when requesting a backup. final-export has an effect only with a trigger that only provider-backup
-		// may set.
+		// A member sets these keys only when requesting a backup. The label final-export takes effect only together with a spec.trigger
+		// value that only provider-backup may set.
 		"on a TenantExport, by owners": {
 			keys: "backup.steading.dev/start-by final-export size-accepted",
 			on:   []string{"TenantExport.backup.steading.dev/v1alpha1 tenant-acme/nightly"}, may: []user{owner}, mayNot: []user{person},
@@ -88,8 +89,8 @@ func keyGroups() map[string]keyGroup {
 		"outside Kubernetes: in a chart by its author, or on a machine by its administrator": {
 			keys: "min-version stands-for supports workload workload-namespace workload-uid",
 		},
-		// Any user may set these on a claim. The function uses rehearsal only to keep its own scratch claim and to word a message. A backup
-		// copies project and send-ignored for the plugin.
+		// Any user may set these keys on a claim. The composition function reads the key rehearsal only to keep its own temporary
+		// Environment and to choose the wording of a message. A backup copies the keys project and send-ignored for the kubectl plugin.
 		"no provider acts on them": {
 			keys: "agent compose-of compose-sources entrypoints project rehearsal send-ignored up-by",
 		},

@@ -13,7 +13,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// referring returns a value of a type in which every field that names a Secret or a ConfigMap is set, and counts them.
+// referring returns a value of type t in which every field that names a Secret or a ConfigMap is set. It adds the number of such fields to
+// count.
 func referring(t reflect.Type, kind string, count *int) any {
 	switch t {
 	case reflect.TypeFor[steading.LocalSecretReference](), reflect.TypeFor[steading.TokenSecretReference]():

@@ -183,15 +183,17 @@ func TestProvidersAreNarrowedWhereverTheyWrite(t *testing.T) {
 		roles, policies, exempt []string
 		writes                  int
 	}{
-		// refuse-claims-elsewhere already confines claims to Steading's namespaces, the provider has only one kind of its own configs, and
-		// events disclose nothing confidential. The provider writes no Rancher projects; a webhook merely requires the verb.
+		// The exempt resources need no policy of the provider's own. refuse-claims-elsewhere already confines claims to Steading's
+		// namespaces. The provider has only one kind of its own configs. Events disclose nothing confidential. The provider writes no
+		// Rancher projects; a webhook merely requires the verb.
 		"provider-runtime": {
 			roles:    []string{"steading:provider-runtime"},
 			policies: []string{"refuse-provider-elsewhere", "refuse-provider-foreign-namespaces", "refuse-forging-backups", "refuse-changing-usage-events"},
 			exempt: []string{"events", "runtime.steading.dev/clusterproviderconfigs", "runtime.steading.dev/clusterproviderconfigs/status",
 				"steading.dev/contexts", "steading.dev/contexts/status", "steading.dev/environments", "steading.dev/environments/status",
 				"steading.dev/runnerpools", "steading.dev/tenants/status", "management.cattle.io/projects",
-				// The provider only answers requests and writes one named APIService, and a SubjectAccessReview stores nothing.
+				// These resources need no restriction: the provider only answers AccessRequests and writes one named APIService, and a
+				// SubjectAccessReview stores nothing.
 				"runtime.steading.dev/accessrequests", "runtime.steading.dev/accessrequests/status",
 				"apiregistration.k8s.io/apiservices", "authorization.k8s.io/subjectaccessreviews"},
 			writes: 8,
@@ -255,7 +257,7 @@ func TestEveryManagedResourceIsKept(t *testing.T) {
 				"refuse-changing-managed-resources": {crd.Spec.Names.Plural, crd.Spec.Names.Plural + "/status"},
 				"refuse-deleting-managed-resources": {crd.Spec.Names.Plural},
 			}
-			if crd.Spec.Group == "engine.steading.dev" { // Operators write these.
+			if crd.Spec.Group == "engine.steading.dev" { // Operators write these kinds by hand.
 				keptBy = map[string][]string{"refuse-changing-engines": keptBy["refuse-changing-managed-resources"]}
 			}
 			for policy, resources := range keptBy {

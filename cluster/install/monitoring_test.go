@@ -107,7 +107,7 @@ func TestExpressionsAskForWhatIsServed(t *testing.T) {
 	}
 	for _, p := range panels(t) {
 		for i, target := range p.Targets {
-			// Grafana puts a duration here.
+			// Replace $__rate_interval with a duration, as Grafana does.
 			expressions[fmt.Sprintf("panel %s, %d", p.Title, i)] = strings.ReplaceAll(target.Expr, "$__rate_interval", "5m")
 		}
 	}
@@ -177,7 +177,8 @@ func registered(name string) bool {
 	return false
 }
 
-// TestWhatIsRegisteredIsTold checks that registered, on which TestExpressionsAskForWhatIsServed relies, can return false.
+// TestWhatIsRegisteredIsTold checks that the helper function registered returns false for an unknown metric.
+// TestExpressionsAskForWhatIsServed relies on that.
 func TestWhatIsRegisteredIsTold(t *testing.T) {
 	for name, want := range map[string]bool{"workqueue_depth": true, "process_cpu_seconds_total": true, "workqueue_length": false} {
 		if got := registered(name); got != want {

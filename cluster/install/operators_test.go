@@ -12,7 +12,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// The group's name would terminate a CEL or YAML string if it were not quoted.
+// moreOperators contains Helm values that add operators. The group's name contains quotes and a backslash, which would break a CEL or YAML
+// string if the chart did not escape them.
 const moreOperators = `operators: {groups: ['Jane''s "admins" \'], users: [argocd]}`
 
 func TestMoreOperatorsReachEveryPolicyAndBinding(t *testing.T) {

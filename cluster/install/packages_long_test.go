@@ -39,13 +39,13 @@ import (
 // mirror is the nested path in the test's registry that contains the packages.
 const mirror = "mirrors/steading"
 
-// versions that the registry has.
+// versions lists the package versions in the test's registry.
 var versions = []string{"v0.1.0", "v0.2.0"}
 
 // A site is a control plane with Crossplane, which runs packages as pods, and a registry.
 type site struct {
 	plane    *local.Plane
-	registry string // host, and the path below which everything is
+	registry string // the registry's host and path prefix
 	helm     *action.Configuration
 	reader   harness.Reader
 }
@@ -234,9 +234,9 @@ func (s *site) upgradeChart(t *testing.T) {
 	})
 }
 
-// touchRevisions updates the package revisions so that Crossplane reconciles them, because it does not watch the objects that an
-// ImageConfig references (crossplane 2.4.0, internal/controller/pkg/runtime/watch.go). Crossplane may then read data that is older than the
-// config, so one call may not be enough.
+// touchRevisions updates the package revisions to make Crossplane reconcile them. This is needed because Crossplane does not watch the
+// objects that an ImageConfig references (crossplane 2.4.0, internal/controller/pkg/runtime/watch.go). That reconcile may still read data
+// that is older than the config, so one call may not be enough.
 func (s *site) touchRevisions(t *testing.T) {
 	t.Helper()
 	revisions := &xppkgv1.ProviderRevisionList{}
@@ -285,7 +285,8 @@ func configuration(registry, version string) *unstructured.Unstructured {
 	}}
 }
 
-// dependency returns the name that Crossplane gives a package below a path when it installs the package for the Configuration.
+// dependency returns the name that Crossplane gives a package from the given repository when it installs the package as a dependency of the
+// Configuration.
 func dependency(repository, name string) string {
 	return strings.ReplaceAll(repository, "/", "-") + "-" + name
 }
@@ -380,7 +381,7 @@ func (s *site) checkFunctionIsCalled(t *testing.T) {
 	})
 }
 
-// deployments returns the Deployments of a process.
+// deployments returns the Deployments of the named provider or function.
 func (s *site) deployments(ctx context.Context, t *testing.T, process string) []appsv1.Deployment {
 	t.Helper()
 	all := &appsv1.DeploymentList{}
@@ -392,7 +393,8 @@ func (s *site) deployments(ctx context.Context, t *testing.T, process string) []
 	})
 }
 
-// checkProcesses checks that the processes run as their configs specify, regardless of the names that Crossplane gives the packages.
+// checkProcesses checks that the providers and the function run as their DeploymentRuntimeConfigs specify, regardless of the names that
+// Crossplane gives the packages.
 func (s *site) checkProcesses(t *testing.T) {
 	t.Helper()
 	for _, p := range processes(t) {

@@ -30,7 +30,7 @@ type user struct {
 
 var (
 	admin = user{name: "admin", groups: []string{"system:masters"}}
-	// operator is also a cluster administrator in RBAC. pureOperator is not.
+	// The user operator is also a cluster administrator in RBAC. The user pureOperator is only in the operators' group.
 	operator     = user{name: "opal", groups: []string{"steading:operators"}}
 	pureOperator = user{name: "otto", groups: []string{"steading:operators"}}
 	owner        = user{name: "olga", groups: []string{"acme-admins"}}
@@ -38,9 +38,10 @@ var (
 	argocd     = user{name: "argocd"}
 	crossplane = account(local.CrossplaneNamespace, "crossplane")
 	provider   = account("steading-system", "provider-runtime")
-	// packaged is the provider installed as a package, to which Crossplane's RBAC manager gives all Secrets and more.
+	// packaged is the ServiceAccount of provider-runtime when it is installed as a package. Crossplane's RBAC manager gives it access to
+	// all Secrets, among other permissions.
 	packaged = account(local.CrossplaneNamespace, "provider-runtime")
-	// forgejo is the provider of runner pools, and packagedForgejo the same installed as a package.
+	// forgejo is the ServiceAccount of provider-forgejo. packagedForgejo is its ServiceAccount when it is installed as a package.
 	forgejo             = account("steading-system", "provider-forgejo")
 	packagedForgejo     = account(local.CrossplaneNamespace, "provider-forgejo")
 	function            = account("steading-system", "function-steading")
@@ -67,7 +68,7 @@ func (c *cluster) as(t *testing.T, u user) client.Client {
 	return c.warnedAs(t, u, rest.NoWarnings{})
 }
 
-// warnedAs is like as, but passes the API server's warnings to a handler.
+// warnedAs is like [cluster.as], but passes the API server's warnings to a handler.
 func (c *cluster) warnedAs(t *testing.T, u user, warnings rest.WarningHandlerWithContext) client.Client {
 	t.Helper()
 	config := c.plane.Config()
@@ -135,7 +136,7 @@ func startCluster(t *testing.T) *cluster {
 	return c
 }
 
-// writeStatus writes the status of the fixtures that have one, because the status is a subresource.
+// writeStatus writes the status of the fixtures that have one. This takes a separate request, because the status is a subresource.
 func (c *cluster) writeStatus(t *testing.T) {
 	t.Helper()
 	for _, o := range read(t, "testdata/fixtures.yaml") {

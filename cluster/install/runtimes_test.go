@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/local"
 )
 
-// processes returns the folder names of the packages that run a process.
+// processes returns the folder names of the packages that run a pod: the providers and the function.
 func processes(t *testing.T) []string {
 	t.Helper()
 	found, err := filepath.Glob("../../package/*/crossplane.yaml")
@@ -37,7 +37,7 @@ func processes(t *testing.T) []string {
 	return all
 }
 
-// runtimeConfig returns the DeploymentRuntimeConfig of a process.
+// runtimeConfig returns the DeploymentRuntimeConfig of the named provider or function.
 func runtimeConfig(t *testing.T, process string) pkgv1beta1.DeploymentRuntimeConfig {
 	t.Helper()
 	configs := objectsOf[pkgv1beta1.DeploymentRuntimeConfig](t, "runtimes/10-runtime-"+process+".yaml", "DeploymentRuntimeConfig")
@@ -110,7 +110,8 @@ func TestPackagedProvidersHaveTheirPower(t *testing.T) {
 	}
 }
 
-// wantBoundTwice checks that a provider has at least least bindings, and that each of them includes both of its ServiceAccounts.
+// wantBoundTwice checks that a provider has at least the given number of role bindings, and that each binding includes both its plain and
+// its packaged ServiceAccount.
 func wantBoundTwice(t *testing.T, provider string, least int) {
 	t.Helper()
 	config := runtimeConfig(t, provider)

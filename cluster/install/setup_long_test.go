@@ -39,7 +39,7 @@ func (s *site) runHook(t *testing.T, values string, edit func(*setup.Plan)) erro
 	return setup.Setup{Client: dynamic.NewForConfigOrDie(config), Say: func(line string) { t.Log(line) }}.Run(ctx, plan)
 }
 
-// takeOver moves the packages that were installed by hand to the chart's version, and gives the platform its settings.
+// takeOver upgrades the manually installed packages to the chart's version, and applies the platform's settings.
 func (s *site) takeOver(t *testing.T) {
 	t.Helper()
 	elsewhere := func(p *setup.Plan) {

@@ -96,7 +96,7 @@ func TestThePlanNamesWhatTheBuilderPublishes(t *testing.T) {
 
 func TestThePackagesComeOnRequest(t *testing.T) {
 	c := loadChart(t)
-	// With --reuse-values, values that an earlier chart did not have are null.
+	// With helm --reuse-values, values that an earlier chart did not have are null, so also test null values.
 	for _, values := range []string{"", "{packages: null, settings: null}"} {
 		if objects, _ := hook(t, c, values); len(objects) > 0 {
 			t.Errorf("%q: the chart has a hook", values)

@@ -6,8 +6,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// ObjectMeta returns the metadata of a managed resource. It includes the finalizer, which saves the controller a write and the
-// composite an event that would count towards Crossplane's circuit breaker.
+// ObjectMeta returns the metadata of a managed resource. It includes the finalizer, so that the resource's controller does not have to add
+// it. That saves a write, and an event on the composite that would count toward Crossplane's circuit breaker.
 func ObjectMeta(name string, id runtimev1.Identity) metav1.ObjectMeta {
 	labels := map[string]string{names.LabelTenant: id.Tenant, names.LabelComposite: string(id.UID)}
 	if id.Environment != "" {

@@ -29,10 +29,11 @@ func Keep(observed client.Object) (client.Object, error) {
 	out.SetLabels(labels)
 	if labels[names.LabelRehearsal] != "" {
 		out.SetAnnotations(map[string]string{names.AnnotationSkipFinalExport: "true"})
-		out.Object["spec"] = raw["spec"] // A rehearsal's child is a claim, so it gets no finalizer: no provider would remove it.
+		out.Object["spec"] = raw["spec"] // A rehearsal's Environment gets no finalizer: no provider would remove it.
 		return out, nil
 	}
-	// Crossplane removes a field that it applied earlier unless the field is still desired.
+	// Keep the finalizer and spec.forProvider in the desired object: Crossplane removes a field that it applied earlier unless the field is
+	// still desired.
 	out.SetFinalizers([]string{names.Finalizer})
 	if p, ok, _ := unstructured.NestedMap(raw, "spec", "forProvider"); ok {
 		_ = unstructured.SetNestedMap(out.Object, p, "spec", "forProvider")

@@ -33,7 +33,7 @@ func Unresponsive(xr *unstructured.Unstructured) bool {
 	return false
 }
 
-// MachineryOf reads the machinery fields of a composite.
+// MachineryOf returns the fields that Crossplane sets on a composite: its UID, and the namespace and name of its claim.
 func MachineryOf(xr *unstructured.Unstructured) (Machinery, error) {
 	m := Machinery{UID: xr.GetUID(), Namespace: xr.GetNamespace(), Name: xr.GetName()}
 	if m.UID == "" {
@@ -50,8 +50,8 @@ func MachineryOf(xr *unstructured.Unstructured) (Machinery, error) {
 	return m, nil
 }
 
-// TenantOf reads the machinery fields of a composite whose claim is in a tenant's namespace, and also returns that tenant. noun is the term
-// for the claim in an error.
+// TenantOf is like [MachineryOf] for a composite whose claim is in a tenant's namespace, and also returns that tenant. noun is what error
+// messages call the claim, such as "environment".
 func TenantOf(xr *unstructured.Unstructured, noun string) (Machinery, string, error) {
 	m, err := MachineryOf(xr)
 	if err != nil {

@@ -7,14 +7,16 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// The TTLs determine when Crossplane calls the function again if no watch fires. They allow recovery from dropped events.
+// The TTLs determine when Crossplane calls the function again if no watch event triggers a call. They let a composite recover from dropped
+// events.
 const (
 	TTLNotReady = 20 * time.Second
 	TTLReady    = 7 * time.Minute
-	// TTLUnresponsive applies during the five minutes that the circuit breaker is open. Reconciles caused by a TTL bypass the breaker,
-	// so this bounds the delay of a change.
+	// TTLUnresponsive applies during the five minutes for which Crossplane's circuit breaker is open. Reconciles caused by a TTL bypass the
+	// breaker, so this TTL limits how long a change is delayed.
 	TTLUnresponsive = 5 * time.Second
-	// TTLChanging replaces TTLUnresponsive for a composite that has just changed. It grows to TTLUnresponsive within a minute.
+	// TTLChanging replaces TTLUnresponsive for a composite that has just changed. The TTL then grows back to TTLUnresponsive within a
+	// minute.
 	TTLChanging = 250 * time.Millisecond
 )
 

@@ -39,8 +39,8 @@ func Satisfied(in Input, name string, observed Conditioned, desired client.Objec
 	return hasSpec(in, name, desired)
 }
 
-// HasReported reports whether the observed child has the desired spec, and its provider has reported on that spec. It returns true for a child
-// that is not both observed and desired, because there is nothing to report.
+// HasReported reports whether the observed child has the desired spec, and its provider has reported on that spec. It returns true if the
+// child does not exist or is not desired, because there is then nothing to report.
 func HasReported(in Input, name string, desired client.Object) (bool, error) {
 	observed, exists := in.Children[name]
 	if !exists || desired == nil {
@@ -52,7 +52,8 @@ func HasReported(in Input, name string, desired client.Object) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	// A provider may sync without updating Ready, so use Ready if it has a generation and the sync has not failed.
+	// A provider may update Synced without updating Ready, so prefer Ready's observed generation. Fall back to Synced if Ready has no
+	// generation or the last reconcile failed.
 	c, synced := reported.Status.GetCondition(xpv2.TypeReady), reported.Status.GetCondition(xpv2.TypeSynced)
 	if c.ObservedGeneration == 0 || synced.Status == "False" {
 		c = synced
@@ -91,8 +92,8 @@ func contains(have, want any) bool {
 	return true
 }
 
-// sameJSON compares two values by their JSON encoding. Integers from 2^53 up are float64 in observed objects, but int64 when decoded
-// from raw JSON.
+// sameJSON reports whether two values have the same JSON encoding. It is needed for integers from 2^53 up, which are float64 in observed
+// objects, but int64 when decoded from raw JSON.
 func sameJSON(a, b any) bool {
 	x, errX := json.Marshal(a)
 	y, errY := json.Marshal(b)
@@ -129,8 +130,8 @@ func Failure(mr Conditioned) (synced xpv2.Condition, failed bool) {
 	return synced, synced.Status == "False"
 }
 
-// WarningFor returns a warning event for the False condition that has this message. It returns nil if there is none, or if a decision is
-// merely pending.
+// WarningFor returns a warning event for the False condition in cs that has the given message. It returns nil if there is no such
+// condition, or if the condition's reason is PendingDecision.
 func WarningFor(message string, cs []xpv2.Condition) *Event {
 	for _, c := range cs {
 		if c.Status == "False" && c.Message != "" && c.Message == message && c.Reason != steading.ReasonPendingDecision {

@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/functions/compose"
 )
 
-// cluster is the name of a cluster's only child.
+// cluster is the name of the only child of a Context for a cluster.
 const cluster = "cluster"
 
 // Compose returns the desired Cluster or EngineNode of a context, and the context's status.
@@ -35,7 +35,7 @@ func Compose(in compose.Input) (compose.Output, error) {
 	if err != nil {
 		return compose.Output{}, err
 	}
-	// The claim is not ready while only its previous credential works.
+	// Report the Context as unready if the last reconcile failed, such as when only its previous credential works.
 	out.Ready = out.Ready && observed.GetCondition(xpv2.TypeSynced).Status != "False"
 	out.Conditions = conditions(observed)
 	status := statusOf(xr.Spec, observed, out.Conditions)
@@ -100,7 +100,8 @@ func conditions(c *runtimev1.Cluster) []xpv2.Condition {
 	return []xpv2.Condition{reachable, guarded}
 }
 
-// tooOld returns a warning for a version before 1.30, or "". The Context stays ready, since an operator's own runtime chart may need less.
+// tooOld returns a warning if the Kubernetes version is older than 1.30, and "" otherwise. The Context stays ready despite the warning,
+// because an operator's custom runtime chart may support older versions.
 func tooOld(kubernetes string) string {
 	if v, err := version.ParseGeneric(kubernetes); err != nil || v.AtLeast(version.MajorMinor(1, 30)) {
 		return ""
@@ -152,8 +153,8 @@ func phaseOf(spec steading.ContextSpec, c compose.Conditioned, lost bool) steadi
 	}
 }
 
-// transition returns the event for a change of phase, or of a running Context's message. The provider emits the events about
-// credentials.
+// transition returns the event for a change of phase, or for a change of a running Context's message. It returns no events about
+// credentials, because the provider emits those.
 func transition(noun string, before, now steading.ContextStatus, cs []xpv2.Condition) *compose.Event {
 	same := before.Phase == now.Phase
 	switch {

@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/functions/compose"
 )
 
-// machine is the name of a machine's only child.
+// machine is the name of the only child of a Context for a machine.
 const machine = "machine"
 
 func composeMachine(in compose.Input, xr *steading.Context, desired *enginev1.EngineNode) (compose.Output, error) {

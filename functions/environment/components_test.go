@@ -99,7 +99,7 @@ func (l *life) wantStates(states ...string) *life {
 	return l
 }
 
-// With privileged pods allowed, a component's chart may mount node volumes.
+// A component's Release must record whether privileged pods are allowed, because its chart may then mount node volumes.
 func TestComponentsKnowWhetherPodsMayBePrivileged(t *testing.T) {
 	l := provisionedWith(t, db)
 	for _, docker := range []bool{false, true} {

@@ -97,7 +97,8 @@ func (c *composition) compose() (err error) {
 	}
 }
 
-// withoutBundle completes the output while the bundle to restore has not been accepted. It keeps the Placement of an earlier plan, if any.
+// withoutBundle completes the output while the backup bundle to restore has not been accepted yet. It keeps the Placement from an earlier
+// dry run (spec.state Planned), if there is one.
 func (c *composition) withoutBundle() error {
 	err := c.env.Keep(&c.out, observed.ChildPlacement, c.env.Placement)
 	c.out.Conditions = origin.Conditions(c.env)
@@ -106,8 +107,8 @@ func (c *composition) withoutBundle() error {
 	return err
 }
 
-// expired completes the output without the later children, so that Crossplane deletes them. The claim is ready, because the expiry was
-// intended.
+// expired completes the output of an expired environment. It omits the children that follow the Placement, so that Crossplane deletes them.
+// The claim is reported as ready, because the expiry was intended.
 func (c *composition) expired() {
 	e := c.env
 	e.Release = nil
@@ -190,7 +191,8 @@ func (c *composition) onMachine() error {
 		[]xpv2.Condition{placement.Admitted(e), placement.Placed(e), container.Deployed(c.out), container.Exposed()},
 		origin.Conditions(e),
 		schedule.Conditions(e, c.workspace.Observation().Unmeasured),
-		// Crossplane keeps the conditions that the claim had before it was placed.
+		// Set the cluster-only conditions too: Crossplane would otherwise keep the values that they had before the environment was placed
+		// on a machine.
 		[]xpv2.Condition{compose.True(steading.ConditionBoundaryReady, steading.ReasonStands, "a machine needs no namespace"), edge.Certified(e)},
 		c.releases().ComponentsDeployed(c.out),
 		c.workspace.Findings(),

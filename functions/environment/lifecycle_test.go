@@ -114,7 +114,7 @@ func TestAStopIsNotCalledAnInstallation(t *testing.T) {
 	}
 }
 
-// A foreign namespace needs an operator, so it also gets an event.
+// A namespace that Steading does not own requires an operator's action, so the claim gets a warning event as well as a condition.
 func TestAForeignNamespaceIsToldOnce(t *testing.T) {
 	l := begin(t, running()).want(steading.EnvironmentPending, false, placement)
 	edit(t, l.in, placement, grant)
@@ -363,7 +363,7 @@ func TestARolloutThatNobodySeesIsNotSaidToGoOn(t *testing.T) {
 	}
 }
 
-// An environment on an unreachable cluster may still run, so it keeps its last status with a note.
+// An environment on an unreachable cluster may still be running, so it keeps its last status, with a message that the status is stale.
 func TestWhatIsNotSeenAnyMoreSaysSo(t *testing.T) {
 	l := begin(t, running())
 	edit(t, l.in, placement, grant)

@@ -13,8 +13,9 @@ import (
 	"github.com/steading-dev/steading/functions/environment/release"
 )
 
-// observedCondition returns the condition Observed, which states that the status reflects the current spec. While a current or imminent
-// failure may belong to an earlier spec, it returns no condition, and Crossplane keeps the earlier one.
+// observedCondition returns the condition Observed, which states that the status reflects the current spec. If a failure is reported or
+// still possible, it may belong to an earlier spec. In that case, observedCondition returns no condition until the children have reported
+// on the current spec, and Crossplane keeps the previous condition.
 func observedCondition(e *observed.Environment, out compose.Output) ([]xpv2.Condition, error) {
 	if mayHaveFailed(e) || mayStillFail(e) {
 		if answered, err := e.HaveReported(out, decidingChildren(e)...); err != nil || !answered {
@@ -33,8 +34,8 @@ func mayHaveFailed(e *observed.Environment) bool {
 	})
 }
 
-// mayStillFail reports whether the rollout of an already observed spec is unfinished. A crashing rollout appears unfinished at each
-// restart.
+// mayStillFail reports whether the rollout of an already observed spec is unfinished, and so could still fail. A rollout whose container
+// crashes appears unfinished again at each restart of the container.
 func mayStillFail(e *observed.Environment) bool {
 	r := e.Release
 	return r != nil && (r.Status.AtProvider.Reason == string(steading.ReasonRollingOut) || release.RollsOutSilently(r)) && e.Had(steading.ConditionObserved)

@@ -31,7 +31,8 @@ func TestAnEarlierRefusalIsNotSaidOfANewSpec(t *testing.T) {
 	}
 }
 
-// The earlier version could crash again before the provider sees the correction, and the correction would then appear to have failed.
+// After a correction of the spec, the earlier version could crash again before the provider sees the correction. The status must not report
+// that crash as a failure of the correction.
 func TestACorrectionBetweenTwoCrashesWaitsForItsAnswer(t *testing.T) {
 	l := provisioned(t)
 	rollOut := func(r *runtimev1.Release) {

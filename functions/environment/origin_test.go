@@ -44,7 +44,7 @@ func TestNothingStartsBeforeItsDataIsInPlace(t *testing.T) {
 	reach(backupv1.Complete, "id")
 	next(4, steading.PowerRunning)
 
-	// An environment that runs gets no Origin.
+	// An environment that is already running does not get a new Origin.
 	delete(in.Children, origin)
 	next(3, steading.PowerRunning)
 }
@@ -122,7 +122,7 @@ func TestRemovingFromOpensNoFailedCopy(t *testing.T) {
 	c := newFailedCopy(t)
 	unstructured.RemoveNestedField(c.in.Composite.Object, "spec", "from")
 	c.want(steading.PowerStopped, steading.ReasonRestoreFailed)
-	// Crossplane resets all conditions to Unknown while it cannot call the function.
+	// Remove the conditions, to simulate that Crossplane resets them to Unknown while it cannot call the function.
 	unstructured.RemoveNestedField(c.in.Composite.Object, "status", "conditions")
 	c.want(steading.PowerStopped, steading.ReasonRestoreFailed)
 	if o, _ := c.out.Children[origin].Object.(*backupv1.Origin); o.Spec.ForProvider.From.Export != "first" {
@@ -139,7 +139,7 @@ func TestAFailedCopyOpensByTheCommandInItsMessage(t *testing.T) {
 	_, value, _ := strings.Cut(condition(c.out, steading.ConditionRestored).Message, "environment dev -n tenant-acme "+names.AnnotationAcceptRestore+"=")
 	c.in.Composite.SetAnnotations(map[string]string{names.AnnotationAcceptRestore: value})
 	c.want(steading.PowerRunning, steading.ReasonDataKept)
-	c.in.Composite.SetAnnotations(nil) // A tool that applies the claim may remove it.
+	c.in.Composite.SetAnnotations(nil) // A tool that applies the claim may remove the annotation.
 	c.want(steading.PowerRunning, steading.ReasonDataKept)
 }
 

@@ -12,8 +12,8 @@ import (
 	"github.com/steading-dev/steading/internal/claimstatus"
 )
 
-// withoutRoutineDecision removes the condition that reports a pending admission decision, if the previous request was fully granted.
-// Crossplane then keeps Admitted unchanged, which saves two status changes. The claim is unready in the meantime.
+// withoutRoutineDecision removes the condition Admitted=False with reason PendingDecision, if the previous request was fully granted.
+// Crossplane then keeps Admitted=True while admission decides, which saves two status changes. The claim is still unready in the meantime.
 func withoutRoutineDecision(e *observed.Environment, conditions []xpv2.Condition) []xpv2.Condition {
 	if e.Grant() == nil || e.Status.GetCondition(steading.ConditionAdmitted).Status != "True" {
 		return conditions
@@ -23,12 +23,12 @@ func withoutRoutineDecision(e *observed.Environment, conditions []xpv2.Condition
 	})
 }
 
-// collapseInitialConditions replaces a new environment's conditions with a single condition while it progresses normally toward Ready, because each
-// change of the conditions costs Crossplane three writes and their reconciles. The rest of the status is updated as usual, because it
-// changes together with the list of children, which Crossplane writes anyway.
+// collapseInitialConditions replaces a new environment's conditions with a single condition while the environment progresses normally
+// toward Ready. Each change of the conditions would cost Crossplane three writes and their reconciles. The rest of the status is updated as
+// usual, because it changes together with the list of children, which Crossplane writes anyway.
 //
 // The full conditions appear permanently as soon as anything other than normal progress is reported, or a Release reports a state. A
-// Release does so within a minute.
+// Release reports a state within a minute.
 func (c *composition) collapseInitialConditions() {
 	e := c.env
 	if c.out.Ready || e.Had(steading.ConditionAdmitted) || e.Planned() || !c.workspace.Deploys() || reportsMoreThanProgress(e, c.out.Conditions) {

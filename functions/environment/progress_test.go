@@ -12,7 +12,8 @@ import (
 	"github.com/steading-dev/steading/functions/compose"
 )
 
-// keepingConditions runs the composer, and keeps its conditions as Crossplane does. It reports whether they have changed.
+// keepingConditions runs the composer, and merges the resulting conditions into the composite as Crossplane does. It reports whether the
+// conditions have changed.
 func (l *life) keepingConditions() (changed bool) {
 	l.t.Helper()
 	before, err := compose.DecodeComposite[steading.Environment](l.in)

@@ -98,7 +98,7 @@ func checkShrink(t *testing.T, name string, in compose.Input) {
 	}
 	for child := range in.Children {
 		if child == edge && strings.HasPrefix(name, string(steading.TypeLocalAgent)) {
-			continue // An agent type is immutable and exposes nothing, so no Edge is expected.
+			continue // The agent types are immutable and expose nothing, so they have no Edge.
 		}
 		if _, ok := out.Children[child]; !ok {
 			t.Fatalf("%s: observed %s is not desired, so it would be deleted", name, child)

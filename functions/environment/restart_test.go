@@ -14,7 +14,8 @@ func (l *life) askRestart(value string) *life {
 	return l
 }
 
-// wantRestart composes twice, because a restart must wait for its provider no matter how often the function runs.
+// wantRestart checks the power state and status.restart. It runs the composer twice, because a restart must wait for the provider no matter
+// how often the function runs.
 func (l *life) wantRestart(power steading.Power, restart string) {
 	l.t.Helper()
 	for range 2 {

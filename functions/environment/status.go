@@ -82,8 +82,8 @@ func firstProblem(cs []xpv2.Condition) string {
 	return ""
 }
 
-// withdrawn sets the children's conditions to False once the environment has expired or is only recorded. Crossplane never removes a
-// condition.
+// withdrawn returns False conditions that replace the children's conditions once the environment has expired or is only a record. They have
+// to be overwritten, because Crossplane never removes a condition.
 func withdrawn(e *observed.Environment, reason xpv2.ConditionReason) []xpv2.Condition {
 	var cs []xpv2.Condition
 	for _, t := range []xpv2.ConditionType{

@@ -7,8 +7,8 @@ import (
 	"github.com/steading-dev/steading/functions/environment/observed"
 )
 
-// stagesOf lists the stages whose end times the providers have recorded. A stage is added only together with another change of the status,
-// so that it causes no extra write. For that reason, the namespace stage appears only with the runtime stage.
+// stagesOf lists the stages of the first start whose end times the providers have recorded. A stage is added only together with another
+// change of the status, so that it causes no extra write. For that reason, the namespace stage appears only with the runtime stage.
 func stagesOf(e *observed.Environment) []steading.Stage {
 	p := e.Admission()
 	if p.PlacedAt == nil {
@@ -40,7 +40,8 @@ func stagesOf(e *observed.Environment) []steading.Stage {
 	return all
 }
 
-// stage returns a stage whose duration is at least zero, although its times come from different clocks.
+// stage returns a stage with the given times. The times come from different clocks, so stage clamps start to end to avoid a negative
+// duration.
 func stage(name string, start, end metav1.Time) steading.Stage {
 	if start.IsZero() || end.Before(&start) {
 		start = end

@@ -57,7 +57,8 @@ func desiredRunner(m compose.Machinery, tenant string, spec steading.RunnerPoolS
 	}
 }
 
-// conditions copies QueueWatched and RunnersMade from the Runner. It hides a stale Suspended after the pool is resumed.
+// conditions returns the Runner's conditions QueueWatched and RunnersMade. If the pool was resumed but the Runner still reports the reason
+// Suspended, RunnersMade gets the reason PendingDecision instead.
 func conditions(spec steading.RunnerPoolSpec, r *forgejov1.Runner) []xpv2.Condition {
 	const undecided = "no runners were decided on yet"
 	made := condition(r, steading.ConditionRunnersMade, undecided)
@@ -95,7 +96,8 @@ func statusOf(spec steading.RunnerPoolSpec, r *forgejov1.Runner, cs []xpv2.Condi
 	return s
 }
 
-// message joins all faults, so that the user can fix them together. Without faults it returns what the pool is waiting for.
+// message joins the messages of all problem conditions, so that the user can fix the problems together. If there are none, it returns what
+// the pool is waiting for.
 func message(cs []xpv2.Condition) string {
 	var all []string
 	for _, c := range faults(cs) {

@@ -90,7 +90,7 @@ func TestPhaseAndMessage(t *testing.T) {
 		spec    steading.RunnerPoolSpec
 		edit    func(*forgejov1.Runner)
 		before  steading.RunnerPoolPhase
-		said    string // The message before.
+		said    string // The previous status message.
 		phase   steading.RunnerPoolPhase
 		message string
 		event   string
@@ -258,7 +258,7 @@ func plain(t *testing.T, o any) any {
 	return p
 }
 
-// The Runner's conditions still describe its old settings.
+// After a change, the pool must not be ready while the Runner's conditions still describe its old settings.
 func TestAChangeIsNotReadyBeforeItIsApplied(t *testing.T) {
 	in := composetest.Observed(t, Compose, composite(t, settings(), steading.RunnerPoolReady), runner, saying(polled, making))
 	changed := settings()

@@ -7,7 +7,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// unsupported describes the workflows that a pool cannot run. A runner skips services silently, so nothing else would report the problem.
+// unsupported describes the workflows that a pool cannot run. A runner silently skips a workflow's service containers, so nothing else
+// would report the problem.
 func unsupported(spec steading.RunnerPoolSpec) string {
 	const noDaemon = "container:, Docker actions and docker commands fail, and services: are left out, because jobs have no docker daemon: "
 	switch {

@@ -92,7 +92,8 @@ func result(rsp *fnv1.RunFunctionResponse, e compose.Event) *response.ResultOpti
 func ttl(xr *unstructured.Unstructured, out compose.Output, now time.Time) time.Duration {
 	switch {
 	case compose.Unresponsive(xr):
-		// A user who opened the breaker with many consecutive changes is probably waiting for the next one to apply.
+		// Use a short TTL right after a change, and lengthen it over time. A user whose many consecutive changes opened the circuit breaker
+		// is probably waiting for the next change to apply.
 		return min(max(unchangedFor(xr, out, now)/10, compose.TTLChanging), compose.TTLUnresponsive)
 	case out.Ready:
 		return compose.TTLReady
@@ -144,11 +145,11 @@ func encodeComposite(in compose.Input, out compose.Output, rsp *fnv1.RunFunction
 // precondition returns the resourceVersion that the composite must still have when its status is written.
 //
 // Crossplane force-applies the status together with the conditions in its cache, so a reconcile that has not seen the previous reconcile's
-// write would revert Ready (crossplane#7062). With a resourceVersion, that write causes a conflict, and Crossplane reads the composite
-// again.
+// write would revert Ready (crossplane#7062). With a resourceVersion, the stale write causes a conflict instead, and Crossplane reads the
+// composite again.
 //
-// A reconcile that deletes a child has no precondition. Crossplane changes the composite's references first, so the write would always
-// conflict, and no later reconcile would see the child to report its deletion.
+// For a reconcile that deletes a child, precondition returns "". Crossplane changes the composite's references first, so the status write
+// would always conflict. No later reconcile would see the child and report its deletion.
 func precondition(in compose.Input, out compose.Output) string {
 	for name, child := range in.Children {
 		if _, desired := out.Children[name]; !desired && child.GetDeletionTimestamp() == nil {
@@ -176,7 +177,8 @@ func encodeChildren(out compose.Output, rsp *fnv1.RunFunctionResponse) error {
 		if err != nil {
 			return fmt.Errorf("cannot encode composed %q: %w", name, err)
 		}
-		// Readiness is set on the composite itself. Marking a child as unready would only cause an event in each reconcile.
+		// Always mark the child as ready, because readiness is set on the composite itself. Marking a child as unready would only cause an
+		// event in each reconcile.
 		rsp.Desired.Resources[name] = &fnv1.Resource{Resource: s, Ready: fnv1.Ready_READY_TRUE}
 	}
 	return nil

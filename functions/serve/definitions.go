@@ -25,7 +25,7 @@ import (
 // software is the name of this binary in messages about outdated CRDs.
 const software = "function-steading"
 
-// The result of a CRD check is cached for these times. The shorter one applies after a mismatch.
+// How long the result of a CRD check is cached. mismatchTTL applies after a mismatch, and checkTTL otherwise.
 const (
 	checkTTL    = 5 * time.Minute
 	mismatchTTL = 30 * time.Second
@@ -56,13 +56,14 @@ var requiredKinds = map[schema.GroupVersionKind][]definitions.Kind{
 		definitions.Of(runtimev1.GroupVersion, runtimev1.PlacementKind), definitions.Of(enginev1.GroupVersion, enginev1.WorkloadKind)),
 }
 
-// Composites on machines are checked separately, so that all others work without provider-engine.
+// Keys in requiredKinds for the Contexts and Environments that use a machine. They are checked separately, so that all other composites
+// work without provider-engine.
 var (
 	machineContext     = enginev1.GroupVersion.WithKind(enginev1.EngineNodeKind)
 	machineEnvironment = enginev1.GroupVersion.WithKind(enginev1.WorkloadKind)
 )
 
-// variantOf returns a composite's key in written.
+// variantOf returns a composite's key in requiredKinds.
 func variantOf(in compose.Input) schema.GroupVersionKind {
 	if _, ok, _ := unstructured.NestedFieldNoCopy(in.Composite.Object, "spec", "machine"); ok {
 		return machineContext
@@ -102,12 +103,12 @@ type crdCheckResult struct {
 	definitions.Verdict
 	// asks lists the CRDs to request from Crossplane.
 	asks *fnv1.Requirements
-	// first is true if the check cannot be completed until Crossplane sends those CRDs.
+	// first is true if the check cannot be completed until Crossplane sends the CRDs in asks.
 	first bool
 }
 
-// check checks the CRDs for a composite kind. marked is true if the composite reports outdated CRDs, which another replica may have found;
-// the cached result then expires sooner.
+// check checks the CRDs that a composite kind requires. marked is true if the composite already reports outdated CRDs, which another
+// replica may have found. A cached result then expires sooner.
 func (s *crdChecker) check(kind schema.GroupVersionKind, req *fnv1.RunFunctionRequest, marked bool) crdCheckResult {
 	kinds := requiredKinds[kind]
 	if len(kinds) == 0 || !slices.Contains(req.GetMeta().GetCapabilities(), fnv1.Capability_CAPABILITY_REQUIRED_RESOURCES) {
@@ -120,11 +121,11 @@ func (s *crdChecker) check(kind schema.GroupVersionKind, req *fnv1.RunFunctionRe
 		v := evaluateFindings(found)
 		s.storeResult(kind, v)
 		if v.Holds() || asked {
-			// Repeating the requirements signals that nothing more is needed. Another replica may have sent them, so the response must
-			// not depend on this replica's cache.
+			// Return the same requirements again, which signals to Crossplane that nothing more is needed. Another replica may have
+			// returned them in the previous call, so the response must not depend on this replica's cache.
 			return crdCheckResult{Verdict: v, asks: crdRequirements(kinds)}
 		}
-		// Crossplane sent the CRDs because an earlier reconcile required them. They are no longer needed.
+		// Crossplane sent the CRDs only because an earlier reconcile required them. They are current, so stop requesting them.
 		return crdCheckResult{}
 	case s.recentlyPassed(kind, marked):
 		return crdCheckResult{}
@@ -133,7 +134,8 @@ func (s *crdChecker) check(kind schema.GroupVersionKind, req *fnv1.RunFunctionRe
 	}
 }
 
-// evaluateFindings evaluates the findings. If even the composite's own CRD is absent, the caller is rendering offline, and the check passes.
+// evaluateFindings combines the findings into one result. If even the composite's own CRD (the first finding) is absent, the caller is
+// rendering offline, and the check passes.
 func evaluateFindings(found []definitions.Finding) definitions.Verdict {
 	if found[0].Absent {
 		return definitions.Verdict{}

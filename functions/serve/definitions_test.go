@@ -30,11 +30,11 @@ type crossplane struct {
 	functions []*Function
 	next      int
 	clock     *clocktesting.FakeClock
-	// defined are the definitions on its API server.
+	// defined holds the CRDs on the simulated API server.
 	defined map[string]*extv1.CustomResourceDefinition
 	// watched holds the last requirements.
 	watched map[string]*fnv1.ResourceSelector
-	// calls of the last run.
+	// calls is the number of function calls in the last reconcile.
 	calls int
 }
 
@@ -230,7 +230,8 @@ func message(rsp *fnv1.RunFunctionResponse) string {
 	return ""
 }
 
-// Readiness must come from the children, not from Crossplane's condition: a changed spec was never composed.
+// While a CRD is outdated, a changed spec is not composed. Readiness must therefore come from the children, not from Crossplane's Ready
+// condition.
 func TestHeldIsReadyForWhatIsThere(t *testing.T) {
 	c := newCrossplane()
 	record := func(version string) *fnv1.RunFunctionRequest {

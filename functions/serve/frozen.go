@@ -17,9 +17,9 @@ import (
 // machinery lists the status fields that Crossplane writes.
 var machinery = []string{"conditions", "claimConditionTypes", "connectionDetails", "lastHandledReconcileAt"}
 
-// frozen returns a composer that keeps the status and all children unchanged. It runs c only to compute readiness: Crossplane's own
-// Ready condition may carry a newer generation than the one it was computed for. An unready claim without a message gets why as its
-// message.
+// frozen returns a composer that keeps the status and all children unchanged. It runs c only to compute readiness. Crossplane's own Ready
+// condition cannot be used for that, because it may carry a newer generation than the one it was computed for. If the claim is unready and
+// has no message, the parameter why becomes its message.
 func frozen(c compose.Composer, why string) compose.Composer {
 	return compose.ComposerFunc(func(in compose.Input) (compose.Output, error) {
 		st, _, err := unstructured.NestedMap(in.Composite.Object, "status")
@@ -31,7 +31,7 @@ func frozen(c compose.Composer, why string) compose.Composer {
 		}
 		would, err := c.Compose(in)
 		if err != nil {
-			would = compose.Output{} // Nothing is known to be ready.
+			would = compose.Output{} // On an error, treat the composite as unready.
 		}
 		status := map[string]any{}
 		if !would.Ready {
@@ -65,8 +65,8 @@ func conditionOf(u *unstructured.Unstructured, t xpv2.ConditionType) xpv2.Condit
 }
 
 // reportDefinitions sets the condition DefinitionsCurrent from the result of the function's CRD check, or from the children's conditions. A
-// composite that never had a mismatch does not get the condition. It is set again after a failed call, which causes Crossplane to reset all
-// conditions to Unknown.
+// composite that never had a mismatch does not get the condition. After a failed function call, Crossplane resets all conditions to
+// Unknown, so reportDefinitions then sets the condition again.
 func reportDefinitions(in compose.Input, v definitions.Verdict, out *compose.Output) {
 	if !v.Holds() {
 		v = mismatchOfChildren(in)

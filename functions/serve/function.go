@@ -99,7 +99,7 @@ func fatal(rsp *fnv1.RunFunctionResponse, err error) {
 	response.Fatal(rsp, err)
 }
 
-// kinds lists what f composes, for an error message.
+// kinds returns the sorted, comma-separated composite kinds that f composes, for an error message.
 func (f *Function) kinds() string {
 	ks := make([]string, 0, len(f.composers))
 	for gvk := range f.composers {

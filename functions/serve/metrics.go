@@ -6,7 +6,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 )
 
-// Metrics of the function. Labels are bounded: kind is one of the composers' or "unknown".
+// Metrics holds the function's metrics. The label "kind" has a bounded set of values: a composite kind that has a composer, or "unknown".
 type Metrics struct {
 	seconds *prometheus.HistogramVec
 }

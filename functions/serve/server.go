@@ -29,8 +29,8 @@ const (
 	// maxMessageBytes is the maximum size of a request or a response. A composite with hundreds of children exceeds gRPC's default of 4
 	// MiB.
 	maxMessageBytes = 32 << 20
-	// deadline of one call. Composing takes under a millisecond; a call that takes this long is a bug, and Crossplane
-	// would otherwise wait two minutes for it.
+	// deadline is the timeout of one call. Composing takes under a millisecond, so a call that reaches the timeout indicates a bug. Without
+	// the timeout, Crossplane would wait two minutes for such a call.
 	deadline = 10 * time.Second
 	// stopGrace is how long calls in flight may take to finish when the process shuts down.
 	stopGrace = 5 * time.Second

@@ -60,7 +60,7 @@ func emitScratch(tenant string, s backupv1.Scratch, out *compose.Output) error {
 		TypeMeta: metav1.TypeMeta{APIVersion: steading.GroupVersion.String(), Kind: steading.EnvironmentKind},
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace: names.TenantNamespace(tenant), Name: s.Name, Labels: map[string]string{names.LabelRehearsal: s.Of},
-			Annotations: map[string]string{names.AnnotationSkipFinalExport: "true"}, // Its data is only a copy of a backup.
+			Annotations: map[string]string{names.AnnotationSkipFinalExport: "true"}, // No final backup: the data is only a copy of a backup.
 		},
 	}
 	if err := json.Unmarshal([]byte(s.Spec), &e.Spec); err != nil {

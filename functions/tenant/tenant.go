@@ -88,7 +88,8 @@ func homeReady(h *runtimev1.Home, ready bool) xpv2.Condition {
 	}
 }
 
-// transition returns the event for becoming ready, or for a foreign namespace, which an operator must resolve.
+// transition returns an event when the tenant becomes ready, or when its namespace exists but does not belong to the tenant. An operator
+// must resolve that conflict.
 func transition(before, now steading.TenantStatus, stands xpv2.Condition) *compose.Event {
 	switch {
 	case stands.Reason == steading.ReasonForeignNamespace && before.Message != now.Message:

@@ -25,8 +25,8 @@ var (
 		"script": func() template.JS { return template.JS(script) },  //nolint:gosec // An embedded file.
 	}).Parse(markup))
 
-	// The page loads no resources, because every other path of its host belongs to the app. The origins of its calls are appended to the
-	// policy.
+	// policy is the page's Content-Security-Policy. It lets the page load no resources, because every other path of its host belongs to the
+	// app. Write appends the origins of Page.Calls to it.
 	policy = fmt.Sprintf("default-src 'none'; style-src %s; script-src %s; img-src data:; base-uri 'none'; connect-src 'self'",
 		hash(style), hash(script))
 )
@@ -57,15 +57,15 @@ type Page struct {
 	Text, Detail string
 	// Step is the progress of an environment's start, from 1 to 3.
 	Step int
-	// Advice introduces Command, which is typed in a terminal.
+	// Advice is a sentence that introduces Command. Command is a command for the user to run in a terminal.
 	Advice, Command string
-	// Link is a button.
+	// Link is shown as a button.
 	Link Link
 	// Submit is the label of a button that sends a POST to the page's own URL.
 	Submit string
 	// Watch is a URL that responds when the page is out of date. The browser then reloads the page.
 	Watch string
-	// Calls are sent immediately. If Reload is true, the browser then reloads the page.
+	// Calls are requests that the browser sends as soon as it loads the page. If Reload is true, the browser then reloads the page.
 	Calls  []Call
 	Reload bool
 	// User is the name of the signed-in user.
@@ -90,7 +90,7 @@ func Navigation(r *http.Request) bool {
 	return strings.Contains(r.Header.Get("Accept"), "text/html")
 }
 
-// Write sends the page. Status 503 gets a Retry-After.
+// Write sends the page as the response to r. It adds a Retry-After header if the status is 503.
 func (p Page) Write(w http.ResponseWriter, r *http.Request) {
 	h := w.Header()
 	h.Set("Cache-Control", "no-store")
@@ -109,7 +109,7 @@ func (p Page) Write(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	if r.Method != http.MethodGet {
-		p.Watch = "" // A reload would resubmit the form.
+		p.Watch = "" // Do not reload automatically, which would resubmit the form.
 	}
 	h.Set("Content-Type", "text/html; charset=utf-8")
 	sources := []string{policy}
@@ -119,7 +119,7 @@ func (p Page) Write(w http.ResponseWriter, r *http.Request) {
 	h.Set("Content-Security-Policy", strings.Join(sources, " "))
 	h.Set("Referrer-Policy", "same-origin")
 	w.WriteHeader(p.Status)
-	_ = layout.Execute(w, struct { // It fails only if the client has left.
+	_ = layout.Execute(w, struct { // This fails only if the client has disconnected.
 		Page
 		Host string
 	}{p, r.Host})

@@ -27,7 +27,7 @@ const StartPath = "/start"
 const (
 	// LoginSignInPath signs a browser in at the login service's own host, and returns to the path in [ParamReturn].
 	LoginSignInPath = "/sign-in"
-	// LoginSignOutPath revokes that session. It requires a POST.
+	// LoginSignOutPath revokes the browser's session at the login service's host. It requires a POST.
 	LoginSignOutPath = "/sign-out"
 	// LoginConfirmSignOutPath asks an invited user for confirmation, and revokes the session on a POST.
 	LoginConfirmSignOutPath = "/sign-out/confirm"
@@ -39,7 +39,7 @@ const (
 const (
 	// ParamTicket is the ticket at [EnterPath].
 	ParamTicket = "ticket"
-	// ParamReturn is the whole URL to return to at [StartPath], and only its path at [SignInPath].
+	// ParamReturn is where to return after the sign-in. At [StartPath], it is a whole URL. At [SignInPath], it is only a path.
 	ParamReturn = "return"
 	// ParamPrefix is the path whose backends the waiting page waits for, at [WaitPath].
 	ParamPrefix = "prefix"
@@ -80,7 +80,7 @@ func Local(hostname string) bool {
 	return hostname == "localhost" || strings.HasSuffix(hostname, ".localhost")
 }
 
-// Cookies names and sets the cookies of one host. None is valid on another host.
+// Cookies names and sets the gate's cookies for one host. The cookies are not valid on any other host.
 type Cookies struct {
 	// Plain is true for a local host without TLS.
 	Plain bool
@@ -88,7 +88,8 @@ type Cookies struct {
 
 const cookiePrefix, hostOnly = "steading-gate-", "__Host-"
 
-// Name returns a cookie's name. Browsers let no other host of the zone set a cookie that begins with __Host-.
+// Name returns the full name of the cookie with the given short name. With TLS, the name begins with __Host-, so that browsers let no other
+// host of the zone set the cookie.
 func (c Cookies) Name(short string) string {
 	if c.Plain {
 		return cookiePrefix + short
@@ -109,6 +110,7 @@ func (c Cookies) Set(w http.ResponseWriter, short, value string, life time.Durat
 
 // OurCookie reports whether NAME=VALUE, as in the headers Cookie and Set-Cookie, is a cookie of the gate.
 func OurCookie(pair string) bool {
-	// Browsers send a cookie without a name as its bare value, so =NAME=VALUE comes back as NAME=VALUE.
+	// Also strip a leading "=". Browsers send a cookie without a name as its bare value, so a cookie set as =NAME=VALUE comes back as
+	// NAME=VALUE.
 	return strings.HasPrefix(strings.TrimPrefix(strings.TrimLeft(pair, " \t="), hostOnly), cookiePrefix)
 }

@@ -62,7 +62,7 @@ func parseAttempt(cookie string) attempt {
 }
 
 // wellFormed reports whether the attempt's fields are valid for its purpose. An attempt for an environment's URL must have the browser's
-// digest, because a ticket without one would work in any browser.
+// digest, because a ticket without that digest would work in any browser.
 func (a attempt) wellFormed() bool {
 	switch a.purpose {
 	case forEnvironment:
@@ -82,7 +82,7 @@ func (a attempt) challenge() string {
 	return oauth2.S256ChallengeFromVerifier(a.verifier)
 }
 
-// nonce returns the OIDC nonce that binds the ID token to this attempt, even at a provider that ignores PKCE.
+// nonce returns the OIDC nonce that binds the ID token to this attempt, even at an OIDC provider that ignores PKCE.
 func (a attempt) nonce() string { return ticket.Digest(string(a.purpose) + " " + a.challenge()) }
 
 // retry returns the URL at which a browser can restart the attempt, or "".

@@ -16,10 +16,11 @@ import (
 )
 
 const (
-	// sessionCookie is in lower case, so that it cannot collide with an attempt's cookie.
+	// sessionCookie is the name of the session cookie. It is in lower case, so that it cannot collide with an attempt's cookie, which is
+	// named after an upper-case OAuth state.
 	sessionCookie = "login"
-	// invitedCookieLife is the maximum lifetime that browsers allow for a cookie. An invited user has no identity provider at which to sign
-	// in again.
+	// invitedCookieLife is the lifetime of an invited user's session cookie. It is the maximum that browsers allow, because an invited user
+	// has no identity provider at which to sign in again.
 	invitedCookieLife = 400 * 24 * time.Hour
 	maxCookie         = 4000
 )

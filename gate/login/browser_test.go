@@ -26,7 +26,7 @@ func TestAnInvitationReturnsToTheURLThatTheBrowserAskedFor(t *testing.T) {
 			if a := w.inviteBrowser(); a.to != "https://"+host+"/orders?id=7" {
 				t.Errorf("the invitation leads to %+v", a)
 			}
-			w.want(w.inviteBrowser(), "You are signed in") // The destination is used once.
+			w.want(w.inviteBrowser(), "You are signed in") // The remembered destination is used only once.
 		})
 	}
 }
@@ -73,7 +73,7 @@ func TestAnOutageOfTheAPIServerSignsNobodyOut(t *testing.T) {
 	}
 	w.want(w.get(w.login), "You are signed in")
 
-	// A replica that starts during the outage has no key.
+	// A replica that starts during the API server's outage cannot read the session key.
 	cold := newWorld(t, withoutProvider)
 	cold.team.apiOutage = w.team.apiOutage
 	cold.client.Jar = w.client.Jar

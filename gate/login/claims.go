@@ -17,14 +17,15 @@ const maxName = 512
 
 const claimEmail, claimEmailVerified = "email", "email_verified"
 
-// otherUsernameClaim is the remedy if the configured claim cannot name a user.
+// otherUsernameClaim is the advice that an error message gives if the configured OIDC claim cannot be used as a user name.
 const otherUsernameClaim = "choose another claim with kubectl steading install --username-claim"
 
 // Claims map an ID token to a user and groups. The fields have the same meanings and defaults as kube-apiserver's --oidc-* flags.
 type Claims struct {
-	// Username is the claim with the user's name. Default: sub.
+	// Username is the OIDC claim that contains the user's name. Default: sub.
 	Username string
-	// UsernamePrefix is "-" for none. Default: none for the claim email, and otherwise the issuer and "#".
+	// UsernamePrefix is prepended to user names; "-" means no prefix. Default: no prefix if Username is email, and otherwise the issuer
+	// followed by "#".
 	UsernamePrefix string
 	// Groups is the claim with the user's groups. Default: none.
 	Groups       string
@@ -33,8 +34,9 @@ type Claims struct {
 	Required map[string]string
 }
 
-// fromUserInfo returns the claims that may come from UserInfo. An API server that is given the ID token reads nothing else, so the
-// claims that decide whether it accepts the token have to be in the token.
+// fromUserInfo returns the OIDC claims that may be read from the UserInfo endpoint. If the ID token is passed to the API server, only the
+// groups may come from UserInfo. The API server reads nothing but the token, so the claims that decide whether it accepts the token must be
+// in the token.
 func (c Claims) fromUserInfo(tokenGoesToAPIServer bool) []string {
 	claims := []string{c.Groups}
 	if !tokenGoesToAPIServer {
@@ -59,7 +61,8 @@ func (c Claims) visitor(issuer string, claims map[string]any) (ticket.Visitor, e
 		return who, signin.RefusedError("the identity provider sent no claim " + claim + ": ask the platform's operator to check the scopes, or to " + otherUsernameClaim)
 	case claim == claimEmail && !trusted:
 		return who, signin.RefusedError("your email address is not verified: verify it at the identity provider, or ask the platform's operator to " + otherUsernameClaim)
-	// An owner may be a ServiceAccount, so an identity provider must not be able to issue such a name.
+	// Reject names that begin with "system:". A Tenant's owner may be a ServiceAccount, and an identity provider must not be able to issue
+	// its name.
 	case !printable(who.User), strings.HasPrefix(who.User, "system:"):
 		return who, signin.RefusedError("your account's name cannot be used here")
 	}
@@ -83,7 +86,7 @@ func (c Claims) prefix(issuer string) string {
 	}
 }
 
-// groups reads a list of strings, or a single one.
+// groups returns the prefixed group names in an OIDC claim, whose value is a list of strings or a single string.
 func (c Claims) groups(claim any) []string {
 	list, ok := claim.([]any)
 	if !ok {
@@ -98,7 +101,7 @@ func (c Claims) groups(claim any) []string {
 	return groups
 }
 
-// printable reports whether a value reaches the app unchanged in a header.
+// printable reports whether a value can be passed to the app unchanged in an HTTP header.
 func printable(value string) bool {
 	return len(value) <= maxName && value == strings.TrimSpace(value) && !strings.ContainsFunc(value, unicode.IsControl)
 }

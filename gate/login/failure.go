@@ -11,7 +11,7 @@ import (
 // errUnavailable marks a failure of the API server or of provider-runtime. It does not mean that the user's session is invalid.
 var errUnavailable = errors.New("the platform is unavailable")
 
-// unavailable marks an error of the platform. It returns nil and refusals unchanged.
+// unavailable wraps an error of the platform in errUnavailable. It returns nil and [signin.RefusedError] values unchanged.
 func unavailable(err error) error {
 	if err == nil || refused(err) {
 		return err

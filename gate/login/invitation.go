@@ -40,7 +40,8 @@ func (l *Login) invitation(code string) (*v1alpha1.Account, error) {
 	}
 }
 
-// accept redeems an invitation. It obtains the token first, so that a failure leaves the invitation usable.
+// accept redeems an invitation. It obtains the API token before it marks the invitation as accepted, so that a failure leaves the
+// invitation usable.
 func (l *Login) accept(ctx context.Context, a *v1alpha1.Account, t v1alpha1.SessionType) (session, signin.Grant, error) {
 	s := invitedSession(a)
 	g, err := l.open(ctx, &s, t)
@@ -102,7 +103,7 @@ func asOldLink(err error) error {
 func (l *Login) showInvitation(w http.ResponseWriter, r *http.Request) {
 	o, err := l.offer(r.Context(), r.URL.Query())
 	if s, signedOut := l.sessionOf(r); signedOut == nil && err != nil && s.User == o.user {
-		errorpage.Redirect(w, "/") // Users often reopen the link that they were sent.
+		errorpage.Redirect(w, "/") // Already signed in: users often reopen the link that they were sent.
 		return
 	}
 	if err != nil {

@@ -77,7 +77,8 @@ func (l *Login) link(ctx context.Context, s session) (string, error) {
 	return l.o.URL + signin.InvitationPath + "?" + url.Values{signin.ParamLink: {sealed}}.Encode(), err
 }
 
-// device lets a signed-in browser sign in another device. Only a POST creates a link, so that no other site can.
+// device serves the page on which a signed-in browser can sign in another device. A link is created only for a POST request, so that
+// another site cannot trigger its creation.
 func (l *Login) device(w http.ResponseWriter, r *http.Request) {
 	s, err := l.sessionOf(r)
 	if refused(err) {

@@ -12,10 +12,11 @@ import (
 	"github.com/steading-dev/steading/gate/validity"
 )
 
-// cacheLag is how long a replica's cache may be missing a session that another replica has recorded.
+// cacheLag is the longest time for which a replica's cache may be missing a session that another replica has recorded.
 const cacheLag = time.Minute
 
-// check returns an error if the Account no longer accepts a session. It adds a session of v0.5.0 to the Account at its first use.
+// check returns an error if the Account no longer accepts a session. A session that v0.5.0 issued is not listed in the Account, so check
+// adds it on its first use.
 func (l *Login) check(ctx context.Context, s session, t v1alpha1.SessionType) error {
 	if s.Account == "" {
 		return nil
@@ -26,7 +27,8 @@ func (l *Login) check(ctx context.Context, s session, t v1alpha1.SessionType) er
 	return l.verify(ctx, s, s.checkIn)
 }
 
-// verify applies a check to the cached Account. If that fails for a new session, it repeats the check with the current Account.
+// verify runs check on the cached Account. If the check fails for a recently created session, the cache may be stale, so verify repeats it
+// with the Account from the API server.
 func (l *Login) verify(ctx context.Context, s session, check func(*v1alpha1.Account) error) error {
 	err := check(l.platform.Account(s.User))
 	if err == nil || time.Since(time.Unix(s.Listed, 0)) > cacheLag {
@@ -69,7 +71,7 @@ func (s session) isUnlistedIn(a *v1alpha1.Account) bool {
 
 func (l *Login) migrate(ctx context.Context, s session, t v1alpha1.SessionType) error {
 	return l.record(ctx, s, func(a *v1alpha1.Account) error {
-		if !s.isUnlistedIn(a) { // Another replica was faster.
+		if !s.isUnlistedIn(a) { // Another replica has already migrated the session.
 			return s.checkIn(a)
 		}
 		entry := l.entryOf(a, s, t)
@@ -105,7 +107,7 @@ func (l *Login) entryOf(a *v1alpha1.Account, s session, t v1alpha1.SessionType) 
 		expire(until)
 	case s.invited() && t == v1alpha1.SessionBrowser:
 		expire(time.Now().Add(invitedCookieLife))
-	case t == v1alpha1.SessionBrowser: // A cookie for a URL that is issued in the session's last second has its full lifetime.
+	case t == v1alpha1.SessionBrowser: // Outlast an environment cookie issued in the session's last second.
 		expire(until.Add(l.o.Session))
 	case !s.invited() && s.Refresh == "":
 		expire(until.Add(tokenLife))
@@ -134,7 +136,7 @@ func (l *Login) revokeInAccount(ctx context.Context, s session) error {
 		return nil
 	}
 	if err := l.verify(ctx, s, s.checkIn); err != nil && !s.isUnlistedIn(l.platform.Account(s.User)) {
-		return err // A session that has ended causes no write.
+		return err // Skip the write for a session that is already invalid.
 	}
 	return l.record(ctx, s, func(a *v1alpha1.Account) error {
 		if s.isUnlistedIn(a) {
@@ -148,7 +150,7 @@ func (l *Login) revokeInAccount(ctx context.Context, s session) error {
 // open adds a new session to its Account, and returns its first token.
 func (l *Login) open(ctx context.Context, s *session, t v1alpha1.SessionType) (signin.Grant, error) {
 	if tenants, _ := l.platform.Tenants(s.User, s.Groups); len(tenants) == 0 && s.IDToken == "" {
-		return signin.Grant{}, noTenant(*s) // A user without a role causes no write.
+		return signin.Grant{}, noTenant(*s) // Skip the write for a user whom no Tenant lists.
 	}
 	if err := l.addToAccount(ctx, s, t); err != nil {
 		return signin.Grant{}, err
@@ -165,7 +167,7 @@ func (l *Login) firstGrant(ctx context.Context, s *session) (signin.Grant, error
 	return g, err
 }
 
-// abandon revokes a session that the user has not received.
+// abandon revokes a new session that was never delivered to the user.
 func (l *Login) abandon(ctx context.Context, s session) {
 	if err := l.revokeInAccount(context.WithoutCancel(ctx), s); err != nil && !refused(err) {
 		l.log.Warn("Cannot remove the session of a failed sign-in from the Account", "user", s.User, "error", err)

@@ -81,7 +81,8 @@ func New(o Options, p Platform, log *slog.Logger) (*Login, error) {
 // Handler serves the login service's paths. hosted, the web UI, serves all other paths, and may be nil.
 func (l *Login) Handler(hosted http.Handler) http.Handler {
 	mux := http.NewServeMux()
-	// Environments are same-site with the login service. Their pages must not submit its forms, or show its buttons in a frame.
+	// Add cross-origin protection and forbid framing. Environments are same-site with the login service, and their pages must not submit
+	// its forms or show its buttons in a frame.
 	handle := func(pattern string, h http.HandlerFunc) {
 		mux.Handle(pattern, http.NewCrossOriginProtection().Handler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			w.Header().Set("X-Frame-Options", "DENY")
@@ -209,8 +210,9 @@ func (l *Login) finish(w http.ResponseWriter, r *http.Request, a attempt, code s
 	l.redirectWithTicket(w, r, a, s.Visitor, origin)
 }
 
-// originOf returns the origin of a ticket for a user who has just signed in at the identity provider. That is the browser's session
-// if it has one, and otherwise the Account. It is empty for a user without an Account.
+// originOf returns the ID of the session or Account that a new ticket depends on (its origin), for a user who has just signed in at the
+// identity provider. That is the browser's session if it has one, and otherwise the Account. The result is empty for a user without an
+// Account.
 func (l *Login) originOf(r *http.Request, s session) (string, error) {
 	if s.Account == "" {
 		return "", nil
@@ -218,7 +220,7 @@ func (l *Login) originOf(r *http.Request, s session) (string, error) {
 	if own, err := l.sessionOf(r); err == nil && own.Account == s.Account {
 		return own.ID, nil
 	}
-	a, err := l.platform.Current(r.Context(), s.User) // The cache may not have the epoch of a new Account yet.
+	a, err := l.platform.Current(r.Context(), s.User) // Bypass the cache, which may not have a new Account's epoch yet.
 	if err != nil {
 		return "", unavailable(err)
 	}
@@ -249,8 +251,8 @@ func (l *Login) redirectWithTicket(w http.ResponseWriter, r *http.Request, a att
 	errorpage.Redirect(w, httpproto.Link(back, signed))
 }
 
-// returnURL validates an attempt's return URL, and returns it with its environment. It accepts only a host that an environment exposes, and
-// no port other than the login service's own, because another party may listen there.
+// returnURL validates an attempt's return URL, and returns it with its environment. It accepts only a host that an environment exposes. It
+// rejects any port other than the login service's own, because another party may listen on that port.
 func (l *Login) returnURL(a attempt) (*url.URL, Environment, bool) {
 	u, err := url.Parse(a.back)
 	if err != nil || !a.wellFormed() || !secure(u) || u.User != nil || u.Port() != "" && u.Port() != l.address.Port() && !httpproto.Local(u.Hostname()) {

@@ -180,7 +180,7 @@ func TestACallbackWorksOnceAndInItsOwnBrowser(t *testing.T) {
 		t.Errorf("the second time gives %+v", a)
 	}
 
-	// A stolen code is worthless in the thief's own attempt.
+	// An authorization code from another user's sign-in attempt must be rejected in the stranger's own attempt.
 	stranger.stop = CallbackPath
 	stolen, _ := url.Parse(u.submit(u.begin("https://"+host, browser)).to)
 	own, _ := url.Parse(stranger.submit(stranger.begin("https://"+host, browser)).to)

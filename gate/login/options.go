@@ -17,13 +17,13 @@ import (
 type Options struct {
 	// URL at which browsers reach the login service, without a path.
 	URL string
-	// Provider is optional with an APIServer.
+	// Provider is the OIDC provider. It is optional if APIServer is set.
 	Provider Provider
 	Claims   Claims
 	// APIServer enables invitations, terminal sign-in and the web UI. Optional.
 	APIServer *APIServer
-	// Session is how long a browser stays signed in at a host, and how long a terminal's authentication at the provider stays valid before
-	// it is refreshed.
+	// Session is how long a browser stays signed in at a host. It is also how long a terminal's authentication at the OIDC provider stays
+	// valid before it is refreshed.
 	Session time.Duration
 	// Metrics registers the metrics. Optional.
 	Metrics prometheus.Registerer
@@ -34,14 +34,14 @@ type APIServer struct {
 	URL string
 	// CA contains the PEM certificates that verify the server. If it is empty, the public certificate authorities are used.
 	CA string
-	// ServerName is the name in its certificate. Default: the URL's host.
+	// ServerName is the name in the API server's certificate. Default: the URL's host.
 	ServerName string
 	// TrustsProvider is true if the API server accepts the provider's ID tokens. Otherwise the platform issues its own user names and
 	// tokens.
 	TrustsProvider bool
 }
 
-// issuesAccounts reports whether the platform issues names and tokens to the provider's users.
+// issuesAccounts reports whether the platform issues its own user names and tokens to the users of the OIDC provider.
 func (o Options) issuesAccounts() bool { return o.APIServer != nil && !o.APIServer.TrustsProvider }
 
 // Check returns an error if the options are invalid.

@@ -33,8 +33,8 @@ var notInvited = errorpage.Page{
 	Advice: "If your terminal is signed in, this prints a link for the browser:", Command: "kubectl steading login --link",
 }
 
-// fail shows why a sign-in has failed, with a button for the URL retry unless that is empty. Causes that concern the operator go only
-// to the log.
+// fail shows a page that explains why a sign-in has failed. Unless retry is empty, the page has a button that links to that URL. Causes
+// that concern the operator are only logged.
 func (l *Login) fail(w http.ResponseWriter, r *http.Request, retry string, err error) {
 	l.log.Error("Cannot sign somebody in", "error", err)
 	p := errorpage.Page{

@@ -26,7 +26,7 @@ type Provider struct {
 	ClientSecret string
 	// Scopes are requested in addition to openid. Default: email and profile, and groups if the provider lists that scope.
 	Scopes []string
-	// Roots verify the provider's certificate. Nil: the system's.
+	// Roots verify the OIDC provider's certificate. If it is nil, the system's certificate authorities are used.
 	Roots *x509.CertPool
 }
 
@@ -113,7 +113,8 @@ func (c *client) exchange(ctx context.Context, code string, a attempt) (authResu
 	return v, nil
 }
 
-// refresh checks with the provider that a user is still authenticated. It returns the new refresh token even together with an error.
+// refresh checks with the OIDC provider that a user is still authenticated. The result contains the new refresh token even if refresh also
+// returns an error.
 func (c *client) refresh(ctx context.Context, s session) (authResult, error) {
 	ctx = oidc.ClientContext(ctx, c.http)
 	token, err := c.config.TokenSource(ctx, &oauth2.Token{RefreshToken: s.Refresh}).Token()
@@ -125,7 +126,8 @@ func (c *client) refresh(ctx context.Context, s session) (authResult, error) {
 	}
 	v, info := authResult{refresh: token.RefreshToken}, c.userInfo(ctx, token, s.Subject)
 	switch raw, _ := token.Extra("id_token").(string); {
-	// Gitea refreshes the tokens of a user who may no longer sign in, and only rejects them when they are used.
+	// Treat a failed UserInfo request as the end of the session. Gitea still refreshes the tokens of a user who may no longer sign in, and
+	// rejects them only when they are used.
 	case info == nil && (s.UserInfo || raw == ""):
 		return v, errSessionEnded
 	case raw == "":
@@ -158,8 +160,8 @@ func (v *authResult) missing(claim string) bool {
 	return v.claims[claim] == nil || v.claims[claim] == ""
 }
 
-// add copies the wanted claims that the ID token does not have from UserInfo's claims. email_verified is copied only together with email,
-// because it does not apply to a different email address.
+// add fills in the wanted claims that are missing from the ID token, using the UserInfo claims in info. It copies email_verified only
+// together with email, because that claim does not apply to a different email address.
 func (v *authResult) add(info map[string]any, wanted []string) {
 	v.userInfo = info != nil
 	for _, claim := range wanted {

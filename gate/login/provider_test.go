@@ -19,7 +19,7 @@ func TestScopesFollowTheDiscoveryDocument(t *testing.T) {
 	for name, tc := range map[string]struct {
 		issuer, supported, configured string
 		noGroupsClaim                 bool
-		// browser and terminal are the scopes that each requests, and prompt is the terminal's.
+		// browser and terminal are the scopes that a browser's and a terminal's sign-in request. prompt is the terminal's prompt parameter.
 		browser, terminal, prompt string
 	}{
 		"Dex":                  {supported: all, browser: basic + " groups", terminal: basic + " groups offline_access"},

@@ -18,13 +18,14 @@ const (
 
 // scopes returns the scopes that every sign-in requests. supported is scopes_supported of the discovery document.
 //
-// The result never has offline_access. Browsers do not use a refresh token, and Dex keeps only one for each user and client, so a
-// browser's sign-in would revoke that of the user's terminal.
+// The result never includes offline_access, because browsers do not use a refresh token. Dex keeps only one refresh token for each user and
+// client, so requesting one for a browser would revoke the token of the user's terminal.
 func (p Provider) scopes(supported []string, claims Claims) []string {
 	wanted := p.Scopes
 	if len(wanted) == 0 {
 		wanted = []string{"email", "profile"}
-		// Keycloak lists the scopes of all clients in the realm, and rejects those that are not assigned to this client.
+		// Do not request the groups scope from Keycloak. It advertises the scopes of all clients in the realm, but rejects those that are
+		// not assigned to this client.
 		if claims.Groups != "" && slices.Contains(supported, scopeGroups) && !strings.Contains(p.Issuer, keycloakPath) {
 			wanted = append(wanted, scopeGroups)
 		}
@@ -42,7 +43,7 @@ func (p Provider) scopes(supported []string, claims Claims) []string {
 func (c *client) offline() []oauth2.AuthCodeOption {
 	switch {
 	case c.settings.Issuer == googleIssuer:
-		// Google returns a refresh token only when it has shown the consent screen, which by default it does once.
+		// Force the consent screen. Google returns a refresh token only when it has shown that screen, which by default it does only once.
 		return []oauth2.AuthCodeOption{oauth2.AccessTypeOffline, oauth2.SetAuthURLParam("prompt", "consent")}
 	case slices.Contains(c.offers.Scopes, oidc.ScopeOfflineAccess), slices.Contains(c.settings.Scopes, oidc.ScopeOfflineAccess):
 		return []oauth2.AuthCodeOption{oauth2.SetAuthURLParam("scope", strings.Join(c.config.Scopes, " ")+" "+oidc.ScopeOfflineAccess)}

@@ -11,14 +11,14 @@ import (
 	"time"
 )
 
-// keyLife is how long the key is cached, so that unauthenticated clients cause few requests to the API server.
+// keyLife is how long the session key is cached, so that unauthenticated clients cause few requests to the API server.
 const keyLife = 10 * time.Second
 
 // keyTimeout is how long requests wait for an API server that does not respond.
 const keyTimeout = 3 * time.Second
 
-// A use is the purpose of a sealed session. A session that was sealed for one use cannot be opened for another, and a ticket cannot be
-// opened at all.
+// A use is the purpose for which a session is sealed (encrypted). A session that was sealed for one use cannot be opened for another. A
+// ticket cannot be opened as a session at all.
 type use string
 
 const (
@@ -69,13 +69,14 @@ func (s *sealer) open(ctx context.Context, u use, text string) (what session, _ 
 	return what, nil
 }
 
-// current returns the cipher. Only an authenticated user can cause the key to be read immediately. While the API server is unavailable, it
-// keeps the last key. A deleted key is dropped, because deleting it is how an operator revokes all sessions.
+// current returns the cipher for the session key. If fresh is true, it reads the key immediately instead of using the cache; only an
+// authenticated user can cause that. While the API server is unavailable, current keeps using the last key. It drops a key that was
+// deleted, because deleting the key is how an operator revokes all sessions.
 func (s *sealer) current(ctx context.Context, fresh bool) (cipher.AEAD, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if age := time.Since(s.read); fresh || age > keyLife || s.cipher == nil && age > time.Second {
-		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), keyTimeout) // Other requests also wait for this result.
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), keyTimeout) // Ignore cancellation: other requests also wait for this result.
 		defer cancel()
 		next, err := s.load(ctx)
 		if err == nil || errors.Is(err, ErrNoKey) {

@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/gate/validity"
 )
 
-// tokenLife is the lifetime of an Account's token.
+// tokenLife is the lifetime of an API token that is issued for an Account.
 const tokenLife = 10 * time.Minute
 
 // Accounts provides the platform's users. The methods without a context query no server, so that unauthenticated clients cause no requests.
@@ -50,7 +50,7 @@ const (
 type session struct {
 	ticket.Visitor
 	ID string `json:"id"`
-	// Account is the [bindingOf] the user's Account. It is empty where the API server trusts the provider.
+	// Account is the result of [bindingOf] for the user's Account. It is empty if the API server trusts the OIDC provider directly.
 	Account string `json:"account,omitempty"`
 	// Listed is when the session was added to the Account, in seconds since 1970. It stays zero in a session that v0.5.0 issued.
 	Listed int64 `json:"listed,omitempty"`
@@ -63,7 +63,7 @@ type session struct {
 	Refresh string `json:"refresh,omitempty"`
 	// UserInfo is true if the provider's UserInfo endpoint has responded for this user.
 	UserInfo bool `json:"userInfo,omitempty"`
-	// IDToken is stored if the API server accepts it.
+	// IDToken is the OIDC provider's ID token. It is stored only if the API server accepts such tokens.
 	IDToken string `json:"idToken,omitempty"`
 }
 
@@ -101,7 +101,8 @@ func (l *Login) providerSession(v authResult) (session, error) {
 	return s, err
 }
 
-// grant returns a token for a session that the caller has checked. Without an Account, it creates one and binds the session to it.
+// grant returns an API token for a session that the caller has checked. If the user has no Account yet, grant creates one and binds the
+// session to it.
 func (l *Login) grant(ctx context.Context, s *session) (signin.Grant, error) {
 	if s.IDToken != "" {
 		return signin.Grant{User: s.User, Token: s.IDToken, Seconds: int(s.left().Seconds())}, nil
@@ -138,7 +139,8 @@ func (l *Login) subject(s session) *v1alpha1.ProviderSubject {
 	return &v1alpha1.ProviderSubject{Issuer: l.o.Provider.Issuer, Subject: s.Subject}
 }
 
-// bind binds a user name from the provider to the first identity that used it. No name is bound for a user whom no Tenant lists.
+// bind binds a user name from the OIDC provider to the first identity that used it, and returns an error if the name belongs to another
+// identity. No name is bound for a user whom no Tenant lists.
 func (l *Login) bind(ctx context.Context, s *session) error {
 	if !l.o.issuesAccounts() {
 		return nil
@@ -158,15 +160,15 @@ func (l *Login) bind(ctx context.Context, s *session) error {
 	if !validity.AwaitsEpoch(a) {
 		return nil
 	}
-	// The Account was recovered from a kit, or its first sign-in was interrupted. A sign-in for a URL requests no token, so
-	// provider-runtime would not set the epoch.
+	// Set the missing epoch here. The Account was recovered from a recovery kit, or its first sign-in was interrupted. provider-runtime
+	// would set the epoch when it issues a token, but a sign-in for an environment's URL requests no token.
 	return l.record(ctx, *s, func(a *v1alpha1.Account) error {
 		validity.EnsureEpoch(a)
 		return nil
 	})
 }
 
-// renew revalidates a session with the provider if a new token would outlive the provider's last confirmation.
+// renew revalidates a session with the OIDC provider if a new API token would outlive the provider's last confirmation of the session.
 func (l *Login) renew(ctx context.Context, s session) (session, error) {
 	switch {
 	case s.invited(), s.left() > tokenLife, s.Refresh == "" && s.left() > 0:
@@ -202,7 +204,7 @@ func (l *Login) revokeSession(ctx context.Context, s session) error {
 	if err := l.revokeInAccount(ctx, s); err != nil && !refused(err) {
 		return err
 	}
-	if s.Refresh == "" || s.Account != "" { // Some providers revoke all of a user's refresh tokens together.
+	if s.Refresh == "" || s.Account != "" { // Skip revocation: some providers would revoke all of the user's tokens.
 		return nil
 	}
 	client, err := l.provider.client(ctx)

@@ -192,7 +192,7 @@ func TestATerminalIsRenewedWhileTheProviderAgrees(t *testing.T) {
 	if !slices.Equal(a.Grant.Groups, []string{"login:leads"}) {
 		t.Errorf("the groups are %v after a change", a.Grant.Groups)
 	}
-	// The provider accepts each refresh token once, so even a failure must return the next one.
+	// The OIDC provider accepts each refresh token only once, so even a failed renewal must return the next refresh token.
 	w.team.outage = errors.New("the cause")
 	renew("does not work now")
 	w.team.outage = nil
@@ -334,7 +334,7 @@ func FuzzTheWayBackToThePageStaysOnItsHost(f *testing.F) {
 		f.Add(seed)
 	}
 	f.Fuzz(func(t *testing.T, text string) {
-		// Browsers drop tabs and line breaks, and read a backslash as a slash.
+		// Normalize the path as browsers do: they drop tabs and line breaks, and read a backslash as a slash.
 		read := strings.NewReplacer("\t", "", "\n", "", "\r", "", "\\", "/").Replace(ownPath(text))
 		if !strings.HasPrefix(read, "/") || strings.HasPrefix(read, "//") {
 			t.Errorf("%q leads to %q", text, read)

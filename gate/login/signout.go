@@ -7,7 +7,8 @@ import (
 	"github.com/steading-dev/steading/gate/httpproto"
 )
 
-// signOut sends an invited user to a confirmation page first, because that user has no identity provider to sign in at again.
+// signOut revokes the browser's session. It first sends an invited user to a confirmation page, because that user has no identity provider
+// at which to sign in again.
 func (l *Login) signOut(w http.ResponseWriter, r *http.Request) {
 	s, err := l.sessionOf(r)
 	if err == nil && s.invited() && r.URL.Path != httpproto.LoginConfirmSignOutPath {

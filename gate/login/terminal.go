@@ -15,11 +15,11 @@ import (
 	"github.com/steading-dev/steading/gate/signin"
 )
 
-// A code for a terminal has a prefix that identifies its source. A provider's code is passed on unchanged, and only the terminal has its
-// verifier.
+// Prefixes that identify the source of a terminal's sign-in code: the OIDC provider, or an invited user's session. An OIDC provider's code
+// is passed on unchanged, and only the terminal has its PKCE verifier.
 const providerCode, invitedCode = "p.", "i."
 
-// maxRequest leaves room for a session with thousands of groups.
+// maxRequest is the maximum size of a request body, in bytes. It leaves room for a session with thousands of groups.
 const maxRequest = 256 << 10
 
 const errBadCode signin.RefusedError = "the code is incomplete, has expired, or is for another terminal: run the command again"
@@ -49,8 +49,8 @@ func (l *Login) terminal(w http.ResponseWriter, r *http.Request) {
 	codePage(a, invitedCode+sealed, s.User).Write(w, r)
 }
 
-// codePage returns the page that gives a code to the terminal. It requires a click, because any site can begin this sign-in, and a local
-// port may be forwarded to someone's environment.
+// codePage returns the page that passes a sign-in code to the terminal. The page requires a click instead of redirecting: any site can
+// begin this sign-in, and the local port may be forwarded to someone else's environment.
 func codePage(a attempt, code, user string) errorpage.Page {
 	return errorpage.Page{
 		Status: http.StatusOK, Tone: errorpage.Locked, Title: "Sign in your terminal", User: user,

@@ -18,7 +18,7 @@ const (
 	dialTimeout = 2 * time.Second
 	probeEvery  = 50 * time.Millisecond
 	// keepIdle is the idle timeout of backend connections. It is short, because an open connection counts as activity of an environment. It
-	// is also below the idle timeout of any common server, so that no request is lost when a server closes a connection.
+	// is also below the idle timeout of any common app server, so that no request is sent on a connection that the app is closing.
 	keepIdle   = time.Second
 	bufferSize = 32 << 10
 )

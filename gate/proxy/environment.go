@@ -30,7 +30,7 @@ type environment struct {
 // A routeSnapshot is an immutable snapshot of a route.
 type routeSnapshot struct {
 	route.Route
-	// replaced is closed when there is a newer version.
+	// replaced is closed when a newer snapshot replaces this one.
 	replaced chan struct{}
 
 	mu sync.Mutex
@@ -78,7 +78,8 @@ func (e *environment) enter(ctx context.Context, v *visit) (_ context.Context, l
 	}
 }
 
-// hold counts a waiting request until release is called. It returns nil if too many requests are waiting.
+// hold counts a request as waiting for the environment's start, until the caller calls release. It returns nil if too many requests are
+// already waiting.
 func (g *Gate) hold(e *environment) (release func()) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -141,6 +142,6 @@ func (r *routeSnapshot) verify(kind ticket.Kind, text, host string, cookieKey []
 	if len(r.verified) == 0 || len(r.verified) >= maxVerified {
 		r.verified = map[string]*ticket.Pass{}
 	}
-	r.verified[strings.Clone(text)] = p // The text is part of a header that may be far longer.
+	r.verified[strings.Clone(text)] = p // Clone the text, so that the cache does not retain the whole header.
 	return p, nil
 }

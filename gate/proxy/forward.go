@@ -21,7 +21,8 @@ import (
 // discardLog discards the log messages about apps and clients that disconnect, because tenants could fill the gate's log with them.
 var discardLog = log.New(io.Discard, "", 0)
 
-// fromIngress are the headers that the ingress controller sets. The app gets them as it would without a gate.
+// fromIngress lists the headers that the ingress controller sets. They are forwarded, so that the app receives them as it would without a
+// gate.
 var fromIngress = []string{"Forwarded", "X-Forwarded-For", "X-Forwarded-Host", "X-Forwarded-Proto"}
 
 // tunnelsHTTP matches the protocol upgrades after which a client could send requests that the gate does not inspect, with any user name in
@@ -40,7 +41,7 @@ func (v *visit) forward(ctx context.Context) bool {
 		return false
 	}
 	r := v.r.WithContext(ctx)
-	r.Body = io.NopCloser(v.r.Body) // A failed attempt would close the body.
+	r.Body = io.NopCloser(v.r.Body) // Keep a failed attempt from closing the body.
 	first := rand.IntN(len(all))    //nolint:gosec // It only spreads the load.
 	for i := range all {
 		err := v.send(r, all[(first+i)%len(all)])
@@ -48,7 +49,7 @@ func (v *visit) forward(ctx context.Context) bool {
 			continue
 		}
 		if err == nil {
-			_ = v.r.Body.Close() // The transport must not read it after the handler has returned.
+			_ = v.r.Body.Close() // Stop the transport from reading the body after the handler returns.
 		} else if !v.refuse() {
 			v.show(noResponse)
 		}
@@ -72,7 +73,7 @@ func (v *visit) send(r *http.Request, backend string) (failure error) {
 func (v *visit) rewrite(p *httputil.ProxyRequest, backend string) {
 	out := p.Out
 	out.URL.Scheme, out.URL.Host, out.URL.RawQuery = "http", backend, p.In.URL.RawQuery
-	out.Trailer = nil // Some servers merge trailers into the headers.
+	out.Trailer = nil // Drop trailers, which some servers merge into the headers.
 	if tunnelsHTTP.MatchString(out.Header.Get("Upgrade")) {
 		out.Header.Del("Upgrade")
 		out.Header.Del("Connection")
@@ -99,10 +100,11 @@ func (v *visit) rewrite(p *httputil.ProxyRequest, backend string) {
 	}
 }
 
-// identityHeaders are the gate's own, and those that an app written for oauth2-proxy also trusts.
+// identityHeaders lists the headers that carry a user's identity: the gate's own headers, and those that an app written for oauth2-proxy
+// also trusts.
 var identityHeaders = []string{httpproto.HeaderToken, httpproto.HeaderUser, httpproto.HeaderEmail, "X-Forwarded-Groups", "X-Forwarded-Preferred-Username"}
 
-// urlHeaders cause some servers and frameworks to serve a different URL than that of the request.
+// urlHeaders lists the headers that cause some servers and frameworks to serve a different URL than the one in the request.
 var urlHeaders = []string{
 	"Destination", "Forwarded", "Proxy-URL", "Request-URI", "X-Envoy-Original-Path", "X-Forwarded-Host", "X-Forwarded-Path", "X-Forwarded-Port",
 	"X-Forwarded-Prefix", "X-Forwarded-Proto", "X-Forwarded-Scheme", "X-Forwarded-URI", "X-Forwarded-URL", "X-Host", "X-Invoke-Path",
@@ -110,8 +112,8 @@ var urlHeaders = []string{
 	"X-Rewrite-URL", "X-Script-Name",
 }
 
-// pinURL removes the headers with which an unauthenticated request could leave the public host or path that it names. The app may also
-// serve hosts or paths that require sign-in.
+// pinURL removes the headers with which an unauthenticated request to a public host or path could make the app serve a different one. The
+// same app may also serve hosts or paths that require sign-in.
 func (v *visit) pinURL(h http.Header) {
 	scheme := "http"
 	if h.Get("X-Forwarded-Proto") == "https" {
@@ -157,10 +159,10 @@ func (v *visit) prepareResponse(res *http.Response) error {
 		res.Header["Set-Cookie"] = slices.DeleteFunc(set, httpproto.OurCookie)
 	}
 	if _, ok := res.Header["Content-Type"]; !ok {
-		v.w.Header()["Content-Type"] = nil // Otherwise the server guesses one.
+		v.w.Header()["Content-Type"] = nil // Stop net/http from guessing a Content-Type.
 	}
 	if v.r.ContentLength != 0 {
-		_ = http.NewResponseController(v.w).EnableFullDuplex() // An app may respond while it is still reading. HTTP/2 always allows that.
+		_ = http.NewResponseController(v.w).EnableFullDuplex() // Let the app respond while it reads the body, as HTTP/2 always does.
 	}
 	return nil
 }

@@ -18,10 +18,11 @@ import (
 	"github.com/steading-dev/steading/gate/route"
 )
 
-// DefaultHold is the default time that a request waits for a start. It is below the one-minute timeout of many load balancers.
+// DefaultHold is the default time that a request waits for its environment to start. It is below the one-minute timeout of many load
+// balancers.
 const DefaultHold = 55 * time.Second
 
-// Limits of the requests that wait for a start.
+// Limits on the number of requests that wait for an environment to start: for each environment, and in total.
 const (
 	maxHeldEach = 500
 	maxHeldAll  = 4000
@@ -40,7 +41,7 @@ type Options struct {
 	Cluster Cluster
 	// CookieKey signs sessions. All replicas use the same key.
 	CookieKey []byte
-	// Hold is how long a request waits for a start. Default: [DefaultHold].
+	// Hold is how long a request waits for its environment to start. Default: [DefaultHold].
 	Hold time.Duration
 	// Dial connects to a backend. Default: a net.Dialer.
 	Dial DialFunc
@@ -57,7 +58,7 @@ type Gate struct {
 	spent    spent
 	held     atomic.Int32
 	origins  atomic.Pointer[route.Origins]
-	// replica distinguishes this replica's confirmations from those of other replicas.
+	// replica is a random name for this replica. It distinguishes this replica's confirmations of a restore from those of other replicas.
 	replica string
 	// urgent signals to Report that a write is due before its next tick.
 	urgent chan struct{}
@@ -104,8 +105,8 @@ func (g *Gate) Set(name string, r route.Route) {
 // Remove removes a route, and cancels its requests.
 func (g *Gate) Remove(name string) { g.Set(name, route.Route{}) }
 
-// ServeHTTP authenticates the visitor before anything else, so that unauthenticated clients can neither start an environment nor learn
-// anything about it.
+// ServeHTTP handles a request to an environment's host. It authenticates the visitor first, so that unauthenticated clients can neither
+// start an environment nor learn anything about it.
 func (g *Gate) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	host := httpproto.Hostname(r.Host)
 	g.mu.RLock()

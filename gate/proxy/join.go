@@ -16,9 +16,9 @@ import (
 // maxReferral is the maximum size of a referral in bytes. The session in it must fit in a cookie.
 const maxReferral = 8 << 10
 
-// refer signs a browser in at the environment's other hosts, and reports whether it has written a response for that. A cookie must not be
-// set for a parent domain, which other environments can share. The response is therefore a page that posts a referral to each host, and
-// then reloads.
+// refer signs a browser in at the environment's other hosts, and reports whether it has written a response for that. It cannot set one
+// cookie for the parent domain, because other environments can share that domain. Instead, it responds with a page that posts a referral (a
+// short-lived credential) to each host, and then reloads.
 //
 // This happens at the first navigation of a session, and again when the environment's hosts change.
 func (v *visit) refer(session ticket.Pass) bool {
@@ -43,7 +43,7 @@ func (v *visit) refer(session ticket.Pass) bool {
 		}
 	}
 	if v.setSession(session) != nil {
-		return false // Otherwise the page would reload forever.
+		return false // Without the updated cookie, the page would reload forever.
 	}
 	v.show(p)
 	return true
@@ -56,7 +56,7 @@ func (v *visit) join() {
 		v.show(crossOriginRejected)
 		return
 	}
-	text, _ := io.ReadAll(io.LimitReader(v.r.Body, maxReferral)) // A truncated referral is invalid.
+	text, _ := io.ReadAll(io.LimitReader(v.r.Body, maxReferral)) // Ignore the error: a truncated referral fails verification.
 	p, err := ticket.Unseal(string(text), v.secret())
 	if err == nil {
 		err = p.Check(ticket.Referral, v.route.UID, v.host)

@@ -8,8 +8,9 @@ import (
 	"github.com/steading-dev/steading/gate/route"
 )
 
-// isCrossOrigin reports whether a page outside this environment caused the browser to send the request. All environments are same-site, so
-// SameSite does not block the cookie. Following a link is allowed, as with SameSite=Lax.
+// isCrossOrigin reports whether a page outside this environment caused the browser to send the request. The check is needed because all
+// environments are same-site, so the cookie's SameSite attribute does not block such requests. Following a link is allowed, as with
+// SameSite=Lax.
 func (v *visit) isCrossOrigin() bool {
 	h := v.r.Header
 	site, origin := h.Get("Sec-Fetch-Site"), h.Get("Origin")
@@ -21,7 +22,7 @@ func (v *visit) isCrossOrigin() bool {
 	case origin != "":
 		return !v.isOwn(origin + "/")
 	case site == "":
-		return false // Not a browser, or one that sends Origin with all but plain reads.
+		return false // Not a browser, or a browser that omits Origin only for plain reads.
 	default:
 		return !v.isOwn(h.Get("Referer"))
 	}

@@ -9,8 +9,8 @@ import (
 	"github.com/steading-dev/steading/gate/ticket"
 )
 
-// originGrace is how long a new credential is accepted although its origin is not listed yet. A browser can arrive before the updated list
-// does.
+// originGrace is how long a new credential is accepted although its origin (its session or Account) is not yet in the list of valid
+// origins. A browser can reach the gate before the updated list does.
 const originGrace = 30 * time.Second
 
 // SetOrigins replaces the set of valid sessions and Accounts, and closes the open requests of all others. Nil means that
@@ -37,7 +37,8 @@ func (g *Gate) checkOrigin(p *ticket.Pass) error {
 	case p.OriginID != "":
 		valid = origins.Has(p.OriginID) || time.Since(time.Unix(p.IssuedAt, 0)).Abs() < originGrace
 	case p.IssuedAt == 0 && strings.HasPrefix(p.User, names.AccountPrefix):
-		// During the upgrade from v0.5.0, the gate may start before the set is written.
+		// This credential was issued by v0.5.0. Also accept it while there is no set of origins: during the upgrade from v0.5.0, the gate
+		// may start before the set is written.
 		valid = origins == nil || origins.Has(ticket.LegacyOrigin(p.User))
 	default:
 		valid = true
@@ -61,7 +62,8 @@ func (e *environment) endRevoked() {
 	}
 }
 
-// recheckAfterGrace calls end if the request's origin is still not listed when the grace period is over.
+// recheckAfterGrace calls end if the session or Account of the request's credential is still not listed as valid when [originGrace] has
+// elapsed.
 func (v *visit) recheckAfterGrace(end func()) (stop func() bool) {
 	var left time.Duration
 	if v.credential != nil && v.credential.OriginID != "" {

@@ -43,7 +43,7 @@ func TestWhichOriginsAreAccepted(t *testing.T) {
 	}
 }
 
-// The request is held for a start, and so stays open.
+// The test's request waits for the environment to start, so it stays open until its origin is revoked.
 func TestAnOpenRequestEndsWithItsOrigin(t *testing.T) {
 	for revokedAfter, want := range map[time.Duration]time.Duration{time.Second: originGrace, 10 * time.Minute: 10 * time.Minute} {
 		synctest.Test(t, func(t *testing.T) {

@@ -11,12 +11,12 @@ import (
 )
 
 const (
-	// startRequestInterval is how often a start is requested while a request is waiting.
+	// startRequestInterval is how often the gate requests an environment's start while an HTTP request is waiting for it.
 	startRequestInterval = 10 * time.Second
 	writeTimeout         = 10 * time.Second
 )
 
-// reports tracks the pending writes of an environment to its cluster, and the times of the last ones.
+// reports tracks which annotations of an environment's route still have to be written, and when they were last written.
 type reports struct {
 	wanted, used    bool
 	askedAt, usedAt time.Time
@@ -76,7 +76,7 @@ func (g *Gate) Report(ctx context.Context) {
 	}
 }
 
-// due returns the annotations to write now. If there are any, the caller has to write them.
+// due returns the route annotations to write now, and marks them as being written. If there are any, the caller must write them.
 func (e *environment) due(now time.Time, replica string) map[string]string {
 	e.mu.Lock()
 	defer e.mu.Unlock()

@@ -52,8 +52,8 @@ func (v *visit) signIn(ctx context.Context) bool {
 	return false
 }
 
-// withoutTLS responds to a plain HTTP request, without accepting a cookie or a token. It shows a link to https, because a redirect would
-// loop behind a load balancer that terminates TLS without reporting it.
+// withoutTLS responds to a plain HTTP request, without accepting a cookie or a token. It shows a link to the https URL instead of
+// redirecting. A redirect would loop behind a load balancer that terminates TLS without reporting it.
 func (v *visit) withoutTLS() {
 	p := needsTLS
 	p.Link = errorpage.Link{Label: "Open with https", URL: "https://" + v.host + ownPath(v.r.URL.RequestURI())}
@@ -82,8 +82,8 @@ func (v *visit) identify() bool {
 	return false
 }
 
-// admit reports whether the route admits the visitor. If not, it deletes the session cookie, so that the next visit reads the user's groups
-// again.
+// admit reports whether the route admits the visitor. If not, it writes the rejection and deletes the session cookie, so that the next
+// sign-in reads the user's groups again.
 func (v *visit) admit(p *ticket.Pass, path string) bool {
 	v.visitor = &p.Visitor
 	v.credential = p
@@ -124,7 +124,7 @@ func (v *visit) toLogin(path string, again bool) {
 	}
 	browser := rand.Text()
 	if c, err := v.r.Cookie(v.cookies().Name(browserCookie)); err == nil && len(c.Value) == len(browser) {
-		browser = c.Value // Another tab may be in the middle of signing in.
+		browser = c.Value // Reuse the value: another tab may be signing in with it.
 	}
 	v.cookies().Set(v.w, browserCookie, browser, browserLife)
 	query := url.Values{httpproto.ParamReturn: {v.origin(v.host) + ownPath(path)}, httpproto.ParamBrowser: {ticket.Digest(browser)}}
@@ -147,7 +147,7 @@ func (v *visit) redeem(ctx context.Context) {
 	}
 	switch {
 	case err != nil && p.Host == v.host && v.session() != nil:
-		v.redirect(p.Path) // The back button, or a second tab that signed in at the same time.
+		v.redirect(p.Path) // Already signed in: the back button, or a second tab, reused the ticket.
 	case err != nil:
 		v.show(v.badTicket(err))
 	case v.admit(p, p.Path):
@@ -176,7 +176,8 @@ func (v *visit) setSession(session ticket.Pass) error {
 
 func (v *visit) secret() []byte { return v.route.secret(v.gate.o.CookieKey) }
 
-// spend marks a ticket as used. A link from the plugin works in any browser, so its use must be recorded for all replicas.
+// spend marks a ticket as used, and returns an error if it was used before. A link from the kubectl plugin works in any browser, so its use
+// is recorded in the cluster for all replicas.
 func (v *visit) spend(ctx context.Context, p *ticket.Pass) error {
 	if p.Browser == "" {
 		first, err := v.gate.o.Cluster.Spend(ctx, v.env.name, p.ID, p.Expires)
@@ -205,7 +206,7 @@ type spent struct {
 	expires map[string]int64
 }
 
-// add returns false for a ticket that was added before.
+// add records a ticket as used. It returns false if the ticket was already recorded.
 func (s *spent) add(p *ticket.Pass) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()

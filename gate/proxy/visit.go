@@ -22,7 +22,7 @@ type visit struct {
 	env   *environment
 	route *routeSnapshot
 	host  string
-	// path determines the access and the backends.
+	// path is the request path that is matched against the route, to determine the access and the backends.
 	path string
 	// visitor is nil on a public host or path.
 	visitor *ticket.Visitor
@@ -58,8 +58,8 @@ func (v *visit) backends() []string {
 	return v.matchedPath().Backends
 }
 
-// cannotWake reports whether the environment needs a start that this request may not trigger. Such a request must not be held either,
-// because the gate keeps requesting a start while any request is held.
+// cannotWake reports whether the environment has to be started, but this request is not allowed to trigger the start. Such a request must
+// not be held either, because the gate keeps requesting a start while any request is held.
 func (v *visit) cannotWake() bool { return wakes(v.route.State) && !v.matchedPath().Wake }
 
 // serveApp forwards the request to the app, at most once. Until the app accepts connections, a browser gets the waiting page, and other clients

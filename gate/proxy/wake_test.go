@@ -41,7 +41,7 @@ func TestTwoHundredRequestsAskForOneStartAndEachIsSentOnce(t *testing.T) {
 	}
 	w.eventually("all wait for a start", func() bool { return w.gate.held.Load() == requests && w.writes(route.AnnotationWake) > 0 })
 
-	// The pod has an IP address before its app listens.
+	// Simulate a pod that has an IP address before its app listens.
 	late := closedPort(t)
 	w.set(func(r *route.Route) { r.State, r.Hosts[0].Backends = route.Starting, []string{late} })
 	if asked, most := w.writes(route.AnnotationWake), 1+int(time.Since(began)/startRequestInterval); asked > most {
@@ -75,7 +75,7 @@ func TestARequestThatTheAppDroppedIsNotSentAgain(t *testing.T) {
 func TestHeldRequestsEndWithTheCause(t *testing.T) {
 	w := newWorld(t, nil, 50*time.Millisecond)
 	_, port, _ := net.SplitHostPort(w.backend)
-	w.set(func(r *route.Route) { r.Hosts[0].Backends = []string{"localhost:" + port} }) // The gate resolves no name.
+	w.set(func(r *route.Route) { r.Hosts[0].Backends = []string{"localhost:" + port} }) // The gate does not resolve hostnames.
 	w.get(web, "/", w.token()).want(http.StatusServiceUnavailable, "not ready yet")
 	w.set(func(r *route.Route) { r.State, r.Message = route.Stopped, "it has expired" })
 	w.get(web, "/", w.token()).want(http.StatusServiceUnavailable, "it has expired")

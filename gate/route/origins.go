@@ -5,7 +5,8 @@ import (
 	"strings"
 )
 
-// originLength is how many characters of an ID are listed. IDs are random, and a ConfigMap holds only 1 MiB.
+// originLength is how many characters of each ID are listed. IDs are shortened because a ConfigMap holds only 1 MiB. They are random, so a
+// prefix identifies them.
 const originLength = 12
 
 // Origins is the set of sessions and Accounts whose credentials are valid. provider-runtime writes it to one ConfigMap on each cluster that

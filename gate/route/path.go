@@ -7,7 +7,7 @@ type Path struct {
 	// Prefix is / or whole segments, without a final slash.
 	Prefix string `json:"prefix"`
 	Access Access `json:"access"`
-	// Wake is true if a request may trigger a start.
+	// Wake is true if a request may start the environment.
 	Wake bool `json:"wake,omitempty"`
 	// Backends have the same format as those of a [Host].
 	Backends []string `json:"backends,omitempty"`
@@ -63,7 +63,8 @@ func Canonical(path string) bool {
 		return absolute
 	}
 	for segment := range strings.SplitSeq(strings.TrimSuffix(rest, "/"), "/") {
-		// Some servers read + as a space, and drop spaces and what follows a colon from the end of a name.
+		// Reject a segment that consists only of dots and plus signs before its first colon. Some servers read + as a space, and drop
+		// trailing spaces and everything after a colon from a name.
 		name, _, _ := strings.Cut(segment, ":")
 		if strings.Trim(name, ".+") == "" || strings.Trim(segment, plain) != "" {
 			return false

@@ -100,7 +100,7 @@ func FuzzNoSpellingLeavesAPublicPath(f *testing.F) {
 		if p, _ := shop().Match("web", r.URL.EscapedPath()); p.Access != AccessPublic {
 			return
 		}
-		read, _, _ := strings.Cut(r.URL.RequestURI(), "?") // What the proxy sends.
+		read, _, _ := strings.Cut(r.URL.RequestURI(), "?") // The path that the proxy sends.
 		for _, i := range order {
 			read = readings[int(i)%len(readings)](read)
 		}

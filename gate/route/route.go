@@ -18,10 +18,10 @@ const (
 	AnnotationUsed = "gate.steading.dev/used"
 	// AnnotationHeld is set to [Route.Restore] once the gate blocks all requests, and has canceled the open ones.
 	AnnotationHeld = "gate.steading.dev/held"
-	// AnnotationHeldBy is a prefix that is followed by a random name that each replica generates at startup. It has the meaning of
-	// [AnnotationHeld] for that replica.
+	// AnnotationHeldBy is the prefix of a per-replica annotation with the same meaning as [AnnotationHeld]. The prefix is followed by a
+	// random name that each replica generates at startup.
 	AnnotationHeldBy = "gate.steading.dev/held-by-"
-	// AnnotationSpent is the gate's own record of the links that were used.
+	// AnnotationSpent records the sign-in links that were already used. Only the gate reads it.
 	AnnotationSpent = "gate.steading.dev/spent"
 )
 
@@ -63,10 +63,11 @@ type Route struct {
 type Host struct {
 	// Name is in lower case, and has no port.
 	Name string `json:"name"`
-	// Backends are IP:PORT. The gate resolves no names. Requests wait while there is none, or none accepts a connection.
+	// Backends are addresses in the form IP:PORT; the gate does not resolve hostnames. Requests wait while the list is empty, or no backend
+	// accepts a connection.
 	Backends []string `json:"backends,omitempty"`
-	// Paths override the backends and the route's access. A gate version that does not support paths applies the narrowest access to all of
-	// them.
+	// Paths override the host's backends and the route's access for path prefixes. A gate version that does not support paths applies the
+	// narrowest access to the whole host.
 	Paths []Path `json:"paths,omitempty"`
 }
 
@@ -122,8 +123,8 @@ func (s Subjects) Include(user string, groups []string) bool {
 	return slices.Contains(s.Users, user) || slices.ContainsFunc(groups, func(g string) bool { return slices.Contains(s.Groups, g) })
 }
 
-// Among returns the given groups that are subjects. Tickets contain no other groups, so that they stay small and disclose nothing more to a
-// tenant.
+// Among returns those of the given groups that are listed in s. Tickets contain no other groups, so that they stay small and do not
+// disclose a user's other groups to a tenant.
 func (s Subjects) Among(groups []string) []string {
 	return slices.DeleteFunc(slices.Clone(s.Groups), func(g string) bool { return !slices.Contains(groups, g) })
 }

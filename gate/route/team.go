@@ -6,8 +6,8 @@ import "slices"
 type Team struct {
 	// All are the members and viewers.
 	All Subjects `json:"all,omitzero"`
-	// Invited are the environment's person, and the users and groups with whom it is shared. They are admitted only while they are also in
-	// All.
+	// Invited are the user in the Environment's spec.person, and the users and groups in its spec.sharedWith. They are admitted only while
+	// they are also in All.
 	Invited Subjects `json:"invited,omitzero"`
 }
 

@@ -27,10 +27,11 @@ type Grant struct {
 // RenewAt returns when to replace a grant that has just arrived.
 func (g Grant) RenewAt() time.Time {
 	life := time.Duration(g.Seconds) * time.Second
-	return time.Now().Add(life - min(life/2, time.Minute)).Round(0) // The wall clock also counts a laptop's sleep.
+	return time.Now().Add(life - min(life/2, time.Minute)).Round(0) // Use the wall clock, which keeps running while a laptop sleeps.
 }
 
-// A Source returns a valid grant. Its token differs from the rejected token in refused, unless no other is available.
+// A Source returns a valid grant. refused is a token that the API server has rejected, or "". The returned token differs from refused,
+// unless no other token is available.
 type Source func(ctx context.Context, refused string) (Grant, error)
 
 // Wrap returns a transport that authenticates each request as the user.
@@ -74,7 +75,8 @@ func (t transport) send(r *http.Request, refused string) (_ *http.Response, toke
 	if g.Session != "" {
 		r.Header.Set(HeaderSession, g.Session)
 	}
-	// Leave any other name, such as one from --as, for the API server to reject.
+	// Set the impersonation headers only if the request impersonates nobody else. Leave another name, such as one from --as, for the API
+	// server to reject.
 	if as := r.Header.Get("Impersonate-User"); g.Impersonates && (as == "" || as == g.User) {
 		r.Header.Set("Impersonate-User", g.User)
 		r.Header.Del("Impersonate-Group")
@@ -86,5 +88,5 @@ func (t transport) send(r *http.Request, refused string) (_ *http.Response, toke
 	return response, g.Token, err
 }
 
-// WrappedRoundTripper lets client-go find the transport below.
+// WrappedRoundTripper returns the underlying transport, so that client-go can find it.
 func (t transport) WrappedRoundTripper() http.RoundTripper { return t.next }

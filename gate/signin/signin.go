@@ -28,7 +28,7 @@ const (
 
 // Parameters of queries.
 const (
-	// ParamCode is an invitation's code. At the plugin's port it is the code from the browser.
+	// ParamCode is an invitation's code. In a request to the kubectl plugin's local port, it is the sign-in code from the browser.
 	ParamCode = "code"
 	// ParamLink transfers an invited user's sign-in from a terminal to a browser.
 	ParamLink = "link"
@@ -59,7 +59,7 @@ type Request struct {
 
 // An Answer is the response to a [Request]. Problem is set unless the status is 200. With status 403, the problem is a [RefusedError].
 type Answer struct {
-	// Session replaces the request's session even if Problem is set, because a provider may accept each refresh token only once.
+	// Session replaces the request's session even if Problem is set, because an OIDC provider may accept each refresh token only once.
 	Session string `json:"session,omitempty"`
 	Grant   Grant  `json:"grant,omitzero"`
 	// Tenants are the Tenants that list the user.

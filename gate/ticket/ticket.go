@@ -56,7 +56,7 @@ type Visitor struct {
 type Origin struct {
 	// OriginID is the ID of a session or of an Account. It is empty for a user without an Account.
 	OriginID string `json:"sid,omitempty"`
-	// IssuedAt is when the issuer checked that ID. It is zero in a credential that v0.5.0 issued.
+	// IssuedAt is when the issuer checked OriginID. It is zero in a credential that v0.5.0 issued.
 	IssuedAt int64 `json:"iat,omitempty"`
 }
 
@@ -70,7 +70,8 @@ type Pass struct {
 	Kind Kind `json:"kind"`
 	// Environment is the UID of the composite.
 	Environment string `json:"aud"`
-	// Host is empty in a token.
+	// Host is the hostname for which the credential is valid. It is empty for the kind Token, which is valid for all hosts of the
+	// environment.
 	Host    string `json:"host,omitempty"`
 	Expires int64  `json:"exp"`
 
@@ -108,7 +109,8 @@ func (p *Pass) sign(algorithm jose.SignatureAlgorithm, key any) (string, error) 
 	return signed.CompactSerialize()
 }
 
-// Verify reverses [Pass.Sign]. The caller has to [Pass.Check] the result.
+// Verify checks the signature of a credential that [Pass.Sign] produced, and decodes it. The caller must then call [Pass.Check] on the
+// result.
 func Verify(text string, key ed25519.PublicKey) (*Pass, error) {
 	if len(key) != ed25519.PublicKeySize {
 		return nil, ErrInvalid
@@ -116,7 +118,8 @@ func Verify(text string, key ed25519.PublicKey) (*Pass, error) {
 	return verify(text, jose.EdDSA, key)
 }
 
-// Unseal reverses [Pass.Seal]. The caller has to [Pass.Check] the result.
+// Unseal checks the signature of a credential that [Pass.Seal] produced, and decodes it. The caller must then call [Pass.Check] on the
+// result.
 func Unseal(text string, secret []byte) (*Pass, error) { return verify(text, jose.HS256, secret) }
 
 func verify(text string, algorithm jose.SignatureAlgorithm, key any) (*Pass, error) {

@@ -8,8 +8,8 @@ import (
 
 const annotationRequiresEpoch = "steading.dev/requires-epoch"
 
-// RequireEpoch marks an Account that is about to be created. A status cannot be written together with a new object, so without the
-// mark, the Account could not be distinguished from an Account of v0.5.0 until it has an epoch.
+// RequireEpoch annotates an Account that is about to be created as requiring an epoch. The epoch is in the status, which cannot be written
+// together with a new object. Without the annotation, the new Account would look like an Account of v0.5.0 until its epoch is written.
 func RequireEpoch(account metav1.Object) {
 	annotations := account.GetAnnotations()
 	if annotations == nil {
@@ -19,8 +19,8 @@ func RequireEpoch(account metav1.Object) {
 	account.SetAnnotations(annotations)
 }
 
-// AwaitsEpoch reports whether an Account has the mark of [RequireEpoch] and no epoch yet. Such an Account is not in use, because
-// its [AccountID] is going to change.
+// AwaitsEpoch reports whether an Account has the annotation that [RequireEpoch] sets, and no epoch yet. Such an Account is not in use,
+// because its [AccountID] is going to change.
 func AwaitsEpoch(a *v1alpha1.Account) bool {
 	return a.Annotations[annotationRequiresEpoch] == "true" && a.Status.Epoch == ""
 }

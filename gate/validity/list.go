@@ -12,9 +12,10 @@ import (
 )
 
 const (
-	// MaxSessions is how many valid sessions an Account can have. One more revokes the oldest.
+	// MaxSessions is how many valid sessions an Account can have. Adding another session revokes the oldest.
 	MaxSessions = 256
-	// maxLinks is a separate limit, so that creating links never revokes a session.
+	// maxLinks is how many unused sign-in links an Account can have. It is separate from MaxSessions, so that creating links never revokes
+	// a session.
 	maxLinks = 16
 	// maxEntries and maxEnded are the limits of status.sessions and status.ended in the schema.
 	maxEntries, maxEnded = 512, 256
@@ -65,7 +66,7 @@ func Add(status *v1alpha1.AccountStatus, added v1alpha1.AccountSession, now time
 	if len(open) >= limit {
 		Revoke(status, open[0], now)
 	}
-	// The list fills up only while provider-runtime does not remove ended entries.
+	// If the list is full, drop a revoked or expired entry. The list fills up only while provider-runtime is not removing such entries.
 	ended := slices.IndexFunc(status.Sessions, func(s v1alpha1.AccountSession) bool { return !isOpen(&s, now) })
 	if len(status.Sessions) >= maxEntries && ended >= 0 {
 		Remove(status, status.Sessions[ended].ID)
@@ -79,17 +80,18 @@ func Revoke(status *v1alpha1.AccountStatus, id string, now time.Time) {
 	s := Find(status, id)
 	switch {
 	case s == nil || s.RevokedAt != nil:
-	case s.Type == v1alpha1.SessionLink: // A link has no connections to close.
+	case s.Type == v1alpha1.SessionLink: // Remove a link immediately: it has no connections to close.
 		Remove(status, id)
 	default:
 		s.RevokedAt = new(metav1.NewTime(now))
 		if s.Migrated {
-			RejectUnlisted(status, id) // At once, because v0.5.0 reads only status.ended during an upgrade or after a rollback.
+			RejectUnlisted(status, id) // Do this now: in an upgrade or rollback, v0.5.0 reads only status.ended.
 		}
 	}
 }
 
-// Remove removes an entry from the list. A session of v0.5.0 cannot be listed again afterwards.
+// Remove removes an entry from status.sessions. If v0.5.0 issued the session, Remove also ensures that it cannot be added to the list
+// again.
 func Remove(status *v1alpha1.AccountStatus, id string) {
 	if s := Find(status, id); s != nil && s.Migrated {
 		RejectUnlisted(status, id)
@@ -97,8 +99,8 @@ func Remove(status *v1alpha1.AccountStatus, id string) {
 	status.Sessions = slices.DeleteFunc(status.Sessions, func(s v1alpha1.AccountSession) bool { return s.ID == id })
 }
 
-// RejectUnlisted makes [AcceptsUnlisted] false for an ID. If status.ended is full, it does so for all IDs, because dropping an
-// entry would make that session valid again.
+// RejectUnlisted makes [AcceptsUnlisted] false for an ID, by adding the ID to status.ended. If status.ended is full, it starts a new epoch
+// instead, which rejects all unlisted IDs. Dropping an entry to make room would make that entry's session valid again.
 func RejectUnlisted(status *v1alpha1.AccountStatus, id string) {
 	switch {
 	case status.Epoch != "", slices.Contains(status.Ended, id):
@@ -115,8 +117,8 @@ func RevokeAll(status *v1alpha1.AccountStatus) {
 	NewEpoch(status)
 }
 
-// NewEpoch revokes the credentials that name no session, including all that v0.5.0 issued and that are not listed.
-// It keeps status.ended, because after a rollback v0.5.0 rejects only the sessions in that list.
+// NewEpoch sets a new epoch. This revokes the credentials that name no session, including all unlisted credentials that v0.5.0 issued.
+// NewEpoch keeps status.ended, because after a rollback, v0.5.0 rejects only the sessions in that list.
 func NewEpoch(status *v1alpha1.AccountStatus) {
 	status.Epoch = rand.Text()
 }

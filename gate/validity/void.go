@@ -6,7 +6,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// voidDigest has characters that base64 does not use, so it is the digest of no code.
+// voidDigest contains characters that base64 does not use, so it cannot match the digest of any invitation code.
 const voidDigest = "void.................."
 
 // Void returns an invitation that nobody can use. An Account with this invitation only reserves its name.

@@ -9,9 +9,9 @@ const Annotation = "local.steading.dev/builder-image"
 
 // Pending is the state of an image that does not exist yet.
 type Pending struct {
-	// Progress is the latest step of its preparation. It is empty before the first builder is created.
+	// Progress is the latest step of building the image. It is empty before the first builder is created.
 	Progress string `json:"progress,omitempty"`
-	// Error is why the preparation has failed.
+	// Error explains why building the image has failed.
 	Error string `json:"error,omitempty"`
 }
 

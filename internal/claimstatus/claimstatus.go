@@ -23,11 +23,12 @@ const (
 
 // A Reason is the classification of a reason in docs/reasons.yaml.
 type Reason struct {
-	// Function and Plugin are its class in those components. They differ only if the file names an exception.
+	// Function and Plugin are the reason's class in the composition function and in the kubectl plugin. They differ only if
+	// docs/reasons.yaml names an exception.
 	Function, Plugin Class
-	// Routine is true if every new environment can pass through it.
+	// Routine is true if the reason can occur during the normal start of any new environment.
 	Routine bool
-	// Secondary is true if it only points to another condition.
+	// Secondary is true if the reason only points to another condition.
 	Secondary bool
 }
 

@@ -10,12 +10,12 @@ import (
 
 // An Entry describes one kind of store. Every field is optional.
 type Entry struct {
-	// Images are the last path elements of the store's image names, so that mirrors also match. Variants are images that share only the
-	// entrypoint's behavior.
+	// Images are the last path elements of the store's image names, so that images from mirrors also match. Variants are other images that
+	// share only the behavior of the entrypoint.
 	Images, Variants []string
 	// Server is the command that starts the store. Every version of OfficialImage passes that command to docker-entrypoint.sh.
 	Server, OfficialImage string
-	// Seeded is true if the entrypoint initializes the data before it starts the server. A change restarts pods.
+	// Seeded is true if the entrypoint initializes the data before it starts the server. Changing this value restarts existing pods.
 	Seeded bool
 	// Port is the server's default port, and Share the default size of its compose service.
 	Port  uint16
@@ -24,16 +24,17 @@ type Entry struct {
 	// Recipe names the store's backup recipe. Options are the options that the recipe accepts, and Required those that it requires.
 	Recipe            string
 	Options, Required []string
-	// The plugin chooses the recipe for major version Since or later, if the folder Data is on a volume and one of the variables in Logins
-	// is set.
+	// Since, Data and Logins are the conditions under which the kubectl plugin chooses the recipe. The image's major version must be Since
+	// or later, the folder Data must be on a volume, and one of the variables in Logins must be set.
 	Since  int
 	Data   string
 	Logins []string
-	// Folder and Suffix of its artifact in a bundle. The defaults are the recipe's name, and the suffix of an archive.
+	// Folder and Suffix are the folder and the file suffix of the store's dump in a backup bundle. Folder defaults to the recipe's name,
+	// and Suffix to the suffix of an archive.
 	Folder, Suffix string
 	// Partial is true if the dump omits some data. The store's volumes are then copied too, at rest.
 	Partial bool
-	// StaysUp is true if the server must run through a restore, because it would come back sealed.
+	// StaysUp is true if the store's server must keep running during a restore, because it would be sealed after a restart.
 	StaysUp bool
 	// Inspected is true if the recipe checks a dump before a restore changes anything.
 	Inspected bool
@@ -77,10 +78,11 @@ var catalogue = []Entry{
 	{Recipe: "openfga", Port: 8080, Options: []string{"port", "ca"}, Folder: "rights"},
 	{Recipe: "s3", Port: 9000, Options: []string{"port", "ca", "region", "accessKeyFrom", "secretKeyFrom", "endpoint", "bucket", "prefix", "size"}},
 	{Recipe: "volume", Options: []string{"exclude"}, Folder: "volumes"},
-	{Recipe: "command", Folder: "commands", Suffix: ".gz.age"}, // A store with its own commands. It cannot name this as its recipe.
+	{Recipe: "command", Folder: "commands", Suffix: ".gz.age"}, // For stores with their own commands; not valid as a recipe name.
 }
 
-// ByImage returns the entry for the last part of an image's name. Like the other lookups, it returns zero if there is none.
+// ByImage returns the entry for the last path element of an image's name. Like the other lookups, it returns the zero Entry if there is
+// none.
 func ByImage(name string) Entry {
 	return find(func(e Entry) bool { return slices.Contains(e.Images, name) })
 }

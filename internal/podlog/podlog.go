@@ -21,7 +21,7 @@ func ServiceSelector(e *steading.Environment, name string) string {
 	if name != "" && name != names.RuntimeContainer {
 		return names.LabelService + "=" + name + ",!" + names.LabelComponent
 	}
-	// The runtime and the services share one release.
+	// Select the runtime's pods by excluding the services, because the runtime and the services share one Helm release.
 	tenant, _ := names.TenantOf(e.Namespace)
 	selector := []string{"app.kubernetes.io/instance=" + names.Release(tenant), names.LabelService + "!=" + names.SyncService}
 	for _, s := range e.Spec.Services {
@@ -82,7 +82,7 @@ func BlockingContainer(p *corev1.Pod, container string) string {
 	return container
 }
 
-// RestartedAfter reports whether a container runs again after a run that ended with the termination message.
+// RestartedAfter reports whether a container is running again after a previous run that ended with the given termination message.
 func RestartedAfter(p *corev1.Pod, container, message string) bool {
 	c := Status(p, container)
 	return c.State.Running != nil && c.LastTerminationState.Terminated != nil && c.LastTerminationState.Terminated.Message == message

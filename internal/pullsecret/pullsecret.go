@@ -12,7 +12,7 @@ import (
 	"strings"
 )
 
-// DockerHub is the host that all of Docker Hub's names stand for.
+// DockerHub is the canonical host for all of Docker Hub's registry names.
 const DockerHub = "index.docker.io"
 
 // errNotJSON replaces the decoder's error, which could quote part of the secret.
@@ -21,7 +21,8 @@ var errNotJSON = errors.New(`cannot read the registry credential: .dockerconfigj
 // A Login is a username and a password for a registry.
 type Login struct{ Username, Password string }
 
-// Logins by host, or host and path: r.example.com, r.example.com/team, *.example.com. A host without an entry is read anonymously.
+// Logins maps a host, or a host and a path, to its login: r.example.com, r.example.com/team, *.example.com. A host without an entry is read
+// anonymously.
 type Logins map[string]Login
 
 // Parse reads the key .dockerconfigjson of a Secret. Entries without a user or a password are left out.
@@ -37,7 +38,7 @@ func Parse(dockerconfigjson []byte) (Logins, error) {
 		return nil, errNotJSON
 	}
 	logins := Logins{}
-	for _, server := range slices.Sorted(maps.Keys(config.Auths)) { // Two spellings may normalize to the same key.
+	for _, server := range slices.Sorted(maps.Keys(config.Auths)) { // Sort for a stable result: two spellings may map to the same key.
 		entry := config.Auths[server]
 		user, password := entry.Username, entry.Password
 		if user == "" || password == "" {
@@ -61,8 +62,8 @@ func (l Logins) Over(base Logins) Logins {
 	return merged
 }
 
-// For returns the logins to try for a repository, longest path first. If no path matches, it returns all logins to the host, where
-// the kubelet would try none.
+// For returns the logins to try for a repository, longest path first. If no entry's path matches, it returns all logins for the host. This
+// differs from the kubelet, which would try none.
 func (l Logins) For(host, repository string) []Login {
 	var matching, others []Login
 	for _, key := range slices.Backward(slices.Sorted(maps.Keys(l))) {
@@ -80,7 +81,7 @@ func (l Logins) For(host, repository string) []Login {
 	return others
 }
 
-// labelsAsPath keeps an asterisk from matching more than one label, or a port.
+// labelsAsPath converts a host to a path for path.Match, so that an asterisk matches only one DNS label, and never the port.
 var labelsAsPath = strings.NewReplacer(".", "/", ":", "//")
 
 func hostMatches(pattern, host string) bool {
@@ -112,7 +113,8 @@ func decodeAuth(auth string) (user, password string) {
 	return user, strings.TrimRight(password, "\x00")
 }
 
-// HostOf strips scheme and path and folds case. All of Docker Hub's registry names are one host.
+// HostOf returns the host of a registry address in lower case, without scheme and path. It returns [DockerHub] for all of Docker Hub's
+// registry names.
 func HostOf(server string) string {
 	if _, rest, ok := strings.Cut(server, "://"); ok {
 		server = rest

@@ -14,8 +14,8 @@ import (
 // slowStop is how long to wait for a service to stop before printing a hint about other possible causes.
 const slowStop = time.Minute
 
-// Switch applies the service switches and the power change, subject to the flags, and waits for both. It reports whether there was anything
-// to change.
+// Switch starts or stops individual services and applies the environment's power change, subject to --dry-run and --wait. It reports
+// whether there was anything to change.
 func (w *Writer) Switch(ctx context.Context, e *steading.Environment, to power.Change, switches power.Switches) (changed bool, _ error) {
 	patch, err := w.Caller.SetPower(ctx, e, client.PowerOptions{To: to, Services: switches, DryRun: w.DryRun})
 	if until := patch.Metadata.Annotations.AwakeUntil; until != "" {
@@ -26,14 +26,15 @@ func (w *Writer) Switch(ctx context.Context, e *steading.Environment, to power.C
 	}
 	reached := func(c *trace.Chain) bool { return c.Reached(to) && holds(c, switches.Reached) }
 	failed := trace.StartFailed(to, e, patch)
-	if len(switches) > 0 && patch == (power.Patch{}) { // Another service's failure is no failure of this command.
+	if len(switches) > 0 && patch == (power.Patch{}) { // Only services change, so ignore the failures of other services.
 		reached = func(c *trace.Chain) bool { return holds(c, switches.Reached) }
 		failed = func(c *trace.Chain) bool { return holds(c, switches.Failed) }
 	}
 	return len(switches) > 0 || patch != power.Patch{}, w.Await(ctx, e, reached, failed)
 }
 
-// Stop stops services, as far as the flags allow, and waits until their pods are gone. It reports whether any was running.
+// Stop stops the named services and waits until their pods are gone, subject to --dry-run and --wait. It reports whether any of them was
+// running.
 func (w *Writer) Stop(ctx context.Context, e *steading.Environment, services []string) (changed bool, _ error) {
 	switches := power.Stopping(e, services)
 	if err := w.Caller.SwitchServices(ctx, e, switches, w.DryRun); err != nil {

@@ -30,19 +30,19 @@ type Writer struct {
 	Wait   bool
 	// Timeout limits the wait. Zero means no limit.
 	Timeout time.Duration
-	// WaitTimeout replaces Timeout for the wait that follows the change, unless it is zero.
+	// WaitTimeout, if not zero, replaces Timeout while waiting for a written change to take effect.
 	WaitTimeout time.Duration
 }
 
 // ChangeTimeout returns how long to wait for a change that has been written. Zero is no limit.
 func (w *Writer) ChangeTimeout() time.Duration { return cmp.Or(w.WaitTimeout, w.Timeout) }
 
-// IsDryRun reports whether nothing may change.
+// IsDryRun reports whether --dry-run is client or server.
 func (w *Writer) IsDryRun() bool {
 	return w.DryRun == client.DryRunClient || w.DryRun == client.DryRunServer
 }
 
-// Waits reports whether there is a change to wait for, and the caller wants to.
+// Waits reports whether the command waits for the result, which is the case if --wait is set and this is not a dry run.
 func (w *Writer) Waits() bool { return w.Wait && !w.IsDryRun() }
 
 // Ref returns the reference for writing an environment. It requests a dry run if the server should only validate.

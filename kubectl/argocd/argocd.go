@@ -7,7 +7,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// Argo CD marks what it applies with this annotation, or as this field manager.
+// Argo CD marks the objects that it applies with the annotation TrackingID, or with the field manager Manager.
 const (
 	TrackingID = "argocd.argoproj.io/tracking-id"
 	Manager    = "argocd-controller"

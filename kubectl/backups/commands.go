@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/internal/display"
 )
 
-// Commands returns the commands.
+// Commands returns the commands backup, backups, restore, download and purge.
 func Commands(c *client.Client) []*cobra.Command {
 	return []*cobra.Command{backupCommand(c), listCommand(c), restoreCommand(c), downloadCommand(c), purgeCommand(c)}
 }
@@ -25,7 +25,7 @@ func FromFlag(cmd *cobra.Command, c *client.Client, export *string, otherwise st
 	cmd.Flags().StringVar(export, "from", "", "The backup to use, as kubectl steading backups names it (default: "+otherwise+")")
 	utilruntime.Must(cmd.RegisterFlagCompletionFunc("from", func(cmd *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
 		var offers []string
-		all, _ := listFor(cmd.Context(), c, args) // A shell cannot show errors.
+		all, _ := listFor(cmd.Context(), c, args) // Shell completion cannot show errors.
 		for _, b := range all {
 			if b.Complete() {
 				offers = append(offers, b.Export+"\t"+display.Date(b.AsOf))
@@ -35,7 +35,7 @@ func FromFlag(cmd *cobra.Command, c *client.Client, export *string, otherwise st
 	}))
 }
 
-// A selection has the flags that select a part of a backup.
+// A selection holds the flags that select a part of a backup.
 type selection struct{ backupv1.Selection }
 
 func (s *selection) flags(cmd *cobra.Command, component, path string) {

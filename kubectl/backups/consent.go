@@ -14,7 +14,7 @@ type Consent struct {
 	SkipSafetyCopy   bool
 }
 
-// Flags adds the flags.
+// Flags adds a flag to cmd for each option of c.
 func (c *Consent) Flags(cmd *cobra.Command) {
 	cmd.Flags().BoolVar(&c.SkipVersionCheck, "skip-version-check", false, "Restore data also under an older chart or image than the one that wrote it")
 	cmd.Flags().BoolVar(&c.ExternalBuckets, "restore-external-buckets", false, "Also replace the objects of buckets outside the environment, within their prefixes")

@@ -149,7 +149,7 @@ func get(ctx context.Context, bucket *http.Client, address string, offset int64,
 	request.Header.Set("Range", fmt.Sprintf("bytes=%d-", offset))
 	response, err := bucket.Do(request)
 	if failed, ok := errors.AsType[*url.Error](err); ok {
-		return fmt.Errorf("%s: %w", request.URL.Host, failed.Err) // The whole URL is a credential.
+		return fmt.Errorf("%s: %w", request.URL.Host, failed.Err) // Print only the host, because the presigned URL is a credential.
 	}
 	if err != nil {
 		return err

@@ -195,7 +195,7 @@ func (k *Key) Upload(ctx context.Context, streams terminal.Streams, c *client.Cl
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{GenerateName: "backup-key-"}, Data: map[string][]byte{names.IdentityKey: identity}}
 	ref := client.Ref{Resource: corev1.SchemeGroupVersion.WithResource("secrets"), Namespace: namespace}
 	err = c.AsMember(ctx, namespace, func(who *steading.Requester) error {
-		if who != nil { // The API server would truncate a long generateName.
+		if who != nil { // Generate the name here: the API server would truncate a long generateName.
 			secret.Name = names.PersonalPrefix(who.User) + secret.GenerateName + rand.String(5)
 		}
 		return c.Create(ctx, ref, secret)

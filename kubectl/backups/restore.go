@@ -71,7 +71,7 @@ func (o *restore) args(cmd *cobra.Command, args []string) error {
 	if o.all && len(args) != 1 {
 		return usageError(cmd, "with --all, name one tenant")
 	}
-	if len(args) == 0 { // Defaults to the project's environment.
+	if len(args) == 0 { // Without an argument, the project's environment is restored.
 		return nil
 	}
 	return oneName(cmd, args)

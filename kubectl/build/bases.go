@@ -24,7 +24,7 @@ const imageContextPrefix = "docker-image://"
 type Base struct {
 	Recipe
 
-	// Context is the name of the additional context that stands for the image.
+	// Context is the name of the additional build context that refers to the image.
 	Context string
 	// Reference is the image's name in the Dockerfile.
 	Reference string
@@ -47,7 +47,8 @@ func (r *Recipe) addBases(p *compose.Project, chain []string, complete func(*Rec
 			return fmt.Errorf("these services are built on each other's images: %s. Change a FROM, an image or an additional context of one of them",
 				strings.Join(next, ", "))
 		}
-		// The compose translation checks only enabled services, and a base may be disabled by a profile.
+		// Check the base's build arguments here: the compose translation checks only enabled services, and the base's service may be
+		// disabled by a profile.
 		if variables := names.AddressesIn(strings.Join(base.Settings, " ")); len(variables) > 0 {
 			return fmt.Errorf("%s is the base of %s, and its build arguments cannot use %s: move that argument to the build of %[2]s", base.Name, r.Name, variables[0])
 		}
@@ -63,11 +64,12 @@ func (r *Recipe) addBases(p *compose.Project, chain []string, complete func(*Rec
 }
 
 func (r *Recipe) findBases(p *compose.Project, service string) (bases []Base) {
-	// A base has none of its service's bind mounts, and so no file of its context is hidden.
+	// A base image is used without its service's bind mounts, so the recipe gets no Views and every file of its context affects the tag.
 	recipeOf := func(s types.ServiceConfig) Recipe {
 		return RecipeOf(compose.Build{Service: s.Name, Config: s.Build}, p)
 	}
-	// As with docker, a build that sets pull or refers to its own image gets the image from the registry.
+	// builderOf returns the service that builds an image. As with docker, it finds none if this build sets pull or refers to its own image,
+	// so the image comes from the registry.
 	builderOf := func(image string) (types.ServiceConfig, bool) {
 		all := p.BuildersOf(image)
 		if len(all) == 0 || slices.Contains(r.Aids, "--pull") || slices.ContainsFunc(all, func(s types.ServiceConfig) bool { return s.Name == service }) {
@@ -76,7 +78,7 @@ func (r *Recipe) findBases(p *compose.Project, service string) (bases []Base) {
 		return all[0], true
 	}
 	for _, name := range slices.Sorted(maps.Keys(r.Contexts)) {
-		if other, ok := strings.CutPrefix(r.Contexts[name], types.ServicePrefix); ok { // The compose library has checked that the service has a build.
+		if other, ok := strings.CutPrefix(r.Contexts[name], types.ServicePrefix); ok { // compose-go has checked that the other service has a build key.
 			bases = append(bases, Base{Recipe: recipeOf(p.AllServices()[other]), Context: name})
 		} else if image, ok := strings.CutPrefix(r.Contexts[name], imageContextPrefix); ok {
 			if other, found := builderOf(image); found {
@@ -94,7 +96,8 @@ func (r *Recipe) findBases(p *compose.Project, service string) (bases []Base) {
 	return bases
 }
 
-// dockerfileText returns "" for a remote context, and for a file that cannot be read, which [Recipe.Tag] reports.
+// dockerfileText returns the content of the Dockerfile. It returns "" if the context is remote or the file cannot be read. [Recipe.Tag]
+// reports the read error.
 func (r Recipe) dockerfileText() string {
 	if r.Inline != "" || !filepath.IsAbs(r.dockerfile()) {
 		return r.Inline
@@ -114,7 +117,7 @@ func (r Recipe) arguments() map[string]string {
 	return all
 }
 
-// onBases builds the recipe's bases, and returns a recipe that names their images in the registry.
+// onBases builds the recipe's base images, and returns a copy of the recipe that refers to those images in the registry.
 func (b *Builder) onBases(ctx context.Context, r Recipe, log io.Writer) (Recipe, error) {
 	images := make([]string, len(r.Bases))
 	// The group does not cancel on failure, because another build may be waiting for the same base.
@@ -134,8 +137,9 @@ func (b *Builder) onBases(ctx context.Context, r Recipe, log io.Writer) (Recipe,
 	return r.withImages(images), nil
 }
 
-// withImages returns a recipe that uses the given image for each base. It replaces references in the Dockerfile's text, because docker's
-// classic builder does not support named contexts, and BuildKit would also apply such a context to a stage of the same name.
+// withImages returns a recipe that uses the given image for each base. It rewrites the references in the Dockerfile's text instead of
+// adding named contexts. Docker's classic builder does not support named contexts, and BuildKit would also apply a named context to a stage
+// of the same name.
 func (r Recipe) withImages(images []string) Recipe {
 	r.Contexts = maps.Clone(r.Contexts)
 	byReference := map[string]string{}

@@ -47,7 +47,8 @@ services:
 `, "base/Dockerfile", "FROM acme/base\n", "middle/Dockerfile", "ARG BASE\nFROM ${BASE} AS base\nCOPY --from=acme/base /a /a\n", "app/Dockerfile", "FROM shared\n")
 }
 
-// fakeDocker logs each build with its Dockerfile. The digest of an image is the length of the last part of its repository.
+// fakeDocker is a script that replaces docker, and logs each build with its Dockerfile. As an image's digest, it reports the length of the
+// last part of the repository name.
 const fakeDocker = `#!/bin/sh
 case $1 in
 build) for a; do case $a in --file=*) text=$(tr '\n' ';' <"${a#*=}");; esac; done; echo "$* $text" >>"$BUILDS";;

@@ -39,13 +39,14 @@ func (j remoteJob) job() (builder.Job, sshAgents, error) {
 	return t.Job, t.agents, nil
 }
 
-// layerJob returns a job that adds the recipe's Copies as layers on top of the first job's image.
+// layerJob returns a job that adds the recipe's Copies as layers on top of base, the result of the main build.
 func (j remoteJob) layerJob(base builder.Result) builder.Job {
 	t := &translation{remoteJob: j}
 	t.Dockerfile = copyingDockerfile(builder.Base, base.User, "--from="+copiesFolder+" ", j.Copies)
 	t.option("platform", strings.Join(j.platforms, ","))
 	t.option("context:"+builder.Base, "oci-layout://"+builder.Base+"@"+base.Digest)
-	// BuildKit caches one copy of the main context, which these files should not replace.
+	// Pass the copies as a named context. BuildKit caches only one version of the main context, and these files should not replace that
+	// version.
 	t.local(copiesFolder, copiesFolder)
 	t.option("context:"+copiesFolder, "local:"+copiesFolder)
 	t.local("context", contextFolder)
@@ -56,7 +57,7 @@ type translation struct {
 	builder.Job
 
 	remoteJob remoteJob
-	// lists are the options that take several values at once.
+	// lists collects the values of the buildctl options that take a comma-separated list.
 	lists  map[string][]string
 	agents sshAgents
 }
@@ -105,7 +106,7 @@ func (t *translation) flag(name, value string) error {
 	case "--build-arg", "--label":
 		t.Args = append(t.Args, "--opt="+name[2:]+":"+value)
 	case "--no-cache":
-		t.lists["no-cache"] = []string{} // An empty list stands for all stages.
+		t.lists["no-cache"] = []string{} // An empty list disables the cache for all stages.
 	case "--no-cache-filter":
 		t.lists["no-cache"] = append(t.lists["no-cache"], value)
 	case "--pull":

@@ -25,7 +25,7 @@ type Builder struct {
 	Platforms []string
 	// Afresh rebuilds images that are already in the registry, and pulls the newest base images.
 	Afresh bool
-	// Watched is true if the caller keeps watching the files after the build.
+	// Watched is true if the caller continues to watch the project's files for changes after the build.
 	Watched bool
 	// Cluster, if set, runs the builds instead of the local docker.
 	Cluster *Cluster
@@ -34,7 +34,8 @@ type Builder struct {
 
 	mu   sync.Mutex
 	sums checksumCache
-	// started maps repository:tag to a function that returns the build's result. Several services may need the same base.
+	// started maps repository:tag to a function that returns the build's result, so that a base image that several services need is built
+	// only once.
 	started sync.Map
 	// slots limits the number of concurrent builds. A build acquires a slot only after its bases are built.
 	slots chan struct{}
@@ -114,7 +115,8 @@ func (b *Builder) ensure(ctx context.Context, r Recipe, tag string, log io.Write
 	}
 	_, _ = fmt.Fprintln(log, "building", tagged, "for", strings.Join(b.Platforms, " and "))
 	r.logExcludedKeys(ctx, log)
-	// A file that is saved before the build has read it may or may not be in the image, and the next build must not rely on the tag.
+	// Compute the tag again to detect files that changed during the build. A file that is saved before the build has read it may or may not
+	// be in the image, so the user is warned that the tag is unreliable.
 	changed := sync.OnceValue(func() bool {
 		after, err := r.Tag(ctx, b.Platforms)
 		return err == nil && after != tag

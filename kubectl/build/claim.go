@@ -29,16 +29,16 @@ type Cluster struct {
 	Namespace string
 	// Person is the caller's user name. Scope distinguishes that user's builders.
 	Person, Scope string
-	// Network and Context are those of the environment that the images are for. Either may be nil.
+	// Network and Context are spec.network and spec.contextRef of the environment that the images are for. Either may be nil.
 	Network *steading.Network
 	Context *steading.ContextReference
 	// Registry is the tenant's registry prefix. An isolated builder may connect to it to pull base images.
 	Registry string
-	// Untrusted builds get no secrets and no SSH agents.
+	// Untrusted withholds secrets and SSH agents from the builds.
 	Untrusted bool
-	// WithoutGit leaves each file named .git out of the contexts, for a checkout whose repository lies outside it.
+	// WithoutGit omits every file named .git from the build contexts. It is for a checkout whose git directory is outside the checkout.
 	WithoutGit bool
-	// WithoutDocker is true for a command that has no flag --builder, so that no message suggests it.
+	// WithoutDocker is true if the command has no --builder flag. Error messages then do not suggest --builder docker.
 	WithoutDocker bool
 	// Timeout bounds the wait for the builder. Zero is no limit.
 	Timeout time.Duration
@@ -108,7 +108,7 @@ func (c *Cluster) create(ctx context.Context) (*steading.Environment, error) {
 			Network: c.Network, ContextRef: c.Context, ExpireAt: nextExpiry(),
 		},
 	}
-	if pending, _ := c.pendingImage(ctx); pending != nil { // Its pod would fail to pull the image.
+	if pending, _ := c.pendingImage(ctx); pending != nil { // Create the builder stopped: its image does not exist yet.
 		e.Spec.State = steading.StateStopped
 	}
 	return e, c.Caller.Create(ctx, c.ref(), e)
@@ -116,8 +116,8 @@ func (c *Cluster) create(ctx context.Context) (*steading.Environment, error) {
 
 func nextExpiry() *metav1.Time { return &metav1.Time{Time: time.Now().Add(keepUnused)} }
 
-// ScopeFor returns the scope of the builder for an environment. An environment with a context or an isolated network gets a builder with
-// the same settings, so that a build step has no more network access than the environment's own code.
+// ScopeFor returns the scope of the builder for an environment. An environment with spec.contextRef or an isolated network gets a separate
+// builder with the same settings, so that a build step has no more network access than the environment's own code.
 func ScopeFor(scope string, on *steading.ContextReference, network *steading.Network) string {
 	isolation := ""
 	if network != nil && network.Isolated {

@@ -16,8 +16,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// inCluster reports whether the builder in the cluster builds a recipe's image. Dev container features require the devcontainer CLI, and
-// therefore docker.
+// inCluster reports whether a recipe's image is built by the builder in the cluster. An image with dev container features is always built
+// locally, because it requires the devcontainer CLI and docker.
 func (b *Builder) inCluster(r Recipe) bool { return b.Cluster != nil && r.DevContainer == "" }
 
 // digestOf returns the image's digest, or "" if the image is not in the registry. It does not start a stopped builder.
@@ -70,7 +70,7 @@ func (j remoteJob) run(ctx context.Context, tag string, onSent func()) (digest s
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	// The two connections are opened concurrently.
+	// open does not block, so the connections for the file transfer and for the build are established concurrently.
 	files, runner := filesync.NewClient(j.open(ctx, builder.Receive)), j.open(ctx, builder.Run)
 	defer files.Close()  //nolint:errcheck // It holds only the lock by then.
 	defer runner.Close() //nolint:errcheck // The same.
@@ -83,7 +83,7 @@ func (j remoteJob) run(ctx context.Context, tag string, onSent func()) (digest s
 	if err == nil && len(job.Modes) > 0 && !result.ModesSet {
 		_, _ = fmt.Fprintln(j.log, "warning: this builder is older than v0.6.0, and gives every directory the mode 755. "+
 			"Ask an operator to upgrade the platform"+j.cluster.orDocker())
-		tag += "-default-modes" // A later build must not reuse this image as the correct one.
+		tag += "-default-modes" // Change the tag, so that later builds do not reuse this image.
 	}
 	if err == nil && len(j.Copies) > 0 {
 		layer := j.open(ctx, builder.Run)

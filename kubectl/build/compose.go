@@ -57,9 +57,9 @@ func RecipeOf(b compose.Build, p *compose.Project) Recipe {
 			r.Aids = append(r.Aids, id+",src="+secret.File)
 			continue
 		}
-		// The value may be from .env, which docker does not read.
+		// Pass the secret's value to docker explicitly: the value may come from .env, which docker does not read.
 		value, set := p.Environment[secret.Environment]
-		if !set { // The Dockerfile determines whether the secret is required.
+		if !set { // Skip it: the Dockerfile determines whether the secret is required.
 			continue
 		}
 		variable := fmt.Sprintf("STEADING_SECRET_%d", len(r.Env))

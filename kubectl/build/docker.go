@@ -29,7 +29,7 @@ type job struct {
 
 var pushedDigest = regexp.MustCompile(`digest: (sha256:[0-9a-f]{64})`)
 
-// run builds and pushes. It returns the digest, if docker prints one.
+// run builds and pushes the image. It returns the digest, or "" if docker prints none.
 func (j job) run(ctx context.Context) (string, error) {
 	first := j.image
 	if len(j.Copies) > 0 {
@@ -135,7 +135,7 @@ func (j job) layOver(ctx context.Context, base, user string) error {
 	cmd := j.command(ctx, "docker", "build", "--platform="+j.platform, "--tag="+j.image, "-")
 	cmd.Stdin = input
 	failed := cmd.Run()
-	_ = input.Close() // It cannot fail.
+	_ = input.Close() // Closing a pipe cannot fail.
 	if err := <-written; err != nil && !errors.Is(err, io.ErrClosedPipe) {
 		return fmt.Errorf("cannot copy the working tree: %w", err)
 	}
@@ -144,7 +144,7 @@ func (j job) layOver(ctx context.Context, base, user string) error {
 
 func (j job) command(ctx context.Context, program string, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, program, args...) //nolint:gosec // The caller's docker, on the caller's project.
-	// An attestation contains the build time, and would give the same image a new digest.
+	// Disable attestations: an attestation contains the build time, and would give the same image a new digest.
 	cmd.Env = slices.Concat(os.Environ(), j.Env, []string{"BUILDX_NO_DEFAULT_ATTESTATIONS=1", "DOCKER_CLI_HINTS=false"})
 	cmd.Stdout, cmd.Stderr, cmd.WaitDelay = j.log, j.log, 5*time.Second
 	return cmd

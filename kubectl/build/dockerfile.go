@@ -11,7 +11,7 @@ import (
 
 // An instruction is a line of a Dockerfile.
 type instruction struct {
-	// name is in capitals.
+	// name is the instruction's keyword in upper case, such as COPY.
 	name        string
 	flags, args []string
 }
@@ -45,7 +45,7 @@ func stagesOf(text string) (all []stage) {
 		switch {
 		case in.name == "FROM" && len(in.args) > 0:
 			if len(all) > 0 && strings.Contains(in.args[0], "$") && !strings.Contains(in.args[0], ":") {
-				return nil // The variable may name a stage.
+				return nil // The variable may expand to a stage name, which is unsupported.
 			}
 			next := stage{steps: slices.Clone(findStage(all, in.args[0]).steps)}
 			if len(in.args) == 3 {

@@ -20,7 +20,8 @@ func (j job) buildFeatures(ctx context.Context, image string) error {
 		args = append(args, noLock)
 	}
 	cmd := j.command(ctx, "devcontainer", args...)
-	// The CLI rejects its --platform flag when a compose file is used. Docker and compose both read this variable.
+	// Pass the platform in a variable that both docker and compose read. The devcontainer CLI rejects its --platform flag when a compose
+	// file is used.
 	cmd.Env = append(cmd.Env, "DOCKER_DEFAULT_PLATFORM="+j.platform)
 	if err := cmd.Run(); err != nil {
 		return fmt.Errorf("devcontainer build failed (%w): see its output above", err)
@@ -28,11 +29,11 @@ func (j job) buildFeatures(ctx context.Context, image string) error {
 	return nil
 }
 
-// noLock keeps the CLI from writing a lock file, and from reading one.
+// noLock is the flag that prevents the devcontainer CLI from reading or writing a lock file.
 const noLock = "--no-lockfile"
 
-// wouldAddLock reports whether the CLI would write a lock file into the project, which changes the tag during the build. Older versions of
-// the CLI write no lock file, and reject [noLock].
+// wouldAddLock reports whether the devcontainer CLI would write a new lock file into the project, which would change the image's tag during
+// the build. It returns false for older versions of the CLI, which write no lock file and reject [noLock].
 func (j job) wouldAddLock(ctx context.Context) bool {
 	folder, name := filepath.Split(j.DevContainer)
 	lock := "devcontainer-lock.json"

@@ -10,7 +10,7 @@ import (
 )
 
 // standInCLI is a fake devcontainer CLI. It rejects the flags that the real CLI rejects with a compose file, and prints what it would
-// build. With OLD set, it acts as a version that has no lock file flag.
+// build. If the environment variable OLD is set, it acts as a version without --no-lockfile.
 const standInCLI = `#!/bin/sh
 case "$OLD $*" in
 " build --help") echo "  --no-lockfile  Disable lockfile generation and verification." ;;

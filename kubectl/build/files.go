@@ -28,7 +28,8 @@ type file struct {
 	executable bool
 }
 
-// mode returns the usual mode, 644 or 755, which is all that git records. The files of a [Copy] get it, and those of a context keep their own.
+// mode returns the file's mode normalized to 644 or 755, the only modes that git records. The files of a [Copy] get this mode in the image.
+// The files of a build context keep their actual mode.
 func (f file) mode() fs.FileMode {
 	if f.info.Mode().IsRegular() && f.info.Mode()&0o100 == 0 && !f.executable {
 		return 0o644
@@ -64,7 +65,8 @@ func walk(root string, leave func(name string, folder bool) (bool, error)) ([]fi
 	return files, err
 }
 
-// contextFiles lists the files that docker would send. A Dockerfile's own ignore file takes precedence over the directory's.
+// contextFiles lists the files that docker would send as the build context. If the Dockerfile's own ignore file, ownIgnores, exists, it
+// takes precedence over the directory's .dockerignore.
 func contextFiles(folder, ownIgnores string) ([]file, error) {
 	text, err := os.ReadFile(ownIgnores) //nolint:gosec // A file of the caller's project.
 	if err != nil {
@@ -104,7 +106,7 @@ func (c Copy) selection() syncdir.Selection {
 	return syncdir.Selection{Local: c.From, Without: c.Without, WithoutEnv: true}
 }
 
-// files lists what goes into the image.
+// files lists the files that the Copy adds to the image.
 func (c Copy) files(ctx context.Context) ([]file, error) {
 	selected, _, err := c.selection().List(ctx)
 	if err != nil {
@@ -121,10 +123,10 @@ func (c Copy) files(ctx context.Context) ([]file, error) {
 	return files, nil
 }
 
-// logExcludedKeys logs the key files that are excluded from the layer.
+// logExcludedKeys logs the private key files that are not copied into the image.
 func (r Recipe) logExcludedKeys(ctx context.Context, log io.Writer) {
 	for _, c := range r.Copies {
-		_, keys, _ := c.selection().List(ctx) // The build reports a failure.
+		_, keys, _ := c.selection().List(ctx) // Ignore the error: the build reports it.
 		if len(keys) > 0 {
 			_, _ = fmt.Fprintf(log, "left out of %s: %s, %s\n", c.To, strings.Join(keys, ", "), syncdir.Key)
 		}

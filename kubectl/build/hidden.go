@@ -12,13 +12,13 @@ import (
 
 // A usage describes how a Dockerfile uses the files of its context.
 type usage struct {
-	// last lists the directories that are copied after the last command, so that no command can have read them.
+	// last lists the directories that are copied after the last RUN instruction that may read files, so the build cannot have read them.
 	last []placement
 	// read lists the patterns of all other files that the build uses.
 	read []string
 }
 
-// A placement is a folder of the context, and its path in the image.
+// A placement holds the path of a directory in the build context, and the path to which it is copied in the image.
 type placement struct{ from, to string }
 
 // hidden returns a predicate for the context files that affect no service: the Dockerfile only copies them, and only to paths where the
@@ -65,7 +65,7 @@ func usageOf(stages []stage, target string) (u usage) {
 	return u
 }
 
-// plainFlag matches the flags of a copy that change neither which files it takes nor where they go.
+// plainFlag matches the COPY and ADD flags that change neither the selected files nor their destination.
 var plainFlag = regexp.MustCompile(`^--(chown=|chmod=|link)`)
 
 // placementsOf returns the source and destination paths of an instruction that copies literal context paths to a known destination. For any
@@ -127,7 +127,7 @@ func mountOptions(text string) map[string]string {
 	return options
 }
 
-// placesOf returns where the last copies put a file of the context.
+// placesOf returns the paths in the image to which the instructions in u.last copy a file of the build context.
 func (u *usage) placesOf(name string) (all []string) {
 	for _, p := range u.last {
 		if rest, ok := strings.CutPrefix("/"+name, strings.TrimSuffix(p.from, "/")+"/"); ok {
@@ -144,7 +144,7 @@ func (u *usage) reads(name string) bool {
 		slices.ContainsFunc(u.read, func(pattern string) bool { return takes(pattern, "/"+name) })
 }
 
-// takes reports whether a pattern may match a path or a folder above it.
+// takes reports whether a pattern may match a path or one of its parent directories.
 func takes(pattern, name string) bool {
 	if strings.ContainsAny(pattern, `$"'\`) || strings.Contains(pattern, "**") {
 		return true

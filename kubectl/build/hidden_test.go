@@ -14,7 +14,7 @@ func TestAnEditThatAMountHidesNeedsNoBuild(t *testing.T) {
 	const (
 		head  = "FROM node:$VERSION\nWORKDIR /app\n"
 		usual = head + "COPY package*.json ./\nRUN npm \\\n  # a comment\n  ci\nCOPY --chown=node . .\n"
-		// The volume at /app/public gets the image's files.
+		// This file always affects the tag, because the volume at /app/public is initialized with the image's files.
 		always = "public/logo.svg"
 	)
 	files := []string{"package.json", "src/main.js", "start.sh", always}

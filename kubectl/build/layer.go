@@ -57,7 +57,7 @@ func writeCopies(ctx context.Context, to io.Writer, image, user string, copies [
 var literal = strings.NewReplacer(`\`, `\\`, `$`, `\$`, `"`, `\"`, `'`, `\'`)
 
 func writeFile(archive *tar.Writer, name string, f file) error {
-	// BuildKit treats a file with the same size and modification time as unchanged.
+	// Set ModTime, because BuildKit treats a file with the same size and modification time as unchanged.
 	h := &tar.Header{Name: name, Mode: int64(f.mode().Perm()), ModTime: f.info.ModTime(), Format: tar.FormatPAX}
 	switch {
 	case f.info.IsDir():

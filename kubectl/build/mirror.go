@@ -103,8 +103,8 @@ type sent struct {
 	bytes     int64
 }
 
-// mirror updates the builder's files to match all. It must be called within a file sync round. It returns within a round in which the files
-// match.
+// mirror updates the builder's files to match all. The caller must have started a file sync round with c.Begin. When mirror succeeds, a
+// round is still open, and the builder's files match.
 func mirror(c *filesync.Client, all map[string]wanted) (total sent, _ error) {
 	for _, w := range all {
 		if w.Kind == filesync.File {

@@ -8,11 +8,12 @@ import (
 	"runtime"
 )
 
-// specialBits are the parts of a mode that the file transfer does not carry.
+// specialBits are the mode bits that file sync does not transfer.
 const specialBits = fs.ModeSetuid | fs.ModeSetgid | fs.ModeSticky
 
-// unusualModes returns the modes of a context's files and directories that differ from [file.mode], by name. It includes the ignored
-// directories above a file that is not ignored. Docker does not use the mode of the context's root, and Windows has no modes.
+// unusualModes returns the modes of a build context's files and directories that differ from [file.mode], by name. It also checks an
+// ignored directory if it contains a file that is not ignored. It skips the context's root, whose mode docker does not use. On Windows,
+// which has no modes, the result is empty.
 func unusualModes(files []file) (map[string]fs.FileMode, error) {
 	modes, seen := map[string]fs.FileMode{}, map[string]bool{"": true, ".": true}
 	if runtime.GOOS == "windows" {

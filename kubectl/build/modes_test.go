@@ -13,7 +13,7 @@ import (
 func TestModesChangeTheTagAndReachTheBuilder(t *testing.T) {
 	for name, c := range map[string]struct {
 		mode fs.FileMode
-		// inJob is false if the transfer carries the mode.
+		// inJob is true if the build job must set the mode, because file sync does not transfer it.
 		inJob bool
 	}{
 		"settings": {0o600, false}, "src/run": {0o755 | fs.ModeSetuid, true}, "src": {0o777 | fs.ModeDir | fs.ModeSticky, true},
@@ -23,7 +23,7 @@ func TestModesChangeTheTagAndReachTheBuilder(t *testing.T) {
 		must(0, os.Chmod(filepath.Join(folder, "src/run"), 0o755))
 		r := Recipe{Context: folder}
 		before := must(r.Tag(t.Context(), amd64))
-		_, want, err := r.wanted(t.Context()) // The modes are not empty under an unusual umask.
+		_, want, err := r.wanted(t.Context()) // Record the initial modes, which are not empty under an unusual umask.
 		must(0, err)
 		must(0, os.Chmod(filepath.Join(folder, name), c.mode))
 		if c.inJob {

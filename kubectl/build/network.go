@@ -14,7 +14,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// maxAllowed is the limit of spec.network.allow.
+// maxAllowed is the maximum number of entries in spec.network.allow.
 const maxAllowed = 16
 
 // sharedAddresses is the RFC 6598 range. Like private IP addresses, it is blocked for isolated pods.
@@ -40,8 +40,9 @@ func (c *Cluster) allowRegistry(ctx context.Context) error {
 	return nil
 }
 
-// withRegistry returns an isolated network that also reaches a registry's port at its private IP addresses, for base images. The
-// registry is a prefix such as registry.acme.internal:5000/team. If its host cannot be resolved, withRegistry returns false.
+// withRegistry returns a copy of an isolated network that also allows connections to a registry's port at its private IP addresses, so that
+// base images can be pulled. registry is a prefix such as registry.acme.internal:5000/team. If its host cannot be resolved, withRegistry
+// returns false.
 func withRegistry(ctx context.Context, dns resolver, network steading.Network, registry string) (*steading.Network, bool) {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()

@@ -11,7 +11,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A fakeDNS has the addresses of each host, separated by spaces.
+// A fakeDNS maps each hostname to its IP addresses, separated by spaces.
 type fakeDNS map[string]string
 
 func (d fakeDNS) LookupNetIP(_ context.Context, _, host string) (all []netip.Addr, _ error) {

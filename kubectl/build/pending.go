@@ -13,7 +13,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// pendingImage returns nil if the builders' image exists, or if the caller may not read the Tenant.
+// pendingImage returns the progress of preparing the BuildKit image that builders run. It returns nil if the image exists, or if the caller
+// may not read the Tenant.
 func (c *Cluster) pendingImage(ctx context.Context) (*builderimage.Pending, error) {
 	name, _ := names.TenantOf(c.Namespace)
 	tenant, err := client.Get[metav1.PartialObjectMetadata](ctx, c.Caller, client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace, Name: name})
@@ -27,8 +28,8 @@ func (c *Cluster) pendingImage(ctx context.Context) (*builderimage.Pending, erro
 	return builderimage.Of(annotations), nil
 }
 
-// awaitImage prints the progress of a platform that prepares the builders' image. Timeout does not apply, because compiling BuildKit
-// can take longer than any useful limit for a builder's start.
+// awaitImage waits until the platform has prepared the BuildKit image, and prints the progress. c.Timeout does not apply, because compiling
+// BuildKit can take longer than any useful limit for a builder's start.
 func (c *Cluster) awaitImage(ctx context.Context) error {
 	var shown *builderimage.Pending
 	return client.Poll(ctx, 0, func() (bool, error) {

@@ -56,7 +56,7 @@ func TestTheFirstBuildWaitsForBuildKit(t *testing.T) {
 			}))
 			defer server.Close()
 			log := &strings.Builder{}
-			// The wait has to outlast this timeout.
+			// Timeout is tiny, to check that it does not apply to the wait for the image.
 			c := &Cluster{Caller: client.For(&rest.Config{Host: server.URL}, ""), Namespace: "tenant-globex", Person: "ada", Timeout: time.Nanosecond, Log: log}
 			c.WithoutDocker = tc.withoutDocker
 			_, err := c.ownClaim(t.Context())

@@ -23,21 +23,21 @@ import (
 type Recipe struct { //nolint:recvcheck // Only the methods that add bases modify it.
 	// Name is the display name. Repository is where the image is pushed.
 	Name, Repository string
-	// Image identifies the image among those of a builder in the cluster.
+	// Image is the name that identifies the image within a builder in the cluster.
 	Image string
 
-	// From is the image to start with, if there is no Context.
+	// From is the base image. It is used only if Context is empty.
 	From string
 	// Context is a directory or a URL. Dockerfile defaults to the one in the context. Inline, if set, is used instead of the file.
 	Context, Dockerfile, Inline string
 	// Contexts are the additional build contexts, by name.
 	Contexts map[string]string
-	// Settings are the docker build flags that determine the image's content. Aids are the flags that do not, or that differ between
-	// computers.
+	// Settings are the docker build flags that determine the image's content, and are hashed into the tag. Aids are the other flags, which
+	// do not affect the content or which differ between computers.
 	Settings, Aids []string
 	// Env holds additional environment variables for docker, which carry secrets.
 	Env []string
-	// Always builds the image even if it is already in the registry.
+	// Always forces a build even if the image is already in the registry.
 	Always bool
 
 	// DevContainer is the path of a devcontainer.json with features. If it is set, the devcontainer CLI builds the image for the directory
@@ -53,14 +53,15 @@ type Recipe struct { //nolint:recvcheck // Only the methods that add bases modif
 	Bases []Base
 
 	sums *checksumCache
-	// rewritten replaces the Dockerfile, if the Dockerfile refers to a base.
+	// rewritten is the Dockerfile's text with each reference to one of Bases replaced by the built image. If it is set, it is used instead
+	// of the Dockerfile.
 	rewritten string
 }
 
 // A Copy puts a file or folder of the working tree into an image.
 type Copy struct {
 	From, To string
-	// Without are paths below From, with slashes.
+	// Without lists the paths to exclude, relative to From and with forward slashes.
 	Without []string
 }
 
@@ -98,7 +99,7 @@ func (r Recipe) describeContexts(to io.Writer) error {
 		if err := describeFile(to, r.DevContainer); err != nil {
 			return err
 		}
-		// Local features are in the file's directory.
+		// Hash the directory of devcontainer.json too, because it contains the local features.
 		if folder := filepath.Dir(r.DevContainer); folder != r.Workspace {
 			if err := r.sums.describeContext(to, folder, ""); err != nil {
 				return err
@@ -122,7 +123,7 @@ func (r Recipe) describeContexts(to io.Writer) error {
 	return nil
 }
 
-// describeOwnContext describes the main build context, except for the files that a mount hides.
+// describeOwnContext writes the main build context to the hash, except for the files that a mount hides.
 func (r Recipe) describeOwnContext(to io.Writer) error {
 	if !filepath.IsAbs(r.Context) {
 		return r.sums.describeContext(to, r.Context, "")
@@ -133,7 +134,7 @@ func (r Recipe) describeOwnContext(to io.Writer) error {
 	}
 	all, hidden := len(files), r.hidden()
 	files = slices.DeleteFunc(files, func(f file) bool { return f.name != "" && hidden(f.name) })
-	if len(files) < all { // The image does not suit a service with other mounts.
+	if len(files) < all { // Hash the mounts too: other mounts may expose the omitted files.
 		describe(to, r.Views)
 	}
 	return r.sums.describeContextFiles(to, files)
@@ -173,14 +174,15 @@ func (s *checksumCache) describeContext(to io.Writer, folder, ownIgnores string)
 	return s.describeContextFiles(to, files)
 }
 
-// describeContextFiles adds only the unusual modes to the description, so that a context without any keeps the tag that v0.5.0 gave it.
+// describeContextFiles writes the files of a build context to the hash. It adds a file's exact mode only if [unusualModes] returns it, so
+// that a context without such modes keeps the tag that v0.5.0 computed.
 func (s *checksumCache) describeContextFiles(to io.Writer, files []file) error {
 	modes, err := unusualModes(files)
 	if err != nil {
 		return err
 	}
 	for _, name := range slices.Sorted(maps.Keys(modes)) {
-		if !strings.Contains("/"+name, "/.git/objects/") { // Git makes these files read-only in every project.
+		if !strings.Contains("/"+name, "/.git/objects/") { // Skip git's objects, which are read-only in every project.
 			describe(to, "mode", name, modes[name].String())
 		}
 	}
@@ -219,5 +221,5 @@ func copyFile(to io.Writer, path string) error {
 	return err
 }
 
-// buffers avoids most allocations for a context with many small files.
+// buffers is a pool of copy buffers. It avoids most allocations for a build context with many small files.
 var buffers = sync.Pool{New: func() any { return new([32 << 10]byte) }}

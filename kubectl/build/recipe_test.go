@@ -60,7 +60,7 @@ func TestTheTagFollowsWhatDockerWouldSend(t *testing.T) {
 		"an argument":      must(Recipe{Context: project(), Settings: []string{"--build-arg=A=1"}}.Tag(t.Context(), amd64)),
 		"the architecture": must(Recipe{Context: project()}.Tag(t.Context(), []string{"linux/arm64"})),
 	} {
-		if after == before && (what != "an executable" || runtime.GOOS != "windows") { // Windows has no such bit.
+		if after == before && (what != "an executable" || runtime.GOOS != "windows") { // Windows has no executable bit.
 			t.Errorf("%s leaves the tag as it is", what)
 		}
 	}

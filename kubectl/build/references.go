@@ -10,9 +10,9 @@ import (
 
 // An imageReference is a place where a Dockerfile names an image: in FROM, COPY --from or RUN --mount.
 type imageReference struct {
-	// image has its build arguments expanded.
+	// image is the image's name after build arguments have been expanded.
 	image string
-	// start and end are the offsets of the name as it is written.
+	// start and end are the offsets of the unexpanded name in the Dockerfile.
 	start, end int
 }
 
@@ -81,7 +81,8 @@ func declareArgs(operands []word, given, declared map[string]string) {
 	}
 }
 
-// expandArgs returns "" for a form of substitution that only BuildKit supports.
+// expandArgs substitutes the values of build arguments in text, and removes quotes. It returns "" for a form of substitution that only
+// BuildKit supports.
 func expandArgs(text string, values map[string]string) string {
 	expanded, err := template.Substitute(text, func(name string) (string, bool) { return values[name], true })
 	if err != nil {

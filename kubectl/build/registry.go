@@ -23,8 +23,8 @@ func asDocker(ctx context.Context) []remote.Option {
 	return []remote.Option{remote.WithContext(ctx), remote.WithAuthFromKeychain(authn.DefaultKeychain)}
 }
 
-// digestOf returns the image's digest, or "" if the lookup fails. It ignores errors: docker may reach a registry that this process cannot,
-// and reports the error otherwise.
+// digestOf returns the image's digest, or "" if the lookup fails. It ignores the error, because docker may be able to reach a registry that
+// the CLI cannot. If docker cannot reach the registry either, docker reports the error.
 func digestOf(ctx context.Context, image string) string {
 	digest, _ := Digest(ctx, image)
 	return digest

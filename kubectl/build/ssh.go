@@ -22,7 +22,7 @@ const agentFailure, agentList, agentSign = 5, 11, 13
 // An sshAgent handles one SSH agent request. The request and the response are length-prefixed.
 type sshAgent func(request []byte) ([]byte, error)
 
-// sshAgents are the SSH agents of one build, by ID. They sign locally, so no key reaches the builder.
+// sshAgents holds the SSH agents of one build, by ID. They sign on the user's computer, so no private key is sent to the builder.
 type sshAgents map[string]sshAgent
 
 // answer handles a build step's SSH agent request. It allows only listing keys and signing.
@@ -37,8 +37,8 @@ func (all sshAgents) answer(id string, packet []byte) []byte {
 	return answer[4:]
 }
 
-// sshAgentOf returns an agent for the values that docker accepts: an agent's socket, comma-separated key files, or "" for the running
-// agent.
+// sshAgentOf returns an SSH agent for paths, which takes the same values as in docker's --ssh: an SSH agent's socket, comma-separated key
+// files, or "" for the socket in SSH_AUTH_SOCK.
 func sshAgentOf(paths string) (sshAgent, error) {
 	paths = cmp.Or(paths, os.Getenv("SSH_AUTH_SOCK"))
 	if paths == "" {
@@ -63,7 +63,7 @@ func sshAgentOf(paths string) (sshAgent, error) {
 	}
 	return func(request []byte) ([]byte, error) {
 		answer := &bytes.Buffer{}
-		_ = agent.ServeAgent(keys, struct { // It returns at the end of the input.
+		_ = agent.ServeAgent(keys, struct { // Ignore the error: ServeAgent returns at the end of the input.
 			io.Reader
 			io.Writer
 		}{bytes.NewReader(request), answer})

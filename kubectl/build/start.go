@@ -21,18 +21,20 @@ import (
 )
 
 const (
-	// awake is how long an idle builder is kept awake so that it can start. After that, the build keeps it running.
+	// awake is how long idle detection is suspended so that a builder can start. After that, the build's activity keeps the builder
+	// running.
 	awake = time.Minute
 	// terminationTimeout is how long to wait for the kubelet to report why a container terminated.
 	terminationTimeout = 15 * time.Second
 )
 
-// transientReasons lists the reasons for rejection that are temporary, such as those that clear when another builder stops.
+// transientReasons lists the condition reasons for which a builder is only temporarily not admitted or placed, such as until another
+// builder stops.
 var transientReasons = []xpv2.ConditionReason{
 	steading.ReasonPendingDecision, steading.ReasonWaitingForPlacement, steading.ReasonNotAdmitted, steading.ReasonOverTenantTotal,
 }
 
-// runningPod starts the builder if it has to, and waits until BuildKit's container runs.
+// runningPod starts the builder if necessary, waits until BuildKit's container is running, and returns the pod.
 func (c *Cluster) runningPod(ctx context.Context) (containercmd.BuilderPod, error) {
 	if _, err := c.ownClaim(ctx); err != nil {
 		return containercmd.BuilderPod{}, err
@@ -66,7 +68,7 @@ type start struct {
 	said             string
 }
 
-// step reports whether the builder runs.
+// step polls the builder once, requests a start or restart if needed, and reports whether the builder is running.
 func (s *start) step(ctx context.Context) (bool, error) {
 	e, err := client.Get[steading.Environment](ctx, s.Caller, s.ref())
 	if err != nil {
@@ -129,7 +131,8 @@ func (s *start) wake(ctx context.Context) error {
 	})
 }
 
-// restart requests a new pod, to avoid the kubelet's growing back-off after each container exit. The second call returns cause instead.
+// restart requests a new pod, to avoid the kubelet's growing back-off after each container exit. If a restart was already requested, it
+// returns cause instead.
 func (s *start) restart(ctx context.Context, cause error) error {
 	if s.restarted {
 		return cause
@@ -140,8 +143,8 @@ func (s *start) restart(ctx context.Context, cause error) error {
 	return s.Caller.Patch(ctx, s.ref(), change.Edit(s.claim.DeepCopy()))
 }
 
-// refusal returns the reason why a builder that was never placed cannot be placed, or nil. A placed builder keeps running with its earlier
-// grant.
+// refusal returns an error if a new builder cannot be admitted or placed for a permanent reason. It returns nil for a builder that is
+// already placed, because such a builder keeps running with its earlier grant.
 func refusal(e *steading.Environment) error {
 	for _, kind := range []xpv2.ConditionType{steading.ConditionAdmitted, steading.ConditionPlaced} {
 		if c := e.Status.GetCondition(kind); e.Status.Context == nil && c.Status == corev1.ConditionFalse && !slices.Contains(transientReasons, c.Reason) {

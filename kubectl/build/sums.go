@@ -6,8 +6,8 @@ import (
 	"time"
 )
 
-// checksumCache caches file checksums, so that one command does not reread a file for the tag, for the builder, and for the check after the build. A
-// nil *sums caches nothing.
+// checksumCache caches file checksums, so that one command does not reread a file for the tag, for the transfer to the builder, and for the
+// check after the build. A nil *checksumCache caches nothing.
 type checksumCache struct{ known sync.Map }
 
 type stamp struct {

@@ -17,7 +17,7 @@ import (
 )
 
 const (
-	// ProviderTimeout is how long a provider may take to answer. It outlasts a change of leader.
+	// ProviderTimeout is how long a provider may take to respond. It is long enough for a new leader to be elected.
 	ProviderTimeout = time.Minute
 	// pushTimeout is the time after which the provider aborts a push.
 	pushTimeout = 30 * time.Minute
@@ -42,7 +42,8 @@ func (t *Target) RequestToken(ctx context.Context, spec runtimev1.AccessRequestS
 	return Token{IssuedToken: *answer.Token, Bearer: string(bearer)}, err
 }
 
-// requestEncrypted requests an encrypted answer. Its key exists only in this process, so others who read the request learn nothing.
+// requestEncrypted sends an AccessRequest whose response is encrypted, and returns a function that decrypts the response. The private key
+// exists only in the CLI's memory, so other users who read the AccessRequest cannot decrypt the response.
 func (t *Target) requestEncrypted(ctx context.Context, spec runtimev1.AccessRequestSpec) (_ *runtimev1.AccessRequestStatus, decrypt func([]byte) ([]byte, error), _ error) {
 	key, err := age.GenerateX25519Identity()
 	if err != nil {
@@ -64,8 +65,8 @@ func (t *Target) request(ctx context.Context, spec runtimev1.AccessRequestSpec) 
 	return requestAccess(ctx, t.Client, t.Env.Namespace, "environment "+t.Env.Name, spec)
 }
 
-// requestAccess creates an AccessRequest and waits for its answer. It then deletes the request, unless the request keeps a relay
-// registered.
+// requestAccess creates an AccessRequest and waits for the response. It then deletes the AccessRequest, unless status.relay is set: a relay
+// stays registered only while its request exists.
 func requestAccess(ctx context.Context, c *Client, namespace, subject string, spec runtimev1.AccessRequestSpec) (*runtimev1.AccessRequestStatus, error) {
 	spec.Session = c.Session(ctx)
 	q := &runtimev1.AccessRequest{
@@ -75,7 +76,7 @@ func requestAccess(ctx context.Context, c *Client, namespace, subject string, sp
 	}
 	ref := Ref{Resource: AccessRequests, Namespace: namespace}
 	var err error
-	_ = Poll(ctx, ProviderTimeout, func() (bool, error) { // The last error is more useful than a timeout.
+	_ = Poll(ctx, ProviderTimeout, func() (bool, error) { // Return Create's last error, which is more useful than a timeout.
 		err = c.AsMember(ctx, ref.Namespace, func(who *steading.Requester) error {
 			q.Spec.Requester = who
 			return c.Create(ctx, ref, q)
@@ -95,7 +96,7 @@ func requestAccess(ctx context.Context, c *Client, namespace, subject string, sp
 		return err == nil && q.Status.Answered(), err
 	})
 	if err != nil || q.Status.Relay == "" {
-		_ = c.discardWithin(ctx, ref, 2*time.Second) // This cancels a push. On failure, the provider deletes the request.
+		_ = c.discardWithin(ctx, ref, 2*time.Second) // Deleting cancels a running push. If it fails, the provider deletes the request.
 	}
 	switch {
 	case errors.Is(err, ErrTimeout):

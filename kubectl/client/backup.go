@@ -24,10 +24,11 @@ import (
 
 var errNoBackups = errors.New("this platform makes no backups: ask its operator to install provider-backup")
 
-// safetyName matches the names of safety copies that an earlier version listed without safetyOf.
+// safetyName matches the names of safety copies. It identifies those that an earlier version of the platform listed without the safetyOf
+// field.
 var safetyName = regexp.MustCompile(`^before-.+-[0-9a-f]{5}(-[0-9])?\.[0-9a-f]{8}$`)
 
-// triggerRestore marks the safety copy before a restore. No TenantExport has this trigger.
+// triggerRestore is the trigger that the CLI shows for the safety copy taken before a restore. No TenantExport has it in spec.trigger.
 const triggerRestore backupv1.Trigger = "Restore"
 
 // States of a backup with a defect.
@@ -52,16 +53,17 @@ type Backup struct {
 	Size        int64                `json:"size"`
 	ExpiresAt   time.Time            `json:"expiresAt,omitzero"`
 	NotIncluded []runtimev1.Omission `json:"notIncluded,omitempty"`
-	// Defect is set if a store is missing from the backup, or if its files are missing or damaged.
+	// Defect is set if a data store, such as a volume or database, is missing from the backup, or if the backup's files are missing or
+	// damaged.
 	Defect *backupv1.Defect `json:"defect,omitempty"`
 	// NeedsKey is true if the platform cannot decrypt the backup.
 	NeedsKey bool `json:"needsKey,omitempty"`
 
-	// Status is the entry of the TenantExport's status.
+	// Status is this environment's entry in the TenantExport's status.environments.
 	Status backupv1.EnvironmentExport `json:"-"`
 }
 
-// BackupsOf returns the backups in exports, the newest first: those of one environment, or all if the name is empty.
+// BackupsOf returns the backups in exports, newest first. If environment is not empty, it returns only the backups of that environment.
 func BackupsOf(exports []backupv1.TenantExport, environment string) []Backup {
 	all := []Backup{}
 	for _, x := range exports {
@@ -89,7 +91,7 @@ func BackupsOf(exports []backupv1.TenantExport, environment string) []Backup {
 	return all
 }
 
-// ListBackups returns the backups in a scope, the newest first: those of one environment, or all if the name is empty.
+// ListBackups returns the backups in a scope, newest first. If environment is not empty, it returns only the backups of that environment.
 func (c *Client) ListBackups(ctx context.Context, scope Scope, environment string) ([]Backup, error) {
 	var all []backupv1.TenantExport
 	for _, ref := range scope.Refs(TenantExports) {
@@ -105,13 +107,13 @@ func (c *Client) ListBackups(ctx context.Context, scope Scope, environment strin
 	return BackupsOf(all, environment), nil
 }
 
-// Complete reports whether the backup has ended successfully. It may still have a defect.
+// Complete reports whether the backup has finished successfully. It may still have a defect.
 func (b Backup) Complete() bool { return b.Phase == backupv1.Complete }
 
 // Good reports whether the backup is complete and has no defect.
 func (b Backup) Good() bool { return b.Status.Good() }
 
-// state is the phase, or a word for the defect.
+// state returns the backup's phase. For a backup with a defect, it returns Lost, Damaged or Incomplete instead.
 func (b Backup) state() string {
 	if b.Defect == nil {
 		return string(b.Phase)
@@ -136,7 +138,7 @@ func (b Backup) person() string {
 	var claim struct {
 		Spec steading.People `json:"spec"`
 	}
-	_ = yaml.Unmarshal([]byte(b.Status.Claim), &claim) // The value is only for display.
+	_ = yaml.Unmarshal([]byte(b.Status.Claim), &claim) // Ignore the error: the value is only for display.
 	return claim.Spec.Person
 }
 
@@ -147,7 +149,7 @@ func (b Backup) String() string {
 	return DescribeBackup(b.Export, b.AsOf)
 }
 
-// DescribeBackup names a backup with its time and age.
+// DescribeBackup returns a description of a backup with its name, time and age.
 func DescribeBackup(export string, at time.Time) string {
 	return fmt.Sprintf("backup %s of %s (%s ago)", export, display.Date(at), duration.HumanDuration(max(0, time.Since(at))))
 }
@@ -176,18 +178,18 @@ func (c *Client) ChooseBackup(ctx context.Context, e *steading.Environment, expo
 	return all[i], nil
 }
 
-// NewestBackup returns the backup that a restore of an environment would take. The environment need not exist any more.
+// NewestBackup returns the backup that a restore of an environment would use by default. The environment may have been deleted.
 func (c *Client) NewestBackup(ctx context.Context, namespace, name string) (Backup, error) {
 	e := &steading.Environment{}
 	e.Namespace, e.Name = namespace, name
 	return c.ChooseBackup(ctx, e, "", io.Discard)
 }
 
-// namedBackup returns the backup with the given name. If no TenantExport has the name, it returns a backup without AsOf, because the bundle
-// may still be in the bucket.
+// namedBackup returns the backup with the given name. If no TenantExport has the name, it returns a Backup with a zero AsOf instead of an
+// error, because the backup may still be in the bucket.
 func namedBackup(all []Backup, e *steading.Environment, export string) (Backup, error) {
 	i := slices.IndexFunc(all, func(b Backup) bool { return b.Export == export })
-	if i < 0 { // A bundle that was found again is listed with a suffix.
+	if i < 0 { // A backup rediscovered in the bucket has a suffix, so match its original name.
 		i = slices.IndexFunc(all, func(b Backup) bool {
 			first, _, _ := names.BundleOf(b.Status.Bundle)
 			return first == export && b.Status.Sealed()

@@ -16,8 +16,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// RequestBundle creates a BundleRequest, and deletes it after use returns. The key that decrypts the answer exists only in this process, so
-// other readers of the request see neither file names nor URLs.
+// RequestBundle creates a BundleRequest, calls use with the response, and then deletes the request. The key that decrypts the response
+// exists only in the CLI's memory, so other readers of the request see neither file names nor URLs.
 func (c *Client) RequestBundle(ctx context.Context, e *steading.Environment, spec backupv1.BundleRequestSpec, progress io.Writer, use func(answer.Answer) error) error {
 	identity, err := age.GenerateX25519Identity()
 	if err != nil {

@@ -22,15 +22,16 @@ const cloneKeepFor steading.Period = "7d"
 
 // CloneOptions configure [Client.Clone]. The zero value is valid.
 type CloneOptions struct {
-	// Export is the backup to copy. Default: a new one, or the newest if the source was deleted or has expired.
+	// Export is the name of the backup to copy. If it is empty, a new backup is created. For a deleted or expired source, the newest
+	// existing backup is used instead.
 	Export string
-	// Progress gets a line for each step of a new backup.
+	// Progress receives a line for each step of a new backup.
 	Progress io.Writer
 }
 
-// A Clone is an environment that starts with the data of another.
+// A Clone holds the claim for a copy of an environment, and the backup that provides the copy's data.
 type Clone struct {
-	// Environment is not created yet.
+	// Environment is the claim of the copy. The caller must create it.
 	Environment *steading.Environment
 	// Export is the backup that the clone starts from, and AsOf is the point in time of its data.
 	Export string
@@ -38,7 +39,8 @@ type Clone struct {
 	Backup Backup
 }
 
-// Clone returns the claim of a copy, in the tenant of the source. It backs the source up unless the options name a backup.
+// Clone returns the claim for a copy of source, in the same tenant. It first backs up source, unless o.Export names a backup or source is
+// deleted or expired.
 func (c *Client) Clone(ctx context.Context, source *steading.Environment, name string, o CloneOptions) (*Clone, error) {
 	b, err := c.backupToClone(ctx, source, o)
 	if err != nil {
@@ -82,9 +84,10 @@ func claimOfCopy(source *steading.Environment, b Backup, name string) (*steading
 	maps.DeleteFunc(e.Labels, isSourceMark)
 	maps.DeleteFunc(e.Annotations, isSourceMark)
 	e.Spec.From, e.Spec.State, e.Spec.ExpireAt = &steading.BackupSource{Export: b.Export, Environment: source.Name}, "", nil
-	e.Spec.People = steading.People{} // The users in the backup may have lost their access since.
+	e.Spec.People = steading.People{} // Clear the users: they may have lost their access since the backup.
 	meta := metav1.ObjectMeta{Namespace: source.Namespace, Name: name, Labels: e.Labels, Annotations: e.Annotations}
-	// With these annotations, up and down accept the clone, and its first sync keeps the files that git ignores.
+	// Keep two annotations of the source. AnnotationProject lets the commands up and down accept the copy. AnnotationSendIgnored lets the
+	// copy's first sync keep the files that git ignores.
 	for _, key := range []string{names.AnnotationProject, names.AnnotationSendIgnored} {
 		if value := cmp.Or(saved[key], source.Annotations[key]); value != "" {
 			metav1.SetMetaDataAnnotation(&meta, key, value)

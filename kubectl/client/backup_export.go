@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/internal/display"
 )
 
-// StartBackup creates a TenantExport of one environment. The name may be empty.
+// StartBackup creates a TenantExport of one environment. If name is empty, it is generated from the environment's name and the time.
 func (c *Client) StartBackup(ctx context.Context, e *steading.Environment, name string, spec backupv1.TenantExportSpec) (Ref, error) {
 	spec.Environments = []string{e.Name}
 	ref := Ref{Resource: TenantExports, Namespace: e.Namespace}
@@ -34,7 +34,7 @@ func (c *Client) StartBackup(ctx context.Context, e *steading.Environment, name 
 	return ref, err
 }
 
-// AwaitBackup waits until a TenantExport of one environment has produced a bundle, with or without a defect.
+// AwaitBackup waits until a TenantExport of one environment has produced a backup, with or without a defect.
 func (c *Client) AwaitBackup(ctx context.Context, ref Ref, out io.Writer) (Backup, error) {
 	x, err := follow(ctx, c, ref, NewSteps(out), func(x *backupv1.TenantExport) backupv1.Progress {
 		if len(x.Status.Environments) == 0 {
@@ -77,7 +77,7 @@ func (c *Client) RequestBackup(ctx context.Context, e *steading.Environment) err
 		if last.Phase == "" || last.Phase == backupv1.Pending && (last.Message == "" || last.Reason == steading.ReasonNoDestination) {
 			return last
 		}
-		return backupv1.Progress{Phase: backupv1.Complete} // A final phase stops the wait.
+		return backupv1.Progress{Phase: backupv1.Complete} // Report a final phase so that follow returns.
 	})
 	switch {
 	case err != nil: // Delete the export, so that it cannot pause the environment later.

@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/internal/display"
 )
 
-// repeatAfter is the time between two lines about the same step.
+// repeatAfter is the minimum time between two progress lines about the same step.
 const repeatAfter = 5 * time.Second
 
 var (
@@ -28,7 +28,7 @@ var (
 	bundleRequests = backupv1.GroupVersion.WithResource("bundlerequests")
 
 	amounts = regexp.MustCompile(`: [0-9.]+[KMGTPE]i\b.*`)
-	// errNotBegun means that an operation cannot start, for a reason that the owner cannot fix.
+	// errNotBegun means that a backup or restore cannot start, for a reason that only the platform's operator can fix.
 	errNotBegun = errors.New("it cannot begin")
 )
 
@@ -78,7 +78,7 @@ type Steps struct {
 	last        string
 }
 
-// NewSteps starts the clock that the lines show.
+// NewSteps returns a Steps that prints to out and measures the elapsed time from now.
 func NewSteps(out io.Writer) Steps { return Steps{out: out, began: time.Now()} }
 
 // Show prints a new step immediately, and rate-limits the progress updates of the current step.
@@ -115,7 +115,8 @@ func backupTypeMeta(kind string) metav1.TypeMeta {
 	return metav1.TypeMeta{APIVersion: backupv1.GroupVersion.String(), Kind: kind}
 }
 
-// createBackupObject creates an object of provider-backup. If the caller is a member, it first sets requester, a field of the object.
+// createBackupObject creates a TenantExport, TenantRestore or BundleRequest. requester points to the object's requester field, which is set
+// to the caller's identity if the caller is a member of the tenant and not an owner.
 func (c *Client) createBackupObject(ctx context.Context, ref Ref, object any, requester **steading.Requester) error {
 	err := c.AsMember(ctx, ref.Namespace, func(who *steading.Requester) error {
 		*requester = who

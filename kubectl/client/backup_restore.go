@@ -23,8 +23,8 @@ type RestoreOptions struct {
 	Progress io.Writer
 }
 
-// Restore creates a TenantRestore whose name begins with name, and waits until it has ended. It returns nil if the restore may still
-// be running, and an empty TenantRestore if it has never begun.
+// Restore creates a TenantRestore whose name begins with name, and waits until it has finished. It returns nil if the restore may still be
+// running. It returns an empty TenantRestore if the restore never started.
 func (c *Client) Restore(ctx context.Context, namespace, name string, spec backupv1.TenantRestoreSpec, o RestoreOptions) (*backupv1.TenantRestore, error) {
 	ref := Ref{Resource: tenantRestores, Namespace: namespace}
 	r := &backupv1.TenantRestore{TypeMeta: backupTypeMeta(backupv1.TenantRestoreKind), ObjectMeta: metav1.ObjectMeta{GenerateName: name + "-"}, Spec: spec}
@@ -34,7 +34,7 @@ func (c *Client) Restore(ctx context.Context, namespace, name string, spec backu
 	ref.Name = r.Name
 	ctx, cancel := WithTimeout(ctx, o.Timeout)
 	defer cancel()
-	said := spec.Path != "" // When restoring a path, the result names the backup soon enough.
+	said := spec.Path != "" // Skip printSource for a path restore: its result soon names the backup.
 	r, err := follow(ctx, c, ref, NewSteps(o.Progress), func(r *backupv1.TenantRestore) backupv1.Progress {
 		if r.Status.Bundle != "" && !said {
 			said = true
@@ -53,10 +53,10 @@ func (c *Client) Restore(ctx context.Context, namespace, name string, spec backu
 	}
 }
 
-// printSource prints the backup that the platform has chosen.
+// printSource prints which backup the platform has chosen to restore from.
 func (c *Client) printSource(ctx context.Context, namespace, bundle string, progress io.Writer) {
 	_, environment, _ := names.BundleOf(bundle)
-	all, _ := c.ListBackups(ctx, Scope{Namespaces: []string{namespace}}, environment) // The result names the backup too.
+	all, _ := c.ListBackups(ctx, Scope{Namespaces: []string{namespace}}, environment) // Ignore the error: the final result names the backup too.
 	if i := slices.IndexFunc(all, func(b Backup) bool { return b.Status.Bundle == bundle }); i >= 0 {
 		display.Sayf(progress, "Restoring from %s", all[i])
 		PrintOmissions(progress, all[i].NotIncluded)

@@ -22,7 +22,8 @@ func (c *Client) AwaitResumed(ctx context.Context, e *steading.Environment, hold
 	ctx, cancel := context.WithTimeout(ctx, resumeWithin)
 	defer cancel()
 	ref := Ref{Resource: Environments, Namespace: e.Namespace, Name: e.Name}
-	// An environment with a lost volume is stopped, so it starts only after the pause of its restore.
+	// An environment with a lost volume is stopped, and starts only after the restore has released its pause. In that case, also wait for
+	// the start.
 	restored, stopped := holder.Kind == "TenantRestore", hasLostVolume(e)
 	last, err := follow(ctx, c, ref, lines, func(e *steading.Environment) backupv1.Progress {
 		stopped = stopped || hasLostVolume(e)
@@ -57,7 +58,8 @@ func starts(e *steading.Environment) bool {
 		!slices.ContainsFunc(e.Status.Components, failed)
 }
 
-// pausedBy reports whether holder pauses the environment. Older platforms do not report the holder, so any pause counts there.
+// pausedBy reports whether holder pauses the environment. Older platforms do not set status.pausedBy, so on those any pause is attributed
+// to holder.
 func pausedBy(e *steading.Environment, holder steading.Holder) bool {
 	if by := e.Status.PausedBy; by != nil && *by != holder {
 		return false

@@ -16,7 +16,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// An interrupter presses Ctrl-C at the first line.
+// An interrupter is a writer that simulates Ctrl-C when the first line is written.
 type interrupter struct {
 	strings.Builder
 	cancel context.CancelFunc

@@ -8,12 +8,13 @@ import (
 	"github.com/steading-dev/steading/kubectl/internal/display"
 )
 
-// A BackupSummary describes a backup for users, as a row of the command backups does.
+// A BackupSummary holds the values that the command backups shows for one backup.
 type BackupSummary struct {
-	// Result is the phase, or a word for the defect. Size is empty unless the backup has files.
+	// Result is the backup's phase, or Lost, Damaged or Incomplete if it has a defect. Size is empty unless the backup has files.
 	Result, Size string
 	Notes        []string
-	// Good is true if the backup can be restored, Running until it has ended, and Skipped if there was nothing to back up.
+	// Good is true if the backup can be restored. Running is true until the backup has finished. Skipped is true if there was nothing to
+	// back up.
 	Good, Running, Skipped bool
 }
 
@@ -45,8 +46,8 @@ func (b Backup) notes() (all []string) {
 	return all
 }
 
-// LastBackup returns a one-line summary of an environment's backups: the last good backup, and a later one that is running or is not good.
-// The summary may be empty.
+// LastBackup returns a one-line summary of an environment's backups. It names the last good backup, and also the newest backup if that one
+// is running, has failed or has a defect. It returns "" if there are only safety copies and skipped backups, or no backups.
 func LastBackup(all []Backup) string {
 	all = slices.DeleteFunc(slices.Clone(all), func(b Backup) bool { return b.Trigger == triggerRestore || b.Phase == backupv1.Skipped })
 	if len(all) == 0 {

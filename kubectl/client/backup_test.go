@@ -20,7 +20,7 @@ import (
 
 var dev = &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "dev", UID: "1"}}
 
-// export is a complete TenantExport of dev, in the provider's own types.
+// export returns a complete TenantExport of the environment dev, built from provider-backup's API types.
 func export(name string, hoursAgo int, edit func(*backupv1.EnvironmentExport)) backupv1.TenantExport {
 	e := backupv1.EnvironmentExport{Name: "dev", Size: 2048, Progress: backupv1.Progress{
 		Phase: backupv1.Complete, Bundle: "acme/" + strings.Split(name, ".")[0] + "/dev.1",
@@ -77,7 +77,7 @@ func TestTheNewestGoodBackupIsChosen(t *testing.T) {
 			e.Defect = &backupv1.Defect{Reason: steading.ReasonServerBroken, Message: "it has no dump"}
 		}),
 		export("lost", 5, lost),
-		export("before-undo-0a1b2.0123abcd", 3, nil), // As an earlier version lists a safety copy.
+		export("before-undo-0a1b2.0123abcd", 3, nil), // A safety copy from an earlier version, without safetyOf.
 		export("safety.89abcdef", 2, func(e *backupv1.EnvironmentExport) { e.SafetyOf = "undo" }),
 		export("failed", 1, func(e *backupv1.EnvironmentExport) { e.Phase, e.Message = backupv1.Failed, "no room" }),
 		export("other", 0, func(e *backupv1.EnvironmentExport) { e.Name = "other" }),

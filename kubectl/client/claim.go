@@ -52,7 +52,7 @@ func (c *Client) Claim(ctx context.Context, ref Ref) (Claim, error) {
 	return found[0], nil
 }
 
-// Claims lists a kind of claim in a scope: those of one name, or all if the name is empty.
+// Claims lists the claims of one kind in a scope. If name is not empty, it returns only the claims with that name.
 func (c *Client) Claims(ctx context.Context, scope Scope, resource schema.GroupVersionResource, name string) ([]Claim, error) {
 	var all []Claim
 	for _, ref := range scope.Refs(resource) {

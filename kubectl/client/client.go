@@ -30,7 +30,8 @@ type Client struct {
 	config func() (*rest.Config, error)
 	client func() (*rest.RESTClient, error)
 	user   atomic.Pointer[authenticationv1.UserInfo]
-	// source is set by config. It is nil unless the caller has signed in at the login service.
+	// source provides the tokens of the caller's session at the login service. It is set when the kubeconfig is loaded, and is nil if the
+	// caller uses another credential.
 	source signin.Source
 }
 
@@ -80,7 +81,7 @@ func WithKubeconfig(path string) *Client {
 	return c
 }
 
-// InContext returns a client for another context of the same kubeconfig. The other flags do not apply to it.
+// InContext returns a client for another context of the same kubeconfig. No flag except --kubeconfig applies to the new client.
 func (c *Client) InContext(name string) *Client {
 	other := WithKubeconfig(c.rules.ExplicitPath)
 	other.overrides.CurrentContext = name

@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 )
 
-// completionTimeout keeps a cluster that does not answer from freezing the shell.
+// completionTimeout limits the requests for shell completion, so that an unresponsive cluster does not freeze the shell.
 const completionTimeout = 10 * time.Second
 
 // CompleteAnyKind returns shell completions for claims of all kinds, or of the kind that was typed.

@@ -1,14 +1,15 @@
-// Package client implements the operations on claims that the commands, the web UI and the MCP server share. A [Client] sends each
-// request with its user's own credential and permissions.
+// Package client implements the operations on claims that the commands, the web UI and the MCP server share. A [Client] sends each request
+// with its user's own credential and permissions.
 //
 //   - Claims: [Client.Find], [Client.Claims], and the generic [Get] and [List]. Package trace computes a claim's status from these.
-//   - Power and deletion: [Client.SetPower] and [Client.DeleteEnvironment]. Package power has the rules.
+//   - Starting, stopping and deletion: [Client.SetPower] and [Client.DeleteEnvironment]. Package power implements the rules.
 //   - Backups: [Client.ListBackups], [Client.StartBackup], [Client.Restore] and [Client.Clone].
 //   - Logs and pods: [Client.Logs] and [Target].
 //
-// A Target uses an owner's own credential on the platform's cluster. For members, and on a Context, it uses a token from an
-// AccessRequest, through provider-runtime's relay if the cluster is unreachable. On a machine it uses provider-engine's relay.
+// A Target uses an owner's own credential on the platform's cluster. For members, and on a Context's cluster, it uses a token from an
+// AccessRequest. If a Context's cluster is unreachable, the Target connects through provider-runtime's relay. On a machine it uses
+// provider-engine's relay.
 //
-// Operations take options and return values. They write progress to an [io.Writer], and import neither cobra nor package terminal.
-// The package uses the types of apis, but neither discovery nor generated clients, which keeps the binary small and the requests few.
+// Operations take options and return values. They write progress to an [io.Writer], and import neither cobra nor package terminal. The
+// package uses the types of apis, but neither discovery nor generated clients, which keeps the binary small and the requests few.
 package client

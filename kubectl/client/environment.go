@@ -23,7 +23,7 @@ const (
 // PowerOptions configure [Client.SetPower].
 type PowerOptions struct {
 	To power.Change
-	// Services are started or stopped individually. It may be empty.
+	// Services lists the services to start or stop individually. It may be empty.
 	Services power.Switches
 	DryRun   string
 }
@@ -31,7 +31,7 @@ type PowerOptions struct {
 // SetPower starts, stops or restarts an environment without waiting, and applies the same change to e. It returns the patch for
 // o.To, which is zero if there was nothing to change. Callers validate the change with [power.Change.Check] first.
 func (c *Client) SetPower(ctx context.Context, e *steading.Environment, o PowerOptions) (power.Patch, error) {
-	if err := c.SwitchServices(ctx, e, o.Services, o.DryRun); err != nil { // First, so that a service that should stay stopped never starts.
+	if err := c.SwitchServices(ctx, e, o.Services, o.DryRun); err != nil { // Do this first, so that a service that should stay stopped never starts.
 		return power.Patch{}, err
 	}
 	patch := o.To.Edit(e)
@@ -41,8 +41,8 @@ func (c *Client) SetPower(ctx context.Context, e *steading.Environment, o PowerO
 	return patch, c.patchEnvironment(ctx, e, patch, o.DryRun)
 }
 
-// SwitchServices starts or stops individual services without waiting, and applies the same change to e. It fails after a rollback,
-// because any new request deploys the failed change again.
+// SwitchServices starts or stops individual services without waiting, and applies the same change to e. It returns an error if a running
+// environment has been rolled back, because any edit of the claim would deploy the failed change again.
 func (c *Client) SwitchServices(ctx context.Context, e *steading.Environment, s power.Switches, dryRun string) error {
 	if len(s) == 0 {
 		return nil

@@ -30,13 +30,13 @@ func (c *Client) UserName(ctx context.Context) string {
 	return user.Username
 }
 
-// Session returns the ID of the caller's session at the login service, so that tokens and connections can be revoked with it. It is
-// empty for a caller with another credential, and on a platform of v0.5.0.
+// Session returns the ID of the caller's session at the login service, so that tokens and connections can be revoked together with the
+// session. It returns "" if the caller did not sign in at the login service, or if the platform runs v0.5.0.
 func (c *Client) Session(ctx context.Context) string {
 	if _, err := c.config(); err != nil || c.source == nil {
 		return ""
 	}
-	grant, _ := c.source(ctx, "") // The caller's next request reports the error.
+	grant, _ := c.source(ctx, "") // Ignore the error: the caller's next request reports it.
 	return grant.Session
 }
 
@@ -50,8 +50,8 @@ func (c *Client) May(ctx context.Context, verb string, on Ref) (bool, error) {
 	return review.Status.Allowed, err
 }
 
-// InTeam reports whether the admission policies treat the caller as a member or viewer, and not as an owner, in a tenant's namespace. The
-// result only selects which request to send, so it is false if the check fails.
+// InTeam reports whether the admission policies treat the caller as a member or viewer, and not as an owner, in a tenant's namespace. It
+// returns false if the check fails. This is safe, because callers use the result only to choose which request to send.
 func (c *Client) InTeam(ctx context.Context, namespace string) bool {
 	if in, _ := c.May(ctx, "use", Ref{Resource: steading.GroupVersion.WithResource(names.Memberships), Namespace: namespace}); !in {
 		return false

@@ -17,7 +17,8 @@ type LogOptions struct {
 	Follow, Timestamps bool
 	// Previous selects the container's run before the current one.
 	Previous bool
-	// RolledBack selects the stored log of the last version that was rolled back, and Hook that of the last failed backup or restore hook.
+	// RolledBack selects the stored log of the last version that was rolled back. Hook selects the stored log of the last failed backup or
+	// restore hook.
 	RolledBack, Hook bool
 	// NoPrefix omits the service names from the lines of several logs.
 	NoPrefix bool
@@ -50,7 +51,7 @@ func (o LogOptions) query() url.Values {
 	return query
 }
 
-// Logs writes the log of an environment, by NAME or TENANT/NAME, together with any messages for the user.
+// Logs writes the log of the environment with the given name, NAME or TENANT/NAME, to out. Messages for the user also go to out.
 func (c *Client) Logs(ctx context.Context, name string, s Selector, o LogOptions, out io.Writer) error {
 	env, err := c.Environment(ctx, name)
 	if err != nil {
@@ -67,15 +68,18 @@ func (c *Client) Logs(ctx context.Context, name string, s Selector, o LogOptions
 	return r.Copy(ctx, nil, o, out)
 }
 
-// A LogReader reads a target's logs: from its pods, from its machine, or through provider-runtime if only the logs are shared.
+// A LogReader reads a target's logs from its pods or its machine. If the caller may only read the logs and has no access to the pods, it
+// reads them through provider-runtime.
 type LogReader struct {
 	target *Target
-	// machine is nil for an environment on a cluster. In that case read is used, which writes the log of one container.
+	// machine is the relay to the environment's machine. For an environment on a cluster it is nil, and the function read writes the log of
+	// one container instead.
 	machine *Relay
 	read    func(context.Context, *Target, LogOptions, io.Writer) error
 }
 
-// LogReader connects to the target's logs. It sets t.Login if the caller has access to the pods. A relay lasts until ctx ends.
+// LogReader returns a reader for the target's logs. It sets t.Login if the caller has access to the pods. If it opens a relay connection,
+// that connection stays open until ctx is done.
 func (t *Target) LogReader(ctx context.Context) (*LogReader, error) {
 	if t.mayOnlyReadLogs(ctx) {
 		machine, err := t.machineRelay(ctx) // The relay checks the permission itself.
@@ -86,8 +90,9 @@ func (t *Target) LogReader(ctx context.Context) (*LogReader, error) {
 	return &LogReader{target: t, machine: machine, read: readPodLog}, err
 }
 
-// Copy writes the logs of several services, by their names or aliases. With fewer than two it writes the target's log, or the logs of
-// all services if the target selects nothing and the environment has no runtime.
+// Copy writes the logs of the given services, identified by name or alias, to out. If fewer than two services are given, it writes the log
+// of the target's container instead. If the target selects no service or component and the environment has no runtime, it writes the logs
+// of all services.
 func (r *LogReader) Copy(ctx context.Context, services []string, o LogOptions, out io.Writer) error {
 	t := r.target
 	if r.machine != nil {

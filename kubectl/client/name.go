@@ -50,7 +50,7 @@ func ParseName(text string) (Name, error) {
 	return n, nil
 }
 
-// ParseEnvironment reads the name of an environment.
+// ParseEnvironment is like [ParseName], but rejects kinds other than Environment.
 func ParseEnvironment(text string) (Name, error) {
 	n, err := ParseName(text)
 	if err == nil && !n.Resource.Empty() && n.Resource != Environments {
@@ -86,7 +86,7 @@ func (c *Client) Find(ctx context.Context, n Name) (Claim, error) {
 	}
 	for i, resource := range candidates {
 		switch found, err := c.Claims(ctx, scope, resource, n.Name); {
-		case i > 0 && kerrors.IsForbidden(err): // A custom role may allow environments only.
+		case i > 0 && kerrors.IsForbidden(err): // Skip this kind: a custom role may allow only environments.
 		case err != nil:
 			return nil, err
 		case len(found) == 1:
@@ -113,7 +113,8 @@ func (c *Client) Environment(ctx context.Context, name string) (*steading.Enviro
 // ErrWhichTenant means that a name does not include a tenant, and the caller has several tenants.
 var ErrWhichTenant = errors.New("say which tenant it is for")
 
-// NewEnvironment returns an empty environment in the named tenant, or else in the caller's only one.
+// NewEnvironment returns an empty Environment with the name in text, without creating it. If text names no tenant, the caller's scope must
+// contain exactly one tenant, which is then used.
 func (c *Client) NewEnvironment(ctx context.Context, text string) (*steading.Environment, error) {
 	name, err := ParseEnvironment(text)
 	if err != nil {

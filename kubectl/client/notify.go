@@ -29,7 +29,7 @@ func (c *Client) Notify(ctx context.Context, ref Ref, changed chan<- struct{}) {
 			return
 		}
 		stream, err := r.Param("watch", "true").Param("resourceVersion", "0").Stream(ctx)
-		send() // A new watch does not report what was deleted before it.
+		send() // Always notify: a new watch does not report earlier deletions.
 		if err != nil {
 			return
 		}

@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/internal/display"
 )
 
-// PersonOf returns the user whose environment it is, or "".
+// PersonOf returns the name of the user to whom an environment belongs, or "" if it belongs to nobody.
 func PersonOf(e *steading.Environment) string {
 	return cmp.Or(e.Spec.Person, e.Annotations[names.AnnotationUpBy])
 }
@@ -26,8 +26,8 @@ func (c *Client) AnnotateCreator(ctx context.Context, e *steading.Environment) {
 	}
 }
 
-// AsMember calls send with a nil requester, as an owner would. If the request is forbidden and the caller is a member or viewer, it calls
-// send again with the caller's identity. An owner therefore needs no extra request.
+// AsMember first calls send with a nil requester, which is sufficient for a tenant's owner. If that request is forbidden and the caller is
+// a member or viewer, it calls send again with the caller's identity. In this order, an owner needs no extra request.
 func (c *Client) AsMember(ctx context.Context, namespace string, send func(*steading.Requester) error) error {
 	err := send(nil)
 	if !kerrors.IsForbidden(err) || QuotaIsBusy(err) || !c.InTeam(ctx, namespace) {
@@ -71,7 +71,8 @@ func assign(e *steading.Environment, who *steading.Requester) {
 	}
 }
 
-// Colleague returns the user whose environment it is, or "" if it is the caller's or nobody's.
+// Colleague returns the name of the user to whom an environment belongs. It returns "" if the environment belongs to the caller or to
+// nobody.
 func (c *Client) Colleague(ctx context.Context, e *steading.Environment) string {
 	if person := PersonOf(e); person != "" && person != c.UserName(ctx) {
 		return person

@@ -35,7 +35,8 @@ func (t *Target) SelectedPod(ctx context.Context) (corev1.Pod, *Client, error) {
 	return t.FindPod(ctx, podlog.ComponentSelector(t.Component))
 }
 
-// FindPod returns the best pod that matches a label selector, and the client that found it. Both are also returned with [ErrSimulated].
+// FindPod returns the pod that [podlog.Best] chooses among those that match a label selector, and the client that listed it. For a
+// simulated pod, it returns the pod and the client together with [ErrSimulated].
 func (t *Target) FindPod(ctx context.Context, selector string) (corev1.Pod, *Client, error) {
 	c, err := t.Login(ctx)
 	if err != nil {
@@ -60,18 +61,20 @@ func (t *Target) ContainerIn(p *corev1.Pod) string {
 	return cmp.Or(t.Container, podlog.MainContainer(t.Env, p))
 }
 
-// IsIdle reports whether a container was restarted after its command completed, or failed for the last time.
+// IsIdle reports whether a container is running without its command: the kubelet restarted the container after the command had completed or
+// had used up its retries.
 func IsIdle(p *corev1.Pod, container string) bool {
 	c := podlog.Status(p, container)
 	return c.State.Running != nil && IsLastRun(c.LastTerminationState.Terminated)
 }
 
-// IsLastRun reports whether the agent's termination message means that the command will not run again in this pod. The run may be nil.
+// IsLastRun reports whether the termination message of the agent in the container means that the command will not run again in this pod.
+// run may be nil.
 func IsLastRun(run *corev1.ContainerStateTerminated) bool {
 	return run != nil && (run.Message == termination.Finished || run.Message == termination.Exhausted)
 }
 
-// OpenPodLog streams a container's log. The query has further parameters of the pod's log subresource.
+// OpenPodLog streams a container's log. query holds additional parameters for the pod's log subresource.
 func (c *Client) OpenPodLog(ctx context.Context, p *corev1.Pod, container string, query url.Values) (io.ReadCloser, error) {
 	r, err := c.request(http.MethodGet, Ref{Resource: Pods, Namespace: p.Namespace, Name: p.Name, Subresource: "log"})
 	if err != nil {

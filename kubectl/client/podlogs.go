@@ -36,7 +36,7 @@ func readPodLog(ctx context.Context, t *Target, o LogOptions, out io.Writer) err
 		t.Sayf("Container %s has not started. This is the log of %s, which runs before it.", container, first)
 		container = first
 	}
-	o.Previous = o.Previous || IsIdle(&p, container) // The command's output is in the previous log.
+	o.Previous = o.Previous || IsIdle(&p, container) // An idle container's output is in the previous log.
 	log, err := via.OpenPodLog(ctx, &p, container, o.query())
 	if err != nil {
 		return err

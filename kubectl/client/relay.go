@@ -20,10 +20,10 @@ import (
 	"github.com/steading-dev/steading/kubectl/internal/localport"
 )
 
-// A Relay is a provider's aggregated API, for one claim or Workload.
+// A Relay is a client for a provider's aggregated API, which forwards streams to one claim or Workload.
 type Relay struct {
 	platform *Client
-	// object is resource/name.
+	// object is the path of the claim or Workload, as RESOURCE/NAME.
 	group, namespace, object string
 	// request creates an AccessRequest in the namespace.
 	request  func(context.Context, runtimev1.AccessRequestSpec) (*runtimev1.AccessRequestStatus, error)
@@ -48,7 +48,8 @@ func (r *Relay) Logs(ctx context.Context, o LogOptions, out io.Writer) error {
 	return r.Stream(ctx, "log", o.query(), remotecommand.StreamOptions{Stdout: out})
 }
 
-// Stream connects to a subresource. A relay is registered only on request, so the first try may fail.
+// Stream connects to a subresource of the relay's object. The aggregated API is registered only on demand, so if the connection fails,
+// Stream requests the registration and retries.
 func (r *Relay) Stream(ctx context.Context, subresource string, query url.Values, s remotecommand.StreamOptions) error {
 	cfg, at, err := r.platform.Locate(path.Join(names.RelayPath(r.group), "namespaces", r.namespace, r.object, subresource), query)
 	if err != nil {
@@ -77,7 +78,8 @@ func unregistered(err error) bool {
 	return kerrors.IsNotFound(err) || kerrors.IsServiceUnavailable(err)
 }
 
-// Await requests the relay if it is not being served, and waits until it is.
+// Await waits until the API server serves the relay's aggregated API. If the API is not served yet, it first requests the registration with
+// an AccessRequest.
 func (r *Relay) Await(ctx context.Context) error {
 	r.awaiting.Lock()
 	defer r.awaiting.Unlock()

@@ -33,7 +33,7 @@ var (
 	Quotas         = corev1.SchemeGroupVersion.WithResource("resourcequotas")
 )
 
-// A Ref names one object, or without a name all that its selectors match.
+// A Ref identifies one API object. If Name is empty, it identifies all objects that match its selectors.
 type Ref struct {
 	Resource        schema.GroupVersionResource
 	Namespace, Name string
@@ -43,7 +43,7 @@ type Ref struct {
 	Labels, Fields string
 	// DryRun has the API server check a write without storing it.
 	DryRun bool
-	// UID prevents deleting a later object with the same name.
+	// UID, if set, is a precondition for deletion, so that a recreated object with the same name is not deleted.
 	UID types.UID
 	// Foreground selects foreground deletion: the object remains until its dependents are deleted.
 	Foreground bool
@@ -93,13 +93,13 @@ func List[T any](ctx context.Context, c *Client, ref Ref) ([]T, error) {
 	return list.Items, err
 }
 
-// Create sends an object, and decodes the answer into it.
+// Create creates an object, and decodes the response into object.
 func (c *Client) Create(ctx context.Context, ref Ref, object any) error {
 	ref.Name = ""
 	return c.do(ctx, http.MethodPost, ref, object, object)
 }
 
-// Replace overwrites an object, whatever it has now, and decodes the answer into it.
+// Replace overwrites an object regardless of its current content, and decodes the response into object.
 func (c *Client) Replace(ctx context.Context, ref Ref, object any) error {
 	return c.do(ctx, http.MethodPut, ref, object, object)
 }
@@ -111,7 +111,7 @@ func (c *Client) Patch(ctx context.Context, ref Ref, patch any) error {
 
 // Delete deletes one object. It is not an error if the object does not exist.
 func (c *Client) Delete(ctx context.Context, ref Ref) error {
-	if ref.Name == "" { // The API server would delete all of them.
+	if ref.Name == "" { // Without a name, the API server would delete the whole collection.
 		return fmt.Errorf("cannot delete %s without a name", ref.Resource.Resource)
 	}
 	var options any
@@ -123,7 +123,7 @@ func (c *Client) Delete(ctx context.Context, ref Ref) error {
 		if ref.Foreground {
 			only.PropagationPolicy = new(metav1.DeletePropagationForeground)
 		}
-		if ref.DryRun { // The API server ignores the query of a deletion that has a body.
+		if ref.DryRun { // Set it in the body too: the API server then ignores the query.
 			only.DryRun = []string{metav1.DryRunAll}
 		}
 		options = only
@@ -166,13 +166,13 @@ func (c *Client) do(ctx context.Context, method string, ref Ref, body, answer an
 		if method == http.MethodPatch {
 			contentType = string(types.MergePatchType)
 		}
-		// An older platform must reject an unknown field instead of dropping it.
+		// Use strict validation, so that an older platform rejects an unknown field instead of dropping it.
 		r.Body(raw).SetHeader("Content-Type", contentType).Param("fieldValidation", metav1.FieldValidationStrict)
 	}
 	result := r.Do(ctx)
 	raw, err := result.Raw()
 	if err != nil || answer == nil {
-		return result.Error() // Unlike err, it has the API server's message.
+		return result.Error() // Unlike err, this includes the API server's message.
 	}
 	return json.Unmarshal(raw, answer)
 }

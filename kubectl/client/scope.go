@@ -20,7 +20,7 @@ var ErrNoTenant = errors.New("you own no tenant on this cluster: ask an operator
 type Scope struct {
 	// All is true if the caller may list the claims of every tenant, and has named none.
 	All bool
-	// Namespaces of the tenants, otherwise.
+	// Namespaces lists the tenants' namespaces if All is false.
 	Namespaces []string
 }
 
@@ -33,7 +33,7 @@ func (s Scope) Refs(resource schema.GroupVersionResource) []Ref {
 	for _, namespace := range s.Namespaces {
 		ref := Ref{Resource: resource, Namespace: namespace}
 		if tenant, _ := names.TenantOf(namespace); resource == Tenants {
-			// Owners may read their Tenant by name only.
+			// Select the Tenant by name, because owners may read only their own Tenant.
 			ref.Namespace, ref.Fields = names.SystemNamespace, "metadata.name="+tenant
 		}
 		refs = append(refs, ref)
@@ -45,7 +45,7 @@ func (s Scope) Refs(resource schema.GroupVersionResource) []Ref {
 func (c *Client) Scope(ctx context.Context) (Scope, error) {
 	namespace := c.flaggedNamespace()
 	if namespace == "" && !c.allNamespaces {
-		namespace, _, _ = c.Kubeconfig().Namespace() // The first request reports a bad kubeconfig.
+		namespace, _, _ = c.Kubeconfig().Namespace() // Ignore the error: the first request reports a bad kubeconfig.
 	}
 	if _, ok := names.TenantOf(namespace); ok && isLabel(namespace) {
 		return Scope{Namespaces: []string{namespace}}, nil
@@ -59,7 +59,7 @@ func (c *Client) Scope(ctx context.Context) (Scope, error) {
 	return c.owned(ctx)
 }
 
-// ScopeOf is the scope of one tenant, or [Client.Scope] if the tenant is empty.
+// ScopeOf returns the scope of one tenant, or the result of [Client.Scope] if tenant is empty.
 func (c *Client) ScopeOf(ctx context.Context, tenant string) (Scope, error) {
 	if tenant == "" {
 		return c.Scope(ctx)

@@ -49,7 +49,7 @@ func (t *Target) resolveService() error {
 	return nil
 }
 
-// SelectedService returns the service to enter. Its name is empty for the runtime.
+// SelectedService returns the service that a command should connect to. For the runtime, the result's Name is empty.
 func (t *Target) SelectedService() (steading.Service, error) {
 	if t.Service != "" || !t.Env.Spec.ServicesAlone() {
 		m, _ := FindService(t.Env, t.Service)
@@ -65,8 +65,8 @@ func (t *Target) SelectedService() (steading.Service, error) {
 	return lasting[0], nil
 }
 
-// ServiceOf returns the service that a command enters, by its name or an alias. Without a name that is the runtime, or else the only
-// service that keeps running. The result's name is empty for the runtime.
+// ServiceOf returns the service that a command should connect to, given its name or an alias. If name is empty, it selects the runtime, or
+// the only long-running service if there is no runtime. For the runtime, the result's Name is empty.
 func ServiceOf(env *steading.Environment, name string) (steading.Service, error) {
 	if name != "" && len(env.Spec.Services) == 0 {
 		return steading.Service{}, fmt.Errorf("environment %s has no services: name none", env.Name)

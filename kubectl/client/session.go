@@ -33,13 +33,14 @@ type TokenSession struct {
 	target *Target
 	// Server is the configuration of the environment's cluster, without a credential.
 	Server *rest.Config
-	// Relayed is true if Server is a local port that leads to the cluster through the platform.
+	// Relayed is true if Server points to a local port that is forwarded to the cluster through the platform's relay.
 	Relayed bool
 
 	mu      sync.Mutex
 	bearer  string
 	renewAt time.Time
-	// refused is set once the cluster has rejected the token. The platform revokes all tokens when any user loses access.
+	// refused is set once the cluster has rejected the token, so that the next request gets a new one. This can happen to any user, because
+	// the platform revokes all tokens when one user loses access.
 	refused atomic.Bool
 }
 
@@ -80,7 +81,7 @@ func (t *Target) NewTokenSession(ctx context.Context) (*TokenSession, error) {
 
 func (s *TokenSession) use(token Token) {
 	s.refused.Store(false)
-	s.bearer, s.renewAt = token.Bearer, time.Now().Add(TokenRenewal).Round(0) // The wall clock also counts a laptop's sleep.
+	s.bearer, s.renewAt = token.Bearer, time.Now().Add(TokenRenewal).Round(0) // Round(0) selects the wall clock, which advances during sleep.
 }
 
 // client returns a client with a token that is valid for several more minutes.

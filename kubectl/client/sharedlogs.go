@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/internal/logstream"
 )
 
-// sharedLogInterval is the time between two requests for a log that is followed. Each request is an object on the API server.
+// sharedLogInterval is the polling interval for following a shared log. Each poll creates an AccessRequest on the API server.
 const sharedLogInterval = 3 * time.Second
 
 // A logExcerpt is the decrypted answer to an AccessRequest of type Logs.
@@ -25,7 +25,8 @@ type logExcerpt struct {
 	text []byte
 }
 
-// mayOnlyReadLogs only selects which request to send. The platform checks the permission.
+// mayOnlyReadLogs reports whether the environment is shared with the caller for logs only. The result only selects which request to send.
+// The platform enforces the permission.
 func (t *Target) mayOnlyReadLogs(ctx context.Context) bool {
 	people := t.Env.Spec.People
 	if !slices.ContainsFunc(people.SharedWith, func(c steading.Colleague) bool { return c.May == steading.MayLogs }) {
@@ -90,7 +91,7 @@ func (s *sharedLogs) read(ctx context.Context, t *Target, o LogOptions, out io.W
 func (s *sharedLogs) follow(ctx context.Context, t *Target, q runtimev1.LogRequest, out io.Writer) error {
 	lines := &logstream.Resumer{To: &logstream.LineWriter{Mu: &sync.Mutex{}, To: out}, KeepTimes: q.Timestamps}
 	q.Timestamps = true
-	if q.TailLines != nil && *q.TailLines == 0 { // The time of the last line is needed to find the lines that follow it.
+	if q.TailLines != nil && *q.TailLines == 0 { // Fetch and discard one line: its timestamp marks where to continue.
 		q.TailLines = new(int64(1))
 		lines.To.To = io.Discard
 	}

@@ -18,7 +18,7 @@ import (
 var ErrSimulated = errors.New("this cluster only simulates pods, so there is nothing to enter: " +
 	"run make down and make up NODE=containerd; there, create environments with --on platform, since edge is always simulated")
 
-// A MissingError means that an environment currently has no such pod or container.
+// A MissingError means that the requested pod or container does not currently exist in the environment.
 type MissingError struct{ error }
 
 // A Selector selects a container of an environment, and the route to it. The zero value selects the runtime.
@@ -28,7 +28,7 @@ type Selector struct {
 	ForceRelay bool
 }
 
-// A Target is a container of an environment, for operations such as reading its log.
+// A Target identifies a container of an environment, and holds the clients for operations such as reading the container's log.
 type Target struct {
 	Selector
 	// Client connects to the platform's cluster.
@@ -41,7 +41,7 @@ type Target struct {
 	Login func(context.Context) (*Client, error)
 }
 
-// Target validates a selector, without sending a request.
+// Target validates a selector and returns the Target for it. It sends no request.
 func (c *Client) Target(env *steading.Environment, s Selector, progress io.Writer) (*Target, error) {
 	t := &Target{Selector: s, Client: c, Env: env, Progress: progress}
 	t.Tenant, _ = names.TenantOf(env.Namespace)
@@ -57,8 +57,9 @@ func (c *Client) Target(env *steading.Environment, s Selector, progress io.Write
 	return t, nil
 }
 
-// Connect returns the relay of an environment on a machine. For an environment on a cluster it returns nil and sets t.Login, which
-// uses the caller's own credential if that is sufficient, and tokens otherwise. A relay to that cluster lasts until ctx ends.
+// Connect prepares access to the target. For an environment on a machine, it returns the machine's relay. For an environment on a cluster,
+// it returns nil and sets t.Login, which uses the caller's own credential if that is sufficient, and tokens otherwise. A relayed connection
+// to the cluster stays open until ctx is done.
 func (t *Target) Connect(ctx context.Context) (*Relay, error) {
 	if t.OnPlatform() {
 		if allowed, err := t.MayExec(ctx); err != nil || allowed {
@@ -76,7 +77,7 @@ func (t *Target) Connect(ctx context.Context) (*Relay, error) {
 	return nil, err
 }
 
-// machineRelay returns nil unless the environment runs on a machine.
+// machineRelay returns the relay to the environment's machine, or nil if the environment runs on a cluster.
 func (t *Target) machineRelay(ctx context.Context) (*Relay, error) {
 	if t.OnPlatform() {
 		return nil, nil //nolint:nilnil // There is no machine.
@@ -105,7 +106,8 @@ func (t *Target) Name() string { return t.Tenant + "/" + t.Env.Name }
 // Namespace returns the namespace of the environment's pods.
 func (t *Target) Namespace() string { return names.EnvironmentNamespace(t.Tenant, t.Env.Name) }
 
-// Missing returns a [MissingError] that explains why the environment does not have something.
+// Missing returns a [MissingError] for the thing that what names, such as a pod. If the environment or service is stopped, the error
+// reports that as the cause.
 func (t *Target) Missing(what string) error {
 	if power.Stopped(t.Env) {
 		return MissingError{fmt.Errorf("environment %s is stopped: run kubectl steading start %s", t.Env.Name, t.Name())}

@@ -9,7 +9,8 @@ import (
 // ErrTimeout is the error of a wait that has reached its timeout.
 var ErrTimeout = errors.New("timed out")
 
-// recheckEvery is the longest interval between the checks of [Client.Await], so that done can also depend on the time.
+// recheckEvery is the longest interval between the checks of [Client.Await]. The periodic check lets its done callback depend on the time,
+// and not only on the watched objects.
 const recheckEvery = 5 * time.Second
 
 // WithTimeout is like [context.WithTimeout], except that zero means no limit.

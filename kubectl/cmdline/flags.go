@@ -38,10 +38,10 @@ func (c choice) Set(word string) error {
 	return nil
 }
 
-// seconds is a flag that takes a duration as a number of seconds.
+// seconds is a flag value that parses a number of seconds into a duration.
 type seconds struct{ value *time.Duration }
 
-// WaitTimeoutFlag adds the --wait-timeout of docker compose. Zero means that the flag was not given.
+// WaitTimeoutFlag adds the flag --wait-timeout, as in docker compose. The value stays zero if the flag is not given.
 func WaitTimeoutFlag(cmd *cobra.Command, value *time.Duration) {
 	cmd.Flags().Var(seconds{value}, "wait-timeout", "How long to wait for the services, in `SECONDS` (default: the value of --timeout)")
 }

@@ -8,8 +8,9 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// addressReference returns the reference that a variable such as STEADING_URL becomes in the claim. The platform substitutes the URL or
-// hostname, so that the same claim works for every copy of the environment.
+// addressReference returns the placeholder that is written into the claim for a variable such as STEADING_URL, and reports whether the
+// variable is one of the URL or hostname variables. The platform replaces the placeholder with the URL or hostname, so that the same claim
+// works for every copy of the environment.
 func addressReference(variable string) (string, bool) {
 	reference := names.AddressReference(variable)
 	return reference, slices.Equal(names.AddressesIn(reference), []string{variable})

@@ -22,7 +22,7 @@ import (
 // secrets.
 const maxBytesOfBinds = steading.MostServiceBytes * 3 / 4
 
-// maxEntriesOfBind stops the listing of a directory that is far too large for the Secret.
+// maxEntriesOfBind is the maximum number of entries to list in a mounted directory. A directory with more is far too large for the Secret.
 const maxEntriesOfBind = 10 * steading.MostServiceFiles
 
 // A bindKind classifies a bind mount by its purpose.
@@ -37,15 +37,15 @@ const (
 	bindSource
 	// bindClock only sets the time zone.
 	bindClock
-	// bindRandom only gives random numbers, which every container has.
+	// bindRandom mounts /dev/random or /dev/urandom, which every container already has.
 	bindRandom
 	// bindHost accesses the host's system files.
 	bindHost
 	// bindForeign is a file outside the repository.
 	bindForeign
-	// bindFolder is a path of the project's folder on the synced volume.
+	// bindFolder is mounted from the copy of the project directory on the synced volume.
 	bindFolder
-	// bindKept is already a volume of the environment, and remains one.
+	// bindKept was translated to a volume in an earlier deployment, and remains that volume.
 	bindKept
 )
 
@@ -58,7 +58,7 @@ type bind struct {
 	// files are the files of a bindSettings mount. folder is true if the mount is a directory.
 	files  []localFile
 	folder bool
-	// keys are the key files that are excluded from files. failure is the error from selecting the files.
+	// keys lists the private key files that are excluded from files. failure is the error from selecting the files.
 	keys    []string
 	failure error
 }
@@ -117,7 +117,7 @@ func (p *Project) classifyBinds(ctx context.Context) {
 	}
 }
 
-// mountsOf returns a service's mounts, with those of volumes_from. A volume without a name gets its service and path as its source.
+// mountsOf returns a service's mounts, including those from volumes_from. For an anonymous volume, it sets Source to SERVICE:PATH.
 func (p *Project) mountsOf(s types.ServiceConfig) []types.ServiceVolumeConfig {
 	var all []types.ServiceVolumeConfig
 	add := func(mount types.ServiceVolumeConfig) {
@@ -131,7 +131,7 @@ func (p *Project) mountsOf(s types.ServiceConfig) []types.ServiceVolumeConfig {
 		}
 		add(p.asBind(mount))
 	}
-	for _, from := range s.VolumesFrom { // The compose library has rejected cycles.
+	for _, from := range s.VolumesFrom { // compose-go has rejected cycles, so the recursion terminates.
 		name, mode, _ := strings.Cut(from, ":")
 		for _, mount := range p.mountsOf(p.Services[name]) {
 			mount.ReadOnly = mount.ReadOnly || mode == "ro"
@@ -186,7 +186,7 @@ func (p *Project) classifyInside(ctx context.Context, s types.ServiceConfig, b *
 func (b *bind) selectFiles(ctx context.Context) (size int64, small bool) {
 	if !b.folder { // A directly mounted file is always sent.
 		file := localFile{path: resolved(b.Source)}
-		if info, err := os.Stat(b.Source); err == nil { // Otherwise it is rejected later.
+		if info, err := os.Stat(b.Source); err == nil { // If Stat fails, sendFile rejects the file later.
 			size = info.Size()
 			file.executable = info.Mode()&0o100 != 0
 		}
@@ -205,7 +205,8 @@ func (b *bind) selectFiles(ctx context.Context) (size int64, small bool) {
 		}
 		file := localFile{path: s.Local, below: s.Name, executable: s.Executable}
 		info, err := os.Stat(s.Local)
-		// Only an image can hold a link to a folder, or a name with a colon.
+		// The Secret cannot hold a link to a directory or a name with a colon, so report the mount as unsuitable. It is then added to the
+		// image instead.
 		if err == nil && !info.Mode().IsRegular() || !mountPath.MatchString(path.Join("/folder", s.Name)) {
 			return 0, false
 		}
@@ -234,7 +235,7 @@ func inside(folder, name string) bool {
 	return err == nil && filepath.IsLocal(relative)
 }
 
-// below is [inside] for the paths of containers.
+// below reports whether the container path name is equal to folder or below it.
 func below(name, folder string) bool {
 	return name == folder || strings.HasPrefix(name, strings.TrimSuffix(folder, "/")+"/")
 }
@@ -243,7 +244,8 @@ func belowAny(name string, folders []string) bool {
 	return slices.ContainsFunc(folders, func(folder string) bool { return below(name, folder) })
 }
 
-// isEmpty is also true of a folder that only a container's user may read.
+// isEmpty reports whether a directory contains nothing but placeholder files such as .gitkeep. An unreadable directory, such as one that
+// only a container's user may read, also counts as empty.
 func isEmpty(folder string) bool {
 	entries, _ := os.ReadDir(folder)
 	return !slices.ContainsFunc(entries, func(e fs.DirEntry) bool {
@@ -257,8 +259,8 @@ func (b *bind) isIgnored(ctx context.Context) (ignored bool) {
 	return ignored
 }
 
-// displayPath returns a path as users write it in a compose file. The result must be the same in every checkout, because volumes are named after
-// it.
+// displayPath returns a path as users write it in a compose file. The result must be the same in every checkout, because volume names are
+// derived from it.
 func (p *Project) displayPath(name string) string {
 	relative, err := filepath.Rel(p.WorkingDir, name)
 	upward := slices.ContainsFunc(p.origins.upward, func(written string) bool { return filepath.Clean(written) == relative })
@@ -275,8 +277,8 @@ func (p *Project) displayPath(name string) string {
 	}
 }
 
-// displayFilePath is like [Project.displayPath], for a file whose symbolic links were resolved. The checkout's own path may contain a link, such as
-// /tmp on macOS.
+// displayFilePath is like [Project.displayPath], for a file whose symbolic links were resolved. It compares the file with the resolved
+// repository root, because the checkout's own path may contain a link, such as /tmp on macOS.
 func (p *Project) displayFilePath(file localFile) string {
 	if within, err := filepath.Rel(resolved(p.root), file.path); err == nil && filepath.IsLocal(within) {
 		return p.displayPath(filepath.Join(p.root, within))

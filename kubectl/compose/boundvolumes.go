@@ -12,8 +12,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// bindVolumes turns the named volumes that are bound to a directory of the project into bind mounts. A volume stays a volume if no files
-// are synced, if the environment already has it, or if it holds a database.
+// bindVolumes converts the named volumes whose driver_opts bind them to a project directory into bind mounts. It converts nothing if file
+// sync is off. It also skips a volume that already exists in the environment, or that holds a database.
 func (p *Project) bindVolumes() {
 	p.boundVolumes = map[string]string{}
 	for name, volume := range p.Volumes {
@@ -62,7 +62,8 @@ func isDatabaseFolder(s types.ServiceConfig, target string) bool {
 	return belowAny(target, databaseFolders) || data != "" && below(target, data)
 }
 
-// asBind returns the mount of a bound volume as a bind mount, whose Volume is set. It returns any other mount unchanged.
+// asBind converts the mount of a volume in p.boundVolumes into a bind mount, and leaves its Volume field non-nil to mark the conversion. It
+// returns any other mount unchanged.
 func (p *Project) asBind(mount types.ServiceVolumeConfig) types.ServiceVolumeConfig {
 	dir, bound := p.boundVolumes[mount.Source]
 	if !bound || mount.Type != types.VolumeTypeVolume {

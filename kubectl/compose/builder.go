@@ -9,8 +9,8 @@ import (
 	"github.com/distribution/reference"
 )
 
-// builderOf returns the service that builds a service's image: the service itself, or another one whose build is tagged with that image
-// name. With docker such an image is local, so the name must not be looked up in a registry.
+// builderOf returns the service that builds the image of s: s itself, or another service whose build is tagged with that image name. With
+// docker such an image is local, so the name must not be looked up in a registry.
 func (p *Project) builderOf(s types.ServiceConfig) (builder types.ServiceConfig, found bool) {
 	if s.Build != nil || s.PullPolicy == types.PullPolicyAlways {
 		return s, s.Build != nil
@@ -21,8 +21,8 @@ func (p *Project) builderOf(s types.ServiceConfig) (builder types.ServiceConfig,
 	return s, false
 }
 
-// BuildersOf returns the services whose build gets this image name under docker, the enabled ones first. A service behind a profile may
-// exist only to be built.
+// BuildersOf returns the services whose build docker would tag with the given image name, enabled services first. It includes services that
+// a profile disables, because such a service may exist only to build an image.
 func (p *Project) BuildersOf(image string) (builders []types.ServiceConfig) {
 	all := p.AllServices()
 	for _, name := range slices.Concat(p.ServiceNames(), slices.Sorted(maps.Keys(p.DisabledServices))) {
@@ -38,7 +38,7 @@ func (p *Project) BuildersOf(image string) (builders []types.ServiceConfig) {
 	return builders
 }
 
-// BuildOf returns what a service's image is built from, or nil.
+// BuildOf returns the build configuration of a service's image, or nil if the image is not built.
 func (p *Project) BuildOf(service string) *types.BuildConfig {
 	builder, _ := p.builderOf(p.Services[service])
 	return builder.Build

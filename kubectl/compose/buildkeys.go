@@ -2,7 +2,7 @@ package compose
 
 import "slices"
 
-// buildKeys are the keys below build that docker gets.
+// buildKeys lists the keys under build that are passed to docker.
 var buildKeys = []string{
 	"additional_contexts", "args", "cache_from", "cache_to", "context", "dockerfile", "dockerfile_inline", "entitlements", "extra_hosts",
 	"labels", "network", "no_cache", "no_cache_filter", "pull", "secrets", "shm_size", "ssh", "target", "ulimits",

@@ -20,7 +20,7 @@ type Build struct {
 	Config *types.BuildConfig
 	Image  string
 	Copies []Copy
-	// Views holds the view of each service that runs the image, by service name.
+	// Views holds the mounts of each service that runs the image, by service name.
 	Views map[string]View
 }
 
@@ -50,11 +50,12 @@ func (v View) Hides(name string) bool {
 	return innermost(v.Synced) > innermost(v.Others)
 }
 
-// A Copy is a bind mount of the working tree, which becomes a last layer of the image.
+// A Copy describes a bind mount of the working tree that is added to the image as a final layer.
 type Copy struct {
 	// From is a local directory or file, and To is its path in the container.
 	From, To string
-	// Without are paths below From, with slashes, that stay out of the image: secrets, and what other mounts hide.
+	// Without lists the paths to exclude from the image, relative to From and with forward slashes. They are secrets, and paths that other
+	// mounts hide.
 	Without []string
 }
 
@@ -76,7 +77,8 @@ func (p *Project) Builds() []Build {
 	return joined(own)
 }
 
-// joined removes each build that would produce the same image as its Builder's build, and merges their views.
+// joined removes duplicate builds. If a service's build would produce the same image as the build of its Builder service, only the
+// Builder's build is kept, with the Views of both.
 func joined(builds []Build) (all []Build) {
 	repeats := func(b, of Build) bool {
 		return b.Service != of.Service && b.Builder == of.Service && reflect.DeepEqual(b.Copies, of.Copies)
@@ -140,7 +142,8 @@ func (p *Project) without(s types.ServiceConfig, b bind) []string {
 	return slices.Compact(paths)
 }
 
-// secretFiles returns the files below a folder that must not get into an image: .env, and those of env_file and secrets.
+// secretFiles returns the files below a directory that must not be copied into an image: .env files, and the files named by env_file and
+// secrets.
 func (p *Project) secretFiles(folder string) []string {
 	all := append([]string{filepath.Join(folder, ".env"), filepath.Join(folder, ".env.local"), filepath.Join(p.WorkingDir, ".env")}, p.envFiles...)
 	for _, s := range p.AllServices() {

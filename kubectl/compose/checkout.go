@@ -24,17 +24,19 @@ type Checkout struct {
 	Root string
 	// Variables take precedence over all others.
 	Variables map[string]string
-	// Confined compose files get no variable of the process, no SSH agent, and no file outside Root. The caller has to remove the
-	// symbolic links that lead out of Root.
+	// Confined denies the compose files access to the CLI's environment variables, to the SSH agent, and to files outside Root. The caller
+	// must remove the symbolic links that point outside Root.
 	Confined bool
 }
 
-// longIncludes are the values of an include that is a mapping. The library reads its env_file and project_directory without a hook.
+// longIncludes matches the fields of an include entry in the long (mapping) syntax. Confined projects may not use that syntax, because
+// compose-go reads its env_file and project_directory without a hook that could check them.
 var longIncludes = []tree.Path{"include.*.*", "include.*.*.*"}
 
 var errLongInclude = errors.New("in a pull request's compose file, write each entry of include as a plain path")
 
-// environment provides the variables for interpolation, apart from those of env files. The Checkout may be nil.
+// environment adds c.Variables and, unless c is confined, the CLI's environment variables to the variables for interpolation. It does not
+// read env files. c may be nil.
 func (c *Checkout) environment(o *cli.ProjectOptions) error {
 	if c != nil {
 		maps.Copy(o.Environment, c.Variables)
@@ -52,7 +54,7 @@ func (c *Checkout) watch(refs *references) func(*loader.Options) {
 			return
 		}
 		options.ResourceLoaders = append(options.ResourceLoaders, refs)
-		options.SkipResolveLabels = true // Until their files are checked.
+		options.SkipResolveLabels = true // complete reads the label files after checking their paths.
 		if !c.Confined || options.Interpolate == nil {
 			return
 		}
@@ -77,10 +79,10 @@ func outsideError(name string) error {
 	return fmt.Errorf("%s is outside the repository: a pull request's compose file can use only the repository's files", name)
 }
 
-// references is a resource loader that observes each path of include and extends, and loads none.
+// references is a compose-go resource loader that records and checks each path in include and extends. It never loads a file itself.
 //
-// The library does not pass the directory that a path is relative to. It is always that of a file which was read before, so each of
-// those directories is checked.
+// compose-go does not pass the directory that a path is relative to. That directory always contains a compose file that was read earlier,
+// so the path is checked against the directory of each such file.
 type references struct {
 	checkout *Checkout
 	// files are the compose files that were given, and those that a path may have referred to.
@@ -112,7 +114,8 @@ func (*references) Load(_ context.Context, name string) (string, error) {
 
 func (*references) Dir(name string) string { return filepath.Dir(name) }
 
-// complete checks the paths of a project whose env_file and label_file were not read yet, and replaces the missing env files.
+// complete checks that a project refers only to allowed paths, replaces missing env files with envFiles, and reads the label files. The
+// project's env_file and label_file entries must not have been read yet.
 func (c *Checkout) complete(p *types.Project, envFiles []string) (*types.Project, error) {
 	if c == nil {
 		return p, nil
@@ -122,7 +125,7 @@ func (c *Checkout) complete(p *types.Project, envFiles []string) (*types.Project
 			return nil, outsideError(name)
 		}
 	}
-	for _, s := range p.AllServices() { // A service behind a profile is built if it is another one's base.
+	for _, s := range p.AllServices() { // Include disabled services: their images may be built as bases.
 		if c.Confined && s.Build != nil {
 			s.Build.SSH = nil
 		}
@@ -141,7 +144,8 @@ func (c *Checkout) complete(p *types.Project, envFiles []string) (*types.Project
 	return p.WithServicesLabelsResolved(false)
 }
 
-// replaceMissing puts the job's files in place of each file that does not exist. An optional file is replaced only if it is dotEnv.
+// replaceMissing replaces each env file that does not exist with ofJob, the env files that the CI job passed. An optional file is replaced
+// only if its path is dotEnv.
 func replaceMissing(files []types.EnvFile, ofJob []string, dotEnv string) (all []types.EnvFile, _ error) {
 	for _, file := range files {
 		_, err := os.Stat(file.Path)
@@ -160,7 +164,7 @@ func replaceMissing(files []types.EnvFile, ofJob []string, dotEnv string) (all [
 	return all, nil
 }
 
-// containersOf returns a service's container and those of its pre_start hooks, into which the library copies the service's keys.
+// containersOf returns the container specs of a service and of its pre_start hooks. compose-go copies the service's keys into each hook.
 func containersOf(s *types.ServiceConfig) []*types.ContainerSpec {
 	all := []*types.ContainerSpec{&s.ContainerSpec}
 	for i := range s.PreStart {
@@ -169,7 +173,8 @@ func containersOf(s *types.ServiceConfig) []*types.ContainerSpec {
 	return all
 }
 
-// containerFiles returns the files of env_file and label_file. Those of a service behind a profile are never read.
+// containerFiles returns the files named by env_file and label_file. It omits services that a profile disables, because their files are
+// never read.
 func containerFiles(p *types.Project) (all []string) {
 	for _, s := range p.Services {
 		for _, container := range containersOf(&s) {
@@ -182,7 +187,8 @@ func containerFiles(p *types.Project) (all []string) {
 	return all
 }
 
-// buildPaths returns the local contexts and the Dockerfiles. The library has made every local context absolute.
+// buildPaths returns the paths of the local build contexts and Dockerfiles. It returns only absolute paths, because compose-go has made
+// every local context absolute.
 func buildPaths(p *types.Project) (all []string) {
 	for _, s := range p.AllServices() {
 		if s.Build == nil {
@@ -197,7 +203,7 @@ func buildPaths(p *types.Project) (all []string) {
 	return slices.DeleteFunc(all, func(name string) bool { return !filepath.IsAbs(name) })
 }
 
-// unsetWarning is the library's warning about a variable that has neither a value nor a default.
+// unsetWarning matches compose-go's warning about a variable that has neither a value nor a default.
 var unsetWarning = regexp.MustCompile(`^The "(.+)" variable is not set`)
 
 // UnsetVariables returns the sorted names of the variables that were replaced with an empty string, because they are not set.
@@ -210,8 +216,8 @@ func (p *Project) UnsetVariables() (all []string) {
 	return all
 }
 
-// DefinitionFiles returns the files that define the services of a project that was loaded with a [Checkout]: the compose files, those
-// of include and extends, and those of variables, labels, secrets and configs. Some may not exist.
+// DefinitionFiles returns the files that define the services of a project that was loaded with a [Checkout]. These are the compose files,
+// the files named by include and extends, and the files that provide variables, labels, secrets and configs. Some may not exist.
 func (p *Project) DefinitionFiles() []string {
 	all := slices.Concat(p.ComposeFiles, p.referenced, p.envFiles, containerFiles(p.Project), p.NamedFiles())
 	slices.Sort(all)

@@ -6,7 +6,8 @@ import (
 	"testing"
 )
 
-// loadConfined loads a pull request's compose file. The job has a file with TOKEN, which it passes or only names in COMPOSE_ENV_FILES.
+// loadConfined loads a pull request's compose file. The CI job has an env file that sets TOKEN. If passed is true, that file is passed
+// explicitly. Otherwise it is only named in COMPOSE_ENV_FILES.
 func loadConfined(t *testing.T, text string, passed bool) *Project {
 	t.Helper()
 	root, err := filepath.EvalSymlinks(t.TempDir())

@@ -73,7 +73,8 @@ func (s *Stack) want(t *testing.T, verdict Outcome, phrases ...string) {
 	}
 }
 
-// wantSpec compares with YAML in which each reference to the Secret is written as {key: its value}.
+// wantSpec compares the stack's spec with the YAML in text, in which each reference to the Secret is written as {key: VALUE}, with the
+// referenced value.
 func (s *Stack) wantSpec(t *testing.T, text string) {
 	t.Helper()
 	var want steading.EnvironmentSpec

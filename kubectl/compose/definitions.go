@@ -8,8 +8,8 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 )
 
-// recordReferences records the files that the compose files name with include and extends. The library does not report those that an
-// included file names in turn.
+// recordReferences records the files that the compose files name with include and extends. Nested references are missing, because
+// compose-go does not report the files that an included file names.
 func (p *Project) recordReferences(options *loader.Options) {
 	options.Listeners = append(options.Listeners, func(event string, details map[string]any) {
 		switch event {

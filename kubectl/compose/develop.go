@@ -31,15 +31,15 @@ var reactions = map[types.WatchAction]Reaction{
 	types.WatchActionRestart: Restart, types.WatchActionSyncRestart: Restart, types.WatchActionSyncExec: Exec, types.WatchActionRebuild: Rebuild,
 }
 
-// A Trigger is a rule of develop.watch with a reaction.
+// A Trigger describes a develop.watch rule that restarts, runs a command or rebuilds when a file changes.
 type Trigger struct {
 	// Service is the service's name in the claim.
 	Service  string
 	Reaction Reaction
 	// Command is the command for [Exec].
 	Command []string
-	// Source describes the watched files. If Sent is false, they are watched but not synced, and the source's path on the volume is only a
-	// label.
+	// Source describes the watched files. Sent is true if they are also synced. Otherwise Source.To is only a label, and not a real path on
+	// the synced volume.
 	Source syncdir.Source
 	Sent   bool
 }
@@ -78,8 +78,9 @@ func (s *service) develop() {
 	}
 }
 
-// isWatchTarget reports whether a volume without a name is at the target of a rule that sends files. The rule's mount then replaces the
-// volume, and also keeps what is written there. A volume that the environment has already, or that other services share, stays.
+// isWatchTarget reports whether an anonymous volume is mounted at the target of a develop.watch rule that syncs files. The rule's mount
+// then replaces the volume, and also persists what is written there. It returns false if the volume already exists in the environment, or
+// if other services may share it through volumes_from.
 func (s *service) isWatchTarget(mount types.ServiceVolumeConfig) bool {
 	binding := s.project.binding
 	shared := slices.ContainsFunc(s.project.running(), func(other types.ServiceConfig) bool { return len(other.VolumesFrom) > 0 })
@@ -124,7 +125,7 @@ func (s *service) dockerIgnores(local string) (patterns []string) {
 		return nil
 	}
 	defer f.Close()                 //nolint:errcheck // Only read.
-	all, _ := ignorefile.ReadAll(f) // The build reports a file that cannot be read.
+	all, _ := ignorefile.ReadAll(f) // Ignore the error: the build reports an unreadable file.
 	for _, written := range all {
 		pattern := strings.TrimPrefix(written, "!")
 		if rest, ok := strings.CutPrefix(pattern, filepath.ToSlash(within)+"/"); ok {
@@ -136,7 +137,8 @@ func (s *service) dockerIgnores(local string) (patterns []string) {
 	return patterns
 }
 
-// sendWatched assigns a source its path on the volume, and reports whether its files reach the target.
+// sendWatched sets source.To to the path on the synced volume, and mounts that path at target if needed. It reports whether the service
+// will see the synced files at target.
 func (s *service) sendWatched(source *syncdir.Source, target string) bool {
 	if !mountPath.MatchString(target) {
 		s.changed("develop", "nothing is sent to %q: write the absolute path of a folder or file as the target", target)

@@ -64,7 +64,7 @@ func (s *service) dockerOnly() {
 // settingsIn returns a mounted file, or the files of a directory that is mounted at a typical configuration path.
 func settingsIn(mount types.ServiceVolumeConfig) (files []string) {
 	ofSettings := strings.Contains(mount.Target, "/etc/") || strings.Contains(mount.Target, "conf")
-	_ = filepath.WalkDir(mount.Source, func(file string, entry fs.DirEntry, err error) error { // Read errors are reported when the files are sent.
+	_ = filepath.WalkDir(mount.Source, func(file string, entry fs.DirEntry, err error) error { // Ignore read errors: they are reported when the files are sent.
 		switch {
 		case err != nil:
 			return err

@@ -10,12 +10,12 @@ import (
 
 var cloudRegistry = regexp.MustCompile(`^[^/]*(\.dkr\.ecr\.[^/]*|-docker\.pkg\.dev|\.azurecr\.io)(/|$)`)
 
-// InCloudRegistry reports whether an image is in ECR, Artifact Registry or ACR. Nodes pull from those by their cloud identity, which the
-// platform does not have.
+// InCloudRegistry reports whether an image is in ECR, Artifact Registry or ACR. Nodes authenticate to these registries with their cloud
+// identity, which Steading's controllers do not have.
 func InCloudRegistry(image string) bool { return cloudRegistry.MatchString(image) }
 
 // knownCommand sets an explicit command for an image whose registry the platform may be unable to read. The platform needs the command to
-// resolve a user name, and to prevent a finished task from running again.
+// resolve a user name, and to prevent a finished one-off service from running again.
 func (s *service) knownCommand() {
 	name, _ := nameAndTag(s.out.Image)
 	known := databases.ByImage(name)

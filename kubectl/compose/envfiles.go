@@ -11,7 +11,7 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 )
 
-// The compose library requires its caller to implement the raw format.
+// compose-go does not implement the env_file format "raw", so register a parser for it.
 func init() { dotenv.RegisterFormat("raw", parseRawEnvFile) }
 
 // resolveEnvFiles reads each service's env_file. A service whose file cannot be read keeps the variables that are written in the compose

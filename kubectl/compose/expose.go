@@ -36,7 +36,8 @@ func (t *translation) expose(services []*service) {
 	}
 }
 
-// portFor returns the container's port for either side of a mapping, or zero. The default is 80, or else the first.
+// portFor returns the container port for number, which may be either the container port or the published port of a mapping. It returns zero
+// if there is no match. If number is empty, it returns 80 if the service lists that port, and otherwise the service's first port.
 func (s *service) portFor(number string) int32 {
 	for _, port := range s.out.Ports {
 		if strconv.Itoa(int(port)) == cmp.Or(number, "80") {

@@ -17,7 +17,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/syncdir"
 )
 
-// Folders of the synced volume. A mount of the whole project must not show the others.
+// Top-level directories of the synced volume. They are separate so that a mount of the whole project does not expose the files in
+// servicesFolder.
 const (
 	// projectFolder is the copy of the repository.
 	projectFolder = "project"
@@ -27,10 +28,11 @@ const (
 
 // A Binding configures how bind mounts are translated.
 type Binding struct {
-	// Synced translates them to paths in one synced copy of the project directory. Otherwise each one is stored in the Secret, added to the
-	// image, or replaced by a volume.
+	// Synced translates bind mounts to paths in one synced copy of the project directory. If it is false, each bind mount is stored in the
+	// Secret, added to the image, or replaced by a volume.
 	Synced bool
-	// Volumes are the environment's existing volumes. A bind mount that was translated to one of them remains that volume.
+	// Volumes lists the environment's existing volumes. A bind mount that an earlier deployment translated to one of these volumes keeps
+	// using that volume.
 	Volumes []string
 }
 
@@ -53,7 +55,7 @@ func (p *Project) Bind(to Binding) {
 				b.kind = bindKept
 			case !to.Synced:
 			case !isFile(b.Source) && isDatabaseFolder(p.Services[name], b.Target):
-				b.kind, b.why = bindData, "it is a database's folder" // A backup replaces that volume with a dump.
+				b.kind, b.why = bindData, "it is a database's folder" // Needs its own volume, which backups replace with a dump.
 			default:
 				b.kind = bindFolder
 			}
@@ -67,7 +69,7 @@ func isFile(name string) bool {
 	return err == nil && !info.IsDir()
 }
 
-// resolved follows the links of the part of a path that exists.
+// resolved resolves the symbolic links in the longest existing prefix of a path.
 func resolved(name string) string {
 	if plain, err := filepath.EvalSymlinks(name); err == nil {
 		return plain
@@ -114,16 +116,17 @@ func (s *service) mountFolder(b bind) {
 	}
 }
 
-// withinFolder reports whether an anonymous volume only prevents the project directory from hiding the image's files, such as node_modules.
+// withinFolder reports whether a new anonymous volume is nested in a synced bind mount. Such a volume only prevents the project directory
+// from hiding the image's files, such as node_modules.
 func (s *service) withinFolder(mount types.ServiceVolumeConfig) bool {
 	return !slices.Contains(s.project.binding.Volumes, names.ComposeVolume(mount.Source)) &&
 		slices.ContainsFunc(s.project.binds[s.in.Name], func(b bind) bool { return b.kind == bindFolder && below(mount.Target, b.Target) })
 }
 
-// keepImageFiles replaces an anonymous volume with a mount that follows the image's files. This differs from docker, whose volume would
-// keep the first image's packages forever.
+// keepImageFiles replaces an anonymous volume with a mount that is updated from the image when the image changes. This differs from docker,
+// whose volume would keep the first image's packages forever.
 func (s *service) keepImageFiles(mount types.ServiceVolumeConfig) {
-	of, _, _ := strings.Cut(mount.Source, ":") // With volumes_from it is another service's.
+	of, _, _ := strings.Cut(mount.Source, ":") // With volumes_from, the volume belongs to another service.
 	s.mountSynced("volumes", steading.Mount{
 		Path: mount.Target, SubPath: path.Join(servicesFolder, of, mount.Target), ReadOnly: mount.ReadOnly, FollowsImage: of == s.in.Name,
 	})
@@ -182,7 +185,7 @@ func (s *service) planMount(m steading.Mount) {
 	}
 }
 
-// withinAnother reports whether a further mount lies between a mount and a path below it.
+// withinAnother reports whether target is inside another mount that is nested in outer.
 func withinAnother(all []steading.Mount, outer steading.Mount, target string) bool {
 	return slices.ContainsFunc(all, func(m steading.Mount) bool {
 		return m.Path != outer.Path && m.Path != target && below(m.Path, outer.Path) && below(target, m.Path)

@@ -18,7 +18,8 @@ func synced(t *testing.T, f files) (*Project, *Stack) {
 	return p, Translate(p, Options{Tenant: "acme", Name: "shop", Images: map[string]string{"web": "web:1"}})
 }
 
-// wantPlan compares the sources, each as "local to hidden", and the places.
+// wantPlan compares the sync plan's sources and mount points with the expected ones. Each source is written as its Local, To and Hidden
+// fields, separated by spaces.
 func (s *Stack) wantPlan(t *testing.T, sources, places []string) {
 	t.Helper()
 	var gotSources, gotPlaces []string

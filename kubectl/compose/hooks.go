@@ -6,8 +6,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// backups copies the hooks and stores of x-steading into the claim unchanged. It therefore rejects a hook that contains a value from .env
-// or the shell, which may be secret.
+// backups copies the backup hooks and data stores from x-steading into the claim unchanged. Because the hooks are stored as plain text, it
+// rejects a hook that contains a value from .env or the shell, which may be secret.
 func (s *service) backups(hooks *steading.Hooks, stores []steading.Store) {
 	s.out.Hooks = hooks
 	s.out.Stores = stores

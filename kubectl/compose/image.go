@@ -13,7 +13,7 @@ type Image struct {
 	Labels      map[string]string
 	Entrypoint  []string
 	Cmd         []string
-	// Env are its variables, as NAME=VALUE.
+	// Env holds the image's environment variables, as NAME=VALUE.
 	Env []string
 }
 

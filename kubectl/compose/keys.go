@@ -11,7 +11,8 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 )
 
-// translated lists the service keys that the steps of [Translate] handle. They are reported as kept unless a step reports otherwise.
+// translated lists the service keys that the steps of [Translate] handle. These keys are reported as kept unless a step adds another
+// finding for them.
 var translated = []string{
 	"build", "command", "configs", "container_name", "cpus", "depends_on", "deploy", "develop", "entrypoint", "env_file", "environment", "expose",
 	"extends", "extra_hosts", "healthcheck", "hostname", "image", "init", "links", "mem_limit", "network_mode", "networks", "ports", "profiles", "restart",
@@ -51,7 +52,7 @@ var rules = []rule{
 	{Changed, "has no effect; it gets its image's stop signal, or SIGTERM", []string{"stop_signal"}},
 }
 
-// otherKeys adds a finding for each key that does not have one yet.
+// otherKeys adds a finding for each of the service's keys for which no translation step has added one.
 func (s *service) otherKeys() {
 	s.capabilities()
 	for key, mode := range map[string]string{"pid": s.in.Pid, "ipc": s.in.Ipc, "uts": s.in.Uts, "cgroup": s.in.Cgroup, "userns_mode": s.in.UserNSMode} {
@@ -65,7 +66,7 @@ func (s *service) otherKeys() {
 	}
 	written := s.in
 	if network, only := written.Networks["default"]; only && len(written.Networks) == 1 && network == nil {
-		written.Networks = nil // The library has added it.
+		written.Networks = nil // compose-go added the default network; the user did not write it.
 	}
 	for _, key := range keysOf(written) {
 		i := slices.IndexFunc(rules, func(r rule) bool { return slices.Contains(r.keys, key) })
@@ -83,8 +84,8 @@ func (s *service) otherKeys() {
 
 const unknownKey = "Steading does not know this key: remove it"
 
-// keysOf returns the keys that a service, or a part of one, sets. It reads the tags, since the library's JSON fails for some values, such as
-// the path of an SSH key.
+// keysOf returns the compose keys that are set in a service or in a part of one. It reads the struct tags instead of marshaling the value,
+// because compose-go's JSON encoding fails for some values, such as the path of an SSH key.
 func keysOf(part any) (keys []string) {
 	for _, field := range reflect.VisibleFields(reflect.TypeOf(part)) {
 		value := reflect.ValueOf(part).FieldByIndex(field.Index)
@@ -99,7 +100,7 @@ func keysOf(part any) (keys []string) {
 }
 
 var (
-	// usualCapabilities are those that every container has.
+	// usualCapabilities lists the capabilities that every container has.
 	usualCapabilities = []string{
 		"AUDIT_WRITE", "CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID", "KILL", "MKNOD", "NET_BIND_SERVICE", "SETFCAP", "SETGID", "SETPCAP", "SETUID", "SYS_CHROOT",
 	}
@@ -147,7 +148,7 @@ func (t *translation) topKeys() {
 	}
 }
 
-// extensionKey holds what a compose file has no key for. Docker ignores it.
+// extensionKey is the compose extension for Steading's settings that have no standard compose key. Docker ignores it.
 const extensionKey = "x-steading"
 
 // extension decodes x-steading into a struct, and rejects unknown fields.

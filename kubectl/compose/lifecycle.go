@@ -12,7 +12,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Limits of postStart and preStop, which apis defines only in kubebuilder markers.
+// Limits of a service's postStart and preStop hooks. They are repeated here because package apis defines them only in kubebuilder markers.
 const maxLifecycleHooks, maxWordsOfHook, maxWordOfHook = 8, 32, 4096
 
 // IsPreStopVariable reports whether a variable only carries a secret value of a pre_stop hook.

@@ -23,7 +23,7 @@ import (
 // maxComposeFile is the size in bytes of the largest compose file that is read.
 const maxComposeFile = 1 << 20
 
-// ErrNoFile means that neither the folder nor one above it has a compose file.
+// ErrNoFile means that there is no compose file in the directory or in any of its parents.
 var ErrNoFile = errors.New("there is no compose.yaml or docker-compose.yml in this folder or above it")
 
 // A Source specifies which files to read, like the flags of docker compose. The zero value reads what docker compose would read.
@@ -32,42 +32,42 @@ type Source struct {
 	Dir string
 	// Files are merged in order. Default: COMPOSE_FILE, or the usual file with its override.
 	Files []string
-	// Profiles are enabled. Default: COMPOSE_PROFILES.
+	// Profiles lists the profiles to enable. Default: COMPOSE_PROFILES.
 	Profiles []string
-	// EnvFiles have the values for interpolation. Default: COMPOSE_ENV_FILES, or .env.
+	// EnvFiles provide the variables for interpolation. Default: COMPOSE_ENV_FILES, or .env.
 	EnvFiles []string
-	// Checkout is set in a CI job, which also has to name the Files.
+	// Checkout is set in a CI job. Files must then be set too.
 	Checkout *Checkout
 }
 
 // A Project is the resolved model that docker compose config prints, with the origins of its values.
 type Project struct {
 	*types.Project
-	// Warnings are those that docker compose would print, and those about profiles.
+	// Warnings holds the warnings that docker compose would print, and warnings about enabled profiles that no service uses.
 	Warnings []string
 
-	// written are the services before env_file is read.
+	// written holds the services as they were before their env_file entries were read.
 	written types.Services
 	origins *origins
 	// envFileErrors has the error of each service whose env_file cannot be read.
 	envFileErrors map[string]error
-	// envFiles were read for interpolation.
+	// envFiles lists the env files that were read for interpolation.
 	envFiles []string
-	// referenced are the files of include and extends, which may be relative to WorkingDir.
+	// referenced lists the files named by include and extends. The paths may be relative to WorkingDir.
 	referenced []string
-	// root is the repository's folder, or else the project's.
+	// root is the repository's root directory, or the project directory if there is no repository.
 	root string
 	// binds are each service's classified bind mounts.
 	binds map[string][]bind
 	// binding is the argument of [Project.Bind].
 	binding Binding
-	// boundVolumes has the directory of each named volume that is mounted as a bind mount.
+	// boundVolumes maps each named volume that is translated as a bind mount to its local directory.
 	boundVolumes map[string]string
 	// system is the local operating system, as in runtime.GOOS.
 	system string
 }
 
-// Load reads compose files. It also reads the process's variables, and the files that the compose files name.
+// Load reads compose files. It also reads the environment variables of the current process, and the files that the compose files refer to.
 func Load(ctx context.Context, s Source) (*Project, error) {
 	p := &Project{origins: newOrigins(), system: runtime.GOOS}
 	var err error
@@ -105,7 +105,7 @@ func namedFiles(p *types.Project) (all []string) {
 }
 
 func (p *Project) load(ctx context.Context, s Source) (err error) {
-	defer func() { // The library asserts the types of some values that its schema lets through.
+	defer func() { // compose-go panics on some wrongly typed values that its schema accepts.
 		if cause := recover(); cause != nil {
 			err = fmt.Errorf("a value has the wrong type; check the file with docker compose config: %v", cause)
 		}
@@ -140,10 +140,11 @@ func (p *Project) load(ctx context.Context, s Source) (err error) {
 	return nil
 }
 
-// options returns the library's options for reading the source. They leave the services' env_file unread.
+// options returns the compose-go options for loading s. With these options, the services' env_file entries are not read.
 func (s Source) options(more ...cli.ProjectOptionsFn) (*cli.ProjectOptions, error) {
 	s.EnvFiles = s.envFilesOrDefault()
-	// As in docker compose, .env is read twice: that of the working directory may name the files, whose folder may have another.
+	// As in docker compose, .env is read twice. The .env in the working directory may select the compose files, and their directory may
+	// contain another .env.
 	usual := []cli.ProjectOptionsFn{
 		cli.WithWorkingDirectory(s.Dir), s.Checkout.environment, cli.WithEnvFiles(s.EnvFiles...), cli.WithDotEnv, cli.WithConfigFileEnv,
 		cli.WithDefaultConfigPath, cli.WithEnvFiles(s.EnvFiles...), cli.WithDotEnv, cli.WithDefaultProfiles(s.Profiles...), cli.WithoutEnvironmentResolution,
@@ -178,7 +179,7 @@ func checkFiles(paths []string) error {
 // logging guards the global logger, which is the compose library's only channel for warnings.
 var logging sync.Mutex
 
-// warningsOf returns what the library logs during a call, sorted.
+// warningsOf runs call, and returns the warnings that compose-go logs meanwhile, sorted.
 func warningsOf(call func()) []string {
 	logging.Lock()
 	defer logging.Unlock()

@@ -9,7 +9,8 @@ import (
 	"go.yaml.in/yaml/v2"
 )
 
-// explain rewords the library's errors for the two most common mistakes: a misspelt key, and broken YAML, for which it names no file.
+// explain rewords compose-go's errors for the two most common mistakes: a misspelled key, and invalid YAML. For invalid YAML it adds the
+// file name, which compose-go omits.
 func explain(err error, files []string) error {
 	if place, ok := strings.CutSuffix(err.Error(), " false schema"); ok {
 		return fmt.Errorf("%s is not a key of compose files: check its spelling and its indentation", strings.TrimPrefix(place, "validating "))

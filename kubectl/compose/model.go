@@ -9,25 +9,25 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 )
 
-// Steps disable parts of the loading, like the flags of docker compose config. The zero value runs all parts.
+// Steps holds options that skip individual loading steps, like the flags of docker compose config. The zero value runs all steps.
 type Steps struct {
 	NoInterpolation, NoNormalization, NoPathResolution, NoConsistencyCheck bool
 }
 
-// Resolve returns the project as docker compose reads it, with the library's warnings. Unlike [Load], it prepares nothing for a
-// translation, and it leaves the services' env_file unread.
+// Resolve returns the project as docker compose reads it, with compose-go's warnings. Unlike [Load], it does not prepare the project for
+// [Translate], and does not read the services' env_file entries.
 func Resolve(ctx context.Context, s Source, steps Steps) (*types.Project, []string, error) {
 	return readWith(ctx, s, steps, (*cli.ProjectOptions).LoadProject)
 }
 
-// Model returns the merged files as plain data. Unlike a project, that can hold variables which are not interpolated.
+// Model returns the merged compose files as plain data. Unlike a typed project, plain data can hold variables that are not interpolated.
 func Model(ctx context.Context, s Source, steps Steps) (map[string]any, []string, error) {
 	return readWith(ctx, s, steps, (*cli.ProjectOptions).LoadModel)
 }
 
 func readWith[T any](ctx context.Context, s Source, steps Steps, load func(*cli.ProjectOptions, context.Context) (T, error)) (result T, warnings []string, err error) {
 	warnings = warningsOf(func() {
-		defer func() { // The library asserts the types of some values that its schema lets through.
+		defer func() { // compose-go panics on some wrongly typed values that its schema accepts.
 			if cause := recover(); cause != nil {
 				err = fmt.Errorf("a value has the wrong type: %v", cause)
 			}

@@ -123,8 +123,8 @@ var builtFolders = []string{
 }
 
 // onlyShowsImage reports whether an anonymous volume only prevents the mounted source tree from hiding the image's build output. Such a
-// volume is not needed, because a copy of the source hides nothing, and it would keep the first image's packages forever. At any other
-// path, the volume may hold data.
+// volume is not needed, because the source tree is copied into the image and hides nothing. The volume would also keep the first image's
+// packages forever. Only volumes in one of builtFolders qualify, because a volume at any other path may hold data.
 func (s *service) onlyShowsImage(mount types.ServiceVolumeConfig) bool {
 	if slices.Contains(s.project.binding.Volumes, names.ComposeVolume(mount.Source)) {
 		return false
@@ -161,7 +161,7 @@ func (s *service) bind(b bind) {
 		}
 		s.changed("volumes", "%s has to be in the image, because %s; edits arrive with the next up, and what is written there is not kept", source, b.why)
 		for _, name := range s.project.secretFiles(b.Source) {
-			relative, _ := filepath.Rel(b.Source, name) // name is inside b.Source.
+			relative, _ := filepath.Rel(b.Source, name) // Rel cannot fail: name is inside b.Source.
 			s.sendRepositoryFile(localFile{path: name}, path.Join(b.Target, filepath.ToSlash(relative)))
 		}
 	case bindSettings:
@@ -171,7 +171,7 @@ func (s *service) bind(b bind) {
 		if len(b.keys) > 0 {
 			s.changed("volumes", "left out of %s: %s, %s", source, strings.Join(b.keys, ", "), syncdir.Key)
 		}
-		if b.folder { // It hides the image's files, as under docker.
+		if b.folder { // Mount an empty directory to hide the image's files, as docker does.
 			s.mount("volumes", steading.Mount{Path: b.Target, Temporary: true})
 		}
 		for _, file := range b.files {
@@ -187,7 +187,7 @@ func (s *service) bind(b bind) {
 	}
 }
 
-// hiddenIn reports whether a mount within a bind mount covers a path of it.
+// hiddenIn reports whether target, a path inside the bind mount b, is covered by another mount that is nested in b.
 func (s *service) hiddenIn(b bind, target string) bool {
 	return slices.ContainsFunc(s.project.mountsOf(s.in), func(m types.ServiceVolumeConfig) bool {
 		return m.Target != b.Target && below(m.Target, b.Target) && below(target, m.Target)
@@ -202,14 +202,14 @@ func (s *service) sendRepositoryFile(file localFile, target string) {
 	s.sendFile("volumes", file, target)
 }
 
-// sendFile puts a file of this computer into the Secret. Any file may hold a password.
+// sendFile stores a local file in the Secret, and mounts it at target. It always uses the Secret, because any file may contain a password.
 func (s *service) sendFile(key string, file localFile, target string) {
 	source := s.project.displayFilePath(file)
 	content, err := readSmall(file.path)
 	if failure := new(*fs.PathError); errors.As(err, failure) {
 		err = (*failure).Err
 	}
-	// Windows has no executable bit.
+	// Windows has no executable bit, so check the file's header there.
 	file.executable = file.executable || s.project.system == "windows" && syncdir.HasExecutableHeader(file.path)
 	if err != nil {
 		s.refuse(key, "cannot read %s: %v", source, err)
@@ -232,7 +232,8 @@ func readSmall(name string) ([]byte, error) {
 	return content, errors.Join(err, f.Close())
 }
 
-// secrets mounts the service's secrets and configs. They come before the bind mounts, whose files they hide.
+// secrets mounts the service's secrets and configs. It must run before the bind mounts are translated, so that a secret or config takes
+// precedence over a bind-mounted file at the same path.
 func (s *service) secrets() {
 	for _, use := range s.in.Secrets {
 		s.fileObject("secrets", "/run/secrets", types.FileReferenceConfig(use), types.FileObjectConfig(s.project.Secrets[use.Source]))

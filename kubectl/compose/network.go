@@ -16,7 +16,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// ports sets the list of ports that can be exposed. Unlisted ports are reachable too, so truncating the list loses nothing.
+// ports sets the list of ports that can be exposed, truncated to maxPorts. Truncating is harmless, because other services can also reach
+// unlisted ports.
 func (s *service) ports() {
 	add := func(port uint64, protocol string) {
 		if port > 0 && port <= math.MaxUint16 && cmp.Or(protocol, "tcp") == "tcp" && !slices.Contains(s.out.Ports, int32(port)) && len(s.out.Ports) < maxPorts {
@@ -96,7 +97,8 @@ func (s *service) extraHosts() {
 
 var hostName = regexp.MustCompile(`^[A-Za-z0-9_][A-Za-z0-9_.-]{0,127}$`)
 
-// alias adds name, which comes from a key of s, as a hostname of target. It reports whether the name resolves to target.
+// alias adds name as a hostname of the service target, and reports whether the name resolves to target. Problems are reported for key, the
+// compose key of s that contains the name.
 func (s *service) alias(target *service, key, name string) (answers bool) {
 	host := strings.ToLower(name)
 	switch owner := s.hosts[host]; {
@@ -148,7 +150,7 @@ func (s *service) network(services []*service) {
 
 func (s *service) networkOwner() string {
 	name := s.in.Name
-	for range s.project.Services { // Bounds the length of the chain.
+	for range s.project.Services { // Limits the iterations, in case network_mode forms a cycle.
 		next, shared := strings.CutPrefix(s.project.Services[name].NetworkMode, types.ServicePrefix)
 		if !shared {
 			break

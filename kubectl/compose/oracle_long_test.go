@@ -31,7 +31,7 @@ func TestWhatIsReadEqualsDockerComposeConfig(t *testing.T) {
 		files  files
 		source Source
 		flags  string
-		// in is the working directory, and shell a variable of the process.
+		// in is the working directory. shell is an environment variable to set for the process.
 		in, shell string
 	}{
 		"Usual":       {files: shop},

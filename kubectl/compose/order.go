@@ -16,8 +16,8 @@ import (
 // oneOffName matches typical names of one-off services.
 var oneOffName = regexp.MustCompile(`(?i)(^|[-_.])(init|setup|seed(er)?|bootstrap|migrat(e|or|ions?)|create[-_]?buckets?)($|[-_.])`)
 
-// once determines whether a service is a one-off job, which the environment waits for to complete. A compose file states this only if
-// another service waits for the job's completion.
+// once determines whether a service is a one-off job, whose completion the environment waits for. Standard compose keys express this only
+// if another service depends on the job's completion, so once also checks x-steading and the service's name.
 func (s *service) once() {
 	var extension struct {
 		Once   *bool            `json:"once"`
@@ -55,9 +55,9 @@ func (s *service) restartPolicy() (key, policy string) {
 	}
 }
 
-// isServer reports whether a service must keep running although its policy does not require it: it is a known server, or it publishes ports
-// and has no policy. If such a service exits, the change must fail and be rolled back. The key expose only documents ports, and so does not
-// count.
+// isServer reports whether a service must keep running even if its restart policy does not require it. This applies to a well-known server
+// image, and to a service that publishes ports and has no restart policy. If such a service exits, the change must fail and be rolled back.
+// The compose key expose does not count, because it only documents ports.
 func (s *service) isServer(policy string) bool {
 	return len(s.out.Ports) > 0 && (s.product().Port != 0 || len(s.in.Ports) > 0 && policy == "")
 }
@@ -80,13 +80,13 @@ func (s *service) restart() {
 	}
 }
 
-// limitRetries gives a service that may exit as many retries as docker would.
+// limitRetries sets the number of retries for a service that may exit, to match docker's behavior for the restart policy.
 func (s *service) limitRetries(key, policy string) {
 	if policy != types.RestartPolicyOnFailure {
 		s.out.Retries = new(int32(0))
 		return
 	}
-	var limit uint64 // For docker, zero is no limit.
+	var limit uint64 // Zero means no limit, as in docker.
 	var err error
 	if key == "deploy" {
 		limit = ptr.Deref(s.in.Deploy.RestartPolicy.MaxAttempts, 0)
@@ -104,7 +104,7 @@ func (s *service) limitRetries(key, policy string) {
 	}
 }
 
-// awaited reports whether another service depends on this one with a condition.
+// awaited reports whether another service lists s in depends_on with the given condition.
 func (s *service) awaited(condition string) bool {
 	return slices.ContainsFunc(s.project.running(), func(other types.ServiceConfig) bool { return other.DependsOn[s.in.Name].Condition == condition })
 }
@@ -118,7 +118,7 @@ var conditions = map[string]steading.DependencyCondition{
 func (s *service) order(services []*service) {
 	for _, name := range slices.Sorted(maps.Keys(s.in.DependsOn)) {
 		other, dependency := find(services, name), s.in.DependsOn[name]
-		if other == nil { // It is not required, or has no replica.
+		if other == nil { // Skip a dependency that is optional and absent, or scaled to zero.
 			continue
 		}
 		until := conditions[dependency.Condition]
@@ -135,7 +135,8 @@ func (s *service) order(services []*service) {
 		if asked && s.out.Once {
 			s.changed("depends_on", "it runs again when %s has lost its data, not whenever that restarts", name)
 		}
-		// Under docker an edit replaces no container, so a resolved IP address stays valid.
+		// By default, restart a stateless service together with a long-running dependency. The service may have cached the dependency's IP
+		// address, which stays valid under docker because a file edit replaces no container there.
 		restart := !s.out.Once && (asked || !other.out.Once && !s.holdsState())
 		if !dependency.Required {
 			s.changed("depends_on", "it waits for %s, although that is not required", name)
@@ -149,7 +150,8 @@ func (s *service) holdsState() bool {
 	return s.in.Name == s.options.Runtime || s.product().Port != 0 || s.product().Share == steading.ShareLarge
 }
 
-// tiedTo reports whether another key names a service. The library derives a dependency with restart from that.
+// tiedTo reports whether s refers to the named service in links, network_mode, ipc, pid, uts or cgroup. compose-go turns such a reference
+// into a depends_on entry with restart: true.
 func (s *service) tiedTo(name string) bool {
 	linked := slices.ContainsFunc(s.in.Links, func(link string) bool { return strings.HasPrefix(link+":", name+":") })
 	return linked || slices.Contains([]string{s.in.NetworkMode, s.in.Ipc, s.in.Pid, s.in.Uts, s.in.Cgroup}, types.ServicePrefix+name)

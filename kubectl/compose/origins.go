@@ -25,18 +25,18 @@ var publicPaths = []tree.Path{
 	"services.*.user", "services.*.working_dir", "services.*.networks.*.aliases.*", "services.*.volumes.*", "services.*.volumes.*.source",
 }
 
-// origins records which strings were interpolated with a variable from .env or the shell. The compose library discards this information, so
-// origins hooks into its interpolation.
+// origins records which strings were interpolated with a variable from .env or the shell. compose-go discards this information, so origins
+// hooks into compose-go's interpolation.
 type origins struct {
 	// private maps each interpolated string in privatePaths to its original text.
 	private map[string]string
-	// literal is the set of the other strings in privatePaths.
+	// literal is the set of the strings in privatePaths into which no value was interpolated.
 	literal map[string]bool
 	// public is the set of the variables that are used in publicPaths.
 	public map[string]bool
-	// upward has the sources of mounts that are written with a leading "..". The library makes them absolute.
+	// upward lists the mount sources that are written with a leading "..", as they were before compose-go made them absolute.
 	upward []string
-	// scopes look variables up. An included file has a .env of its own.
+	// scopes holds the functions that look up variables. There can be several, because an included compose file has its own .env.
 	scopes []template.Mapping
 }
 
@@ -44,8 +44,8 @@ func newOrigins() *origins {
 	return &origins{private: map[string]string{}, literal: map[string]bool{}, public: map[string]bool{}}
 }
 
-// watch installs the interpolation hooks. Only a type cast is tied to a string's path, and the library calls it right after the
-// substitution.
+// watch installs the interpolation hooks. compose-go's Substitute hook does not receive the string's path in the file, so watch also
+// registers a type cast for each path of interest. compose-go calls the cast right after the substitution.
 func (o *origins) watch(options *loader.Options) {
 	if options.Interpolate == nil {
 		return
@@ -95,7 +95,7 @@ func (o *origins) isExternalValue(name, value string) bool {
 	if o.isInterpolated(value) || o.isInterpolated(name+"="+value) {
 		return true
 	}
-	// A variable that is listed without a value inherits one.
+	// A variable that is listed without a value inherits its value from .env or the shell, so compare the value with those sources.
 	return !o.literal[value] && !o.literal[name+"="+value] && slices.ContainsFunc(o.scopes, func(scope template.Mapping) bool {
 		inherited, _ := scope(name)
 		return inherited == value

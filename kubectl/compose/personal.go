@@ -2,7 +2,7 @@ package compose
 
 import "github.com/steading-dev/steading/apis/names"
 
-// PrefixSecrets makes the claim refer to Secrets whose names have a prefix.
+// PrefixSecrets prepends prefix to the names of the generated Secrets that the claim refers to.
 func (s *Stack) PrefixSecrets(prefix string) {
 	for _, reference := range References(s.Spec, names.ComposeSecret(s.environment)) {
 		reference.Name = prefix + reference.Name

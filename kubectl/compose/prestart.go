@@ -18,14 +18,16 @@ import (
 
 const preStartKey = "pre_start"
 
-// preStartVariable holds a digest of the service and its hooks, so that a change of any of them runs all hooks again.
+// preStartVariable is the name of an environment variable that holds a digest of the service and its pre_start hooks, so that a change to
+// any of them runs all hooks again.
 const preStartVariable = "COMPOSE_PRE_START_DIGEST"
 
-// ownHookKeys are the keys in which a hook of pre_start may differ from its service. All services share one network anyway.
+// ownHookKeys lists the keys in which a pre_start hook may differ from its service. The key networks is allowed because it has no effect:
+// all services share one network.
 var ownHookKeys = []string{"command", "entrypoint", "env_file", "environment", "image", "init", "networks", "user", "working_dir"}
 
-// preStart returns a service that runs once for each hook of pre_start, and makes this service wait for them. The hooks run in order,
-// after the service's dependencies. Call it when the service is otherwise complete.
+// preStart returns a one-off service for each pre_start hook, and makes s depend on their completion. The hooks run in order, after the
+// dependencies of s. Call it after the rest of s has been translated.
 func (s *service) preStart() (tasks []steading.Service) {
 	if len(s.in.PreStart) == 0 {
 		return nil
@@ -51,7 +53,8 @@ func (s *service) preStart() (tasks []steading.Service) {
 	return tasks
 }
 
-// taskOf translates one hook. The library has already completed the hook with the service's keys, except for volumes.
+// taskOf translates one pre_start hook into a one-off service. compose-go has already copied the service's keys into the hook, except for
+// volumes.
 func (s *service) taskOf(index int, hook types.PreStartHook) steading.Service {
 	s.checkHookKeys(index, hook)
 	of := s.out.DeepCopy()
@@ -95,7 +98,7 @@ func (s *service) checkHookKeys(index int, hook types.PreStartHook) {
 	}
 }
 
-// useOwnImage makes a hook run another image than its service.
+// useOwnImage configures a pre_start hook to run its own image instead of its service's image.
 func (s *service) useOwnImage(index int) {
 	_, built := s.project.builderOf(s.in)
 	inImage := slices.ContainsFunc(s.project.binds[s.in.Name], func(b bind) bool { return b.kind == bindSource })
@@ -112,7 +115,8 @@ func (s *service) useOwnImage(index int) {
 	}
 }
 
-// inheritVariables reuses the service's variables where a hook has the same values. The others go into the Secret.
+// inheritVariables sets the environment variables of a pre_start hook. It reuses the entry of the hook's service if the value is the same,
+// and otherwise stores the value in the Secret.
 func (s *service) inheritVariables(of *service) {
 	for _, name := range slices.Sorted(maps.Keys(s.in.Environment)) {
 		i := slices.IndexFunc(of.out.Env, func(v steading.ServiceVariable) bool { return v.Name == name })

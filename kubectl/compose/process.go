@@ -45,7 +45,7 @@ func (s *service) variables() {
 	written := s.project.written[s.in.Name].Environment
 	for _, name := range slices.Sorted(maps.Keys(s.in.Environment)) {
 		switch value := s.in.Environment[name]; {
-		case value == nil: // Named without a value, and set nowhere.
+		case value == nil: // Listed without a value, and not set in .env or the shell.
 			s.unsetVariable(name)
 		case !variableName.MatchString(name):
 			s.refuse("environment", "a variable cannot be called %q: use letters, digits, _, . and -", name[:min(len(name), 20)])
@@ -57,8 +57,8 @@ func (s *service) variables() {
 	}
 }
 
-// unsetVariable removes a variable that the image may set, as docker does. The result does not depend on the image, so that the claim is the
-// same whether or not the registry answers.
+// unsetVariable removes a variable that the image may set, as docker does. The claim does not depend on whether the image really sets the
+// variable, so it is the same whether or not the registry is reachable.
 func (s *service) unsetVariable(name string) {
 	switch {
 	case !variableName.MatchString(name), strings.HasPrefix(name, "STEADING_"): // These names are not valid in a claim.
@@ -93,7 +93,8 @@ func (s *service) words(key string, command []string, longest int) []string {
 	return s.wordsOf(key, key, command, longest)
 }
 
-// wordsOf is [service.words] for a key with several commands. The label makes the names of the variables unique.
+// wordsOf is like [service.words], for a compose key that holds several commands. label is included in the generated variable names to make
+// them unique.
 func (s *service) wordsOf(key, label string, command []string, longest int) []string {
 	words := slices.Clone(command)
 	for i, private := range s.project.origins.privateWords(command) {
@@ -179,13 +180,13 @@ func (s *service) health() {
 		return min(cmp.Or(time.Duration(*cmp.Or(d, new(types.Duration))), fallback), time.Hour)
 	}
 	retries := min(cmp.Or(*cmp.Or(h.Retries, new(uint64)), 3), maxWithin)
-	// The fallbacks are docker's defaults. Docker marks a container as unhealthy after this time at the latest.
+	// Compute the longest time that docker would take to mark the container as unhealthy. The fallback values are docker's defaults.
 	timeout := or(h.StartPeriod, 0) + time.Duration(retries)*(or(h.Interval, 30*time.Second)+or(h.Timeout, 30*time.Second))
 	s.out.Ready = &steading.ReadyCheck{Command: command, WithinSeconds: seconds(timeout, leastWithin, maxWithin)}
 	if cmp.Or(h.Interval, h.Timeout, h.StartPeriod, h.StartInterval) != nil || h.Retries != nil {
 		s.changed("healthcheck", "it runs each second until it passes, then every ten, and may take ten; its times and retries only say how long a start may take")
 	}
-	if timeout-time.Duration(retries)*or(h.Timeout, 30*time.Second) > maxWithin*time.Second { // Few checks use their whole timeout.
+	if timeout-time.Duration(retries)*or(h.Timeout, 30*time.Second) > maxWithin*time.Second { // Exclude the timeouts: few checks take that long.
 		s.changed("healthcheck", "a start may take %d minutes, which is the most", maxWithin/60)
 	}
 }

@@ -14,13 +14,14 @@ import (
 	"github.com/steading-dev/steading/internal/databases"
 )
 
-// shares lists the sizes of well-known images that are not in the database catalog, by the last part of the image name.
+// shares assigns a resource share to well-known images that are not in the database catalog. Images are identified by the last part of
+// their name.
 var shares = map[steading.ServiceShare][]string{
 	steading.ShareLarge: {"azure-sql-edge", "cassandra", "cp-kafka", "kafka", "keycloak", "kibana", "logstash", "neo4j", "redpanda", "timescaledb"},
 	steading.ShareSmall: {"adminer", "caddy", "haproxy", "httpd", "mailhog", "mailpit", "nginx", "traefik"},
 }
 
-// productOf returns what is known about a service's image.
+// productOf returns the catalog entry for a service's image, such as its port and resource share.
 func productOf(s types.ServiceConfig) databases.Entry {
 	if strings.Contains(s.Image, "mssql/server") {
 		return databases.Entry{Share: steading.ShareLarge, Port: 1433}
@@ -87,7 +88,7 @@ func (s *service) store() {
 	open := len(p.Logins) == 0 && !strings.Contains(line, "pass") && !strings.Contains(line, ".conf") && !strings.Contains(line, "acl")
 	if p.Recipe != "" && s.out.Stores == nil && !s.out.Once && len(volumes) > 0 && (login || open) && !moved {
 		s.out.Stores = []steading.Store{{Name: s.out.Name, Recipe: p.Recipe}}
-		if len(volumes)+len(others) > 1 { // The others are still copied.
+		if len(volumes)+len(others) > 1 { // Back up the service's other volumes by copying them.
 			s.out.Stores[0].Volumes = volumes
 		}
 	}

@@ -19,7 +19,7 @@ const (
 // A Finding is the translation result for one key. A key with several entries, such as volumes, may have several findings.
 type Finding struct {
 	Verdict Outcome
-	// Service is empty for a key at the top of the file.
+	// Service is empty for a top-level key.
 	Service string
 	Key     string
 	// Text explains how the key was changed, or why it is rejected and what to do. It never contains a secret value.

@@ -11,7 +11,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// The platform raises lower limits to these.
+// The minimum memory and CPU limits of a service. The platform raises lower limits to these values.
 const leastMemory, leastCores = 64 << 20, 0.05
 
 // resources translates the limits in the compose file. The platform divides the rest of the environment's size among the services by their
@@ -48,7 +48,7 @@ func (s *service) resources() {
 	}
 }
 
-// memoryKey is the key that states the service's limit of memory.
+// memoryKey returns the compose key that sets the service's memory limit.
 func (s *service) memoryKey() string {
 	if s.in.MemLimit != 0 {
 		return "mem_limit"

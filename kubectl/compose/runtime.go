@@ -5,7 +5,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// runtimeName stands for the runtime among the services.
+// runtimeName is the name by which services refer to the runtime.
 const runtimeName = "devops"
 
 // Limits of spec.runtime.
@@ -28,7 +28,7 @@ func (s *service) becomeRuntime() {
 	}
 	for _, v := range out.Env {
 		switch {
-		case v.From != nil && len(names.AddressesIn(string(s.Secret[v.From.Key]))) > 0: // References are not expanded in the runtime's envFrom.
+		case v.From != nil && len(names.AddressesIn(string(s.Secret[v.From.Key]))) > 0: // Keep it in env: URL placeholders are not expanded in envFrom.
 			r.Env = append(r.Env, steading.Variable(v))
 		case v.From != nil:
 			s.SetRuntimeSecret(v.Name, string(s.Secret[v.From.Key]))

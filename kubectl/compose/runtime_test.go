@@ -11,12 +11,13 @@ import (
 	"github.com/steading-dev/steading/test/fields"
 )
 
-// A dev container's service becomes the runtime. Each field must be carried over, or be mentioned in the report.
+// A dev container's service becomes the runtime. Each field of the service must be copied to the runtime, or be mentioned in the report.
 func TestNoFieldOfAServiceIsDroppedForADevContainer(t *testing.T) {
-	// The runtime has its own name, terminal and share, and never exits. No compose key sets the other fields.
+	// own lists the fields to skip. The runtime has its own name, terminal and share, and never exits. The remaining fields in the list are
+	// not set by any compose key.
 	own := map[string]bool{
 		"Name": true, "Terminal": true, "Share": true, "Once": true, "EnvFrom": true, "ExtendedResources": true, "Update": true, "Restart": true, "Retries": true,
-		"UnsetEnv": true, // The report names such a variable of a dev container.
+		"UnsetEnv": true, // For a dev container, the report mentions each unset variable.
 	}
 	become := func(out steading.Service) Stack {
 		all := &Project{Project: &types.Project{Services: types.Services{"app": {Name: "app"}, "db": {Name: "db"}}}}
@@ -29,7 +30,7 @@ func TestNoFieldOfAServiceIsDroppedForADevContainer(t *testing.T) {
 		before := become(out)
 		set()
 		top, _, _ := strings.Cut(field, ".")
-		// The value of a variable with from, and the parts of a quantity, are not checked here.
+		// Skip the fields below Env.From, and the individual fields of the CPU quantity.
 		if !own[top] && top != "CPU" && !strings.HasPrefix(field, "Env.From") && reflect.DeepEqual(before, become(out)) {
 			t.Errorf("%s is dropped without a word: carry it over in becomeRuntime, or report it there", field)
 		}

@@ -18,7 +18,7 @@ func (p *Project) TakeSource(service, folder string) (source, target string) {
 	return taken.Source, taken.Target
 }
 
-// CopyOf returns the copy of a folder, without the project's secrets and data. The project may be nil.
+// CopyOf returns a Copy of a directory into an image, which excludes the project's secrets and data directories. p may be nil.
 func (p *Project) CopyOf(folder, to string) Copy {
 	c := Copy{From: folder, To: to}
 	if p != nil {

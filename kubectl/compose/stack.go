@@ -11,11 +11,11 @@ import (
 
 // A Stack is the result of translating a project.
 type Stack struct {
-	// Spec has the services, the volumes, and the runtime if there is one.
+	// Spec contains the services, the volumes, and the runtime if there is one.
 	Spec steading.EnvironmentSpec
-	// Secret has the data that services refer to, for the Secret of [names.ComposeSecret].
+	// Secret holds the values that the services refer to. The caller stores them in the Secret named by [names.ComposeSecret].
 	Secret map[string][]byte
-	// RuntimeSecret has the runtime's secret variables, for the Secret of [names.ComposeRuntimeSecret].
+	// RuntimeSecret holds the runtime's secret variables. The caller stores them in the Secret named by [names.ComposeRuntimeSecret].
 	RuntimeSecret map[string][]byte
 	// Names maps each compose service name to its name in the claim.
 	Names  map[string]string
@@ -35,7 +35,8 @@ func NewStack(environment string) *Stack {
 	return &Stack{environment: environment, Secret: map[string][]byte{}, RuntimeSecret: map[string][]byte{}, Names: map[string]string{}}
 }
 
-// SetRuntimeSecret gives Spec.Runtime, which has to be set, a variable that stays out of the claim.
+// SetRuntimeSecret sets an environment variable of the runtime, and stores its value in RuntimeSecret instead of in the claim. Spec.Runtime
+// must not be nil.
 func (s *Stack) SetRuntimeSecret(name, value string) {
 	s.RuntimeSecret[name] = []byte(value)
 	r, from := s.Spec.Runtime, steading.VariablesFrom{Kind: "Secret", Name: names.ComposeRuntimeSecret(s.environment)}
@@ -59,8 +60,9 @@ func (s *Stack) dropUnused() {
 	})
 }
 
-// VersionSecretKeys renames the Secret's keys so that none overwrites a different stored value. A changed value then changes the claim like any other
-// edit: it restarts its services once, it can be waited for, and a rollback still finds the old value.
+// VersionSecretKeys renames the keys in s.Secret so that none overwrites a different value in stored, the Secret's current data. A changed
+// value thus gets a new key, which changes the claim like any other edit. The affected services restart once, the CLI can wait for the
+// change, and a rollback still finds the old value.
 func (s *Stack) VersionSecretKeys(stored map[string][]byte) {
 	renamed, secret := map[string]string{}, map[string][]byte{}
 	for key, value := range s.Secret {

@@ -7,14 +7,14 @@ import (
 	"slices"
 )
 
-// stdin has the compose file that was read from standard input. The lock of [warningsOf] guards it.
+// stdin caches the compose file that was read from standard input. It is guarded by the mutex logging, which [warningsOf] holds.
 var stdin struct {
 	from    *os.File
 	content []byte
 }
 
-// replayStdin lets each load read the compose file "-", since a command may load a project again with further profiles. The library
-// reads it only from [os.Stdin], which is therefore replaced until restore is called.
+// replayStdin lets the compose file "-" be read more than once, because a command may load a project again with more profiles. compose-go
+// reads that file only from [os.Stdin], so replayStdin replaces os.Stdin until restore is called.
 func replayStdin(paths []string) (restore func(), _ error) {
 	if !slices.Contains(paths, "-") {
 		return func() {}, nil
@@ -32,7 +32,7 @@ func replayStdin(paths []string) (restore func(), _ error) {
 		return nil, fmt.Errorf("cannot read standard input: %w", err)
 	}
 	go func(content []byte) {
-		_, _ = w.Write(content) // It fails only if the load has ended.
+		_, _ = w.Write(content) // Ignore the error: it means that loading has already finished.
 		_ = w.Close()
 	}(stdin.content)
 	os.Stdin = r

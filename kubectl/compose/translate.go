@@ -17,16 +17,17 @@ import (
 type Options struct {
 	// Tenant and Name of the environment.
 	Tenant, Name string
-	// Images overrides the images of services, and of the services that run the images which those build. A service that has a build and no
-	// entry here gets no image.
+	// Images overrides the images of services, by service name. An entry for a service with a build key also applies to the services that
+	// run its image. A service that has a build key and no entry here gets no image.
 	Images map[string]string
-	// Runtime names the service that becomes spec.runtime. Its source tree is left to the caller. Default: none.
+	// Runtime names the service that becomes spec.runtime. The caller is responsible for providing that service's source tree. Default:
+	// none.
 	Runtime string
 	// Expose lists the services that get a URL, each as SERVICE or SERVICE:PORT. Default: none.
 	Expose []string
 	// Forwarded is true if the caller forwards all ports to localhost, or does not need them there.
 	Forwarded bool
-	// OwnImages is whether the images are built for this environment alone, so that build arguments may use its URLs.
+	// OwnImages is true if the images are built only for this environment, so that build arguments may use the environment's URLs.
 	OwnImages bool
 	// Inspect fetches an image's configuration. Default: no registry is queried.
 	Inspect Inspect
@@ -95,7 +96,7 @@ func Translate(p *Project, o Options) *Stack {
 	return t.Stack
 }
 
-// name gives each service its name in the claim. No service takes the name that another has in the file.
+// name assigns each service its name in the claim. It never assigns a name that another service has in the compose file.
 func (t *translation) name(running []types.ServiceConfig) []*service {
 	for _, in := range running {
 		t.hosts[strings.ToLower(in.Name)] = in.Name
@@ -131,7 +132,7 @@ func find(services []*service, name string) *service {
 	return nil
 }
 
-// Limits of a service, which apis defines only in kubebuilder markers.
+// Limits of a service. They are repeated here because package apis defines them only in kubebuilder markers.
 const (
 	maxMounts, maxPorts, maxAliases, maxLocalhost = 32, 32, 8, 8
 	maxWords, maxWordsOfCheck                     = 128, 32

@@ -37,7 +37,7 @@ func (r Row) accept(flags *pflag.FlagSet) {
 		return
 	}
 	for _, f := range r.Flags {
-		if flags.Lookup(f.Long) != nil { // The flag is shared with other commands, where it has an effect.
+		if flags.Lookup(f.Long) != nil { // Already defined as a flag shared with commands where it has an effect.
 			continue
 		}
 		if f.TakesValue {

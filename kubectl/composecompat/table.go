@@ -26,16 +26,16 @@ const (
 // Any is the command name in the rows for docker compose's global flags.
 const Any = "any"
 
-// A Row gives the level of support for some flags of a command. A command's first row also applies to the command itself.
+// A Row gives the level of support for some flags of a command. In a command's first row, the level also applies to the command itself.
 type Row struct {
 	Command string
 	Flags   []Flag
 	Verdict Support
-	// Advice tells the user what to do with this plugin, in plain text.
+	// Advice is plain text that explains what to do with this plugin instead.
 	Advice string
 }
 
-// A Flag is written as in -e --env NAME=VALUE. Either name may be empty.
+// A Flag holds one flag from the table, where it is written like "-e --env NAME=VALUE". Either Short or Long may be empty.
 type Flag struct {
 	Short, Long string
 	TakesValue  bool

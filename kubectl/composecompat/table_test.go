@@ -13,7 +13,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/internal/plugintest"
 )
 
-// wantInTable checks the table against offered, which has one line per command with its name and the names of its flags.
+// wantInTable checks that the compatibility table covers the docker compose commands and flags in offered. Each element of offered holds a
+// command's name followed by the names of its flags.
 func wantInTable(t *testing.T, offered []string) {
 	t.Helper()
 	listed := map[string][]string{}
@@ -67,7 +68,7 @@ func TestEachRowIsTrue(t *testing.T) {
 	for _, r := range composecompat.Table() {
 		command := r.Command
 		if command == composecompat.Any {
-			command = "cp" // It has none of these flags.
+			command = "cp" // Use cp, which has none of these flags.
 		}
 		for _, f := range r.Flags {
 			for _, flag := range spellings(f) {

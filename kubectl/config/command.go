@@ -29,7 +29,7 @@ The output includes secret values. To see the resulting Environment instead, run
 			o.Streams = cmdline.Streams(cmd)
 			o.Services = args
 			for _, list := range lists {
-				if chosen, _ := cmd.Flags().GetBool(string(list.name)); chosen { // The flag is defined below.
+				if chosen, _ := cmd.Flags().GetBool(string(list.name)); chosen { // GetBool cannot fail: the flag is defined below.
 					o.List = list.name
 				}
 			}

@@ -19,16 +19,16 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Options are those of the command config.
+// Options holds the flags and arguments of the command config.
 type Options struct {
 	terminal.Streams
 	Source compose.Source
 	Steps  compose.Steps
-	// Services limit the output to themselves and their dependencies. Default: all that are enabled.
+	// Services limits the output to these services and their dependencies. Default: all enabled services.
 	Services []string
-	// List prints names instead of the project. It may be empty.
+	// List, if set, selects a list of names to print instead of the project.
 	List List
-	// Variables prints the variables that the files use instead of the project.
+	// Variables prints a list of the variables that the files use, instead of printing the project.
 	Variables bool
 	// NoEnvFiles leaves the services' env_file unread.
 	NoEnvFiles bool
@@ -47,7 +47,7 @@ func (o *Options) Run(ctx context.Context) error {
 	case err != nil, o.Quiet:
 		return err
 	case o.Output != "":
-		return os.WriteFile(o.Output, content, 0o600) // It may contain secret values.
+		return os.WriteFile(o.Output, content, 0o600) // Mode 0600, because the output may contain secrets.
 	default:
 		_, err = o.Out.Write(content)
 		return err
@@ -78,7 +78,7 @@ func (o *Options) render(ctx context.Context) ([]byte, error) {
 	} else {
 		content, err = p.MarshalYAML()
 	}
-	return bytes.ReplaceAll(content, []byte("$"), []byte("$$")), err // The output is a compose file again.
+	return bytes.ReplaceAll(content, []byte("$"), []byte("$$")), err // Escape $, so that the output is a valid compose file.
 }
 
 func (o *Options) project(ctx context.Context) (*types.Project, error) {
@@ -131,7 +131,8 @@ func (o *Options) renderModel(ctx context.Context) ([]byte, error) {
 	return text.Bytes(), err
 }
 
-// encode uses the library's own YAML encoder, so that the output has the keys and the indentation of docker compose.
+// encode marshals value in the selected format. For YAML it uses the same encoder as compose-go, so that the keys and the indentation match
+// the output of docker compose.
 func (o *Options) encode(value any) ([]byte, error) {
 	if o.Format == terminal.JSON {
 		content, err := json.MarshalIndent(value, "", "    ")

@@ -7,7 +7,8 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 )
 
-// A List is a kind of names that a project has. Its value is the name of the flag that prints them.
+// A List selects which names of a project to print, such as those of its services or volumes. Its value is the name of the corresponding
+// flag.
 type List string
 
 var lists = []struct {

@@ -17,7 +17,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// errNoSession means that no agent responded, so nothing has run. A pod's agent may be too old to support sessions.
+// errNoSession means that the agent in the container did not respond, so the command has not run. The agent may be too old to support
+// sessions.
 var errNoSession = errors.New("the agent serves no session")
 
 func (p pod) hasAgent(container string) bool {
@@ -33,7 +34,7 @@ func (p pod) takesSettings(container string) bool {
 	return p.Annotations[names.AnnotationPreparation] != "" && p.hasAgent(container)
 }
 
-// execByAgent runs a command in a session of the container's agent. The user is empty for the container's own.
+// execByAgent runs a command in a session of the container's agent. If user is empty, the command runs as the container's user.
 func (p pod) execByAgent(ctx context.Context, container, user string, command []string, s remotecommand.StreamOptions) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -49,13 +50,13 @@ func (p pod) execByAgent(ctx context.Context, container, user string, command []
 		query := queryOf(streams)
 		query.Set("container", container)
 		query["command"] = asUser(user, append(agent.AgentCommand(), p.author(ctx)...))
-		query["runs"] = withoutValues(command) // The API server ignores it, but its audit log then shows the command.
+		query["runs"] = withoutValues(command) // The API server ignores this parameter, but records it in the audit log.
 		err := p.exec(ctx, query, streams)
-		if errors.As(err, new(exec.CodeExitError)) { // The streams have ended.
+		if errors.As(err, new(exec.CodeExitError)) { // The streams are closed, so said is safe to read.
 			lastWords <- said.text
 		}
 		close(lastWords)
-		_ = input.CloseWithError(err) // It cannot fail.
+		_ = input.CloseWithError(err) // Closing a pipe cannot fail.
 		output.CloseWithError(err)
 	}()
 	client, err := agent.Dial(fromAgent, toAgent)

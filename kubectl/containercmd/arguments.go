@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/project"
 )
 
-// environmentAndPart accepts an environment and one more word, such as a service. Either may be left out.
+// environmentAndPart accepts up to two arguments: an environment, and a part of it such as a service. Both are optional.
 func environmentAndPart(cmd *cobra.Command, args []string) error {
 	if len(args) <= 2 {
 		return nil
@@ -30,7 +30,8 @@ func oneService(cmd *cobra.Command, s project.Subject) error {
 	return nil
 }
 
-// subjectWithPart reads [ENVIRONMENT] [PART] in the current folder. A lone argument that cannot name an environment is the part.
+// subjectWithPart resolves the arguments [ENVIRONMENT] [PART], where PART is a service, port or path, for example. If the only argument
+// cannot be an environment's name, it is treated as the PART of the environment in the current directory.
 func subjectWithPart(cmd *cobra.Command, c *client.Client, args []string) (project.Subject, error) {
 	s, err := subjectOf(cmd, c, &project.Files{}, args)
 	if err == nil || len(args) != 1 || args[0] == "" {
@@ -55,7 +56,7 @@ func explainService(ctx context.Context, c *client.Client, command string, err e
 	}
 	var claims []client.Claim
 	if scope, failure := c.ScopeOf(ctx, missing.Name.Tenant); failure == nil {
-		claims, _ = c.Claims(ctx, scope, client.Environments, "") // On failure, only the hint is lost.
+		claims, _ = c.Claims(ctx, scope, client.Environments, "") // Ignore the error: it only costs the hint.
 	}
 	if lines := commandsFor(claims, command, missing.Name.Name); len(lines) > 0 {
 		return fmt.Errorf("%s is a service: name its environment first, as in %s", missing.Name.Name, strings.Join(lines[:min(len(lines), 3)], ", or "))
@@ -63,7 +64,7 @@ func explainService(ctx context.Context, c *client.Client, command string, err e
 	return err
 }
 
-// commandsFor returns the command line for each environment that has a service.
+// commandsFor returns a suggested command line for each environment in claims that has the named service.
 func commandsFor(claims []client.Claim, command, service string) (lines []string) {
 	for _, claim := range claims {
 		if env, ok := claim.(*steading.Environment); ok && len(env.Spec.Services) > 0 {

@@ -35,7 +35,7 @@ func addBackFlag(cmd *cobra.Command) {
 	cmd.Flags().Bool("back", false, "Afterwards fetch the project's files that the command has made or changed (default: at a terminal)")
 }
 
-// call runs a command of run or exec, which has the flag --back.
+// call invokes a for the command run or exec, and passes on the value of cmd's --back flag.
 func (a Around) call(cmd *cobra.Command, c *client.Client, files project.Files, s project.Subject, run func(terminal.Streams) error) error {
 	command := UserCommand{
 		Streams: cmdline.Streams(cmd), Caller: c, Environment: s.Environment, Files: files, Service: cmp.Or(s.Rest...), OneOff: cmd.Name() == "run",

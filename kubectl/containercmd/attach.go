@@ -22,7 +22,7 @@ import (
 
 var errDetached = errors.New("detached")
 
-// An attachment joins the caller's streams to those of a container's own command.
+// An attachment connects the caller's streams to the streams of a container's main process.
 type attachment struct {
 	terminal.Streams
 	// detachKeys are in docker's notation.
@@ -142,7 +142,7 @@ type untilDetachReader struct {
 
 func (k untilDetachReader) Read(p []byte) (int, error) {
 	n, err := k.from.Read(p)
-	if n > 0 || err == nil { // The next read repeats the error.
+	if n > 0 || err == nil { // Drop err for now: the next read returns it again.
 		return n, nil
 	}
 	if errors.As(err, new(term.EscapeError)) {

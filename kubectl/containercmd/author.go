@@ -12,8 +12,9 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// author returns the agent arguments that carry the caller's git identity and session. It returns nil unless the pod gets the ConfigMap
-// with the environment's URLs: that ConfigMap and the agent's support for arguments were both added in runtime chart 0.4.0.
+// author returns the arguments that pass the caller's git identity and login session to the agent in the pod. It returns nil if the agent
+// is too old to accept arguments. That is detected by the ConfigMap with the environment's URLs, which was added in the same runtime chart
+// version, 0.4.0.
 func (p pod) author(ctx context.Context) []string {
 	addresses := names.Addresses(p.tenant())
 	getsAddresses := func(from corev1.EnvFromSource) bool {
@@ -25,13 +26,13 @@ func (p pod) author(ctx context.Context) []string {
 	return append(agent.Author{Name: gitSetting(ctx, "user.name"), Email: gitSetting(ctx, "user.email")}.Args(), p.sessionArguments()...)
 }
 
-// tenant returns the first part of the pod's namespace. A tenant's name has no hyphen.
+// tenant returns the name of the pod's tenant, which is the part of the namespace before the first hyphen. A tenant's name has no hyphen.
 func (p pod) tenant() string {
 	tenant, _, _ := strings.Cut(p.Namespace, "-")
 	return tenant
 }
 
-// gitSetting returns what git would use in the working directory, or "".
+// gitSetting returns the value of a git configuration key in the working directory, or "".
 func gitSetting(ctx context.Context, key string) string {
 	value, _ := exec.CommandContext(ctx, "git", "config", "--get", key).Output() //nolint:gosec // The keys are fixed.
 	return strings.TrimSpace(string(value))

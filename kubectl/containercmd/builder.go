@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// A BuilderPod is a builder's pod as it was read.
+// A BuilderPod is a snapshot of a builder's pod.
 type BuilderPod struct {
 	*corev1.Pod
 	// Container is the status of BuildKit's container. It is zero until the kubelet reports it.
@@ -31,9 +31,10 @@ func (s *Stack) BuilderPod(ctx context.Context) (BuilderPod, error) {
 	return found, err
 }
 
-// Run connects to a command of the agent. The connection lasts until it is closed or ctx ends.
+// Run executes a command of the agent in the builder's pod, and returns a connection to its input and output. The connection stays open
+// until it is closed or ctx is done.
 func (b BuilderPod) Run(ctx context.Context, command []string) io.ReadWriteCloser {
-	via, err := b.login(ctx) // A build can outlast a token.
+	via, err := b.login(ctx) // Get a new client, because a token can expire during a build.
 	if err != nil {
 		return brokenConn{err}
 	}

@@ -30,7 +30,8 @@ func serviceAndCommand(cmd *cobra.Command, args []string) error {
 	return fmt.Errorf("put -- before a command: kubectl steading %s", cmd.Use)
 }
 
-// completeService completes an environment's name, and then those of its services.
+// completeService completes the first argument with the names of environments and of the local project's services, and the second with the
+// names of the environment's services.
 func completeService(c *client.Client) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
 		if len(args) != 1 {
@@ -50,9 +51,9 @@ func completeService(c *client.Client) cobra.CompletionFunc {
 	}
 }
 
-// projectServices returns the services of the compose files whose names have a prefix, or nil if the files cannot be read.
+// projectServices returns the names of the services in the compose files that begin with prefix, or nil if the files cannot be read.
 func projectServices(cmd *cobra.Command, prefix string) []string {
-	files, _ := cmd.Flags().GetStringArray("file") // Not every command has the flag.
+	files, _ := cmd.Flags().GetStringArray("file") // Ignore the error: not every command has --file.
 	if slices.Contains(files, "-") {
 		return nil
 	}
@@ -83,7 +84,8 @@ func serviceTarget(env *steading.Environment, service, port string) (name, numbe
 		}
 		m, found = having[0], true
 	}
-	// A port of the runtime may have the same name as the runtime's alias.
+	// A port of the runtime may have the same name as one of the runtime's aliases. In that case, treat the name as the port and not as a
+	// service.
 	if !found || slices.ContainsFunc(runtimePorts(env), func(p steading.Port) bool { return p.Name == service && m.Name == names.RuntimeContainer }) {
 		return "", "", nil
 	}

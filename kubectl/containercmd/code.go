@@ -78,13 +78,14 @@ func codeCommand(c *client.Client) *cobra.Command {
 // windowsEditor matches an executable on a Windows drive, and the command that a Windows editor provides in its WSL terminals.
 var windowsEditor = regexp.MustCompile(`^(/mnt)?/[a-z]/|\.exe$|/remote-cli/`)
 
-// startsOnWindows reports whether a program of a WSL distribution opens an editor that runs on Windows.
+// startsOnWindows reports whether an editor command that is run in a WSL distribution opens an editor on Windows.
 func startsOnWindows(program, distribution string) bool {
 	target, _ := filepath.EvalSymlinks(program) // On failure, only the unresolved path is checked.
 	return distribution != "" && (windowsEditor.MatchString(program) || windowsEditor.MatchString(target))
 }
 
-// folder resolves a path against the project's folder. It also starts the environment, for which an editor would not wait.
+// folder resolves a path relative to the project's directory in the environment. It also starts the environment if needed, because an
+// editor would not wait for the start.
 func (v *visit) folder(ctx context.Context, wanted string) (string, error) {
 	client, err := v.ssh(ctx, true)
 	if err != nil {
@@ -117,8 +118,8 @@ func (v *visit) knownToSSH(cmd *cobra.Command, f sshFiles) error {
 	return config.Add(hosts)
 }
 
-// folderURI returns the editor's URI for a remote directory. It escapes all punctuation, because the container supplies the directory name,
-// and on Windows the editor's command is a script.
+// folderURI returns the editor's URI for a remote directory. It escapes all punctuation to prevent command injection: the container
+// supplies the directory name, and on Windows the editor's command is a script.
 func folderURI(host, folder string) string {
 	return "vscode-remote://ssh-remote+" + host + strings.NewReplacer("%2F", "/", "+", "%20").Replace(url.QueryEscape(folder))
 }

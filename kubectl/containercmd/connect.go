@@ -52,7 +52,7 @@ func (v *visit) connect(cmd *cobra.Command, command []string) error {
 	if err != nil {
 		return err
 	}
-	// Once the command runs, Ctrl-C is meant for it, and must not end the relay.
+	// Detach ctx from Ctrl-C. Once the user's command runs, Ctrl-C is meant for that command, and must not close the relay.
 	ctx, cancel := context.WithCancel(context.WithoutCancel(cmd.Context()))
 	defer cancel()
 	ignoreInterrupt := context.AfterFunc(cmd.Context(), cancel)
@@ -68,7 +68,7 @@ func (v *visit) connect(cmd *cobra.Command, command []string) error {
 		ignoreInterrupt()
 		return runWith(ctx, cmd, config, command)
 	}
-	if s.Relayed && !cmd.Flags().Changed("relay") { // A script must not hang here unexpectedly.
+	if s.Relayed && !cmd.Flags().Changed("relay") { // Without --relay, fail instead of blocking, so that a script does not hang.
 		return errors.New("this computer does not reach the cluster: add -- COMMAND, or --relay for a kubeconfig that works until you press Ctrl-C")
 	}
 	if _, err := cmd.OutOrStdout().Write(config); err != nil || !s.Relayed {
@@ -84,7 +84,7 @@ func kubeconfig(namespace string, server *rest.Config, credential *api.ExecConfi
 		return nil, err
 	}
 	cluster := &api.Cluster{Server: server.Host, CertificateAuthorityData: server.CAData, TLSServerName: server.ServerName, InsecureSkipTLSVerify: server.Insecure}
-	if server.Proxy != nil { // A kubeconfig's proxy is the same for all requests.
+	if server.Proxy != nil { // Use a dummy request: a kubeconfig's proxy is the same for all.
 		if proxy, _ := server.Proxy(&http.Request{URL: &url.URL{}}); proxy != nil {
 			cluster.ProxyURL = proxy.String()
 		}
@@ -114,7 +114,7 @@ func runWith(ctx context.Context, cmd *cobra.Command, config []byte, command []s
 
 // runInForeground runs a command in the foreground on this process's streams, and propagates its exit code.
 func runInForeground(ctx context.Context, cmd *cobra.Command, command []string, variables ...string) error {
-	// The terminal sends Ctrl-C directly to the command. SIGTERM is forwarded.
+	// Catch and ignore Ctrl-C, because the terminal sends it directly to the child process. Forward SIGTERM to the child.
 	signal.Notify(make(chan os.Signal, 1), os.Interrupt)
 	ctx, stop := signal.NotifyContext(ctx, syscall.SIGTERM)
 	defer stop()

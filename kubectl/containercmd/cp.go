@@ -67,7 +67,7 @@ func cpCommand(c *client.Client) *cobra.Command {
 	return cmd
 }
 
-// A copyArgs holds the parsed arguments of cp.
+// copyArgs holds the parsed arguments of cp.
 type copyArgs struct {
 	environment string
 	upload      bool
@@ -100,7 +100,7 @@ func parseCopy(args []string) (copyArgs, error) {
 	return o, nil
 }
 
-// splitPlace reads [ENVIRONMENT:]PATH as docker cp does. In an environment, a relative path begins at the home.
+// splitPlace parses [ENVIRONMENT:]PATH as docker cp does. A relative path in an environment is relative to the home directory.
 func splitPlace(arg string) (environment, path string) {
 	environment, path, found := strings.Cut(arg, ":")
 	if !found || environment == "" || filepath.IsAbs(arg) || filepath.VolumeName(arg) != "" || strings.HasPrefix(arg, ".") {

@@ -19,7 +19,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/credential"
 )
 
-// credentialCommand is what the kubeconfig of connect runs for each token.
+// credentialCommand returns the hidden command credential. The kubeconfig that connect generates runs it as an exec plugin to get each
+// token.
 func credentialCommand(c *client.Client) *cobra.Command {
 	return &cobra.Command{
 		Use:    "credential ENVIRONMENT UID",

@@ -16,17 +16,18 @@ import (
 	"github.com/steading-dev/steading/kubectl/project"
 )
 
-// A Definition is a service as the project's files define it now, which may differ from the last up.
+// A Definition holds a service's configuration from the project's current files, which may differ from what the command up last deployed.
 type Definition struct {
 	steading.Container
-	// Variables replace those of the running container, as NAME=VALUE. A NAME alone is unset. They include secret values.
+	// Variables override the running container's environment variables, as NAME=VALUE. An entry without = unsets the variable. The values
+	// may be secret.
 	Variables []string
 	// CommandIsEntrypoint is true if the container's command is an entrypoint without arguments.
 	CommandIsEntrypoint bool
 }
 
-// Define returns the definition of a service, which the Need identifies by its name in the claim. It returns nil if the project's files do
-// not apply to the command, and fails if they have a setting that cannot be applied to the running container.
+// Define returns the definition of the service whose name in the claim is given by the [Need]. It returns nil if the project's files do not
+// apply to the command. It returns an error if the files contain a setting that cannot be applied to the running container.
 type Define func(context.Context, applyenv.Writer, Need, project.Subject) (*Definition, error)
 
 // resolveAddresses replaces the references to the environment's URLs, as the platform does when it starts a container.

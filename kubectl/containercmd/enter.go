@@ -21,7 +21,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/project"
 )
 
-// Commands returns the commands.
+// Commands returns the commands that access an environment's containers.
 func Commands(c *client.Client, provide Provide, define Define, around Around) []*cobra.Command {
 	return []*cobra.Command{
 		logsCommand(c), execCommand(c, around), runCommand(c, provide, define, around), waitCommand(c), attachCommand(c), openCommand(c), tokenCommand(c),
@@ -29,7 +29,8 @@ func Commands(c *client.Client, provide Provide, define Define, around Around) [
 	}
 }
 
-// A place is where an environment runs: a namespace or a machine. The query arguments are the parameters of a pod's subresources.
+// A place gives access to the containers of an environment, in a namespace or on a machine. The query argument holds the parameters of a
+// pod's subresource, such as exec.
 type place interface {
 	exec(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error
 	// port returns a carrier to a service's port, or to a port of the selected container if service is empty.
@@ -43,12 +44,13 @@ type choice struct {
 	entryOptions
 }
 
-// entryOptions configure how a command enters its target.
+// entryOptions configure how a command connects to its target container.
 type entryOptions struct {
 	byAgent bool
-	// wakes is true if connecting starts an environment that is idle or outside its hours.
+	// wakes is true if connecting starts an environment that is stopped because it is idle or outside its scheduled hours.
 	wakes bool
-	// user, if set, runs commands instead of the container's user. needsAgent is true if the command line invokes the agent.
+	// user, if set, is the user to run commands as, instead of the container's user. needsAgent is true if the command must be run through
+	// the agent in the container.
 	user       string
 	needsAgent bool
 }
@@ -67,13 +69,13 @@ func (ch *choice) addContainerFlags(cmd *cobra.Command) {
 	cmd.Flags().StringVarP(&ch.Container, "container", "c", "", "Use this container of the pod")
 }
 
-// A visit is one command's access to an environment: the target and the connection options.
+// A visit holds the target container and the connection options of one command.
 type visit struct {
 	client.Target
 	entryOptions
 }
 
-// visit reads [ENVIRONMENT] for a command that takes a whole environment.
+// visit resolves the optional argument [ENVIRONMENT], for a command that takes no service.
 func (ch *choice) visit(cmd *cobra.Command, c *client.Client, args []string) (*visit, error) {
 	name, err := project.Named(cmd.Context(), c, args)
 	if err != nil {
@@ -98,7 +100,7 @@ func (ch *choice) visitOf(c *client.Client, env *steading.Environment, stderr io
 	return &visit{Target: *t, entryOptions: ch.entryOptions}, nil
 }
 
-// subjectOf reads [ENVIRONMENT] [SERVICE] for a command, also in a project's folder.
+// subjectOf resolves the arguments [ENVIRONMENT] [SERVICE]. In a project's directory, the environment may be omitted.
 func subjectOf(cmd *cobra.Command, c *client.Client, files *project.Files, args []string) (project.Subject, error) {
 	s, err := files.Find(cmd.Context(), c, args, cmd.ErrOrStderr())
 	if err != nil {

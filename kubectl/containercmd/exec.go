@@ -80,7 +80,7 @@ func execCommand(c *client.Client, around Around) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if s.InFolder && !cmd.Flags().Changed("stdin") { // The defaults of docker compose exec.
+			if s.InFolder && !cmd.Flags().Changed("stdin") { // Apply the defaults of docker compose exec.
 				stdin = true
 				tty = tty || !cmd.Flags().Changed("tty") && terminal.Is(streams.Out)
 			}
@@ -114,7 +114,7 @@ func addSettingsFlags(cmd *cobra.Command, o *service.OneOff) {
 	cmd.Flags().StringVarP(&o.WorkingDir, "workdir", "w", "", "`FOLDER` in which the command starts (default: the service's)")
 }
 
-// An executor runs commands: a place, or a Workload.
+// An executor runs commands in a container of an environment or of a Workload.
 type executor interface {
 	exec(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error
 }
@@ -127,7 +127,7 @@ func execute(ctx context.Context, streams terminal.Streams, p executor, command 
 		s.Stdin = streams.In
 	}
 	if tty && term.IsTerminal(terminal.Descriptor(s.Stdin)) {
-		if r, relayed := p.(interface{ await(context.Context) error }); relayed { // Ctrl-C could not end this wait in a raw terminal.
+		if r, relayed := p.(interface{ await(context.Context) error }); relayed { // Wait for the relay first: Ctrl-C does not interrupt in raw mode.
 			if err := r.await(ctx); err != nil {
 				return err
 			}
@@ -144,7 +144,8 @@ func execute(ctx context.Context, streams terminal.Streams, p executor, command 
 	return p.exec(ctx, query, s)
 }
 
-// makeRaw hands the caller's terminal over to a stream, with its size until ctx ends.
+// makeRaw puts the caller's terminal into raw mode, and configures s to use a TTY. It sends the terminal's size changes to s until ctx is
+// done.
 func makeRaw(ctx context.Context, streams terminal.Streams, s *remotecommand.StreamOptions) (restore func(), _ error) {
 	in := terminal.Descriptor(streams.In)
 	before, err := term.MakeRaw(in)
@@ -153,7 +154,7 @@ func makeRaw(ctx context.Context, streams terminal.Streams, s *remotecommand.Str
 	}
 	s.Tty, s.Stderr = true, nil
 	s.TerminalSizeQueue = &window{descriptor: terminal.Descriptor(streams.Out), done: ctx.Done()}
-	return func() { _ = term.Restore(in, before) }, nil // It fails only if the terminal is gone.
+	return func() { _ = term.Restore(in, before) }, nil // Restore fails only if the terminal is gone.
 }
 
 // queryOf returns the query parameters that request the streams from the API server.

@@ -20,14 +20,14 @@ const (
 	earlierLines = "20"
 	pollInterval = time.Second
 	listTimeout  = 15 * time.Second
-	// wholeLogTimeout limits the transfer of the log of a run that has ended. Such a log can have tens of megabytes.
+	// wholeLogTimeout limits the transfer of an exited container's log. Such a log can be tens of megabytes in size.
 	wholeLogTimeout = 5 * time.Minute
 )
 
 // A follower streams the logs of services across the replacement of their containers.
 type follower struct {
 	out io.Writer
-	// width is that of the column of service names, unless noPrefix is set.
+	// width is the width of the column of service names. It is unused if noPrefix is set.
 	width    int
 	noPrefix bool
 	// verbatim names the service whose log is passed on unchanged. It may be empty.
@@ -42,14 +42,15 @@ type follower struct {
 	known map[string]*followed
 }
 
-// A followed container has one stream of its log at a time.
+// followed holds the state of the log stream of one container. A container has at most one open stream.
 type followed struct {
-	// ended is closed when the stream ends, and at is the time of that. over is true if the container had exited before the stream began.
+	// ended is closed when the stream ends. The field at records when it ended. The field over is true if the container had exited before
+	// the stream began.
 	ended chan struct{}
 	at    time.Time
 	over  bool
 	lines *logstream.Resumer
-	// cancel ends the stream. Complete is set before ended is closed, and is true if the stream has reached the end of a log.
+	// cancel closes the stream. complete is true if the stream has reached the end of the log, and is set before ended is closed.
 	cancel   context.CancelFunc
 	complete bool
 }
@@ -69,7 +70,7 @@ func (s *Stack) FollowLogs(ctx context.Context, out io.Writer) {
 	f.limits = map[string]string{"tailLines": earlierLines}
 	defer f.streams.Wait()
 	for ; ctx.Err() == nil; client.Sleep(ctx, pollInterval) {
-		if all, err := s.listContainers(ctx, nil); err == nil { // The sync reports a lost connection.
+		if all, err := s.listContainers(ctx, nil); err == nil { // Ignore errors: file sync already reports a lost connection.
 			f.update(ctx, s, all)
 		}
 	}
@@ -82,7 +83,7 @@ func (f *follower) update(ctx context.Context, s *Stack, all []container) {
 		if last := c.LastTerminationState.Terminated; last != nil && last.ContainerID != c.ContainerID {
 			before, isKnown := f.known[last.ContainerID]
 			next[last.ContainerID] = before
-			if !isKnown && (f.known != nil || c.pod.isIdle(c.Name)) { // The previous run happened between updates, or has the command's output.
+			if !isKnown && (f.known != nil || c.pod.isIdle(c.Name)) { // Print the previous run: it was missed, or it holds an idle container's output.
 				c.stream(ctx, f.linesOf(c), true)
 			}
 		}
@@ -122,8 +123,8 @@ func (f *follower) linesOf(c container) *logstream.Resumer {
 }
 
 // drain waits until the log of an exited container run has been printed. The kubelet serves the log of the newest run, and may have started
-// the next run before the pod's status shows it. In that case the stream fails or never ends, so drain reads the previous run's log
-// instead.
+// the next run before the pod's status shows it. In that case the stream fails or never ends, so drain then requests the log with
+// previous=true.
 func (f *follower) drain(ctx context.Context, c container, containerID string) {
 	stream := f.known[containerID]
 	if stream == nil {
@@ -167,8 +168,8 @@ func (s *Stack) listContainers(ctx context.Context, services []string) ([]contai
 	return append(all, container{p.status(names.RuntimeContainer), names.RuntimeContainer, p}), err
 }
 
-// wasCut reports whether the stream has ended while the container is still running. It allows for the delay before a pod's status shows an
-// exit.
+// wasCut reports whether the log stream has ended although the container is still running. It returns true only after a grace period,
+// because a pod's status shows an exit with a delay.
 func (f *followed) wasCut(c container) bool {
 	select {
 	case <-f.ended:

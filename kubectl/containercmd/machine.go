@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/internal/localport"
 )
 
-// A machine runs an environment as one container.
+// A machine gives access to an environment that runs as a single container on a machine, through the machine's relay.
 type machine struct {
 	*client.Relay
 	visit *visit

@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// sessionArguments mark a connection to the agent with the caller's session.
+// sessionArguments returns the agent arguments that associate a connection with the caller's login session, or nil if there is no session.
 func (p pod) sessionArguments() []string {
 	if p.session == "" {
 		return nil
@@ -20,8 +20,8 @@ func (p pod) sessionArguments() []string {
 	return []string{agent.SessionArgument(p.session)}
 }
 
-// syncCommand returns the command that receives files. An older agent rejects the session argument, so syncCommand probes for support
-// first.
+// syncCommand returns the command line that makes the agent in the pod receive synced files. An older agent rejects the session argument,
+// so syncCommand probes for support first.
 func (p pod) syncCommand(ctx context.Context) []string {
 	command := []string{agent.PathInAgentImage, filesync.Command}
 	probe := url.Values{"container": {names.SyncContainer}, "command": {agent.PathInAgentImage, agent.SessionsSupported}, "stdout": {"true"}}

@@ -19,15 +19,15 @@ import (
 )
 
 const (
-	// StoppedCode is the exit code of a service that was stopped before it exited: 128 and the number of SIGTERM.
+	// StoppedCode is the exit code reported for a service that was stopped before it exited: 128 plus the number of SIGTERM.
 	StoppedCode = 143
 	// outageLimit is how long a monitor retries while it cannot list the pods.
 	outageLimit = time.Minute
-	// lastLinesWait is how long a monitor that is closed waits for the logs of stopped containers.
+	// lastLinesWait is how long [Monitor.Close] waits for the remaining log lines of stopped containers.
 	lastLinesWait = 2 * time.Second
 )
 
-// An Exit is the end of one run of a service's command.
+// An Exit records that one run of a service's command has exited, and its exit code.
 type Exit struct {
 	Service string
 	Code    int
@@ -46,21 +46,21 @@ type Monitor struct {
 	stack *Stack
 	// env is the claim as it was last read.
 	env *steading.Environment
-	// services is nil for all, including those that are added later.
+	// services lists the services to monitor. Nil means all services, including those that are added later.
 	services []string
 	// logs is nil if no logs are printed.
 	logs *follower
 	// reported holds the container IDs of the exits that were already reported or known.
 	reported map[string]bool
-	// lastAnswer is when the pods were last listed. It is zero before the first time.
+	// lastAnswer is the time of the last successful listing of the pods, or zero if there was none.
 	lastAnswer time.Time
 }
 
 // An Observation is the result of one poll of a [Monitor].
 type Observation struct {
-	// Exits are those that were not reported before, oldest first. Their logs have been printed.
+	// Exits lists the exits that earlier polls did not report, oldest first. Their logs have already been printed.
 	Exits []Exit
-	// Settled is true if every service is stopped, or has exited and is not started again.
+	// Settled is true if every service is stopped, or has exited and will not be restarted.
 	Settled bool
 	// started is true if any of the services has a container.
 	started bool
@@ -75,7 +75,8 @@ func (s *Stack) Exits(ctx context.Context) (exits []Exit, _ error) {
 	return exits, err
 }
 
-// Monitor returns a monitor of the given services, which prints their logs starting at since. It does not report the known exits.
+// Monitor returns a monitor of the given services, which prints their logs from the time since onward. The monitor does not report the
+// exits in known.
 func (s *Stack) Monitor(services []string, known []Exit, out io.Writer, since time.Time) *Monitor {
 	m := s.monitor(services)
 	m.logs = newFollower(out, services)
@@ -90,7 +91,8 @@ func (s *Stack) monitor(services []string) *Monitor {
 	return &Monitor{stack: s, env: s.Env, services: services, reported: map[string]bool{}}
 }
 
-// Poll lists the pods once. The streams of logs that it opens last until ctx ends or the monitor is closed.
+// Poll lists the pods once, and returns what has changed. The log streams that it opens stay open until ctx is done or the monitor is
+// closed.
 func (m *Monitor) Poll(ctx context.Context) (Observation, error) {
 	all, err := m.stack.listContainers(ctx, m.services)
 	if err != nil {
@@ -120,13 +122,14 @@ func (m *Monitor) Poll(ctx context.Context) (Observation, error) {
 	return seen, m.unlessTransient(ctx, err)
 }
 
-// Close ends the streams of the logs.
+// Close closes the log streams, after waiting up to lastLinesWait for them to finish.
 func (m *Monitor) Close() {
 	defer time.AfterFunc(lastLinesWait, m.stack.DropStreams).Stop()
 	m.logs.streams.Wait()
 }
 
-// unlessTransient drops an error that a later poll may not have, such as a lost connection.
+// unlessTransient returns nil for an error that may be temporary, such as a lost connection, so that the caller polls again. It returns err
+// if access is denied, ctx is done, or the outage has lasted longer than outageLimit.
 func (m *Monitor) unlessTransient(ctx context.Context, err error) error {
 	if ctx.Err() != nil || kerrors.IsForbidden(err) || kerrors.IsUnauthorized(err) || time.Since(m.lastAnswer) > outageLimit {
 		return err
@@ -134,8 +137,8 @@ func (m *Monitor) unlessTransient(ctx context.Context, err error) error {
 	return nil
 }
 
-// isSettled reports whether every monitored service is stopped or has exited for good. It rereads the claim, unless a command is running
-// and all pods are up to date with the claim.
+// isSettled reports whether every monitored service is stopped, or has exited and will not be restarted. It rereads the claim, unless a
+// command is running and no pod has a pending restart.
 func (m *Monitor) isSettled(ctx context.Context, all []container) (bool, error) {
 	outdated := slices.ContainsFunc(all, func(c container) bool { return !c.isCurrent(m.env) })
 	if slices.ContainsFunc(all, container.runsCommand) && !outdated {
@@ -162,7 +165,7 @@ func (m *Monitor) isSettled(ctx context.Context, all []container) (bool, error) 
 	return true, nil
 }
 
-// exits returns the runs that the container's status records, oldest first.
+// exits returns the terminated runs that the container's status records, oldest first.
 func (c container) exits() (all []Exit) {
 	for _, run := range []*corev1.ContainerStateTerminated{c.LastTerminationState.Terminated, c.State.Terminated} {
 		if run == nil || run.Message == service.Unprepared || len(all) > 0 && all[0].containerID == run.ContainerID {
@@ -181,14 +184,15 @@ func (c container) isDone() bool {
 	return c.hasCompletedOnce() || client.IsLastRun(c.State.Terminated) || client.IsLastRun(c.LastTerminationState.Terminated)
 }
 
-// hasCompletedOnce reports whether the container is that of a service with once, and has exited with 0.
+// hasCompletedOnce reports whether the container belongs to a one-off service, and has exited with code 0.
 func (c container) hasCompletedOnce() bool {
 	runsOnce := slices.ContainsFunc(c.pod.Status.InitContainerStatuses, func(s corev1.ContainerStatus) bool { return s.Name == c.Name })
 	completed := c.State.Terminated != nil && c.State.Terminated.ExitCode == 0
 	return runsOnce && completed
 }
 
-// isCurrent returns false for a pod that a requested restart has not replaced yet. After a rollback, restart requests are not carried out.
+// isCurrent reports whether the container's pod reflects the service's latest restart request. It always returns true after a rollback,
+// because the platform then does not carry out restart requests.
 func (c container) isCurrent(env *steading.Environment) bool {
 	asked := env.Annotations[names.AnnotationRestartOf(c.service)]
 	return asked == "" || c.pod.restartedAt(asked) || power.CheckRollback(env) != nil

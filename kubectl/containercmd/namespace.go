@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/internal/localport"
 )
 
-// A namespace holds the pods of an environment on a cluster.
+// A namespace gives access to the pods of an environment on a cluster.
 type namespace struct{ *visit }
 
 func (n *namespace) exec(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error {
@@ -51,7 +51,7 @@ func (n *namespace) execInPod(ctx context.Context, query url.Values, s remotecom
 func (n *namespace) port(ctx context.Context, service, port string) (localport.Carrier, error) {
 	_, _, err := n.backend(ctx, service, port)
 	through := *n.visit
-	through.Service, _, _ = serviceTarget(n.Env, service, port) // The backend reports a bad target.
+	through.Service, _, _ = serviceTarget(n.Env, service, port) // Ignore the error: n.backend above has returned it.
 	tunnel := newTunnel(ctx, &namespace{&through})
 	return func(ctx context.Context, conn io.ReadWriter) error {
 		p, number, err := n.backend(ctx, service, port)
@@ -117,7 +117,7 @@ func carryToPod(remote httpstream.Connection, port string, conn io.ReadWriter) e
 		_ = data.Close()
 	}()
 	_, err = io.Copy(conn, data)
-	_ = data.Reset() // Unread input would block the other stream.
+	_ = data.Reset() // Reset, because unread data would block the error stream.
 	if text := <-message; len(text) > 0 {
 		return errors.New(string(text))
 	}

@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/internal/localport"
 )
 
-// mcp is the port of the default image, and the default of spec.expose.services.
+// mcp is the port that the default runtime image serves. Its name is the default of spec.expose.services.
 var mcp = steading.Port{Name: "mcp", Port: 17000}
 
 func openCommand(c *client.Client) *cobra.Command {

@@ -14,7 +14,8 @@ import (
 type pod struct {
 	corev1.Pod
 	via *client.Client
-	// session marks the connections to the agent, so that they are closed when that session ends. It may be empty.
+	// session is the ID of the caller's login session, or "". It is passed to the agent in the pod, so that the connections are closed when
+	// the session expires or is revoked.
 	session string
 }
 

@@ -19,7 +19,7 @@ import (
 type Need struct {
 	Files   project.Files
 	Service string
-	// Build rebuilds the service's image, even if the environment already has the service.
+	// Build rebuilds the service's image, even if the service is already deployed in the environment.
 	Build bool
 	// NoDeps leaves the service's dependencies unchanged.
 	NoDeps bool
@@ -28,15 +28,15 @@ type Need struct {
 // Provide adds or updates the required service, and returns the resulting environment.
 type Provide func(context.Context, applyenv.Writer, Need) (*steading.Environment, error)
 
-// A preparation holds the steps that precede a one-off command.
+// A preparation holds the options and callbacks that prepare an environment for a one-off command.
 type preparation struct {
 	Need
 	provide Provide
 	define  Define
 }
 
-// run returns the environment once it has the service and the service's dependencies are running. The subject's environment may be nil. The
-// definition is nil if the command runs with the environment's own settings.
+// run deploys the service if needed, starts its dependencies, and returns the updated environment and the service's definition.
+// s.Environment may be nil. The returned definition is nil if the command should run with the settings in the claim.
 func (p preparation) run(ctx context.Context, w applyenv.Writer, s project.Subject) (_ *steading.Environment, _ *Definition, err error) {
 	if p.Build && (!s.InFolder || len(s.Rest) == 0) {
 		return nil, nil, errors.New("--build is for a service of the project in this folder: name only the service")

@@ -20,8 +20,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// WatchPreStop watches an environment's pods, because only the last status of a deleted pod shows that its preStop hook has failed. The
-// returned function ends the watch, and returns those failures.
+// WatchPreStop starts watching an environment's pods for failed preStop hooks. A watch is needed because only the last status of a deleted
+// pod shows such a failure. The returned function stops the watch and returns the failures.
 func WatchPreStop(ctx context.Context, c *client.Client, e *steading.Environment, stderr io.Writer) (failures func() error) {
 	hasHook := slices.ContainsFunc(e.Spec.Containers(), func(c steading.Container) bool { return len(c.PreStop) > 0 })
 	if !hasHook || e.Status.Power != steading.PowerRunning {
@@ -61,7 +61,8 @@ func watchPods(ctx context.Context, c *client.Client, e *steading.Environment, s
 	return api.Get().AbsPath(pods.Path()).Param("watch", "true").Stream(ctx)
 }
 
-// preStopFailures reads the events of a watch on pods until the watch ends.
+// preStopFailures reads the events of a pod watch until the watch closes, and returns an error for each service whose preStop hook has
+// failed.
 func preStopFailures(events io.Reader) error {
 	failed := map[string]error{}
 	for decoder := json.NewDecoder(events); ; {

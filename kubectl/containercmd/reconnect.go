@@ -10,15 +10,17 @@ import (
 )
 
 const (
-	// quietAfterStop is the idle time after which a connection counts as new instead of as a reconnection.
+	// quietAfterStop is the time without connection attempts after which the next attempt counts as a new connection, and not as an
+	// automatic reconnection.
 	quietAfterStop = 15 * time.Minute
-	// heartbeatWindow is two agent heartbeat intervals. A connection that was active within this time before a stop was closed by that stop.
+	// heartbeatWindow is twice the heartbeat interval of the agent in the pod. A connection that was active within this time before the
+	// environment stopped is assumed to have been closed by that stop.
 	heartbeatWindow = 30 * time.Second
 )
 
-// A contact is a file whose modification time records when this computer last had or attempted a connection to an environment. It
-// distinguishes an editor's automatic reconnection, which would otherwise undo every stop, from a returning user. Without the file, every
-// connection counts as a returning user.
+// A contact is the path of a file whose modification time records this computer's last SSH activity or connection attempt for an
+// environment. The time distinguishes an editor's automatic reconnection from a returning user. Without this distinction, an editor would
+// start the environment again after every stop. If the file is missing, the connection counts as a returning user.
 type contact string
 
 func contactWith(e *steading.Environment) contact {
@@ -37,7 +39,8 @@ func (c contact) note(now time.Time) {
 	}
 }
 
-// reconnects reports whether a connection lasted until the stop, and attempts have followed without a pause since.
+// reconnects reports whether a connection attempt is an automatic reconnection. That is the case if a connection was open when the
+// environment stopped, and attempts have continued since then without a pause of quietAfterStop.
 func (c contact) reconnects(stopped, now time.Time) bool {
 	info, err := os.Stat(string(c))
 	return err == nil && info.ModTime().After(stopped.Add(-heartbeatWindow)) && now.Sub(info.ModTime()) < quietAfterStop

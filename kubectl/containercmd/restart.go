@@ -31,13 +31,13 @@ type RestartOptions struct {
 	Progress io.Writer
 }
 
-// Restart gives services new pods, and runs the one-off services among them again.
+// Restart replaces the pods of the given services. One-off services among them run again.
 func Restart(ctx context.Context, c *client.Client, env *steading.Environment, o RestartOptions) error {
 	containers, err := client.ContainerNames(env, o.Services)
 	if err != nil {
 		return err
 	}
-	// A new pod would wait for a service that is stopped.
+	// Also start stopped dependencies, or the new pods would wait for them indefinitely.
 	annotations := power.Starting(env, containers).Edit(env.DeepCopy()).Metadata.Annotations
 	asked := time.Now().UTC().Format(time.RFC3339Nano)
 	for _, name := range containers {
@@ -63,7 +63,8 @@ func Restart(ctx context.Context, c *client.Client, env *steading.Environment, o
 	return v.awaitRestart(ctx, containers, asked, o.Timeout)
 }
 
-// AwaitRestart waits for the new pods of containers whose restart annotation has been set to asked, as [Restart] does.
+// AwaitRestart waits for the new pods of o.Services, as [Restart] does. The caller must have set their restart annotations to the timestamp
+// in asked.
 func AwaitRestart(ctx context.Context, c *client.Client, env *steading.Environment, asked string, o RestartOptions) error {
 	v, err := new(choice).visitOf(c, env, o.Progress)
 	if err != nil {
@@ -91,14 +92,14 @@ func (v *visit) awaitRestart(ctx context.Context, containers []string, asked str
 	return nil
 }
 
-// dependenciesFirst sorts containers so that each comes after those that it depends on. A failed dependency then ends the wait, before
-// anything waits for a pod that cannot start.
+// dependenciesFirst sorts containers so that each comes after its dependencies. When the caller waits in this order, it detects a failed
+// dependency before it waits for a pod that cannot start.
 func dependenciesFirst(spec steading.EnvironmentSpec, containers []string) []string {
 	needs := func(name string) int { return len(power.Needed(spec, []string{name})) }
 	return slices.SortedStableFunc(slices.Values(containers), func(a, b string) int { return needs(a) - needs(b) })
 }
 
-// annotate sets annotations of the claim, and removes those that are nil.
+// annotate patches the claim's annotations. A nil value removes the annotation.
 func (v *visit) annotate(ctx context.Context, annotations map[string]*string, dryRun bool) error {
 	var patch power.AnnotationPatch
 	patch.Metadata.Annotations = annotations
@@ -140,7 +141,7 @@ func (n *namespace) awaitPod(ctx context.Context, container string, timeout time
 			return true, nil
 		case v.Failing():
 			return false, fmt.Errorf("%s does not start (%s): run kubectl steading logs %s %[1]s", container, v.Reason, n.Name())
-		case p.Annotations[names.AnnotationHeld] != "", p.runs(n.containerOf(p)) && !podstate.IsQuick(&p.Pod): // It waits for no service.
+		case p.Annotations[names.AnnotationHeld] != "", p.runs(n.containerOf(p)) && !podstate.IsQuick(&p.Pod): // The pod is not waiting for a dependency.
 			return false, nil
 		default:
 			return false, n.checkDependencies(ctx, container)
@@ -152,13 +153,13 @@ func (n *namespace) awaitPod(ctx context.Context, container string, timeout time
 	return p, err
 }
 
-// checkDependencies fails if a container waits for a service that has failed. It reads the pods, since the claim's status may still
-// show the failure of a pod that has been replaced.
+// checkDependencies returns an error if a container is waiting for a service that has failed. It reads the pods instead of the claim's
+// status, because the status may still show the failure of a pod that has been replaced.
 func (n *namespace) checkDependencies(ctx context.Context, container string) error {
 	var problem string
 	failed := power.FailedDependency(n.Env.Spec, container, func(service string) steading.ServiceState {
 		p, err := n.servicePod(ctx, service)
-		if err != nil { // The service is about to get a pod, or the caller's next request reports the error.
+		if err != nil { // No pod yet, or an error that the caller's next request reports.
 			return steading.ServicePending
 		}
 		switch v := podstate.Judge(&p.Pod); {

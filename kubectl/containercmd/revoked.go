@@ -15,8 +15,9 @@ const recheck = time.Minute
 
 var errRevoked = errors.New("your access has ended")
 
-// whileAllowed runs a stream, and closes it once the caller is no longer allowed to open it. The platform already does that when a Tenant
-// or a claim changes. This check covers a member who was removed from a group at the identity provider, which only a new request reveals.
+// whileAllowed runs a stream, and closes it once the caller is no longer allowed to open it. The platform itself closes connections when a
+// Tenant or a claim changes. This check covers a member who was removed from a group at the identity provider, which only a new request
+// reveals.
 func (v *visit) whileAllowed(ctx context.Context, every time.Duration, stream func(context.Context) error) error {
 	if len(v.Env.Spec.Invited()) == 0 {
 		return stream(ctx)
@@ -26,7 +27,7 @@ func (v *visit) whileAllowed(ctx context.Context, every time.Duration, stream fu
 	opened := *v // Copy v, because starting the environment replaces v.Env.
 	go func() {
 		for client.Sleep(ctx, every) {
-			// An unreachable API server must not interrupt the user's work.
+			// Ignore errors, so that an unreachable API server does not interrupt the user's work.
 			if allowed, err := opened.mayEnter(ctx); err == nil && !allowed {
 				end(errRevoked)
 			}
@@ -39,7 +40,8 @@ func (v *visit) whileAllowed(ctx context.Context, every time.Duration, stream fu
 	return err
 }
 
-// mayEnter predicts whether the platform would allow a new connection, without the writes that an AccessRequest needs.
+// mayEnter reports whether the platform would allow the caller a new connection. It evaluates the permissions locally instead of creating
+// an AccessRequest, which would write to the API server.
 func (v *visit) mayEnter(ctx context.Context) (bool, error) {
 	if v.OnPlatform() {
 		if allowed, err := v.MayExec(ctx); allowed || err != nil {

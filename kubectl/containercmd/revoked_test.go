@@ -42,7 +42,7 @@ func TestAConnectionEndsWithItsUsersAccess(t *testing.T) {
 			defer hangUp()
 			var requests atomic.Int32
 			server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-				if requests.Add(1) > 30 { // It has outlasted several checks.
+				if requests.Add(1) > 30 { // The stream has stayed open across several access checks.
 					hangUp()
 				}
 				switch review := new(authorizationv1.SelfSubjectAccessReview); {

@@ -31,19 +31,20 @@ import (
 const (
 	// steadyAfter is how long a container must have run since a crash before it is used for a command.
 	steadyAfter = 30 * time.Second
-	// holdTimeout is how long the pod for a command may take to start.
+	// holdTimeout is how long to wait for the pod that is started for a one-off command.
 	holdTimeout = 10 * time.Minute
 )
 
-// A oneOff is a command for a service's image, user, variables and mounts.
+// A oneOff holds a command to run with a service's image, user, variables and mounts.
 type oneOff struct {
 	service.OneOff
 	terminal.Streams
-	// ownEntrypoint is true if the caller has given one, which may be empty.
+	// ownEntrypoint is true if --entrypoint was given, even with an empty value.
 	ownEntrypoint bool
 	command       []string
 	tty           bool
-	// definition is nil if the command runs with the settings that the environment has.
+	// definition holds the service's settings from the project's current files. It is nil if the command runs with the settings in the
+	// claim.
 	definition *Definition
 }
 
@@ -184,7 +185,8 @@ func (o *oneOff) run(ctx context.Context, v *visit) error {
 	return execute(ctx, o.Streams, inPod{n, p}, o.commandLine(), true, o.tty)
 }
 
-// takeSettings completes the flags with the definition, or else with the claim's service.
+// takeSettings fills in the settings that no flag has set. It takes them from o.definition, or from stored, the service in the claim, if
+// there is no definition.
 func (o *oneOff) takeSettings(ctx context.Context, n *namespace, stored steading.Container) error {
 	d := o.definition
 	if d == nil {
@@ -203,7 +205,8 @@ func (o *oneOff) takeSettings(ctx context.Context, n *namespace, stored steading
 	return o.complete(ctx, n, d.Container, d.CommandIsEntrypoint)
 }
 
-// commandLine sets the variables in a step of their own, since the agent expands an entrypoint before it sets any.
+// commandLine returns the agent command line for the one-off command. If the entrypoint refers to variables, it nests two agent calls, and
+// the outer call sets the variables. This is needed because the agent expands an entrypoint before it sets any variable.
 func (o *oneOff) commandLine() []string {
 	settings := o.OneOff
 	if len(settings.Expand) == 0 {
@@ -242,7 +245,7 @@ func (o *oneOff) complete(ctx context.Context, n *namespace, spec steading.Conta
 		if entrypoint = image.Entrypoint; len(args) == 0 {
 			args = image.Cmd
 		}
-	case len(args) == 0 && !commandIsEntrypoint: // The claim's command is the whole line.
+	case len(args) == 0 && !commandIsEntrypoint: // The claim's command holds no entrypoint, only the full command line.
 		entrypoint, args = nil, entrypoint
 	}
 	if o.Entrypoint = entrypoint; len(o.command) == 0 {
@@ -256,7 +259,8 @@ func (o *oneOff) complete(ctx context.Context, n *namespace, spec steading.Conta
 	return nil
 }
 
-// An image holds the fields of the platform's image facts annotation that a one-off command needs.
+// An image holds the fields that a one-off command needs from the annotation [names.AnnotationImageFacts], in which the platform records an
+// image's configuration.
 type image struct {
 	Digest     string   `json:"digest"`
 	Entrypoint []string `json:"entrypoint"`
@@ -282,7 +286,8 @@ func (n *namespace) imageOf(ctx context.Context, spec steading.Container) (i ima
 	return i, nil
 }
 
-// hold requests a replacement pod for a service, whose own command does not start yet, and returns that pod.
+// hold requests a new pod for a service, in which the service's own command is held back so that a one-off command can run. It waits for
+// that pod and returns it.
 func (n *namespace) hold(ctx context.Context, name string) (pod, error) {
 	since := time.Now().UTC().Format(time.RFC3339Nano)
 	if err := n.annotate(ctx, map[string]*string{names.AnnotationHoldOf(name): &since}, false); err != nil {
@@ -301,7 +306,8 @@ func (n *namespace) hold(ctx context.Context, name string) (pod, error) {
 	return p, err
 }
 
-// release removes the hold, so that the held pod is replaced. It does so even if ctx is canceled.
+// release removes the service's hold annotation, so that the held pod is replaced by a normal one. It sends the request even if ctx is
+// canceled.
 func (n *namespace) release(ctx context.Context, name string) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), client.ProviderTimeout)
 	defer cancel()

@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/internal/display"
 )
 
-// backend returns the pod and the port number that a connection goes to now.
+// backend returns the pod and the port number to which a new connection should be forwarded.
 func (n *namespace) backend(ctx context.Context, service, port string) (pod, string, error) {
 	if name, number, err := serviceTarget(n.Env, service, port); n.Component == "" && (name != "" || err != nil) {
 		if err != nil {
@@ -41,7 +41,7 @@ func (n *namespace) backend(ctx context.Context, service, port string) (pod, str
 	return p, number, err
 }
 
-// findService finds a Service by its name in spec.expose.services, or by its own.
+// findService finds a Kubernetes Service by its object name, or by the name that spec.expose.services uses for it.
 func (n *namespace) findService(ctx context.Context, name string) (corev1.Service, error) {
 	c, err := n.Login(ctx)
 	if err != nil {
@@ -68,7 +68,8 @@ func noService(name string, known []string) error {
 	return fmt.Errorf("the environment has no service %s; it has %s: name one, or a port by its number", name, display.List(known))
 }
 
-// targetPort returns the pod's port behind a Service's. The default is the one that a route would use, or else the first.
+// targetPort returns the container port that the Service port wanted forwards to. If wanted is empty, it uses port 80 or the port named
+// http, as a route would, or else the first TCP port.
 func targetPort(s corev1.Service, wanted string, of corev1.PodSpec) (string, error) {
 	ports := slices.DeleteFunc(slices.Clone(s.Spec.Ports), func(p corev1.ServicePort) bool { return p.Protocol != corev1.ProtocolTCP })
 	i := slices.IndexFunc(ports, func(p corev1.ServicePort) bool { return p.Name == wanted || strconv.Itoa(int(p.Port)) == wanted })

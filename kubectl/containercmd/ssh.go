@@ -39,7 +39,7 @@ func sshCommand(c *client.Client) *cobra.Command {
   # Let it reach port 5432 of this computer
   kubectl steading ssh dev -- -N -R 5432:localhost:5432`,
 		Args: func(cmd *cobra.Command, args []string) error {
-			if stdio { // The host's name follows --, so that it is never read as a flag.
+			if stdio { // The hostname follows "--", so that it is never parsed as a flag.
 				return cobra.ExactArgs(1)(cmd, args)
 			}
 			return serviceAndCommand(cmd, args)
@@ -66,8 +66,8 @@ func sshCommand(c *client.Client) *cobra.Command {
 	return cmd
 }
 
-// visitHost parses [ENVIRONMENT] [SERVICE], where the environment may be an SSH hostname. OpenSSH's ProxyCommand runs in any directory, so
-// with proxy the project in the working directory is ignored.
+// visitHost parses [ENVIRONMENT] [SERVICE], where the environment may be an SSH hostname. If proxy is true, it ignores the project in the
+// working directory, because OpenSSH runs its ProxyCommand in any directory.
 func (ch *choice) visitHost(cmd *cobra.Command, c *client.Client, args []string, proxy bool) (*visit, error) {
 	if proxy || len(args) > 0 && strings.Contains(args[0], ".") {
 		host := sshconfig.HostOf(args[0])
@@ -85,7 +85,8 @@ func (ch *choice) visitHost(cmd *cobra.Command, c *client.Client, args []string,
 	return ch.visitOf(c, s.Environment, cmd.ErrOrStderr())
 }
 
-// environmentOfHost turns [TENANT.]NAME.SUFFIX into an environment's name. Names have no dots, so it leaves them as they are.
+// environmentOfHost converts the SSH hostname [TENANT.]NAME.SUFFIX into an environment's name. An argument that is already an environment's
+// name contains no dot, and is returned unchanged.
 func environmentOfHost(host string) string {
 	labels := strings.Split(host, ".")
 	if len(labels) == 1 || len(labels) > 3 || strings.Contains(host, "/") {
@@ -130,7 +131,8 @@ func (v *visit) runSSH(cmd *cobra.Command, args []string) error {
 	if _, err := v.SelectedService(); err != nil {
 		return err
 	}
-	// This command is never an editor's automatic reconnection, even without a terminal.
+	// Start the environment here, because the proxy would refuse to if it mistook this connection for an editor's automatic reconnection.
+	// This command is never such a reconnection, even without a terminal.
 	if asleep(v.Env) || v.Env.Status.Power != steading.PowerRunning {
 		if _, err := v.awaitSSHEndpoint(cmd.Context(), true); err != nil {
 			return err
@@ -150,7 +152,7 @@ func sshHosts(cmd *cobra.Command, c *client.Client, suffix string, forceRelay bo
 	if err != nil {
 		return h, err
 	}
-	flags := slices.DeleteFunc(login.flags, func(f string) bool { // The hostname includes the tenant.
+	flags := slices.DeleteFunc(login.flags, func(f string) bool { // Drop the namespace flags: the hostname includes the tenant.
 		return strings.HasPrefix(f, "--namespace=") || strings.HasPrefix(f, "--all-namespaces=") || strings.HasPrefix(f, "--kubeconfig=")
 	})
 	files := slices.DeleteFunc(login.files, func(file string) bool {

@@ -28,7 +28,8 @@ type SSHOptions struct {
 	Progress io.Writer
 }
 
-// SSH connects to the agent in an environment's runtime or in one of its services, by NAME or TENANT/NAME. The connection lasts until it is closed or ctx ends.
+// SSH opens an SSH connection to the agent in an environment's runtime or in one of its services. name is NAME or TENANT/NAME. The
+// connection stays open until it is closed or ctx is done.
 func SSH(ctx context.Context, c *client.Client, name string, o SSHOptions) (*ssh.Client, error) {
 	if o.Progress == nil {
 		o.Progress = io.Discard
@@ -128,7 +129,7 @@ func (b *headBuffer) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// connect returns a client that lasts until it is closed or ctx ends.
+// connect returns an SSH client, which stays connected until it is closed or ctx is done.
 func (d sshEndpoint) connect(ctx context.Context) (*ssh.Client, error) {
 	return connectBy(ctx, d.carry)
 }
@@ -141,7 +142,7 @@ func connectBy(ctx context.Context, carry func(ctx context.Context, in io.Reader
 	go func() {
 		err := carry(ctx, input, output)
 		ended <- err
-		_ = input.CloseWithError(err) // It cannot fail.
+		_ = input.CloseWithError(err) // Closing a pipe cannot fail.
 		output.CloseWithError(err)
 	}()
 	client, err := agent.Connect(fromAgent, cancelOnClose{toAgent, cancel})
@@ -154,7 +155,8 @@ func connectBy(ctx context.Context, carry func(ctx context.Context, in io.Reader
 	return client, err
 }
 
-// cancelOnClose cancels an exec when its input is closed. The agent may keep running to reap leftover processes.
+// cancelOnClose cancels an exec when its input is closed. Closing the input is not enough, because the agent may keep running to reap
+// leftover processes.
 type cancelOnClose struct {
 	io.WriteCloser
 	cancel context.CancelFunc

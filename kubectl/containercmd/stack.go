@@ -32,7 +32,8 @@ type Stack struct {
 	dropped chan struct{}
 }
 
-// OpenStack logs in. A relay that it needs lasts until ctx ends.
+// OpenStack authenticates to the environment's cluster, and returns a Stack for its services. If the connection is relayed, it stays open
+// until ctx is done.
 func OpenStack(ctx context.Context, c *client.Client, e *steading.Environment, stderr io.Writer) (*Stack, error) {
 	v, err := new(choice).visitOf(c, e, stderr)
 	if err != nil {
@@ -72,7 +73,7 @@ func (s *Stack) DropStreams() {
 	}
 }
 
-// untilDropped returns a context that also ends with the next call of DropStreams.
+// untilDropped returns a child context that is also canceled by the next call of DropStreams.
 func (s *Stack) untilDropped(ctx context.Context) (context.Context, context.CancelFunc) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -90,7 +91,7 @@ func (s *Stack) untilDropped(ctx context.Context) (context.Context, context.Canc
 	return ctx, cancel
 }
 
-// Sync connects to the pod of the synced volume. The connection lasts until it is closed or ctx ends.
+// Sync connects to the pod that receives files for the synced volume. The connection stays open until it is closed or ctx is done.
 func (s *Stack) Sync(ctx context.Context) (io.ReadWriteCloser, error) {
 	p, err := s.servicePod(ctx, names.SyncService)
 	if err != nil {
@@ -109,16 +110,16 @@ func (p pod) execConn(ctx context.Context, container string, command []string) i
 	ctx, cancel := context.WithCancel(ctx)
 	input, toAgent := io.Pipe()
 	fromAgent, output := io.Pipe()
-	context.AfterFunc(ctx, func() { output.CloseWithError(ctx.Err()) }) // On a dead connection the exec may not end.
+	context.AfterFunc(ctx, func() { output.CloseWithError(ctx.Err()) }) // Unblock readers: on a dead connection the exec may hang.
 	go func() {
 		said := &headBuffer{}
 		query := url.Values{"container": {container}, "command": command, "stdin": {"true"}, "stdout": {"true"}, "stderr": {"true"}}
 		err := p.execInBulk(ctx, query, remotecommand.StreamOptions{Stdin: input, Stdout: output, Stderr: said})
-		if errors.As(err, new(exec.CodeExitError)) { // A CodeExitError would make the plugin exit silently with the agent's code.
+		if errors.As(err, new(exec.CodeExitError)) { // Replace it, or the plugin would exit silently with the agent's code.
 			err = errors.New(cmp.Or(strings.TrimSpace(said.text), err.Error()))
 		}
 		err = cmp.Or(err, errors.New("the connection has ended"))
-		_ = input.CloseWithError(err) // It cannot fail.
+		_ = input.CloseWithError(err) // Closing a pipe cannot fail.
 		output.CloseWithError(err)
 	}()
 	return struct {
@@ -154,8 +155,8 @@ func (s *Stack) Forward(ctx context.Context, service string, port, local uint16)
 	return l.Addr(), nil
 }
 
-// lastingPort is like the method port, but creates a new carrier after each call of DropStreams, because a carrier may use one tunnel for
-// all its connections.
+// lastingPort is like [namespace.port], but creates a new carrier after each call of DropStreams. The old carrier may share one tunnel
+// among all its connections, and that tunnel is then closed.
 func (s *Stack) lastingPort(ctx context.Context, service, port string) (localport.Carrier, error) {
 	var mu sync.Mutex
 	valid, release := s.untilDropped(ctx)
@@ -166,7 +167,7 @@ func (s *Stack) lastingPort(ctx context.Context, service, port string) (localpor
 		if valid.Err() != nil {
 			release()
 			valid, release = s.untilDropped(ctx)    //nolint:fatcontext // It replaces the last one.
-			carry, _ = s.port(valid, service, port) // The connection reports what is wrong.
+			carry, _ = s.port(valid, service, port) // Ignore the error: the carrier returns it for each connection.
 		}
 		return carry
 	}
@@ -177,7 +178,7 @@ func (s *Stack) lastingPort(ctx context.Context, service, port string) (localpor
 	}, err
 }
 
-// A container is the one that runs a service's command.
+// A container holds the status of the container that runs a service's command, with the service's name and pod.
 type container struct {
 	corev1.ContainerStatus
 	service string
@@ -203,7 +204,8 @@ func (s *Stack) containers(ctx context.Context) (all []container, _ error) {
 	return all, err
 }
 
-// Crashed returns the services whose command has failed, and does not run now. The claim's status reports that only later.
+// Crashed returns the services whose command has failed and is not currently running. It reads the pods, because the claim's status reports
+// a crash only later.
 func (s *Stack) Crashed(ctx context.Context) (services []string, _ error) {
 	all, err := s.containers(ctx)
 	for _, c := range all {

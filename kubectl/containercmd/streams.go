@@ -9,8 +9,8 @@ import (
 	"k8s.io/client-go/tools/remotecommand"
 )
 
-// checked calls stream, and ends it with an error if the input cannot be read or the output not written. Client-go only logs such
-// errors, and then reports the command's success.
+// checked calls stream, and cancels it with an error if the input cannot be read or the output cannot be written. Without this wrapper,
+// client-go would only log such errors, and report that the command succeeded.
 func checked(ctx context.Context, s remotecommand.StreamOptions, stream func(context.Context, remotecommand.StreamOptions) error) error {
 	ctx, fail := context.WithCancelCause(ctx)
 	defer fail(nil)
@@ -53,7 +53,7 @@ func (w checkedWriter) Write(p []byte) (int, error) {
 	return n, err
 }
 
-// unlessDone drops an error that comes from the end of ctx, as by Ctrl-C.
+// unlessDone returns err, or nil if ctx is done, such as after Ctrl-C.
 func unlessDone(ctx context.Context, err error) error {
 	select {
 	case <-ctx.Done():

@@ -79,7 +79,7 @@ func (v *visit) behindLogin(target string) (service string, ok bool) {
 
 // signIn prints a link that signs a browser in at a service's URL.
 func (v *visit) signIn(cmd *cobra.Command, service string) error {
-	if asleep(v.Env) { // The gate's page waits for the start.
+	if asleep(v.Env) { // Do not wait for the start: the gate shows a waiting page.
 		if err := v.wake(cmd.Context()); err != nil {
 			return err
 		}
@@ -93,7 +93,7 @@ func (v *visit) signIn(cmd *cobra.Command, service string) error {
 	return err
 }
 
-// ticket returns a link to a service, or without a service a token.
+// ticket requests a sign-in link for a service's URL. If service is empty, it returns an access token instead.
 func (v *visit) ticket(ctx context.Context, service string, life time.Duration) (string, error) {
 	who, err := v.Client.User(ctx)
 	if err != nil {
@@ -106,7 +106,7 @@ func (v *visit) ticket(ctx context.Context, service string, life time.Duration) 
 	if err != nil {
 		return "", err
 	}
-	// The minute allows for clocks that differ.
+	// Detect that the platform has shortened the lifetime. Allow one minute for clock skew.
 	if left := time.Until(t.ExpiresAt.Time); left < life-time.Minute && left < guestLife+time.Minute {
 		v.Sayf("You are not an owner of tenant %s, so this lasts ten minutes.", v.Tenant)
 	}

@@ -12,11 +12,12 @@ import (
 	"golang.org/x/crypto/ssh"
 )
 
-// A noTunnelError explains why the runtime's agent cannot forward connections. Nothing has been read from the connection.
+// A noTunnelError explains why the agent in the runtime cannot forward connections. Nothing has been read from the connection yet, so the
+// caller can still use port-forward instead.
 type noTunnelError struct{ error }
 
-// A tunnel forwards connections through the runtime's agent. Port-forward dials from the node's side of a pod's network, and so cannot
-// reach a process under gVisor or Kata.
+// A tunnel forwards connections through the agent in the runtime. It is needed for pods under gVisor or Kata: port-forward dials from the
+// node's side of the pod's network, and cannot reach a process in such a sandbox.
 type tunnel struct {
 	// connect returns an SSH client that outlives the forwarded connection that triggered it.
 	connect func() (runtime pod, _ *ssh.Client, _ error)
@@ -41,7 +42,8 @@ func newTunnel(ctx context.Context, n *namespace) *tunnel {
 	}}
 }
 
-// open returns the client, which it replaces if the runtime's pod has ended.
+// open returns the runtime's pod and the shared SSH client. It reconnects if the previous connection has closed, such as after the pod
+// terminated.
 func (t *tunnel) open() (pod, *ssh.Client, error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -54,7 +56,7 @@ func (t *tunnel) open() (pod, *ssh.Client, error) {
 	}
 	t.runtime, t.client = runtime, client
 	go func() {
-		_ = client.Wait() // The next connection reports the cause.
+		_ = client.Wait() // Ignore the error: the next connection attempt reports the cause.
 		t.mu.Lock()
 		defer t.mu.Unlock()
 		t.client = nil

@@ -13,8 +13,9 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// unsetVariables removes the variables that the files name without a value, and that the container does not remove yet. An agent before
-// chart 0.6.0 would make them empty instead, also where the image does not set them, so with that agent they stay.
+// unsetVariables unsets, for the one-off command, the variables that the compose files list without a value and that the deployed container
+// does not unset yet. It skips this for an agent from before chart 0.6.0. Such an agent would set the variables to empty strings, even
+// those that the image does not set.
 func (o *oneOff) unsetVariables(ctx context.Context, n *namespace, p pod, stored steading.Container) {
 	if o.definition == nil {
 		return
@@ -31,5 +32,5 @@ func (o *oneOff) unsetVariables(ctx context.Context, n *namespace, p pod, stored
 			strings.Join(unset, ", "), stored.Name)
 		return
 	}
-	o.Env = slices.Concat(unset, o.Env) // A value from -e comes later, and so applies.
+	o.Env = slices.Concat(unset, o.Env) // Prepend, so that a value from -e takes precedence.
 }

@@ -16,8 +16,8 @@ func (ch *choice) addUserFlag(cmd *cobra.Command) {
 	cmd.Flags().StringVarP(&ch.user, "container-user", "u", "", "`USER[:GROUP]` of the image who runs the command, by name or number (default: the service's)")
 }
 
-// asUser returns an agent command line that runs as another user. It clears the agent's user variable, so that the agent does not then
-// switch to the container's own user.
+// asUser wraps an agent command line so that it runs as the given user. It clears [service.UserVariable], so that the agent does not switch
+// back to the container's own user.
 func asUser(user string, command []string) []string {
 	if user == "" {
 		return command
@@ -26,17 +26,17 @@ func asUser(user string, command []string) []string {
 	return slices.Concat(withSettings(unnamed, []string{agent.Path, service.AsCommand, user}), command)
 }
 
-// withSettings returns a command line by which the agent runs a command.
+// withSettings returns a command line that runs command through the agent in the container, with the settings in o.
 func withSettings(o service.OneOff, command []string) []string {
 	return slices.Concat([]string{agent.Path, service.RunCommand, service.Argument(o)}, command)
 }
 
-// withoutValues returns a command line of [withSettings] without the values of its variables, which may be secret.
+// withoutValues removes the values of the variables, which may be secret, from a command line that [withSettings] returned.
 func withoutValues(line []string) []string {
 	if len(line) < 3 || line[0] != agent.Path || line[1] != service.RunCommand {
 		return line
 	}
-	o, _ := service.Parse[service.OneOff](line[2]) // An argument that is not valid is left out.
+	o, _ := service.Parse[service.OneOff](line[2]) // Ignore the error: an invalid argument is omitted.
 	for i, variable := range o.Env {
 		o.Env[i], _, _ = strings.Cut(variable, "=")
 	}

@@ -32,7 +32,8 @@ func withVariablesOfFiles(variables, files []string) ([]string, error) {
 	return variables, nil
 }
 
-// withOwnValues completes each -e NAME with its value in the shell, or else in .env or --env-file. It drops a name that has no value.
+// withOwnValues resolves each -e NAME that has no value. It takes the value from the shell, or else from .env or --env-file. It drops a
+// name that is set in none of them.
 func withOwnValues(ctx context.Context, files *project.Files, p *project.Project, variables []string) (all []string, _ error) {
 	if p == nil && slices.ContainsFunc(variables, func(v string) bool { return !strings.Contains(v, "=") }) {
 		var err error

@@ -93,7 +93,7 @@ func (s *Stack) awaitExits(ctx context.Context, w applyenv.Writer, services []st
 	m, first := s.monitor(slices.Compact(slices.Sorted(slices.Values(services)))), true
 	err := client.Poll(ctx, w.Timeout, func() (bool, error) {
 		seen, err := m.Poll(ctx)
-		if first { // An earlier crash of a service that runs again is not the exit to wait for.
+		if first { // Ignore earlier crashes of services that have since restarted.
 			seen.Exits = slices.DeleteFunc(seen.Exits, func(e Exit) bool { return e.Superseded })
 			first = false
 		}

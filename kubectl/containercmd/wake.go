@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/traceprint"
 )
 
-// startTimeout is as long as kubectl steading start waits.
+// startTimeout is how long to wait for an environment to start. It equals the default timeout of kubectl steading start.
 const startTimeout = 10 * time.Minute
 
 // asleep reports whether an environment is stopped only because it is idle or outside its hours.
@@ -22,7 +22,7 @@ func asleep(e *steading.Environment) bool {
 	return e.Spec.State == steading.StateRunning && e.DeletionTimestamp == nil && power.Asleep(e)
 }
 
-// starting reports whether waiting may give an environment a running container.
+// starting reports whether an environment is starting, so that it is worth waiting for a running container.
 func starting(e *steading.Environment, woken bool) bool {
 	switch {
 	case e.Spec.State != steading.StateRunning || e.DeletionTimestamp != nil:
@@ -78,8 +78,8 @@ func (v *visit) awaitSSHEndpoint(ctx context.Context, wake bool) (sshEndpoint, e
 	return d, err
 }
 
-// wake requests the start of an environment that is idle or outside its hours. It never writes spec.state, so an environment that was
-// stopped by a user or through git stays stopped.
+// wake requests the start of an environment that is stopped because it is idle or outside its scheduled hours. It never writes spec.state,
+// so an environment that was stopped by a user or through git stays stopped.
 func (v *visit) wake(ctx context.Context) error {
 	why := "outside its hours"
 	if v.Env.Status.Schedule.Is(steading.ScheduleIdle) {
@@ -94,7 +94,8 @@ func (v *visit) wake(ctx context.Context) error {
 	return nil
 }
 
-// startAndWait starts an environment that is idle or outside its hours, and waits until it runs or has failed to.
+// startAndWait starts an environment that is stopped because it is idle or outside its scheduled hours. It waits until the environment is
+// running or has failed.
 func (v *visit) startAndWait(ctx context.Context) error {
 	if !asleep(v.Env) {
 		return nil

@@ -28,7 +28,7 @@ var workloads = schema.GroupVersionResource{Group: "engine.steading.dev", Versio
 // forEnvironments lists the flags of logs, exec and cp that do not apply to a Workload, which is a single container on a machine.
 var forEnvironments = []string{"component", "container", "service", "previous", "timestamps", "rolled-back", "hook", "container-user", "workdir", "env", "back"}
 
-// A workload is an operator's container on a machine.
+// A workload gives access to an operator's Workload, which is a container on a machine.
 type workload struct{ *client.Relay }
 
 // workloadNamed parses workload/NAME. If a tenant is named workload, its environments take precedence.

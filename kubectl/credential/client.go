@@ -21,14 +21,15 @@ const maxAnswer = 1 << 20
 // ErrNoLogin means that a URL responds, but is not a login service that supports command-line sign-in.
 var ErrNoLogin = errors.New("it is no login of Steading, or its operator has not set login.apiServer in the chart")
 
-// client does not follow redirects, which could send a session to another host. Its timeout is longer than the login service's.
+// client is the HTTP client for the login service. It does not follow redirects, which could send the session to another host. Its timeout
+// is longer than the login service's own timeout.
 var client = &http.Client{
 	Timeout:       time.Minute + 15*time.Second,
 	CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	Transport:     Transport,
 }
 
-// Transport reaches the hosts of a platform as a browser does.
+// Transport connects to a platform's hosts as a browser does, including its handling of localhost subdomains.
 var Transport = &http.Transport{
 	Proxy: func(r *http.Request) (*url.URL, error) {
 		if httpproto.Local(r.URL.Hostname()) {

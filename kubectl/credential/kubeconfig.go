@@ -14,7 +14,7 @@ import (
 // Command is the plugin's hidden command that prints a token for kubectl.
 const Command = "login-token"
 
-// User returns a session's entry in a kubeconfig.
+// User returns the kubeconfig user entry for a session. The entry runs this binary to get tokens.
 func (f File) User(s Session) (*api.AuthInfo, error) {
 	program, err := Program()
 	user := api.NewAuthInfo()
@@ -28,7 +28,7 @@ func (f File) User(s Session) (*api.AuthInfo, error) {
 	return user, err
 }
 
-// FileOf returns the session behind a kubeconfig's user, if there is one.
+// FileOf returns the session file that a kubeconfig user's exec configuration refers to, and whether it refers to one.
 func FileOf(e *api.ExecConfig) (File, bool) {
 	if e == nil || len(e.Args) != 2 || e.Args[0] != Command {
 		return "", false
@@ -36,8 +36,8 @@ func FileOf(e *api.ExecConfig) (File, bool) {
 	return File(e.Args[1]), true
 }
 
-// InProcess changes config to get its tokens directly from the session, so that it also picks up changes to the user's groups. It returns
-// the token source, or nil if config does not use a session.
+// InProcess changes config to get its tokens directly from the session instead of running the exec plugin. This also picks up changes to
+// the user's groups. It returns the token source, or nil if config does not use a session.
 func InProcess(config *rest.Config) signin.Source {
 	f, ok := FileOf(config.ExecProvider)
 	if !ok || config.BearerToken != "" {

@@ -18,7 +18,7 @@ func InMemory(login string, a signin.Answer) *Memory {
 	return &Memory{session: Session{Login: login, Sealed: a.Session, Grant: a.Grant, RenewAt: a.Grant.RenewAt()}}
 }
 
-// Grant is the session's [signin.Source].
+// Grant returns a valid token, and renews it if it is due or equals refused. It implements [signin.Source].
 func (m *Memory) Grant(ctx context.Context, refused string) (signin.Grant, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()

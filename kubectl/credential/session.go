@@ -28,17 +28,17 @@ type Session struct {
 	// Sealed is the session itself, which only the login service can read.
 	Sealed  string `json:"sealed"`
 	Invited bool   `json:"invited,omitempty"`
-	// Context names the context, the cluster and the user in the file Kubeconfig.
+	// Context is the name of the context, cluster and user entries in the kubeconfig file at the path Kubeconfig.
 	Context    string `json:"context"`
 	Kubeconfig string `json:"kubeconfig"`
-	// Previous is the context that was current before.
+	// Previous is the kubeconfig context that was current before the sign-in.
 	Previous string `json:"previous,omitempty"`
 
 	Grant   signin.Grant `json:"grant"`
 	RenewAt time.Time    `json:"renewAt"`
 }
 
-// update applies the answer to a request for a token, unless that answer has no session.
+// update stores the response to a token request in s. It ignores a response that contains no session.
 func (s *Session) update(a signin.Answer) {
 	if a.Session != "" {
 		s.Sealed = a.Session
@@ -51,10 +51,10 @@ func (s *Session) serves(refused string) bool {
 	return s.Grant.Token != refused && time.Now().Before(s.RenewAt)
 }
 
-// A File holds one session, and is readable by its user alone.
+// A File is the path of a file that stores one session. Only the file's owner can read it.
 type File string
 
-// FileFor returns where the session of a context in a kubeconfig is kept.
+// FileFor returns the path of the session file for a context in a kubeconfig.
 func FileFor(kubeconfig, context string) (File, error) {
 	settings, err := os.UserConfigDir()
 	if err != nil {

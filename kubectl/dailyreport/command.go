@@ -7,7 +7,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/cmdline"
 )
 
-// Command returns the command report.
+// Command returns the report command.
 func Command(c *client.Client) *cobra.Command {
 	o := &Options{Caller: c}
 	cmd := &cobra.Command{

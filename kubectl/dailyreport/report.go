@@ -23,22 +23,22 @@ import (
 	"github.com/steading-dev/steading/kubectl/trace"
 )
 
-// reportState is what kubectl steading report shows.
+// reportState holds the output of kubectl steading report.
 type reportState struct {
 	Enabled bool                     `json:"enabled"`
 	URL     string                   `json:"url,omitempty"`
 	Attempt *runtimev1.ReportAttempt `json:"attempt,omitempty"`
 	Report  *runtimev1.SentReport    `json:"report,omitempty"`
-	// Preview is what would be sent now, without the public key.
+	// Preview is the report that would be sent now, without the public key.
 	Preview report.Report `json:"preview"`
 }
 
-// Options are those of the command report.
+// Options holds the flags of the report command.
 type Options struct {
 	terminal.Streams
 	Caller *client.Client
 	Format string
-	// Body prints only the last body, as it was sent.
+	// Body prints only the body of the last report, exactly as it was sent.
 	Body bool
 }
 

@@ -13,8 +13,8 @@ import (
 // longestWord is the maximum length of one argument or value in a claim.
 const longestWord = 4096
 
-// commands translates the lifecycle commands into setup steps. A stop is not a rebuild, so the container creation commands run again only
-// if the stop has discarded what they wrote.
+// commands translates the lifecycle commands into setup steps. Stopping an environment is not a rebuild of the dev container, so
+// onCreateCommand, updateContentCommand and postCreateCommand run again only if the stop has discarded the files that they wrote.
 func (t *translation) commands() {
 	for _, c := range []struct {
 		key string
@@ -34,7 +34,8 @@ func (t *translation) commands() {
 		t.step("postStartCommand", start, local, "")
 		start = ""
 	}
-	// An editor waits for neither command, so they may run a server.
+	// Run postStartCommand and postAttachCommand in the background. Editors do not wait for these commands, so they may start a server and
+	// never exit.
 	var later []string
 	for _, script := range []string{start, attach} {
 		if script != "" {

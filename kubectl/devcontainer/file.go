@@ -19,7 +19,7 @@ import (
 	"github.com/tailscale/hujson"
 )
 
-// largestFile is in bytes.
+// largestFile is the maximum size of a devcontainer.json, in bytes.
 const largestFile = 1 << 20
 
 // ErrNoFile means that a folder has no devcontainer.json.
@@ -27,7 +27,7 @@ var ErrNoFile = errors.New("there is no .devcontainer/devcontainer.json or .devc
 
 // A File is a parsed devcontainer.json. The variables in its strings are not expanded yet.
 type File struct {
-	// Path of the file, and of the folder that an editor would open.
+	// Path is the path of the file. Workspace is the directory that an editor would open.
 	Path, Workspace string
 
 	keys map[string]json.RawMessage
@@ -44,7 +44,7 @@ type config struct {
 		CacheFrom  texts             `json:"cacheFrom"`
 		Options    []string          `json:"options"`
 	} `json:"build"`
-	// Dockerfile and Context are the older spelling.
+	// Dockerfile and Context are the older names of build.dockerfile and build.context.
 	Dockerfile string `json:"dockerFile"`
 	Context    string `json:"context"`
 
@@ -75,7 +75,7 @@ type config struct {
 
 	Customizations struct {
 		Steading struct {
-			// Once lists the commands that run only once, regardless of where they write.
+			// Once lists the lifecycle commands that run only once, even if a stop discards the files that they wrote.
 			Once []string `json:"once"`
 		} `json:"steading"`
 	} `json:"customizations"`
@@ -88,7 +88,7 @@ func Find(folder string) (string, error) {
 			return filepath.Join(folder, name), nil
 		}
 	}
-	switch found, _ := fs.Glob(os.DirFS(folder), ".devcontainer/*/devcontainer.json"); len(found) { // The pattern is fixed.
+	switch found, _ := fs.Glob(os.DirFS(folder), ".devcontainer/*/devcontainer.json"); len(found) { // Glob cannot fail: the pattern is constant.
 	case 0:
 		return "", ErrNoFile
 	case 1:
@@ -131,11 +131,11 @@ func workspaceOf(path string) string {
 }
 
 func (f *File) parse(text []byte) error {
-	const maxBrackets = 10000 // The parser recurses.
+	const maxBrackets = 10000 // Limits the nesting, because the parser is recursive.
 	if len(text) > largestFile || bytes.Count(text, []byte("["))+bytes.Count(text, []byte("{")) > maxBrackets {
 		return errors.New("it is larger than 1 MiB, or has more than 10000 lists and objects")
 	}
-	// The line break ends a comment on the last line.
+	// Append a newline, to terminate a comment on the file's last line.
 	text, err := hujson.Standardize(append(bytes.TrimPrefix(text, []byte("\ufeff")), '\n'))
 	if err != nil {
 		return errors.New(strings.TrimPrefix(err.Error(), "hujson: "))

@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/compose"
 )
 
-// kept lists the keys that work as they do under docker, unless the report has another finding for them. The first entries are only
+// kept lists the keys that work as they do under docker, unless the report has another finding for them. The keys $schema and name are only
 // descriptive.
 var kept = []string{
 	"$schema", "name", "image", "build", "dockerFile", "context", "dockerComposeFile", "service", "runServices", "workspaceFolder",
@@ -35,7 +35,7 @@ var differences = map[string]string{
 	"secrets":           "nobody asks for them: pass each in containerEnv as ${localEnv:NAME}",
 }
 
-// otherKeys gives each key of the file a finding.
+// otherKeys adds a finding for each key of the file that has none yet.
 func (t *translation) otherKeys() {
 	if t.Privileged {
 		t.addFinding(compose.Refused, "privileged", "it opens the host, which is closed to environments: remove it")
@@ -45,7 +45,7 @@ func (t *translation) otherKeys() {
 		t.addFinding(compose.Changed, "build", "its options have no effect")
 	}
 	var tools map[string]json.RawMessage
-	_ = json.Unmarshal(t.keys["customizations"], &tools) // It is absent, or was read as an object before.
+	_ = json.Unmarshal(t.keys["customizations"], &tools) // Ignore the error: the key is absent, or parse has validated it.
 	for _, tool := range slices.Sorted(maps.Keys(tools)) {
 		if tool == "vscode" {
 			t.addFinding(compose.Changed, "customizations", ofTheEditor)

@@ -11,9 +11,10 @@ import (
 	"strings"
 )
 
-// An origin is where the working tree can be cloned from.
+// An origin describes the working tree's git repository, and the remote from which it can be cloned.
 type origin struct {
-	// root is the repository's directory, or else the workspace. url and ref are empty if there is no remote on another computer.
+	// root is the repository's root directory, or the workspace if there is no repository. url and ref are empty if the repository has no
+	// remote on another computer.
 	root, url, ref string
 	// unpushed is true if the working tree has changes that a clone would not have.
 	unpushed bool
@@ -40,7 +41,7 @@ func originOf(ctx context.Context, workspace string) origin {
 		if err != nil {
 			return origin{root: o.root}
 		}
-		u.User = nil // It may be a token.
+		u.User = nil // Remove the user information, which may contain a token.
 		o.url = u.String()
 	}
 	o.ref = strings.TrimPrefix(git("config", "--get", "branch."+branch+".merge"), "refs/heads/")
@@ -51,7 +52,7 @@ func originOf(ctx context.Context, workspace string) origin {
 	return o
 }
 
-// folder returns the directory name that the platform uses for the clone.
+// folder returns the name of the directory into which the platform clones the git repository.
 func (o origin) folder() string {
 	name := path.Base(o.url)
 	return strings.TrimSuffix(name[strings.LastIndex(name, ":")+1:], ".git")

@@ -32,27 +32,29 @@ type Plan struct {
 	*File
 	// Project is nil without a compose file.
 	Project *compose.Project
-	// Runtime is the name by which users refer to the container.
+	// Runtime is the service name by which users refer to the dev container.
 	Runtime string
-	// Folder is the workspace in the container.
+	// Folder is the path of the workspace directory in the container.
 	Folder string
-	// Inspect and OnMachine may be set before [Plan.Apply]. Inspect reads the users from the image's label. OnMachine means that only the
-	// image's user is available.
+	// Inspect and OnMachine may be set before calling [Plan.Apply]. Inspect fetches the image's configuration, whose label names the users.
+	// OnMachine is true if the environment runs on a machine, where only the image's user is available.
 	Inspect   compose.Inspect
 	OnMachine bool
 
 	options Options
 	origin  origin
-	// wanted is the repository's container path according to the file, and root is its actual path. home is the persistent directory.
+	// wanted is the container path at which devcontainer.json expects the repository. root is the path at which the repository is actually
+	// placed. home is the path of the persistent volume.
 	wanted, root, home string
-	// mounted is whether root is a mount of the clone, which itself is in the home.
+	// mounted is true if the git clone is stored in the home volume and mounted at root.
 	mounted bool
 }
 
-// Plan reads the compose files and queries git. It uses only the profiles and the env files of from.
+// Plan determines where the source code goes in the container. It reads the compose files and queries git. Of the fields of from, it uses
+// only Profiles and EnvFiles.
 func (f *File) Plan(ctx context.Context, o Options, from compose.Source) (*Plan, error) {
 	p := &Plan{File: f, Runtime: "dev", options: o, origin: originOf(ctx, f.Workspace)}
-	below, _ := filepath.Rel(p.origin.root, f.Workspace) // The root contains the workspace.
+	below, _ := filepath.Rel(p.origin.root, f.Workspace) // Rel cannot fail: the root contains the workspace.
 	p.wanted = path.Join(defaultHome, filepath.Base(p.origin.root))
 	p.Folder = cmp.Or(p.text(f.WorkspaceFolder), path.Join(p.wanted, filepath.ToSlash(below)))
 	if m := f.WorkspaceMount; m != nil && m.Target != "" {
@@ -70,8 +72,8 @@ func (f *File) Plan(ctx context.Context, o Options, from compose.Source) (*Plan,
 	return p, nil
 }
 
-// rootBelow returns the repository's container path under a mount of a local directory that contains it. Any other mount is treated as the
-// repository itself.
+// rootBelow returns the repository's container path, given a mount of the local directory source at target. If source does not contain the
+// repository, the mount is assumed to be the repository itself, and the result is target.
 func (p *Plan) rootBelow(source, target string) string {
 	if below, err := filepath.Rel(source, p.origin.root); err == nil && filepath.IsLocal(below) {
 		return path.Join(target, filepath.ToSlash(below))
@@ -105,7 +107,8 @@ func (p *Plan) loadProject(ctx context.Context, from compose.Source) (err error)
 // homePath matches the paths that a claim accepts for the home.
 var homePath = regexp.MustCompile(`^/\w[\w.-]*(/[.]?\w[\w.-]*)*$`)
 
-// place puts the repository at the path that the file specifies, if it can be persisted there.
+// place chooses p.root and p.home. It uses the path that devcontainer.json specifies if the repository can be persisted there, and
+// otherwise a path below defaultHome.
 func (p *Plan) place() {
 	p.root, p.home = p.wanted, path.Dir(p.wanted)
 	switch name := path.Base(p.wanted); {
@@ -133,7 +136,7 @@ func within(name, folder string) bool {
 	return name == folder || len(name) > len(folder) && name[:len(folder)+1] == folder+"/"
 }
 
-// HasFeatures reports whether the runtime's image has to be built by the reference CLI.
+// HasFeatures reports whether the dev container uses features, in which case the devcontainer CLI must build its image.
 func (p *Plan) HasFeatures() bool { return len(p.Features) > 0 }
 
 // Builds returns the images to build, including the runtime's.

@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/compose"
 )
 
-// runArgs reads the flags of docker run that have a counterpart, and reports the others.
+// runArgs translates the docker run flags in runArgs that have an equivalent in a claim, and adds a finding for each other flag.
 func (t *translation) runArgs() {
 	const key = "runArgs"
 	for args := t.RunArgs; len(args) > 0; args = args[1:] {

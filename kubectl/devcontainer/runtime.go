@@ -24,9 +24,10 @@ type translation struct {
 	*Plan
 	stack   *compose.Stack
 	runtime *steading.Runtime
-	// secret has the variables that stay out of the claim.
+	// secret holds the environment variables that are stored in the Secret instead of in the claim.
 	secret map[string]string
-	// preamble comes before each command. It may have values of the caller's variables.
+	// preamble is shell code that is prepended to each lifecycle command. localPreamble is true if it contains values of the caller's
+	// environment variables.
 	preamble      string
 	localPreamble bool
 }
@@ -128,7 +129,8 @@ func (t *translation) variable(key, name, written string) {
 }
 
 func (t *translation) mounts() {
-	// A volume inside the source tree, as for node_modules, is persisted there anyway. Mounting it would obstruct the clone.
+	// Drop the volumes inside the source tree, such as for node_modules. Their paths are persisted with the source tree anyway, and a mount
+	// there would obstruct the git clone.
 	t.runtime.Mounts = slices.DeleteFunc(t.runtime.Mounts, func(m steading.Mount) bool {
 		shared := slices.ContainsFunc(t.stack.Spec.Services, func(s steading.Service) bool {
 			return slices.ContainsFunc(s.Mounts, func(o steading.Mount) bool { return o.Volume == m.Volume })
@@ -144,7 +146,7 @@ func (t *translation) mounts() {
 		switch source, target := t.text(m.Source), strings.TrimSuffix(t.text(m.Target), "/"); {
 		case m.Type == "bind":
 			t.addFinding(compose.Changed, "mounts", "%s is left out: an environment cannot see this computer", target)
-		case within(target, t.home), within(target, t.root): // It is persisted there anyway.
+		case within(target, t.home), within(target, t.root): // No volume is needed: these paths are already persisted.
 		case slices.ContainsFunc(t.runtime.Mounts, func(o steading.Mount) bool { return o.Path == target }):
 		case !strings.HasPrefix(target, "/"):
 			t.addFinding(compose.Refused, "mounts", "%q is no absolute path: correct the mount's target", target)

@@ -14,7 +14,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/compose"
 )
 
-// TestTemplates translates each template in STEADING_TEMPLATES, the folder src of github.com/devcontainers/templates. With -v it lists them.
+// TestTemplates translates each template in the directory STEADING_TEMPLATES, which must be the src directory of
+// github.com/devcontainers/templates. With -v it lists the templates.
 func TestTemplates(t *testing.T) {
 	all := must(filepath.Glob(filepath.Join(os.Getenv("STEADING_TEMPLATES"), "*", "devcontainer-template.json")))
 	if len(all) == 0 {

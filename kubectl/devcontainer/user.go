@@ -14,13 +14,13 @@ import (
 	"github.com/steading-dev/steading/kubectl/compose"
 )
 
-// official matches the images of the specification's authors, which name a remote user in their label devcontainer.metadata.
+// official matches the official dev container images, which name a remote user in their label devcontainer.metadata.
 var official = regexp.MustCompile(`^mcr\.microsoft\.com/(?:vscode/)?devcontainers/([a-z-]+)`)
 
-// remoteUsers are those of the official images, where that is not vscode.
+// remoteUsers maps each official image whose remote user is not vscode to that user.
 var remoteUsers = map[string]string{"javascript-node": "node", "typescript-node": "node", "universal": "codespace"}
 
-// metadataLabel of an image holds parts of a devcontainer.json, of which later ones override earlier ones.
+// metadataLabel is the image label that holds a list of devcontainer.json fragments. Later fragments override earlier ones.
 const metadataLabel = "devcontainer.metadata"
 
 // users holds the users from a file or an image label. Shells and commands run as Remote, and the container's own command runs as
@@ -70,7 +70,7 @@ func (t *translation) labelledUsers() (u users) {
 		parts = []json.RawMessage{label}
 	}
 	for _, part := range parts {
-		_ = json.Unmarshal(part, &u) // An invalid part sets no user.
+		_ = json.Unmarshal(part, &u) // Ignore an invalid fragment, which then sets no user.
 	}
 	return users{Remote: t.text(u.Remote), Container: t.text(u.Container)}
 }
@@ -96,7 +96,7 @@ func dockerfileOf(build *types.BuildConfig) string {
 	return filepath.Join(build.Context, build.Dockerfile)
 }
 
-// baseOf returns the image that a build's last stage begins with. It expands no variable.
+// baseOf returns the base image of a build's target stage, or of its last stage. It does not expand variables.
 func baseOf(build *types.BuildConfig) string {
 	text := build.DockerfileInline
 	if text == "" {

@@ -28,7 +28,7 @@ func (t *texts) UnmarshalJSON(text []byte) error {
 	return json.Unmarshal(text, (*[]string)(t))
 }
 
-// A mount is an object, or the text of docker's --mount.
+// A mount is an entry of mounts in devcontainer.json. It may be written as a JSON object, or as a string in the syntax of docker's --mount.
 type mount struct {
 	Type   string `json:"type"`
 	Source string `json:"source"`

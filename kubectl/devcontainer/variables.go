@@ -11,8 +11,8 @@ import (
 
 var variable = regexp.MustCompile(`\$\{([A-Za-z]+)(?::([^:{}]*)(?::([^{}]*))?)?\}`)
 
-// expand replaces the specification's variables, except for containerEnv. It leaves other variables for the shell. The result local reports
-// whether a value came from the caller's environment, and so may be secret.
+// expand replaces the variables that the dev container specification defines, except for containerEnv. It leaves other variables for the
+// shell. The result local reports whether a value came from the caller's environment variables, and so may be secret.
 func (p *Plan) expand(text string) (expanded string, local bool) {
 	expanded = variable.ReplaceAllStringFunc(text, func(whole string) string {
 		switch parts := variable.FindStringSubmatch(whole); parts[1] {
@@ -28,7 +28,7 @@ func (p *Plan) expand(text string) (expanded string, local bool) {
 			return p.Folder
 		case "containerWorkspaceFolderBasename":
 			return path.Base(p.Folder)
-		case "devcontainerId": // Each environment has volumes of its own.
+		case "devcontainerId": // A constant suffices: each environment has its own volumes.
 			return "dev"
 		default:
 			return whole
@@ -37,13 +37,13 @@ func (p *Plan) expand(text string) (expanded string, local bool) {
 	return expanded, local
 }
 
-// text is [Plan.expand] for images, paths and names, which are not secret.
+// text is like [Plan.expand], but omits the result local. It is for images, paths and names, which are not secret.
 func (p *Plan) text(text string) string {
 	expanded, _ := p.expand(text)
 	return expanded
 }
 
-// local resolves a path of the file.
+// local returns the absolute local path for a path in devcontainer.json, which is relative to that file's directory.
 func (p *Plan) local(name string) string {
 	if name = filepath.FromSlash(p.text(name)); filepath.IsAbs(name) {
 		return name

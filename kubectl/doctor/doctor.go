@@ -38,7 +38,7 @@ func warning(format string, args ...any) finding {
 	return finding{trace.Waiting, fmt.Sprintf(format, args...)}
 }
 
-// warningOr returns a warning that lists all doubts, or otherwise if there are none.
+// warningOr returns a warning that lists all doubts. If doubts is empty, it returns the finding otherwise.
 func warningOr(doubts []string, otherwise finding) finding {
 	if len(doubts) == 0 {
 		return otherwise
@@ -51,7 +51,8 @@ func absent(format string, args ...any) finding {
 	return finding{trace.Off, fmt.Sprintf(format, args...)}
 }
 
-// readFailed returns a warning for a check that could not read its input. Unlike [absent], this must not look harmless.
+// readFailed returns a warning for a check that could not read its input. It is not reported as [absent], because that state looks
+// harmless.
 func readFailed(what string, err error) finding {
 	if kerrors.IsForbidden(err) {
 		return warning("you may not read %s: run this as a cluster administrator", what)
@@ -59,7 +60,7 @@ func readFailed(what string, err error) finding {
 	return warning("cannot read %s: %v", what, err)
 }
 
-// A cluster has what several checks need.
+// A cluster holds the client and the Kubernetes version, which several checks need.
 type cluster struct {
 	Caller     *client.Client
 	kubernetes string
@@ -100,7 +101,7 @@ func Examine(ctx context.Context, c *client.Client, only ...string) ([]version.C
 	return checks, ctx.Err()
 }
 
-// settingsRef names provider-runtime's ClusterProviderConfig.
+// settingsRef returns the reference to provider-runtime's ClusterProviderConfig.
 func settingsRef() client.Ref {
 	return client.NewRef("runtime.steading.dev", "v1alpha1", "clusterproviderconfigs").Named("", names.DefaultProviderConfig)
 }

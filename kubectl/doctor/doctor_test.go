@@ -55,7 +55,7 @@ func daemons(names ...string) string {
 	return strings.Join(lines, "\n")
 }
 
-// onEKS has the class of a new EKS cluster with an optional annotation, and the given CSIDrivers and CSINodes.
+// onEKS returns the responses of a new EKS cluster: its StorageClass with an optional annotation, and the given CSIDrivers and CSINodes.
 func onEKS(annotation, drivers, nodes string) answers {
 	return answers{
 		classes:                              "items: [{metadata: {name: gp2, annotations: {'" + annotation + "': 'true'}}, provisioner: kubernetes.io/aws-ebs}]",

@@ -13,7 +13,7 @@ import (
 
 const ebsDriver = "ebs.csi.aws.com"
 
-// migrated maps the provisioners that Kubernetes once contained to the CSI drivers that now serve their classes.
+// migrated maps the former in-tree provisioners of Kubernetes to the CSI drivers that now serve their StorageClasses.
 var migrated = map[string]string{
 	"kubernetes.io/aws-ebs":        ebsDriver,
 	"kubernetes.io/azure-disk":     "disk.csi.azure.com",
@@ -23,10 +23,10 @@ var migrated = map[string]string{
 	"kubernetes.io/vsphere-volume": "csi.vsphere.vmware.com",
 }
 
-// csiDrivers are the names of the installed drivers. Nil means that they could not be read.
+// csiDrivers is the set of the installed CSI drivers' names. Nil means that the drivers could not be listed.
 type csiDrivers map[string]bool
 
-// csiDrivers also reads the nodes' registrations, because a driver need not have a CSIDriver object.
+// csiDrivers returns the installed CSI drivers. It reads CSINodes as well as CSIDrivers, because a driver need not have a CSIDriver object.
 func (c cluster) csiDrivers(ctx context.Context) csiDrivers {
 	type csiNode struct {
 		Spec struct {
@@ -52,8 +52,8 @@ func (c cluster) csiDrivers(ctx context.Context) csiDrivers {
 	return all
 }
 
-// missingFor returns the cause and the remedy if a class needs a CSI driver that is not installed, and otherwise "". Other
-// provisioners, such as that of k3s, register nowhere and cannot be checked.
+// missingFor returns the cause and the remedy if a StorageClass needs a CSI driver that is not installed, and otherwise "". Provisioners
+// that do not use CSI, such as that of k3s, are not registered in the API and cannot be checked.
 func (installed csiDrivers) missingFor(s storageClass) string {
 	driver := migrated[s.Provisioner]
 	if strings.Contains("."+s.Provisioner+".", ".csi.") {

@@ -60,7 +60,7 @@ func (c cluster) offerIngress(ctx context.Context) finding {
 	return absent("environments here have no host names yet: set platformCluster.exposure, with %s", strings.Join(offers, " or "))
 }
 
-// exposureOf returns nil if the environments on the platform's cluster have no hostnames.
+// exposureOf returns spec.platformCluster.exposure. It is nil if the environments on the platform's cluster have no hostnames.
 func exposureOf(s *runtimev1.ClusterProviderConfig) *runtimev1.Exposure {
 	return cmp.Or(s.Spec.PlatformCluster, &runtimev1.PlatformCluster{}).Exposure
 }

@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// kitGrace is how late a kit may be, as for the alert SteadingRecoveryKitLate.
+// kitGrace is how long a recovery kit may be overdue before the check fails. The alert SteadingRecoveryKitLate uses the same duration.
 const kitGrace = time.Hour
 
 func (c cluster) checkKit(ctx context.Context) finding {

@@ -16,11 +16,11 @@ import (
 	"github.com/steading-dev/steading/kubectl/invite"
 )
 
-// maxSessions is how many names the finding lists.
+// maxSessions is the maximum number of user names that a finding lists.
 const maxSessions = 3
 
-// checkPeople checks for members whose user name does not identify a single user. Members through a group are visible only by their
-// environments.
+// checkPeople checks for members whose user name does not identify a single user, such as the session name of a cloud role. A Tenant does
+// not list the users in a member group, so those are found through spec.person of their environments.
 func (c cluster) checkPeople(ctx context.Context) finding {
 	tenants, err := client.List[steading.Tenant](ctx, c.Caller, client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace})
 	if err != nil && !kerrors.IsNotFound(err) {
@@ -57,7 +57,7 @@ func (c cluster) checkPeople(ctx context.Context) finding {
 	return warning("%s. Members need names of their own: invite them, and hand their environments over", strings.Join(doubts, "; "))
 }
 
-// checkAccounts looks for names that have a role and are not bound to a user.
+// checkAccounts checks for user names that have a role in a tenant, but no Account that binds the name to a user.
 func (c cluster) checkAccounts(ctx context.Context, tenants []steading.Tenant) finding {
 	free := invite.WithoutAccount(nil, tenants)
 	if len(free) > 0 {

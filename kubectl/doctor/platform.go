@@ -16,7 +16,7 @@ import (
 
 var notInstalled = absent("Steading is not installed yet")
 
-// about reads the ConfigMap that the chart and the kustomization install.
+// about reads the ConfigMap [names.About], which both Steading's Helm chart and its kustomization install.
 func (c cluster) about(ctx context.Context) (*corev1.ConfigMap, error) {
 	return client.Get[corev1.ConfigMap](ctx, c.Caller, client.NewRef("", "v1", "configmaps").Named(names.SystemNamespace, names.About))
 }

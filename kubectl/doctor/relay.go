@@ -44,8 +44,8 @@ func (c cluster) checkRelay(ctx context.Context) finding {
 	return c.probeRelay(ctx, ours.Named(crossplaneNamespace, "https:"+pods[i].Name+":"+relayPort))
 }
 
-// probeRelay sends a request through the API server to the relay's port, over the same network path as a relayed shell. It registers no
-// APIService, because an unreachable one would block the deletion of namespaces.
+// probeRelay sends a request through the API server's pod proxy to the relay's port, over the same network path as a relayed shell. It does
+// not register an APIService for the test, because an unreachable APIService would block the deletion of namespaces.
 func (c cluster) probeRelay(ctx context.Context, pod client.Ref) finding {
 	api, err := c.Caller.REST()
 	if err != nil {

@@ -11,14 +11,14 @@ import (
 	"github.com/steading-dev/steading/kubectl/version"
 )
 
-// Options are those of the command doctor.
+// Options holds the flags of the doctor command.
 type Options struct {
 	terminal.Streams
 	Caller *client.Client
 	Format string
 }
 
-// Run shows each check. It fails if one is broken.
+// Run runs all checks and prints their results. It returns an error if any result is broken.
 func (o *Options) Run(ctx context.Context) error {
 	checks, err := Examine(ctx, o.Caller)
 	if err != nil {

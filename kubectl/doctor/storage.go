@@ -33,7 +33,7 @@ func (c cluster) checkStorage(ctx context.Context) finding {
 	)
 	for _, s := range all {
 		isDefault := s.Annotations[defaultClass] == "true" || s.Annotations["storageclass.beta.kubernetes.io/is-default-class"] == "true"
-		if isDefault && (chosen == nil || chosen.CreationTimestamp.Before(&s.CreationTimestamp)) { // Kubernetes takes the newest.
+		if isDefault && (chosen == nil || chosen.CreationTimestamp.Before(&s.CreationTimestamp)) { // Kubernetes uses the newest of several default classes.
 			chosen = &s
 		}
 	}
@@ -64,13 +64,15 @@ func (c cluster) checkStorage(ctx context.Context) finding {
 	return good("the default class is %s", chosen.Name)
 }
 
-// hasZones reports whether the nodes span several zones. It returns false if they cannot be read, which the nodes check reports.
+// hasZones reports whether the nodes span several zones. It returns false if the nodes cannot be listed, because checkNodes reports that
+// error.
 func (c cluster) hasZones(ctx context.Context) bool {
 	all, _ := c.nodes(ctx)
 	return len(all.values(corev1.LabelTopologyZone)) > 1
 }
 
-// raisesVolumes reports whether any class in the settings sets minVolumeSize. It returns false before Steading is installed.
+// raisesVolumes reports whether any entry in spec.classes of provider-runtime's ClusterProviderConfig sets minVolumeSize. It returns false
+// before Steading is installed.
 func (c cluster) raisesVolumes(ctx context.Context) bool {
 	s, err := client.Get[runtimev1.ClusterProviderConfig](ctx, c.Caller, settingsRef())
 	return err == nil && slices.ContainsFunc(s.Spec.Classes, func(c runtimev1.Class) bool { return c.MinVolumeSize != "" })

@@ -87,8 +87,8 @@ type copying struct {
 	skipped []error
 }
 
-// all copies the items, and creates the directories first. Files and symlinks are then renamed into place, because a rename neither
-// replaces a directory nor follows a symlink.
+// all copies the items. It creates all directories first, and then renames each file and symlink into place. A rename neither replaces a
+// directory nor follows a symlink, so no later item can redirect a write.
 func (c *copying) all(ctx context.Context, items []item) error {
 	var made []item
 	for _, it := range items {
@@ -142,7 +142,7 @@ func (c *copying) entry(ctx context.Context, it item) error {
 		if err != nil {
 			return c.skip(it, err)
 		}
-		// A lost connection can look like EOF to the reader. In that case, Close returns an error.
+		// Check the error of Close: a lost connection can look like EOF to the reader, and only Close then reports it.
 		closeSource := sync.OnceValue(source.Close)
 		defer closeSource() //nolint:errcheck // After another error.
 		write = func(name string) error { return cmp.Or(c.file(ctx, source, name, it), closeSource()) }
@@ -183,7 +183,7 @@ func (c *copying) place(it item, write func(name string) error) error {
 		err = c.To.PosixRename(partial, it.to)
 	}
 	if err != nil {
-		_ = c.To.Remove(partial) // It may not exist, or the connection is lost.
+		_ = c.To.Remove(partial) // Ignore the error: the file may not exist, or the connection is lost.
 	}
 	return err
 }
@@ -201,7 +201,8 @@ func (c *copying) file(ctx context.Context, source io.Reader, name string, it it
 		c.progress.Bytes.Add(int64(n))
 		return ctx.Err()
 	}}
-	// Only these two calls keep many SFTP requests in flight.
+	// Use ReadFromWithConcurrency for an upload, and io.Copy directly from the source for a download. Only these calls keep many SFTP
+	// requests in flight.
 	if remote, ok := f.(*sftp.File); ok {
 		_, err = remote.ReadFromWithConcurrency(counted, int(min(1+it.info.Size()>>15, 64)))
 	} else {
@@ -237,7 +238,8 @@ func (m meter) Write(p []byte) (int, error) {
 // sftpFailure matches the format in which the sftp library quotes the server's error.
 var sftpFailure = regexp.MustCompile(`^sftp: ".*: (.*)" \(SSH_FX_\w+\)$`)
 
-// Cause returns err without its path, which would either be repeated in the message or name a temporary file.
+// Cause returns err without the file path that it contains. The caller's message already names the file, and the path in err may be that of
+// a temporary file.
 func Cause(err error) error {
 	if m := sftpFailure.FindStringSubmatch(err.Error()); m != nil {
 		return errors.New(m[1])

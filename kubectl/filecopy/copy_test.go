@@ -1,6 +1,6 @@
 //go:build linux
 
-// These tests compare with GNU's tools.
+// These tests check the copies with GNU's command-line tools.
 
 package filecopy
 

@@ -12,7 +12,7 @@ import (
 var privateKey = regexp.MustCompile(`^-----BEGIN [A-Z ]*PRIVATE KEY-----`)
 
 // permissions returns the mode for a copy of the file. On Windows it infers the mode from the file's first bytes, because Go reports 0666
-// for every file there. With that mode scripts do not run and ssh rejects a private key.
+// for every file there. With mode 0666, a script would not be executable and ssh would reject a private key.
 func (l Local) permissions(name string, info fs.FileInfo) fs.FileMode {
 	switch {
 	case l.System != "windows":

@@ -52,7 +52,7 @@ func (Remote) permissions(_ string, info fs.FileInfo) fs.FileMode { return info.
 func (r Remote) create(name string, flags int) (io.WriteCloser, error) {
 	f, err := r.OpenFile(name, os.O_WRONLY|flags)
 	if err == nil && flags&os.O_EXCL != 0 {
-		_ = f.Chmod(0o600) // If chmod is unsupported, setting the final mode fails later.
+		_ = f.Chmod(0o600) // Ignore the error: setting the final mode fails too, and reports it.
 	}
 	return f, err
 }

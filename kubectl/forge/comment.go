@@ -15,7 +15,7 @@ const maxPages = 100
 
 // A Comment is a pull request comment that is updated in place instead of being posted again.
 type Comment struct {
-	// Key distinguishes the comment from other comments by the same user. It is invisible to readers.
+	// Key distinguishes the comment from other comments by the same user. It is stored in an HTML comment, which readers do not see.
 	Key string
 	// Text is Markdown.
 	Text string
@@ -42,7 +42,8 @@ type commentBody struct {
 	Body string `json:"body"`
 }
 
-// SetComment creates or updates the comment. If two jobs have each created one, it keeps the first and deletes the rest.
+// SetComment creates or updates the comment. If concurrent CI jobs have each created the comment, it keeps the oldest copy and deletes the
+// others.
 func (p *PullRequest) SetComment(ctx context.Context, c Comment) error {
 	if err := p.setComment(ctx, c); err != nil {
 		return fmt.Errorf("cannot comment on %s: %w", p.URL(), err)
@@ -71,8 +72,8 @@ func (p *PullRequest) setComment(ctx context.Context, c Comment) error {
 	return err
 }
 
-// addComment posts a comment, and then returns all of the token's comments with the marker. It deletes the new comment and fails if a later
-// job could not recognize the comment as its own.
+// addComment posts a comment, and then returns all comments by the token's user that begin with marker. If the new comment's author cannot
+// be matched to the token, later CI jobs could not update the comment, so addComment deletes it and returns an error.
 func (p *PullRequest) addComment(ctx context.Context, marker string, body commentBody) ([]storedComment, error) {
 	var added storedComment
 	if _, err := p.send(ctx, http.MethodPost, p.path(p.dialect.comments, p.Number), body, &added); err != nil {

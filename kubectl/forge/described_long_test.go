@@ -21,7 +21,8 @@ import (
 	"github.com/santhosh-tekuri/jsonschema/v6"
 )
 
-// The vendors' own packages. GitLab's OpenAPI description is not in any registry, so its Go client is used instead.
+// The forge vendors' own packages that describe their APIs. GitLab's OpenAPI description is not in any package registry, so its Go client
+// is used instead.
 const (
 	gitHubDescription = "@octokit/openapi@23.0.2"
 	gitLabClient      = "gitlab.com/gitlab-org/api/client-go/v3@v3.40.0"
@@ -43,7 +44,7 @@ func output(t *testing.T, dir, program string, args ...string) []byte {
 // An openAPI is an OpenAPI description, decoded from JSON.
 type openAPI struct{ root any }
 
-// at follows keys and references, and returns nil for what is absent.
+// at returns the value at a path of keys below node, and resolves $ref references. It returns nil if the path does not exist.
 func (d openAPI) at(node any, keys ...string) any {
 	object, _ := node.(map[string]any)
 	if ref, ok := object["$ref"].(string); ok {
@@ -117,7 +118,7 @@ func TestGitHubDescribesEachRequest(t *testing.T) {
 	}
 }
 
-// A goClient is the source of GitLab's client.
+// A goClient holds the parsed source code of GitLab's Go client.
 type goClient struct {
 	functions map[string]string
 	structs   map[string]*ast.StructType
@@ -151,7 +152,7 @@ func readClient(t *testing.T) goClient {
 	return c
 }
 
-// schema describes a struct as OpenAPI would.
+// schema returns an OpenAPI-style schema for the named struct of the Go client.
 func (c goClient) schema(name string, depth int) map[string]any {
 	properties := map[string]any{}
 	if s := c.structs[name]; s != nil && depth > 0 {

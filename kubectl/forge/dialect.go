@@ -12,15 +12,15 @@ type dialect struct {
 	address *regexp.Regexp
 	page    string
 	apiPath string
-	// tokens are the environment variables that may contain the token. rights describes the required permissions, and follows "a token
-	// that" in messages.
+	// tokens lists the environment variables that may contain the token. rights describes the required permissions, worded to follow "a
+	// token that" in messages.
 	tokens []string
 	rights string
 	// hidden is appended to the error about a missing token, if the forge can hide a configured variable from the job.
 	hidden string
 
-	// These are format strings for API paths relative to the repository. They take the pull request's number, and comment also takes a
-	// comment's ID.
+	// pull, comments and comment are format strings for API paths relative to the repository. Each takes the pull request's number, and
+	// comment also takes a comment's ID.
 	pull, comments, comment string
 	// edit is the HTTP method that updates a comment.
 	edit   string
@@ -63,7 +63,7 @@ type hubPull struct {
 type hubSide struct {
 	SHA string `json:"sha"`
 	Ref string `json:"ref"`
-	// Repo is zero once a fork is deleted.
+	// Repo is the zero value if the fork has been deleted.
 	Repo struct {
 		ID int64 `json:"id"`
 	} `json:"repo"`

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// The result decides whether a pull request may choose the compose file.
+// The fork check matters for security: it decides whether the pull request's own compose file may be used.
 func TestOnlyABranchOfTheRepositoryIsNotAFork(t *testing.T) {
 	const base = `"base": {"ref": "main", "repo": {"id": 1}}`
 	for name, tc := range map[string]struct {

@@ -45,7 +45,7 @@ type exchange struct {
 	body, answer  []byte
 }
 
-// me is the token's user.
+// me is the user ID of the token's user.
 const me = 41
 
 func newFakeForge(t *testing.T, lab bool) (*fakeForge, *PullRequest) {
@@ -107,7 +107,7 @@ func (f *fakeForge) handle(mux *http.ServeMux, method, api, route string, answer
 }
 
 func (f *fakeForge) user(r request) string {
-	if !f.lab { // Behave as for a job's built-in token.
+	if !f.lab { // Simulate a CI job's built-in token, which may not query /user.
 		r.WriteHeader(http.StatusForbidden)
 		return ""
 	}

@@ -60,7 +60,7 @@ func FuzzAnAddressNamesItself(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, address string) {
 		p, err := parsePullRequestURL(address)
-		if err != nil || strings.Contains(p.server, "%") { // The host has been unescaped.
+		if err != nil || strings.Contains(p.server, "%") { // Skip a host with "%": parsing has unescaped it.
 			return
 		}
 		if again, err := parsePullRequestURL(p.URL()); err != nil || *again != *p {
@@ -69,7 +69,8 @@ func FuzzAnAddressNamesItself(f *testing.F) {
 	})
 }
 
-// useAll sends each kind of request. Another user has already posted the marker, and another job adds its comment concurrently.
+// useAll sends each kind of API request. It simulates another user who has already posted the comment's marker, and another CI job that
+// adds its comment concurrently.
 func useAll(t *testing.T, f *fakeForge, p *PullRequest) {
 	t.Helper()
 	if s, err := p.State(t.Context()); err != nil || s != (State{Head: head, Branch: "b", Closed: true, Fork: true}) {

@@ -18,7 +18,7 @@ import (
 // A Job is one run of CI for a pull request.
 type Job struct {
 	*PullRequest
-	// Commit is the commit that triggered the job. Empty means the newest commit.
+	// Commit is the commit that triggered the job. If it is empty, the pull request's newest commit applies.
 	Commit string
 	// Log is the URL of the job's log, or empty.
 	Log string
@@ -28,8 +28,8 @@ type Job struct {
 	ObeysOutput bool
 }
 
-// FindJob detects the current job from the CI environment variables. If they do not identify a pull request, pass its URL as address.
-// Otherwise address is empty.
+// FindJob detects the current CI job from its environment variables. address is normally empty. If the variables do not identify a pull
+// request, pass the pull request's URL as address.
 func FindJob(address string, getenv func(string) string) (j Job, err error) {
 	switch {
 	case address != "":
@@ -96,7 +96,7 @@ func gitLabJob(getenv func(string) string) (Job, error) {
 	// A merged results pipeline runs on a separate merge commit, so prefer the commit of the source branch.
 	commit := cmp.Or(getenv("CI_MERGE_REQUEST_SOURCE_BRANCH_SHA"), getenv("CI_COMMIT_SHA"))
 	if commit == getenv("CI_COMMIT_SHA") {
-		p.pipeline.id, _ = strconv.ParseInt(getenv("CI_PIPELINE_ID"), 10, 64) // Without an ID, GitLab chooses the pipeline.
+		p.pipeline.id, _ = strconv.ParseInt(getenv("CI_PIPELINE_ID"), 10, 64) // Ignore the error: without an ID, GitLab chooses the pipeline.
 		p.pipeline.commit = commit
 	}
 	return Job{PullRequest: p, Commit: commit, Log: getenv("CI_JOB_URL"), Stops: getenv("CI_ENVIRONMENT_ACTION") == "stop"}, nil
@@ -114,7 +114,7 @@ func parsePullRequestURL(address string) (*PullRequest, error) {
 		for _, d := range []*dialect{gitLab, gitHub, gitea} {
 			if m := d.address.FindStringSubmatch(u.Path); m != nil && m[3] == d.page {
 				p := &PullRequest{Repository: m[2], dialect: d, server: u.Scheme + "://" + u.Host + m[1]}
-				p.Number, _ = strconv.Atoi(m[4]) // The regexp matched only digits.
+				p.Number, _ = strconv.Atoi(m[4]) // Atoi cannot fail: the regexp matched only digits.
 				p.api = p.server + d.apiPath
 				if p.server == "https://github.com" {
 					p.api = "https://api.github.com"

@@ -17,8 +17,8 @@ import (
 	"time"
 )
 
-// This file implements downloads through the Git LFS batch API. It does not run git-lfs, because most job images do not include it, and
-// because git-lfs reads its server from the repository's .lfsconfig.
+// This file implements downloads through the Git LFS batch API. It does not run git-lfs, which most CI job images do not include. git-lfs
+// would also take its server's URL from the repository's .lfsconfig.
 
 const (
 	// MaxLFSPointer is the size in bytes of the largest pointer file.
@@ -31,7 +31,7 @@ const (
 	maxRedirects    = 5
 )
 
-// An LFSObject is the content that a pointer file stands for.
+// An LFSObject identifies the content that a Git LFS pointer file refers to.
 type LFSObject struct {
 	// OID is the SHA-256 digest, in hexadecimal.
 	OID  string `json:"oid"`
@@ -46,7 +46,7 @@ func ParseLFSPointer(content []byte) (LFSObject, bool) {
 	if m == nil {
 		return LFSObject{}, false
 	}
-	size, _ := strconv.ParseInt(string(m[2]), 10, 64) // The regexp matched only digits.
+	size, _ := strconv.ParseInt(string(m[2]), 10, 64) // Cannot fail: the regexp matched only digits.
 	return LFSObject{OID: string(m[1]), Size: size}, true
 }
 
@@ -128,7 +128,8 @@ func (d LFSDownload) Save(ctx context.Context, to io.Writer) error {
 	})
 }
 
-// receive sends a request, and reads a successful response. Only the forge gets the token: objects often come from another host.
+// receive sends a request, and calls read with the body of a successful response. It adds the token only to requests for the forge, because
+// LFS objects often come from another host.
 func (r Remote) receive(request *http.Request, timeout time.Duration, read func(io.Reader) error) error {
 	if r.isForge(request.URL) && request.Header.Get("Authorization") == "" {
 		request.Header.Set("Authorization", r.Authorization())
@@ -139,13 +140,13 @@ func (r Remote) receive(request *http.Request, timeout time.Duration, read func(
 		if len(via) > maxRedirects {
 			return errors.New("too many redirects")
 		}
-		if !r.isForge(next.URL) { // Go would keep the header for a subdomain or another port.
+		if !r.isForge(next.URL) { // Go's client would forward the header to a subdomain or another port.
 			next.Header.Del("Authorization")
 		}
 		return nil
 	}
 	response, err := client.Do(request)                    //nolint:gosec // G704: the forge chooses the URL, not the pull request.
-	if failure, ok := errors.AsType[*url.Error](err); ok { // The URL may contain a signature, and the error is posted in a comment.
+	if failure, ok := errors.AsType[*url.Error](err); ok { // Drop the URL: it may be signed, and the error is posted in a comment.
 		err = failure.Err
 	}
 	if err != nil {

@@ -9,7 +9,7 @@ import (
 
 // A PullRequest identifies a pull request on a forge, and holds the token to access it. GitLab calls it a merge request.
 type PullRequest struct {
-	// Repository is OWNER/NAME, and on GitLab may have further groups.
+	// Repository is OWNER/NAME. On GitLab it may also contain subgroups.
 	Repository string
 	Number     int
 	// Client is the HTTP client. The default trusts the system's certificates.
@@ -34,13 +34,14 @@ func (p *PullRequest) URLOf(number int) string {
 
 // State is a snapshot of a pull request's state.
 type State struct {
-	// Head is its newest commit.
+	// Head is the ID of the pull request's newest commit.
 	Head string
-	// Branch is the name of its source branch. It is empty if there is none.
+	// Branch is the name of the source branch, or "" if there is none.
 	Branch string
-	// Closed is also true once it is merged.
+	// Closed is true if the pull request is closed or merged.
 	Closed bool
-	// Fork is true if the author did not need permission to push to the repository. It may be wrong once the pull request is closed.
+	// Fork is true if the pull request comes from a fork or has no branch, so that its author needed no permission to push to the
+	// repository. It may be wrong once the pull request is closed.
 	Fork bool
 }
 

@@ -40,8 +40,8 @@ var (
 	scpAddress = regexp.MustCompile(`^(?:[^@/:]+@)?([^@/:]+):([^/].*)$`)
 )
 
-// Submodule returns the repository that a URL of .gitmodules names. The result is always on the same server, and uses HTTP even if the
-// URL is for SSH.
+// Submodule returns the repository that a URL in .gitmodules refers to. It returns [ErrOtherForge] unless the repository is on the same
+// forge. The result uses HTTP even if the URL is for SSH.
 func (r Remote) Submodule(address string) (Remote, error) {
 	r.repository = strings.TrimSuffix(strings.Trim(r.pathOf(address), "/"), ".git")
 	if !repositoryPath.MatchString(r.repository) {

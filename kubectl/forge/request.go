@@ -47,8 +47,8 @@ func (p *PullRequest) path(format string, args ...any) string {
 	return "/repos/" + p.Repository + fmt.Sprintf(format, args...)
 }
 
-// send sends a request, and retries on server errors unless a retry could create a duplicate. body and answer are encoded as JSON, and may
-// be nil.
+// send sends an API request. It retries if the connection cannot be established. It also retries after a server error or a broken
+// connection, except for POST, where a retry could create a duplicate. body and answer are encoded as JSON, and may be nil.
 func (p *PullRequest) send(ctx context.Context, method, path string, body, answer any) (header http.Header, _ error) {
 	passes := func(err error) bool {
 		return ctx.Err() == nil && (cannotConnect(err) || method != http.MethodPost && failedInTransit(err))
@@ -66,7 +66,7 @@ func cannotConnect(err error) bool {
 	return ok && failure.Op == "dial" && !failure.Timeout() && !errors.As(err, new(*net.DNSError))
 }
 
-// failedInTransit reports a server error or a broken connection, after which the forge may have processed the request.
+// failedInTransit reports whether err is a server error or a broken connection, in which case the forge may have processed the request.
 func failedInTransit(err error) bool {
 	if refusal, ok := errors.AsType[statusError](err); ok {
 		return refusal.status >= http.StatusInternalServerError
@@ -93,7 +93,7 @@ func (p *PullRequest) sendOnce(ctx context.Context, method, path string, body, a
 	r.Header.Set("User-Agent", "kubectl-steading")
 	client := *cmp.Or(p.Client, http.DefaultClient)
 	client.Timeout = requestTimeout
-	client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse } // A redirect would turn a write into a GET.
+	client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse } // Following a redirect would turn a write into a GET.
 	response, err := client.Do(r)
 	if err != nil {
 		return nil, err

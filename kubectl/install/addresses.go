@@ -18,7 +18,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Addresses configure how environments get their hostnames. An empty field keeps the installed value, or else is detected from the cluster.
+// Addresses configure how environments get their hostnames. For an empty field, the installed value is kept. If none is installed, the
+// value is detected from the cluster.
 type Addresses struct {
 	Zone, IngressClass string
 	// Gateway is NAMESPACE/NAME.
@@ -129,7 +130,8 @@ var controllerAnnotations = map[string]map[string]string{
 	"k8s.io/ingress-nginx": {"nginx.ingress.kubernetes.io/proxy-body-size": "0"},
 }
 
-// onlyController returns the default IngressClass, the only one, or else the only Gateway.
+// onlyController returns the name of the default IngressClass, or of the only IngressClass. If there is no IngressClass and exactly one
+// Gateway, it returns that Gateway as NAMESPACE/NAME.
 func (at *cluster) onlyController() (class, gateway string) {
 	for _, c := range at.classes {
 		if len(at.classes) == 1 || c.Annotations["ingressclass.kubernetes.io/is-default-class"] == "true" {
@@ -169,7 +171,7 @@ func (at *cluster) addressesOf(in steading.ContextIngress) (found []string) {
 		}
 		found = append(found, a.IP)
 	}
-	const most = 16 // The limit of the settings. k3s lists every node.
+	const most = 16 // The settings accept at most 16, and k3s lists every node.
 	return found[:min(len(found), most)]
 }
 

@@ -20,7 +20,7 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// components are the charts that are published with Steading.
+// components lists the component charts that are published with Steading.
 var components = []string{"postgres"}
 
 // An artifact is an image, a package or a chart that the cluster will pull.
@@ -30,8 +30,8 @@ type artifact struct {
 	// namespace and secrets name the pull Secrets that the cluster will use.
 	namespace string
 	secrets   []string
-	// byNodes is true for an image that nodes must pull with their own credentials. Its pods get none of the platform's pull Secrets,
-	// because tenants could read them.
+	// byNodes is true for an image that nodes must pull with their own credentials. Pods that run such an image get none of the platform's
+	// pull Secrets, because tenants could read those Secrets.
 	byNodes bool
 	// optional is true if the platform works without the artifact.
 	optional bool
@@ -58,7 +58,8 @@ func (o *Install) render(ctx context.Context, p *plan) (all []renderedRelease, _
 	return all, nil
 }
 
-// A renderedObject holds the relevant fields of a workload, or of the ConfigMap of the chart's hook.
+// A renderedObject holds the relevant fields of a rendered manifest: a workload such as a Deployment, or the ConfigMap of the chart's setup
+// hook.
 type renderedObject struct {
 	Kind     string            `json:"kind"`
 	Metadata metav1.ObjectMeta `json:"metadata"`
@@ -68,7 +69,8 @@ type renderedObject struct {
 	Spec json.RawMessage `json:"spec"`
 }
 
-// artifacts reads the references from the manifests, so that they are correct for every version of a chart and for all values.
+// artifacts returns the images, packages and charts that the release needs. It reads them from the rendered manifests, so that they are
+// correct for every chart version and for all values.
 func (r renderedRelease) artifacts() (all []artifact, _ error) {
 	var plan, setupImage string
 	decoder := utilyaml.NewYAMLToJSONDecoder(bytes.NewReader(r.manifests))
@@ -182,10 +184,10 @@ func plannedArtifacts(text, setupImage string) (all []artifact, _ error) {
 	return all, nil
 }
 
-// gateArtifacts returns the gate's image as an artifact that the platform's cluster pulls. If that pull uses Secrets, it adds a second
-// artifact for tenants' clusters, which pull without them.
+// gateArtifacts returns the gate's image as an artifact that the platform's cluster pulls. If that pull uses pull Secrets, it adds a second
+// artifact for tenants' clusters, which pull the image without Secrets.
 func gateArtifacts(image, version string, pullSecrets []string) []artifact {
-	if older(version, "0.6.0-0") { // Those versions give the gate no pull Secret.
+	if older(version, "0.6.0-0") { // Before 0.6.0, the gate gets no pull Secret.
 		return []artifact{{ref: image, byNodes: true}}
 	}
 	all := []artifact{{ref: image, namespace: names.SystemNamespace, secrets: pullSecrets}}

@@ -47,9 +47,10 @@ func (b Backups) choose(s *backupSettings, at *cluster) error {
 	return nil
 }
 
-// secrets returns the missing Secrets that the bucket needs. Existing keys are never replaced, since backups are encrypted with them.
+// secrets returns the Secrets that backups need and that do not exist yet. It never replaces existing backup keys, because earlier backups
+// are encrypted with them.
 func (b Backups) secrets(s backupSettings, at *cluster) (all []*corev1.Secret, _ error) {
-	if b.Bucket == "" { // The operator supplies Secrets that only the values name, as in disaster recovery.
+	if b.Bucket == "" { // Without --bucket, the operator supplies the Secrets, as in disaster recovery.
 		return nil, nil
 	}
 	if at.secret(s.KeysSecretRef.Name) == nil {
@@ -61,7 +62,7 @@ func (b Backups) secrets(s backupSettings, at *cluster) (all []*corev1.Secret, _
 	}
 	name, id, key := s.Destination.CredentialsSecretRef.Name, os.Getenv("AWS_ACCESS_KEY_ID"), os.Getenv("AWS_SECRET_ACCESS_KEY")
 	switch {
-	case name == "", at.secret(name) != nil: // The variables may be the caller's credentials for the cluster.
+	case name == "", at.secret(name) != nil: // Do not overwrite: the AWS variables may be meant for the cluster.
 		return all, nil
 	case id == "" || key == "":
 		return nil, errors.New("the bucket needs a credential: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY")

@@ -24,7 +24,7 @@ func (t Team) buildLogins(at *cluster) (l buildLogins) {
 		if ref == nil || at.secret(ref.Name) == nil {
 			return nil
 		}
-		logins, _ := pullsecret.Parse(at.secret(ref.Name).Data[corev1.DockerConfigJsonKey]) // A build reports an invalid Secret.
+		logins, _ := pullsecret.Parse(at.secret(ref.Name).Data[corev1.DockerConfigJsonKey]) // Ignore the error: a build reports an invalid Secret.
 		return logins
 	}
 	has := at.tenant(t.Name)
@@ -70,7 +70,8 @@ func (t Team) secrets(at *cluster) (all []*corev1.Secret, l buildLogins, _ error
 	return all, l, nil
 }
 
-// checkPullRegistries requires a login for each registry of --pull-registry. With that flag, the registry of --builds may be public.
+// checkPullRegistries checks that logins contains credentials for each registry in --pull-registry. If that flag is set, the registry of
+// --builds needs no credentials, because it may be public.
 func (t Team) checkPullRegistries(logins pullsecret.Logins) error {
 	if len(t.PullRegistries) == 0 && len(logins) == 0 {
 		return fmt.Errorf("%w, or name the registries that builds pull from with --pull-registry", noCredential(t.PullConfig, t.Builds))
@@ -83,7 +84,8 @@ func (t Team) checkPullRegistries(logins pullsecret.Logins) error {
 	return nil
 }
 
-// readDockerConfig returns a Secret with the file's entries for some registries. An operator's own file often has logins for many others.
+// readDockerConfig reads a docker config.json, and returns a Secret with only the entries for the given registries. The filter is needed
+// because an operator's own file often has credentials for many other registries.
 func readDockerConfig(file, name string, registries []string) (*corev1.Secret, pullsecret.Logins, error) {
 	text, err := os.ReadFile(file) //nolint:gosec // The user names it.
 	if err != nil {
@@ -106,7 +108,8 @@ func noCredential(file, registry string) error {
 	return fmt.Errorf(`%s has no credential for %s: write {"auths": {"%[2]s": {"username": "...", "password": "..."}}}`, file, hostOf(registry))
 }
 
-// describeBuilds names the credentials that builds can read, so that the operator sees them before confirming the plan.
+// describeBuilds returns the plan's line about builds. It lists the registries whose credentials builds can read, so that the operator sees
+// them before confirming the plan.
 func (t Team) describeBuilds(at *cluster) string {
 	prefix := t.Builds
 	if has := at.tenant(t.Name); prefix == "" && has != nil && has.Spec.Builds != nil && has.Spec.Registry != nil {
@@ -116,7 +119,7 @@ func (t Team) describeBuilds(at *cluster) string {
 		return "on people's computers; --builds REGISTRY/PATH moves them into the cluster"
 	}
 	text := "in the cluster, to " + prefix
-	_, l, _ := t.secrets(at) // Building the steps has already reported any error.
+	_, l, _ := t.secrets(at) // Ignore the error: it was reported when the plan was built.
 	hosts := l.pull.Hosts()
 	if len(hosts) > 0 {
 		text += ". Every build can read the pull credentials for " + strings.Join(hosts, ", ")

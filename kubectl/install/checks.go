@@ -23,7 +23,7 @@ const (
 var checkNames = []string{checkImages, checkDNS, checkStorage}
 
 // Checks configure the preflight checks, which find problems that would otherwise cause the installation to time out. The checks run on the
-// user's machine, so one may have to be skipped for a cluster with its own mirrors, credentials or DNS.
+// user's computer, so a check may have to be skipped for a cluster with its own mirrors, credentials or DNS.
 type Checks struct {
 	// Skip lists the values of --skip-check.
 	Skip []string
@@ -48,8 +48,8 @@ func (c Checks) validate() error {
 	return nil
 }
 
-// check prints warnings, and returns all failures together. A platform that already works gets only warnings, so that nothing
-// blocks its upgrade or repair. A dry run fetches no chart, and therefore checks no images.
+// check runs the preflight checks, prints warnings, and returns all failures in one error. If the platform is already installed, failures
+// are only warnings, so that they do not block an upgrade or repair. A dry run fetches no chart, and therefore checks no images.
 func (o *Install) check(ctx context.Context, p *plan) error {
 	var (
 		rendered    []renderedRelease
@@ -85,7 +85,7 @@ func (o *Install) check(ctx context.Context, p *plan) error {
 }
 
 func (o *Install) storageProblems(ctx context.Context) (problems []problem) {
-	results, _ := doctor.Examine(ctx, o.Caller, "Storage") // The next request reports a cluster that does not respond.
+	results, _ := doctor.Examine(ctx, o.Caller, "Storage") // Ignore the error: the next request reports an unreachable cluster.
 	for _, r := range results {
 		if r.State != trace.Good {
 			problems = append(problems, problem{message: r.Message, uncertain: r.State != trace.Broken})
@@ -94,7 +94,8 @@ func (o *Install) storageProblems(ctx context.Context) (problems []problem) {
 	return problems
 }
 
-// hasPlatform reports whether an installation has succeeded before. The chart's hook writes the settings once the packages are healthy.
+// hasPlatform reports whether an installation has succeeded before. Existing provider settings also count as evidence, because the chart's
+// hook writes them only once the packages are healthy.
 func (at *cluster) hasPlatform() bool {
 	return at.steading.Deployed() || at.runtime.RuntimeChart.Version != ""
 }

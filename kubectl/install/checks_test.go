@@ -35,7 +35,7 @@ import (
 
 const (
 	refused = "error: the installation would not succeed, so nothing was changed"
-	// asks is the error that a run without a terminal prints once its checks have passed.
+	// asks is part of the error that install prints without a terminal, once its preflight checks have passed.
 	asks = "pass --yes to go ahead"
 )
 
@@ -177,7 +177,7 @@ func (r testRegistry) install(t *testing.T, flags string) string {
 
 func TestEveryPrivateArtifactIsListed(t *testing.T) {
 	r := newRegistry(t, func(string) bool { return true })
-	// The user's own docker login must not hide that the cluster has no credential.
+	// Give the user valid docker credentials. The check must still notice that the cluster has none.
 	home := t.TempDir()
 	must(t, os.WriteFile(filepath.Join(home, "config.json"), []byte(r.config(registryPassword)), 0o600))
 	t.Setenv("DOCKER_CONFIG", home)
@@ -205,7 +205,7 @@ func TestOneFlagSetsUpAPrivateRegistry(t *testing.T) {
 	k3s.want(t, line+" --registry-config "+file(t, r.config("expired")), refused, "/you/provider-runtime:", "!/you/agent")
 	k3s.want(t, line+" --registry-config "+file(t, `{"credsStore": "desktop"}`), "error: ", "has no credential for "+r.host)
 
-	// Secrets that an operator has created count too.
+	// Pull Secrets that an operator has created manually also satisfy the check.
 	secret := "data: {.dockerconfigjson: " + base64.StdEncoding.EncodeToString([]byte(r.config(registryPassword))) + "}"
 	byHand := r.install(t, "-f "+file(t, "{packages: {pullSecrets: [mine]}, settings: {runtime: {pullSecretRef: {name: mine}}}}"))
 	k3s.with(answers{"/api/v1/namespaces/crossplane-system/secrets/mine": secret, secretList + "/mine": secret}).want(t, byHand, asks, "!Warning")
@@ -253,7 +253,7 @@ func TestThePullSecretIsCreatedWhileHelmRuns(t *testing.T) {
 }
 
 func TestAnUpgradeFromAPrivateRegistryAsksForTheCredentialAgain(t *testing.T) {
-	t.Setenv("PATH", t.TempDir()) // Helm fails.
+	t.Setenv("PATH", t.TempDir()) // With an empty PATH, helm is not found.
 	values := k3s.values(t, first+" --registry-config "+file(t, testRegistry{host: "ghcr.io"}.config("secret")))
 	installed(t).with(answers{ourRelease: revision{version: "0.4.0", values: values}.list(t)}).want(t, "install", "Pass --registry-config FILE again")
 	installed(t).want(t, "install --version 0.6.0", "cannot use the chart", "!--registry-config")

@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/version"
 )
 
-// A cluster is the state of the cluster as install reads it before changing anything.
+// A cluster holds the state of the cluster that install reads before it changes anything.
 type cluster struct {
 	config     *rest.Config
 	kubernetes string
@@ -39,7 +39,7 @@ type cluster struct {
 	steading, crossplane, certManager helm.Revision
 	// crossplanes are the Deployments of Crossplane, regardless of how they were installed.
 	crossplanes []object
-	// about is the ConfigMap that every installation of Steading has, even one without Helm.
+	// about holds the ConfigMap [names.About], if it exists. Every installation of Steading has it, even one without Helm.
 	about   []object
 	tenants []steading.Tenant
 	// runtime and backups are the current provider settings, which an operator may have written without the chart.

@@ -44,7 +44,7 @@ const readyTenant = "{metadata: {name: acme}, status: {conditions: [{type: Ready
 // real cluster.
 type answers map[string]string
 
-// k3s is a new server with 4 CPUs and 8 GB.
+// k3s holds the responses of a new single-node k3s cluster with 4 CPUs and 8 GB of memory.
 var k3s = answers{
 	"/version":  "gitVersion: v1.34.3+k3s1",
 	whoami:      "status: {userInfo: {username: 'system:admin', groups: ['system:masters']}}",
@@ -135,7 +135,7 @@ type revision struct {
 	brought, tested bool
 }
 
-// list returns a list with the revision's Secret, written by Helm's own code.
+// list returns a Secret list that contains the revision's release Secret, as Helm's own code encodes it.
 func (r revision) list(t *testing.T) string {
 	t.Helper()
 	record := &release.Release{Name: "r", Version: 1, Info: &release.Info{Status: release.StatusDeployed}, Chart: &chart.Chart{Metadata: &chart.Metadata{Version: r.version}}}

@@ -139,15 +139,15 @@ func runFlags(f *pflag.FlagSet, dryRun, yes *bool, h *helm.CLI) {
 	f.DurationVar(&h.Timeout, "timeout", 15*time.Minute, "How long each wait may take")
 }
 
-// helmVariables returns the environment variables that make Helm use the same cluster and user as the plugin. They name the context even
-// without --context, since the current context may change during the minutes that the command takes.
+// helmVariables returns the environment variables that make Helm use the same cluster and user as the plugin. They pin the kubeconfig
+// context even without --context, because the current context may change during the minutes that the command takes.
 func helmVariables(f *pflag.FlagSet, c *client.Client) (env []string, _ error) {
 	for _, name := range []string{"cluster", "user", "client-certificate", "client-key", "username", "password", "proxy-url", "as-uid"} {
 		if f.Changed(name) {
 			return nil, terminal.UsageError("helm cannot be given --" + name + ": put it into a context of the kubeconfig")
 		}
 	}
-	if config, err := c.Kubeconfig().RawConfig(); err == nil && !f.Changed("context") { // The first request reports a bad kubeconfig.
+	if config, err := c.Kubeconfig().RawConfig(); err == nil && !f.Changed("context") { // Ignore the error: the first request reports it.
 		env = append(env, "HELM_KUBECONTEXT="+config.CurrentContext)
 	}
 	for name, variable := range map[string]string{ //nolint:gosec // Names of variables.

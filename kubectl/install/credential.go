@@ -31,7 +31,7 @@ func (s *Source) useCredential(v *values, registry string) error {
 		return fmt.Errorf("cannot read the file of --registry-config: %w", err)
 	}
 	host, repository, _ := strings.Cut(registry, "/")
-	all, _ := pullsecret.Parse(text) // A malformed file has no logins.
+	all, _ := pullsecret.Parse(text) // Ignore the error: a malformed file is reported below as having no credential.
 	logins := all.For(host, repository+"/")
 	if len(logins) == 0 {
 		return fmt.Errorf(`%s has no credential for %s: write {"auths": {"%[2]s": {"username": "...", "password": "..."}}}, or name another registry with --registry`,
@@ -57,8 +57,8 @@ func (s *Source) pullSecrets(namespace string) []*corev1.Secret {
 	return []*corev1.Secret{secret}
 }
 
-// credentialHint returns advice for a Helm failure on a platform with a private registry, or "". Helm reads its credential only from a
-// file.
+// credentialHint returns advice to append to a Helm error if the platform uses a private registry and --registry-config was not given.
+// Otherwise it returns "". The flag is needed on every run, because Helm reads its credential only from a file.
 func (s *Source) credentialHint(v *values) string {
 	if s.RegistryConfig != "" || !slices.Contains(v.Packages.PullSecrets, registrySecret) {
 		return ""
@@ -66,8 +66,9 @@ func (s *Source) credentialHint(v *values) string {
 	return "\nThe platform was installed from a private registry. Pass --registry-config FILE again, so that Helm can fetch the chart"
 }
 
-// withLoginPullSecret extends the step that installs Steading's chart, so that it creates the Secret of --registry-config as soon as
-// the chart has created its namespace. After the step, the login service's pods would already be in a back-off of minutes.
+// withLoginPullSecret extends the step that installs Steading's chart, so that it creates the pull Secret of --registry-config as soon as
+// the chart has created the Secret's namespace. If the Secret were created after the step, the login service's pods would already be in an
+// image pull back-off of minutes.
 func (o *Install) withLoginPullSecret(release step) step {
 	secret := o.Source.pullSecrets(names.SystemNamespace)[0]
 	return step{release.what + ", and create the Secret " + secret.Name, func(ctx context.Context) error {

@@ -29,12 +29,12 @@ func (at *cluster) applyDefaults(v *values) {
 		}
 	}
 	switch oneServer := len(at.nodes) == 1 && at.cloud() == ""; {
-	case oneServer && v.Runtimes == nil: // A second replica on the same server only costs memory.
+	case oneServer && v.Runtimes == nil: // Use one replica: a second one on the same node only costs memory.
 		v.Runtimes = map[string]process{}
 		for _, name := range processes {
 			v.Runtimes[name] = process{Replicas: 1}
 		}
-	case !oneServer && runtime.Requests.MemoryPercent == nil: // The scheduler and autoscalers count only requests.
+	case !oneServer && runtime.Requests.MemoryPercent == nil: // Raise requests: the scheduler and autoscalers ignore limits.
 		runtime.Requests.MemoryPercent = new(50)
 	}
 }
@@ -60,7 +60,8 @@ func (at *cluster) cloud() string {
 // capacity is an amount of CPUs and bytes of memory.
 type capacity struct{ cpu, memory int64 }
 
-// allocatable returns the allocatable resources of the largest node that accepts any pod, and the total for all such nodes.
+// allocatable returns the allocatable resources of the largest node that is schedulable and has no blocking taint, and the total for all
+// such nodes.
 func (at *cluster) allocatable() (largest, all capacity) {
 	for _, n := range at.nodes {
 		if n.Spec.Unschedulable || slices.ContainsFunc(n.Spec.Taints, func(t corev1.Taint) bool { return t.Effect != corev1.TaintEffectPreferNoSchedule }) {
@@ -75,12 +76,12 @@ func (at *cluster) allocatable() (largest, all capacity) {
 	return largest, all
 }
 
-// quota returns the quota for a new tenant. An environment without a size gets the per-environment maximum, so that maximum is at most half
-// a node. Few environments reach their limits at the same time, so the total may be twice the cluster's memory.
+// quota returns the quota for a new tenant. The per-environment maximum is at most half a node, because an environment without spec.size
+// gets that maximum. The total may be twice the cluster's memory, because few environments reach their limits at the same time.
 func (at *cluster) quota() steading.Quota {
 	const storage, leastCount = 20, 10
 	largest, all := at.allocatable()
-	if largest.memory == 0 { // An autoscaler has not added the first node yet.
+	if largest.memory == 0 { // No nodes yet, as with an autoscaler: assume a small one.
 		largest = capacity{4, 8 * gibibyte}
 		all = largest
 	}

@@ -40,7 +40,7 @@ func (c Checks) dnsProblems(ctx context.Context, v *values, at *cluster) []probl
 		return []problem{{message: fmt.Sprintf("in the zone %s, the hostname of an environment whose name ends in a number resolves to a wrong IP address. "+
 			"Write the address with dashes: --zone %s", x.Zone, m[1]+strings.ReplaceAll(m[2], ".", "-")+m[3])}}
 	}
-	if !x.Ingress.WildcardRecord { // external-dns creates each record later.
+	if !x.Ingress.WildcardRecord { // Nothing to check yet: external-dns creates each record later.
 		return nil
 	}
 	resolved, err := c.resolveWildcard(ctx, x.Zone)
@@ -102,7 +102,7 @@ func publicAddresses(x *runtimev1.Exposure) []netip.Addr {
 	return slices.DeleteFunc(ipAddresses(x), func(a netip.Addr) bool { return !isPublic(a) })
 }
 
-// onlyPrivate reports whether the ingress controller has IP addresses, but no public one. k3s reports that on most cloud servers.
+// onlyPrivate reports whether the ingress controller has IP addresses, none of which is public. This is typical of k3s on a cloud server.
 func onlyPrivate(x *runtimev1.Exposure) bool {
 	return len(ipAddresses(x)) > 0 && len(publicAddresses(x)) == 0
 }

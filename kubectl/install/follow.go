@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// setup is the name of the chart's hook, which installs the packages.
+// setup is the name of the Helm hook in Steading's chart that installs the Crossplane packages.
 const setup = "steading-setup"
 
 // longSilence is the time without output after which the idle message is printed, so that the command does not appear to hang.
@@ -65,7 +65,7 @@ func (f follower) follow(ctx context.Context, namespaces ...string) (stop func()
 func (f follower) newLines(ctx context.Context, namespaces []string, shown map[string]bool) (lines []string) {
 	var all []string
 	for _, namespace := range namespaces {
-		found, _ := list[corev1.Pod](ctx, f.Caller, pods.Named(namespace, "")) // The wait itself reports a cluster that does not respond.
+		found, _ := list[corev1.Pod](ctx, f.Caller, pods.Named(namespace, "")) // Ignore the error: the caller's wait reports an unreachable cluster.
 		for _, pod := range found {
 			if !shown[pod.Name] {
 				all = append(all, f.podLines(ctx, pod)...)

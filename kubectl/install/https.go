@@ -21,7 +21,8 @@ const (
 
 const (
 	letsEncrypt = "https://acme-v02.api.letsencrypt.org/directory"
-	// ownIssuer is the ClusterIssuer for the chart's certificates.acme value, and ownAccount is the Secret with its account key.
+	// ownIssuer is the name of the ClusterIssuer that Steading's chart creates for the value certificates.acme. ownAccount is the name of
+	// the Secret with its ACME account key.
 	ownIssuer, ownAccount = "steading", "steading-acme-account"
 	http01                = "HTTP01"
 )
@@ -59,7 +60,8 @@ func (i clusterIssuer) byHTTP01() bool {
 	return slices.ContainsFunc(i.Spec.ACME.Solvers, func(s solver) bool { return s.HTTP01 != nil })
 }
 
-// choose configures certificates for the hostnames. Without flags, it does so only for a new zone.
+// choose configures certificates for the environments' hostnames. If no HTTPS flag is set, it applies defaults only when the zone is new,
+// and otherwise keeps the installed settings.
 func (h HTTPS) choose(v *values, at *cluster, newZone bool) error {
 	s := &v.Settings.Runtime
 	x := s.PlatformCluster.Exposure
@@ -78,7 +80,7 @@ func (h HTTPS) choose(v *values, at *cluster, newZone bool) error {
 		return terminal.UsageError("certificates need addresses: pass --zone too")
 	case h.Mode == httpsOff, h.Mode == byWildcard:
 		x.Ingress.WildcardCertificate = h.Mode == byWildcard
-		if h.Mode == httpsOff { // With a wildcard, existing hosts keep their issuer.
+		if h.Mode == httpsOff { // Only for off: with a wildcard, existing hosts still need their issuer.
 			s.Certificates, v.Certificates.ACME = nil, nil
 		}
 	case x.Ingress.GatewayRef != nil:
@@ -92,8 +94,8 @@ func (h HTTPS) choose(v *values, at *cluster, newZone bool) error {
 	return nil
 }
 
-// defaultHTTPS returns the default HTTPS settings: the cluster's wildcard listener or only issuer if there is one, and otherwise Let's
-// Encrypt.
+// defaultHTTPS returns the default HTTPS settings. It prefers a wildcard HTTPS listener on the Gateway, then the cluster's only
+// ClusterIssuer if that uses HTTP-01, and otherwise Let's Encrypt. A localhost zone gets no HTTPS.
 func (at *cluster) defaultHTTPS(x *runtimev1.Exposure) HTTPS {
 	if httpproto.Local(x.Zone) {
 		return HTTPS{}
@@ -131,7 +133,7 @@ func (h HTTPS) useIssuer(v *values, at *cluster) error {
 	return nil
 }
 
-// secure reports whether new hosts have a certificate.
+// secure reports whether the hostnames of new environments get a TLS certificate.
 func (s *runtimeSettings) secure() bool {
 	x := s.PlatformCluster.Exposure
 	return x != nil && (x.Ingress.WildcardCertificate || s.Certificates != nil)

@@ -43,8 +43,8 @@ var (
 	notPublished = pullFailure{heading: "the registry does not have these artifacts. Publish or copy them, or correct --registry and --version"}
 )
 
-// imageProblems requests each artifact with the credentials that the cluster will have. The user's own docker login would hide a
-// private artifact.
+// imageProblems checks that the cluster can pull each artifact. It uses the credentials that the cluster will have, because the user's own
+// docker login would hide that an artifact is private.
 func (o *Install) imageProblems(ctx context.Context, p *plan, rendered []renderedRelease) (problems []problem) {
 	var all []artifact
 	for _, r := range rendered {
@@ -94,7 +94,7 @@ func classifyPull(a artifact, err error) (f pullFailure) {
 		f = denied
 	case status == http.StatusNotFound:
 		f = notPublished
-	default: // The cluster may reach a registry that this computer does not.
+	default: // Only warn: the cluster may reach a registry that this computer cannot.
 		return pullFailure{uncertain: true, heading: "this computer gets no usable response from " + hostOf(a.ref) + ". Make sure that the cluster can pull these artifacts"}
 	}
 	f.uncertain = a.optional
@@ -113,7 +113,7 @@ func (o *Install) loginsFor(ctx context.Context, a artifact) pullsecret.Logins {
 			}
 			config = has.Data[corev1.DockerConfigJsonKey]
 		}
-		logins, _ := pullsecret.Parse(config) // It also ignores a malformed one.
+		logins, _ := pullsecret.Parse(config) // The kubelet also ignores a malformed pull Secret.
 		maps.Copy(all, logins)
 	}
 	return all

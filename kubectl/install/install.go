@@ -38,12 +38,12 @@ type Install struct {
 	Checks    Checks
 	// Operators are NAME or group:NAME. They are added to the platform's existing operators.
 	Operators []string
-	// AllowedImages replace the allowed images in the settings.
+	// AllowedImages, if set, replaces allowedImages in provider-runtime's settings.
 	AllowedImages []string
-	// ValueFiles override the installed values, and the other options override both.
+	// ValueFiles are Helm values files. They override the installed values, and are in turn overridden by the other options.
 	ValueFiles []string
 
-	// Print is a value of --print. Like DryRun, it changes nothing.
+	// Print is the value of --print. If it is set, nothing is changed, as with DryRun.
 	Print                      string
 	DryRun, Yes, SkipSmokeTest bool
 
@@ -181,7 +181,7 @@ func (o *Install) examine(ctx context.Context, at *cluster) (doubts terminal.Row
 	var lacks []string
 	for _, c := range checks {
 		switch {
-		case c.State == trace.Broken && c.Name != policies: // That check only matches names; the smoke test sends a packet.
+		case c.State == trace.Broken && c.Name != policies: // Only warn: this check just matches names, and the smoke test sends a packet.
 			lacks = append(lacks, c.State.Mark()+" "+c.Name+": "+c.Message)
 		case c.State != trace.Good:
 			doubts.Add(c.State.Mark()+" "+c.Name, c.Message)
@@ -237,7 +237,7 @@ func (o *Install) secrets(p *plan) ([]*corev1.Secret, error) {
 func (o *Install) facts(p *plan) (rows terminal.Rows) {
 	v := *p.values
 	s := &v.Settings
-	if s.Runtime.PlatformCluster.Exposure == nil { // The operator may have set it by hand.
+	if s.Runtime.PlatformCluster.Exposure == nil { // Show the live settings, which may have been set without the chart.
 		s.Runtime.PlatformCluster, s.Runtime.Certificates = p.at.runtime.PlatformCluster, p.at.runtime.Certificates
 	}
 	rows.Add("Cluster", p.at.String())
@@ -250,7 +250,7 @@ func (o *Install) facts(p *plan) (rows terminal.Rows) {
 	if images := s.Runtime.AllowedImages; len(images) > 0 {
 		rows.Add("Images", "from "+strings.Join(images, ", ")+"; --allow-images changes that")
 	}
-	if !s.Backup.on() { // The operator may have set them by hand.
+	if !s.Backup.on() { // Show the live settings, which may have been set without the chart.
 		s.Backup = p.at.backups
 	}
 	rows.Add("Backups", describeBackups(s.Backup))

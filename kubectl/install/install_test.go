@@ -54,7 +54,7 @@ func (a answers) values(t *testing.T, line string) string {
 	return text
 }
 
-// installed returns the k3s cluster after the first install.
+// installed returns the responses of the fake k3s cluster after a first install.
 func installed(t *testing.T) answers {
 	t.Helper()
 	return k3s.with(answers{
@@ -265,7 +265,7 @@ func TestOnlyARefusedPacketProvesThePolicy(t *testing.T) {
 func TestThePrerequisitesHaveTheirTestedVersions(t *testing.T) {
 	module, err := os.ReadFile("../../local/tools/edge/go.mod")
 	must(t, err)
-	minor := strings.TrimRight(certManagerChart.Version, "0123456789") // install uses the newest patch, for its security fixes.
+	minor := strings.TrimRight(certManagerChart.Version, "0123456789") // Compare only the minor version: install uses the newest patch for security fixes.
 	if !strings.Contains(string(module), "cert-manager/cert-manager "+minor) || !strings.HasPrefix(crossplaneChart.Version, doctor.Crossplane.Newest+".") {
 		t.Errorf("install brings cert-manager %s and Crossplane %s, and the tests run others", certManagerChart.Version, crossplaneChart.Version)
 	}

@@ -14,7 +14,7 @@ import (
 const (
 	// dnsRecord is the key in answers for the IPv4 address of every hostname. An empty value means that no record exists.
 	dnsRecord = "dns"
-	// serverFailure in place of the address makes the DNS server fail.
+	// serverFailure, as the value for dnsRecord, makes the fake DNS server respond with an error.
 	serverFailure = "SERVFAIL"
 )
 
@@ -49,7 +49,7 @@ func dnsResponse(query []byte, record string) []byte {
 	case record == serverFailure:
 		response[3] |= codeFailure
 	case query[nameEnd+1] == typeA:
-		response[7] = 1 // One answer, whose name points at the question's.
+		response[7] = 1 // One answer record, whose name is a pointer to the question's name.
 		response = slices.Concat(response, []byte{0xc0, headerSize, 0, typeA, 0, 1, 0, 0, 0, 60, 0, 4}, netip.MustParseAddr(record).AsSlice())
 	}
 	return response

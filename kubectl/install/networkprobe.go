@@ -22,14 +22,15 @@ import (
 const (
 	// probeNamespace is the namespace from which the smoke test connects to its environment.
 	probeNamespace = "steading-proof"
-	// closedPort is a port of the default image that the kubelet can reach, but pods in other namespaces must not.
+	// closedPort is a port of the default runtime image. The kubelet can reach it, but pods in other namespaces must not be able to.
 	closedPort = 9100
-	// The names of the probe's containers. The open container verifies that the pod has network access at all.
+	// The names of the probe pod's containers. toOpen connects to the API server, to verify that the pod has network access at all.
+	// toClosed connects to closedPort.
 	toOpen, toClosed = "open", "closed"
 )
 
-// blocksPackets connects to the environment from another namespace, and expects the connection to fail. No API reports whether a network
-// plugin enforces policies.
+// blocksPackets verifies that NetworkPolicies are enforced: it connects to the environment from another namespace, and expects the
+// connection to fail. No API reports whether a network plugin enforces policies.
 func (p smokeTest) blocksPackets(ctx context.Context, e *steading.Environment, s *runtimeSettings) error {
 	running, err := list[corev1.Pod](ctx, p.Caller, pods.Named(names.Environment(smokeTenant, e.Name), ""))
 	if err != nil {
@@ -46,7 +47,7 @@ func (p smokeTest) blocksPackets(ctx context.Context, e *steading.Environment, s
 	ref := pods.Named(probeNamespace, "probe")
 	err = p.await(ctx, "a packet to the environment", func(ctx context.Context) error {
 		pod, err := client.Get[corev1.Pod](ctx, p.Caller, ref)
-		if kerrors.IsNotFound(err) { // Pods are rejected until the namespace has its ServiceAccount.
+		if kerrors.IsNotFound(err) { // Retry Create, which fails until the namespace has its ServiceAccount.
 			return cmp.Or(p.Caller.Create(ctx, ref, probePod(ref, image, &running[i])), errJustCreated)
 		}
 		if err != nil {
@@ -86,7 +87,7 @@ func (p smokeTest) createProbeNamespace(ctx context.Context, target *corev1.Pod)
 	return nil
 }
 
-// probePod returns a pod that runs the agent's port check against the API server, and then against the target.
+// probePod returns a pod that runs the port check of Steading's agent binary against the API server, and then against the target pod.
 func probePod(ref client.Ref, image string, target *corev1.Pod) *corev1.Pod {
 	connect := func(name, address, port string) []corev1.Container {
 		return []corev1.Container{{

@@ -9,7 +9,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// operatorGroups are the groups that the admission policies treat as operators without any chart value.
+// operatorGroups lists the groups that the admission policies always treat as operators, regardless of the chart's values.
 var operatorGroups = []string{"steading:operators", "system:masters", "kubeadm:cluster-admins"}
 
 type operators struct {
@@ -29,8 +29,9 @@ func (o *operators) add(who string) {
 	}
 }
 
-// admitCaller adds the caller to the operators, since the administrator of a managed cluster is in none of the default groups. It rejects
-// the name of a role session, which may be shared with other users or change with the next request.
+// admitCaller adds the caller to the operators unless the caller already is one. This is needed because the administrator of a managed
+// cluster is in none of operatorGroups. It returns an error if the caller's name is that of a cloud role session, which may be shared with
+// other users or change with the next request.
 func (o *operators) admitCaller(at *cluster) error {
 	name, groups := at.user.Username, slices.Concat(operatorGroups, o.Groups)
 	if slices.Contains(o.Users, name) || slices.ContainsFunc(at.user.Groups, func(g string) bool { return slices.Contains(groups, g) }) {

@@ -49,7 +49,8 @@ func (p *progress) run(ctx context.Context, steps []step) error {
 // A finalError is a permanent error, which stops a wait.
 type finalError struct{ error }
 
-// await polls check until it returns nil. The check's error describes what is blocking, and is printed if it persists.
+// await polls check until it returns nil or a [finalError]. Any other error describes what the wait is blocked on, and is printed if it
+// persists.
 func (p *progress) await(ctx context.Context, what string, check func(context.Context) error) error {
 	var obstacle error
 	said, shown := time.Now(), ""
@@ -83,8 +84,8 @@ func present(to io.Writer, facts terminal.Rows, steps []step) error {
 	return s.Flush()
 }
 
-// confirm prompts the user for confirmation. A script has to pass --yes, since it may be connected to a different cluster than its author
-// expects.
+// confirm prompts the user for confirmation. Without a terminal it returns an error unless --yes was passed, because a script may be
+// connected to a different cluster than its author expects.
 func confirm(ctx context.Context, s terminal.Streams, yes bool) error {
 	if yes {
 		return nil

@@ -19,19 +19,22 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// probeQuota is a temporary ResourceQuota. Its namespace has no objects of Steading's kinds, so it rejects no request.
+// probeQuota is a temporary ResourceQuota that tests which kinds the quota controller can count. It is in a namespace without objects of
+// Steading's kinds, so it rejects no request.
 var probeQuota = client.Ref{Resource: client.Quotas, Namespace: names.CrossplaneNamespace, Name: "steading-probe"}
 
-// awaitQuotas waits until no tenant's quota can reject a kind that an upgrade has added. The API server rejects a kind while a quota
-// limits it and the quota controller has not discovered it. A new tenant needs no such wait, because it is not ready earlier.
+// awaitQuotas waits until the tenants' ResourceQuotas can count every kind that an upgrade has added. The API server rejects objects of a
+// kind while a quota limits that kind and the quota controller has not discovered it yet. New tenants need no wait, because they become
+// ready only after that point.
 //
-// The tenants' quotas alone do not show that state, because the new provider may not have updated them yet.
+// It checks the quota controller with a probe first. The tenants' quotas alone are not sufficient, because the upgraded provider may not
+// have added the new limits to them yet.
 func (o *Install) awaitQuotas(ctx context.Context, before []steading.Tenant) error {
 	if err := o.awaitQuotaController(ctx); err != nil {
 		return err
 	}
 	for _, t := range before {
-		if t.Status.GetCondition(xpv2.TypeReady).Status != corev1.ConditionTrue { // Its problem must not block an upgrade.
+		if t.Status.GetCondition(xpv2.TypeReady).Status != corev1.ConditionTrue { // Skip it: an unready tenant must not block an upgrade.
 			continue
 		}
 		err := o.progress.await(ctx, "the quota of tenant "+t.Name, func(ctx context.Context) error { return o.checkTenantQuota(ctx, t.Name) })
@@ -42,8 +45,8 @@ func (o *Install) awaitQuotas(ctx context.Context, before []steading.Tenant) err
 	return nil
 }
 
-// awaitQuotaController waits until a quota can count all of Steading's kinds. After that, the controller publishes a new limit
-// together with its count.
+// awaitQuotaController waits until a ResourceQuota can count all of Steading's kinds. From then on, the quota controller publishes the
+// usage of a newly added limit together with the limit.
 func (o *Install) awaitQuotaController(ctx context.Context) error {
 	var limits corev1.ResourceList
 	err := o.progress.await(ctx, "the quota controller", func(ctx context.Context) (err error) {
@@ -68,7 +71,7 @@ func (o *Install) checkProbeQuota(ctx context.Context, limits corev1.ResourceLis
 		return err
 	}
 	obstacle := checkCounted(limits, q)
-	if obstacle != nil && len(q.Status.Hard) > 0 { // The controller would not evaluate this object again for five minutes.
+	if obstacle != nil && len(q.Status.Hard) > 0 { // Recreate the quota: the controller would not recount it for five minutes.
 		return errors.Join(obstacle, o.Caller.Delete(ctx, probeQuota))
 	}
 	return obstacle
@@ -79,7 +82,8 @@ func (o *Install) checkTenantQuota(ctx context.Context, tenant string) error {
 	if err == nil {
 		return checkCounted(q.Spec.Hard, q)
 	}
-	// The provider recreates a quota that has no count, so a missing quota is final only for a deleted tenant.
+	// Keep waiting for a missing quota, because the provider deletes and recreates a quota that has no count. Stop only if the tenant is
+	// deleted.
 	t, errTenant := client.Get[steading.Tenant](ctx, o.Caller, tenants.Named(names.SystemNamespace, tenant))
 	if kerrors.IsNotFound(errTenant) || errTenant == nil && t.DeletionTimestamp != nil {
 		return nil
@@ -109,7 +113,7 @@ func (o *Install) countableKinds(ctx context.Context) (corev1.ResourceList, erro
 			continue
 		}
 		all, err := client.Get[metav1.APIResourceList](ctx, o.Caller, client.NewRef(group.Name, group.PreferredVersion.Version, ""))
-		if kerrors.IsServiceUnavailable(err) || kerrors.IsNotFound(err) { // A relay's aggregated API is intermittent, and stores no objects.
+		if kerrors.IsServiceUnavailable(err) || kerrors.IsNotFound(err) { // Skip a relay's aggregated API, which is not always served and stores no objects.
 			continue
 		}
 		if err != nil {
@@ -124,7 +128,7 @@ func (o *Install) countableKinds(ctx context.Context) (corev1.ResourceList, erro
 	return limits, nil
 }
 
-// isCountable applies the rule of the quota controller's discovery.
+// isCountable reports whether a ResourceQuota can count a resource, by the same rule as the quota controller's discovery.
 func isCountable(r metav1.APIResource) bool {
 	unsupported := func(verb string) bool { return !slices.Contains(r.Verbs, verb) }
 	return r.Namespaced && !slices.ContainsFunc([]string{"create", "delete", "list", "watch"}, unsupported)

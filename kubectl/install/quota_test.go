@@ -35,11 +35,11 @@ var upgraded = answers{
 	acmeQuota:                  notUpdated,
 }
 
-// A quotaController is an API server that stores one quota, and counts its kinds once, when it is created.
+// A quotaController is a fake API server that stores one ResourceQuota. It computes the quota's usage only once, when the quota is created.
 type quotaController struct {
 	answers
 	mu sync.Mutex
-	// early is the number of quotas that are still created before the controller discovers the new kind.
+	// early is the number of probe quotas that will be created before the fake controller discovers the new kind.
 	early int
 	probe *corev1.ResourceQuota
 }

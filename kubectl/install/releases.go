@@ -17,7 +17,8 @@ import (
 const (
 	publicRegistry = "ghcr.io/steading-dev"
 	certManager    = "cert-manager"
-	// labelPartOf marks the releases that the install command created. It upgrades and removes only those.
+	// labelPartOf, with the value partOf, marks the Helm releases that the install command created. The plugin upgrades and removes only
+	// the prerequisite releases with this label.
 	labelPartOf, partOf = "app.kubernetes.io/part-of", "steading"
 )
 
@@ -36,7 +37,7 @@ type Source struct {
 	// CrossplaneChart and CrossplaneValues apply only if the install command manages Crossplane.
 	CrossplaneChart  string
 	CrossplaneValues []string
-	// RegistryConfig is a config.json of docker with a credential for the registry.
+	// RegistryConfig is the path of a docker config.json with a credential for the registry.
 	RegistryConfig string
 
 	// credential is the content of the pull Secret. It is nil without RegistryConfig.
@@ -122,7 +123,7 @@ func (at *cluster) managesCrossplane() bool {
 
 func (s *Source) crossplane(ctx context.Context, h helm.CLI, at *cluster) (r helm.Release, err error) {
 	first := "{}"
-	if len(at.nodes) == 1 { // The default of 100 overloads the API server of one machine.
+	if len(at.nodes) == 1 { // Lower the default rate of 100, which overloads a single-node API server.
 		first = `{"args": ["--max-reconcile-rate=20"]}`
 	}
 	r = prerequisite(at.crossplane, crossplaneChart, first)
@@ -137,8 +138,8 @@ func (s *Source) crossplane(ctx context.Context, h helm.CLI, at *cluster) (r hel
 	return r, err
 }
 
-// prerequisite returns the desired release for a prerequisite chart. For an existing release it keeps the values, and also the version if
-// that is newer than the chart's.
+// prerequisite returns the desired release for a prerequisite chart. A new release gets firstValues. An existing release keeps its values,
+// and is never downgraded to the chart's version.
 func prerequisite(last helm.Revision, chart helm.Chart, firstValues string) helm.Release {
 	r := helm.Release{Last: last, Chart: chart, Values: last.Values, Flags: []string{"--wait", "--labels", labelPartOf + "=" + partOf}}
 	if !last.Exists() {
@@ -164,7 +165,7 @@ func describeRelease(r helm.Release) string {
 	return fmt.Sprintf("Apply %s %s again, with the values of this plan", name, r.Chart.Version)
 }
 
-// releaseStep installs or upgrades a release.
+// releaseStep returns the step that installs or upgrades a release.
 func (o *Install) releaseStep(r helm.Release) step {
 	return step{describeRelease(r), func(ctx context.Context) error {
 		if r.Last.Unfinished() {

@@ -70,7 +70,8 @@ func loginURL(s *runtimeSettings) string {
 	return u.String()
 }
 
-// placeLogin gives the login service a hostname in the environments' zone, and the same kind of certificate.
+// placeLogin configures the login service with a hostname in the environments' zone, and with the same source of certificates as the
+// environments.
 func placeLogin(v *values) {
 	s, login := &v.Settings.Runtime, &v.Login
 	login.URL, login.TLSSecretName, v.Certificates.LoginIssuer = loginURL(s), "", ""
@@ -89,7 +90,8 @@ func (s SignIn) given() bool {
 	return s.Issuer+s.ClientID+s.ClientSecretFile+s.UsernameClaim+s.APIServer != "" || len(s.Scopes) > 0
 }
 
-// choose fills in the values of the login service. If accounts is true, it also sets the API server's URL, so that users get kubeconfigs.
+// choose fills in the chart values of the login service. If accounts is true, it also sets the API server's URL, so that users get
+// kubeconfigs when they sign in.
 func (s SignIn) choose(v *values, at *cluster, accounts, groups bool) error {
 	login := &v.Login
 	if login.URL == "" {
@@ -131,14 +133,16 @@ func (s SignIn) choose(v *values, at *cluster, accounts, groups bool) error {
 	return nil
 }
 
-// guessedScopes reports whether these are scopes that install v0.5.0 derived from the issuer's URL. Some providers reject them, and
-// without them the login service chooses from the provider's discovery document.
+// guessedScopes reports whether scopes is one of the lists that install v0.5.0 derived from the issuer's URL. Such a list should be
+// cleared, because some identity providers reject it. The login service then chooses the scopes from the identity provider's discovery
+// document.
 func guessedScopes(scopes []string) bool {
 	return slices.Contains([]string{"email profile offline_access", "email profile offline_access groups"}, strings.Join(scopes, " "))
 }
 
-// apiServer fills in how other users reach the API server. The kubeconfig on a server uses 127.0.0.1, but in that case the zone's wildcard
-// record also resolves to the API server. Every API server has a certificate for the name kubernetes.
+// apiServer returns the settings with which other users reach the API server, based on the caller's kubeconfig. If that kubeconfig uses a
+// loopback address, the caller is on the cluster's own host, to which the zone's wildcard record also resolves. The URL then becomes
+// kubernetes.ZONE. The TLS server name becomes kubernetes, for which every API server has a certificate.
 func (at *cluster) apiServer(x *runtimev1.Exposure, a apiServer) apiServer {
 	a.URL = at.config.Host
 	a.ServerName = cmp.Or(a.ServerName, at.config.ServerName)

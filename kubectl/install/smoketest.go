@@ -29,7 +29,7 @@ const (
 	annotationTested = "steading.dev/proved"
 	// The smoke test has its own tenant, so that it uses no other tenant's quota and gets no final backup.
 	smokeTenant, smokeTenantName = "steadingproof", "The proof of kubectl steading install"
-	// The default image has this host, and responds at this path.
+	// The host name and the path at which the default runtime image serves requests.
 	smokeHost, smokePath = "mcp", "/mcp"
 )
 
@@ -95,7 +95,8 @@ func (p smokeTest) environment(s *runtimeSettings) *steading.Environment {
 	case s.PlatformCluster.Exposure == nil:
 		e.Spec.Expose.Enabled = new(false)
 	case s.Gate != nil && s.supportsLogin():
-		// The public path verifies that requests reach the environment, without requiring a user to sign in.
+		// Require sign-in, but make one path public. That path verifies that requests reach the environment, without a user having to sign
+		// in.
 		e.Spec.Expose = steading.Expose{
 			Services: []string{smokeHost}, Access: steading.AccessOwners,
 			Routes: []steading.Route{{Host: smokeHost, Path: smokePath, Access: steading.AccessPublic}},
@@ -151,7 +152,8 @@ func (p smokeTest) checkURLs(ctx context.Context, e *steading.Environment, s *ru
 	if s.Gate.LoginURL == "" {
 		return nil
 	}
-	// The login service responds with 400 to a request without a return URL, which distinguishes it from the ingress controller.
+	// Expect 400, which the login service returns for a request without a return URL. This status distinguishes its response from one by
+	// the ingress controller.
 	err = p.await(ctx, s.Gate.LoginURL, func(ctx context.Context) error {
 		return visit(ctx, s.Gate.LoginURL+httpproto.StartPath, "", http.StatusBadRequest)
 	})
@@ -196,7 +198,7 @@ func visit(ctx context.Context, link, body string, want int) error {
 	if err != nil {
 		return err
 	}
-	_ = response.Body.Close() // Only the status counts.
+	_ = response.Body.Close() // Only the status code is needed.
 	if response.StatusCode != want {
 		return fmt.Errorf("%s responds with %s", link, response.Status)
 	}

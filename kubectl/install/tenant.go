@@ -24,7 +24,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Team describes a tenant. An existing tenant keeps its quota and its users, and the settings given here are added to it.
+// Team holds the flags that describe a tenant. If the tenant exists, it keeps its quota and its users, and these settings are added to it.
 type Team struct {
 	Name string
 	// Owners and Members are NAME or group:NAME.
@@ -53,7 +53,8 @@ func newTenant(name string, spec steading.TenantSpec) *tenantManifest {
 	}
 }
 
-// The API server enforces the same rules for a tenant's name, but would report a violation only minutes later.
+// Rules for a tenant's name. They are checked here because the API server, which enforces the same rules, would report a violation only
+// minutes into the installation.
 var (
 	tenantName    = regexp.MustCompile(`^[a-z][a-z0-9]{0,19}$`)
 	reservedNames = []string{"argocd", "cert", "crossplane", "default", "kube", "steading", "tenant", smokeTenant}
@@ -161,7 +162,7 @@ func (o *Install) tenantSteps(v *values, at *cluster) (steps []step, _ error) {
 	switch has := at.tenant(o.Team.Name); {
 	case has == nil:
 		steps = append(steps, step{describeTenant(first), create})
-	case has.DeletionTimestamp == nil && has.Status.GetCondition(xpv2.TypeReady).Status != corev1.ConditionTrue: // An earlier run was interrupted.
+	case has.DeletionTimestamp == nil && has.Status.GetCondition(xpv2.TypeReady).Status != corev1.ConditionTrue: // An earlier run was interrupted, so resume its wait.
 		steps = append(steps, step{"Wait until the tenant " + has.Name + " is ready", create})
 	}
 	return steps, nil

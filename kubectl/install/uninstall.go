@@ -33,12 +33,12 @@ type Uninstall struct {
 
 var (
 	workloads = client.NewRef("engine.steading.dev", "v1alpha1", "workloads")
-	// accounts own roles, which would be left behind if the Account kind were removed first.
+	// accounts refers to the Accounts. They must be deleted before their CRD, or the RBAC roles that they own would be left behind.
 	accounts = client.NewRef("runtime.steading.dev", "v1alpha1", "accounts")
-	// ownNamespaces selects the chart's namespaces, which Helm keeps so that it never deletes a claim.
+	// ownNamespaces selects the namespaces of Steading's chart. helm uninstall leaves them in place, so that it never deletes a claim.
 	ownNamespaces = selected(namespaces, labelPartOf+"="+partOf, "")
-	// providerNamespaces selects the namespaces that providers have created. It excludes those of environments, which could only belong to
-	// another platform.
+	// providerNamespaces selects the namespaces that Steading's providers have created. It excludes the namespaces of environments.
+	// Uninstall requires that this platform has no environments, so such a namespace could only belong to another platform.
 	providerNamespaces = selected(namespaces, names.LabelManagedBy+" in ("+names.ManagedBy+",steading-gate),!"+names.LabelEnvironment, "")
 )
 
@@ -69,7 +69,7 @@ func (o *Uninstall) Run(ctx context.Context) error {
 	if err := confirm(ctx, o.Streams, o.Yes); err != nil {
 		return err
 	}
-	if err := o.checkNoEnvironments(ctx); err != nil { // Check again: the prompt may have been open for long.
+	if err := o.checkNoEnvironments(ctx); err != nil { // Check again: time may have passed at the prompt.
 		return err
 	}
 	if err := o.progress.run(ctx, steps); err != nil {
@@ -145,7 +145,7 @@ func keySteps(at *cluster) []step {
 	}}}
 }
 
-// removeAll deletes the objects of some kinds together.
+// removeAll deletes all objects of the given kinds, and then waits until they are gone.
 func (o *Uninstall) removeAll(ctx context.Context, kinds ...client.Ref) error {
 	var refs []client.Ref
 	for _, kind := range kinds {
@@ -171,8 +171,9 @@ func (o *Uninstall) removeClaims(ctx context.Context) error {
 	return nil
 }
 
-// packageKinds are read in this order, and removed in reverse order. The function's name is unique to Steading, so its registry
-// distinguishes Steading's providers from others with the same names.
+// packageKinds lists the Crossplane package resources, which are read in this order and removed in reverse order. Functions are read first
+// because the name function-steading is unique to Steading. Its registry then distinguishes Steading's providers from other providers with
+// the same names.
 var packageKinds = []string{"functions", "providers", "configurations"}
 
 // packages returns Steading's Crossplane packages, and the number of other packages.

@@ -12,14 +12,15 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// values are the chart values that install sets or reads. All other values are passed through unchanged.
+// values holds the chart values that install sets or reads. All other values are passed through unchanged.
 type values struct {
 	Registry string `json:"registry,omitempty"`
 	Packages struct {
 		Install     bool     `json:"install,omitempty"`
 		PullSecrets []string `json:"pullSecrets,omitempty"`
 	} `json:"packages,omitzero"`
-	// Settings and its fields are never omitted. Otherwise edit would add their empty required fields to the values.
+	// Settings and its fields have no omitzero option, so they appear in the JSON both before and after a change. Otherwise the patch that
+	// [edit] computes would add their empty required fields to the values.
 	Settings struct {
 		Runtime runtimeSettings `json:"runtime"`
 		Backup  backupSettings  `json:"backup"`
@@ -41,9 +42,9 @@ type process struct {
 // runtimeSettings is the spec of provider-runtime's ClusterProviderConfig, with two fields overridden.
 type runtimeSettings struct {
 	runtimev1.ProviderConfigSpec
-	// PlatformCluster is not a pointer, so that its fields can be read without a check.
+	// PlatformCluster is not a pointer, so that its fields can be read without a nil check.
 	PlatformCluster runtimev1.PlatformCluster `json:"platformCluster,omitzero"`
-	// Requests distinguishes an explicit zero, which install keeps, from no value.
+	// Requests uses a pointer to distinguish an explicit zero, which install preserves, from an unset value.
 	Requests struct {
 		MemoryPercent *int `json:"memoryPercent,omitempty"`
 	} `json:"requests,omitzero"`

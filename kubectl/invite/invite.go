@@ -30,7 +30,7 @@ import (
 const (
 	userInvitationLifetime steading.Period = "7d"
 	ciInvitationLifetime   steading.Period = "365d"
-	// maxUser is the maximum length of the name of a Tenant's subject.
+	// maxUser is the maximum length of a user name in a Tenant's owners, members or viewers.
 	maxUser = 253
 )
 
@@ -40,9 +40,9 @@ var accounts = v1alpha1.GroupVersion.WithResource("accounts")
 type Invite struct {
 	terminal.Streams
 	Caller *client.Client
-	// Name is the user's name, with or without the platform's prefix.
+	// Name is the user's name, with or without [names.AccountPrefix].
 	Name string
-	// Tenant may be empty if it is unambiguous.
+	// Tenant is the tenant to join. It may be empty if there is only one Tenant, or if the user already has a role in one.
 	Tenant string
 	// Role is the role in the tenant. The default is the user's existing role, or else member.
 	Role string
@@ -122,8 +122,8 @@ func (o *Invite) check(user string) (time.Duration, error) {
 	return period.Duration(), nil
 }
 
-// loginURL returns the URL of the login service. It only warns if the service does not respond, since the problem may be local to this
-// machine.
+// loginURL returns the URL of the login service. If the service does not respond, it only prints a warning, because the problem may be
+// local to this computer.
 func (o *Invite) loginURL(ctx context.Context) (string, error) {
 	config, err := client.Get[v1alpha1.ClusterProviderConfig](ctx, o.Caller, client.Ref{
 		Resource: v1alpha1.GroupVersion.WithResource("clusterproviderconfigs"), Name: names.DefaultProviderConfig,
@@ -158,7 +158,8 @@ func (o *Invite) replaceableAccount(a *v1alpha1.Account, tenant string) (*v1alph
 	return a, nil
 }
 
-// admit grants the user the role, and access to the seed. The seed is shared first, since its name may be misspelled.
+// admit adds the user to the Tenant, and lets the user copy the backups of the environment o.Seed. The seed is shared first, so that a
+// misspelled seed name fails before the Tenant is changed.
 func (o *Invite) admit(ctx context.Context, tenant *steading.Tenant, user string) error {
 	has := login.RoleIn(&tenant.Spec, user, nil)
 	switch {
@@ -193,7 +194,7 @@ func (o *Invite) write(ctx context.Context, earlier *v1alpha1.Account, spec v1al
 	return create(ctx, o.Caller, spec)
 }
 
-// report prints only the link to Out, for scripts.
+// report prints the invitation. Only the link goes to o.Out, so that scripts can capture it, and the explanations go to o.Err.
 func (o *Invite) report(user, roles, link string, expires time.Time) {
 	until := expires.Format("2 January 2006, 15:04 MST")
 	if o.CI {

@@ -13,8 +13,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/login"
 )
 
-// WithoutAccount returns the users of the login service that a Tenant names and that have no Account, sorted. The first user who
-// signs in with such a name at the identity provider gets its roles.
+// WithoutAccount returns the sorted names of the login service's users who have a role in a Tenant but no Account. Such a name is a risk:
+// the first user who signs in with it at the identity provider gets its roles.
 func WithoutAccount(all []v1alpha1.Account, tenants []steading.Tenant) (users []string) {
 	for i := range tenants {
 		for _, s := range slices.Concat(tenants[i].Spec.Owners, tenants[i].Spec.Team()) {
@@ -39,8 +39,8 @@ func otherSpelling(user string, all []v1alpha1.Account, tenants []steading.Tenan
 	return ""
 }
 
-// checkSpelling rejects a second Account whose name differs only in case, since it is probably the same user. Two such Accounts that
-// already exist can be renewed.
+// checkSpelling rejects a new Account whose name differs from a known name only in case, because it is probably the same user. If the
+// Account already exists, it may be renewed despite such a clash.
 func checkSpelling(user string, all []v1alpha1.Account, tenants []steading.Tenant) error {
 	if other := otherSpelling(user, all, tenants); other != "" && accountOf(all, user) == nil {
 		return fmt.Errorf("%s differs from the existing name %s only in case: use that spelling for the same user, or choose another name", user, other)

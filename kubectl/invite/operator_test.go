@@ -29,7 +29,7 @@ type operator struct {
 	url      string
 	tenants  map[string]*steading.Tenant
 	accounts map[string]*v1alpha1.Account
-	// frozen is a Tenant that cannot be changed.
+	// frozen is the name of a Tenant whose updates the fake API server rejects.
 	frozen string
 }
 

@@ -55,7 +55,8 @@ func (o *Revoke) Run(ctx context.Context) error {
 	if final || a == nil {
 		return failed
 	}
-	// Without an Account, the first user who signs in with this name at the identity provider would get the remaining roles.
+	// A Tenant may still list the name, so reserve it with a void Account. Otherwise the first user who signs in with this name at the
+	// identity provider would get the remaining roles.
 	if err := create(ctx, o.Caller, v1alpha1.AccountSpec{User: user, Invitation: validity.Void(a.Spec.Invitation)}); err != nil {
 		return errors.Join(failed, fmt.Errorf("cannot reserve the name %s: %w", user, err))
 	}

@@ -61,7 +61,7 @@ func (o *SignOut) signOut(ctx context.Context, a *v1alpha1.Account) error {
 	user := a.Spec.User
 	err := retry.RetryOnConflict(validity.Retry(), func() error { return o.revoke(ctx, a.Name) })
 	switch {
-	case kerrors.IsBadRequest(err): // The API server rejects the unknown field status.epoch.
+	case kerrors.IsBadRequest(err): // An older platform rejects the unknown field status.epoch.
 		return fmt.Errorf("cannot revoke the sessions of %s: --sign-out needs a platform of v0.6.0 or later, so use --replace: %w", user, err)
 	case err != nil:
 		return fmt.Errorf("cannot revoke the sessions of %s: %w", user, err)

@@ -19,7 +19,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// checkOperator is the first request of each operation, so that other users get a clear error.
+// checkOperator returns an error unless the caller is an operator. Each operation calls it first, so that other users get a clear error.
 func checkOperator(ctx context.Context, c *client.Client) error {
 	may, err := c.May(ctx, "create", client.Ref{Resource: accounts})
 	if err == nil && !may {

@@ -23,12 +23,12 @@ import (
 // Clone holds the options of the clone command.
 type Clone struct {
 	applyenv.Writer
-	// Source names the environment to copy. Copies names one or more new environments.
+	// Source is the name of the environment to copy. Copies lists the names of the new environments.
 	Source string
 	Copies []string
-	// From is the backup to copy. Default: a new one.
+	// From is the name of the backup to copy. If it is empty, a new backup is created.
 	From string
-	// On is the context that the copies run on. The default is the one in the claim.
+	// On is the name of the Context that the copies run on. The default is the source claim's spec.contextRef.
 	On      string
 	Key     backups.Key
 	Consent backups.Consent

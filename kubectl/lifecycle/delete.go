@@ -25,14 +25,14 @@ type Delete struct {
 	Names []string
 	// Yes skips the confirmation prompt on a terminal.
 	Yes bool
-	// Force also deletes an environment that git manages.
+	// Force also deletes an environment that Argo CD manages.
 	Force          bool
 	IgnoreNotFound bool
 	// SkipBackup skips the final backup, even for a deletion that is already in progress.
 	SkipBackup bool
 }
 
-// Run deletes the environments, and waits until they are gone. If a name is wrong, it deletes none.
+// Run deletes the environments, and waits until they are gone. If any name cannot be resolved, it deletes none of them.
 func (o *Delete) Run(ctx context.Context) error {
 	if len(o.Names) == 0 {
 		return terminal.UsageError("give a name, as NAME or TENANT/NAME")

@@ -24,9 +24,10 @@ type Power struct {
 	// Args are [ENVIRONMENT] [SERVICE...].
 	Args []string
 	To   power.Change
-	// Force changes spec.state even where git sets it.
+	// Force changes spec.state even if Argo CD sets that field from git.
 	Force bool
-	// Down is true for the down command, which also discards the containers in docker compose.
+	// Down is true for the commands down and rm. It suppresses the note that files outside volumes are lost, because docker compose
+	// discards the containers for these commands too.
 	Down bool
 }
 
@@ -48,7 +49,7 @@ func (o *Power) Run(ctx context.Context) error {
 		return err
 	}
 	verb, done := o.verbs()
-	if len(services) == 0 || o.To.State == steading.StateRunning && !o.To.Restart { // These may change spec.state.
+	if len(services) == 0 || o.To.State == steading.StateRunning && !o.To.Restart { // Only these cases may change spec.state.
 		if err := o.check(e); err != nil {
 			return fmt.Errorf("cannot %s %s: %w", verb, e.Name, err)
 		}
@@ -73,11 +74,12 @@ func (o *Power) Run(ctx context.Context) error {
 	}
 }
 
-// servicesOfFiles returns the environment's services that the compose files define, or nil if the environment has no other services.
+// servicesOfFiles returns the environment's services that the compose files define. It returns nil, which selects the whole environment, if
+// those services and their dependencies are all that the environment has.
 func servicesOfFiles(s project.Subject) []string {
 	e := s.Environment
 	written := slices.DeleteFunc(s.Project.Services(), func(name string) bool { return !project.HasService(e, name) })
-	own, _ := client.ContainerNames(e, written) // The environment has each of them.
+	own, _ := client.ContainerNames(e, written) // Cannot fail: written holds only the environment's services.
 	own = power.Needed(e.Spec, own)
 	if slices.ContainsFunc(e.Spec.Services, func(service steading.Service) bool { return !slices.Contains(own, service.Name) }) {
 		return written

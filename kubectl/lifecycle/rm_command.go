@@ -12,8 +12,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// RemoveCommand returns the rm command, for scripts that were written for docker compose. Stopping a service already removes its container.
-// global is the set of kubectl's global flags.
+// RemoveCommand returns the rm command, for scripts that were written for docker compose. It does nothing without --stop, because stopping
+// a service already removes its container. global is the set of kubectl's global flags.
 func RemoveCommand(c *client.Client, global *pflag.FlagSet) *cobra.Command {
 	o := &Power{Writer: applyenv.Writer{Caller: c}, To: power.Change{State: steading.StateStopped}, Down: true}
 	var stop bool

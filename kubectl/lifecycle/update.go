@@ -24,7 +24,7 @@ type Update struct {
 	Name string
 }
 
-// Run requests an immediate update of the environment, and reports the result for each part.
+// Run requests an immediate update of the environment, and reports the result for each of its images and components.
 func (o *Update) Run(ctx context.Context) error {
 	e, err := o.Caller.Environment(ctx, o.Name)
 	if err != nil {
@@ -50,7 +50,8 @@ func (o *Update) Run(ctx context.Context) error {
 		if now, ok := c.Claim.(*steading.Environment); ok {
 			e = now
 		}
-		// While the environment stops and restarts for a rollback, its own progress does not show the reason.
+		// Print each update step. When a rollback stops and restarts the environment, the environment's own progress does not show the
+		// reason.
 		if step := updateStep(e.Status.Updates); step != "" && step != told && c.State != trace.Good {
 			told = step
 			if !strings.Contains(traceprint.Progress(c), step) {
@@ -111,8 +112,8 @@ func updatesAreOver(e *steading.Environment, request string) bool {
 	return s != nil && s.Request == request && !isUpdating(s)
 }
 
-// updateResult returns a line for each part that was updated or is current, the verb for the overall result, and an error for the other
-// parts.
+// updateResult returns a line for each entry of status.updates.parts that was updated or is already current, and the verb for the overall
+// result. It returns an error that lists all other entries.
 func updateResult(before, now *steading.UpdatesStatus) (lines []string, verb string, err error) {
 	verb = "unchanged"
 	if len(now.Parts) == 0 {

@@ -22,7 +22,7 @@ import (
 // signInTimeout is how long the login service keeps a sign-in attempt valid.
 const signInTimeout = 15 * time.Minute
 
-// An outcome is the login service's response when a code is redeemed.
+// An outcome holds the login service's response to redeeming a sign-in code, or the error.
 type outcome struct {
 	answer signin.Answer
 	err    error
@@ -44,13 +44,13 @@ func (o *Login) inBrowser(ctx context.Context, login string, platform signin.Pla
 		return outcome{answer, err}
 	}
 	server := &http.Server{Handler: receiver(challenge, redeem, outcomes), ReadHeaderTimeout: time.Minute}
-	go func() { _ = server.Serve(l) }() // A pasted code works without it.
+	go func() { _ = server.Serve(l) }() // Ignore the error: the user can still paste the code.
 	defer finish(ctx, server)
 
 	link := signin.TerminalLink(login, challenge, int(netip.MustParseAddrPort(l.Addr().String()).Port()))
 	o.prompt(link, platform)
 	if o.Browser != nil {
-		go func() { _ = o.Browser(ctx, link) }() // The link is printed too.
+		go func() { _ = o.Browser(ctx, link) }() // Ignore the error: the link is also printed.
 	}
 	go o.readCode(redeem, outcomes)
 	select {
@@ -61,12 +61,12 @@ func (o *Login) inBrowser(ctx context.Context, login string, platform signin.Pla
 	}
 }
 
-// finish shuts the server down gracefully, so that the browser receives its page before the process exits. The short timeout prevents a
-// preopened, idle connection from delaying the exit.
+// finish shuts the local HTTP server down gracefully, so that the browser receives its page before the CLI exits. The short timeout
+// prevents an idle connection that the browser opened in advance from delaying the exit.
 func finish(ctx context.Context, server *http.Server) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), time.Second)
 	defer cancel()
-	_ = server.Shutdown(ctx) // Close closes any remaining connections.
+	_ = server.Shutdown(ctx) // On timeout, Close below closes the remaining connections.
 	_ = server.Close()
 }
 
@@ -81,7 +81,7 @@ func (o *Login) prompt(link string, platform signin.Platform) {
 	terminal.Say(o.Err, "Waiting up to 15 minutes. If that browser is on another computer, paste its code here.")
 }
 
-// readCode redeems the first line that is not empty.
+// readCode reads a pasted sign-in code from the first non-empty line of o.In, and redeems it.
 func (o *Login) readCode(redeem func(string) outcome, outcomes chan<- outcome) {
 	if o.In == nil {
 		return
@@ -94,8 +94,8 @@ func (o *Login) readCode(redeem func(string) outcome, outcomes chan<- outcome) {
 	}
 }
 
-// receiver returns the handler that receives a code from the browser. Its path is the challenge, which is unknown to other web pages and
-// processes.
+// receiver returns the handler that receives the sign-in code from the browser. It serves only the path that equals the PKCE challenge,
+// which other web pages and local processes cannot guess.
 func receiver(challenge string, redeem func(string) outcome, outcomes chan<- outcome) http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /"+challenge, func(w http.ResponseWriter, r *http.Request) {

@@ -11,10 +11,10 @@ import (
 	"github.com/steading-dev/steading/kubectl/credential"
 )
 
-// endTimeout limits the sign-out of a job, because a runner kills a canceled job within seconds.
+// endTimeout limits how long a CI job takes to sign out, because a runner kills a canceled job within seconds.
 const endTimeout = 5 * time.Second
 
-// A Job is signed in for the lifetime of one process. It writes neither a kubeconfig nor a session file.
+// A Job holds the session of a CI job, which lasts as long as the CLI process. It writes neither a kubeconfig nor a session file.
 type Job struct {
 	Caller  *client.Client
 	session *credential.Memory

@@ -17,12 +17,12 @@ import (
 	"github.com/steading-dev/steading/kubectl/credential"
 )
 
-// A kubeconfig is the caller's kubeconfig, in one or several files. It is modified in the same way as by kubectl config, so other entries
-// are preserved. Paths stay absolute, because the path of a plugin in the file's directory would otherwise become a bare name, which
-// clients look up on the PATH.
+// A kubeconfig gives access to the caller's kubeconfig, which may consist of several files. It is modified in the same way as by kubectl
+// config, so other entries are preserved. Paths are not made relative. The path of an exec plugin in the kubeconfig's directory would
+// otherwise become a bare name, which clients look up on the PATH.
 type kubeconfig struct{ clientcmd.ConfigAccess }
 
-// openKubeconfig makes sure that a session and its context can be written.
+// openKubeconfig returns the caller's kubeconfig, after checking that both the kubeconfig and a session file can be written.
 func openKubeconfig(c *client.Client) (kubeconfig, error) {
 	k := kubeconfig{c.Kubeconfig().ConfigAccess()}
 	if _, err := k.GetStartingConfig(); err != nil {
@@ -56,7 +56,7 @@ func writable(file string) error {
 	return errors.Join(probe.Close(), os.Remove(probe.Name()))
 }
 
-// contextName returns ZONE/NAME, so that two users can share a kubeconfig.
+// contextName returns the name of the kubeconfig context, as ZONE/USER. The user is included so that two users can share a kubeconfig.
 func contextName(login, user string) string {
 	_, host, _ := strings.Cut(login, "://")
 	return strings.TrimPrefix(host, "login.") + "/" + strings.TrimPrefix(user, names.AccountPrefix)
@@ -76,7 +76,7 @@ func (k kubeconfig) add(login string, p signin.Platform, a signin.Answer) (crede
 		return s, err
 	}
 	if old := config.AuthInfos[s.Context]; old != nil {
-		s.Kubeconfig, _ = filepath.Abs(old.LocationOfOrigin) // Abs has just succeeded above.
+		s.Kubeconfig, _ = filepath.Abs(old.LocationOfOrigin) // Ignore the error: the same call succeeded above.
 	}
 	file, err := credential.FileFor(s.Kubeconfig, s.Context)
 	if err != nil {
@@ -84,7 +84,7 @@ func (k kubeconfig) add(login string, p signin.Platform, a signin.Answer) (crede
 	}
 	s.Previous = config.CurrentContext
 	if s.Previous == s.Context {
-		earlier, _ := file.Read() // Without a session, there is no context to return to.
+		earlier, _ := file.Read() // Ignore the error: Previous then stays empty.
 		s.Previous = earlier.Previous
 	}
 	user, err := file.User(s)
@@ -116,7 +116,8 @@ func setContext(config *api.Config, name string, p signin.Platform, tenants []st
 	config.CurrentContext = name
 }
 
-// remove deletes a context with its user and its cluster, unless other contexts use that cluster.
+// remove deletes a kubeconfig context with its user entry, and also its cluster entry unless other contexts use that cluster. If the
+// context was current, previous becomes the current context.
 func (k kubeconfig) remove(name, previous string) error {
 	config, err := k.GetStartingConfig()
 	if err != nil {
@@ -162,8 +163,8 @@ func current(c *client.Client) (string, credential.File, error) {
 	return "", "", fmt.Errorf("the context %q is not from kubectl steading login: choose one that is with --context", name)
 }
 
-// syncGroups writes a session's groups to its kubeconfig. It reports whether the kubeconfig contained a group that the token may no
-// longer impersonate.
+// syncGroups writes a session's groups to the impersonation settings in its kubeconfig. It reports whether the kubeconfig listed a group
+// that the session's token may no longer impersonate.
 func syncGroups(file credential.File, s credential.Session) (lost bool, _ error) {
 	k := &clientcmd.ClientConfigLoadingRules{ExplicitPath: s.Kubeconfig}
 	config, err := k.GetStartingConfig()

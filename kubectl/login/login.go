@@ -20,17 +20,18 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Variable is the environment variable that provides the URL if no argument does. CI passes its invitation this way, so that it does not
-// appear in the process list.
+// Variable is the environment variable that provides the argument of login if none is given. CI passes its invitation link this way, so
+// that the link does not appear in the process list.
 const Variable = "STEADING_LOGIN"
 
-// rolesTimeout limits the wait for a new user's roles, which take about a second.
+// rolesTimeout limits the wait for a new user's role bindings, which usually take about a second to appear.
 const rolesTimeout = 20 * time.Second
 
 // Login holds the options of the login command.
 type Login struct {
 	terminal.Streams
-	// Caller determines which kubeconfig to write. It can act as the new user only if it has not been used yet.
+	// Caller determines which kubeconfig to write. It reads the kubeconfig on first use, so it acts as the new user afterward only if it
+	// has sent no request before.
 	Caller *client.Client
 	// Address is the platform's zone, the URL of the login service, or an invitation link.
 	Address string
@@ -79,8 +80,8 @@ func (o *Login) Run(ctx context.Context) error {
 	return nil
 }
 
-// awaitRoles waits until the Tenants have bound their roles to a user who was added a moment ago. The session is already stored, so any
-// other error is left for the next command to report.
+// awaitRoles waits until a newly added user has permissions in the given tenants. It ignores errors: the session is already stored, and the
+// next command reports them.
 func awaitRoles(ctx context.Context, c *client.Client, tenants []string) {
 	ctx, cancel := context.WithTimeout(ctx, rolesTimeout)
 	defer cancel()
@@ -97,7 +98,7 @@ func awaitRoles(ctx context.Context, c *client.Client, tenants []string) {
 
 // A destination is a parsed argument of login: the candidate URLs of the login service, and an optional invitation code.
 type destination struct {
-	// logins are tried in order.
+	// logins lists the candidate URLs of the login service, in the order to try them.
 	logins     []string
 	invitation string
 }

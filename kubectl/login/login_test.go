@@ -44,7 +44,7 @@ type laptop struct {
 	// seen lists the token and the groups of each request to the API server. The server rejects the token in revoked.
 	seen    []string
 	revoked string
-	// refusals is the number of access reviews that will still fail.
+	// refusals is the number of upcoming access reviews that the fake API server will deny.
 	refusals int
 }
 
@@ -231,7 +231,7 @@ func TestChangedGroupsAndARevokedTokenAreFollowed(t *testing.T) {
 		t.Errorf("the plugin has sent %q, want %q", l.seen, want)
 	}
 
-	// Plain kubectl has already read the old groups when it requests a token.
+	// kubectl reads the old groups from the kubeconfig before it requests a token, so printToken must fail once after a group is lost.
 	if err := printToken(t.Context(), quiet, file); err == nil || !strings.Contains(err.Error(), "run the command again") {
 		t.Errorf("after the loss of a group: %v", err)
 	}

@@ -18,7 +18,8 @@ func printToken(ctx context.Context, streams terminal.Streams, file credential.F
 	if err != nil {
 		return err
 	}
-	// The client has already read the kubeconfig, and the API server would reject its impersonation of a removed group.
+	// Fail if a group was removed. The client has already read the old groups from the kubeconfig, and the API server would reject its
+	// request to impersonate the removed group.
 	switch lost, err := syncGroups(file, s); {
 	case err != nil:
 		terminal.Sayf(streams.Err, "Warning: cannot keep your groups up to date in %s: %v", s.Kubeconfig, err)

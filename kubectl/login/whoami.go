@@ -20,7 +20,7 @@ type WhoAmI struct {
 	Output string
 }
 
-// An identity is the caller as the API server authenticates them.
+// An identity holds the caller's user name and groups, as the API server reports them, and the caller's roles.
 type identity struct {
 	Name   string   `json:"name"`
 	Groups []string `json:"groups"`

@@ -46,7 +46,7 @@ func (s *server) address(ctx context.Context, in portQuery) (address, error) {
 	}
 	probe, refused := conn.DialContext(ctx, "tcp", to.address())
 	if refused == nil {
-		_ = probe.Close() // Nothing was sent.
+		_ = probe.Close() // Ignore the error: nothing was sent.
 	}
 	a := address{URL: "http://" + local.String(), Listening: refused == nil, OutsideURL: outsideURL(e, conn.service)}
 	if c := e.Status.GetCondition(steading.ConditionListening); a.OutsideURL != "" && conn.service == "" && c.Reason == steading.ReasonNotListening {
@@ -75,8 +75,8 @@ func outsideURL(e *steading.Environment, service string) string {
 	return trace.AddressOf(e, service)
 }
 
-// forward forwards a local connection to the port. Like any other use, it starts a sleeping environment, and it works only while the agent
-// has access to the environment.
+// forward forwards a local connection to a port in the environment. Like any tool call, it starts an environment that is idle or outside
+// its hours. It works only while the coding agent still has access to the environment.
 func (s *server) forward(ctx context.Context, e *steading.Environment, to destination, peer net.Conn) {
 	defer peer.Close() //nolint:errcheck // The client sees what it got.
 	now, conn, err := s.enter(ctx, containerInput{target: target{Environment: client.NameOf(e)}, Service: to.service})
@@ -91,7 +91,7 @@ func (s *server) forward(ctx context.Context, e *steading.Environment, to destin
 	go func() {
 		_, err := io.Copy(remote, peer)
 		if half, ok := remote.(interface{ CloseWrite() error }); ok && err == nil {
-			_ = half.CloseWrite() // The response may still arrive.
+			_ = half.CloseWrite() // Close only the write side: the response may still arrive.
 		} else {
 			_ = remote.Close()
 		}
@@ -148,7 +148,7 @@ func (f *forwards) closeIf(matches func(destination) bool) {
 	defer f.mu.Unlock()
 	for to, l := range f.open {
 		if matches(to) {
-			_ = l.Close() // A listener has nothing to flush.
+			_ = l.Close() // Ignore the error: a listener has nothing to flush.
 			delete(f.open, to)
 		}
 	}

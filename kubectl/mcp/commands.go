@@ -28,8 +28,8 @@ const (
 	grace = 5 * time.Second
 )
 
-// launcher is the script that runs the command line $2 in the directory $1. Its standard error carries only the ID of its process group, so
-// that the command's two output streams arrive as one, in their original order.
+// launcher is the shell script that runs the command line $2 in the directory $1. It writes only the ID of its process group to standard
+// error. It then redirects the command's standard error to standard output, so that both arrive as one stream in their original order.
 const launcher = `echo $$ >&2; exec 2>&1; cd "$1" || exit; if command -v bash >/dev/null; then exec bash -c "$2"; fi; exec sh -c "$2"`
 
 // A command is a shell command in an environment. It keeps running whether or not a tool call waits for it.
@@ -83,7 +83,7 @@ func (c *command) wait(ctx context.Context, limit time.Duration) bool {
 func (c *command) kill(ctx context.Context) error {
 	for _, signal := range []string{"TERM", "KILL"} {
 		if id := c.group.id.Load(); id != 0 && c.running() {
-			line := fmt.Sprintf("kill -s %s -- -%d || kill -%[1]s -%[2]d", signal, id) // BusyBox accepts only the second form.
+			line := fmt.Sprintf("kill -s %s -- -%d || kill -%[1]s -%[2]d", signal, id) // BusyBox's kill accepts only the form without -s.
 			if _, err := session.Run(ctx, c.connection, session.Command{Args: []string{"sh", "-c", line}, Stdout: io.Discard, Stderr: io.Discard}); err != nil {
 				return fmt.Errorf("cannot end the command: %w", err)
 			}
@@ -95,7 +95,7 @@ func (c *command) kill(ctx context.Context) error {
 	return errors.New("a process that has left the command's process group still holds its output: find it with ps, and kill it")
 }
 
-// commands holds the commands in the order in which they started.
+// commands holds the shell commands that tool calls have started, oldest first.
 type commands struct {
 	mu  sync.Mutex
 	all []*command

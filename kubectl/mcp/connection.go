@@ -24,7 +24,7 @@ type containerInput struct {
 	Service string `json:"service,omitempty" jsonschema:"One of the environment's services, as list_environments names them. Default: its main program, or its only service."`
 }
 
-// A container identifies the container that a place resolves to.
+// A container identifies the runtime or a service of an environment. It is the resolved form of a [containerInput].
 type container struct {
 	environment types.UID
 	// service is empty for the runtime.
@@ -81,7 +81,7 @@ func (all *connections) keep(to container, c *connection) *connection {
 	}
 	all.open[to] = c
 	go func() {
-		_ = c.Wait() // Its commands report why it closed.
+		_ = c.Wait() // Ignore the error: the commands on this connection report it.
 		c.end()
 		all.mu.Lock()
 		defer all.mu.Unlock()
@@ -94,7 +94,7 @@ func (all *connections) closeAll() {
 	all.mu.Lock()
 	defer all.mu.Unlock()
 	for _, c := range all.open {
-		_ = c.Close() // It may be closed already.
+		_ = c.Close() // Ignore the error: it may be closed already.
 	}
 }
 
@@ -121,8 +121,8 @@ func (s *server) enter(ctx context.Context, at containerInput) (*steading.Enviro
 	return e, s.connections.keep(to, c), nil
 }
 
-// ensureRunning starts a sleeping environment, and waits for one that is starting. A failed environment may still have a container that can be
-// inspected.
+// ensureRunning starts an environment that is idle or outside its hours, and waits for one that is starting. It also accepts a failed
+// environment, which may still have a container that can be inspected.
 func (s *server) ensureRunning(ctx context.Context, e *steading.Environment) (*steading.Environment, error) {
 	if e.Spec.State == steading.StateStopped {
 		return nil, fmt.Errorf("environment %s was stopped: call start_environment", client.NameOf(e))
@@ -162,7 +162,8 @@ func (s *server) connect(ctx context.Context, e *steading.Environment, to contai
 	if err != nil {
 		return nil, err
 	}
-	// The connection was opened by name, and the environment may have been replaced by another of the same name in the meantime.
+	// Check the UID. The connection was opened by name, and the environment may have been replaced by another of the same name in the
+	// meantime.
 	now, err := s.find(ctx, client.NameOf(e))
 	if err != nil {
 		return nil, err

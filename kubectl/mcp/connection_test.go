@@ -11,7 +11,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A new tool that takes an environment has to take a service too, or be listed here.
+// Every tool that takes an environment must also take a service, unless it is listed in ofWholeEnvironments.
 func TestEveryToolThatWorksInAContainerTakesAService(t *testing.T) {
 	ofWholeEnvironments := []string{"clone_environment", "delete_environment", "start_environment", "stop_environment"}
 	tools := sdk.NewServer(&sdk.Implementation{Name: "steading"}, nil)

@@ -19,7 +19,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/trace"
 )
 
-// A createInput holds all the settings that the agent may choose. Size, network, exposure and Secrets are chosen by the agent's user.
+// A createInput holds all the settings that the coding agent may choose. The size, network, exposure and Secrets are chosen by the user who
+// runs the MCP server.
 type createInput struct {
 	Name       string            `json:"name,omitempty" jsonschema:"NAME or TENANT/NAME, in lower-case letters, digits and hyphens. Default: a new one."`
 	Image      string            `json:"image,omitempty" jsonschema:"The container image, such as node:22."`
@@ -70,7 +71,7 @@ func newName(text string) (client.Name, error) {
 
 func (in createInput) applyTo(spec steading.EnvironmentSpec) (steading.EnvironmentSpec, error) {
 	r := spec.Runtime
-	if in.Image != "" && in.Image != r.Image { // The template's command and readiness check are for its own image.
+	if in.Image != "" && in.Image != r.Image { // Clear the template's command and ready check, which suit only its image.
 		spec.Version, r.Image, r.Command, r.Ready = "", in.Image, nil, nil
 	}
 	if len(in.Command) > 0 {
@@ -83,7 +84,7 @@ func (in createInput) applyTo(spec steading.EnvironmentSpec) (steading.Environme
 	if in.Port != 0 {
 		r.Ports = []steading.Port{{Name: "web", Port: int32(in.Port)}}
 	}
-	// The template's Secret must not be sent to a server that the agent chose.
+	// Replace the whole spec.repository, so that the template's credential Secret is not sent to a git server that the coding agent chose.
 	if in.Repository != "" && (spec.Repository == nil || spec.Repository.URL != in.Repository) {
 		spec.Repository = &steading.Repository{URL: in.Repository}
 	}
@@ -126,8 +127,8 @@ func (s *server) clone(ctx context.Context, in cloneInput) (environment, error) 
 	return s.launch(ctx, made.Environment)
 }
 
-// confine restricts a copy to the settings that the user allows for the agent's environments. The copy keeps its size, which its data and
-// components need.
+// confine restricts the spec of a copied environment to the settings that the user allows for the coding agent's environments. The copy
+// keeps spec.size, because its data and components need that size.
 func confine(spec, template *steading.EnvironmentSpec) {
 	spec.State, spec.Schedule, spec.ExpireAt = steading.StateRunning, template.Schedule, nil
 	spec.Network, spec.Docker, spec.Class = template.Network, template.Docker, cmp.Or(template.Class, spec.Class)
@@ -142,8 +143,8 @@ func confine(spec, template *steading.EnvironmentSpec) {
 	}
 }
 
-// launch creates an environment that belongs to the agent. A claim that admission rejects has no data and is deleted again, so that the
-// agent can correct its call.
+// launch creates an environment that belongs to the coding agent, and waits for it to run. If admission rejects the claim, launch deletes
+// it, so that the coding agent can retry with corrected input. Such a claim has no data.
 func (s *server) launch(ctx context.Context, e *steading.Environment) (environment, error) {
 	if err := s.submit(ctx, e); err != nil {
 		return environment{}, err

@@ -10,7 +10,7 @@ import (
 	"github.com/pkg/sftp"
 )
 
-// maxEdit is the size in bytes of the largest file that is edited.
+// maxEdit is the maximum size in bytes of a file that edit_file accepts.
 const maxEdit = 8 << 20
 
 type editInput struct {

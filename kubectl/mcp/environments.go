@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/trace"
 )
 
-// callTimeout is how long a call waits for the platform. Many clients give up after a minute.
+// callTimeout is how long a tool call waits for the platform. It is below a minute, after which many MCP clients time out.
 const callTimeout = 45 * time.Second
 
 // A target is the tool input that selects an environment.
@@ -22,7 +22,7 @@ type target struct {
 	Environment string `json:"environment" jsonschema:"The environment's name."`
 }
 
-// An environment is the description of an Environment that tools return to the agent.
+// An environment is the description of an Environment that tools return to the coding agent.
 type environment struct {
 	Name       string           `json:"name"`
 	Phase      string           `json:"phase" jsonschema:"Running, Stopped, Failed or Deleted, or a step on the way there."`
@@ -134,8 +134,8 @@ func (f failureError) Error() string {
 	return fmt.Sprintf("environment %s/%s has failed: %s. It stays, so that read_logs can tell you more", f.Tenant, f.Name, why)
 }
 
-// await watches an environment until it has succeeded or failed. A timeout is not an error, because the agent sees the state in the
-// returned phase.
+// await watches an environment until it has succeeded or failed. A timeout is not an error, because the returned phase shows the coding
+// agent that the environment is still in progress.
 func (s *server) await(ctx context.Context, e *steading.Environment, succeeded, failed func(*trace.Chain) bool) (*steading.Environment, error) {
 	waiting, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()

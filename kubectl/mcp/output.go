@@ -7,7 +7,8 @@ import (
 	"unicode/utf8"
 )
 
-// These limit the output that the agent receives in one result. The end is usually more informative than the beginning.
+// Limits of the output that the coding agent receives in one result. The tail is larger, because the end of the output is usually more
+// informative than the beginning.
 const (
 	headSize = 8 << 10
 	tailSize = 24 << 10
@@ -17,7 +18,7 @@ const (
 type output struct {
 	mu         sync.Mutex
 	head, tail []byte
-	// cut counts the bytes between head and tail.
+	// cut is the number of bytes that were dropped between head and tail.
 	cut int64
 }
 

@@ -18,9 +18,9 @@ import (
 
 // An accessScope defines which environments the agent may access. It is fixed when the server starts.
 type accessScope struct {
-	// mark is the value of names.LabelAgent on the agent's own environments.
+	// mark is the value of the label names.LabelAgent on the environments that the coding agent created.
 	mark string
-	// scope contains the tenants in which the agent can create environments.
+	// scope contains the tenants in which the coding agent can create environments.
 	scope client.Scope
 	named []client.Ref
 }
@@ -41,7 +41,7 @@ func newAccessScope(ctx context.Context, c *client.Client, o Options) (accessSco
 			return accessScope{}, err
 		}
 		r.named = append(r.named, client.RefOf(e))
-		if !r.scope.All && !slices.Contains(r.scope.Namespaces, e.Namespace) { // A clone is created in its source's namespace.
+		if !r.scope.All && !slices.Contains(r.scope.Namespaces, e.Namespace) { // Add it, because a copy is created in its source's namespace.
 			r.scope.Namespaces = append(r.scope.Namespaces, e.Namespace)
 		}
 	}
@@ -50,7 +50,7 @@ func newAccessScope(ctx context.Context, c *client.Client, o Options) (accessSco
 
 func (r accessScope) isOwn(e *steading.Environment) bool { return e.Labels[names.LabelAgent] == r.mark }
 
-// own lists the environments that the agent created.
+// own lists the environments that the coding agent created.
 func (s *server) own(ctx context.Context) ([]*steading.Environment, error) {
 	var all []*steading.Environment
 	for _, ref := range s.reach.scope.Refs(client.Environments) {
@@ -64,7 +64,7 @@ func (s *server) own(ctx context.Context) ([]*steading.Environment, error) {
 	return all, nil
 }
 
-// reachable lists the agent's own environments, and the named ones that still exist.
+// reachable lists the environments that the coding agent created, and those in Options.Named that still exist.
 func (s *server) reachable(ctx context.Context) ([]*steading.Environment, error) {
 	all, err := s.own(ctx)
 	if err != nil {
@@ -82,8 +82,8 @@ func (s *server) reachable(ctx context.Context) ([]*steading.Environment, error)
 	return all, nil
 }
 
-// find returns an environment that the agent may use. The name is only compared with those environments and never looked up, so errors
-// reveal nothing about other environments.
+// find returns an environment that the coding agent may use. It compares name only with the reachable environments and never queries the
+// API server for it, so errors reveal nothing about other environments.
 func (s *server) find(ctx context.Context, name string) (*steading.Environment, error) {
 	all, err := s.reachable(ctx)
 	if err != nil {

@@ -17,17 +17,17 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// Options are the settings that the agent's user chooses.
+// Options holds the settings that the coding agent's user chooses.
 type Options struct {
 	// Version of the plugin.
 	Version string
-	// Agent is the agent's name. Servers of the same user and name share their environments.
+	// Agent is the coding agent's name. MCP servers that run as the same user with the same name share their environments.
 	Agent string
-	// Named are environments that the agent may use besides its own, as NAME or TENANT/NAME.
+	// Named lists the environments that the coding agent may use in addition to those it created, as NAME or TENANT/NAME.
 	Named []string
 	// Template is the base spec for new environments. Its Runtime must be set.
 	Template steading.EnvironmentSpec
-	// MaxEnvironments is how many environments the agent may have.
+	// MaxEnvironments is the maximum number of environments that the coding agent may own at a time.
 	MaxEnvironments int
 }
 
@@ -41,8 +41,8 @@ type server struct {
 	Options
 	caller *client.Client
 	reach  accessScope
-	// creating is held from counting the agent's environments until the new one is created, so that concurrent calls cannot exceed the
-	// limit.
+	// creating is locked while the coding agent's environments are counted and a new one is created, so that concurrent tool calls cannot
+	// exceed MaxEnvironments.
 	creating    sync.Mutex
 	connections connections
 	commands    commands
@@ -90,7 +90,8 @@ func (s *server) addTools(to *sdk.Server) {
 	add(to, "get_address", adds, s.address, "Get a URL on your user's computer that leads to a port of an environment.")
 }
 
-// add registers a tool. The SDK derives its schemas from the types, and turns an error into a result that the agent reads.
+// add registers a tool. The MCP SDK derives the tool's schemas from In and Out, and converts an error into a result that the coding agent
+// can read.
 func add[In, Out any](to *sdk.Server, name string, hints sdk.ToolAnnotations, do func(context.Context, In) (Out, error), description string) {
 	tool := &sdk.Tool{Name: name, Description: description, Annotations: &hints}
 	sdk.AddTool(to, tool, func(ctx context.Context, call *sdk.CallToolRequest, in In) (*sdk.CallToolResult, Out, error) {
@@ -122,7 +123,7 @@ const progressPeriod = 10 * time.Second
 // reportProgress periodically sends the elapsed seconds as a progress notification. Many clients cancel a call after a minute of silence.
 func reportProgress(ctx context.Context, session *sdk.ServerSession, token any) {
 	for began := time.Now(); client.Sleep(ctx, progressPeriod); {
-		// A disconnected client is detected when the call's result is sent.
+		// Ignore the error: a disconnected client is detected when the call's result is sent.
 		_ = session.NotifyProgress(ctx, &sdk.ProgressNotificationParams{ProgressToken: token, Progress: time.Since(began).Seconds()})
 	}
 }

@@ -19,7 +19,7 @@ import (
 const (
 	// draftLabel marks the temporary claims of plan.
 	draftLabel = "steading.dev/draft"
-	// draftLifetime is the age after which a draft is assumed to have been left behind by a killed command.
+	// draftLifetime is the age after which a draft, the temporary claim of a plan, is assumed to have been left behind by a killed command.
 	draftLifetime = time.Hour
 )
 
@@ -64,7 +64,7 @@ func Evaluate(ctx context.Context, c *client.Client, e *steading.Environment, ti
 	return answer, err
 }
 
-// sweep deletes drafts that were left behind. If that fails, the next plan tries again.
+// sweep deletes the temporary claims that killed plan commands have left behind. It ignores errors, because the next plan tries again.
 func sweep(ctx context.Context, c *client.Client, namespace string) {
 	drafts, _ := client.List[*steading.Environment](ctx, c, client.Ref{Resource: client.Environments, Namespace: namespace, Labels: draftLabel})
 	for _, d := range drafts {

@@ -96,7 +96,8 @@ func (o *Options) fromFile(ctx context.Context) (*steading.Environment, error) {
 	return e, nil
 }
 
-// validate uses a server-side dry run to check what a draft cannot: the name, and the immutable fields of an existing environment.
+// validate uses a server-side dry run to check the environment's name and, for an existing environment, its immutable fields. The temporary
+// claim of [Evaluate] cannot check these, because it is a new object with another name.
 func (o *Options) validate(ctx context.Context, e *steading.Environment) error {
 	ref := client.RefOf(e)
 	ref.DryRun = true
@@ -107,5 +108,5 @@ func (o *Options) validate(ctx context.Context, e *steading.Environment) error {
 	if kerrors.IsInvalid(err) {
 		return err
 	}
-	return nil // Creating the draft reports a missing tenant or permission.
+	return nil // Ignore other errors: Evaluate reports a missing tenant or permission.
 }

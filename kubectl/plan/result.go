@@ -29,7 +29,7 @@ func (a Result) Show(out io.Writer, format string, e *steading.Environment) (err
 	} else {
 		s, table := terminal.NewScreen(out), terminal.Rows{{"For " + client.NameOf(e) + ", the platform would:"}}
 		for i, step := range steps {
-			// A rejection keeps its exact amounts, since rounding could hide the excess.
+			// Do not round the amounts in a rejection, which is the last step. Rounding could hide by how much a limit is exceeded.
 			if admitted || i < len(steps)-1 {
 				step = readable(step)
 			}

@@ -18,7 +18,8 @@ func argoSetsState(e *steading.Environment) bool {
 			return hasField(entry.FieldsV1.Raw, "f:spec", "f:state")
 		}
 	}
-	// A client-side apply also owns the defaulted fields, so only the last-applied annotation shows what the manifest contained.
+	// With client-side apply, managedFields also attributes the defaulted fields to Argo CD. Only the last-applied annotation shows whether
+	// the manifest contained spec.state.
 	return argocd.Tracks(e) && hasField([]byte(e.Annotations[corev1.LastAppliedConfigAnnotation]), "spec", "state")
 }
 

@@ -8,13 +8,13 @@ import (
 	"github.com/steading-dev/steading/kubectl/internal/display"
 )
 
-// A Follower is a container that restarts because its Leader, a container that it depends on, gets a new pod.
+// A Follower names a container that restarts because its dependency, Leader, gets a new pod.
 type Follower struct{ Name, Leader string }
 
 // Followers returns the additional containers that restart together with the given ones, each after its leader.
 func Followers(e *steading.Environment, restarted []string) (all []Follower) {
 	restarted = slices.Clone(restarted)
-	for i := 0; i < len(restarted); i++ { // The list grows.
+	for i := 0; i < len(restarted); i++ { // The loop appends to restarted.
 		for _, c := range e.Spec.Containers() {
 			follows := slices.ContainsFunc(c.DependsOn, func(d steading.Dependency) bool { return d.Restart && d.Service == restarted[i] })
 			if follows && !IsStopped(e, c.Name) && !slices.Contains(restarted, c.Name) {

@@ -16,7 +16,7 @@ import (
 // defaultAwake is how long a start overrides the scheduled hours and the idle timeout.
 const defaultAwake = 2 * time.Hour
 
-// ErrGit means that Argo CD would undo a change of spec.state.
+// ErrGit means that Argo CD sets spec.state from git, and would undo a change to it.
 var ErrGit = errors.New("git sets its state, and Argo CD would undo the change")
 
 // A Change sets an environment's state.
@@ -24,8 +24,8 @@ type Change struct {
 	State steading.EnvironmentState
 	// Restart stops an environment before it starts.
 	Restart bool
-	// Awake is how long the scheduled hours and the idle timeout are overridden. Zero means two hours if they currently keep the
-	// environment stopped.
+	// Awake is how long to keep the environment running regardless of its scheduled hours and idle timeout. If it is zero and those
+	// currently keep the environment stopped, two hours apply.
 	Awake time.Duration
 }
 
@@ -61,13 +61,14 @@ func Asleep(e *steading.Environment) bool {
 	return e.Status.Schedule.Is(steading.ScheduleOutsideHours) || e.Status.Schedule.Is(steading.ScheduleIdle)
 }
 
-// Stopped reports whether an environment is stopped and no start was requested. The status remains Stopped until a start has succeeded.
+// Stopped reports whether an environment is stopped and no start was requested. It checks the spec too, because status.power remains
+// Stopped until a start has succeeded.
 func Stopped(e *steading.Environment) bool {
 	return e.Status.Power == steading.PowerStopped && (e.Spec.State != steading.StateRunning || Asleep(e))
 }
 
-// Waking returns the change that starts a sleeping environment. An idle environment is kept running for ten minutes, after which its
-// activity keeps it running.
+// Waking returns the change that starts an environment that is idle or outside its hours. For an idle environment, it overrides the idle
+// timeout for ten minutes. After that, the environment keeps running only if it is in use.
 func Waking(e *steading.Environment) *Change {
 	if e.Status.Schedule.Is(steading.ScheduleIdle) {
 		return &Change{State: steading.StateRunning, Awake: 10 * time.Minute}
@@ -75,7 +76,7 @@ func Waking(e *steading.Environment) *Change {
 	return &Change{State: steading.StateRunning}
 }
 
-// A Patch is a change as a JSON merge patch. The zero value changes nothing.
+// A Patch is a [Change] encoded as a JSON merge patch. The zero value changes nothing.
 type Patch struct {
 	Metadata struct {
 		Annotations Annotations `json:"annotations,omitzero"`

@@ -11,7 +11,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// IsStopped reports whether the claim keeps a service stopped while the others run.
+// IsStopped reports whether a service was stopped individually, by an annotation on the claim.
 func IsStopped(e *steading.Environment, service string) bool {
 	return e.Annotations[names.AnnotationStopOf(service)] == "true"
 }
@@ -19,7 +19,7 @@ func IsStopped(e *steading.Environment, service string) bool {
 // Needed returns the given containers and their transitive dependencies.
 func Needed(spec steading.EnvironmentSpec, containers []string) []string {
 	all := slices.Clone(containers)
-	for i := 0; i < len(all); i++ { // The list grows.
+	for i := 0; i < len(all); i++ { // The loop appends to all.
 		for _, c := range spec.Containers() {
 			for _, d := range c.DependsOn {
 				if c.Name == all[i] && !slices.Contains(all, d.Service) {
@@ -42,7 +42,7 @@ func FailedDependency(spec steading.EnvironmentSpec, container string, stateOf f
 		return steading.Container{}
 	}
 	waiting := []string{container}
-	for i := 0; i < len(waiting); i++ { // The list grows.
+	for i := 0; i < len(waiting); i++ { // The loop appends to waiting.
 		for _, d := range find(waiting[i]).DependsOn {
 			needsSuccess := d.Until != steading.UntilStarted && (d.Until != "" || find(d.Service).Once)
 			switch state := stateOf(d.Service); {
@@ -80,8 +80,8 @@ func Stopping(e *steading.Environment, services []string) Switches {
 	return s
 }
 
-// Starting returns the switches that start services together with their dependencies. If a user has stopped the environment, the other
-// services stay stopped when it starts, except those that the runtime depends on.
+// Starting returns the switches that start the given services and their dependencies. If spec.state is Stopped, the switches also keep all
+// other services stopped when the environment starts, except those that the runtime depends on.
 func Starting(e *steading.Environment, services []string) Switches {
 	alone := e.Spec.State == steading.StateStopped
 	if alone {
@@ -128,15 +128,15 @@ func (s Switches) Edit(e *steading.Environment) AnnotationPatch {
 		}
 		p.Metadata.Annotations[key] = new("true")
 		metav1.SetMetaDataAnnotation(&e.ObjectMeta, key, "true")
-		hold := names.AnnotationHoldOf(service) // A hold would keep the pod running.
+		hold := names.AnnotationHoldOf(service) // Also remove a hold from run, which would keep the pod.
 		p.Metadata.Annotations[hold] = nil
 		delete(e.Annotations, hold)
 	}
 	return p
 }
 
-// Reached reports whether the status shows each switched service in its requested state. For a change that only sets annotations, this is
-// the only sign that the platform has processed it.
+// Reached reports whether the status shows each switched service in its requested state. A change that only sets annotations gives no other
+// sign that the platform has processed it.
 func (s Switches) Reached(e *steading.Environment) bool {
 	return !slices.ContainsFunc(e.Status.Services, func(seen steading.ServiceStatus) bool {
 		switch runs, switched := s[seen.Name]; {
@@ -159,8 +159,8 @@ func (s Switches) Failed(e *steading.Environment) bool {
 	})
 }
 
-// CheckRollback returns an error if the environment's last change was rolled back. Individual pods must not be replaced then, because the
-// environment runs the version before the one in its claim.
+// CheckRollback returns an error if the environment's last change was rolled back. Individual pods must not be replaced then: the
+// environment runs the previous version, and a new pod would get the failed version from the claim.
 func CheckRollback(e *steading.Environment) error {
 	if e.Status.GetCondition(steading.ConditionDeployed).Reason != steading.ReasonRolledBack {
 		return nil

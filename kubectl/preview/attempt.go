@@ -25,7 +25,7 @@ type attempt struct {
 	state forge.State
 	// mayHaveUndone is true if the pull request changed during a write, which may therefore have overwritten a newer job's write.
 	mayHaveUndone bool
-	// differences is set once the commit has been fetched.
+	// differences lists how the preview differs from the pull request. It is set once the commit has been fetched.
 	differences differences
 
 	mu sync.Mutex
@@ -33,7 +33,7 @@ type attempt struct {
 	newer *forge.State
 }
 
-// successor returns the newer state that superseded the turn, if there is one.
+// successor returns the newer state of the pull request that superseded this attempt, if there is one.
 func (t *attempt) successor() (forge.State, bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -64,7 +64,7 @@ func (t *attempt) write(ctx context.Context, change func() error) error {
 		return err
 	}
 	failure := change()
-	err := t.check(context.WithoutCancel(ctx)) // A canceled write may still have been applied.
+	err := t.check(context.WithoutCancel(ctx)) // Check even if ctx is canceled: the write may have been applied.
 	if errors.Is(err, errSuperseded) {
 		t.mayHaveUndone = true
 	}

@@ -22,11 +22,12 @@ const trustedRef = "refs/trusted"
 
 // A checkout is the working tree of the repository, or of one of its submodules.
 type checkout struct {
-	// dir is the working tree, and gitDir is outside it. Git's own files differ in each job, and would change every image that copies the
-	// whole tree.
+	// dir is the working tree. gitDir is the git directory, which is outside dir. Its files differ in each CI job, and would otherwise
+	// change every image that copies the whole tree.
 	dir, gitDir string
 	remote      forge.Remote
-	// trusted is the revision whose submodules may be fetched. For a submodule, it is the commit that the trusted branch references.
+	// trusted is the revision that determines which submodules may be fetched. For a submodule's checkout, it is the commit that the
+	// trusted branch references.
 	trusted string
 }
 
@@ -39,7 +40,7 @@ func fetch(ctx context.Context, scratch, name string, from forge.Remote, branch,
 	if err != nil {
 		return checkout{}, err
 	}
-	// A compose file without a project name uses the name of its directory.
+	// Name the working tree's directory explicitly, because compose uses it as the default project name.
 	c := checkout{dir: filepath.Join(dir, "tree", name), gitDir: filepath.Join(dir, "git"), remote: from, trusted: trustedRef}
 	if err := c.create(ctx, commit); err != nil {
 		return checkout{}, err
@@ -51,7 +52,8 @@ func fetch(ctx context.Context, scratch, name string, from forge.Remote, branch,
 	return c, c.download(ctx, trusted+":"+trustedRef, commit)
 }
 
-// create initializes an empty working tree, and the repository if it does not exist. The commit determines the hash algorithm.
+// create initializes an empty working tree, and the repository if it does not exist. The length of the commit ID determines the hash
+// algorithm.
 func (c checkout) create(ctx context.Context, commit string) error {
 	if err := errors.Join(c.empty(), os.MkdirAll(filepath.Dir(c.gitDir), 0o700)); err != nil {
 		return err
@@ -81,8 +83,8 @@ func (c checkout) empty() error {
 	return errors.Join(os.RemoveAll(c.dir), os.MkdirAll(c.dir, 0o755)) //nolint:gosec // Images get this mode. The temporary folder above it is private.
 }
 
-// download fetches revisions. The token appears in no argument and no file. This is the only git command that reads the job's git
-// configuration, which may set a proxy or a CA.
+// download fetches revisions from the forge. It passes the token in environment variables, so that the token appears in no argument and no
+// file. This is the only git command that reads the CI job's git configuration, which may set a proxy or a CA.
 func (c checkout) download(ctx context.Context, revisions ...string) error {
 	login := append(appendGitConfig("http."+c.remote.URL()+".extraHeader", "Authorization: "+c.remote.Authorization()), "GIT_TERMINAL_PROMPT=0")
 	args := []string{"fetch", "--quiet", "--depth=1", "--no-tags", "--no-recurse-submodules", "--", c.remote.URL()}
@@ -98,10 +100,10 @@ func (c checkout) ensure(ctx context.Context, revision string) error {
 	return c.download(ctx, revision)
 }
 
-// appendGitConfig returns the environment variables that append a git setting to those in the job's GIT_CONFIG_* variables, where a runner
-// pool sets its CA.
+// appendGitConfig returns the environment variables that add one git setting to the CI job's GIT_CONFIG_* variables. It appends instead of
+// replacing, because a runner pool sets its CA in those variables.
 func appendGitConfig(key, value string) []string {
-	n, _ := strconv.Atoi(os.Getenv("GIT_CONFIG_COUNT")) // Unset means zero settings.
+	n, _ := strconv.Atoi(os.Getenv("GIT_CONFIG_COUNT")) // Ignore the error: unset means zero settings.
 	return []string{fmt.Sprintf("GIT_CONFIG_COUNT=%d", n+1), fmt.Sprintf("GIT_CONFIG_KEY_%d=%s", n, key), fmt.Sprintf("GIT_CONFIG_VALUE_%d=%s", n, value)}
 }
 

@@ -14,8 +14,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/forge"
 )
 
-// history is a script that creates a repository whose pull request tries to read the job's file $PRIVATE and the job's variable of that
-// name.
+// history is a script that creates a repository with a malicious pull request. The pull request tries to read the CI job's variable
+// PRIVATE, and the file that the variable names.
 const history = `
 repository shop
 mkdir web conf keys
@@ -54,7 +54,7 @@ func TestAPullRequestGivesOnlySource(t *testing.T) {
 	t.Setenv("PRIVATE", jobFile(t, "key", "STOLEN=private"))
 	state := forge.State{Head: f.run(history)}
 	t.Setenv("GIT_CONFIG_GLOBAL", jobFile(t, "gitconfig", "[filter \"job\"]\nsmudge = echo private\n"))
-	// The job's variables contain a git setting that the fetch needs, like the CA of a runner pool.
+	// Make the fetch depend on a git setting in the job's environment variables, as it does on a runner pool's CA.
 	must(t, os.Rename(filepath.Join(f.root, "acme"), filepath.Join(f.root, "moved")))
 	t.Setenv("GIT_CONFIG_COUNT", "1")
 	t.Setenv("GIT_CONFIG_KEY_0", "url.file://"+f.root+"/moved.insteadOf")
@@ -81,7 +81,8 @@ func TestAPullRequestGivesOnlySource(t *testing.T) {
 	}
 }
 
-// withSubmodules has a pull request that updates two submodules, and that points four more URLs to a private repository or another host.
+// withSubmodules is a script that creates a pull request which updates two submodules, and points the URLs of four more to a private
+// repository or another host.
 const withSubmodules = `
 repository private; echo private >file; commit
 repository inner; echo inner >file; commit

@@ -38,7 +38,7 @@ func (o *Options) earlierLinks(ctx context.Context) []steading.Address {
 	return trace.Addresses(e)
 }
 
-// deploy builds and runs the turn's commit, and returns the preview's URLs.
+// deploy builds and runs the attempt's commit, and returns the preview's URLs.
 func (o *Options) deploy(ctx context.Context, t *attempt, log *tail) ([]steading.Address, error) {
 	ctx, cancel := t.untilSuperseded(ctx)
 	defer cancel()
@@ -64,7 +64,7 @@ func (o *Options) deploy(ctx context.Context, t *attempt, log *tail) ([]steading
 		o.PrivateLogs = true
 		err = o.upFor(c, t, p, log).Run(ctx)
 	}
-	if kerrors.IsAlreadyExists(err) { // Another job created it during this job's build.
+	if kerrors.IsAlreadyExists(err) { // Retry: another job created the environment during this job's build.
 		err = o.upFor(c, t, p, log).Run(ctx)
 	}
 	if err != nil {
@@ -91,7 +91,7 @@ func (o *Options) upFor(c *client.Client, t *attempt, p *project.Project, log io
 			retryIfFailed(e, time.Now())
 		},
 	}
-	operation.Settings.ExpireAfter = "" // It would count from the first commit.
+	operation.Settings.ExpireAfter = "" // Use spec.expireAt instead: ExpireAfter would count from the first commit.
 	return operation
 }
 

@@ -12,7 +12,7 @@ const maxListed = 10
 // differences lists the ways in which a preview differs from its pull request. The text of each line is controlled by the pull request's
 // author.
 type differences struct {
-	// compose lists the files that define the services, and whose version in the pull request is not used.
+	// compose lists the files that define the services and that the pull request has changed, but whose trusted version the preview uses.
 	compose []string
 	// Each line of submodules and lfs contains a path and the reason why it was not fetched.
 	submodules, lfs []string
@@ -34,9 +34,9 @@ func (d differences) variableRemedy() string {
 	return "set the variable in the job, or add it to the file of `--env-file`"
 }
 
-// A section is one kind of difference.
+// A section holds the lines for one kind of difference.
 type section struct {
-	// label is for the job's log, and heading for the comment.
+	// label introduces the lines in the CI job's log, and heading introduces them in the pull request comment.
 	label, heading string
 	lines          []string
 }

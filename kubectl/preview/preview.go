@@ -32,19 +32,21 @@ type Options struct {
 	Name string
 	// Branch is the trusted branch, which provides the compose file. The default is the repository's default branch.
 	Branch string
-	// Source contains paths relative to the repository's root, except for EnvFiles, which are files of the job.
+	// Source selects the compose files. Its paths are relative to the repository's root, except for EnvFiles, which are files of the CI job
+	// outside the checkout.
 	Source compose.Source
-	// ComposeFromPullRequest takes the compose file from the pull request, unless that comes from a fork.
+	// ComposeFromPullRequest takes the compose file from the pull request instead of the trusted branch. It has no effect on a pull request
+	// from a fork.
 	ComposeFromPullRequest bool
 	// PassEnv names the job's environment variables that are passed to a pull request's compose file.
 	PassEnv []string
-	// Expose is SERVICE[:PORT]. Default: the services that publish a port for HTTP.
+	// Expose lists the services that get a URL, each as SERVICE[:PORT]. Default: the services that publish an HTTP port.
 	Expose []string
-	// Images are SERVICE=IMAGE.
+	// Images overrides the images of services, each as SERVICE=IMAGE.
 	Images []string
 	// DataFrom is the environment whose newest backup a new preview starts with.
 	DataFrom string
-	// Settings describe the environment. Their ExpireAfter is how long a preview is kept after its last job.
+	// Settings describe the environment. Settings.ExpireAfter is how long a preview is kept after its last CI job.
 	Settings specflags.Settings
 	// Forks enables previews for pull requests from forks. BuildSecrets passes the compose file's secrets and ssh settings to builds.
 	Forks, BuildSecrets bool
@@ -70,7 +72,7 @@ func (o *Options) Run(ctx context.Context) (err error) {
 		return err
 	}
 	defer o.cleanUp()
-	if o.Job.ObeysOutput { // The pull request controls the build's output.
+	if o.Job.ObeysOutput { // Disable workflow commands: the pull request controls the build's output.
 		end := rand.Text()
 		terminal.Say(o.Err, "::stop-commands::"+end)
 		defer terminal.Say(o.Err, "::"+end+"::")
@@ -107,8 +109,8 @@ func (o *Options) check() error {
 	return nil
 }
 
-// follow runs one turn for each state of the pull request. It returns when the pull request did not change during a turn, or when the
-// remaining work can be left to a newer job.
+// follow runs one attempt for each state of the pull request. It returns when the pull request did not change during an attempt, or when
+// the remaining work can be left to a newer job.
 func (o *Options) follow(ctx context.Context, state forge.State) error {
 	for {
 		t := &attempt{job: o.Job, state: state}
@@ -120,7 +122,7 @@ func (o *Options) follow(ctx context.Context, state forge.State) error {
 		if !state.Closed {
 			o.setStatus(ctx, state.Head, forge.Canceled, "The pull request has changed", o.Job.Log)
 		}
-		if !t.mayHaveUndone && !next.Closed { // If it was closed, this job's builder may still need removal.
+		if !t.mayHaveUndone && !next.Closed { // Continue if it was closed: this job's builder may still need removal.
 			o.sayReplaced(state.Head, next)
 			return nil
 		}
@@ -153,11 +155,11 @@ func (o *Options) runAttempt(ctx context.Context, t *attempt) error {
 		n.cause = log.cause(failure, o.Invitation)
 	}
 	n.differences = t.differences
-	// A canceled job still has a few seconds to report.
+	// Report even if ctx is canceled: a canceled CI job still has a few seconds before it is killed.
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 2*time.Minute)
 	defer cancel()
 	if err := o.report(ctx, t, n); err != nil {
-		if isSilent(failure) { // A bare exit code would hide the message.
+		if isSilent(failure) { // Drop a bare exit code, which would suppress err's message.
 			failure = nil
 		}
 		return errors.Join(failure, err)
@@ -183,7 +185,7 @@ func (o *Options) cleanUp() {
 
 // nameOf returns the name of a pull request's environment, with the tenant if that was given.
 func (o *Options) nameOf(number int) string {
-	given, _ := client.ParseEnvironment(o.Name) // The name is already validated, or empty.
+	given, _ := client.ParseEnvironment(o.Name) // Ignore the error: the name is already validated, or empty.
 	name := names.ComposeEnvironment(cmp.Or(given.Name, path.Base(o.Job.Repository)) + "-pr-" + strconv.Itoa(number))
 	return path.Join("environment", given.Tenant, name)
 }
@@ -191,8 +193,8 @@ func (o *Options) nameOf(number int) string {
 // name returns the name of this job's environment, without its tenant.
 func (o *Options) name() string { return path.Base(o.nameOf(o.Job.Number)) }
 
-// title returns the title of the comment and the name of the commit status. A repository with several compose files has a comment and a
-// status for each.
+// title returns the title of the comment, which is also the name of the commit status. It includes --name, so that a repository with
+// several compose files gets a comment and a status for each.
 func (o *Options) title() string {
 	if o.Name == "" {
 		return "Preview"

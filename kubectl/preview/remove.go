@@ -29,7 +29,7 @@ func (o *Options) close(ctx context.Context, t *attempt) error {
 	e, err := o.lookUp(ctx, c)
 	if err == nil {
 		err = t.write(ctx, func() error {
-			_ = o.editComment(ctx, "**"+o.title()+"** is being removed.") // The URLs stop working long before the deletion completes. The last edit reports errors.
+			_ = o.editComment(ctx, "**"+o.title()+"** is being removed.") // Announce early: the URLs stop working at once. The final edit reports errors.
 			return o.remove(ctx, c, e)
 		})
 	}
@@ -85,7 +85,7 @@ func (o *Options) removeExpired(ctx context.Context, c *client.Client) (*steadin
 	return o.lookUp(ctx, c)
 }
 
-// sweep removes the objects that remain of the repository's other expired previews: the claim, the Secret and the builder.
+// sweep deletes the claim, the Secret and the builder of each other expired preview of the same repository.
 func (o *Options) sweep(ctx context.Context, c *client.Client, namespace string) error {
 	all, err := client.List[*steading.Environment](ctx, c, client.Ref{Resource: client.Environments, Namespace: namespace})
 	for _, e := range all {
@@ -99,7 +99,7 @@ func (o *Options) sweep(ctx context.Context, c *client.Client, namespace string)
 	return err
 }
 
-// remove deletes a preview with its Secrets and its builder, which may exist even if the claim does not.
+// remove deletes a preview with its Secrets and its builder. The Secrets and the builder may exist even if the claim does not.
 func (o *Options) remove(ctx context.Context, c *client.Client, e *steading.Environment) error {
 	down := up.Down{
 		Writer:    applyenv.Writer{Caller: c, Streams: terminal.Streams{Out: o.Err, Err: o.Err}, Wait: true, Timeout: o.Timeout},

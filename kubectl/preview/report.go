@@ -22,7 +22,7 @@ type previewStatus struct {
 
 var descriptions = map[forge.Outcome]string{forge.Pending: "Building", forge.Success: "Ready", forge.Failure: "Failed", forge.Canceled: "Canceled"}
 
-// report writes the comment and the status.
+// report updates the pull request comment and the commit status.
 func (o *Options) report(ctx context.Context, t *attempt, n previewStatus) error {
 	return t.write(ctx, func() error {
 		target := o.Job.Log
@@ -56,7 +56,7 @@ func (o *Options) comment(commit string, n previewStatus) string {
 		list = append(list, "- "+link.Name+": <"+link.URL+">")
 	}
 	if n.outcome == forge.Failure {
-		if len(parts) > 1 { // Adjacent code blocks would be merged.
+		if len(parts) > 1 { // Separate the code blocks with text, or Markdown would merge them.
 			parts = append(parts, "The job failed with:")
 		}
 		parts = append(parts, asCode(n.cause))

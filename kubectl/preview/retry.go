@@ -10,8 +10,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// retryIfFailed sets restart annotations so that this job retries a failed deployment. The platform does not deploy the same request twice,
-// and restarting any service changes the request.
+// retryIfFailed sets restart annotations so that this job retries a failed deployment. The platform does not retry a deployment while the
+// claim is unchanged, and a restart annotation for any service counts as a change.
 func retryIfFailed(e *steading.Environment, now time.Time) {
 	rolledBack := e.Status.GetCondition(steading.ConditionDeployed).Reason == steading.ReasonRolledBack
 	if !rolledBack && e.Status.Phase != steading.EnvironmentFailed {
@@ -22,8 +22,8 @@ func retryIfFailed(e *steading.Environment, now time.Time) {
 	}
 }
 
-// servicesToRestart returns the failed services. After a rollback there are none, and it returns the first exposed service instead:
-// restarting a database would be slower, and restarting a one-off service would run it again.
+// servicesToRestart returns the failed services. After a rollback no service is failed, so it returns the first exposed service instead.
+// Other choices would be worse: a database restarts more slowly, and a one-off service would run again.
 func servicesToRestart(e *steading.Environment) (all []string) {
 	var exposed []string
 	for _, s := range e.Spec.Services {

@@ -78,7 +78,8 @@ func (c checkout) restore(s snapshot) error {
 	return nil
 }
 
-// clearPath removes a path, and the first of its parents that is not a folder.
+// clearPath prepares a path for writing a file. If one of its parents is not a directory, it removes that parent. Otherwise it removes the
+// path itself.
 func clearPath(root *os.Root, name string) error {
 	var parent string
 	for element := range strings.SplitSeq(filepath.Dir(name), string(filepath.Separator)) {

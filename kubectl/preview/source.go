@@ -23,8 +23,8 @@ import (
 // variableCommit is the variable that passes the pull request's commit to the compose file.
 const variableCommit = "STEADING_COMMIT"
 
-// readProject fetches the pull request, and reads the compose file that applies to it. It also returns how the result differs from the
-// pull request, even with an error.
+// readProject fetches the pull request, and reads the compose file that applies to it. It also returns how the preview will differ from the
+// pull request. Those differences are valid even if it returns an error.
 func (o *Options) readProject(ctx context.Context, state forge.State, log *tail) (*project.Project, differences, error) {
 	confined := o.ComposeFromPullRequest && !state.Fork
 	origin := cmp.Or(o.Branch, "the default branch")
@@ -62,7 +62,7 @@ func (o *Options) readProject(ctx context.Context, state forge.State, log *tail)
 	return p, d, nil
 }
 
-// variables returns the commit, and the job's variables that the workflow names.
+// variables returns the variables to pass to the compose file: STEADING_COMMIT, and the CI job's variables that --pass-env names.
 func (o *Options) variables(commit string) map[string]string {
 	all := map[string]string{}
 	for _, name := range o.PassEnv {
@@ -94,7 +94,7 @@ func (c checkout) readTrusted(ctx context.Context, source compose.Source, commit
 	if err != nil {
 		return nil, err
 	}
-	d.submodules = missing // They may explain an unreadable compose file.
+	d.submodules = missing // Record them now: they may explain why load fails.
 	p, err := c.load(ctx, source, "the trusted branch")
 	if err != nil {
 		return nil, err
@@ -170,7 +170,8 @@ func (c checkout) load(ctx context.Context, source compose.Source, origin string
 	return p, nil
 }
 
-// defaultFiles returns the paths that would be read if they existed, and that a pull request may add.
+// defaultFiles returns the paths of the default compose files and of .env, which would be read if they existed. They are needed to detect
+// that a pull request adds such a file. It returns nil if the files were named explicitly.
 func (c checkout) defaultFiles(source compose.Source) (all []string) {
 	if len(source.Files) > 0 {
 		return nil

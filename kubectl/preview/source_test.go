@@ -11,7 +11,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/forge"
 )
 
-// changingCompose has a pull request that replaces the compose file with $COMPOSE, and that adds sub/more.yaml with $MORE.
+// changingCompose is a script that creates a pull request which replaces the compose file with $COMPOSE, and adds sub/more.yaml with the
+// content $MORE.
 const changingCompose = `
 repository shop; echo .env >.gitignore; echo 'services: {web: {image: trusted}}' >compose.yaml; commit
 git checkout -qb change; mkdir sub; ln -s "$PRIVATE" link

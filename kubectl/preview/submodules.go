@@ -54,7 +54,7 @@ func (c checkout) addSubmodule(ctx context.Context, path, commit string, trusted
 		dir: filepath.Join(c.dir, path), gitDir: filepath.Join(c.gitDir, "modules", fmt.Sprintf("%.8x", sha256.Sum256([]byte(path)))),
 		remote: remote, trusted: trusted.commit,
 	}
-	// On a case-insensitive file system, a symlink can replace a directory on this path.
+	// Check for symlinks: on a case-insensitive file system, a symlink can replace a directory on this path.
 	if !filepath.IsLocal(path) || !isPlain(sub.dir) {
 		return nil, nil, errors.New("its path is not a folder of the repository")
 	}
@@ -87,7 +87,7 @@ func (c checkout) trustedSubmodules(ctx context.Context) (map[string]submodule, 
 	if err != nil {
 		return nil, err
 	}
-	// This fails if the revision has no valid .gitmodules, in which case no submodules are listed.
+	// Ignore the error: it means that the revision has no valid .gitmodules, so no submodules are listed.
 	entries, _ := c.git(ctx, noGitConfig, "config", "--no-includes", "-z", "--list", "--blob", c.trusted+":.gitmodules")
 	settings := map[string]string{}
 	for _, entry := range entries {

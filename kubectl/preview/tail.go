@@ -14,16 +14,17 @@ import (
 )
 
 const (
-	// A comment shows at most maxLines lines of the output, and maxLine characters of each line.
+	// The pull request comment shows at most maxLines lines of the output, and maxLine characters of each line.
 	maxLines = 40
 	maxLine  = 300
-	// maxKept is the number of bytes at the end of the output that are retained to find those lines.
+	// maxKept is the number of bytes at the end of the output that are retained for the pull request comment.
 	maxKept = 64 << 10
-	// minSecret is the length of the shortest value that is masked. Shorter ones occur by chance.
+	// minSecret is the minimum length of a value that is masked. Shorter values would also match unrelated text.
 	minSecret = 4
 )
 
-// progress matches the progress lines that up prints while it waits. They duplicate the error that follows them.
+// progress matches the progress lines that the up command prints while it waits. They are removed from the comment, because they duplicate
+// the error that follows them.
 var progress = regexp.MustCompile(`(?m)^ *(\d+[hms])+  .*\n`)
 
 // A tail forwards a job's output, and retains the end of it.
@@ -46,7 +47,8 @@ func newTail(to io.Writer) *tail {
 	return t
 }
 
-// maskIfSecret masks a variable's value in the comment if it looks like a secret. CI masks its secrets only in its own log.
+// maskIfSecret registers a variable's value for masking in the pull request comment, if it looks like a secret. The CI system masks secrets
+// only in its own log.
 func (t *tail) maskIfSecret(name, value string) {
 	if compose.LooksSecret(name, value) {
 		t.secrets = append(t.secrets, value)
@@ -64,13 +66,13 @@ func (t *tail) Write(p []byte) (int, error) {
 	return t.to.Write(p)
 }
 
-// cause returns the last lines of the output and the failure's message. It masks the secrets that were registered, and those that are
-// passed to it.
+// cause returns the last lines of the output, followed by the failure's message. It masks the values registered with maskIfSecret, and the
+// values in secrets.
 func (t *tail) cause(failure error, secrets ...string) string {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	text := string(t.kept)
-	if t.cut { // The first line may begin within a secret.
+	if t.cut { // Drop the first line, which may begin in the middle of a secret.
 		_, text, _ = strings.Cut(text, "\n")
 	}
 	text = progress.ReplaceAllString(text, "")

@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// A Subject is the environment and services that the arguments of a command such as logs refer to.
+// A Subject holds the environment and the services that the arguments of a command such as logs refer to.
 type Subject struct {
 	Environment *steading.Environment
 	// Rest are the arguments after the environment, such as services.
@@ -26,14 +26,15 @@ type Subject struct {
 	Project *Project
 }
 
-// An UnreadError wraps the reason why the folder's project cannot be read, for an argument that may name one of its services.
+// An UnreadError wraps the error from reading the project in the current directory. It is returned if an argument might have named one of
+// that project's services.
 type UnreadError struct{ error }
 
 func (e UnreadError) Unwrap() error { return e.error }
 
 // Find resolves the arguments [ENVIRONMENT] [SERVICE...]. If [Project.MeansService] is true for the first argument, that argument is a
-// service and the project's environment is used. If the project has no environment yet, the error is a [NotUpError], and only the Subject's
-// Environment is unset.
+// service and the project's environment is used. If the project has no environment yet, Find returns a [NotUpError], together with a
+// Subject that is complete except for Environment.
 func (f *Files) Find(ctx context.Context, c *client.Client, args []string, notes io.Writer) (Subject, error) {
 	if len(args) == 0 {
 		p, e, err := f.environment(ctx, c)
@@ -57,7 +58,8 @@ func (f *Files) Find(ctx context.Context, c *client.Client, args []string, notes
 	s, err := named(ctx, c, args)
 	s.Project = p
 	if !isOwn(ctx, c, s.Environment) {
-		// The environment may have services that these files do not define, for example after up -f.
+		// Check whether the argument is a service of the project's environment. That environment may have services that these files do not
+		// define, for example after up -f.
 		if e, _ := p.Environment(ctx, c); e != nil && HasService(e, args[0]) {
 			return Subject{Environment: e, Rest: args, InFolder: true, Project: p}, nil
 		}
@@ -73,8 +75,8 @@ func named(ctx context.Context, c *client.Client, args []string) (Subject, error
 	return Subject{Environment: e, Rest: args[1:]}, err
 }
 
-// namedWithout resolves the arguments when the directory's project could not be read. If the directory does contain a project, a single
-// name may be one of its services.
+// namedWithout resolves the arguments when the project in the current directory could not be read, with unread as the error. If a compose
+// file exists, a single argument may be one of its services, so errors then include unread.
 func namedWithout(ctx context.Context, c *client.Client, args []string, unread error) (Subject, error) {
 	s, err := named(ctx, c, args)
 	switch {
@@ -142,8 +144,8 @@ func Named(ctx context.Context, c *client.Client, args []string) (string, error)
 	}
 }
 
-// ResolveEnclosing is like [Named], but for a read-only command: the name of a service resolves to the environment that contains it. As with kubectl
-// get, KIND NAME is the same as KIND/NAME.
+// ResolveEnclosing is like [Named], but for a read-only command: the name of a service resolves to the environment that contains the
+// service. As with kubectl get, the arguments KIND NAME are the same as KIND/NAME.
 func ResolveEnclosing(ctx context.Context, c *client.Client, args []string) (string, error) {
 	if name := strings.Join(args, "/"); len(args) > 0 {
 		p := projectFor(ctx, name)
@@ -176,12 +178,12 @@ func projectFor(ctx context.Context, word string) *Project {
 	if strings.Contains(word, "/") {
 		return nil
 	}
-	p, _ := new(Files).Read(ctx) // The command needs no project.
+	p, _ := new(Files).Read(ctx) // Ignore the error: the project is optional here.
 	return p
 }
 
-// environment returns the directory's project and its environment. It falls back to the dev container, because in a directory with a
-// compose file only the dev container may have been deployed.
+// environment returns the project in the current directory, and its environment. If the compose file has no environment, it tries the
+// directory's dev container, which may be the only thing that was deployed.
 func (f *Files) environment(ctx context.Context, c *client.Client) (*Project, *steading.Environment, error) {
 	p, err := f.Read(ctx)
 	if errors.Is(err, compose.ErrNoFile) {
@@ -221,7 +223,7 @@ func (p *Project) Environment(ctx context.Context, c *client.Client) (*steading.
 	case e.Annotations[names.AnnotationProject] != p.Name:
 		return nil, fmt.Errorf("%s does not come from this project: name the environment first", client.NameOf(e))
 	}
-	if by := c.Colleague(ctx, e); by != "" { // A team's checkouts all have the same name.
+	if by := c.Colleague(ctx, e); by != "" { // Reject it: a whole team's checkouts have the same project name.
 		return nil, fmt.Errorf("%s was created by %s: write %[1]s first, or name your own environment", client.NameOf(e), by)
 	}
 	return e, nil

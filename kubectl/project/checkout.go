@@ -38,20 +38,20 @@ func (t Target) Remember(ctx context.Context, c *client.Client, e *steading.Envi
 	terminal.Sayf(notes, "In this folder, commands without a name now mean %s.", client.NameOf(e))
 }
 
-// storedName returns the name of the environment that is stored for the checkout, or "". It returns the name even if that environment was
-// deleted, so that a second down --volumes finds nothing instead of the environment with the default name.
+// storedName returns the environment name that [Target.Remember] stored for the checkout, or "". It returns the name even if that
+// environment was deleted. Otherwise a repeated down --volumes would fall back to the default name, and delete that environment instead.
 func (t Target) storedName(ctx context.Context, c *client.Client) string {
 	file, err := t.recordFile(ctx, c)
 	if err != nil {
 		return ""
 	}
-	content, _ := os.ReadFile(filepath.Clean(file)) // Most checkouts have none.
+	content, _ := os.ReadFile(filepath.Clean(file)) // Ignore the error: most checkouts have no record.
 	text := strings.TrimSpace(string(content))
 	name, err := client.ParseEnvironment(text)
 	if err != nil || name.Tenant == "" {
 		return ""
 	}
-	if _, err := c.ScopeOf(ctx, name.Tenant); err != nil { // The flag -n names another tenant.
+	if _, err := c.ScopeOf(ctx, name.Tenant); err != nil { // Ignore the record if -n names another tenant.
 		return ""
 	}
 	return text
@@ -70,8 +70,8 @@ func (t Target) withTenant(ctx context.Context, c *client.Client, name string) s
 	return remembered
 }
 
-// recordFile returns the file that stores the checkout's environment. There is one for each directory, project, platform and user. It is
-// outside the project's directory, so that git and the sync do not pick it up.
+// recordFile returns the path of the file that stores the name of the checkout's environment. There is one file for each combination of
+// directory, project, platform and user. It is outside the project's directory, so that git and file sync do not pick it up.
 func (t Target) recordFile(ctx context.Context, c *client.Client) (string, error) {
 	settings, err := os.UserConfigDir()
 	if err != nil {

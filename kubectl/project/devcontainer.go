@@ -52,7 +52,7 @@ func (f *Files) readDevContainer(ctx context.Context, path string) (*Project, er
 		return nil, err
 	}
 	p := &Project{
-		Name:         filepath.Base(file.Workspace) + "-dev", // The directory's compose file gets a separate environment.
+		Name:         filepath.Base(file.Workspace) + "-dev", // The suffix avoids a clash with the compose file's environment.
 		Folder:       file.Workspace,
 		Files:        []string{file.Path},
 		Compose:      plan.Project,

@@ -21,14 +21,14 @@ type Target struct {
 	// Project and Folder are the project's name and directory. They may be empty if Name is set.
 	Project, Folder string
 	// Name is the environment that the caller named. The default is the environment stored for the checkout, or else one named after the
-	// project. For a member, that name also includes the member's name.
+	// project. For a member of the tenant, the name after the project also includes the member's user name.
 	Name string
-	// Force uses the environment even if it comes from git, another project or a colleague.
+	// Force uses the environment even if Argo CD manages it, or if it belongs to another project or to another user.
 	Force bool
-	// GetsSecrets is true for a command that sends the project's secret values.
+	// GetsSecrets is true if the command sends the project's secret values to the environment.
 	GetsSecrets bool
-	// IsMember reports whether the caller is a member rather than an owner. A command sets it if it can determine that without another
-	// request. The default is an access review.
+	// IsMember reports whether the caller is a member rather than an owner of the tenant. A command sets it if it can determine that
+	// without another request. If it is nil, an access review is sent.
 	IsMember func(context.Context, *steading.Environment) bool
 }
 
@@ -56,7 +56,7 @@ func (t Target) locate(ctx context.Context, c *client.Client) (*steading.Environ
 		candidates = append(candidates, names.PersonalEnvironment(t.Project, c.UserName(ctx)))
 	}
 	for _, name := range candidates {
-		namesakes, _ := c.Claims(ctx, scope, client.Environments, name) // On error, the caller has to name the tenant.
+		namesakes, _ := c.Claims(ctx, scope, client.Environments, name) // Ignore the error: the user must then name the tenant.
 		namesakes = slices.DeleteFunc(namesakes, func(claim client.Claim) bool {
 			e, ok := claim.(*steading.Environment)
 			return !ok || e.Annotations[names.AnnotationProject] != t.Project || c.Colleague(ctx, e) != ""
@@ -84,8 +84,8 @@ func (t Target) Lookup(ctx context.Context, c *client.Client) (*steading.Environ
 	return e, err
 }
 
-// read returns the environment in two forms: empty, which is set whenever the name can be determined, and stored, as it is read from the
-// API server.
+// read returns the environment in two forms. empty has only the namespace and name, and is set whenever the name can be determined. stored
+// is the object from the API server.
 func (t Target) read(ctx context.Context, c *client.Client) (empty, stored *steading.Environment, err error) {
 	if t.Name == "" {
 		t.Name = t.storedName(ctx, c)
@@ -98,7 +98,7 @@ func (t Target) read(ctx context.Context, c *client.Client) (empty, stored *stea
 	return empty, stored, err
 }
 
-// ToChange is like [Target.Lookup], but rejects an environment that comes from git, another project or a colleague.
+// ToChange is like [Target.Lookup], but rejects an environment that Argo CD manages, or that belongs to another project or to another user.
 func (t Target) ToChange(ctx context.Context, c *client.Client) (*steading.Environment, error) {
 	e, err := t.Lookup(ctx, c)
 	if err != nil || e.UID == "" || t.Force {
@@ -115,8 +115,8 @@ func (t Target) ToChange(ctx context.Context, c *client.Client) (*steading.Envir
 	}
 }
 
-// ForSecrets returns [Target.Empty] for a command that writes only the Secrets. The claim may be managed by git or not exist yet, but a
-// colleague's environment has to be named explicitly.
+// ForSecrets returns [Target.Empty] for a command that writes only the Secrets. It accepts a claim that Argo CD manages or that does not
+// exist yet. Another user's environment must be named explicitly.
 func (t Target) ForSecrets(ctx context.Context, c *client.Client, notes io.Writer) (*steading.Environment, error) {
 	switch empty, e, err := t.read(ctx, c); {
 	case empty == nil:
@@ -134,9 +134,9 @@ func (t Target) ForSecrets(ctx context.Context, c *client.Client, notes io.Write
 	}
 }
 
-// find reads the environment. If a member has not named one, find renames empty to the member's personal default, unless the environment
-// with the project's name belongs to that member. If the personal environment does not exist, it uses the only environment that was handed
-// over to the member.
+// find reads the environment that empty names, and may change empty.Name. If a member of the tenant has named no environment, it tries the
+// following in order: the environment with the project's name if it belongs to that member, the member's personal environment, and the only
+// environment of the project that was handed over to the member.
 func (t Target) find(ctx context.Context, c *client.Client, empty *steading.Environment) (*steading.Environment, error) {
 	e, err := client.Get[steading.Environment](ctx, c, client.RefOf(empty))
 	if t.Name != "" || err != nil && !kerrors.IsNotFound(err) || isOwn(ctx, c, e) || !t.isMember(ctx, c, empty) {
@@ -174,7 +174,7 @@ func (t Target) checkPerson(ctx context.Context, c *client.Client, e *steading.E
 	switch by := c.Colleague(ctx, e); by {
 	case "":
 		return nil
-	case e.Spec.Person: // It may have been handed over, and naming it grants no access.
+	case e.Spec.Person: // Do not suggest naming it: that gives no access to another user's environment.
 		return fmt.Errorf("%s belongs to %s: give a name of your own, such as %s-mine", client.NameOf(e), by, t.Project)
 	default:
 		return fmt.Errorf("%s was created by %s: give a name of your own, such as %s-mine, or write %[1]s to share it", client.NameOf(e), by, e.Name)

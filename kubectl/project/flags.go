@@ -7,7 +7,7 @@ import (
 )
 
 // AddFlags adds the flags that select the files to read. Most are the same as in docker compose. Call it after adding the command's own
-// flags that have shorthands.
+// flags, so that it can detect whether the shorthand -f is already taken.
 func (f *Files) AddFlags(cmd *cobra.Command) {
 	AddSourceFlags(cmd, &f.Compose)
 	flags := cmd.Flags()

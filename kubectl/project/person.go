@@ -10,9 +10,9 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// checkRecipient prevents sending the caller's Secrets to an environment whose spec.person is another user, who could read them. This
-// applies even if the environment is shared with the caller, because a member could take a name first and then share the environment with
-// the next user of that name.
+// checkRecipient prevents sending the caller's secret values to an environment whose spec.person is another user, who could read them. This
+// applies even if the environment is shared with the caller. Otherwise a member could create an environment under a name that the caller
+// will use, share it with the caller, and receive the secrets.
 func (t Target) checkRecipient(ctx context.Context, c *client.Client, e *steading.Environment) error {
 	if !t.GetsSecrets || t.Force || e.Spec.Person == "" || e.Spec.Person == c.UserName(ctx) {
 		return nil

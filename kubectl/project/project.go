@@ -17,7 +17,7 @@ type Files struct {
 	Compose compose.Source
 	// DevContainer is a devcontainer.json, or a directory that contains one. It is used even if there is a compose file.
 	DevContainer string
-	// DevContainerOptions are an error if there is no dev container.
+	// DevContainerOptions configure a dev container. Read returns an error if they are set and there is no dev container.
 	DevContainerOptions devcontainer.Options
 }
 

@@ -67,7 +67,7 @@ func (r Request) plaintext(in io.Reader) (seal.Plaintext, error) {
 	return p, nil
 }
 
-// target returns the plaintext without its secret.
+// target returns the plaintext to encrypt, with only the fields that bind it to the Context. The caller adds the secret.
 func (r Request) target() (seal.Plaintext, error) {
 	machine := seal.Plaintext{Binding: seal.ForMachine(r.Tenant, r.Context, r.Server, r.HostKey)}
 	ssh, docker := strings.HasPrefix(r.Server, "process://"), strings.HasPrefix(r.Server, "tcp://")

@@ -19,7 +19,7 @@ type HandOver struct {
 	Name, To string
 	// Yes skips the confirmation prompt on a terminal.
 	Yes bool
-	// Force also changes an environment that git manages.
+	// Force also changes an environment that Argo CD manages.
 	Force bool
 }
 

@@ -14,7 +14,8 @@ import (
 // ErrLogsUnsupported is the error for a platform that is too old to support the Logs permission.
 var ErrLogsUnsupported = errors.New("this platform cannot share logs alone: ask its operator to upgrade it to v0.6.0 or later")
 
-// LogsWithMembers lets all members read an environment's logs. An existing entry for their group is kept as it is.
+// LogsWithMembers adds an entry to spec.sharedWith that lets all members of the tenant read an environment's logs. If that group already
+// has an entry, the entry is left unchanged.
 func LogsWithMembers(p *steading.People) {
 	if members := steading.MembersReadLogs(); indexOf(p.SharedWith, members.Kind, members.Name) < 0 {
 		p.SharedWith = append(p.SharedWith, members)

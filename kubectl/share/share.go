@@ -1,4 +1,5 @@
-// Package share implements the share and hand-over commands, which change who may use an environment. Admission decides who may run them.
+// Package share implements the share and hand-over commands, which change who may use an environment. The API server's admission policies
+// decide who may make these changes.
 package share
 
 import (
@@ -21,7 +22,7 @@ type Share struct {
 	applyenv.Writer
 	Name          string
 	Users, Groups []string
-	// May is the permission to give the users and groups. Empty stops sharing with them.
+	// May is the permission to give the users and groups. If it is empty, they are removed from spec.sharedWith.
 	May steading.Permission
 }
 
@@ -65,7 +66,7 @@ func (o *Share) edit(p *steading.People) error {
 			i = indexOf(p.SharedWith, c.Kind, names.AccountUser(c.Name))
 		}
 		switch {
-		case o.May == "" && i < 0: // A misspelled name must not look like a success.
+		case o.May == "" && i < 0: // Fail, so that a misspelled name does not look like a success.
 			return fmt.Errorf("it is not shared with %s %s: kubectl steading status %s shows with whom it is", c.Kind, c.Name, o.Name)
 		case o.May == "":
 			p.SharedWith = slices.Delete(p.SharedWith, i, i+1)
@@ -89,8 +90,8 @@ func (o *Share) colleagues(kind string, named []string) (all []steading.Colleagu
 	return all
 }
 
-// write edits an environment's person and sharedWith fields. After a conflict it reads the environment again, so that it does not restore a
-// user who was removed concurrently.
+// write edits an environment's spec.person and spec.sharedWith. After a conflict it reads the environment again, so that it does not
+// restore a user who was removed concurrently.
 func write(ctx context.Context, w *applyenv.Writer, e *steading.Environment, edit func(*steading.People) error) (*steading.Environment, error) {
 	ref, before := client.RefOf(e), e.Spec.Invited()
 	err := retry.RetryOnConflict(retry.DefaultBackoff, func() (err error) {

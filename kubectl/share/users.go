@@ -14,8 +14,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// identify resolves the typed names to the user names to store. It warns about users who cannot use the permission, for example because of
-// a typo. That is not an error, since they may join the tenant later.
+// identify resolves the names on the command line to the user names to store. It warns about a user whose role in the tenant does not allow
+// the permission, for example because of a typo. That is not an error, because the user may join the tenant later.
 func identify(ctx context.Context, w *applyenv.Writer, e *steading.Environment, may steading.Permission, typed ...string) []string {
 	tenant, err := client.Get[steading.Tenant](ctx, w.Caller, client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace, Name: client.TenantOf(e)})
 	if err != nil {
@@ -37,9 +37,10 @@ func identify(ctx context.Context, w *applyenv.Writer, e *steading.Environment, 
 	return users
 }
 
-// resolveUser adds the login service's prefix to a name if the Tenant lists the name only with that prefix. It returns the name unchanged, with
-// doubt set, if the unprefixed name could be a different user: if the environment already lists that name, or the Tenant has a group that
-// does not come from the login service.
+// resolveUser adds the login service's prefix to a name if the Tenant lists the name only with that prefix.
+//
+// If the unprefixed name could be a different user, it returns the name unchanged and sets doubt. That is the case if the environment
+// already lists the unprefixed name, or if the Tenant has a group that does not come from the login service.
 func resolveUser(tenant *steading.TenantSpec, people steading.People, name string) (user string, doubt bool) {
 	all := slices.Concat(tenant.Owners, tenant.Members, tenant.Viewers)
 	has := func(user string) bool {

@@ -25,8 +25,8 @@ func readVariables(files []string) ([]string, error) {
 	return all, nil
 }
 
-// parseVariables parses a file as docker run --env-file does, so quotes are part of a value. For a name without a value, docker takes the
-// value from the shell. That is rejected here, since such a value is usually a secret, which must not be stored in a claim.
+// parseVariables parses a file as docker run --env-file does, so quotes are part of a value. Unlike docker, it rejects a name without a
+// value. Docker would take that value from the shell, and such a value is usually a secret, which must not be stored in a claim.
 func parseVariables(text string) ([]string, error) {
 	var variables []string
 	for i, line := range strings.Split(strings.TrimPrefix(text, "\uFEFF"), "\n") {

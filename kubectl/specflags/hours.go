@@ -17,7 +17,7 @@ import (
 
 const minutesOfDay = 24 * 60
 
-// hoursPattern is [DAYS] FROM-TO [ZONE].
+// hoursPattern matches a value of --hours: [DAYS] FROM-TO [ZONE].
 var hoursPattern = regexp.MustCompile(`^(?:([A-Za-z,-]+) +)?(\d\d?)(?::([0-5]\d))?-(\d\d?)(?::([0-5]\d))?(?: +(\S+))?$`)
 
 // parseHours parses a time window such as Mon-Fri 8:00-20:00 Europe/Berlin. An end time before the start time is on the next day.
@@ -46,7 +46,7 @@ func parseHours(text string) (steading.Window, error) {
 
 func minutes(hour, minute string) int32 {
 	h, _ := strconv.ParseInt(hour, 10, 32)
-	m, _ := strconv.ParseInt(minute, 10, 32) // It may be empty.
+	m, _ := strconv.ParseInt(minute, 10, 32) // Ignore the error: omitted minutes mean zero.
 	return int32(h)*60 + int32(m)
 }
 

@@ -11,7 +11,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// applyRoutes applies --public and --route. Each flag replaces the settings from earlier uses of the same flag.
+// applyRoutes applies --public and --route. If a flag is given, its values replace the routes that the same flag set in earlier commands.
 func (s *Settings) applyRoutes(spec *steading.EnvironmentSpec) error {
 	if s.PublicWake && len(s.Public) == 0 {
 		return errors.New("--public-wake needs --public")
@@ -57,7 +57,7 @@ func (s *Settings) applyRoutes(spec *steading.EnvironmentSpec) error {
 	return nil
 }
 
-// routeAt returns the route of [HOST][/PATH], which it adds if necessary. The host defaults to the first.
+// routeAt returns the route for [HOST][/PATH], and adds it to spec if it does not exist. HOST defaults to the first exposed host.
 func routeAt(spec *steading.EnvironmentSpec, text string) (*steading.Route, error) {
 	x := &spec.Expose
 	if r := spec.Runtime; r != nil && len(r.Ports) > 0 && len(x.Services) == 0 {

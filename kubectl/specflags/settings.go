@@ -31,10 +31,10 @@ type Settings struct {
 	VariableFiles, Hours, Allowed     []string
 	Command                           []string
 	Docker, Isolated, Unexposed       bool
-	// Public and Routes are nil if their flags are not given. An empty list removes the settings from earlier uses of the flag.
+	// Public and Routes are nil if their flags are not given. An empty list removes the routes that the same flag set in earlier commands.
 	Public, Routes []string
 	PublicWake     bool
-	// Wake is nil if its flag is not given, since a tenant may enable it by default.
+	// Wake is nil if --wake is not given. That differs from false, because a tenant may enable waking by default.
 	Wake *bool
 }
 
@@ -137,7 +137,7 @@ func (s *Settings) applySize(e *steading.Environment) error {
 	}
 	small := steading.MustResources("1", "1Gi", "5Gi")
 	if e.Spec.Runtime == nil {
-		small = steading.MustResources("4", "16Gi", "5Gi") // The default runtime has fixed limits.
+		small = steading.MustResources("4", "16Gi", "5Gi") // Larger, to fit the fixed limits of the default runtime.
 	}
 	size := cmp.Or(e.Spec.Size, e.Status.Caps, small).DeepCopy()
 	e.Spec.Size = size
@@ -157,7 +157,7 @@ func setAmount(q *resource.Quantity, flag, text string) (err error) {
 	return err
 }
 
-// put replaces the matching item of a list, or appends.
+// put replaces the first item of list for which matches is true. If there is none, it appends item.
 func put[T any](list []T, item T, matches func(T) bool) []T {
 	if i := slices.IndexFunc(list, matches); i >= 0 {
 		return slices.Replace(list, i, i+1, item)

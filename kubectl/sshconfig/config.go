@@ -17,7 +17,7 @@ const (
 	preamble = "# Written by kubectl steading config-ssh, which also removes it. Your own settings for these hosts go into ssh's own file.\n"
 )
 
-// A Config is the user's SSH configuration file, and the plugin's own file in the same directory.
+// A Config holds the paths of the user's SSH configuration file (User), and of the plugin's own file in the same directory (Own).
 type Config struct {
 	User, Own string
 	// include is the Include line in the user's file.
@@ -122,7 +122,7 @@ func proxyOf(section string) string {
 	return strings.NewReplacer(`'\''`, "", `'`, "", `"`, "", `\`, "/").Replace(proxyLine.FindString(section))
 }
 
-// read returns our sections by their suffix, and the user's file. Both files may be missing.
+// read returns the Host sections of the plugin's file by their suffix, and the content of the user's file. A missing file counts as empty.
 func (c Config) read() (sections map[string]string, user string, _ error) {
 	var texts [2]string
 	for i, file := range []string{c.Own, c.User} {
@@ -147,7 +147,7 @@ func (c Config) writeOwn(sections map[string]string) error {
 	return replace(c.Own, strings.Join(parts, "\n"))
 }
 
-// without returns the user's file without our line.
+// without returns the content of the user's file without the plugin's Include line.
 func (c Config) without(user string) string {
 	return strings.Join(slices.DeleteFunc(slices.Collect(strings.Lines(user)), func(line string) bool {
 		return strings.TrimSpace(line) == c.include

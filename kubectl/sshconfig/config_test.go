@@ -51,7 +51,7 @@ func TestTextCannotAddSettings(t *testing.T) {
 			t.Errorf("%q is accepted", h)
 		}
 	}
-	// Since version 9.6, ssh itself rejects a hostname that contains a quote.
+	// Check the pattern's text instead of running ssh: since version 9.6, ssh itself rejects a hostname that contains a quote.
 	if section, err := hostsOf("steading", "a", "50%h").Section(); err != nil ||
 		!strings.HasPrefix(section, "Host *.steading \"!*'*\"\n  ProxyCommand a \"50%%h\" -- '%h'\n") {
 		t.Errorf("got %q and %v", section, err)

@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/test/databases"
 )
 
-// VS Code and VSCodium read ssh's settings with the library ssh-config. It fails on a whole file for one line that it cannot read.
+// VS Code and VSCodium read the SSH configuration with the npm library ssh-config, which rejects a whole file if it cannot parse one line.
 func TestTheEditorsLibraryReadsTheHostsOfEachSystem(t *testing.T) {
 	const host = "globex.shop.steading"
 	installed := databases.Npm(t, "testdata/editor")

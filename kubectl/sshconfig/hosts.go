@@ -24,14 +24,15 @@ type Hosts struct {
 
 const windows = "windows"
 
-// fixed lists the settings other than ProxyCommand.
+// fixed lists the SSH options that are the same for every platform, which are all except ProxyCommand.
 var fixed = []string{
-	// The API server's certificate authenticates the remote side, and the agent has a new host key for each connection.
+	// Disable host key checks. The API server's certificate already authenticates the remote side, and the agent in the pod generates a new
+	// host key for each connection.
 	"StrictHostKeyChecking no", "UserKnownHostsFile /dev/null", "GlobalKnownHostsFile /dev/null", "UpdateHostKeys no", "LogLevel ERROR",
-	// Starting an environment can take minutes.
+	// No timeout, because starting an environment can take minutes.
 	"ConnectTimeout 0",
 	"ServerAliveInterval 30",
-	// CPUs have hardware acceleration for this cipher, but not for the client's default.
+	// Select AES-GCM, for which CPUs have hardware acceleration, unlike for OpenSSH's default cipher.
 	"Ciphers aes128-gcm@openssh.com",
 }
 
@@ -56,7 +57,8 @@ func (h Hosts) Arguments() ([]string, error) {
 	return args, err
 }
 
-// Patterns that exclude hostnames containing a quote. Editors read the file with a library that supports only double quotes.
+// Host patterns that exclude hostnames containing a quote. They are enclosed in double quotes, because the library that editors read the
+// file with supports no other quoting.
 const (
 	notSingleQuoted = `"!*'*"`
 	notDoubleQuoted = `"!*\"*"`
@@ -64,8 +66,8 @@ const (
 	legacyNotDoubleQuoted = `'!*"*'`
 )
 
-// heading returns the Host line. It excludes hostnames that could break out of the quotes around %h, because a hostname may come from
-// someone else, for example in the URL of a git submodule.
+// heading returns the Host line. It excludes hostnames that could break out of the quotes around %h in the ProxyCommand. This prevents
+// command injection by an untrusted hostname, such as one in the URL of a git submodule.
 func (h Hosts) heading() string {
 	if h.System == windows {
 		return "Host *." + h.Suffix + " " + notDoubleQuoted
@@ -94,8 +96,8 @@ func (h Hosts) settings() ([]string, error) {
 	return append([]string{strings.Join(command, " ") + " -- " + host}, fixed...), nil
 }
 
-// quoteForShell quotes a word for the user's shell, which runs the ProxyCommand. The result works in both sh and fish. VSCodium uses no
-// shell and supports only double quotes, so those are used wherever they are safe.
+// quoteForShell quotes a word for the user's shell, which runs the ProxyCommand. The result works in both sh and fish. It prefers double
+// quotes wherever they are safe, because VSCodium runs the command without a shell and supports only double quotes.
 func quoteForShell(word string) string {
 	switch {
 	case plainWord.MatchString(word):

@@ -29,7 +29,7 @@ func Command(c *client.Client) *cobra.Command {
 		ValidArgsFunction: cmdline.CompleteClaim(c),
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
 			o.Streams = cmdline.Streams(cmd)
-			if len(args) > 0 { // A bare status lists everything, also in a project's folder.
+			if len(args) > 0 { // Without arguments, list everything, even in a project's directory.
 				o.Name, err = project.ResolveEnclosing(cmd.Context(), c, args)
 				if err != nil {
 					return err

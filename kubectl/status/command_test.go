@@ -24,7 +24,7 @@ func TestAWatchOutlastsAnOutageAndFailsOnADeletion(t *testing.T) {
 				answer = `{"items": [{"metadata": {"name": "web"}}]}`
 			case 2:
 				w.WriteHeader(http.StatusServiceUnavailable)
-			default: // The list is empty.
+			default: // Respond with an empty list.
 				deletionSeen.Store(true)
 			}
 		}

@@ -23,10 +23,11 @@ import (
 // maxRows is the maximum number of rows per kind, which keeps the overview to about one screen.
 const maxRows = 20
 
-// maxRemark is the maximum length of a healthy claim's message, so that the other messages stand out.
+// maxRemark is the length to which a healthy claim's message is truncated, so that the messages of unhealthy claims stand out.
 const maxRemark = 50
 
-// personColumn is shown only if the list contains a colleague's environment.
+// personColumn is the heading of the column with each environment's user. It is shown only if an environment belongs to a user other than
+// the caller.
 const personColumn = "PERSON"
 
 // sections lists the sections of the overview, each with the columns that [details] fills.
@@ -57,7 +58,7 @@ func readOverview(ctx context.Context, c *client.Client, scope client.Scope) ([]
 		lists.Go(func() {
 			claims[i], errs[i] = c.Claims(ctx, scope, section.resource, "")
 			if kerrors.IsForbidden(errs[i]) && section.resource != client.Environments {
-				errs[i] = nil // A custom role may allow environments only.
+				errs[i] = nil // Skip this kind: a custom role may allow only environments.
 			}
 		})
 	}

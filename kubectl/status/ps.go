@@ -26,7 +26,7 @@ type PS struct {
 	Format string
 }
 
-// A process is a service or the runtime, as ps lists it.
+// A process holds one row of the output of ps: a service or the runtime.
 type process struct {
 	Name    string  `json:"name"`
 	State   string  `json:"state"`
@@ -93,7 +93,7 @@ func processesOf(e *steading.Environment, services []steading.ServiceStatus) []p
 	if e.Spec.ServicesAlone() {
 		return all
 	}
-	// The runtime has no state of its own, so it gets the environment's.
+	// The status has no state for the runtime, so use the environment's phase.
 	summary, r := trace.Summarize(e), cmp.Or(e.Spec.Runtime, &steading.Runtime{})
 	p := process{Name: names.RuntimeContainer, State: summary.Phase, Image: r.Image, Message: summary.Message, aliases: r.Aliases}
 	if e.Status.Image != nil {

@@ -46,7 +46,7 @@ func (o *Options) Run(ctx context.Context) error {
 		if kerrors.IsNotFound(err) {
 			terminal.Say(o.Err, name+" is deleted")
 			if !deleting {
-				return terminal.Exit(1) // The caller waited for it to be ready.
+				return terminal.Exit(1) // Fail: the user was waiting for it to become ready.
 			}
 			return nil
 		}
@@ -60,7 +60,8 @@ func (o *Options) Run(ctx context.Context) error {
 	return terminal.Exit(1)
 }
 
-// isSettled reports whether a watch can end. A paused environment is not settled: it stays Ready, but its processes do not respond.
+// isSettled reports whether --watch can stop waiting. A paused environment is not settled: its Ready condition stays true, but its
+// processes do not respond.
 func isSettled(c *trace.Chain) bool {
 	if e, ok := c.Claim.(*steading.Environment); ok && e.Status.GetCondition(steading.ConditionPaused).Status == corev1.ConditionTrue {
 		return false
@@ -103,7 +104,7 @@ func (o *Options) showOne(ctx context.Context, c *trace.Chain) error {
 	traceprint.Status(s, c)
 	if c.Kind == steading.TenantKind || c.Kind == steading.ContextKind {
 		entries, err := readOverview(ctx, o.Caller, client.Scope{Namespaces: []string{names.TenantNamespace(c.Tenant)}})
-		if err != nil && !kerrors.IsForbidden(err) { // A tenant that is not ready has no namespace for its owners.
+		if err != nil && !kerrors.IsForbidden(err) { // Ignore Forbidden: an unready tenant has no namespace for its owners yet.
 			return err
 		}
 		addOverview(s, slices.DeleteFunc(entries, func(e entry) bool { return !holds(c, e) }), o.All)
@@ -111,7 +112,7 @@ func (o *Options) showOne(ctx context.Context, c *trace.Chain) error {
 	return s.Flush()
 }
 
-// holds reports whether a claim of the same tenant is listed below a Tenant or a Context.
+// holds reports whether the claim e should be listed in the status of c, which is a Tenant or a Context of the same tenant.
 func holds(c *trace.Chain, e entry) bool {
 	if c.Kind == steading.TenantKind {
 		return e.Kind != c.Kind

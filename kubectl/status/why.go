@@ -47,7 +47,8 @@ func (o *Why) Run(ctx context.Context) error {
 	return s.Flush()
 }
 
-// answerTimeout is short, because users also run why when the platform is not responding at all.
+// answerTimeout is how long the why command waits by default for the platform to process a change. It is short, because users also run the
+// command when the platform is not responding at all.
 const answerTimeout = 5 * time.Second
 
 // readAnswered reads a claim's chain. Right after a change, it waits up to timeout for the platform to admit or reject that change.
@@ -57,7 +58,7 @@ func readAnswered(ctx context.Context, c *client.Client, claim client.Claim, tim
 	var last *trace.Chain
 	err := trace.Follow(waiting, c, client.RefOf(claim), func(now *trace.Chain) bool {
 		if last == nil {
-			time.AfterFunc(timeout, giveUp) // The first read has no time limit.
+			time.AfterFunc(timeout, giveUp) // Start the timeout only after the first read.
 		}
 		last = now
 		return !now.Behind && !isUndecided(now.Cause)

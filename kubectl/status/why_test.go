@@ -17,8 +17,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/status"
 )
 
-// changedEnvironment serves an environment whose status is for an earlier spec. If answers is true, the platform rejects the change once
-// the environment is watched.
+// changedEnvironment serves an environment whose status still reflects an earlier spec. If answers is true, the fake platform rejects the
+// change once a client watches the environment.
 func changedEnvironment(t *testing.T, answers bool) string {
 	t.Helper()
 	var answered atomic.Bool

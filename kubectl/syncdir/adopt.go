@@ -9,8 +9,8 @@ import (
 	"github.com/steading-dev/steading/agent/filesync"
 )
 
-// adopt adds the fetched files to the volume's record, so that the next local edit is not a conflict, and commits the round. It records
-// only the files that a scan would send, because any other file would be treated as deleted locally.
+// adopt adds the fetched files to the volume's record of sent files, so that the next local edit is not a conflict, and commits the sync
+// round. It records only the files that a scan would send. Any other file in the record would be treated as deleted locally.
 func (f *Folder) adopt(ctx context.Context, c *filesync.Client, all []*Incoming, removedFolders []string) error {
 	t, err := f.Scan(ctx)
 	if err != nil {
@@ -22,7 +22,7 @@ func (f *Folder) adopt(ctx context.Context, c *filesync.Client, all []*Incoming,
 			continue
 		}
 		for above := path.Dir(in.Path); in.Kind != 0 && t.files[above].Kind == filesync.Folder && c.Record[above].Kind == 0; above = path.Dir(above) {
-			c.PutFolder(above) // The directory exists, so this only records it.
+			c.PutFolder(above) // The directory exists on the volume, so this only records it.
 		}
 		e := filesync.Entry{Kind: in.Kind, Mode: scanned.Mode, Size: in.Size, Sum: in.Sum}
 		if c.Extended {
@@ -43,8 +43,9 @@ func (f *Folder) adopt(ctx context.Context, c *filesync.Client, all []*Incoming,
 	return err
 }
 
-// adoptBySending records a fetched file with the v0.4.0 agent, which records only files that it receives. It sends the file's current
-// remote content back, which changes only the modification time. Deletions, and files that have changed again, are left for the next round.
+// adoptBySending adds a fetched file to the record of a v0.4.0 sync agent, which records only files that it receives. It therefore sends
+// the file's current remote content back, which changes only the modification time. It skips deletions and files that have changed again,
+// which are left for the next sync round.
 func (f *Folder) adoptBySending(c *filesync.Client, name string, fetched filesync.Entry) error {
 	content := &limitedBuffer{}
 	now, err := c.Get(name, content)
@@ -57,7 +58,7 @@ func (f *Folder) adoptBySending(c *filesync.Client, name string, fetched filesyn
 		return nil
 	}
 	mode := now.Mode
-	if was := c.Record[name]; was.Kind == filesync.File && was.Executable() == now.Executable() { // The agent then keeps the file's mode.
+	if was := c.Record[name]; was.Kind == filesync.File && was.Executable() == now.Executable() { // Send the recorded mode, so that the agent leaves the mode unchanged.
 		mode = was.Mode
 	}
 	_, err = c.PutFile(name, mode, f.isPlace(name), &content.held)

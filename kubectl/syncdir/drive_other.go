@@ -2,6 +2,6 @@
 
 package syncdir
 
-// missesEvents returns true, so that changes are polled. A watcher holds every file open on macOS, and prevents directories from being
-// renamed on Windows.
+// missesEvents always returns true, so that changes are polled instead of watched. On macOS a file watcher holds every file open, and on
+// Windows it prevents directories from being renamed.
 func missesEvents(string) bool { return true }

@@ -69,7 +69,8 @@ func (p *Plan) hasNegations(s *Source) bool {
 	return p.Ignore != nil && p.Ignore.Exclusions() || s.Ignore != nil && s.Ignore.Exclusions()
 }
 
-// matching serializes matches, because a matcher compiles its patterns on first use.
+// matching serializes the calls to pattern matchers. A matcher is not safe for concurrent use, because it compiles its patterns on first
+// use.
 var matching sync.Mutex
 
 func matches(m *patternmatcher.PatternMatcher, name string) bool {
@@ -78,6 +79,6 @@ func matches(m *patternmatcher.PatternMatcher, name string) bool {
 	}
 	matching.Lock()
 	defer matching.Unlock()
-	found, _ := m.MatchesOrParentMatches(filepath.FromSlash(name)) // The patterns were checked when they were read.
+	found, _ := m.MatchesOrParentMatches(filepath.FromSlash(name)) // Ignore the error: the patterns were validated when they were read.
 	return found
 }

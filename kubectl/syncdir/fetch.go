@@ -11,8 +11,8 @@ import (
 	"github.com/steading-dev/steading/agent/filesync"
 )
 
-// maxFetched is the maximum size of a fetched file, which is held in memory. All files in the confirmation prompt are also held in memory,
-// up to a total of maxPromptBytes.
+// maxFetched is the maximum size of a fetched file, which is held in memory. maxPromptBytes is the maximum total size of the files in the
+// confirmation prompt, which are also held in memory.
 const maxFetched, maxPromptBytes = 64 << 20, 256 << 20
 
 // Reasons why a remote change is not applied locally.
@@ -30,12 +30,12 @@ var (
 // FetchOptions control the fetching of changes that need confirmation: deletions, and files that could cause the local machine to run code
 // or send data. With the zero value, no such change is applied.
 type FetchOptions struct {
-	// Offers reports whether to include such a change in the confirmation prompt.
+	// Offers reports whether to include a change that needs confirmation in the prompt.
 	Offers func(Change) bool
 	// Agree shows the offered changes to the user and returns whether the user confirmed them. It is called at most once.
 	Agree func([]*Incoming) (bool, error)
-	// Copies leaves the volume's record unchanged. Set it for an environment that is synced from another checkout, which would otherwise
-	// delete the newly recorded files from the environment.
+	// Copies fetches the files without adding them to the volume's record of sent files. Set it for an environment that is synced from
+	// another checkout. That checkout does not have the files, so its next sync would delete recorded ones from the environment.
 	Copies bool
 }
 
@@ -55,7 +55,7 @@ type Incoming struct {
 }
 
 // Fetch applies remote changes to the project directory, and returns each change with its result. It causes no file in the environment to
-// change, either now or in the next round.
+// change, either now or in the next sync round.
 func (f *Folder) Fetch(ctx context.Context, c *filesync.Client, changes []Change, o FetchOptions) ([]*Incoming, error) {
 	if _, err := f.Scan(ctx); err != nil {
 		return nil, err
@@ -74,7 +74,8 @@ func (f *Folder) Fetch(ctx context.Context, c *filesync.Client, changes []Change
 	if err := ask(asked, o); err != nil {
 		return nil, err
 	}
-	// Update the files and the record in the same round, so that a concurrent watch never sees only one of them updated.
+	// Update the local files and the volume's record in the same sync round, so that a concurrent up --watch never sees only one of them
+	// updated.
 	if err := c.Begin(); err != nil {
 		return nil, err
 	}
@@ -168,7 +169,7 @@ func (f *Folder) loadLocal(in *Incoming) {
 	}
 }
 
-// needsConfirmation returns the reason why a change needs the user's confirmation, or nil.
+// needsConfirmation returns the reason why a change needs the user's confirmation, or nil if it needs none.
 func (f *Folder) needsConfirmation(in *Incoming) error {
 	switch {
 	case in.Kind == 0:
@@ -180,7 +181,8 @@ func (f *Folder) needsConfirmation(in *Incoming) error {
 	}
 }
 
-// get downloads the current remote content of a change. It returns only connection errors.
+// get downloads the current remote content of a change into in.Inside. It returns only connection errors, and records other problems in
+// in.Refused.
 func get(c *filesync.Client, in *Incoming) error {
 	content := &limitedBuffer{}
 	e, err := c.Get(in.Path, content)
@@ -229,7 +231,7 @@ func (f *Folder) write(c *filesync.Client, in *Incoming) error {
 	case in.Refused != nil:
 	case in.asked && in.here != before:
 		in.Refused = ErrEditedHere
-	case !in.asked: // A confirmed change is written exactly as it was shown.
+	case !in.asked: // Download it, unless the user confirmed the content that was shown.
 		if err := get(c, in); err != nil {
 			return err
 		}
@@ -264,7 +266,8 @@ func (f *Folder) removeEmptied(folders []string, all []*Incoming) (removed []str
 	return removed
 }
 
-// limitedBuffer is a buffer of at most maxFetched bytes. The size that the remote side reports is not trusted.
+// limitedBuffer is a buffer of at most maxFetched bytes. It enforces the limit on the data itself, because the size that the remote side
+// reports is not trusted.
 type limitedBuffer struct{ held bytes.Buffer }
 
 func (l *limitedBuffer) Write(p []byte) (int, error) {

@@ -100,7 +100,7 @@ func TestAnAgeIdentityStaysBehindAndACertificatesKeyIsNamed(t *testing.T) {
 	want(t, "a new one is sent without a scan", ok, false)
 }
 
-// selected returns the files and links of a selection, with "+x " before an executable, and its keys.
+// selected returns the names of a selection's files and symlinks, with "+x " before an executable, and the names of the excluded key files.
 func selected(t *testing.T, s Selection) (names, keys []string) {
 	t.Helper()
 	files, keys, err := s.List(t.Context())
@@ -143,7 +143,7 @@ func TestAnIgnoredNameWithAnAccentStaysBehindWhereGitComposesIt(t *testing.T) {
 	git, err := exec.LookPath("git")
 	must(t, err)
 	programs := t.TempDir()
-	write(t, programs, map[string]string{"git": "#!/bin/sh\n" + git + " \"$@\" | LC_ALL=C sed 's/e\u0301/\u00e9/g'"}) // As on macOS.
+	write(t, programs, map[string]string{"git": "#!/bin/sh\n" + git + " \"$@\" | LC_ALL=C sed 's/e\u0301/\u00e9/g'"}) // Make git print composed Unicode names, as on macOS.
 	t.Setenv("PATH", programs+":"+os.Getenv("PATH"))
 	want(t, "left out", w.scan().Left[Ignored], []string{"donne\u0301es.sql"})
 }

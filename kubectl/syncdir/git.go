@@ -20,17 +20,18 @@ type repository struct {
 	// composes is true if git precomposes Unicode characters that a directory listing may return decomposed. The keys of the maps are then
 	// in composed form (NFC).
 	composes bool
-	// ignored contains the outermost paths that git ignores.
+	// ignored is the set of the outermost paths that git ignores.
 	ignored map[string]bool
 	// modes contains the executables and symlinks in the git index. It is nil if the modes of the file system are reliable.
 	modes map[string]fs.FileMode
-	// tracked caches the result for each path that git was queried for, and for the tracked paths below it.
+	// tracked caches whether git tracks a path. It has an entry for each path that was queried, and for the tracked paths below it.
 	tracked map[string]bool
 }
 
 // openRepository reads a repository's settings and, if needed, its file modes. It does not list the ignored paths.
 func openRepository(ctx context.Context, dir string, withModes bool) (*repository, error) {
-	// Git fails if neither key is set, so ignore the error. If git does not work here at all, the first query about a file reports that.
+	// Ignore the error, because git config fails if neither key is set. If git does not work here at all, the first query about a file
+	// reports that.
 	settings, _ := git(ctx, dir, nil, "config", "-z", "--type=bool", "--get-regexp", `^core\.(filemode|precomposeunicode)$`)
 	last := map[string]string{}
 	for _, setting := range settings {
@@ -124,7 +125,7 @@ func (p *Plan) wouldIgnore(ctx context.Context, locals []string) (map[string]boo
 	byRepository, ignored := map[string][]string{}, map[string]bool{}
 	for _, local := range locals {
 		if dir := p.repositoryOf(filepath.Clean(local)); dir != "" {
-			byRepository[dir] = append(byRepository[dir], "."+filepath.ToSlash(local[len(dir):])) // The dot prevents pathspec magic after a colon.
+			byRepository[dir] = append(byRepository[dir], "."+filepath.ToSlash(local[len(dir):])) // The leading dot stops git from parsing a colon as pathspec magic.
 		}
 	}
 	for dir, names := range byRepository {
@@ -141,7 +142,7 @@ func (p *Plan) wouldIgnore(ctx context.Context, locals []string) (map[string]boo
 
 func checkIgnore(ctx context.Context, dir string, names []string, flags ...string) ([]string, error) {
 	listed, err := git(ctx, dir, names, append([]string{"check-ignore", "-z", "--stdin"}, flags...)...)
-	if exit, ok := errors.AsType[*exec.ExitError](err); ok && exit.ExitCode() == 1 { // No path is ignored.
+	if exit, ok := errors.AsType[*exec.ExitError](err); ok && exit.ExitCode() == 1 { // Exit code 1 means that no path is ignored.
 		return nil, nil
 	}
 	return listed, err

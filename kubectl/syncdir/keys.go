@@ -37,8 +37,8 @@ func keyText(local string, info fs.FileInfo) []byte {
 	return text
 }
 
-// noteSentKey adds a private key that git does not track to the tree's SentKeys. The key is still sent, since a development server may need
-// its certificate.
+// noteSentKey adds a private key file that git does not track to the tree's SentKeys. The file is still sent, because a development server
+// may need it for its TLS certificate.
 func (w walk) noteSentKey(ctx context.Context, at walkEntry) error {
 	if w.selection != nil || at.ignored || slices.Contains(w.Settings, at.local) {
 		return nil

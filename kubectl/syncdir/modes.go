@@ -9,12 +9,12 @@ import (
 	"strings"
 )
 
-// scriptExtensions are the extensions of the files that a sync opens to check whether they are executables. Opening every file is slow on
-// Windows.
+// scriptExtensions lists the extensions of the files whose first bytes a sync reads to check whether they are executables. Other files are
+// not opened, because opening every file is slow on Windows.
 var scriptExtensions = []string{"", ".sh", ".bash", ".py", ".rb", ".pl"}
 
-// modeOf returns the mode of a file on the volume. Files are world-writable, except in read-only sources and for .cnf files, because MySQL
-// ignores a world-writable configuration file.
+// modeOf returns the mode that a file gets on the volume. Files are world-writable, except in read-only sources. Files with the extension
+// .cnf are not world-writable either, because MySQL would ignore such a configuration file.
 func (s *Source) modeOf(name string, local fs.FileMode) fs.FileMode {
 	mode := fs.FileMode(0o666)
 	if s.ReadOnly || strings.HasSuffix(name, ".cnf") {
@@ -32,8 +32,8 @@ func (w walk) guessesMode(at walkEntry, own fs.FileMode) bool {
 	return w.modesFromGit || at.git != nil && at.git.modes != nil && own&0o100 != 0
 }
 
-// guessMode infers a file's mode from the git index, and then from the file's first bytes, because git does not mark a script that was
-// added on Windows as executable.
+// guessMode infers a file's mode from the git index. If the index does not mark the file as an executable or a symlink, it checks the
+// file's first bytes, because git does not mark a script that was added on Windows as executable.
 func (w walk) guessMode(at walkEntry, now stamp) fs.FileMode {
 	if at.git != nil && at.git.modes[at.git.keyOf(at.local)] != 0 {
 		return at.git.modes[at.git.keyOf(at.local)]

@@ -15,10 +15,11 @@ import (
 )
 
 const (
-	// Saving in an editor produces several events. They are batched until there is a pause, or until the batch reaches a maximum duration.
+	// Saving in an editor produces several file events. They are batched until no event arrives for pauseOfEvents, or until the batch has
+	// lasted for longestBurst.
 	pauseOfEvents, longestBurst = 15 * time.Millisecond, 300 * time.Millisecond
-	// The interval between periodic scans is at least a multiple of the scan's duration. If events are available, periodic scans only catch
-	// lost events, as on a shared folder.
+	// Minimum intervals between periodic scans. An interval is also at least the factor times the last scan's duration. The poll values
+	// apply without file events. The recheck values apply with file events, where scans only catch lost events, as on a shared folder.
 	pollEvery, pollFactor       = 250 * time.Millisecond, 4
 	recheckEvery, recheckFactor = 3 * time.Second, 30
 	// maxEvents is the maximum number of paths that are checked individually. For more paths, a full scan is just as fast.
@@ -27,14 +28,15 @@ const (
 	maxYields = 3
 )
 
-// A Notifier reports which paths to check and when to scan. Only the path of an event is used, so an event cannot be misinterpreted. Scans
-// also run periodically, so a lost event only delays a file.
+// A Notifier reports which paths to check and when to scan. It uses only the path of a file event and not its type, so an event cannot be
+// misinterpreted. Scans also run periodically, so a lost event only delays a file.
 type Notifier struct {
 	// watcher is nil if the file system is polled.
 	watcher *fsnotify.Watcher
 	// aliases are directories that are already watched under another path, for example because of a bind mount.
 	aliases map[string]bool
-	// due is the time of the next scan. yields counts the scans that have started since a scan last completed.
+	// due is the time of the next scan. yields counts the periodic scans that have started since a scan last completed, to limit
+	// interruptions to maxYields.
 	due    time.Time
 	yields int
 }
@@ -72,7 +74,7 @@ func (n *Notifier) Close() {
 func (n *Notifier) Scanned(took time.Duration, folders ...*Folder) {
 	n.yields = 0
 	switch {
-	case n.watchNew(folders): // Files may have been created before the watch was added.
+	case n.watchNew(folders): // Scan again at once: files may have appeared before the watch was added.
 		n.due = time.Now()
 	case n.watcher == nil:
 		n.due = time.Now().Add(max(pollEvery, pollFactor*took))
@@ -120,7 +122,7 @@ func (n *Notifier) collect(ctx context.Context, first fsnotify.Event) Notice {
 		case <-limit:
 		case <-time.After(pauseOfEvents):
 		}
-		if len(paths) > maxEvents || len(n.aliases) > 0 || time.Since(n.due) > time.Minute { // Constant events must not starve scans.
+		if len(paths) > maxEvents || len(n.aliases) > 0 || time.Since(n.due) > time.Minute { // The time check prevents constant events from postponing scans forever.
 			return Notice{Scan: true}
 		}
 		return Notice{Paths: slices.Collect(maps.Keys(paths))}

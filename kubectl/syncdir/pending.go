@@ -27,8 +27,8 @@ func (p *pendingIgnores) close() {
 	}
 }
 
-// add copies the .gitignore files among the changes to the temporary repository. It does nothing if git is not installed, since nothing can
-// then be committed from this machine.
+// add copies the .gitignore files among the changes to the temporary repository. It does nothing if git is not installed, because ignored
+// files then cannot be committed from this computer by mistake.
 func (p *pendingIgnores) add(ctx context.Context, c *filesync.Client, changes []Change) error {
 	for _, change := range changes {
 		if !isIgnoreFile(change) || change.Size > maxIgnoreFile || !hasGit() {
@@ -69,7 +69,7 @@ func (p *pendingIgnores) write(ctx context.Context, name string, content []byte)
 	return errors.Join(root.MkdirAll(filepath.Dir(name), 0o700), root.WriteFile(name, content, 0o600), root.Close())
 }
 
-// hiding maps each new path to the .gitignore that would ignore it. Both are volume paths.
+// hiding maps each new path that a pending .gitignore would ignore to that .gitignore file. Keys and values are volume paths.
 func (p *pendingIgnores) hiding(ctx context.Context, changes []Change) (map[string]string, error) {
 	var names []string
 	for _, change := range changes {

@@ -23,12 +23,13 @@ type Plan struct {
 	Ignore *patternmatcher.PatternMatcher
 	// Databases are database directories, which are not sent.
 	Databases []string
-	// Settings are files that the compose file names, such as .env. They are sent even if git ignores them.
+	// Settings lists the configuration files that the compose file names, such as .env. They are sent even if git ignores them.
 	Settings []string
-	// Read lists the files that the local machine interprets when it runs the project.
+	// Read lists the files that tools on the local computer interpret when they run the project, such as compose files and Dockerfiles.
+	// Fetching a change to one of them needs confirmation.
 	Read []string
-	// Definitions are the compose files and env files, by their paths on the volume. They are sent, but their changes do not restart the
-	// services that mount a folder above them.
+	// Definitions lists the compose files and env files, by their paths on the volume. They are sent, but a change to them does not restart
+	// the services that mount one of their parent directories.
 	Definitions []string
 	// SendIgnored also sends the files that git ignores.
 	SendIgnored bool
@@ -37,13 +38,13 @@ type Plan struct {
 // A Source is a local file or directory, and its path on the volume.
 type Source struct {
 	Local, To string
-	// ReadOnly is true if the files do not need to be world-writable.
+	// ReadOnly is true if the source is mounted read-only, so that its files do not need to be world-writable.
 	ReadOnly bool
 	// Named is true if the source is sent even when git ignores all of it.
 	Named bool
 	// OverImage is true if the source overlays an image's files. Changes are never fetched from such a source.
 	OverImage bool
-	// Hidden are the paths of the volume that other mounts cover.
+	// Hidden lists the volume paths below To that other mounts cover. They are not sent.
 	Hidden []string
 	// Ignore and Include match paths below Local. Either may be nil.
 	Ignore, Include *patternmatcher.PatternMatcher

@@ -20,7 +20,7 @@ var errChanging = errors.New("it keeps changing")
 type checkedReader struct {
 	file  *os.File
 	stamp stamp
-	// settled is true if any later write will change the stamp, so that the checksum can be cached.
+	// settled is true if the file is old enough that any later write will change its stamp. Only then may its checksum be cached.
 	settled bool
 	// count accumulates the number of bytes read. It may be nil.
 	count *atomic.Int64

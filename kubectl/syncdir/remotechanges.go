@@ -18,7 +18,7 @@ type Change struct {
 	filesync.Change
 	// Local is the path on the local machine.
 	Local string
-	// New is true if the path was never sent.
+	// New is true if the path was never sent to the volume, so the file was created in the environment.
 	New bool
 	// hiddenBy is the volume path of a .gitignore that ignores this file in the environment and has not been fetched yet.
 	hiddenBy string
@@ -73,13 +73,13 @@ func (f *Folder) RemoteChanges(ctx context.Context, c *filesync.Client, named []
 	return slices.CompactFunc(all, func(a, b Change) bool { return a.Path == b.Path }), err
 }
 
-// isFetchedKey reports whether a new remote key file already exists locally with the same content. Key files are never recorded, so the
-// file would otherwise always be reported as new.
+// isFetchedKey reports whether a new remote private key file already exists locally with the same content. Key files are never added to the
+// volume's record, so without this check such a file would always be reported as new.
 func isFetchedKey(c *filesync.Client, change Change) (bool, error) {
 	if !change.New || change.Kind != filesync.File || !mayBeKey(change.Path) {
 		return false, nil
 	}
-	here, _, _ := readLocal(change.Local) // An unreadable file counts as different.
+	here, _, _ := readLocal(change.Local) // Ignore the error: an unreadable file counts as different.
 	if here.Kind != filesync.File {
 		return false, nil
 	}
@@ -111,7 +111,7 @@ func (f *Folder) tracked(ctx context.Context, c *filesync.Client, changes []Chan
 	var asked []string
 	for _, change := range changes {
 		switch {
-		case f.behindLink(change.Local): // git check-ignore rejects such a path.
+		case f.behindLink(change.Local): // Skip it: git check-ignore rejects a path behind a symlink.
 		case change.Kind == filesync.Folder && !isLink(change.Local):
 			asked = append(asked, change.Local+string(filepath.Separator))
 		default:

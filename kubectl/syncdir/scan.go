@@ -16,8 +16,8 @@ import (
 	"github.com/steading-dev/steading/agent/filesync"
 )
 
-// A Folder is a plan together with the cached results of its scans. It is not safe for concurrent use, except that [Folder.RemoteChanges] may run
-// during a scan.
+// A Folder holds a [Plan] and the cached results of its scans. It is not safe for concurrent use, except that [Folder.RemoteChanges] may
+// run during a scan.
 type Folder struct {
 	*Plan
 	// modesFromGit is true if the local file system has no executable bit and no symlinks, so that modes are read from git.
@@ -28,7 +28,7 @@ type Folder struct {
 	repositories map[string]*repository
 	last         *Tree
 	sums         *sums
-	// compared is the version of the record that all files were last compared with.
+	// compared is the version of the volume's record with which all local files were last compared.
 	compared recordVersion
 }
 
@@ -46,13 +46,14 @@ func (f *Folder) Scan(ctx context.Context) (*Tree, error) {
 			return t, nil
 		}
 	}
-	// Scan again if an ignored file appeared while git ran.
+	// Scan up to three times. A scan is repeated if an ignored file appeared after git listed the ignored paths, because that file would
+	// otherwise be sent.
 	before := f.repositories
 	for attempt := 1; ; attempt++ {
 		f.repositories = map[string]*repository{}
 		t, err := f.scan(ctx)
 		if err != nil {
-			f.repositories = before // They belong to the last tree.
+			f.repositories = before // Restore the git state that matches f.last.
 			return nil, err
 		}
 		if attempt == 3 || !f.ignoresMore(ctx, t) {
@@ -62,8 +63,8 @@ func (f *Folder) Scan(ctx context.Context) (*Tree, error) {
 	}
 }
 
-// ignoresMore reports whether git now ignores paths that it did not ignore when the scan started. It queries git only if a file was written
-// very recently.
+// ignoresMore reports whether git now ignores paths that it did not ignore when the scan started. To save time, it queries git only if a
+// file was written very recently.
 func (f *Folder) ignoresMore(ctx context.Context, t *Tree) bool {
 	young := false
 	for _, file := range t.files {
@@ -98,22 +99,24 @@ func sameForGit(t, before *Tree) bool {
 	return len(t.files) == len(before.files)
 }
 
-// A walk is one scan of one source.
+// A walk holds the state of one scan of one source.
 type walk struct {
 	*Folder
 	source *Source
 	tree   *Tree
 }
 
-// A walkEntry is the current path of a walk, with the state inherited from its parents.
+// A walkEntry holds the current path of a walk, and the state that the path inherits from its parent directories.
 type walkEntry struct {
 	local, name string
 	// git is nil outside a repository. ignored is true if git ignores the path or one of its parents.
 	git     *repository
 	ignored bool
-	// listed is true for a directory that the user's patterns ignore, and that is only searched for negated patterns.
+	// listed is true for a directory that the user's ignore patterns match. It is not sent, but is still searched for paths that a negated
+	// pattern includes again.
 	listed bool
-	// key is true for a key file, or a path in a directory of keys. Such a path is sent only if git tracks it.
+	// key is true for a credential file such as a private key, or a path in a credential directory such as .ssh. Such a path is sent only
+	// if git tracks it.
 	key bool
 }
 
@@ -143,7 +146,7 @@ func (f *Folder) scan(ctx context.Context) (*Tree, error) {
 	return t, nil
 }
 
-// sendsElsewhere reports whether a path that one source leaves out is sent for another.
+// sendsElsewhere reports whether a path that one source excludes is sent as part of another source.
 func (f *Folder) sendsElsewhere(t *Tree, name string) bool {
 	local := f.sourceOf(name).localOf(name)
 	return slices.ContainsFunc(f.Sources, func(s Source) bool {

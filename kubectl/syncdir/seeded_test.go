@@ -25,8 +25,8 @@ const madeInside = "made inside "
 type day struct {
 	*world
 	*rand.Rand
-	// made lists the contents that were written in the environment. shadowed holds the local versions of the files that were modified
-	// there.
+	// made lists the contents that were written in the environment. shadowed holds the local versions of the files that were modified in
+	// the environment.
 	made     []string
 	shadowed map[string]string
 }
@@ -105,7 +105,7 @@ func (d *day) edit() {
 			must(d.t, os.RemoveAll(at))
 		case kind == 7:
 			if from := d.pick(d.here, func(string) bool { return true }); from != "" {
-				_ = os.Rename(filepath.Join(d.here, from), at) // Moving a directory into itself fails.
+				_ = os.Rename(filepath.Join(d.here, from), at) // Ignore the error from moving a directory into itself.
 			}
 		case kind == 8 && d.IntN(2) == 0:
 			d.commit()

@@ -17,16 +17,16 @@ import (
 // ErrTooMany means that a folder has more than [Selection.Max] files and folders.
 var ErrTooMany = errors.New("it has too many files")
 
-// A Selection is a file or directory that is uploaded once, in the Secret or in an image layer. Its files are chosen by the same scan as
-// for a sync, so all upload methods exclude the same files.
+// A Selection describes a file or directory that is uploaded once, in the Secret or in an image layer. Its files are chosen by the same
+// scan as for file sync, so all upload methods exclude the same files.
 type Selection struct {
 	Local string
 	// Without lists the paths to exclude, relative to Local and with forward slashes.
 	Without []string
-	// WithIgnored also includes the files that git ignores, except for keys. It is implied for a directory whose entire content git
-	// ignores.
+	// WithIgnored also includes the files that git ignores, except for credential files such as private keys. It is implied for a directory
+	// whose entire content git ignores.
 	WithIgnored bool
-	// WithoutEnv treats every .env file as a key file.
+	// WithoutEnv treats every .env file like a private key, which is included only if git tracks it.
 	WithoutEnv bool
 	// Max is the maximum number of files and directories. Zero means no limit.
 	Max int

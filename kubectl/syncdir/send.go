@@ -22,8 +22,8 @@ type SendOptions struct {
 	Progress io.Writer
 	// Again lists volume paths to send recursively even if they have not changed locally.
 	Again []string
-	// Only lists the paths that [Folder.Update] has changed since the last round. Other paths are not compared, unless another client has
-	// written to the record. By default, all paths are compared.
+	// Only, if set, limits the comparison to these paths, which [Folder.Update] has changed since the last sync round. It is ignored if
+	// another client has written to the volume's record in the meantime. By default, all paths are compared.
 	Only []string
 }
 
@@ -39,8 +39,8 @@ type Result struct {
 	Tree *Tree
 }
 
-// A recordVersion identifies a state of the volume's record. It changes with each connection, and whenever another client has written to
-// the record.
+// A recordVersion identifies a state of the volume's record of sent files. It changes with each new connection, and whenever another client
+// has written to the record.
 type recordVersion struct {
 	client *filesync.Client
 	reads  int
@@ -51,11 +51,11 @@ func (r Result) Touched(s Source) bool {
 	return slices.ContainsFunc(r.Sent, s.Has) || slices.ContainsFunc(r.Removed, s.Has)
 }
 
-// Spared filters remote changes that were found before the round, and returns those that the round has not overwritten.
+// Spared takes remote changes that were found before this sync round, and returns those that the round has not overwritten.
 func (r Result) Spared(changes []Change) []Change {
 	replaced := map[string]bool{}
 	for _, name := range slices.Concat(r.Sent, r.Removed) {
-		for ; name != "." && !replaced[name]; name = path.Dir(name) { // Remotely removed parents were recreated too.
+		for ; name != "." && !replaced[name]; name = path.Dir(name) { // Include the parents, which the round recreated if they were removed.
 			replaced[name] = true
 		}
 	}
@@ -98,8 +98,8 @@ func (f *Folder) Send(ctx context.Context, c *filesync.Client, t *Tree, o SendOp
 	return r, err
 }
 
-// fetchedSince reports whether the record may be newer than the tree because another command fetched files after the scan. That command
-// writes the files during its own round, so a scan during this round finds all of them.
+// fetchedSince reports whether the volume's record may be newer than the tree t, because another command fetched files after t was scanned.
+// That command has finished writing the local files when its sync round ends, so a new scan during the current round finds all of them.
 func (f *Folder) fetchedSince(t *Tree, record map[string]filesync.Entry, gone, differing []string) bool {
 	return slices.ContainsFunc(gone, f.isHere) || slices.ContainsFunc(differing, func(name string) bool {
 		if !record[name].Adopted() {
@@ -155,7 +155,7 @@ func (f *Folder) remove(c *filesync.Client, gone []string, r *Result) {
 		switch {
 		case !f.isHere(name):
 			c.Remove(name)
-		case was.Adopted() && c.Extended && r.Tree.leavesOut(name): // Created in the environment, so do not delete it there.
+		case was.Adopted() && c.Extended && r.Tree.leavesOut(name): // It was created in the environment, so only remove it from the record.
 			c.Adopt(name, filesync.Entry{})
 			continue
 		default:
@@ -243,7 +243,7 @@ func (f *Folder) put(c *filesync.Client, name string, here file, p *terminal.Met
 	case failed == nil:
 		r.Sent = append(r.Sent, name)
 		r.Bytes += c.Record[name].Size
-	case !errors.Is(failed, fs.ErrNotExist): // The next scan detects the deletion.
+	case !errors.Is(failed, fs.ErrNotExist): // Do not report a deleted file: the next scan handles it.
 		r.Failed[name] = failed
 	}
 	return nil

@@ -10,12 +10,12 @@ import (
 )
 
 var (
-	// runName matches the names of files that docker discovers automatically, even if they are new.
+	// runName matches the names of files that docker reads automatically if they exist, so that even a new file is sensitive.
 	runName = regexp.MustCompile(`^((docker-)?compose([.-].*)?[.]ya?ml|(.*[.])?(docker|container)file([.].*)?|.*[.]env)$`)
 	// windowsProgram matches the extensions of files that Windows runs or loads regardless of their mode. Windows ignores trailing dots and
 	// spaces in a name.
 	windowsProgram = regexp.MustCompile(`[.](bat|cmd|com|cpl|dll|exe|hta|jse|lnk|msc|msi|pif|ps1|psd1|psm1|reg|scf|scr|url|vbe|vbs|wsf|wsh)[. ]*$`)
-	// composeText matches a file that a compose file may include or extend.
+	// composeText matches the content of a YAML file that a compose file may include or extend.
 	composeText = regexp.MustCompile(`(?m)^["']?(services|include|volumes|secrets|configs)["']?\s*:`)
 )
 

@@ -7,7 +7,7 @@ import (
 	"github.com/steading-dev/steading/agent/filesync"
 )
 
-// These limit the number of files and bytes that a snapshot checksums. Any further files are compared by size and mode.
+// Limits of the number of files and bytes for which a snapshot computes checksums. Any further files are compared by size and mode.
 const maxSnapshotFiles, maxSnapshotBytes = 100, 8 << 20
 
 // A Snapshot holds the changes in the environment at one point in time, keyed by path.

@@ -9,15 +9,15 @@ import (
 	"time"
 )
 
-// BenchmarkSync is used to profile the client and the server. Every round, except the one for an edit, starts with the state of a new
-// command.
+// BenchmarkSync profiles the sync client and the agent's sync server. Every round, except the one for an edit, starts without cached state
+// in memory, like a new command.
 func BenchmarkSync(b *testing.B) {
 	files := map[string]string{}
 	for i := range 50_000 {
 		files[fmt.Sprintf("src/package%d/folder%d/file%d.js", i/400, i/20%20, i%20)] = strings.Repeat(fmt.Sprintln("const value =", i), i%400)
 	}
 	w := newWorld(b, files)
-	time.Sleep(2 * time.Second) // Wait until the stamps are settled.
+	time.Sleep(2 * time.Second) // Wait until the files are old enough for their checksums to be cached.
 	sync := func() {
 		w.Folder = New(w.Plan)
 		w.connect(-1)

@@ -41,7 +41,7 @@ func (s *sums) load() {
 	}
 	s.known = map[string]stampedSum{}
 	if f, err := os.Open(s.file); err == nil {
-		_ = gob.NewDecoder(bufio.NewReader(f)).Decode(&s.known) // A partially decoded cache is still valid.
+		_ = gob.NewDecoder(bufio.NewReader(f)).Decode(&s.known) // Ignore the error: a partially decoded cache is still valid.
 		_ = f.Close()
 	}
 }
@@ -51,14 +51,14 @@ func (s *sums) get(f file) (filesync.Sum, bool) {
 	return known.Sum, found && known.Stamp == f.stamp
 }
 
-// set caches a checksum. The stamp must have been settled before the file was read.
+// set caches a checksum. [stamp.settled] must have been true for at before the file was read.
 func (s *sums) set(local string, at stamp, sum filesync.Sum) {
 	s.known[local] = stampedSum{at, sum}
 	s.added++
 }
 
-// save writes the checksums of a tree's files to the cache file, once enough have been added to be worth the time. A process can reset a
-// modification time, so stamps without a ctime are not saved and are valid only within this process.
+// save writes the checksums of a tree's files to the cache file, if more than 1% of them are new. It does not save entries whose stamp has
+// no ctime. Other programs can reset a modification time, so such entries are trusted only within the current process.
 func (s *sums) save(t *Tree) {
 	if s.file == "" || s.added <= len(t.files)/100 {
 		return

@@ -15,8 +15,8 @@ import (
 type Tree struct {
 	// Bytes is the disk space that the files use on a volume.
 	Bytes int64
-	// Left lists the outermost paths that are not sent. Ignored lists those that are sent although git ignores them. Both contain display
-	// paths.
+	// Left lists the outermost paths that are not sent, by reason. Ignored lists the paths that are sent although git ignores them. Both
+	// hold paths in the form that is displayed to the user.
 	Left    map[Reason][]string
 	Ignored []string
 	// SentKeys lists the display paths of private keys that are sent although git does not track them.
@@ -25,7 +25,8 @@ type Tree struct {
 	// files and left are keyed by volume path.
 	files map[string]file
 	left  map[string]Reason
-	// unread lists the volume paths of unreadable directories. Their content is unknown, so nothing below them is removed.
+	// unread lists the volume paths of the local directories that cannot be read. Their content is unknown, so nothing below them is
+	// removed from the volume.
 	unread []string
 }
 
@@ -55,7 +56,7 @@ func (t *Tree) Changed(before *Tree, below string) bool {
 	return false
 }
 
-// leavesOut reports whether a path of the volume, or a folder above it, is left out on purpose.
+// leavesOut reports whether a volume path, or one of its parent directories, is excluded from the sync.
 func (t *Tree) leavesOut(name string) bool {
 	for ; name != "."; name = path.Dir(name) {
 		if t.left[name] != "" {

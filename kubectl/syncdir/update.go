@@ -13,8 +13,8 @@ import (
 )
 
 // Update refreshes the given local paths in the tree of the last scan, and returns the volume paths that have changed. Its cost does not
-// depend on the project's size. It changes nothing and returns false if a full scan is needed: for a directory, a .gitignore, or a new file
-// that may have to be excluded.
+// depend on the project's size. If a full scan is needed, it changes nothing and returns false. That is the case for a directory, a
+// .gitignore, or a new file that may have to be excluded.
 func (f *Folder) Update(ctx context.Context, locals []string) (changed []string, ok bool) {
 	if f.last == nil {
 		return nil, false

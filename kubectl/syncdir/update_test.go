@@ -78,7 +78,7 @@ func TestAnUpdateFindsWhatAScanFinds(t *testing.T) {
 				touched = append(touched, filepath.Join(w.here, above))
 			}
 		}
-		if _, ok := w.Update(t.Context(), touched); !ok || len(w.last.Left[Database]) > 0 { // Database directories are not watched.
+		if _, ok := w.Update(t.Context(), touched); !ok || len(w.last.Left[Database]) > 0 { // Fall back to a full scan. Database directories need one, as they are not watched.
 			w.scan()
 			continue
 		}

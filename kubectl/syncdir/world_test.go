@@ -16,11 +16,11 @@ import (
 	"github.com/steading-dev/steading/agent/filesync"
 )
 
-// A world is a test fixture with a local repository, and a volume that the real agent's server serves.
+// A world is a test fixture with a local repository, and a volume that is served by the agent's real sync server.
 type world struct {
 	*Folder
 	t testing.TB
-	// here is the local repository, and there is its copy on the volume.
+	// here is the path of the local repository. The field there is the path of the repository's copy on the volume.
 	here, volume, there string
 	client              *filesync.Client
 	hangUp              func()
@@ -159,7 +159,7 @@ func (w *world) send(again ...string) Result {
 	return r
 }
 
-// inside returns the paths of the changes that git would track.
+// inside returns the changes made in the environment that git would track, and their paths.
 func (w *world) inside() (names []string, changes []Change) {
 	w.t.Helper()
 	changes, err := w.RemoteChanges(w.t.Context(), w.client, nil)

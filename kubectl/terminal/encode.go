@@ -17,7 +17,8 @@ const (
 	YAML = "yaml"
 )
 
-// Encode writes a value as JSON or YAML. It also escapes the control characters that JSON allows in strings.
+// Encode writes a value as JSON or YAML. It also escapes the control characters that JSON would allow unescaped in strings, so that a
+// terminal does not interpret them.
 func Encode(w io.Writer, format string, value any) error {
 	raw, err := json.MarshalIndent(value, "", "    ")
 	if err != nil {

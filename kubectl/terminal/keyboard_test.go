@@ -6,7 +6,8 @@ import (
 	"testing"
 )
 
-// typed returns one string for each read, as a console does. An empty string is Ctrl-Z. After the last string, the input is closed.
+// typed is a fake console that returns one string for each read. An empty string stands for Ctrl-Z. After the last string, the input is
+// closed.
 type typed []string
 
 func (keys *typed) Read(p []byte) (int, error) {

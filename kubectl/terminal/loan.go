@@ -5,8 +5,9 @@ import (
 	"sync"
 )
 
-// Lend returns a reader of in for a remote command, and a function that takes the input back for a later prompt. A library that copies the
-// input is still blocked in a read when the command exits, and would otherwise consume the user's answer.
+// Lend returns a reader of in for a remote command, and a function that takes the input back for a later prompt. This is needed because the
+// goroutine that copies the input to the remote command is still blocked in a read when the command exits. It would otherwise consume the
+// user's answer to the prompt.
 func Lend(in io.Reader) (lent io.Reader, takeBack func() io.Reader) {
 	shared := &sharedInput{from: in, chunks: make(chan chunk)}
 	over := make(chan struct{})
@@ -21,12 +22,13 @@ type chunk struct {
 	err  error
 }
 
-// A sharedInput has at most one read in progress. The result goes to the reader that is waiting when the read completes.
+// A sharedInput lets several readers share one input, with at most one read in progress. The result goes to the reader that is waiting when
+// the read completes.
 type sharedInput struct {
 	from   io.Reader
 	chunks chan chunk
 
-	// mu is held by the reader that waits.
+	// mu is held by the reader that is currently waiting for input.
 	mu      sync.Mutex
 	reading bool
 	rest    chunk
@@ -40,8 +42,8 @@ type loan struct {
 // Fd returns the descriptor of the underlying input, so that [Descriptor] still recognizes a terminal.
 func (l *loan) Fd() uintptr { return uintptr(Descriptor(l.from)) } //nolint:gosec,nolintlint // The conversion is undone there.
 
-// Read blocks forever once the input has been taken back, as if the user had stopped typing. If it returned, libraries would print an error
-// or read again.
+// Read blocks forever once the input has been taken back, as if the user had stopped typing. If it returned instead, the library that
+// copies the input would print an error or read again.
 func (l *loan) Read(p []byte) (int, error) {
 	n, lasts, err := l.read(p)
 	if !lasts {

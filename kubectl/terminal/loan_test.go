@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// keys is an input that signals when a reader is waiting.
+// keys is a fake keyboard that signals on the channel waiting when a reader starts to wait for input.
 type keys struct {
 	waiting chan struct{}
 	typed   chan string

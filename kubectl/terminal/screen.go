@@ -16,7 +16,7 @@ import (
 // colors adds ANSI colors to the state symbols.
 var colors = strings.NewReplacer("✓", "\x1b[32m✓\x1b[0m", "◌", "\x1b[33m◌\x1b[0m", "✗", "\x1b[1;31m✗\x1b[0m")
 
-// minLastColumn keeps the last column readable on a narrow terminal.
+// minLastColumn is the minimum width of a table's last column, which keeps it readable on a narrow terminal.
 const minLastColumn = 20
 
 // A Screen collects blocks of aligned rows. Every cell is escaped with [Plain].
@@ -82,7 +82,7 @@ func (s *Screen) Block(fit func(text string, width int) []string, table Rows) {
 // Paragraph adds a block of one wrapped text.
 func (s *Screen) Paragraph(text string) { s.Block(Wrap, Rows{{text}}) }
 
-// Gap adds an empty block. As the first or last block, it sets the screen apart from other output.
+// Gap adds an empty block. As the first or last block, it prints an empty line that separates the screen from other output.
 func (s *Screen) Gap() { s.blocks = append(s.blocks, "") }
 
 // Cut shortens a text to one line.

@@ -33,7 +33,7 @@ func Is(stream any) bool { return term.IsTerminal(Descriptor(stream)) }
 func (s Streams) Confirm(ctx context.Context, question string) (bool, error) {
 	_, _ = fmt.Fprintf(s.Err, "%s [y/N] ", Plain(question))
 	answers := make(chan string, 1)
-	go func() { // Ctrl-C does not interrupt a read.
+	go func() { // Read in a goroutine, because Ctrl-C does not interrupt a read.
 		line, _ := bufio.NewReader(s.In).ReadString('\n')
 		answers <- strings.ToLower(strings.TrimSpace(line))
 	}()

@@ -9,14 +9,14 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Addresses returns an environment's hosts.
+// Addresses returns the name, URL and access level of each host that an environment exposes.
 func Addresses(e *steading.Environment) []steading.Address {
 	scheme, host, _ := strings.Cut(e.Status.URL, "://")
 	first, rest, ok := strings.Cut(host, ".")
 	if len(e.Status.Addresses) > 0 || !ok {
 		return e.Status.Addresses
 	}
-	// Platforms up to v0.3.0 report only the first hostname. The others differ from it only in the first DNS label.
+	// Platforms up to v0.3.0 report only the first host's URL, so derive the others. They differ from it only in the first DNS label.
 	hosts := e.Spec.Expose.Hosts()
 	if !slices.Contains(hosts, first) {
 		hosts = []string{first}
@@ -68,7 +68,7 @@ func Audience(people steading.People, a steading.Address) string {
 
 // invited describes the users who may sign in to a URL with access Owners.
 func invited(people steading.People) string {
-	person := strings.TrimPrefix(people.Person, names.AccountPrefix) // Drop the prefix, since the text follows the word "login".
+	person := strings.TrimPrefix(people.Person, names.AccountPrefix) // Drop the prefix: the text already follows the word "login".
 	switch shared := len(steading.People{SharedWith: people.SharedWith}.Invited()) > 0; {
 	case person != "" && shared:
 		return person + ", those it is shared with, and owners"

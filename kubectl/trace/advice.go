@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/docs"
 )
 
-// help is the manual's entry for a reason.
+// help holds the documentation's entry for a condition reason. Do is the advice on what to do.
 type help struct {
 	Do string `json:"do"`
 }

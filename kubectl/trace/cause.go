@@ -11,8 +11,9 @@ import (
 	"github.com/steading-dev/steading/internal/claimstatus"
 )
 
-// causeOf derives the cause from the claim's conditions, so that owners and operators see the same cause. It uses a broken part instead if
-// the conditions do not reflect that failure, or only refer to it.
+// causeOf returns the cause of a claim's failure or wait, or nil. It derives the cause from the claim's conditions, so that owners and
+// operators see the same cause despite their different permissions. It uses a broken [Part] instead if the conditions do not reflect that
+// part's failure, or only refer to it.
 func causeOf(s Summary, conditions []Part, root Part) *Cause {
 	culprit := worstCondition(s, conditions)
 	if culprit.State.Urgency() == 0 && s.State.Urgency() == 0 {
@@ -60,21 +61,22 @@ func causeOf(s Summary, conditions []Part, root Part) *Cause {
 
 const aboutTheRegistry = "whether its registry needs a login, and whether the cluster reaches that registry."
 
-// adviseOnRestore replaces the advice on a crash while a restore pauses the environment. The cause may be nil.
+// adviseOnRestore replaces the advice for a crashing container while a restore has paused the environment. cause may be nil.
 func adviseOnRestore(cause *Cause, status steading.EnvironmentStatus) {
 	if cause != nil && cause.Reason == string(steading.ReasonContainerCrashing) && isRestoring(status) {
 		cause.Advice = "Wait for the restore that is under way, which may mend that."
 	}
 }
 
-// isLoss reports whether a cause is that a cluster or a machine has lost volumes. The condition DataKept then has the same message.
+// isLoss reports whether cause is about volumes that a cluster or a machine has lost. It detects this by the DataKept condition, which then
+// has the same message.
 func isLoss(cause *Cause, conditions []Part) bool {
 	return slices.ContainsFunc(conditions, func(c Part) bool {
 		return c.Name == string(steading.ConditionDataKept) && c.Message != "" && strings.Contains(cause.Message, c.Message)
 	})
 }
 
-// componentFlag selects the component that a path leads through, if any.
+// componentFlag returns the --component flag for the component that path leads through, or "" if there is none.
 func componentFlag(path []Part) string {
 	for _, p := range path {
 		if _, component, ok := strings.Cut(p.Name, "."); ok && p.Kind == "Release" {
@@ -87,8 +89,8 @@ func componentFlag(path []Part) string {
 	return ""
 }
 
-// worstCondition returns the first of the most urgent conditions, or the zero value. Minor conditions count only if the claim is otherwise
-// healthy.
+// worstCondition returns the most urgent condition, or the zero value. Among equally urgent conditions it returns the first. The conditions
+// listed in [minor] count only if the claim is otherwise healthy.
 func worstCondition(s Summary, conditions []Part) Part {
 	var worst Part
 	for _, c := range conditions {
@@ -102,7 +104,8 @@ func worstCondition(s Summary, conditions []Part) Part {
 	return worst
 }
 
-// pathTo returns the path from p to the part that reports the reason, continued through the most urgent parts below it.
+// pathTo returns the path from p to the part that reports the given reason. From there, the path continues through the most urgent child at
+// each level.
 func pathTo(p Part, reason string) []Part {
 	children := p.Parts
 	p.Parts = nil
@@ -121,9 +124,9 @@ func causeScore(p Part, reason string) int {
 	case most > 0 && reason != "" && p.Reason == reason:
 		return most + Broken.Urgency()
 	case p.Kind == "Edge", p.Kind == KindCondition && slices.Contains(minor, xpv2.ConditionType(p.Name)):
-		return 0 // These block no other part.
+		return 0 // An Edge or a minor condition blocks no other part.
 	case p.Kind == KindService && p.Reason == string(steading.ServiceWaiting):
-		return 0 // Another service blocks this one.
+		return 0 // It only waits for another service, which is the cause.
 	}
 	for _, child := range p.Parts {
 		most = max(most, causeScore(child, reason))

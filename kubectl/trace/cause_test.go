@@ -19,7 +19,7 @@ func TestCause(t *testing.T) {
 		// conditions are written as Type/Status/Reason.
 		conditions, message string
 		parts               []Part
-		// want is the claim's state, then the cause's reason and the part at fault.
+		// want holds the claim's state, followed by the cause's reason and the part that causes it.
 		want string
 	}{
 		"Fine":             {phase: "Running", conditions: "Ready/True/Available Paused/False/Resumed Exposed/False/NotExposed", want: "Good"},

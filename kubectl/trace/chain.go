@@ -9,7 +9,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// A Chain is one claim, from the claim down to its pods. Its JSON is the output of status -o json.
+// A Chain holds the status of one claim and of the resources created for it, down to its pods. Its JSON is the output of status -o json.
 type Chain struct {
 	Summary
 	// Cause is nil if nothing is pending or failing. A ready claim can have a cause, such as a missing certificate.
@@ -18,13 +18,13 @@ type Chain struct {
 	Root   Part    `json:"root"`
 	Stages []Stage `json:"stages,omitempty"`
 	Quota  []Use   `json:"quota,omitempty"`
-	// Events are the latest, newest first.
+	// Events holds the latest events, newest first.
 	Events []Event `json:"events,omitempty"`
 	// Notes explain which information is omitted, and why.
 	Notes []string     `json:"notes,omitempty"`
 	Claim client.Claim `json:"-"`
-	// Services are the states of an environment's services. They may be newer than the claim's status, which omits the progress of a quick
-	// deployment.
+	// Services holds the states of an environment's services. They may be newer than the claim's status, which omits the progress of a
+	// deployment that finishes quickly.
 	Services []steading.ServiceStatus `json:"-"`
 	// Backups of an environment, the newest first. Nil if the platform has no backups or the caller may not list them.
 	Backups []client.Backup `json:"-"`
@@ -32,7 +32,7 @@ type Chain struct {
 	Behind bool `json:"-"`
 }
 
-// State sums up a claim or a part.
+// State is the overall health of a claim or of a [Part].
 type State string
 
 // Values of State. Off means stopped, suspended, only registered, or not requested.
@@ -43,7 +43,7 @@ const (
 	Off     State = "Off"
 )
 
-// Urgency orders states. It is zero for those that need no attention.
+// Urgency returns a number that orders states: Broken is highest, followed by Waiting. It is zero for states that need no attention.
 func (s State) Urgency() int {
 	switch s {
 	case Broken:
@@ -57,10 +57,11 @@ func (s State) Urgency() int {
 
 var marks = map[State]string{Good: "✓", Waiting: "◌", Broken: "✗", Off: "-"}
 
-// Mark is the character that shows a state on a terminal.
+// Mark returns the symbol that represents the state on a terminal.
 func (s State) Mark() string { return marks[s] }
 
-// A Part is an object of the chain. Callers who may not read composites get the claim's conditions and components instead.
+// A Part is a node in the tree of a [Chain], such as a managed resource or a pod. If the caller may not read composites, the parts are the
+// claim's conditions and components instead.
 type Part struct {
 	Kind      string `json:"kind"`
 	Namespace string `json:"namespace,omitempty"`
@@ -71,7 +72,7 @@ type Part struct {
 	Parts     []Part `json:"parts,omitempty"`
 }
 
-// Kinds of parts that are not objects.
+// Kinds of parts that are not Kubernetes objects.
 const (
 	KindCondition = "Condition"
 	KindComponent = "Component"
@@ -90,13 +91,13 @@ func (p *Part) find(kind, name string) *Part {
 	return nil
 }
 
-// A Cause is what a claim waits for, or what is wrong with it.
+// A Cause describes what a claim is waiting for, or why it has failed.
 type Cause struct {
 	State   State  `json:"state"`
 	Reason  string `json:"reason,omitempty"`
 	Message string `json:"message"`
 	Advice  string `json:"advice,omitempty"`
-	// Path leads from the claim to the part at fault. Its parts have no children.
+	// Path lists the parts from the claim down to the part that is the cause. Their Parts fields are empty.
 	Path []Part `json:"path"`
 }
 
@@ -104,7 +105,7 @@ type Cause struct {
 type Fact struct {
 	Name  string `json:"name"`
 	Value string `json:"value"`
-	// URL is the http or https link of the value. Optional.
+	// URL is an optional http or https link for the value.
 	URL string `json:"url,omitempty"`
 }
 
@@ -115,7 +116,7 @@ type Stage struct {
 	Done    bool   `json:"done"`
 }
 
-// An Event of the claim, or of an object in the environment's namespace.
+// An Event holds a Kubernetes event of the claim, or of an object in the environment's namespace.
 type Event struct {
 	Time    time.Time `json:"time"`
 	Warning bool      `json:"warning,omitempty"`

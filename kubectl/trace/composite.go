@@ -38,7 +38,7 @@ func (r *chainBuilder) composites(ctx context.Context) []Part {
 	var parts []Part
 	for _, composite := range list[object](ctx, r, ref) {
 		p := composite.part()
-		if p.Reason == string(xpv2.ReasonCreating) { // Crossplane reports Creating for any unready composite, however old.
+		if p.Reason == string(xpv2.ReasonCreating) { // Crossplane reports Creating even for an old composite that is unready.
 			p.Reason = "NotReady"
 		}
 		for _, child := range composite.Spec.ResourceRefs {

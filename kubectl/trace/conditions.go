@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/internal/claimstatus"
 )
 
-// minor lists the conditions that may be false on a working claim.
+// minor lists the conditions that may be false while a claim still works.
 var minor = []xpv2.ConditionType{
 	steading.ConditionExposed, steading.ConditionCertificateReady, steading.ConditionScheduled, steading.ConditionVariablesCurrent,
 	steading.ConditionRepositoryCurrent, steading.ConditionGuarded, steading.ConditionBackedUp, steading.ConditionDataKept,
@@ -18,15 +18,16 @@ var minor = []xpv2.ConditionType{
 	steading.ConditionVolumesGrown,
 }
 
-// losses lists the reasons for a lost volume, which are reported regardless of the claim's state.
+// losses lists the condition reasons that mean a volume is lost. They are reported as the cause regardless of the claim's state.
 var losses = []xpv2.ConditionReason{steading.ReasonVolumeDeleting, steading.ReasonVolumeLost}
 
-// inverted conditions are a problem when they are true.
+// inverted maps the conditions that indicate a problem when they are true to the resulting state.
 var inverted = map[xpv2.ConditionType]State{steading.ConditionDeletionBlocked: Broken, steading.ConditionPaused: Waiting}
 
 var classStates = map[claimstatus.Class]State{claimstatus.Failure: Broken, claimstatus.Wait: Waiting, claimstatus.Note: Off}
 
-// StateOf returns the state of a condition. Unless the condition is true, that depends on the class of its reason.
+// StateOf returns the state of a condition. If the condition is not true, the state depends on whether its reason is classified as a
+// failure, a wait or a note.
 func StateOf(c xpv2.Condition) State {
 	holds := c.Status == corev1.ConditionTrue
 	switch state, isInverted := inverted[c.Type]; {
@@ -43,16 +44,16 @@ func StateOf(c xpv2.Condition) State {
 	}
 }
 
-// Fails reports whether a condition is false because of a failure. Unknown conditions do not count: Crossplane marks all conditions as
-// unknown while it cannot call the function, as during an upgrade, and that is not the result of a change.
+// Fails reports whether a condition is false because of a failure. A condition with the status Unknown does not count. Crossplane sets all
+// conditions to Unknown while it cannot call the composition function, as during an upgrade, which is unrelated to the user's change.
 func Fails(c xpv2.Condition) bool { return c.Status == corev1.ConditionFalse && StateOf(c) == Broken }
 
 func breaksClaim(c xpv2.Condition) bool {
 	return StateOf(c) == Broken && c.Type != xpv2.TypeReady && !slices.Contains(minor, c.Type)
 }
 
-// conditionParts returns the conditions that add information to the phase. The conditions of a deleted claim are outdated, except for
-// DeletionBlocked.
+// conditionParts returns a Part for each condition that adds information to the phase. For a deleted claim it returns only DeletionBlocked,
+// because the other conditions are outdated.
 func conditionParts(status xpv2.ConditionedStatus, deleted bool) []Part {
 	var parts []Part
 	for _, c := range status.Conditions {

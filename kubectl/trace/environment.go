@@ -30,7 +30,7 @@ func (r *chainBuilder) environment(ctx context.Context, e *steading.Environment)
 	namespace := e.Status.Namespace
 	switch {
 	case namespace == "", e.Status.Context == nil:
-	case StateOf(e.Status.GetCondition(steading.ConditionBoundaryReady)) != Good && !isInitialRollout(e): // The namespace may be somebody else's.
+	case StateOf(e.Status.GetCondition(steading.ConditionBoundaryReady)) != Good && !isInitialRollout(e): // Skip the pods: the namespace may not belong to this environment.
 	case e.Status.Context.Name != steading.PlatformContext:
 		r.Notes = append(r.Notes, "Its pods are on another cluster: kubectl steading connect "+r.Tenant+"/"+r.Name+" -- kubectl get pods")
 	default:
@@ -70,7 +70,7 @@ func (r *chainBuilder) place(ctx context.Context, e *steading.Environment) {
 	r.fact("Context", name)
 }
 
-// Refused reports whether the cause is that admission rejects the environment's spec.
+// Refused reports whether the chain's cause is a rejection of the environment's spec by admission.
 func (c *Chain) Refused() bool {
 	e, ok := c.Claim.(*steading.Environment)
 	return ok && c.Cause != nil && slices.ContainsFunc(e.Status.Conditions, func(one xpv2.Condition) bool {
@@ -78,8 +78,8 @@ func (c *Chain) Refused() bool {
 	})
 }
 
-// externalRejections lists the rejection reasons whose message comes from a registry, a chart or another object. Admission writes all other
-// messages itself, and includes a remedy.
+// externalRejections lists the rejection reasons whose message comes from a registry, a chart or another object. For all other reasons,
+// admission writes the message itself and includes a remedy.
 var externalRejections = []xpv2.ConditionReason{
 	steading.ReasonTenantNotReady, steading.ReasonChartNotResolved, steading.ReasonComponentRefused, steading.ReasonServicesInvalid,
 }
@@ -94,13 +94,13 @@ func (c *Chain) VolumeLost() bool {
 	return c.Cause != nil && slices.Contains(losses, xpv2.ConditionReason(c.Cause.Reason))
 }
 
-// Failed reports whether an environment was rejected or could not be deployed. Other failures are often transient.
+// Failed reports whether an environment was rejected or could not be deployed. It ignores other failures, because they are often transient.
 func (c *Chain) Failed() bool {
 	e, ok := c.Claim.(*steading.Environment)
 	if !ok || c.State != Broken {
 		return false
 	}
-	// Crossplane writes the conditions after the phase, and the report needs both.
+	// Require a failed condition as well as the phase. Crossplane writes the conditions after the phase, and the failure report needs both.
 	broken := func(t xpv2.ConditionType) bool { return Fails(e.Status.GetCondition(t)) }
 	switch e.Status.Phase {
 	case steading.EnvironmentPending:
@@ -142,13 +142,13 @@ func (c *Chain) NotKept() string {
 	return ""
 }
 
-// stagesOf returns the stages that the claim records, and the one that is under way.
+// stagesOf returns the completed stages from status.stages, followed by the stage that is in progress, if any.
 func stagesOf(e *steading.Environment, now time.Time) []Stage {
 	var stages []Stage
 	since := e.CreationTimestamp.Time
 	for i, s := range e.Status.Stages {
 		if i == 0 && since.Before(s.StartedAt.Time) {
-			s.StartedAt.Time = since // The function sees only the composite's creation time.
+			s.StartedAt.Time = since // Start at the claim's creation: the function sees only the composite's.
 		}
 		stages = append(stages, Stage{Name: s.Name, Seconds: int64(s.EndedAt.Sub(s.StartedAt.Time).Seconds()), Done: true})
 		since = s.EndedAt.Time

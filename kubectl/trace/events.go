@@ -23,7 +23,7 @@ func (r *chainBuilder) events(ctx context.Context, ref client.Ref) {
 		if e.Series != nil {
 			event.Time, event.Count = e.Series.LastObservedTime.Time, e.Series.Count
 		}
-		// Crossplane reports every reconcile of a claim.
+		// Omit the normal events that Crossplane emits for every reconcile of a claim.
 		if event.Warning || !strings.HasSuffix(e.Reason, "CompositeResource") {
 			r.Events = append(r.Events, event)
 		}

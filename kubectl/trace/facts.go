@@ -36,7 +36,7 @@ func (c *Chain) environmentFacts(e *steading.Environment) {
 	if s.Image != nil {
 		c.fact("Image", s.Image.Ref)
 	}
-	// The version of a preview is a hash, which would be mistaken for its commit.
+	// Omit the version of a preview. It is a hash, which would be mistaken for the commit.
 	if preview == nil && (s.Image == nil || !strings.HasSuffix(s.Image.Ref, ":"+s.DeployedVersion)) {
 		c.fact("Version", s.DeployedVersion)
 	}
@@ -81,7 +81,7 @@ func (c *Chain) environmentFacts(e *steading.Environment) {
 	}
 }
 
-// describeClass names a class with its extended resources: gpu, 1 nvidia.com/gpu.
+// describeClass returns the name of a class with its extended resources, such as "gpu, 1 nvidia.com/gpu".
 func describeClass(name string, extended map[string]int64) string {
 	parts := []string{name}
 	for _, resource := range slices.Sorted(maps.Keys(extended)) {

@@ -7,8 +7,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Platforms up to v0.3.0 report only in message text what later versions also report in status fields. Those messages are released and
-// cannot change. No other file may parse the platform's messages.
+// Platforms up to v0.3.0 report some information only in message text, which later versions also report in status fields. This file parses
+// those messages, which cannot change because they are already released. No other file may parse the platform's messages.
 
 // PlanResultOf returns the admission result of a planned environment, or nil until the plan is available.
 func PlanResultOf(status steading.EnvironmentStatus) *steading.PlanVerdict {
@@ -23,7 +23,8 @@ func PlanResultOf(status steading.EnvironmentStatus) *steading.PlanVerdict {
 	return &steading.PlanVerdict{Reason: reason, Message: message}
 }
 
-// IgnoresPlanFor reports whether the platform has planned a draft under its own name, instead of the environment that it stands for.
+// IgnoresPlanFor reports whether the platform is too old to support the annotation [names.AnnotationPlanFor]. Such a platform plans the
+// temporary claim draft under its own name, instead of under the name of the environment that it represents.
 func IgnoresPlanFor(draft *steading.Environment) bool {
 	namesDraft := func(step string) bool { return strings.Contains(step, draft.Name) }
 	return draft.Status.PlanVerdict == nil && slices.ContainsFunc(draft.Status.Plan, namesDraft)

@@ -10,8 +10,9 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// isBehind reports whether an environment's status still reflects an earlier spec. It rereads the claim untyped, because the platform may
-// support more fields than the plugin. It returns false for a platform without the condition Observed.
+// isBehind reports whether an environment's status still reflects an earlier spec. It rereads the claim as untyped JSON, because the spec
+// may contain fields that this version of the plugin does not define. It returns false for a platform that does not set the Observed
+// condition.
 func isBehind(ctx context.Context, c *client.Client, claim client.Claim) (bool, error) {
 	e, ok := claim.(*steading.Environment)
 	if !ok || e.DeletionTimestamp != nil {

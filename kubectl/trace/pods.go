@@ -20,11 +20,11 @@ const maxPods = 20
 // reasonNotReady is the reason shown for a pod that is running but not ready.
 const reasonNotReady = "NotReady"
 
-// pods puts the most urgent pods below the parts that deployed them.
+// pods adds up to maxPods of the environment's pods to the chain, most urgent first. Each pod becomes a child of the part that deployed it.
 func (r *chainBuilder) pods(ctx context.Context, e *steading.Environment) {
 	ref := client.Ref{Resource: client.Pods, Namespace: e.Status.Namespace}
 	pods := list[*corev1.Pod](ctx, r, ref)
-	if slices.Contains(r.sources, ref) { // The caller may list the pods.
+	if slices.Contains(r.sources, ref) { // list records ref only if the caller may list the pods.
 		r.progress(e, pods)
 	}
 	// Omit a service's healthy pods, since they add nothing to the service's own line.
@@ -55,7 +55,7 @@ func (r *chainBuilder) podWithStep(pod *corev1.Pod) Part {
 	return p
 }
 
-// checkOutput returns what a pod's check printed when it last failed, or "".
+// checkOutput returns the output of a pod's most recent failed probe, or "".
 func checkOutput(pod *corev1.Pod, events []Event) string {
 	for _, e := range events {
 		if _, answer, ok := strings.Cut(e.Message, "probe failed: "); ok && e.Object == "Pod/"+pod.Name {
@@ -65,7 +65,8 @@ func checkOutput(pod *corev1.Pod, events []Event) string {
 	return ""
 }
 
-// brief condenses a check's output into one short line. It removes duplicate lines, because one probe runs the check many times.
+// brief condenses a ready check's output into one short line. It removes duplicate lines, because a single probe runs the check's command
+// many times.
 func brief(output string) string {
 	const limit = 300
 	var words []string
@@ -85,7 +86,7 @@ func brief(output string) string {
 
 func (p *Part) isPendingPod() bool { return p.Kind == "Pod" && p.Reason == string(corev1.PodPending) }
 
-// stepOf names the slow step that a pending pod is in, or returns "". The events come latest first.
+// stepOf describes the slow step that a pending pod is in, such as pulling an image, or returns "". events must be sorted newest first.
 func stepOf(pod *corev1.Pod, events []Event) string {
 	for _, c := range pod.Status.InitContainerStatuses {
 		if c.Name == names.CloneContainer && c.State.Running != nil {
@@ -128,7 +129,7 @@ func podPart(pod *corev1.Pod) Part {
 func podState(pod *corev1.Pod) (state State, reason, message string) {
 	v, phase := podstate.Judge(pod), string(pod.Status.Phase)
 	c := v.Container
-	if v.Exhausted() { // Its idle container has no reason of its own.
+	if v.Exhausted() { // The container is idle after its last retry, and reports no reason.
 		v.Reason = "Error"
 	}
 	switch v.State {

@@ -7,10 +7,11 @@ import (
 	"github.com/steading-dev/steading/kubectl/power"
 )
 
-// StartFailed returns a predicate that reports whether a start has failed. After a patch, the predicate ignores a failure that was already
-// in the status.
+// StartFailed returns a predicate that reports whether a start has failed. If p changed the claim, the predicate ignores a failure that was
+// already in the status before.
 func StartFailed(to power.Change, before *steading.Environment, p power.Patch) func(*Chain) bool {
-	// The condition Observed is a better indicator, but older platforms do not set it.
+	// current is true once the status is known to reflect the patch. Older platforms do not set the Observed condition, so for them wait
+	// until the status message changes.
 	current := p == power.Patch{} || power.Observes(before) || before.Status.Phase == steading.EnvironmentPending
 	return func(c *Chain) bool {
 		e, ok := c.Claim.(*steading.Environment)
@@ -19,8 +20,8 @@ func StartFailed(to power.Change, before *steading.Environment, p power.Patch) f
 	}
 }
 
-// Reached reports whether a power change is complete. It does not require Ready, because an environment can stop and start while another
-// change to it is rejected.
+// Reached reports whether a stop, start or restart is complete. It does not require the Ready condition, because an environment can stop
+// and start while another change to it is rejected.
 func (c *Chain) Reached(to power.Change) bool {
 	e, ok := c.Claim.(*steading.Environment)
 	if !ok || to.Restart && e.AwaitsRestart() {

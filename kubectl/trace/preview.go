@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/forge"
 )
 
-// Annotations in which the command preview records the source of an environment. No provider reads them.
+// Annotations in which the preview command records the pull request that an environment runs. No provider reads them.
 const (
 	// AnnotationPullRequest is the pull request's URL.
 	AnnotationPullRequest = names.LabelPrefix + "pull-request"
@@ -18,17 +18,18 @@ const (
 	AnnotationCommit = names.LabelPrefix + "commit"
 	// AnnotationBranch is the pull request's source branch.
 	AnnotationBranch = names.LabelPrefix + "branch"
-	// AnnotationFork is "true" if that branch is in another repository.
+	// AnnotationFork is "true" if the source branch is in another repository.
 	AnnotationFork = names.LabelPrefix + "fork"
 )
 
-// A Preview is the source of a pull request's environment. Branch and Commit have no value if they were not recorded.
+// A Preview holds the pull request, branch and commit that a preview environment runs. Branch and Commit have an empty Value if they were
+// not recorded.
 type Preview struct {
 	PullRequest, Branch, Commit Fact
 }
 
-// PreviewOf returns an environment's preview information, or nil if it is not a preview. Any user who works in an environment can write its
-// annotations, so all links are built from the parsed URL of the pull request.
+// PreviewOf returns an environment's preview information, or nil if it is not a preview. The annotations are untrusted, because any user
+// who works in an environment can write them. All links are therefore built from the parsed URL of the pull request.
 func PreviewOf(e *steading.Environment) *Preview {
 	pages, err := forge.PagesOf(e.Annotations[AnnotationPullRequest])
 	if err != nil {

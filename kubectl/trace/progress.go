@@ -13,7 +13,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// ServicesOf returns the present states of an environment's services. It makes requests only while the claim may lag behind the pods.
+// ServicesOf returns the current states of an environment's services. It reads the pods only while the claim's status may lag behind them,
+// and otherwise sends no request.
 func ServicesOf(ctx context.Context, c *client.Client, e *steading.Environment) []steading.ServiceStatus {
 	if !isDeploying(e) && !isUnschedulable(e) {
 		return e.Status.Services
@@ -31,7 +32,7 @@ func isUnschedulable(e *steading.Environment) bool {
 	return e.Status.GetCondition(steading.ConditionDeployed).Reason == steading.ReasonUnschedulable
 }
 
-// progress brings the services and their parts up to date with the pods.
+// progress updates r.Services, and the corresponding parts of the chain, from the state of the pods.
 func (r *chainBuilder) progress(e *steading.Environment, pods []*corev1.Pod) {
 	r.Services = progressOf(e, pods)
 	if isUnschedulable(e) {
@@ -60,7 +61,7 @@ func progressOf(e *steading.Environment, pods []*corev1.Pod) []steading.ServiceS
 	for i, claimed := range all {
 		j := slices.IndexFunc(e.Spec.Services, func(s steading.Service) bool { return s.Name == claimed.Name })
 		state, message := states[claimed.Name], ""
-		if state == "" && claimed.State == steading.ServiceRunning { // Its old pod is gone, and the new one is yet to come.
+		if state == "" && claimed.State == steading.ServiceRunning { // The old pod is gone, and the new pod does not exist yet.
 			state = steading.ServiceStarting
 		}
 		if j < 0 || state == "" || claimed.State == steading.ServiceFailed || e.Annotations[names.AnnotationStopOf(claimed.Name)] != "" {
@@ -78,8 +79,8 @@ func progressOf(e *steading.Environment, pods []*corev1.Pod) []steading.ServiceS
 	return all
 }
 
-// markUnscheduled sets a message on each service that is waiting for a node. The claim reports only the combined requirements of all
-// services.
+// markUnscheduled sets a message on each service whose pod is waiting for a node. The claim's status does not identify those services,
+// because it reports only the combined requirements of all services.
 func markUnscheduled(all []steading.ServiceStatus, pods []*corev1.Pod) {
 	for i, s := range all {
 		if slices.ContainsFunc(pods, func(pod *corev1.Pod) bool {
@@ -102,8 +103,8 @@ func (c *Chain) Settles() bool {
 	return e.Status.Phase == steading.EnvironmentRunning || slices.ContainsFunc(e.Status.Services, underWay) && !slices.ContainsFunc(c.Services, underWay)
 }
 
-// stateByPods derives a service's state from its pods, and returns "" if there are none. It does not detect failures, which the platform
-// reports immediately.
+// stateByPods derives a service's state from its pods, and returns "" if there are none. It does not detect failures, because the claim's
+// status reports those immediately.
 func stateByPods(s steading.Service, pods []*corev1.Pod) (state steading.ServiceState) {
 	for _, pod := range pods {
 		switch v := podstate.Judge(pod); {

@@ -10,14 +10,14 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Use is how much of a limit is taken.
+// Use holds the used amount and the limit of one resource.
 type Use struct {
 	Name  string            `json:"name"`
 	Used  resource.Quantity `json:"used"`
 	Limit resource.Quantity `json:"limit"`
 }
 
-// Percent is from 0 to 100. A limit of zero is full.
+// Percent returns the used share of the limit, from 0 to 100. It returns 100 if the limit is zero.
 func (u Use) Percent() int {
 	if u.Used.Cmp(u.Limit) >= 0 || u.Limit.Sign() <= 0 {
 		return 100
@@ -25,7 +25,7 @@ func (u Use) Percent() int {
 	return max(0, int(100*u.Used.AsApproximateFloat64()/u.Limit.AsApproximateFloat64()))
 }
 
-// Free is what is left, and zero if the limit is exceeded.
+// Free returns the remaining amount, or zero if the limit is exceeded.
 func (u Use) Free() *resource.Quantity {
 	free := u.Limit.DeepCopy()
 	if free.Sub(u.Used); free.Sign() < 0 {
@@ -53,7 +53,7 @@ func countUse(name string, used, limit int32) Use {
 	return Use{name, *resource.NewQuantity(int64(used), resource.DecimalSI), *resource.NewQuantity(int64(limit), resource.DecimalSI)}
 }
 
-// TenantQuota is a tenant's use of environments, cpu, memory and storage. It is empty until the tenant is ready.
+// TenantQuota returns a tenant's usage and limits of environments, CPU, memory and storage. It returns nil until the tenant is ready.
 func TenantQuota(t *steading.Tenant) []Use {
 	count, u := t.Status.Environments, t.Status.Usage
 	if count == nil || u == nil {

@@ -21,7 +21,7 @@ type chainBuilder struct {
 	sources []client.Ref
 }
 
-// Read returns the chain of a claim. Read errors become notes, so it fails only when ctx is done.
+// Read returns the chain of a claim. It records read errors in the chain's Notes, and returns an error only when ctx is done.
 func Read(ctx context.Context, c *client.Client, claim client.Claim) (*Chain, error) {
 	return &read(ctx, c, claim).Chain, ctx.Err()
 }
@@ -68,8 +68,8 @@ func list[T any](ctx context.Context, r *chainBuilder, ref client.Ref) []T {
 	return items
 }
 
-// followPause is the minimum interval between rereads that changes to parts trigger. A change to the claim is read immediately, because the
-// claim holds the result.
+// followPause is the minimum interval between rereads when objects other than the claim change. A change to the claim itself is read
+// immediately, because the claim's status holds the result that the caller waits for.
 const followPause = 400 * time.Millisecond
 
 // Follow calls show with a claim's chain, at once and whenever it may have changed, until show returns true or the context ends.
@@ -119,7 +119,7 @@ func Follow(ctx context.Context, c *client.Client, ref client.Ref, show func(*Ch
 // maxOutage is how long [Until] retries. It is longer than a restart of the API server.
 const maxOutage = time.Minute
 
-// Until calls [Follow], and retries after errors that may be transient.
+// Until calls [Follow] until done returns true. It retries for up to maxOutage after errors that may be transient.
 func Until(ctx context.Context, c *client.Client, ref client.Ref, done func(*Chain) bool) error {
 	var failingSince time.Time
 	return client.Poll(ctx, 0, func() (bool, error) {

@@ -7,12 +7,13 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// initialRolloutPoll is the polling interval for a claim for which [isInitialRollout] is true. Polling is needed because the caller gains permission to
-// watch the pods without any change to the claim.
+// initialRolloutPoll is the polling interval while [isInitialRollout] is true for a claim. Watching is not enough then: the caller gains
+// permission to watch the pods at some point, without any change to the claim.
 const initialRolloutPoll = time.Second
 
-// isInitialRollout reports whether a claim is a new environment that is progressing normally toward Ready. The condition Deployed then summarizes
-// all steps, and the phase, the managed resources and the pods show the progress.
+// isInitialRollout reports whether a claim is a new environment that is progressing normally toward Ready. In that state the platform sets
+// no Admitted condition, and the Deployed condition summarizes all steps. The progress is visible only in the phase, the managed resources
+// and the pods.
 func isInitialRollout(claim client.Claim) bool {
 	e, ok := claim.(*steading.Environment)
 	return ok && e.Status.GetCondition(steading.ConditionAdmitted).Reason == "" &&

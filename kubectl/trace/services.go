@@ -9,14 +9,14 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// KindService is a part that stands for an entry of spec.services.
+// KindService is the kind of a [Part] that represents an entry of spec.services.
 const KindService = "Service"
 
 var serviceStates = map[steading.ServiceState]State{
 	steading.ServiceRunning: Good, steading.ServiceCompleted: Good, steading.ServiceStopped: Off, steading.ServiceFailed: Broken,
 }
 
-// StateOfService sums up the state of a service.
+// StateOfService maps the state of a service to a [State].
 func StateOfService(s steading.ServiceState) State { return cmp.Or(serviceStates[s], Waiting) }
 
 // services adds each service below the part that deploys it, and adds a fact with the service's image, ports and share of the environment's
@@ -43,7 +43,7 @@ func (r *chainBuilder) services(e *steading.Environment) {
 	}
 }
 
-// Service returns the service at fault, or "".
+// Service returns the name of the service that is the cause, or "".
 func (c *Cause) Service() string {
 	if i := slices.IndexFunc(c.Path, func(p Part) bool { return p.Kind == KindService }); i >= 0 {
 		return c.Path[i].Name
@@ -51,7 +51,7 @@ func (c *Cause) Service() string {
 	return ""
 }
 
-// adviseOnService replaces advice that is about the runtime, if a service is the cause.
+// adviseOnService replaces the default advice, which refers to the runtime, with advice for the service if a service is the cause.
 func adviseOnService(cause *Cause, s Summary) {
 	name := cause.Service()
 	logs := "kubectl steading logs " + s.Tenant + "/" + s.Name + " " + name

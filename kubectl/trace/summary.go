@@ -13,21 +13,21 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// A Summary is a claim in one line.
+// A Summary holds the fields of a claim that are shown in a one-line overview.
 type Summary struct {
 	Kind   string `json:"kind"`
 	Tenant string `json:"tenant"`
 	Name   string `json:"name"`
-	// Person is the user whose environment it is.
+	// Person is the user to whom the environment belongs.
 	Person string `json:"person,omitempty"`
-	// Phase is the claim's, or for an environment also Stopping, Stopped or Starting.
+	// Phase is the claim's status.phase. For an environment it may also be Stopping, Stopped or Starting.
 	Phase   string    `json:"phase"`
 	State   State     `json:"state"`
 	Message string    `json:"message,omitempty"`
 	Created time.Time `json:"created"`
 }
 
-// Argument is the name by which a command finds a claim.
+// Argument returns the command-line argument that identifies the claim.
 func (s Summary) Argument() string {
 	switch s.Kind {
 	case steading.EnvironmentKind:
@@ -39,7 +39,7 @@ func (s Summary) Argument() string {
 	}
 }
 
-// Title names a claim with its kind.
+// Title returns the claim's kind and name, for display.
 func (s Summary) Title() string {
 	if s.Kind == steading.TenantKind {
 		return s.Kind + " " + s.Name
@@ -47,7 +47,7 @@ func (s Summary) Title() string {
 	return s.Kind + " " + s.Tenant + "/" + s.Name
 }
 
-// Summarize a claim from its status alone.
+// Summarize returns the summary of a claim. It uses only the claim's status, and sends no request.
 func Summarize(claim client.Claim) Summary {
 	s, _ := summarize(claim)
 	return s
@@ -96,7 +96,7 @@ func stateOf(claim client.Claim, s Summary, status xpv2.ConditionedStatus) State
 	}
 }
 
-// Phases of an environment that is between power states. Its claim may report Ready during that time.
+// Phases of an environment that is in the middle of stopping or starting. The claim's Ready condition may be true during that time.
 const (
 	Stopping = "Stopping"
 	Starting = "Starting"

@@ -35,7 +35,7 @@ func AwaitSince(
 		if line != "" {
 			s := terminal.NewScreen(steps)
 			s.Block(terminal.Cut, terminal.Rows{{fmt.Sprintf("%5s", s.Age(began)), line}})
-			_ = s.Flush() // A failure to print does not fail the command.
+			_ = s.Flush() // Ignore the error: a failure to print must not fail the command.
 		}
 		last = now
 		return !now.Behind && done(now)

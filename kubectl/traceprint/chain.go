@@ -18,7 +18,7 @@ const (
 	maxWarnings = 3
 )
 
-// Status shows one claim, with the cause on top.
+// Status shows the full status of one claim, beginning with the cause of its failure or wait.
 func Status(s *terminal.Screen, c *trace.Chain) {
 	addHeadline(s, c)
 	addCause(s, c)

@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/trace"
 )
 
-// saying returns a broken chain that contains text in every field that users control.
+// saying returns a chain in the state Broken, with the given text in every field that users control.
 func saying(text string) *trace.Chain {
 	part := trace.Part{Kind: "Pod", Name: "web", State: trace.Broken, Message: text}
 	return &trace.Chain{
@@ -47,7 +47,7 @@ func TestNoOutputHasControlCharacters(t *testing.T) {
 	if err := errors.Join(s.Flush(), terminal.Encode(out, terminal.JSON, c)); err != nil || strings.ContainsAny(out.String(), controls) {
 		t.Errorf("%v: %q", err, out)
 	}
-	// YAML treats bidirectional control characters as printable.
+	// Do not check U+202E: YAML treats bidirectional control characters as printable.
 	if err := terminal.Encode(out, terminal.YAML, c); err != nil || strings.ContainsAny(out.String(), strings.TrimSuffix(controls, "\u202e")) {
 		t.Errorf("%v: %q", err, out)
 	}

@@ -9,7 +9,8 @@ import (
 // progressLines selects the progress lines to print during one wait.
 type progressLines struct {
 	last string
-	// earlier contains the parts that have been broken since before the wait. The change is about to replace them.
+	// earlier is the set of the parts that have been broken since before the wait. They are not reported as the cause, because the change
+	// is about to replace them.
 	earlier map[string]bool
 }
 
@@ -34,7 +35,7 @@ func (p *progressLines) next(c *trace.Chain) string {
 	return line
 }
 
-// addBroken adds the broken services and pods.
+// addBroken adds the keys of the broken services and pods at or below p to all.
 func addBroken(all map[string]bool, p trace.Part) {
 	if p.State == trace.Broken && (p.Kind == trace.KindService || p.Kind == "Pod") {
 		all[keyOf(p)] = true
@@ -53,7 +54,8 @@ func causePart(cause *trace.Cause) trace.Part {
 	return cause.Path[len(cause.Path)-1]
 }
 
-// blamesService reports whether a cause's message comes from a broken service. Such a message does not name the service.
+// blamesService reports whether a cause's message comes from a broken service. Such a message does not include the service's name, so the
+// caller must add it.
 func blamesService(cause *trace.Cause) bool {
 	culprit := causePart(cause)
 	return culprit.Kind == trace.KindService && culprit.State == trace.Broken && culprit.Message == cause.Message
@@ -68,11 +70,11 @@ func Progress(c *trace.Chain) string {
 	switch {
 	case c.Cause == nil, c.Cause.Reason == "" && c.Message == "":
 		return line
-	case c.Cause.Reason == "" && c.Cause.State == trace.Waiting: // Between steps, the message is unreliable or stale.
+	case c.Cause.Reason == "" && c.Cause.State == trace.Waiting: // Omit the message, which may be stale between steps.
 		return line
-	case c.Phase == "Deleting": // The message is stale, and a blocked deletion has its own phase.
+	case c.Phase == "Deleting": // Omit the stale message. A blocked deletion has its own phase.
 		return line
-	case c.Phase == trace.Stopping && c.Cause.State != trace.Broken: // The message would repeat the phase.
+	case c.Phase == trace.Stopping && c.Cause.State != trace.Broken: // Omit the message, which would repeat the phase.
 		return line
 	case blamesService(c.Cause):
 		return line + ": service " + c.Cause.Service() + ": " + c.Cause.Message

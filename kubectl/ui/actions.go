@@ -31,7 +31,7 @@ type action struct {
 	// Interrupts is true if the action interrupts users' work in the environment.
 	Interrupts bool
 
-	// verb and after form the error title: "Cannot", verb, the environment's name, and after.
+	// verb and after are parts of the error title, which is "Cannot <verb> <environment name><after>".
 	verb, after string
 	do          func(context.Context, *client.Client, *steading.Environment) error
 }

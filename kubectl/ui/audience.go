@@ -33,7 +33,7 @@ func readAudience(ctx context.Context, c *client.Client, scope client.Scope) aud
 
 func (a audience) isViewerIn(tenant string) bool { return slices.Contains(a.viewerIn, tenant) }
 
-// hasTab reports whether the navigation links to a kind of which the caller sees count claims.
+// hasTab reports whether the navigation has a tab for kind k. count is the number of claims of that kind that the caller can see.
 func (a audience) hasTab(k *kind, count int) bool {
 	return k == environments || a.operator || !a.onlyViewer && count > 0
 }

@@ -9,7 +9,7 @@ import (
 // A card is a claim other than an environment, together with data derived from related claims.
 type card struct {
 	*claim
-	// Builders of a tenant use its CPU, memory and storage, but do not count as environments.
+	// Builders lists a tenant's image builders. They use the tenant's CPU, memory and storage quota, but do not count as environments.
 	Builders []*claim
 	// Uncounted is how many of a tenant's listed environments its quota does not count.
 	Uncounted int

@@ -64,7 +64,7 @@ type claim struct {
 	Workspace *workspace
 
 	builder bool
-	// subjects are the names of a tenant's users and groups, or of those with whom an environment is shared.
+	// subjects holds user and group names: a tenant's owners and team, or an environment's spec.sharedWith.
 	subjects []string
 }
 
@@ -126,8 +126,8 @@ func versionOf(e *steading.Environment) string {
 	return cmp.Or(e.Status.DeployedVersion, e.Spec.Version)
 }
 
-// shortImage omits the registry, the path and the digest. It also omits the user and the scope that names.BuilderRepository puts before
-// the name of a built image.
+// shortImage returns an image reference without its registry, path and digest. For a built image, it also removes the user and scope prefix
+// that names.BuilderRepository adds.
 func shortImage(ref string) string {
 	name, _, _ := strings.Cut(ref, "@")
 	name = name[strings.LastIndex(name, "/")+1:]

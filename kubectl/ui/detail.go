@@ -20,15 +20,16 @@ const maxBackups = 5
 // shownAbove lists the facts that an environment's page shows in dedicated sections.
 var shownAbove = []string{"Pull request", "Branch", "Commit", "Address", "Last backup"}
 
-// A detail is the page of one claim.
+// A detail holds the template data for the page of one claim.
 type detail struct {
 	claimResult
 	Gone, Forbidden bool
 	// Noun is the claim's kind, or Preview or Builder.
 	Noun string
-	// Viewer hides information that is useful only to users who can change the claim.
+	// Viewer is true if the user is only a viewer in the claim's tenant. The page then hides information that is useful only for changing
+	// the claim.
 	Viewer bool
-	// Failed expands the conditions and the events.
+	// Failed is true if the claim or its cause is broken. The page then expands the conditions and the events.
 	Failed bool
 	Root   node
 	Facts  []trace.Fact
@@ -37,9 +38,9 @@ type detail struct {
 
 	// Workspace and the fields below are set only for environments.
 	Workspace *workspace
-	// MayWork shows the buttons and the commands.
+	// MayWork is true if the user may change the environment. The page then shows the buttons and the commands.
 	MayWork bool
-	// Backups is nil if the page has no such section.
+	// Backups is nil if the page has no backups section.
 	Backups *backupList
 }
 
@@ -121,12 +122,13 @@ func newBackupList(all []client.Backup) *backupList {
 	return l
 }
 
-// A node is a box in the diagram of a chain.
+// A node is a box in the diagram that shows a claim and the resources created for it.
 type node struct {
 	trace.Part
 	// Path is the URL path of the part's own page. Only a Context has one.
 	Path string
-	// OnPath marks the nodes on the path from the claim to the cause, and Culprit marks the last of them.
+	// OnPath is true for the nodes on the path from the claim to the resource that causes its problem. Culprit is true for the last node on
+	// that path.
 	OnPath, Culprit bool
 	Children        []node
 }

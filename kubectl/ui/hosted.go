@@ -18,8 +18,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// sessionInterval is the interval at which the session of an open page is checked, and so the longest time that the page outlives its
-// session.
+// sessionInterval is how often the session of an open page is checked. A page therefore stops updating at most this long after its session
+// expires.
 const sessionInterval = 5 * time.Second
 
 // Hosted serves the web UI to all users who have signed in at the platform's login service.
@@ -68,7 +68,7 @@ type hosted struct {
 	join     *join
 }
 
-// serve passes a request on to the server of its session.
+// serve forwards a request to the per-session server that renders the user's pages.
 func (h *hosted) serve(w http.ResponseWriter, r *http.Request) {
 	session, err := h.SessionOf(r)
 	if errors.Is(err, ErrSignedOut) {

@@ -29,7 +29,7 @@ const (
 type platform struct {
 	mu      sync.Mutex
 	patches []string
-	// removed revokes all roles.
+	// removed, when true, simulates that all roles have been revoked.
 	removed atomic.Bool
 }
 

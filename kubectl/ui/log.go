@@ -22,13 +22,13 @@ const (
 	logLines        = 200
 	// logInterval is the time between two reads of a log. For a member, each read needs an AccessRequest.
 	logInterval = 5 * time.Second
-	// logWait is how long a page waits for the log before it is shown without it.
+	// logWait is how long a request waits for the log. After that, the page is rendered without the log.
 	logWait = 10 * time.Second
 	// logTimeout limits each background read of a log.
 	logTimeout = time.Minute
 )
 
-// A logView is the end of a service's log.
+// A logView holds the last lines of a service's log.
 type logView struct {
 	Service, Text string
 	Err           error
@@ -58,8 +58,8 @@ func (s *server) readLog(ctx context.Context, req request, timeout time.Duration
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	tenant, _ := names.TenantOf(req.claim.Namespace)
-	// A tenant chooses the URL of its Context, and only provider-runtime validates its destination, so the hosted web UI never connects to
-	// it directly.
+	// The hosted web UI always uses the relay, and never connects directly to a tenant's cluster. The tenant chooses the URL of its
+	// Context, and only provider-runtime validates where that URL points.
 	selector := client.Selector{ForceRelay: s.frame.Hosted}
 	if !req.rolledBack && req.log != names.RuntimeContainer {
 		selector.Service = req.log

@@ -53,25 +53,25 @@ func (s *server) routes() http.Handler {
 	return mux
 }
 
-// A request is for the overview, for the list of a kind, or for one claim of it.
+// A request identifies the page to render: the overview, the list of a kind, or a single claim.
 type request struct {
 	kind   *kind
 	filter filter
 	claim  *client.Ref
 	// log names the service whose log is requested.
 	log string
-	// rolledBack selects the stored log of the last version that was rolled back instead.
+	// rolledBack requests the stored log of the last version that was rolled back, instead of a service's current log.
 	rolledBack bool
 }
 
-// withClaim reads the claim's name from the path.
+// withClaim returns a handler that parses a claim reference from the URL path and passes it to serve.
 func withClaim(k *kind, serve func(http.ResponseWriter, *http.Request, client.Ref)) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		ref := client.Ref{Resource: k.resource, Namespace: names.TenantNamespace(r.PathValue("tenant")), Name: r.PathValue("name")}
 		if k == tenants {
 			ref.Namespace = names.SystemNamespace
 		}
-		// Both become part of a path on the API server.
+		// Validate the namespace and the name, because they become part of a request path on the API server.
 		if len(validation.IsDNS1123Label(ref.Namespace))+len(validation.IsDNS1123Subdomain(ref.Name)) > 0 {
 			http.NotFound(w, r)
 			return
@@ -97,7 +97,7 @@ func (s *server) serve(w http.ResponseWriter, r *http.Request, req request) {
 		read.Usage = s.readUsage(ctx, req)
 		read.Log = s.readLog(r.Context(), req, logWait)
 	}
-	if read.Chain == nil { // Reading a chain checks the caller's current permissions, but the store's claims are cached.
+	if read.Chain == nil { // Reading a chain checks the caller's current permissions. Without a chain, the page shows only cached claims, so check the permissions here.
 		s.store.recheck(ctx)
 	}
 	html, err := s.render(req, s.store.loaded(ctx), read)

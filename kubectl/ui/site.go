@@ -11,7 +11,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// These limit how many large API server responses are in memory at once, regardless of the number of users.
+// listsAtOnce and usagesAtOnce limit the concurrent claim lists and usage reads, and so the number of large API server responses in memory,
+// regardless of the number of users.
 const listsAtOnce, usagesAtOnce = 4, 2
 
 // A site holds the state that the servers of all users share.
@@ -58,8 +59,8 @@ func (t semaphore) take(ctx context.Context, do func() error) error {
 	}
 }
 
-// claimCache caches one decoded claim for each JSON text that a store still references. Every user reads claims from the API server with their
-// own permissions, and users who receive the same text share the decoded claim.
+// claimCache holds one decoded claim for each distinct JSON document, for as long as a user's store references the claim. Every user reads
+// claims from the API server with their own permissions. Users who receive identical JSON share the decoded claim.
 type claimCache struct {
 	claims sync.Map // Keyed by the digest of the text.
 }

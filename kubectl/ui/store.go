@@ -20,7 +20,7 @@ const (
 	retryInterval = 2 * time.Second
 	// scopeInterval is how often the caller's tenants are looked up, since permissions cannot be watched.
 	scopeInterval = 30 * time.Second
-	// scopeAge is the maximum age of that lookup when a page is loaded.
+	// scopeAge is how old the last lookup of the caller's tenants may be when a page is loaded.
 	scopeAge = 2 * time.Second
 )
 
@@ -39,7 +39,7 @@ type store struct {
 	user     string
 	groups   []string
 	audience audience
-	// outdated is closed and replaced at each change.
+	// outdated is closed and replaced whenever the store changes, which notifies the goroutines that wait on it.
 	outdated chan struct{}
 }
 
@@ -81,12 +81,12 @@ func (s *store) run(ctx context.Context, c *client.Client) {
 			s.change(func() { s.user, s.groups = who.Username, who.Groups })
 		}
 		scope, err := c.Scope(ctx)
-		if err == nil { // Do this before listing, so that no page is rendered for the wrong role.
+		if err == nil { // Read the caller's role before listing claims, so that no page is rendered for the wrong role.
 			role := readAudience(ctx, c, scope)
 			s.change(func() { s.audience = role })
 		}
 		pause := scopeInterval
-		if err != nil { // Watches are authorized only at their start, so stop them in case permissions were revoked.
+		if err != nil { // Stop the watches in case permissions were revoked: the API server authorizes a watch only when it starts.
 			stop()
 			watched, pause = client.Scope{}, retryInterval
 		} else if scope.All != watched.All || !slices.Equal(scope.Namespaces, watched.Namespaces) {

@@ -43,7 +43,7 @@ type claimResult struct {
 // stream sends the page as an event immediately, and again whenever it changes, until the browser disconnects.
 func (s *server) stream(ctx context.Context, w http.ResponseWriter, req request) {
 	w.Header().Set("Content-Type", eventStream)
-	w.Header().Set("X-Accel-Buffering", "no") // For nginx.
+	w.Header().Set("X-Accel-Buffering", "no") // Disable response buffering in nginx.
 	var read claimResult
 	var readings <-chan claimResult
 	if req.claim != nil {
@@ -120,7 +120,7 @@ func (s *server) follow(ctx context.Context, ref client.Ref) <-chan claimResult 
 	}
 	go wait.UntilWithContext(ctx, func(ctx context.Context) {
 		var refusal error
-		asked := int64(-1) // The generation last checked. Sharing and handing over change it.
+		asked := int64(-1) // The last generation checked. Sharing or a handover changes the generation.
 		err := trace.Follow(ctx, s.caller, ref, func(c *trace.Chain) bool {
 			if generation := c.Claim.GetGeneration(); generation != asked {
 				refusal, asked = s.mayChange(ctx, c), generation

@@ -124,7 +124,7 @@ func newUsageView(days []v1alpha1.UsageDay, now time.Time) *usageView {
 	return v
 }
 
-// daily returns the hours of each day of the charts.
+// daily returns the CPU, memory, storage and runner hours for each day in the charts.
 func daily(days []v1alpha1.UsageDay, now time.Time) (cpu, memory, storage, runners [chartDays]float64) {
 	for n := range chartDays {
 		end := now

@@ -29,7 +29,7 @@ type view struct {
 
 	Overview *overview
 	List     *list
-	// Cards are the claims of List, unless those are environments.
+	// Cards holds a card for each claim in List. Lists of environments do not use cards.
 	Cards  []card
 	Detail *detail
 }
@@ -71,9 +71,10 @@ type overview struct {
 	Empty bool
 	// Environments counts the environments by state. It is empty for a viewer.
 	Environments []count
-	// Own are the user's environments, and Previews the newest previews of others.
+	// Own lists the user's environments, Previews the newest previews of other users, and Troubled the broken and waiting claims.
 	Own, Previews, Troubled []*claim
-	// Newest are the newest other environments with a URL. They are shown to a user who has no environment, such as a reviewer.
+	// Newest lists the newest environments that have a URL and are not previews. It is set only for a user who has no environment, such as
+	// a reviewer.
 	Newest  []*claim
 	Tenants []card
 

@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// These limits keep one replica within its memory. An open page counts as one request, and a hidden tab as none.
+// These limits bound the memory use of one replica. An open page counts as one request, and a hidden browser tab does not count.
 const (
 	// MaxSessions is the number of sessions that the hosted web UI serves at once.
 	MaxSessions = 200
@@ -67,7 +67,8 @@ func (vs *visitors) enter(ctx context.Context, s Session) (pages http.Handler, l
 	return v.pages, func() { vs.leave(s.ID, v) }, nil
 }
 
-// admit counts a request of a session. A new session needs a client: if c is nil, admit returns nil for it.
+// admit counts a request against the limits, and returns the session's visitor. Creating the visitor of a new session requires a client, so
+// admit returns nil if the session is new and c is nil.
 func (vs *visitors) admit(s Session, c *client.Client) (*visitor, error) {
 	vs.mu.Lock()
 	defer vs.mu.Unlock()

@@ -22,7 +22,7 @@ import (
 
 // Abort makes up follow the logs until a service exits, and then stop the services. The zero value disables this.
 type Abort struct {
-	// OnExit aborts at any exit, and OnFailure only at one whose code is not 0. They exclude each other.
+	// OnExit aborts when any service exits. OnFailure aborts only on a non-zero exit code. The two are mutually exclusive.
 	OnExit, OnFailure bool
 	// ExitCodeFrom is the service whose exit code up returns. It implies OnExit unless OnFailure is set. Default: the service that has
 	// caused the abort.
@@ -62,7 +62,8 @@ func (o *Options) earlierExits(ctx context.Context, stored *steading.Environment
 	return c.stack.Exits(ctx)
 }
 
-// checkRollback rejects an up that would return an exit code of the previous version, which runs after a rollback.
+// checkRollback returns an error if an abort flag is set and the unchanged claim was rolled back. The previous version runs after a
+// rollback, so up would return the exit code of that version.
 func (o *Options) checkRollback(stored, e *steading.Environment) error {
 	if !o.Abort.enabled() || len(changedContainers(stored, e)) > 0 {
 		return nil
@@ -82,7 +83,7 @@ func (o *Options) checkEarlierPlatform(stored, e *steading.Environment) error {
 	return errors.New("this platform is older than v0.6.0, and could return the exit code of the previous version: run kubectl steading down first")
 }
 
-// An attachment is the state of an up that has written its claim, and keeps running until a service exits.
+// An attachment holds the state of an up command that has written its claim and is waiting for a service to exit.
 type attachment struct {
 	env          *steading.Environment
 	stack        *compose.Stack
@@ -149,7 +150,7 @@ func (o *Options) awaitAbort(ctx context.Context, a *attachment) (cause *contain
 	started := false
 	err := client.Poll(ctx, 0, func() (bool, error) {
 		var failure error
-		select { // Check this first, so that a start that failed by exiting is reported as an exit.
+		select { // Read the start result before polling for exits, so that a service that exits during startup is reported as an exit.
 		case failure = <-outcome:
 			started = true
 		default:

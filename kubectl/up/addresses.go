@@ -44,8 +44,8 @@ func (o *Options) showAddresses(p *project.Project, e *steading.Environment) err
 	return s.Flush()
 }
 
-// checkAddresses rejects a reference to a URL or hostname that the claim does not expose. The service would otherwise receive the reference
-// unexpanded.
+// checkAddresses returns an error if the compose file uses a URL or hostname variable for a service that the claim does not expose. The
+// variable would otherwise reach the container unexpanded.
 func checkAddresses(spec *steading.EnvironmentSpec, stack *compose.Stack) error {
 	var known []string
 	hosts := spec.Expose.Hosts()
@@ -65,8 +65,8 @@ func checkAddresses(spec *steading.EnvironmentSpec, stack *compose.Stack) error 
 	return nil
 }
 
-// pendingPublicWarning returns a warning about public URLs that are not in the status yet, or "". Until the platform starts to expose them, the
-// status does not show the tenant's default access either.
+// pendingPublicWarning returns a warning if the claim requests URLs that may be public and are not in the status yet. Otherwise it returns
+// "". The warning is conditional, because the status shows the tenant's default access only once the platform starts to expose the URLs.
 func pendingPublicWarning(e *steading.Environment) string {
 	if len(trace.Addresses(e)) > 0 || !exposes(e.Spec) || cmp.Or(e.Status.Access, e.Spec.Expose.Access).NeedsLogin() {
 		return ""
@@ -74,7 +74,8 @@ func pendingPublicWarning(e *steading.Environment) string {
 	return "Its URLs will be public, unless the tenant requires sign-in. Pass --access Owners to require it."
 }
 
-// exposes reports whether a claim requests a URL. The API server defaults expose.services to mcp, which only some containers serve.
+// exposes reports whether a claim requests a URL. The API server defaults spec.expose.services to mcp, so that value counts only if a
+// container may serve mcp.
 func exposes(spec steading.EnvironmentSpec) bool {
 	if enabled := spec.Expose.Enabled; enabled != nil && !*enabled {
 		return false

@@ -37,7 +37,7 @@ func (o *Options) awaitServices(ctx context.Context, stored, e *steading.Environ
 		if now, ok := c.Claim.(*steading.Environment); ok {
 			e = now
 		}
-		// Until a service starts, the states are still those of the previous version.
+		// Print nothing until a service starts, because until then the status still describes the previous version.
 		begun := len(shown) > 0 || runs(c) ||
 			slices.ContainsFunc(c.Services, func(s steading.ServiceStatus) bool { return s.State == steading.ServiceStarting })
 		ends := runs(c) || c.Failed() && !o.othersFailed(stored, e) || refusesChange(e) || c.BundleRefused()

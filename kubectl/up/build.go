@@ -23,7 +23,7 @@ import (
 type Build struct {
 	// Registry is a prefix such as ghcr.io/acme. Default: the Tenant's.
 	Registry string
-	// Platforms default to those of the nodes.
+	// Platforms lists the platforms to build for. Default: the platforms of the nodes.
 	Platforms []string
 	// Afresh rebuilds images even if they are unchanged, and even in a dry run.
 	Afresh bool
@@ -33,7 +33,7 @@ type Build struct {
 	Builder string
 	// Scope selects a separate builder of the caller, with its own cache and repositories.
 	Scope string
-	// Untrusted builds get no secrets and no SSH agents, and never run on the local machine.
+	// Untrusted is true if the builds must get no secrets and no SSH agents, and must never run on the local machine.
 	Untrusted bool
 	// OwnImages is true if the images are used only by this environment, so that their build arguments may use its URLs.
 	OwnImages bool
@@ -45,7 +45,7 @@ const (
 	ByDocker  = "docker"
 )
 
-// keepBuiltImages adds the stored claim's images to images, for all services whose builds --no-build skips.
+// keepBuiltImages implements --no-build. For each service that would be built, it copies the image from the stored claim into images.
 func (o *Options) keepBuiltImages(p *project.Project, e *steading.Environment, images map[string]string) error {
 	if !o.Build.Never {
 		return nil
@@ -161,8 +161,8 @@ func contextOf(e *steading.Environment, flag string) string {
 	return cmp.Or(cmp.Or(e.Status.Context, &steading.PlacedContext{}).Name, flag, cmp.Or(e.Spec.ContextRef, &steading.ContextReference{}).Name)
 }
 
-// platformsOf returns the platforms of a context. If on is empty, it returns those of all contexts on which a new environment may be
-// placed.
+// platformsOf returns the image platforms, such as linux/amd64, of the context named by on. If on is empty, it returns the image platforms
+// of all contexts on which a new environment may be placed.
 func platformsOf(known []steading.ContextArchitectures, on string) []string {
 	var all []string
 	for _, c := range known {

@@ -17,8 +17,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/trace"
 )
 
-// resolveAddresses puts the environment's URLs and hostnames into the project's build arguments, if one of the builds needs them. The
-// registry is the tenant's prefix.
+// resolveAddresses substitutes the environment's URLs and hostnames into the project's build arguments, if a build uses them. registry is
+// the tenant's registry prefix.
 func (o *Options) resolveAddresses(ctx context.Context, p *project.Project, e *steading.Environment, builds []compose.Build, registry string) error {
 	needed := addressesInArguments(builds)
 	if len(needed) == 0 || !o.Build.OwnImages {
@@ -52,8 +52,8 @@ func addressesInArguments(builds []compose.Build) (variables []string) {
 	return slices.Compact(slices.Sorted(slices.Values(variables)))
 }
 
-// currentAddresses returns the variables of the exposed services that have a URL already. It returns none while a certificate is being
-// issued, since the scheme is about to change.
+// currentAddresses returns the URL and hostname variables of the exposed services that already have a URL. It returns an empty map while a
+// certificate is being issued, because the URL scheme is about to change.
 func currentAddresses(e *steading.Environment) map[string]string {
 	values := map[string]string{}
 	if trace.AwaitsCertificate(e) {
@@ -74,9 +74,11 @@ func currentAddresses(e *steading.Environment) map[string]string {
 	return values
 }
 
-// plannedAddresses requests the variables from the platform, because only the platform has the zone and the ingress settings.
+// plannedAddresses requests the URL and hostname variables from the platform, because computing them requires the platform's DNS zone and
+// ingress settings.
 func (o *Options) plannedAddresses(ctx context.Context, e *steading.Environment, registry string) (map[string]string, error) {
-	// Keep only the services' names and ports, because a member may not refer to the Secret by its current, unprefixed name.
+	// Send only each service's name, image and ports. The other fields may refer to the Secret, whose name does not have the member's
+	// prefix yet, and a member may not use that name.
 	subject := e.DeepCopy()
 	subject.Spec.Volumes = nil
 	for i, s := range subject.Spec.Services {
@@ -95,7 +97,8 @@ func (o *Options) plannedAddresses(ctx context.Context, e *steading.Environment,
 	}
 }
 
-// substituteAddresses changes the arguments of every service, since one service's image may be the base of another's.
+// substituteAddresses replaces the URL and hostname variables in the build arguments. It does so for every service, because one service's
+// image may be the base image of another.
 func substituteAddresses(p *compose.Project, values map[string]string) {
 	var pairs []string
 	for variable, value := range values {

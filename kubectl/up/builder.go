@@ -12,7 +12,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// chooseBuilder sets the default of --builder, and validates it. tenant is empty if the flags provide everything that docker needs.
+// chooseBuilder defaults and validates --builder. tenant is an empty object if --registry and --platform were both given, because the
+// Tenant is not read in that case.
 func (b *Build) chooseBuilder(tenant *steading.Tenant) error {
 	if b.Untrusted || b.Builder == "" && b.Registry == "" && tenant.Spec.Builds != nil {
 		b.Builder = InCluster

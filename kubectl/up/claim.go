@@ -30,7 +30,7 @@ func (o *Options) translate(p *project.Project, e *steading.Environment, images 
 	return stack, o.narrow(stack, e)
 }
 
-// apply writes the stack and the flags into a claim. Fields that neither specifies are left unchanged.
+// apply writes the stack and the command-line flags into a claim. It leaves the other fields of the claim unchanged.
 func (o *Options) apply(e *steading.Environment, p *project.Project, stack *compose.Stack) error {
 	spec, from := &e.Spec, stack.Spec.DeepCopy()
 	o.selection.complete(from, *spec)

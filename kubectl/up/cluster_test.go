@@ -35,11 +35,11 @@ type cluster struct {
 	// exits contains the exit code of each service that exits. oldCrash names a service that crashed before its current run.
 	exits    map[string]int32
 	oldCrash string
-	// lagging names a service whose pod shows its exit while the kubelet already starts the next container.
+	// lagging names a service whose pod status still shows an exit while the kubelet is already starting the next container.
 	lagging string
 	// unready names a service whose pod never gets ready.
 	unready string
-	// predatesRetries rejects the retries field, as a platform before v0.6.0 does.
+	// predatesRetries makes the cluster reject the retries field, as a platform before v0.6.0 does.
 	predatesRetries bool
 	// tty is the terminal at which commands run, or nil.
 	tty *os.File

@@ -83,15 +83,18 @@ func (c *comparison) containerKeys(ctx context.Context, was, now steading.Servic
 		"network_mode":    slices.Equal(was.Localhost, now.Localhost),
 		"shm_size":        was.ShmSize == now.ShmSize,
 		"resource limits": was.Memory == now.Memory && equality.Semantic.DeepEqual(was.CPU, now.CPU),
-		// The image's own value is not known here.
+		// A variable that is no longer unset needs its value from the image, which is not available here.
 		"environment": !slices.ContainsFunc(was.UnsetEnv, needsImagesValue),
 		"user":        now.User != "" || was.User == "",
 		"working_dir": now.WorkingDir != "" || was.WorkingDir == "",
 	})
 }
 
-// processKeys returns the compose keys of the differences that a one-off command can apply to itself, but not to another service. Variables
-// that cannot be compared are added to unverified only if note is true, which means that flags have selected other files.
+// processKeys returns the compose keys of the changed process settings. A one-off command can apply such changes to its own process, but
+// not to another service.
+//
+// If note is true, variables that cannot be compared are recorded in c.unverified. The caller sets note when flags have selected the
+// project files.
 func (c *comparison) processKeys(ctx context.Context, was, now steading.Service, note bool) []string {
 	what := ""
 	if note {
@@ -100,7 +103,8 @@ func (c *comparison) processKeys(ctx context.Context, was, now steading.Service,
 	sameVariable := func(a, b steading.ServiceVariable) bool {
 		return a.Name == b.Name && c.same(ctx, what, a.Value, a.From, b.Value, b.From)
 	}
-	// Only up reads the image's own command from the registry, and it may have written that command into the claim.
+	// Ignore the command if up may have copied it from the image into the claim. Only up reads the image's command from the registry, so it
+	// cannot be compared here.
 	writtenOut := len(now.Command) == 0 && compose.InCloudRegistry(now.Image)
 	return differing(map[string]bool{
 		"environment": slices.EqualFunc(uncorrected(was).Env, uncorrected(now).Env, sameVariable),
@@ -115,8 +119,8 @@ func differing(same map[string]bool) []string {
 	return slices.Collect(maps.Keys(same))
 }
 
-// same compares a stored value with a translated one. A stored value that cannot be read counts as equal, and the label in what is then
-// added to unverified, unless it is empty.
+// same reports whether a stored value equals a translated value. A stored value in an unreadable Secret counts as equal. In that case, same
+// adds the label what to c.unverified, unless the label is empty.
 func (c *comparison) same(ctx context.Context, what, was string, wasFrom *steading.KeyReference, now string, nowFrom *steading.KeyReference) bool {
 	stored := []byte(was)
 	if wasFrom != nil {
@@ -135,7 +139,7 @@ func (c *comparison) same(ctx context.Context, what, was string, wasFrom *steadi
 func (c *comparison) secret(ctx context.Context, name string) *corev1.Secret {
 	if _, asked := c.secrets[name]; !asked {
 		secret, err := client.Get[corev1.Secret](ctx, c.caller, secretRef(c.stored, name))
-		if err != nil { // Members may not read Secrets.
+		if err != nil { // Ignore the error, because members may not read Secrets.
 			secret = nil
 		}
 		c.secrets[name] = secret

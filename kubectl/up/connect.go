@@ -34,7 +34,7 @@ var errNoReceiver = errors.New("the environment cannot receive files")
 type connection struct {
 	applyenv.Writer
 	env *steading.Environment
-	// stack is nil until the environment has been deployed. client is nil while there is no connection.
+	// stack is nil until the environment has been deployed. client is nil while the sync stream is closed.
 	stack  *containercmd.Stack
 	client *filesync.Client
 	// hangUp closes the client's stream.
@@ -45,7 +45,7 @@ type connection struct {
 
 func (c *connection) close() {
 	if c != nil && c.client != nil {
-		_ = c.client.Close() // Each round was committed, or has failed already.
+		_ = c.client.Close() // Ignore the error: each sync round has already committed or failed.
 		c.hangUp()
 		c.client = nil
 	}
@@ -116,7 +116,7 @@ func (c *connection) await(ctx context.Context) error {
 		showing sync.WaitGroup
 	)
 	following, stop := context.WithCancelCause(ctx)
-	defer showing.Wait() // The goroutine shares the output stream with the caller.
+	defer showing.Wait() // Wait for the goroutine, because it writes to the caller's output stream.
 	defer stop(nil)
 	claim, soundAt := c.env, time.Now()
 	showing.Go(func() {

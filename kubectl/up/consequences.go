@@ -84,7 +84,8 @@ func rollbackNote(stored, e *steading.Environment, cause *trace.Cause) string {
 	}
 }
 
-// annotateForRun records for the run command which commands are entrypoints, and removes the holds that an interrupted run has left behind.
+// annotateForRun updates the annotations that the run command uses. It records the services whose command is an entrypoint, and removes the
+// hold annotations that an interrupted run command has left behind.
 func annotateForRun(e *steading.Environment, stack *compose.Stack) {
 	delete(e.Annotations, names.AnnotationEntrypoints)
 	if len(stack.Entrypoints) > 0 {

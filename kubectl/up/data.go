@@ -26,7 +26,7 @@ func (o *Options) copyData(ctx context.Context, e *steading.Environment) error {
 	case e.UID != "":
 		terminal.Say(o.Err, e.Name+" exists, and keeps its own data")
 		return nil
-	case o.DryRun == client.DryRunClient: // The platform then chooses the backup.
+	case o.DryRun == client.DryRunClient: // Name no backup, so that the platform chooses one.
 		e.Spec.From = &steading.BackupSource{Environment: name.Name}
 		return nil
 	}

@@ -18,7 +18,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Define translates the project's files for the run command, and compares the result with the environment. It is an [containercmd.Define].
+// Define translates the project's files for the run command, and compares the result with the environment. It implements
+// [containercmd.Define].
 func Define(ctx context.Context, w applyenv.Writer, need containercmd.Need, s project.Subject) (*containercmd.Definition, error) {
 	p, e := s.Project, s.Environment
 	if p == nil {
@@ -47,8 +48,8 @@ func Define(ctx context.Context, w applyenv.Writer, need containercmd.Need, s pr
 	return c.definition(need.Service)
 }
 
-// writtenName returns the name in the compose files of a service of the claim, or "". It returns "" for a dev container's runtime, since
-// most of its settings come from other files.
+// writtenName returns the name that a service of the claim has in the compose files, or "" if it has none. It also returns "" for a dev
+// container's runtime, because most of the runtime's settings come from other files.
 func writtenName(p *project.Project, e *steading.Environment, service string) string {
 	if p == nil || service == names.RuntimeContainer {
 		return ""
@@ -61,8 +62,8 @@ func writtenName(p *project.Project, e *steading.Environment, service string) st
 	return ""
 }
 
-// useStoredSettings rejects flags that would have no effect. If the user could expect the directory's files to apply, it prints a note that
-// the stored settings are used instead.
+// useStoredSettings handles a command that runs with the settings of the last up. It rejects -f and --env-file, which would have no effect.
+// If the current directory contains the environment's project, it prints a note that the directory's files are not used.
 func useStoredSettings(w applyenv.Writer, need containercmd.Need, p *project.Project, e *steading.Environment) error {
 	selectsSettings := len(need.Files.Compose.Files)+len(need.Files.Compose.EnvFiles) > 0
 	if selectsSettings {
@@ -82,7 +83,7 @@ func (o *Options) translateAsStored(ctx context.Context, p *project.Project, e *
 	}
 	p.Compose.Bind(compose.Binding{Synced: p.DevContainer == nil && steading.SyncedVolume(e.Spec.Volumes) != nil, Volumes: volumesOf(e)})
 	o.inspect = func(image string) (compose.Image, bool) {
-		if !compose.InCloudRegistry(image) { // The platform can read the command of any other image.
+		if !compose.InCloudRegistry(image) { // Skip the lookup: the platform can read this image's command itself.
 			return compose.Image{}, false
 		}
 		found, err := build.Inspect(ctx, image)
@@ -106,8 +107,10 @@ func (o *Options) translateAsStored(ctx context.Context, p *project.Project, e *
 	return stack, nil
 }
 
-// keepsImage reports whether to use the stored image instead of the service's image in the files. That is the case if up has built the
-// image, received it from --image, or added the service's bind mounts to the image that the files name.
+// keepsImage reports whether to use the image in the stored claim instead of the image in the compose files. That is the case if up:
+//   - built the image,
+//   - received the image from --image, or
+//   - added the service's bind mounts to the image that the compose files name.
 func keepsImage(p *project.Project, service, stored string, s source) bool {
 	if p.Compose.BuildOf(service) != nil || s.ImageGiven {
 		return true

@@ -151,7 +151,7 @@ func (o *Options) write(ctx context.Context, stored, e *steading.Environment, dr
 	if err := o.Caller.Patch(ctx, ref, json.RawMessage(patch)); err != nil || dryRun {
 		return "", explainOldPlatform(err)
 	}
-	// The patch may only have removed defaults.
+	// Report "unchanged" if the generation is the same. The patch may only have removed default values, which the API server restores.
 	if now, err := client.Get[steading.Environment](ctx, o.Caller, ref); err == nil && now.Generation == stored.Generation {
 		return "unchanged", nil
 	}

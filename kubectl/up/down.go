@@ -21,7 +21,7 @@ type Down struct {
 	Files project.Files
 	// Arguments are [NAME] [SERVICE...]. Default: the project's environment.
 	Arguments []string
-	// Volumes deletes the environment, and Yes skips the confirmation prompt for that.
+	// Volumes deletes the environment instead of stopping it. Yes skips the confirmation prompt for the deletion.
 	Volumes, Yes bool
 	// Force acts on the environment even if it comes from git or from another project.
 	Force bool
@@ -72,7 +72,7 @@ func (o *Down) stopServices(ctx context.Context) (bool, error) {
 	case len(s.Rest) > 0 && o.Volumes:
 		return false, terminal.UsageError(fmt.Sprintf("%s is a service, and --volumes would delete the data of all services. "+
 			"To delete one volume, remove it from the compose file, run up, and then purge it. For an environment of that name, write TENANT/%[1]s", s.Rest[0]))
-	case len(s.Rest) == 0 && errors.As(err, new(*client.NotFoundError)): // Its Secrets may still exist.
+	case len(s.Rest) == 0 && errors.As(err, new(*client.NotFoundError)): // Continue without the environment, because its Secrets may still exist.
 		return false, nil
 	case len(s.Rest) == 0 || err != nil:
 		return false, err

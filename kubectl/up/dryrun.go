@@ -11,7 +11,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// forGit reports whether the result is a manifest for git, or the images for one. No files are synced to such an environment.
+// forGit reports whether this dry run prints a manifest to commit to git, or builds the images for such a manifest. No files are synced to
+// an environment that is deployed from git.
 func (o *Options) forGit() bool {
 	return o.DryRun == client.DryRunClient && (o.Format != "" || o.Build.Afresh)
 }

@@ -13,8 +13,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/trace"
 )
 
-// stopRolledBack adds switches that stop the unselected services that are not running after a rollback. They are still in the claim, so
-// this change would otherwise start them again and be rolled back too.
+// stopRolledBack adds entries to switches that keep unselected services stopped if they are not running after a rollback. Those services
+// are still in the claim, so this change would otherwise start them again and be rolled back too.
 func (o *Options) stopRolledBack(stored, e *steading.Environment, switches power.Switches) {
 	if o.watching || stored.Spec.State != steading.StateRunning || power.CheckRollback(stored) == nil {
 		return
@@ -32,8 +32,8 @@ func (o *Options) stopRolledBack(stored, e *steading.Environment, switches power
 	}
 }
 
-// stopCrashing adds switches that stop the unselected services which keep crashing or fail their check, if this up changes containers.
-// The platform would otherwise count their failure against the change, and roll it back.
+// stopCrashing adds entries to switches that stop unselected services which keep crashing or fail their readiness check. It does so only if
+// this up changes containers, because the platform would then blame the change for those failures and roll it back.
 func (o *Options) stopCrashing(stored, e *steading.Environment, switches power.Switches) {
 	if o.watching || o.selection == nil || stored.Spec.State != steading.StateRunning || !changesPods(stored, e) {
 		return
@@ -58,9 +58,10 @@ func changesPods(stored, now *steading.Environment) bool {
 	return len(changedContainers(stored, now)) > 0 || !equality.Semantic.DeepEqual(stored.Spec.Size, now.Spec.Size)
 }
 
-// othersFailed reports whether the environment has failed only in services that this up does not select, and that had already failed
-// before. It returns false if containers have changed, because the platform then decides whether those failures count, and may roll the
-// change back.
+// othersFailed reports whether all failed services are unselected and had already failed before this up.
+//
+// It returns false if containers have changed. The platform then decides whether the failures count against the change, and may roll it
+// back.
 func (o *Options) othersFailed(stored, now *steading.Environment) bool {
 	reason := now.Status.GetCondition(steading.ConditionDeployed).Reason
 	if changesPods(stored, now) || now.Status.Phase != steading.EnvironmentFailed || reason != steading.ReasonContainerCrashing || refusesChange(now) {
@@ -79,8 +80,8 @@ func (o *Options) selectedRun(e *steading.Environment) bool {
 	})
 }
 
-// checkFailed returns an error if a selected service has failed although the environment is ready, for example because an earlier change
-// started it. It prints a note for each other failed service.
+// checkFailed returns an error if a selected service has failed although the environment is ready. That can happen if an earlier change
+// started the service. For any other failed service, checkFailed prints a note.
 func (o *Options) checkFailed(e *steading.Environment) error {
 	for _, s := range failedServices(e) {
 		if o.selection.has(s.Name) && !o.watching && !o.forRun {

@@ -13,8 +13,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// fetch applies locally the files that were created, changed or deleted in the environment. It fails if a file that the user has named is
-// not fetched.
+// fetch implements sync --back: it applies the environment's created, changed and deleted files to the local directory. It fails if a file
+// that the user has named is not fetched.
 func (o *Sync) fetch(ctx context.Context, c *connection, f *projectFolder) error {
 	named, err := o.namedPaths()
 	if err != nil {
@@ -66,7 +66,7 @@ func (o *Sync) namedPaths() (all []string, _ error) {
 	return all, err
 }
 
-// fetch fetches changes, lists the applied ones on out, and prints a warning for each of the others.
+// fetch applies remote changes to the local directory. It lists the applied changes on out, and prints a warning for each rejected change.
 func (f *projectFolder) fetch(ctx context.Context, c *connection, changes []syncdir.Change, o syncdir.FetchOptions, out io.Writer) ([]*syncdir.Incoming, error) {
 	if len(changes) == 0 {
 		return nil, nil

@@ -36,7 +36,8 @@ func (c *cluster) check(errs ...error) {
 	}
 }
 
-// atTerminal runs the commands on a terminal where the user has answered no. The terminal's mode during an exec is recorded as a request.
+// atTerminal makes commands run on a pseudo-terminal on which "no" has already been typed. The terminal's mode during an exec is added to
+// the recorded requests.
 func atTerminal(c *cluster) {
 	keyboard, err := os.OpenFile("/dev/ptmx", os.O_RDWR|unix.O_NOCTTY, 0)
 	c.check(err, unix.IoctlSetPointerInt(terminal.Descriptor(keyboard), unix.TIOCSPTLCK, 0))
@@ -58,7 +59,7 @@ func atTerminal(c *cluster) {
 	}
 }
 
-// onContext places the environment on a Context whose cluster is the same server, and responds to requests for its tokens.
+// onContext places the environment on a Context that points to the same fake API server, and serves the token requests for that Context.
 func onContext(c *cluster) {
 	c.edit(func(e *steading.Environment) { e.Status.Context.Name = "edge" })
 	var mu sync.Mutex
@@ -80,7 +81,7 @@ func onContext(c *cluster) {
 	}
 }
 
-// encrypt encrypts text for a recipient. It returns nil without a recipient, since such a request needs no token.
+// encrypt encrypts text for an age recipient. It returns nil if recipient is empty, because a request without a recipient needs no token.
 func (c *cluster) encrypt(recipient, text string) []byte {
 	key, err := age.ParseX25519Recipient(recipient)
 	if err != nil {
@@ -117,12 +118,12 @@ func withFiles(c *cluster) {
 			stream := <-opened
 			streams[stream.Headers().Get(corev1.StreamType)] = stream
 		}
-		_ = serveFiles(streamConn{in: streams[corev1.StreamTypeStdin], out: streams[corev1.StreamTypeStdout]}) // The command reports a failure.
+		_ = serveFiles(streamConn{in: streams[corev1.StreamTypeStdin], out: streams[corev1.StreamTypeStdout]}) // Ignore the error: the command under test reports it.
 		return true
 	}
 }
 
-// A streamConn has the methods of a connection that an SSH server calls.
+// A streamConn adapts the stdin and stdout of an exec to the net.Conn methods that an SSH server calls.
 type streamConn struct {
 	net.Conn
 	in, out httpstream.Stream
@@ -156,7 +157,7 @@ func serveFiles(conn net.Conn) error {
 	}
 	go func() {
 		for request := range subsystems {
-			_ = request.Reply(true, nil) // The client may be gone.
+			_ = request.Reply(true, nil) // Ignore the error: the client may have disconnected.
 		}
 	}()
 	return sftp.NewRequestServer(channel, sftp.InMemHandler()).Serve()

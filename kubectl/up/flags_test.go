@@ -28,9 +28,9 @@ var composeCommands = map[string]string{
 	"run": "web -- true", "exec": "web -- true", "attach": "web", "cp": "web.env web:/copy", "version": "", "rm": "--stop db",
 }
 
-// A trial runs a command with and without a flag.
+// A trial describes how to run a command with and without a flag, in order to compare the results.
 type trial struct {
-	// value follows the flag's name, and args replace those of composeCommands.
+	// value is appended to the flag's name. args replaces the command's default arguments in composeCommands.
 	value, args string
 	// before prepares the cluster. It may be nil.
 	before func(*cluster)
@@ -42,7 +42,7 @@ func annotated(key, value string) func(*cluster) {
 
 var ofAnotherProject = annotated(names.AnnotationProject, "other")
 
-// inGit gives the claim a state that Argo CD has applied.
+// inGit returns a setup function that sets the claim's spec.state, and marks the claim as applied by Argo CD.
 func inGit(state steading.EnvironmentState) func(*cluster) {
 	return func(c *cluster) {
 		annotated(argocd.TrackingID, "shop")(c)

@@ -27,18 +27,21 @@ type projectFolder struct {
 	*syncdir.Folder
 	sync *compose.Sync
 	tree *syncdir.Tree
-	// answer is the value of the annotation that stores whether ignored files are sent. It is empty until the user has chosen.
+	// answer is "true" or "false", depending on whether files that git ignores are sent. It is stored in an annotation of the claim, and is
+	// empty until the user has chosen.
 	answer string
 	// delivered is the last scan that was sent, or nil.
 	delivered *syncdir.Tree
-	// failed contains the files that the last round could not send, and toldTasks the one-off services whose files have changed. Each is
-	// reported only once.
+	// failed holds the files that the last sync round could not send. toldTasks lists the one-off services whose mounted files have
+	// changed. Both are recorded so that each warning is printed only once.
 	failed    map[string]bool
 	toldTasks []string
 }
 
-// syncs reports whether bind mounts become paths of a synced volume. They do not for a manifest in git, to which no files are sent, for a
-// preview, which runs the images that it is given, or for a dev container, which has its own clone.
+// syncs reports whether bind mounts are translated to paths on a synced volume. They are not in these cases:
+//   - A manifest for git, because no files are sent to its environment.
+//   - A preview, because it runs the images that it is given.
+//   - A dev container, because it has its own git clone.
 func (o *Options) syncs(p *project.Project, e *steading.Environment) bool {
 	return !o.forGit() && o.wouldSync(p, e)
 }
@@ -57,7 +60,7 @@ func (o *Options) bind(ctx context.Context, p *project.Project, e *steading.Envi
 		return
 	}
 	volumes := volumesOf(e)
-	if from := e.Spec.From; e.UID == "" && from != nil && o.DryRun != client.DryRunClient { // The restored data uses the source's volume names.
+	if from := e.Spec.From; e.UID == "" && from != nil && o.DryRun != client.DryRunClient { // Restored data uses the volume names of the source environment.
 		if source, err := client.Get[steading.Environment](ctx, o.Caller, client.Ref{Resource: client.Environments, Namespace: e.Namespace, Name: from.Environment}); err == nil {
 			volumes = volumesOf(source)
 		}
@@ -164,7 +167,7 @@ func (o *Options) scanFolder(ctx context.Context, e *steading.Environment, stack
 	if err := o.folder.scan(ctx); err != nil {
 		return err
 	}
-	if o.leavesFiles { // The watch reports excluded files and checks the size itself.
+	if o.leavesFiles { // The running watch reports excluded files and checks the size.
 		return nil
 	}
 	if !o.IsDryRun() && !o.watching {
@@ -178,7 +181,8 @@ func (o *Options) scanFolder(ctx context.Context, e *steading.Environment, stack
 	return o.checkStorage(ctx, e, stack)
 }
 
-// checkStorage rejects a directory that is too large for any volume that this environment could have. Admission checks the size in any case.
+// checkStorage returns an error if the project directory is too large for any volume that this environment could have. The check is best
+// effort, because admission checks the size in any case.
 func (o *Options) checkStorage(ctx context.Context, e *steading.Environment, stack *compose.Stack) error {
 	f := o.folder
 	tooLarge := func(remedy string) error {
@@ -202,14 +206,14 @@ func (o *Options) checkStorage(ctx context.Context, e *steading.Environment, sta
 			all.Add(*cmp.Or(v.Size, steading.DefaultVolumeSize).Quantity())
 		}
 	}
-	if most := tenant.Spec.Quota.WithDefaults().PerEnvironment.Storage; all.Cmp(most) >= 0 { // The home also needs storage.
+	if most := tenant.Spec.Quota.WithDefaults().PerEnvironment.Storage; all.Cmp(most) >= 0 { // Leave room for the home volume.
 		return tooLarge(fmt.Sprintf("ask an operator for more than %s of storage an environment; their volume would have %s", &most, size))
 	}
 	return nil
 }
 
-// sizeIn returns the size of the synced volume. It leaves as much free space as the files use, and grows only when necessary, since not
-// every StorageClass supports expansion.
+// sizeIn returns the size of the synced volume. Unless x-steading.size is set, it keeps the current size while the files use at most three
+// quarters of it, because not every StorageClass supports expansion. Otherwise it returns about twice the size of the files.
 func (f *projectFolder) sizeIn(e *steading.Environment) steading.Bytes {
 	if f.sync.Size != "" {
 		return f.sync.Size

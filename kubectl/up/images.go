@@ -15,13 +15,14 @@ import (
 )
 
 const (
-	// imageTimeout is how long up waits for the early image check, whose result the real claim would also report.
+	// imageTimeout is how long up waits for checkImages. A timeout is harmless, because the real claim reports the same result.
 	imageTimeout = 3 * time.Minute
-	// imageSilence is how long up waits for that check before it prints a message.
+	// imageSilence is how long checkImages may run before up prints a progress message.
 	imageSilence = 5 * time.Second
 )
 
-// checkImages adds the platform's rejection of images to the report, so that the user sees all rejections at once, and before a build.
+// checkImages queries whether the platform allows the stack's images, and adds a rejection to the stack's report. The user then sees all
+// rejections at once, before any build starts.
 func (o *Options) checkImages(ctx context.Context, e *steading.Environment, stack *compose.Stack) {
 	probe := &steading.Environment{ObjectMeta: e.ObjectMeta, Spec: steading.EnvironmentSpec{Type: steading.TypeRuntime}}
 	for _, s := range stack.Spec.Services {

@@ -11,8 +11,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// allowInspection lets the translation query registries about images, once for each image. A dry run queries no registry, so that the same
-// files always produce the same manifest.
+// allowInspection sets o.inspect, which lets the compose translation query registries about images and caches the results. A dry run
+// queries no registry, so that the same files always produce the same manifest.
 func (o *Options) allowInspection(ctx context.Context, p *project.Project, e *steading.Environment) {
 	type answer struct {
 		compose.Image

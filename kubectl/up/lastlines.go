@@ -18,8 +18,8 @@ const (
 	logTimeout   = 15 * time.Second
 )
 
-// lastLines returns the end of the failed container's log. It is empty if the log cannot be read, since the cause already explains how to
-// try again.
+// lastLines returns the last lines of the failed container's log. It returns nil if the log cannot be read, because the message about the
+// cause already explains how to try again.
 func (o *Options) lastLines(ctx context.Context, e *steading.Environment, cause *trace.Cause) terminal.Rows {
 	if !hasLog(e, cause) {
 		return nil
@@ -38,7 +38,8 @@ func (o *Options) lastLines(ctx context.Context, e *steading.Environment, cause 
 	return table
 }
 
-// hasLog reports whether the cause is a service or the runtime that has run. After a rollback, the log would be the earlier version's.
+// hasLog reports whether the failure was caused by a service or runtime that has run, and so has a log. It returns false after a rollback,
+// because the log would then belong to the earlier version.
 func hasLog(e *steading.Environment, cause *trace.Cause) bool {
 	if cause == nil || cause.Service() == "" && (e.Spec.ServicesAlone() || len(e.Spec.Components) > 0) {
 		return false

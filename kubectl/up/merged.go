@@ -7,9 +7,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// sayStreamsAreMerged notes that the services' standard output and standard error are merged, for an up that prints their output. Docker
-// compose up keeps them separate. The difference is visible only if the command's own streams have different destinations, so only then is
-// the note printed.
+// sayStreamsAreMerged prints a note that the services' stdout and stderr are merged, whereas docker compose up keeps them separate. It
+// prints the note only if the plugin's own stdout and stderr have different destinations, because the difference is not visible otherwise.
 func sayStreamsAreMerged(s terminal.Streams) {
 	out, errs := fileOf(s.Out), fileOf(s.Err)
 	if out != nil && errs != nil && !os.SameFile(out, errs) && (!terminal.Is(s.Out) || !terminal.Is(s.Err)) { // Windows has two handles for one console.
@@ -23,6 +22,6 @@ func fileOf(stream any) fs.FileInfo {
 	if !isFile {
 		return nil
 	}
-	info, _ := file.Stat() // It is nil after an error.
+	info, _ := file.Stat() // info is nil if Stat fails.
 	return info
 }

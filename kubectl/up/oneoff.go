@@ -8,8 +8,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/containercmd"
 )
 
-// Provide runs the up that the run command needs first, for a service that the environment does not have yet. The services that it adds are
-// left stopped.
+// Provide deploys a service that the run command needs and that the environment does not have yet. It runs up for that service, and leaves
+// the added services stopped.
 func Provide(ctx context.Context, w applyenv.Writer, need containercmd.Need) (*steading.Environment, error) {
 	w.Out = w.Err // Standard output is reserved for the command.
 	o := &Options{Writer: w, Files: need.Files, Services: []string{need.Service}, Build: Build{Afresh: need.Build}, forRun: true}

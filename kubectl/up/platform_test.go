@@ -41,7 +41,7 @@ func newClaimStore(t *testing.T) *claimStore {
 	s := &claimStore{t: t, claims: map[string]*steading.Environment{}}
 	s.server = httptest.NewServer(s)
 	t.Cleanup(s.server.Close)
-	t.Setenv("APP_IMAGE", s.server.Listener.Addr().String()+"/app") // up may query an image's registry.
+	t.Setenv("APP_IMAGE", s.server.Listener.Addr().String()+"/app") // Use the fake server, because up may query the image's registry.
 	return s
 }
 
@@ -118,8 +118,8 @@ func (s *claimStore) add(name, person string) {
 		"spec": {"type": "runtime", "state": "Running", "services": [{"name": "app", "image": "app"}]}}`), false)
 }
 
-// want runs a command, and checks for phrases in its output, and then the services of each environment. Stopped services are written in
-// brackets.
+// want runs a command, and checks that its output contains the phrases. It then compares the services of each environment with services, in
+// which stopped services are written in brackets.
 func (s *claimStore) want(line, services string, phrases ...string) {
 	s.t.Helper()
 	ctx, cancel := context.WithTimeout(s.t.Context(), timeout.Call)

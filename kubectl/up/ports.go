@@ -16,9 +16,9 @@ import (
 
 // A publishedPort is a port that the project's files publish on localhost.
 type publishedPort struct {
-	// service is the service's name in those files.
+	// service is the service's name in the project's files.
 	service string
-	// local is zero if any local port is acceptable.
+	// target is the container port. local is the port on localhost, or zero if any port is acceptable.
 	target, local uint16
 }
 

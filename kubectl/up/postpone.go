@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// A correction is a setting that this version derives from a compose file, but that v0.5.0 did not.
+// A correction is a service setting that this version of the plugin derives from a compose file, but that v0.5.0 did not.
 type correction struct {
 	// without is a format string that describes the behavior of services without the setting. Its %s is for their names.
 	without string
@@ -51,13 +51,13 @@ func uncorrected(s steading.Service) steading.Service {
 	return s
 }
 
-// lacksCorrection reports whether a service of the claim is missing a correction that its translation has.
+// lacksCorrection reports whether the translated service has a correction that is missing from the service as written to the claim.
 func lacksCorrection(written, translated steading.Service) bool {
 	return slices.ContainsFunc(corrections, func(c correction) bool { return c.isIn(translated) && !c.isIn(written) })
 }
 
-// postponeCorrections keeps each container as an earlier release deployed it, until the container restarts for another reason. The first up
-// after an upgrade therefore restarts nothing.
+// postponeCorrections omits the corrections from containers that an earlier release deployed, until those containers restart for another
+// reason. The first up after an upgrade therefore restarts nothing.
 func (o *Options) postponeCorrections(stored, e *steading.Environment, stack *compose.Stack) {
 	if stored.Spec.State != steading.StateRunning {
 		return
@@ -85,7 +85,8 @@ func (o *Options) postponeCorrections(stored, e *steading.Environment, stack *co
 	}
 }
 
-// postponeInRuntime returns the runtime if its pre_stop is postponed. A dev container has no other correction, and no record of its source.
+// postponeInRuntime postpones the pre_stop correction of a dev container's runtime. If it does, it returns the runtime as translated. The
+// runtime has no other correction, and no source record.
 func (o *Options) postponeInRuntime(stored, e *steading.Environment) []steading.Service {
 	if e.Spec.Runtime == nil || slices.Contains(o.restarts.containers, e.Spec.Runtime.Container().Name) {
 		return nil
@@ -110,7 +111,7 @@ func (c correction) affected(services []steading.Service) string {
 	return abbreviateList(all)
 }
 
-// unknownCorrection matches the error of a platform before v0.6.0.
+// unknownCorrection matches the error with which a platform before v0.6.0 rejects the retries and unsetEnv fields.
 var unknownCorrection = regexp.MustCompile(`unknown field \\?"spec\.services\[\d+\]\.(retries|unsetEnv)`)
 
 // validate checks the claim with a server-side dry run. For a platform before v0.6.0, it removes the unsupported fields that the services

@@ -14,13 +14,13 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// maxDiffed is the size of the largest file whose lines are compared.
+// maxDiffed is the maximum combined size, in bytes, of two file versions for which a diff is shown.
 const maxDiffed = 1 << 20
 
 // canAsk reports whether the streams are a terminal, so that the user can see a prompt and answer it.
 func canAsk(s terminal.Streams) bool { return terminal.Is(s.In) && terminal.Is(s.Err) }
 
-// askAtTerminal returns options that confirm, in a single prompt, all deletions and all files that the local machine could run or
+// askAtTerminal returns fetch options that prompt the user once to confirm all deletions, and all files that the local machine could run or
 // interpret. Without a terminal, none of those changes is fetched.
 func (f *projectFolder) askAtTerminal(ctx context.Context, s terminal.Streams) syncdir.FetchOptions {
 	return syncdir.FetchOptions{

@@ -21,8 +21,8 @@ const PullAlways = "always"
 // pullPolicies are docker's values for --pull.
 var pullPolicies = []string{PullAlways, "missing", "never"}
 
-// pinImages implements pulling by writing a tag's digest into the claim, since a node reuses the image that it has cached for a tag. The
-// digest is kept until the next pull, as docker keeps its local image.
+// pinImages implements pulling by writing each tag's current digest into the claim. The digest is necessary because a node reuses the image
+// that it has cached for a tag. A digest stays in the claim until the next pull, just as docker keeps its local image.
 func (o *Options) pinImages(ctx context.Context, stored *steading.Environment, stack *compose.Stack) error {
 	for _, c := range stack.Spec.Containers() {
 		image, followed := &c.Image, c.Update != nil
@@ -67,7 +67,7 @@ func (o *Options) keepUpdates(stored *steading.Environment, stack *compose.Stack
 }
 
 func hasOnlyDigest(image string) bool {
-	parsed, _ := reference.Parse(image) // The platform rejects an invalid image.
+	parsed, _ := reference.Parse(image) // Ignore the error: the platform rejects an invalid image.
 	_, tagged := parsed.(reference.Tagged)
 	return !tagged && strings.Contains(image, "@")
 }

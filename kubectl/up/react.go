@@ -16,8 +16,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// react runs the follow-up actions of a sync round outside of up: it applies the rules of develop.watch, and restarts services that have
-// crashed. fired lists the rules whose files have changed but are not sent.
+// react runs the follow-up actions of a sync round that is not part of a deployment. It applies the develop.watch rules, and restarts
+// crashed services that mount a changed file. fired lists the triggered rules that do not send files.
 func (f *projectFolder) react(ctx context.Context, c *connection, r syncdir.Result, fired []compose.Trigger) (err error) {
 	if len(r.Sent)+len(r.Removed)+len(fired) == 0 {
 		return nil

@@ -19,16 +19,16 @@ const statusLag = 30 * time.Second
 
 // Recreate selects the services that get new containers although they are unchanged.
 type Recreate struct {
-	// Services recreates those that are named, or all if none is.
+	// Services recreates the named services, or all services if none is named.
 	Services bool
-	// Dependencies recreates those that the named services depend on.
+	// Dependencies recreates the services that the named services depend on.
 	Dependencies bool
 }
 
 // restarts lists the containers whose restart is requested through annotations, as with the restart command.
 type restarts struct {
 	containers []string
-	// asked is the value of the annotations.
+	// asked is the time of the request, which is the value of the restart annotations.
 	asked string
 }
 
@@ -43,7 +43,7 @@ func (o *Options) requestRestarts(stored, e *steading.Environment, stack *compos
 	for _, c := range e.Spec.Containers() {
 		isDependency := len(named) > 0 && !slices.Contains(named, c.Name)
 		forced := o.Recreate.Services && !isDependency || o.Recreate.Dependencies && isDependency && !c.IsRuntime()
-		// The pod shows an exit sooner than the claim's status does.
+		// Use the pods' exits, because the claim's status reports an exit later.
 		exited := slices.ContainsFunc(earlierExits, func(exit containercmd.Exit) bool { return exit.Service == c.Name && !exit.Superseded })
 		if o.selection.has(c.Name) && (forced || exited || o.startsAgain(stored, c)) {
 			o.restarts.containers = append(o.restarts.containers, c.Name)
@@ -52,14 +52,16 @@ func (o *Options) requestRestarts(stored, e *steading.Environment, stack *compos
 	}
 }
 
-// startsAgain reports whether a service that is not running needs a new pod in order to run. A completed one-off service without ports runs
-// again only if up waits for an exit, since its previous result must not be mistaken for a new one.
+// startsAgain reports whether a service that is not running needs a new pod in order to run.
+//
+// A completed one-off service without ports runs again only if an abort flag makes up wait for an exit. Its previous exit code would
+// otherwise be mistaken for a new result.
 func (o *Options) startsAgain(stored *steading.Environment, c steading.Container) bool {
 	state := power.StateOf(stored, c.Name)
 	if o.Abort.enabled() {
 		return state == steading.ServiceFailed || state != steading.ServiceRunning && mayExit(c)
 	}
-	if state == steading.ServiceCompleted { // A server that shut itself down is not a completed job.
+	if state == steading.ServiceCompleted { // Restart a service with ports: it is a server that shut down, not a job.
 		return !c.Once && len(c.Ports) > 0
 	}
 	return state == steading.ServiceFailed && containerOf(stored, c.Name).Retries != nil

@@ -45,7 +45,8 @@ func showReport(out io.Writer, p *project.Project, report compose.Report, full b
 	return errors.New("nothing was started: correct what is refused, here or in a further file for -f, where KEY: !reset null removes a key")
 }
 
-// sayFindings prints how one key behaves differently than under docker, except for the findings that were shown before.
+// sayFindings prints how the given compose key behaves differently than under docker. It skips the findings in shown, which were already
+// printed.
 func sayFindings(out io.Writer, report compose.Report, key string, shown compose.Report) {
 	for _, f := range report.With(compose.Changed) {
 		if f.Key == key && !slices.Contains(shown, f) {

@@ -31,7 +31,7 @@ func TestUpPrintsOnlyChangesAndDifferences(t *testing.T) {
 	}
 	full := []string{"read compose.yaml", "kept worker: image"}
 	up("info", "", []string{"labels of web: has no effect", "created"}, full)
-	s.claims["shop"].Spec.Expose.Services = []string{"mcp"} // This is the API server's default.
+	s.claims["shop"].Spec.Expose.Services = []string{"mcp"} // The API server's default for spec.expose.services.
 	up("info", "", []string{"unchanged"}, []string{"read ", "kept", "public", "restarts"})
 	up("debug", "", []string{"This changes and restarts web environment"}, full)
 	up("debug", "--verbose", full, nil)

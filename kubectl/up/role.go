@@ -11,13 +11,13 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// A role distinguishes members from owners by reading the stack's Secret, which only owners may do. An owner's up needs that Secret anyway
-// and reuses the response, so this costs no additional request.
+// A role determines whether the caller is a member or an owner of the tenant. It tries to read the stack's Secret, which only owners may
+// do. This costs an owner no additional request, because up needs that Secret anyway and reuses the response.
 type role struct {
 	caller *client.Client
-	// member is nil until it is known.
+	// member caches the result of isMember. It is nil before the first call.
 	member *bool
-	// ahead is the cached response, until it has been used.
+	// ahead caches the response to the Secret request of isMember, until getSecret returns it.
 	ahead *secretAnswer
 }
 

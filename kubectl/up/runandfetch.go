@@ -16,9 +16,10 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// RunAndFetch runs the command of run or exec, and then fetches the project files that the command has created, changed or deleted. Without a
-// terminal it only lists them, unless --back requested them. Outside of the project's directory and in a colleague's environment, it just
-// runs the command.
+// RunAndFetch runs the user's command for run or exec, and then fetches the project files that the command has created, changed or deleted.
+//
+// Without a terminal, it only lists those files, unless --back is given. Outside of the project's directory, or in a colleague's
+// environment, it only runs the command.
 func RunAndFetch(ctx context.Context, cmd containercmd.UserCommand, run func(terminal.Streams) error) error {
 	requested := cmd.Back != nil && *cmd.Back
 	if cmd.Back != nil && !requested {
@@ -80,7 +81,7 @@ func snapshotBefore(ctx context.Context, c *connection, cmd containercmd.UserCom
 	if err != nil {
 		return nil, nil, err
 	}
-	defer c.close() // The command may take hours.
+	defer c.close() // Do not hold the connection: the command may take hours.
 	before, err := f.Snapshot(ctx, c.client)
 	return f, before, err
 }

@@ -18,12 +18,13 @@ import (
 	"github.com/steading-dev/steading/kubectl/compose"
 )
 
-// composeSecrets manages the Secrets that up writes for an environment. The environment does not own them, because its copies and previews
-// also refer to them.
+// composeSecrets manages the Secrets that up writes for an environment. The Secrets are not owned by the environment, because copies and
+// previews of the environment also refer to them.
 type composeSecrets struct {
 	*role
 	of *steading.Environment
-	// prefix is set for a member, whose Secrets are personal.
+	// prefix is prepended to the Secrets' names if the caller is a member, because each member has personal Secrets. It is empty for an
+	// owner.
 	prefix string
 }
 
@@ -36,8 +37,8 @@ func secretsOf(ctx context.Context, r *role, e *steading.Environment) composeSec
 	return s
 }
 
-// fit sets the names of the stack's Secrets and of their keys. A member cannot read the stored Secret, so a member's keys have no
-// revisions.
+// fit sets the names of the stack's Secrets, and adds revisions to their keys. A member's keys get no revisions, because computing them
+// requires reading the stored Secret, which a member may not do.
 func (s composeSecrets) fit(ctx context.Context, stack *compose.Stack, dryRun bool) error {
 	stack.PrefixSecrets(s.prefix)
 	if dryRun || s.prefix != "" {
@@ -81,8 +82,9 @@ func (s composeSecrets) read(ctx context.Context, name string) (data map[string]
 	return data, nil
 }
 
-// add writes a stack's data. The services' Secret keeps its other keys, which running containers may still need. It reports whether it has
-// replaced a member's values, since that change is not visible in the claim.
+// add writes the stack's secret values. It keeps the other keys of the services' Secret, because running containers may still need them.
+//
+// add reports whether it has replaced a member's values. The caller needs this result because such a change is not visible in the claim.
 func (s composeSecrets) add(ctx context.Context, stack *compose.Stack) (replaced bool, _ error) {
 	if s.prefix != "" {
 		ofServices, err := s.replace(ctx, s.prefix+names.ComposeSecret(s.of.Name), stack.Secret)
@@ -90,7 +92,7 @@ func (s composeSecrets) add(ctx context.Context, stack *compose.Stack) (replaced
 		return ofServices || ofRuntime, errors.Join(err, failure)
 	}
 	err := s.write(ctx, names.ComposeSecret(s.of.Name), stack.Secret, false)
-	if kerrors.IsInvalid(err) && s.prune(ctx) == nil { // Keys of failed changes may have filled it.
+	if kerrors.IsInvalid(err) && s.prune(ctx) == nil { // Keys left by failed changes may have filled the Secret.
 		err = s.write(ctx, names.ComposeSecret(s.of.Name), stack.Secret, false)
 	}
 	return false, errors.Join(err, s.write(ctx, names.ComposeRuntimeSecret(s.of.Name), stack.RuntimeSecret, true))
@@ -112,7 +114,7 @@ func (s composeSecrets) write(ctx context.Context, name string, data map[string]
 	}
 	for key, value := range data {
 		if was, ok := old[key]; !ok || !bytes.Equal(was, value) {
-			changes[key] = append([]byte{}, value...) // A nil value would remove the key.
+			changes[key] = append([]byte{}, value...) // Never write nil, which would remove the key.
 		}
 	}
 	switch {
@@ -128,8 +130,8 @@ func (s composeSecrets) write(ctx context.Context, name string, data map[string]
 	return nil
 }
 
-// replace writes a whole Secret without reading it, and reports whether the Secret changed. To detect that, it first gets the stored
-// resourceVersion from a dry run, since only a real change increments that version.
+// replace writes a whole Secret without reading it, and reports whether the Secret changed. It detects a change by comparing the
+// resourceVersion from a dry run with the resourceVersion after the write. Only a real change increments the resourceVersion.
 func (s composeSecrets) replace(ctx context.Context, name string, data map[string][]byte) (changed bool, _ error) {
 	if len(data) == 0 {
 		return false, nil

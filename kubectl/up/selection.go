@@ -17,14 +17,15 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// A selection is the part of a project that up SERVICE changes. The other services stay as they are in the claim, or stay absent from it. A
-// nil selection is the whole project.
+// A selection holds the services that up SERVICE changes. Other services are left as they are in the claim, and are not added to it. A nil
+// selection selects the whole project.
 type selection struct {
 	// needed lists the named services and their dependencies, by their names in the claim.
 	needed []string
 	// whole is the spec with all services of the project.
 	whole steading.EnvironmentSpec
-	// bystanders is set if no service was named. Of the services that are not needed, only these are kept.
+	// bystanders is set only if no service was named. It then lists the unselected services that stay in the claim. All other unselected
+	// services are removed.
 	bystanders *unchangedServices
 }
 
@@ -49,8 +50,8 @@ func (o *Options) splitArguments(ctx context.Context, p *project.Project) error 
 	return nil
 }
 
-// meansService reports whether a word refers to a service. The project's own name refers to the project's first environment, even if a
-// service has the same name.
+// meansService reports whether an argument names a service rather than an environment. If the project and a service have the same name, the
+// argument names the project's environment as long as that environment does not exist yet.
 func (o *Options) meansService(ctx context.Context, p *project.Project, word string) (bool, error) {
 	if o.DryRun == client.DryRunClient || o.SecretOnly {
 		return p.Has(word) && word != p.Name, nil
@@ -95,7 +96,7 @@ func (o *Options) addProfiles(ctx context.Context, p *project.Project, profiles 
 // narrow removes the unselected services from a stack. The stack's Secret keeps all its keys, since a member's Secret is replaced as a
 // whole.
 func (o *Options) narrow(stack *compose.Stack, stored *steading.Environment) error {
-	if len(o.Services) == 0 && o.bystanders == nil || len(stack.Names) == 0 { // The report explains a project that cannot run at all.
+	if len(o.Services) == 0 && o.bystanders == nil || len(stack.Names) == 0 { // The report explains why a stack has no services.
 		return nil
 	}
 	s := &selection{whole: *stack.Spec.DeepCopy(), bystanders: o.bystanders}
@@ -240,7 +241,7 @@ func (s *selection) needs(b compose.Build, stack *compose.Stack) bool {
 	return false
 }
 
-// complete adds the stored services that were not selected to a spec, with their volumes.
+// complete adds the unselected services of the stored claim, and their volumes, to spec.
 func (s *selection) complete(spec *steading.EnvironmentSpec, stored steading.EnvironmentSpec) {
 	if s == nil {
 		return
@@ -255,11 +256,11 @@ func (s *selection) complete(spec *steading.EnvironmentSpec, stored steading.Env
 			spec.Volumes = append(spec.Volumes, v)
 		}
 	}
-	// Sort the services as a full up would, so that the claim is unchanged if its services are.
+	// Sort the services as an up of the whole project would, so that the order alone does not change the claim.
 	place := func(service steading.Service) int {
 		return slices.IndexFunc(s.whole.Services, func(other steading.Service) bool { return other.Name == service.Name })
 	}
-	if slices.ContainsFunc(spec.Services, func(service steading.Service) bool { return place(service) < 0 }) { // Some come from other files.
+	if slices.ContainsFunc(spec.Services, func(service steading.Service) bool { return place(service) < 0 }) { // Some services come from other compose files: keep the stored order.
 		place = func(service steading.Service) int {
 			i := slices.IndexFunc(stored.Services, func(other steading.Service) bool { return other.Name == service.Name })
 			return cmp.Or(i+1, len(stored.Services)+1)
@@ -278,14 +279,14 @@ func (s *selection) sized(spec *steading.EnvironmentSpec) *steading.EnvironmentS
 	return &s.whole
 }
 
-// switches returns the switches that start the services of this up. e is the claim with its new services and its old state.
+// switches returns which services this up starts or stops. e is the claim with the new services, before its power state is changed.
 func (o *Options) switches(stored, e *steading.Environment) power.Switches {
 	switch s := o.selection; {
-	case o.watching: // A rebuild starts nothing that was stopped meanwhile.
+	case o.watching: // A rebuild must not start services that were stopped in the meantime.
 		return nil
 	case s == nil, s.bystanders != nil:
 		return power.StartingAll(e)
-	case o.forRun: // Added services stay stopped; run starts those that it needs.
+	case o.forRun: // Added services stay stopped; the run command starts those that it needs.
 		switches, ofRuntime := power.Starting(e, nil), power.Needed(e.Spec, []string{names.RuntimeContainer})
 		for _, name := range s.needed {
 			if !project.HasService(stored, name) && !slices.Contains(ofRuntime, name) {
@@ -293,7 +294,7 @@ func (o *Options) switches(stored, e *steading.Environment) power.Switches {
 			}
 		}
 		return switches
-	case o.NoDeps: // A dependency that runs may itself depend on a stopped service.
+	case o.NoDeps: // Start only selected services, even if a running dependency needs a stopped one.
 		switches := power.Starting(e, s.needed)
 		maps.DeleteFunc(switches, func(name string, runs bool) bool { return runs && !s.has(name) })
 		return switches
@@ -302,8 +303,8 @@ func (o *Options) switches(stored, e *steading.Environment) power.Switches {
 	}
 }
 
-// stopOthers writes the switches that stop services before the claim is written, because the files are sent first, and sending them starts
-// the environment.
+// stopOthers marks services as stopped in the stored claim, before the new claim is written. The files are sent before that write, and
+// sending them starts the environment, which would otherwise start those services too.
 func (o *Options) stopOthers(ctx context.Context, stored *steading.Environment, switches power.Switches) error {
 	if o.selection == nil || len(switches) == 0 || stored.Spec.State != steading.StateStopped {
 		return nil

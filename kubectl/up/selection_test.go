@@ -21,7 +21,7 @@ volumes: {data: {}, jobs: {}}
 func TestAServicesNameNeverReachesAColleaguesEnvironment(t *testing.T) {
 	s := newClaimStore(t)
 	s.add("web", "bob")
-	s.add("db", "") // It was created from git.
+	s.add("db", "") // An environment without a user, as if created from git.
 	const others = "db: app web: app"
 	for _, line := range []string{"exec web -- true", "restart web", "stop db", "down web", "logs web", "ssh web", "cp web:a .", "open web", "why web"} {
 		s.want(line, others, "this project has no environment shop")

@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// send runs one sync round with the last scan, and prints the result.
+// send runs one sync round with the result of the last scan, and prints what was sent.
 func (f *projectFolder) send(ctx context.Context, c *connection, o syncdir.SendOptions) (syncdir.Result, error) {
 	began := time.Now()
 	o.Progress = c.Err
@@ -56,8 +56,10 @@ func (f *projectFolder) send(ctx context.Context, c *connection, o syncdir.SendO
 	return r, nil
 }
 
-// explainConflict describes a file that was renamed because of a conflict. The sync pod mounts only the synced volume, so unlike docker it
-// cannot write to the target of a symlink in a service's container.
+// explainConflict returns a warning about a file in the environment that was renamed because of a conflict.
+//
+// Symbolic links get a longer explanation. Docker writes to the target of a link in a service's container, but the sync pod cannot, because
+// it mounts only the synced volume.
 func (f *projectFolder) explainConflict(renamed string) string {
 	if original, _, _ := strings.Cut(renamed, filesync.ConflictSuffix); f.tree.HasFolder(original) {
 		return fmt.Sprintf("%s is a directory here, and replaces a symbolic link or a file in the environment, which is now %s there. "+
@@ -79,7 +81,8 @@ func (f *projectFolder) count(paths []string) string {
 	return strings.Join(slices.Compact(slices.Sorted(slices.Values(shown))), ", ")
 }
 
-// deliver waits for a connection, and sends.
+// deliver waits for a connection to the sync pod, and sends the files. It also sends the paths in again, even if they are unchanged
+// locally.
 func (f *projectFolder) deliver(ctx context.Context, c *connection, again []string) (r syncdir.Result, err error) {
 	err = c.attempt(ctx, func() (err error) {
 		r, err = f.send(ctx, c, syncdir.SendOptions{Again: again})
@@ -88,7 +91,8 @@ func (f *projectFolder) deliver(ctx context.Context, c *connection, again []stri
 	return r, err
 }
 
-// writeAndSend writes the claim, and sends the files before or after that.
+// writeAndSend writes the claim and sends the files. It sends the files first if the synced volume already exists, and otherwise after the
+// write.
 func (o *Options) writeAndSend(ctx context.Context, stored, e *steading.Environment, secretReplaced bool) error {
 	sent, err := o.sendFirst(ctx, stored, e)
 	if err != nil {
@@ -99,7 +103,7 @@ func (o *Options) writeAndSend(ctx context.Context, stored, e *steading.Environm
 		return err
 	}
 	o.written = e
-	if verb == "unchanged" && len(power.StartingAll(stored)) != len(power.StartingAll(e)) { // Only stopped services were started.
+	if verb == "unchanged" && len(power.StartingAll(stored)) != len(power.StartingAll(e)) { // Starting a stopped service also counts as a change.
 		verb = "configured"
 	}
 	if verb == "unchanged" && len(o.restarts.containers) > 0 {
@@ -119,8 +123,8 @@ func (o *Options) writeAndSend(ctx context.Context, stored, e *steading.Environm
 	return o.sendAfter(ctx, e)
 }
 
-// sendFirst sends the files before the claim is written, if the environment already has the volume, and updates the revisions in e. A new
-// pod therefore never runs the old files. It reports whether the files are in place.
+// sendFirst sends the files before the claim is written, so that a new pod never runs the old files. It does so only if the environment
+// already has the synced volume. It updates the mount revisions in e, and reports whether the files are in place.
 func (o *Options) sendFirst(ctx context.Context, stored, e *steading.Environment) (bool, error) {
 	had, has := steading.SyncedVolume(stored.Spec.Volumes), steading.SyncedVolume(e.Spec.Volumes)
 	if o.leavesFiles {
@@ -169,7 +173,7 @@ func (o *Options) deliver(ctx context.Context, c *connection) (r syncdir.Result,
 	if o.simulated {
 		return r, false, nil
 	}
-	err := o.folder.scan(ctx) // A build may have taken minutes.
+	err := o.folder.scan(ctx) // Scan again, because a build may have taken minutes.
 	if err == nil {
 		r, err = o.folder.deliver(ctx, c, nil)
 	}

@@ -38,8 +38,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// A site is a test fixture with a checkout in the current directory, and a fake API server with its environment. An exec over SPDY reaches
-// the real agent's code. As a writer, it collects the plugin's output.
+// A site is a test fixture with a checkout in the current directory, and a fake API server that serves the checkout's environment. An exec
+// over SPDY runs the real code of the in-pod agent. A site is also an io.Writer that collects the plugin's output.
 type site struct {
 	t                   *testing.T
 	here, volume, there string
@@ -49,7 +49,7 @@ type site struct {
 	// images contains the images of services with a build.
 	images map[string]string
 
-	// pods is read-locked by each exec, and replaced is closed to terminate those execs.
+	// Each running exec holds a read lock on pods. Closing the channel replaced terminates those execs.
 	pods sync.RWMutex
 
 	mu       sync.Mutex
@@ -265,7 +265,7 @@ func (s *site) has(name, content string) {
 // immediately until the network is restored.
 type network struct {
 	net.Listener
-	// era is odd during a failure.
+	// era is a counter that is odd while the network is down.
 	era atomic.Int64
 }
 

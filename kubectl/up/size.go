@@ -9,12 +9,14 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// guessesSize reports whether the flags specify only part of the size, and the environment has no size that provides the rest.
+// guessesSize reports whether up must choose defaults for part of spec.size. That is the case if the flags specify only some amounts, and
+// the environment has no size yet from which to take the others.
 func (o *Options) guessesSize(e *steading.Environment) bool {
 	return o.Settings.NamesSize() && e.Spec.Size == nil && e.Status.Caps == nil
 }
 
-// readLargestSize returns the largest size that the tenant allows for one environment, or nil. Admission checks the size in any case.
+// readLargestSize returns the largest size that the tenant allows for one environment. It returns nil if that size is not needed or cannot
+// be read, which is safe because admission checks the size in any case.
 func (o *Options) readLargestSize(ctx context.Context, e *steading.Environment) *steading.Resources {
 	if o.DryRun == client.DryRunClient || o.SecretOnly || !o.guessesSize(e) {
 		return nil

@@ -21,11 +21,12 @@ type source struct {
 	ImageGiven bool `json:"imageGiven,omitempty"`
 	// BaseImage is the image to which up has added the service's bind mounts as a layer.
 	BaseImage string `json:"baseImage,omitempty"`
-	// Postponed is true while the claim is missing a [correction] of the service.
+	// Postponed is true while a [correction] of the service is omitted from the claim to avoid a restart.
 	Postponed bool `json:"postponed,omitempty"`
 }
 
-// sourcesOf returns the record of each service, by its name in the claim. A claim of an earlier release has none.
+// sourcesOf returns the source record of each service, keyed by the service's name in the claim. A claim written by an earlier release has
+// no records.
 func sourcesOf(e *steading.Environment) map[string]source {
 	var all map[string]source
 	if json.Unmarshal([]byte(e.Annotations[names.AnnotationComposeSources]), &all) != nil || all == nil {

@@ -21,14 +21,14 @@ import (
 type Sync struct {
 	applyenv.Writer
 	Files project.Files
-	// Name of the environment. Default: that of the project.
+	// Name is the name of the environment. Default: the project's environment.
 	Name string
 	// SendIgnored controls whether the files that git ignores are sent. The default is the choice stored on the environment.
 	SendIgnored *bool
 	// Overwrite also sends the files that have changed only in the environment.
 	Overwrite bool
-	// Back fetches files instead of sending them, limited to those at or below Paths if any are given. Yes confirms the changes to those
-	// paths, but never a deletion.
+	// Back fetches files instead of sending them. If Paths is set, only files at or below those paths are fetched. Yes confirms the changes
+	// to Paths without a prompt, but never confirms a deletion.
 	Back, Yes bool
 	Paths     []string
 	// Force acts on the environment even if it comes from git or from another project.
@@ -88,7 +88,7 @@ func syncOf(p *project.Project, e *steading.Environment, notes io.Writer) (*comp
 	p.Compose.Bind(compose.Binding{Synced: true, Volumes: volumesOf(e)})
 	stack := compose.Translate(p.Compose, compose.Options{Tenant: client.TenantOf(e), Name: e.Name})
 	for _, refused := range stack.Report.With(compose.Refused) {
-		if slices.Contains([]string{"x-steading", "develop"}, refused.Key) { // A typo must not silently disable an ignore list.
+		if slices.Contains([]string{"x-steading", "develop"}, refused.Key) { // Fail, so that a typo does not silently disable an ignore list.
 			return nil, fmt.Errorf("%s is refused: %s", refused.Key, refused.Text)
 		}
 	}

@@ -14,8 +14,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// unchangedServices are the running services that an up of the whole project leaves unchanged, as docker compose does: those in a disabled
-// profile, and those from compose files that this up does not read.
+// unchangedServices holds the running services that an up of the whole project leaves unchanged, as docker compose does. These are the
+// services in a disabled profile, and the services from compose files that this up does not read.
 type unchangedServices struct {
 	// services lists the unchanged services and their dependencies, by their names in the claim.
 	services []string
@@ -29,13 +29,13 @@ func (o *Options) findUnchangedServices(ctx context.Context, p *project.Project,
 	if len(o.Services) > 0 {
 		return nil
 	}
-	o.bystanders = nil // A watch deploys more than once.
+	o.bystanders = nil // Reset the state, because a watch deploys more than once.
 	o.selection = nil
 	if p.Compose == nil || p.DevContainer != nil || o.Project != nil || e.Spec.State != steading.StateRunning {
 		return nil
 	}
 	enabled, sources := p.Compose.ServiceNames(), sourcesOf(e)
-	removeOrphans, _ := strconv.ParseBool(p.Compose.Environment["COMPOSE_REMOVE_ORPHANS"]) // Unset is false.
+	removeOrphans, _ := strconv.ParseBool(p.Compose.Environment["COMPOSE_REMOVE_ORPHANS"]) // An unset variable parses as false.
 	var behindProfile, profiles, orphans []string
 	for _, s := range e.Spec.Services {
 		switch written := writtenName(p, e, s.Name); {
@@ -65,8 +65,8 @@ func hasUnreadFile(p *project.Project, s source) bool {
 	})
 }
 
-// isSelfContained reports whether a service can be kept although up has not read its definition. It must use neither the synced volume nor
-// a member's Secret, since each up replaces those entirely.
+// isSelfContained reports whether a service can stay in the claim although up has not read its definition. Such a service must not use the
+// synced volume or a member's Secret, because each up replaces their whole content.
 func isSelfContained(s steading.Service) bool {
 	return !slices.Contains(s.MountedVolumes(), names.ProjectVolume) &&
 		!slices.ContainsFunc(s.References(), func(from steading.VariablesFrom) bool { return names.IsPersonal(from.Name) })

@@ -22,13 +22,14 @@ import (
 type Options struct {
 	applyenv.Writer
 	Files project.Files
-	// Project is used instead of Files, by a caller that has already read them. No environment name is stored for its directory.
+	// Project is set instead of Files by a caller that has already read the project. In that case, up does not remember the environment's
+	// name for the project's directory.
 	Project *project.Project
-	// Arguments are [NAME] [SERVICE...], and set Name and Services once the project is read.
+	// Arguments holds the command-line arguments [NAME] [SERVICE...]. They are split into Name and Services once the project has been read.
 	Arguments []string
-	// Name of the environment. Default: that of the project.
+	// Name is the name of the environment. Default: the project's environment.
 	Name string
-	// Services are started together with their dependencies, and the other services are left unchanged. The default is all services.
+	// Services lists the services to start, together with their dependencies. Other services are left unchanged. Default: all services.
 	Services []string
 	// NoDeps leaves out the services that Services depend on.
 	NoDeps bool
@@ -38,10 +39,9 @@ type Options struct {
 	Abort         Abort
 	Settings      specflags.Settings
 	Build         Build
-	// Images are SERVICE=IMAGE, and Expose SERVICE[:PORT].
+	// Images holds the values of --image, as SERVICE=IMAGE. Expose holds the values of --expose, as SERVICE[:PORT].
 	Images, Expose []string
-	// Pull is [PullAlways] to run the newest image of each tag. Any other value also overrides the services' pull_policy, which applies if
-	// Pull is empty.
+	// Pull is the value of --pull. [PullAlways] runs the newest image of each tag. Any non-empty value overrides the services' pull_policy.
 	Pull string
 	// DataFrom is the environment whose newest backup a new environment starts with.
 	DataFrom string
@@ -58,7 +58,7 @@ type Options struct {
 	SendIgnored *bool
 	// Verbose prints the full report, as a dry run does.
 	Verbose bool
-	// InCI is true if a push triggered this run, so that no user is at the machine.
+	// InCI is true if up runs in a CI job that a push triggered, so no user is at the machine.
 	InCI bool
 	// Amend is an optional hook that modifies the claim after the project and the settings have been applied.
 	Amend func(*steading.Environment)
@@ -68,7 +68,7 @@ type Options struct {
 
 	// role is set when the target environment is resolved.
 	role *role
-	// largest is the upper limit for the amounts of a size that the settings do not specify. It is nil if it is unknown.
+	// largest caps the default amounts that up chooses for spec.size when the flags omit them. It is nil if the tenant's limit is unknown.
 	largest *steading.Resources
 	// folder is nil unless files are sent. connection is nil until it is needed.
 	folder     *projectFolder
@@ -81,14 +81,15 @@ type Options struct {
 	watching, simulated bool
 	// leavesFiles is true for a rebuild that sends no files, because the watch continues to send them concurrently.
 	leavesFiles bool
-	// selection is nil unless services are named. forRun adds the selected services without starting them.
+	// selection is nil if up changes the whole project. forRun is true if up was called by the run command, and adds the selected services
+	// without starting them.
 	selection *selection
 	forRun    bool
-	// bystanders is nil if there are none.
+	// bystanders holds the running services that an up of the whole project leaves unchanged. It is nil if there are none.
 	bystanders *unchangedServices
 	// restarts are the restarts that this up requests for unchanged services.
 	restarts restarts
-	// inspect is nil if registries must not be queried.
+	// inspect reads an image's configuration from its registry. It is nil if registries must not be queried.
 	inspect compose.Inspect
 }
 
@@ -177,7 +178,7 @@ func (o *Options) run(ctx context.Context, p *project.Project) error {
 		if err != nil {
 			return err
 		}
-		sayFindings(o.reportTo(nil), stack.Report, "environment", shown) // These depend on the registry of a built image.
+		sayFindings(o.reportTo(nil), stack.Report, "environment", shown) // These findings depend on the registry of a built image.
 	}
 	o.keepUpdates(e, stack)
 	if err := o.pinImages(ctx, e, stack); err != nil {
@@ -186,7 +187,7 @@ func (o *Options) run(ctx context.Context, p *project.Project) error {
 	return o.deploy(ctx, p, e, stack)
 }
 
-// target returns the environment as it is stored, or an empty one without a UID.
+// target returns the stored environment. If there is none, it returns an empty environment without a UID.
 func (o *Options) target(ctx context.Context, p *project.Project) (*steading.Environment, error) {
 	o.role = &role{caller: o.Caller}
 	target := project.Target{Project: p.Name, Folder: p.Folder, Name: o.Name, Force: o.Force, GetsSecrets: true, IsMember: o.role.isMember}

@@ -89,7 +89,8 @@ secrets: {logo: {file: assets/logo}}
 volumes: {cache: , mongo: , queue: }
 `
 
-// writeReleasedProject changes to a folder with that project. Its modes are 644 and 755, whatever the umask is.
+// writeReleasedProject writes releasedProject to a directory, and changes to that directory. The file modes are 644 and 755, regardless of
+// the umask.
 func writeReleasedProject(t *testing.T) {
 	t.Helper()
 	plugintest.InFolderWith(t, nil)
@@ -115,8 +116,8 @@ func noError(t *testing.T, errs ...error) {
 	}
 }
 
-// dryRunAgainst returns the output of a dry run, and the bodies of its writes to the claim. stored is nil for a new environment. In a dry
-// run, the claim contains the tags of the images, so a changed tag changes the claim.
+// dryRunAgainst runs a dry run against the stored claim, which is nil for a new environment. It returns the output, and the bodies of the
+// requests that write the claim. In a dry run the claim contains image tags, so a changed tag shows up as a changed claim.
 func dryRunAgainst(t *testing.T, stored []byte, flags string) (output, written string) {
 	t.Helper()
 	var mu sync.Mutex
@@ -155,7 +156,7 @@ func TestTheFirstUpAfterAnUpgradeRebuildsAndRestartsNothing(t *testing.T) {
 			stored, err := os.ReadFile(filepath.Join("testdata", "v0.5.0", name+".json"))
 			noError(t, err)
 			writeReleasedProject(t)
-			if output, written := dryRunAgainst(t, stored, flags); strings.Contains(written, `"spec"`) { // An annotation restarts nothing.
+			if output, written := dryRunAgainst(t, stored, flags); strings.Contains(written, `"spec"`) { // Check only the spec: an annotation restarts nothing.
 				t.Errorf("up changes the claim of v0.5.0 with %s:\n%s", written, output)
 			}
 			noError(t, os.Chmod("worker/bin", 0o777))

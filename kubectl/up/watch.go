@@ -13,8 +13,8 @@ import (
 )
 
 const (
-	// A watch postpones the rollback of a failing change by holdFor, and renews that hold every holdEvery. The hold of a killed watch
-	// therefore expires soon.
+	// A watch postpones the rollback of a failing change by holdFor, and renews the postponement every holdEvery. If the watch is killed,
+	// the postponement therefore expires soon.
 	holdFor, holdEvery = 10 * time.Minute, 4 * time.Minute
 )
 
@@ -36,7 +36,7 @@ func (o *Options) watch(ctx context.Context, p *project.Project) error {
 	if err := c.reload(ctx); err != nil {
 		return err
 	}
-	c.stack = nil // The stack from the first sync may not include the new services.
+	c.stack = nil // Reopen the stack: the one from the first sync may be missing new services.
 	if err := c.logIn(ctx); err != nil {
 		return err
 	}
@@ -53,7 +53,7 @@ func (o *Options) watch(ctx context.Context, p *project.Project) error {
 	background.Go(func() { holder.holdRollback(ctx) })
 	background.Go(func() { c.stack.FollowLogs(ctx, o.Out) })
 	o.watching = true
-	o.Name = client.ArgumentFor(c.env) // Another up may change the checkout's stored environment.
+	o.Name = client.ArgumentFor(c.env) // Pin the name: another up may change the checkout's default environment.
 	if err := newWatch(o, p).loop(ctx); ctx.Err() == nil {
 		return err
 	}
@@ -64,12 +64,12 @@ func rollbackTime() *string { return new(time.Now().Add(holdFor).Format(time.RFC
 
 func (c *connection) holdRollback(ctx context.Context) {
 	for client.Sleep(ctx, holdEvery) {
-		_ = c.annotate(ctx, map[string]*string{names.AnnotationRollbackNotBefore: rollbackTime()}) // There is time for another attempt.
+		_ = c.annotate(ctx, map[string]*string{names.AnnotationRollbackNotBefore: rollbackTime()}) // Ignore the error: the next attempt comes before the hold expires.
 	}
 }
 
 func (o *Options) letRollBack(ctx context.Context, c *connection) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 3*time.Second)
 	defer cancel()
-	_ = c.annotate(ctx, map[string]*string{names.AnnotationRollbackNotBefore: nil}) // The hold expires on its own.
+	_ = c.annotate(ctx, map[string]*string{names.AnnotationRollbackNotBefore: nil}) // Ignore the error: the hold expires on its own.
 }

@@ -11,8 +11,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// A definition lists the files that define what an environment runs. A watch only reports changes to them and does not apply them, since
-// another branch may have different services.
+// A definition lists the files that define what an environment runs, such as compose files and env files. A watch reports changes to these
+// files but does not apply them, because the user may have switched to a git branch with different services.
 type definition []definingFile
 
 type definingFile struct {

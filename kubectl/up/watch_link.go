@@ -28,7 +28,7 @@ type link struct {
 	checked time.Time
 	// lost is true from the warning about a lost connection until the next response.
 	lost bool
-	// reads is the client's Reads counter at the last response.
+	// reads is the value of the sync client's Reads counter at the last response.
 	reads int
 }
 
@@ -37,7 +37,7 @@ type checkResult int
 
 const (
 	remoteUnchanged checkResult = iota
-	// othersHaveSent means that another command has written to the record.
+	// othersHaveSent means that another command has written to the environment's record of synced files.
 	othersHaveSent
 	reconnected
 )
@@ -103,8 +103,8 @@ func runsUndisturbed(e *steading.Environment) bool {
 	return e.Spec.State == steading.StateRunning && !power.Asleep(e) && e.Status.GetCondition(steading.ConditionPaused).Status != corev1.ConditionTrue
 }
 
-// noteLoss reports whether err is a network error, and prints one warning for each outage. It then also restarts the log streams and the
-// port forwards.
+// noteLoss reports whether err is a network error. For the first such error of an outage, it prints a warning, and restarts the log streams
+// and the port forwards.
 func (l *link) noteLoss(ctx context.Context, err error) bool {
 	if ctx.Err() != nil || !isNetworkError(err) {
 		return false

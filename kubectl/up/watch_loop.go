@@ -24,7 +24,7 @@ const (
 	stepEvery, retryEvery = 500 * time.Millisecond, 2 * time.Second
 )
 
-// A watch is the state of up --watch after its first deployment.
+// A watch holds the state of up --watch after its first deployment.
 type watch struct {
 	*Options
 	link     link
@@ -32,13 +32,14 @@ type watch struct {
 	// definition holds the checksums of the compose files at the last deployment.
 	definition definition
 
-	// observed tracks the files of the rules that trigger an action without sending files.
+	// observed tracks the files of the develop.watch rules that trigger an action without sending files.
 	observed *syncdir.Folder
 	seen     *syncdir.Tree
-	// edited lists the volume paths that have changed since the last round. If whole is true, any other path may have changed too.
+	// edited lists the paths on the synced volume that have changed since the last sync round. If whole is true, any other path may have
+	// changed too.
 	edited []string
 	whole  bool
-	// fired lists the triggered rules that run after the next round.
+	// fired lists the triggered develop.watch rules, which run after the next sync round.
 	fired []compose.Trigger
 	// problem is the last error message that was printed.
 	problem string
@@ -56,7 +57,7 @@ func newWatch(o *Options, p *project.Project) *watch {
 	return w
 }
 
-// begin sets up observed from the rules and the directory of the last deployment.
+// begin initializes w.observed from the develop.watch rules and the project directory of the last deployment.
 func (w *watch) begin() {
 	plan := &syncdir.Plan{Root: w.folder.Root, Dir: w.folder.Dir, Ignore: w.folder.Ignore}
 	for _, t := range w.folder.sync.Triggers {
@@ -121,7 +122,8 @@ func (w *watch) report(ctx context.Context, err error) {
 	w.problem = problem
 }
 
-// findEdits finds the edits, and records the rules whose files have changed. It runs a full scan only if the events are not sufficient.
+// findEdits finds the locally edited files, and records the develop.watch rules whose files have changed. It runs a full scan only if the
+// file system events are not sufficient.
 func (w *watch) findEdits(ctx context.Context, n *syncdir.Notifier, notice syncdir.Notice) error {
 	if !notice.Scan && (len(notice.Paths) == 0 || w.update(ctx, notice.Paths)) {
 		return nil
@@ -173,7 +175,7 @@ func (w *watch) scan(ctx context.Context) error {
 	return nil
 }
 
-// fire triggers the rules that send no files, if their files have changed.
+// fire triggers each develop.watch rule that sends no files, if the rule's files have changed.
 func (w *watch) fire(changed func(below string) bool) {
 	for _, t := range w.folder.sync.Triggers {
 		switch {
@@ -188,9 +190,10 @@ func (w *watch) fire(changed func(below string) bool) {
 
 func (w *watch) hasEdits() bool { return len(w.folder.Sources) > 0 && (w.whole || len(w.edited) > 0) }
 
-// check verifies that the environment responds, and that it still has this directory's files. A restore closes the connection, after which
-// the files are sent again. Files that another machine has sent are only reported, since two watches would otherwise overwrite each other
-// forever.
+// check verifies that the environment responds, and that it still has this directory's files.
+//
+// If the files differ after a reconnect, as they do after a restore, they are sent again. If another machine has sent different files,
+// check only prints a warning, because two watches would otherwise overwrite each other forever.
 func (w *watch) check(ctx context.Context) error {
 	f, c := w.folder, w.connection
 	news, err := w.link.check(ctx, len(f.Sources) > 0)
@@ -211,8 +214,8 @@ func (w *watch) check(ctx context.Context) error {
 	return nil
 }
 
-// act sends the pending edits and runs the triggered rules. It starts a sleeping environment only for an edit, so that an idle watch does
-// not count as use.
+// act sends the pending edits and runs the triggered rules. It starts a sleeping environment only if there is an edit, so that an idle
+// watch does not keep the environment running.
 func (w *watch) act(ctx context.Context) (err error) {
 	var r syncdir.Result
 	switch {

@@ -16,23 +16,23 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// A build starts once its files have not changed for quietFor, or at the latest after maxQuietWait. A running npm install would otherwise make
-// the build fail.
+// A rebuild starts once its files have not changed for quietFor, or at the latest after maxQuietWait. Without this delay, a command that is
+// still writing files, such as npm install, would make the build fail.
 const quietFor, maxQuietWait = time.Second, time.Minute
 
 // rebuilds runs one rebuild at a time, concurrently with the watch.
 type rebuilds struct {
-	// waiting lists the services to rebuild, by their names in the claim. asked is when the last one was added.
+	// waiting lists the services to rebuild, by their names in the claim. asked is when the last service was added to the list.
 	waiting []string
 	asked   time.Time
 	// outcome is nil unless a rebuild is running, or has finished and its result has not been read yet.
 	outcome chan rebuilt
 	running sync.WaitGroup
-	// run is [rebuild].
+	// run performs one rebuild. It is [rebuild], except in tests.
 	run func(ctx context.Context, o *Options, e *steading.Environment, services []string) rebuilt
 }
 
-// rebuilt is the result of a rebuild. folder and definition are set only if it has deployed changed compose files.
+// rebuilt is the result of a rebuild. folder and definition are set only if the rebuild has deployed changed compose files.
 type rebuilt struct {
 	err        error
 	folder     *projectFolder
@@ -76,7 +76,7 @@ func (w *watch) takeRebuild(ctx context.Context) bool {
 	if done.folder == nil {
 		return false
 	}
-	_ = w.connection.reload(ctx) // The next check reports a lost connection.
+	_ = w.connection.reload(ctx) // Ignore the error: the next connection check reports it.
 	w.folder = done.folder
 	w.definition = done.definition
 	w.begin()
@@ -86,7 +86,7 @@ func (w *watch) takeRebuild(ctx context.Context) bool {
 // rebuild runs another up that rebuilds the given services. The other services keep their images.
 func rebuild(ctx context.Context, o *Options, e *steading.Environment, services []string) rebuilt {
 	defer func() { o.connection.close() }()
-	for written, name := range o.serviceNames { // A watch of selected services also applies the rules of other running services.
+	for written, name := range o.serviceNames { // Select the rebuilt services: a rule may belong to an unselected service.
 		if len(o.Services) > 0 && slices.Contains(services, name) {
 			o.Services = append(slices.Clip(o.Services), written)
 		}
@@ -127,14 +127,14 @@ func (o *Options) servesAny(b compose.Build, services []string) bool {
 func (o *Options) recipesOf(p *project.Project, services []string) (all []build.Recipe) {
 	for _, b := range p.Builds() {
 		if o.servesAny(b, services) {
-			b.Views = nil // Docker also reads the files that a mount will hide.
+			b.Views = nil // Clear Views: docker also reads the files that a mount will hide.
 			all = append(all, build.RecipeOf(b, p.Compose))
 		}
 	}
 	return all
 }
 
-// otherImages returns the built images of all other services, as for --image.
+// otherImages returns the current images of the built services that are not being rebuilt, in the SERVICE=IMAGE format of --image.
 func (o *Options) otherImages(p *project.Project, e *steading.Environment, services []string) (images []string) {
 	for _, b := range p.Builds() {
 		i := slices.IndexFunc(e.Spec.Services, func(s steading.Service) bool { return s.Name == o.serviceNames[b.Service] })
@@ -145,12 +145,12 @@ func (o *Options) otherImages(p *project.Project, e *steading.Environment, servi
 	return images
 }
 
-// awaitQuiet waits until the files of the builds stop changing. It compares the images' tags, which depend on the whole build context and
-// not only on a rule's files.
+// awaitQuiet waits until the files of the builds stop changing. It detects changes by comparing the computed image tags, because a tag
+// covers the whole build context and not only the files of a develop.watch rule.
 func awaitQuiet(ctx context.Context, to io.Writer, recipes []build.Recipe) {
 	tags := func() (all []string) {
 		for _, r := range recipes {
-			tag, _ := r.Tag(ctx, nil) // The build reports a file that cannot be read.
+			tag, _ := r.Tag(ctx, nil) // Ignore the error: the build reports an unreadable file.
 			all = append(all, tag)
 		}
 		return all

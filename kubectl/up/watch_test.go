@@ -132,7 +132,7 @@ func TestARebuildChangesOnlyTheImageOfItsService(t *testing.T) {
 	o.Build = Build{Registry: host, Platforms: []string{"linux/amd64"}}
 	o.leavesFiles = true
 
-	// The registry has the new image of web, so docker is not needed. It does not have the image of client.
+	// The registry already has the new image of the service web, so docker is not needed. It does not have the image of the service client.
 	repository := names.BuiltImage(host, p.Name, "web")
 	tag, err := build.RecipeOf(p.Builds()[1], p.Compose).Tag(t.Context(), o.Build.Platforms)
 	s.must(err)

@@ -43,8 +43,8 @@ func (s Statement) WriteCSV(out io.Writer) error {
 	return csv.NewWriter(out).WriteAll(rows)
 }
 
-// WriteRunnersCSV writes a row for each runner pool. They are separate from the environments' rows, where they would distort the column
-// sums.
+// WriteRunnersCSV writes a row for each runner pool. Pools are not part of [Statement.WriteCSV], because their rows would distort the
+// column sums.
 func (s Statement) WriteRunnersCSV(out io.Writer) error {
 	rows := [][]string{{"from", "to", "tenant", "tenant_uid", "pool", "pool_uid", "runner_hours"}}
 	for _, t := range s.Tenants {

@@ -12,8 +12,8 @@ import (
 // People maps the TENANT/NAME of each existing environment to the user it belongs to.
 type People map[string]string
 
-// readPeople reads the users of the claims that were created before the end of the period. The result is empty if the caller may not list
-// claims.
+// readPeople returns the user that each environment belongs to, for the environments created before the end of the period. The result is
+// empty if the caller may not list claims.
 func readPeople(ctx context.Context, c *client.Client, scope client.Scope, p Period) People {
 	people := People{}
 	claims, _ := c.Claims(ctx, scope, client.Environments, "")

@@ -22,7 +22,7 @@ const (
 type Options struct {
 	terminal.Streams
 	Caller *client.Client
-	// Name is TENANT, [TENANT/]ENVIRONMENT, or empty for all that the caller may see.
+	// Name is TENANT or [TENANT/]ENVIRONMENT. If it is empty, the report covers all tenants that the caller may see.
 	Name    string
 	Request Request
 	Format  string
@@ -30,18 +30,18 @@ type Options struct {
 	Runners bool
 }
 
-// Run shows the statement.
+// Run prints the usage report.
 func (o *Options) Run(ctx context.Context) error {
 	period, err := o.Request.Period(time.Now())
 	if err != nil {
 		return err
 	}
-	name := strings.TrimPrefix(o.Name, "tenant/") // Accepted as in status. "tenant" is a reserved name.
+	name := strings.TrimPrefix(o.Name, "tenant/") // Accept the prefix, as status does. No tenant can be named "tenant".
 	if o.Runners {
 		return o.showRunners(ctx, name, period)
 	}
 	s, err := readUsage(ctx, o.Caller, name, period)
-	if bare := o.Name != "" && !strings.Contains(o.Name, "/"); bare && len(s.Tenants) == 0 { // It may be an environment, as for other commands.
+	if bare := o.Name != "" && !strings.Contains(o.Name, "/"); bare && len(s.Tenants) == 0 { // The name may be an environment's, as in other commands.
 		if e, missing := o.Caller.Environment(ctx, name); missing == nil {
 			name = client.NameOf(e)
 			s, err = readUsage(ctx, o.Caller, name, period)
@@ -86,7 +86,7 @@ func (o *Options) write(s Statement) error {
 	}
 }
 
-// readUsage returns the statement for a name. It does not look up the claim, which may have been deleted.
+// readUsage returns the statement for a tenant or an environment. It does not look up the claim, because the claim may have been deleted.
 func readUsage(ctx context.Context, c *client.Client, name string, p Period) (Statement, error) {
 	tenant, environment, _ := strings.Cut(name, "/")
 	if _, err := client.ParseName(name); name != "" && (err != nil || strings.Contains(environment, "/")) {

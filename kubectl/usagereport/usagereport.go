@@ -27,13 +27,13 @@ type Statement struct {
 	People  People          `json:"people,omitempty"`
 }
 
-// New returns the statement that sums the days over a period.
+// New sums the UsageDays over a period, and returns the totals.
 func New(days []v1alpha1.UsageDay, p Period) Statement {
 	return Statement{Period: p, Tenants: usage.Sum(days, p.From, p.To)}
 }
 
-// Days reads the UsageDays of a period. Operators get the originals, which include deleted tenants. Owners get the copies in their tenants'
-// namespaces.
+// Days reads the UsageDays of a period. For an operator, it reads the originals in the system namespace, which include deleted tenants. For
+// an owner, it reads the copies in the tenants' namespaces.
 func Days(ctx context.Context, c *client.Client, scope client.Scope, p Period) ([]v1alpha1.UsageDay, error) {
 	ref := client.Ref{Resource: usageDays, Namespace: names.SystemNamespace, Labels: usage.Between(p.From, p.To)}
 	if !scope.All {
@@ -60,8 +60,8 @@ func Days(ctx context.Context, c *client.Client, scope client.Scope, p Period) (
 	return days, nil
 }
 
-// Copies reads the UsageDays of a period from a tenant's namespace. It omits those of an earlier tenant from which the namespace was
-// adopted.
+// Copies reads the UsageDays of a period from a tenant's namespace. If the namespace was adopted from an earlier tenant, it omits that
+// tenant's UsageDays.
 func Copies(ctx context.Context, c *client.Client, namespace string, p Period) ([]v1alpha1.UsageDay, error) {
 	days, err := client.List[v1alpha1.UsageDay](ctx, c, client.Ref{Resource: usageDays, Namespace: namespace, Labels: usage.Between(p.From, p.To)})
 	if err != nil || len(days) == 0 {
@@ -70,7 +70,7 @@ func Copies(ctx context.Context, c *client.Client, namespace string, p Period) (
 	name, _ := names.TenantOf(namespace)
 	tenant, err := client.Get[steading.Tenant](ctx, c, client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace, Name: name})
 	switch {
-	case kerrors.IsForbidden(err): // A custom role may cover only the namespace.
+	case kerrors.IsForbidden(err): // Skip the filter: a custom role may cover only the namespace.
 		return days, nil
 	case err != nil:
 		return nil, err
@@ -79,7 +79,7 @@ func Copies(ctx context.Context, c *client.Client, namespace string, p Period) (
 	}
 }
 
-// Only removes the pools, and all environments except the named one, from the days.
+// Only filters days in place, so that they contain only the named environment and no runner pools.
 func Only(days []v1alpha1.UsageDay, environment string) {
 	for i := range days {
 		d := &days[i].Spec

@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/trace"
 )
 
-// used are the kinds that the plugin's commands work with, by group.
+// used lists the kinds that the plugin's commands work with, by API group.
 var used = []struct {
 	group string
 	kinds []string
@@ -33,7 +33,8 @@ var used = []struct {
 // maxListedGaps is the number of missing fields that are listed by name. The rest are only counted.
 const maxListedGaps = 3
 
-// checkPlugin compares the kinds that the plugin was built with to the served ones. It reads OpenAPI, since owners may not read CRDs.
+// checkPlugin checks that the cluster serves every kind and field that the plugin was built with. It reads the OpenAPI schema, because
+// owners may not read CRDs.
 func checkPlugin(ctx context.Context, c *client.Client) Check {
 	const name = "Plugin"
 	var (
@@ -100,8 +101,8 @@ func get(ctx context.Context, c *client.Client, path string, answer any) error {
 	return json.Unmarshal(raw, answer)
 }
 
-// checkDefinitions reads the DefinitionsCurrent condition of the claims. The function and the providers compare the definitions themselves,
-// and report a mismatch in that condition.
+// checkDefinitions reports whether the installed definitions match the composition function and the providers. Those components do the
+// comparison, and report a mismatch in the claims' DefinitionsCurrent condition, which checkDefinitions reads.
 func checkDefinitions(ctx context.Context, c *client.Client) Check {
 	const name = "Definitions"
 	scope, err := c.Scope(ctx)
@@ -114,7 +115,7 @@ func checkDefinitions(ctx context.Context, c *client.Client) Check {
 			claims, err := client.List[struct {
 				Status xpv2.ConditionedStatus `json:"status"`
 			}](ctx, c, ref)
-			if err != nil && !kerrors.IsForbidden(err) { // A custom role may allow environments only.
+			if err != nil && !kerrors.IsForbidden(err) { // Ignore Forbidden: a custom role may allow only environments.
 				return check(name, trace.Off, "cannot read your claims: %v", err)
 			}
 			for _, claim := range claims {

@@ -18,7 +18,7 @@ const (
 	longestFeed = 8 << 20
 )
 
-// A Release is an entry of a feed.
+// A Release is an entry in the release feed.
 type Release struct {
 	Version string `json:"version"`
 	URL     string `json:"url,omitempty"`
@@ -94,8 +94,8 @@ func newest(feed []byte) (*Release, error) {
 	return found, nil
 }
 
-// compare orders two versions. known is false for a build from a clone, which Go versions as (devel) or v0.0.0-TIME-COMMIT, and which
-// cannot be ordered among releases.
+// compare compares two versions. known is false for a build from a git checkout, which cannot be ordered among releases. Go gives such a
+// build the version (devel) or v0.0.0-TIME-COMMIT.
 func compare(a, b string) (order int, known bool) {
 	first, err := utilversion.ParseSemantic(a)
 	if err != nil || first.Major()+first.Minor()+first.Patch() == 0 {

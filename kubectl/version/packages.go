@@ -37,7 +37,8 @@ type installed struct {
 	} `json:"spec"`
 	Status struct {
 		xpv2.ConditionedStatus
-		// CurrentIdentifier is the package of the current revision. It matches the spec only after that package has been fetched.
+		// CurrentIdentifier is the package reference of the current revision. It equals spec.package only after Crossplane has fetched that
+		// package.
 		CurrentIdentifier string `json:"currentIdentifier"`
 	} `json:"status"`
 }

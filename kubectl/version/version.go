@@ -50,7 +50,7 @@ func (r *Report) Read(ctx context.Context, c *client.Client, feeds *http.Client)
 	about, err := client.Get[corev1.ConfigMap](ctx, c, client.Ref{
 		Resource: corev1.SchemeGroupVersion.WithResource("configmaps"), Namespace: names.SystemNamespace, Name: names.About,
 	})
-	if kerrors.IsNotFound(err) || kerrors.IsForbidden(err) { // An older platform has neither the ConfigMap nor its role.
+	if kerrors.IsNotFound(err) || kerrors.IsForbidden(err) { // An older platform has no such ConfigMap, and no role to read it.
 		about, err = &corev1.ConfigMap{}, nil
 	}
 	if err != nil {
@@ -85,8 +85,8 @@ func Kubernetes(ctx context.Context, c *client.Client) (string, error) {
 	return server.GitVersion, err
 }
 
-// withPluginAge adds a warning if the plugin is older than the platform. The definitions cannot show that, because a compatible plugin may
-// still be missing the platform's newer features.
+// withPluginAge turns a successful plugin check into a warning if the plugin is older than the platform. Comparing the definitions cannot
+// detect that, because a compatible plugin may still be missing the platform's newer features.
 func (r *Report) withPluginAge(fit Check) Check {
 	if order, known := compare(r.Plugin, r.Platform); fit.State == trace.Good && known && order < 0 {
 		return check(fit.Name, trace.Waiting, "it works, but is older than the platform: install the plugin %s", r.Platform)

@@ -31,7 +31,7 @@ func FuzzNewest(f *testing.F) {
 	})
 }
 
-// A healthy platform is covered by the test suites that run a whole platform.
+// Only a partially upgraded platform is tested here. The suites that run a whole platform cover the healthy case.
 func TestAHalfUpgradedPlatformSaysWhatDiffers(t *testing.T) {
 	feed := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path != "/releases" {

@@ -12,7 +12,7 @@ import (
 
 type forgeCommand struct{}
 
-// Run requests a forge with a runner pool from the supervisor, and prints the progress.
+// Run requests that the supervisor start Gitea with a RunnerPool, and prints the progress.
 func (forgeCommand) Run(ctx context.Context, s *state) error {
 	if !s.responds(ctx) {
 		return fmt.Errorf("cannot add a forge to platform %s: %w", s.name, errNotRunning)

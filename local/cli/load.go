@@ -37,7 +37,8 @@ func (c *loadCommand) Run(ctx context.Context, s *state) error {
 	if err != nil {
 		return fmt.Errorf("cannot read image %s: %w", c.Image, err)
 	}
-	// A rebuilt image gets a new tag. Under the old one, the node would go on using its cached copy.
+	// Include the digest in the tag, so that a rebuilt image gets a new tag. With an unchanged tag, the node would keep using its cached
+	// image.
 	to, err := name.NewTag(fmt.Sprintf("%s/loaded/%s:%s-%.8s", report.Registry, strings.TrimPrefix(from.RepositoryStr(), "library/"), from.TagStr(), digest.Hex))
 	if err != nil {
 		return err

@@ -9,7 +9,7 @@ import (
 	"github.com/steading-dev/steading/local/host"
 )
 
-// autoNode lets chooseNode pick the node. A running platform keeps its node.
+// autoNode lets chooseNode select a real or a simulated node. A platform that is already running keeps its node type.
 const autoNode local.Node = "auto"
 
 // chooseNode returns the node for a new platform. If its pods are simulated, why gives the reason.

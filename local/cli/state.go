@@ -30,8 +30,8 @@ const (
 	supervisorStop = 30 * time.Second
 )
 
-// state is a platform's folder and the client of its supervisor. The supervisor holds the folder's lock, so an unlocked folder is
-// a leftover.
+// state holds a platform's name and state directory, and is the client of the platform's supervisor. A running supervisor holds the
+// directory's lock, so an unlocked directory is left over from a supervisor that has exited.
 type state struct{ name, dir string }
 
 func newState(name, dir string) (*state, error) {
@@ -51,8 +51,8 @@ func (s *state) isDefault() bool {
 
 var errNotRunning = errors.New("it is not running: start it with `make up`")
 
-// socket returns a path to the supervisor's socket. It goes through a descriptor of the folder, because socket paths are limited
-// to about 100 bytes.
+// socket returns a path to the supervisor's socket. The path refers to the state directory through /proc/self/fd, because socket paths are
+// limited to about 100 bytes.
 func (s *state) socket() (path string, done func(), err error) {
 	d, err := os.Open(s.dir)
 	if err != nil {
@@ -206,12 +206,12 @@ func (s *state) down(ctx context.Context) (ran bool, err error) {
 
 func (s *state) remove() error {
 	if err := errors.Join(local.RemoveCgroups(s.plane()), os.RemoveAll(s.platform())); err != nil {
-		return err // The lock stays, and marks the folder as ours.
+		return err // Keep the lock file, which marks this as a state directory.
 	}
 	return os.RemoveAll(s.dir)
 }
 
-// platform is the folder of the platform, and plane that of its control plane.
+// platform returns the platform's directory, and plane returns the directory of its control plane.
 func (s *state) platform() string { return filepath.Join(s.dir, "platform") }
 func (s *state) plane() string    { return filepath.Join(s.platform(), "plane") }
 

@@ -40,7 +40,7 @@ type upRequest struct {
 	Timeout  time.Duration `json:"timeout"`
 }
 
-// report is what the up and status commands print.
+// report holds the platform details that the up and status commands print.
 type report struct {
 	Kubeconfig string           `json:"kubeconfig"`
 	Edge       string           `json:"edge,omitempty"`
@@ -71,12 +71,12 @@ func (c *superviseCommand) Run(ctx context.Context, s *state) error {
 	return s.supervise(ctx, c.Edge, platform.Start)
 }
 
-// A Start starts a platform, as [platform.Start] does.
+// A Start is a function that starts a platform, such as [platform.Start].
 type Start func(context.Context, platform.Options) (*platform.Platform, error)
 
-// Supervise makes this process the supervisor of a state directory, with an edge cluster, until the down command runs or ctx is canceled.
-// The up command then uses this process instead of starting a background supervisor. This lets a test customize and access the platform of
-// make up.
+// Supervise runs the supervisor of a state directory in this process, until the down command runs or ctx is canceled. The platform includes
+// an edge cluster. The up command then uses this process instead of starting a background supervisor, so a test can customize and access
+// the platform that "make up" starts.
 func Supervise(ctx context.Context, name, dir string, start Start) error {
 	s, err := newState(name, dir)
 	if err != nil {
@@ -114,7 +114,7 @@ type supervisor struct {
 
 	busy sync.Mutex // held while installing
 
-	// Set before the platform starts: its node, and the line that describes it.
+	// node is the node type, and pods is the message that describes it to the user. Both are set before the platform starts.
 	node local.Node
 	pods string
 
@@ -144,7 +144,7 @@ func (s *supervisor) serve(ctx context.Context) error {
 	server := &http.Server{Handler: mux, ReadHeaderTimeout: 10 * time.Second}
 	go func() { _ = server.Serve(l) }()
 	<-ctx.Done()
-	s.busy.Lock() // Waits for a running install, which ctx has cancelled.
+	s.busy.Lock() // Wait for a running install, which ctx has canceled.
 	defer s.busy.Unlock()
 	err = s.stop()
 	return errors.Join(err, server.Close())
@@ -156,7 +156,7 @@ func (s *supervisor) stop() error {
 		return nil
 	}
 	err := p.Stop()
-	if s.node == local.NodeContainerd && os.Geteuid() != 0 { // The down command does not have the privileges that sudo gave this process.
+	if s.node == local.NodeContainerd && os.Geteuid() != 0 { // Remove the files here: the down command runs without sudo's privileges.
 		err = errors.Join(err, os.RemoveAll(s.state.platform()))
 	}
 	return err
@@ -194,7 +194,7 @@ func (s *supervisor) follow(w http.ResponseWriter, r *http.Request, work func() 
 			}
 			writeMessage(w, m)
 			if s.running() == nil {
-				s.end() // A platform that cannot start leaves nothing but its logs.
+				s.end() // The platform failed to start, so exit and leave only the logs.
 			}
 			return
 		case <-r.Context().Done():

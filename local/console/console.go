@@ -21,7 +21,7 @@ type Line struct {
 
 // Log writes the line to a log file, with the time of day.
 func (l Line) Log(to io.Writer) {
-	_, _ = fmt.Fprintln(to, time.Now().Format(time.TimeOnly), l.Text) // A full disk must not hide the command's own error.
+	_, _ = fmt.Fprintln(to, time.Now().Format(time.TimeOnly), l.Text) // Ignore the error, so that a full disk does not hide the command's own error.
 }
 
 // A Printer writes lines to a terminal. It is safe for concurrent use.
@@ -30,13 +30,14 @@ type Printer struct {
 	began time.Time
 
 	mu sync.Mutex // protects the fields below, and writes to out
-	// silence is nil after Stop.
+	// silence is the timer that triggers reportWait. It is nil after Stop.
 	silence *time.Timer
 	// detail is the latest detail line since the last step.
 	detail string
 }
 
-// Start returns a Printer, which reports long waits until [Printer.Stop] is called.
+// Start returns a Printer. Until [Printer.Stop] is called, the Printer writes a "Still working" message after each long period without
+// output.
 func Start(out io.Writer) *Printer {
 	p := &Printer{out: out, began: time.Now()}
 	p.mu.Lock()
@@ -45,7 +46,7 @@ func Start(out io.Writer) *Printer {
 	return p
 }
 
-// Print writes a step or a warning. It keeps a detail for the next report of a long wait.
+// Print writes a step or a warning immediately. A detail line is stored instead, and is included in the next "Still working" message.
 func (p *Printer) Print(l Line) {
 	p.mu.Lock()
 	defer p.mu.Unlock()

@@ -17,7 +17,7 @@ import (
 	"strings"
 )
 
-// ImageVariable names another image for the container: Debian or Ubuntu, with Go.
+// ImageVariable is the environment variable that overrides the container's image. The image must be Debian or Ubuntu, with Go.
 const ImageVariable = "STEADING_BASE_IMAGE"
 
 const defaultImage = "docker.io/library/golang:1.26-trixie"
@@ -37,10 +37,10 @@ var forwardedVariables = []string{
 	"STEADING_SOURCES", "STEADING_MIRROR", "STEADING_GCFLAGS", "STEADING_BUILDS", "STEADING_MEMORY_CHECK",
 }
 
-// A Container holds the user's platform.
+// A Container is the docker container in which the user's platform runs.
 type Container struct {
 	name string
-	// dir receives the kubeconfig and the plugin. It exists from Start until Remove.
+	// dir is the host directory to which the platform writes the kubeconfig and the kubectl plugin. It exists from Start until Remove.
 	dir string
 }
 
@@ -65,7 +65,7 @@ func Check(ctx context.Context) error {
 	if endpoint != "" && !strings.HasPrefix(endpoint, "unix://") {
 		return errors.New("docker's daemon is not at a local socket, so it may see neither this folder nor localhost")
 	}
-	// Some versions of docker info exit with 0 even if no daemon responds.
+	// Check with docker version, because some versions of docker info exit with 0 even if no daemon responds.
 	if _, err := docker(ctx, "version"); err != nil {
 		return fmt.Errorf("docker's daemon does not answer: %w", err)
 	}
@@ -75,7 +75,7 @@ func Check(ctx context.Context) error {
 	return nil
 }
 
-// Memory returns the bytes of memory of docker's machine, or 0 if docker does not report them.
+// Memory returns the total memory, in bytes, of the machine that runs the docker daemon, or 0 if docker does not report it.
 func Memory(ctx context.Context) int64 {
 	text, _ := docker(ctx, "info", "--format={{.MemTotal}}")
 	total, _ := strconv.ParseInt(text, 10, 64)
@@ -137,7 +137,8 @@ func (c *Container) Launch(ctx context.Context, args ...string) error {
 	if !c.Runs(ctx) {
 		return fmt.Errorf("the docker container %s does not run; `make up` starts it", c.name)
 	}
-	// These two variables may be set in Go's env file. Values are kept out of the arguments, because a proxy URL may contain a password.
+	// Read GOPROXY and GOSUMDB with "go env", because they may be set in Go's env file. Pass the values through the environment instead of
+	// the arguments, because a proxy URL may contain a password.
 	env := os.Environ()
 	flags := []string{"exec"}
 	for _, name := range []string{"GOPROXY", "GOSUMDB"} {
@@ -147,7 +148,7 @@ func (c *Container) Launch(ctx context.Context, args ...string) error {
 		}
 	}
 	for _, name := range forwardedVariables {
-		if _, set := os.LookupEnv(name); set { // An empty STEADING_GCFLAGS has a meaning.
+		if _, set := os.LookupEnv(name); set { // Forward empty values too: an empty STEADING_GCFLAGS differs from an unset one.
 			flags = append(flags, "--env="+name)
 		}
 	}
@@ -156,7 +157,8 @@ func (c *Container) Launch(ctx context.Context, args ...string) error {
 	return cmd.Run()
 }
 
-// Load copies a file of docker save, or an image that docker has or can pull, into the platform's registry.
+// Load copies an image into the platform's registry. image is a file written by docker save, or the name of an image that docker has or can
+// pull.
 func (c *Container) Load(ctx context.Context, image string) error {
 	if image == "" || !c.Runs(ctx) {
 		return c.Launch(ctx, "load", image) // Launch reports the problem.

@@ -14,8 +14,9 @@ import (
 
 const outsideVariable = "STEADING_OUTSIDE"
 
-// Published ports are below the range that a plane uses. Docker maps each to the container port that is insideOffset lower, because the
-// container's own servers listen on the published numbers on its loopback address, so that their URLs work both inside and outside.
+// Published ports are in the range firstPort to lastPort, which is below the range that a control plane uses. The servers in the container
+// listen on the same port numbers on the container's loopback address, so that their URLs work both inside and outside. Those numbers are
+// therefore taken, and docker maps each published port to the container port that is insideOffset lower.
 const (
 	firstPort    = 19000
 	lastPort     = 19999
@@ -36,7 +37,7 @@ type HostMachine struct {
 	Ports []int `json:"ports"`
 }
 
-// ReadHostMachine returns the user's machine, if this process runs in the container.
+// ReadHostMachine returns the description of the user's machine, and reports whether this process runs in the container.
 func ReadHostMachine() (o *HostMachine, inside bool) {
 	o = &HostMachine{}
 	if json.Unmarshal([]byte(os.Getenv(outsideVariable)), o) != nil {
@@ -56,7 +57,7 @@ func (o *HostMachine) Write(path string, content []byte, mode os.FileMode) error
 		return err
 	}
 	if owner, ok := dir.Sys().(*syscall.Stat_t); ok {
-		_ = os.Chown(file+".new", int(owner.Uid), int(owner.Gid)) // A VM's shared folder may reject this, and maps owners itself.
+		_ = os.Chown(file+".new", int(owner.Uid), int(owner.Gid)) // A VM's shared folder may reject chown, but maps owners itself.
 	}
 	return os.Rename(file+".new", file)
 }
@@ -89,7 +90,7 @@ func proxy(from net.Conn, address string) {
 	go func() {
 		_, _ = io.Copy(to, from)
 		if tcp, ok := to.(*net.TCPConn); ok {
-			_ = tcp.CloseWrite() // The response may still arrive.
+			_ = tcp.CloseWrite() // Half-close, because the response may still arrive.
 		}
 	}()
 	_, _ = io.Copy(from, to)

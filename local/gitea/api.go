@@ -33,7 +33,7 @@ func (s *Server) send(ctx context.Context, method, path string, body any) ([]byt
 	}
 	req.Header.Set("Content-Type", "application/json")
 	switch {
-	case strings.HasSuffix(path, "/tokens"): // A token cannot be used to create a token.
+	case strings.HasSuffix(path, "/tokens"): // Use the password: a token cannot create another token.
 		req.SetBasicAuth(Administrator, s.Password)
 	case s.token != "":
 		req.Header.Set("Authorization", "token "+s.token)
@@ -72,7 +72,7 @@ func (s *Server) NewRepository(ctx context.Context, name string) (Repository, er
 	return Repository{server: s, Name: Organization + "/" + name}, s.Call(ctx, http.MethodPost, "/orgs/"+Organization+"/repos", body, nil)
 }
 
-// PushWorkflow commits the repository's only workflow. That starts a run, and cancels the one before.
+// PushWorkflow commits the repository's only workflow. The commit starts a new run, and cancels the previous run.
 func (r Repository) PushWorkflow(ctx context.Context, workflow string) error {
 	_, err := r.Commit(ctx, "main", "", map[string]string{".gitea/workflows/ci.yaml": workflow})
 	return err

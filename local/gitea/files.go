@@ -6,7 +6,7 @@ import (
 	"net/http"
 )
 
-// gitlinkPatch adds a submodule's commit at a path, which the API for files cannot do.
+// gitlinkPatch is a patch that adds a submodule's commit at a path, which Gitea's file API cannot do.
 const gitlinkPatch = `diff --git a/%[1]s b/%[1]s
 new file mode 160000
 --- /dev/null
@@ -15,8 +15,8 @@ new file mode 160000
 +Subproject commit %[2]s
 `
 
-// AddSubmodule creates a public repository with some files, and makes it the only submodule of the branch main, at the path name.
-// A job's own token cannot read another private repository.
+// AddSubmodule creates a repository with the given files, and makes it the only submodule of the branch main, at the path name. The new
+// repository is public, because a CI job's token cannot read another private repository.
 func (r Repository) AddSubmodule(ctx context.Context, name string, files map[string]string) error {
 	sub, err := r.server.NewRepository(ctx, name)
 	if err != nil {

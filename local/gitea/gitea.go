@@ -126,7 +126,8 @@ func (s *Server) start(ctx context.Context, o Options) error {
 	return s.Call(ctx, http.MethodPost, "/orgs", map[string]string{"username": Organization}, nil)
 }
 
-// install sets up a temporary directory that the user "nobody" can access, unlike a platform's directory or the user's cache.
+// install sets up Gitea's binary, configuration and certificate in a temporary directory. The user "nobody" can access that directory, but
+// not a platform's directory or the user's cache.
 func (s *Server) install(ctx context.Context, o Options) error {
 	tools, err := local.BuildTools(ctx, o.Progress, local.Gitea)
 	if err != nil {

@@ -65,7 +65,7 @@ func (p PullRequest) Comments(ctx context.Context) (texts []string, _ error) {
 	return texts, err
 }
 
-// Status returns the state and the link of a commit's check, or "".
+// Status returns the state and the URL of the named commit status, separated by a space, or "" if the commit has no such status.
 func (r Repository) Status(ctx context.Context, commit, name string) (string, error) {
 	var combined struct {
 		Statuses []struct {

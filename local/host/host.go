@@ -20,7 +20,8 @@ import (
 // LockFile is the file in a platform's state folder that its supervisor keeps locked.
 const LockFile = "steading-local.lock"
 
-// probe tries the first steps of a node's start in the folder $1. It fails for root in an unprivileged container.
+// probe is a shell script that tries the first steps of starting a node, in the directory $1. It fails for root in an unprivileged
+// container.
 const probe = `set -e
 test -c /dev/net/tun || { echo "there is no /dev/net/tun"; exit 1; }
 test -w /sys/fs/cgroup/cgroup.procs || test -w /sys/fs/cgroup/memory/cgroup.procs || { echo "cgroups are read-only"; exit 1; }
@@ -65,7 +66,7 @@ func hasPackages(release string) bool {
 	major, _, _ := strings.Cut(fields["VERSION_ID"], ".")
 	version, err := strconv.Atoi(major)
 	first, known := oldest[fields["ID"]]
-	return known && (err != nil || version >= first) // Debian's testing has no number.
+	return known && (err != nil || version >= first) // Debian testing has no VERSION_ID.
 }
 
 // capSysAdmin is CAP_SYS_ADMIN in a set of capabilities.
@@ -87,7 +88,7 @@ func Capabilities() uint64 {
 	return bits
 }
 
-// Root returns the credential for a child that has to be root itself, or nil if this process is root.
+// Root returns the credential for a child process that must run with UID 0, or nil if this process already runs as root.
 func Root() *syscall.Credential {
 	if os.Geteuid() == 0 {
 		return nil
@@ -95,7 +96,7 @@ func Root() *syscall.Credential {
 	return &syscall.Credential{}
 }
 
-// AsRoot returns a command that runs as root, also where this process only has root's capabilities.
+// AsRoot returns a command that runs as root, even if this process is not root and only has root's capabilities.
 func AsRoot(ctx context.Context, program string, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, program, args...) //nolint:gosec // Our own scripts, and packages that the source names.
 	if Privileged() {

@@ -25,7 +25,7 @@ type runMode int
 
 const (
 	updateRunning  runMode = iota // update the platform that already runs on this machine
-	withContainers                // with this process's current privileges
+	withContainers                // run real containers with this process's privileges
 	withSudo
 	inDocker
 	simulated
@@ -37,7 +37,8 @@ type machine struct {
 	linux, hasPackages, privileged, hasSudo bool
 	// runsHere and runsInDocker indicate where a platform is already running.
 	runsHere, runsInDocker bool
-	// containers and docker return an error with the reason if that option cannot be used.
+	// containers checks whether real containers can run on this machine, and docker checks whether the platform can run in docker. Each
+	// returns an error with the reason if not.
 	containers, docker func() error
 	agreesToSudo       func() bool
 	say                func(string)
@@ -86,7 +87,8 @@ func (m machine) choose(node string) (runMode, error) {
 	return 0, errors.New("cannot run containers on this machine without root or sudo: try NODE=docker, or NODE=kwok, which simulates pods")
 }
 
-// best prefers real containers on this machine to those in docker, and both to simulated pods.
+// best returns the best available mode. In order of preference, the modes are real containers on this machine, real containers in docker,
+// and simulated pods.
 func (m machine) best() runMode {
 	here := m.containers()
 	if here == nil {

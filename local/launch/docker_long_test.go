@@ -20,7 +20,8 @@ import (
 	"github.com/steading-dev/steading/test/tutorial"
 )
 
-// prepareDocker imports the image $1, lets the user reach the daemon, and fills the two volumes with this machine's caches.
+// prepareDocker is a script that imports the image $1, gives the user access to the docker daemon, and fills the cache and module volumes
+// with this machine's caches.
 const prepareDocker = `chmod 711 /mnt && chgrp ` + ordinary + ` /mnt/docker.sock && ln -s /mnt/docker.sock /run/docker.sock
 docker import --change 'ENV PATH=/usr/local/go/bin:/usr/sbin:/usr/bin' "$1" base:13
 mkdir -p /run/cache/go-build /run/cache/steading/tools
@@ -36,8 +37,8 @@ func TestAUserOfDockerFollowsTheTutorial(t *testing.T) {
 	_, err := local.BuildTools(t.Context(), progress, slices.Concat(local.AllTools, local.NodeTools)...)
 	must(t, err)
 	must(t, exec.Command("go", "run", "../cmd/prepare", "tests").Run()) // The daemon cannot download any binaries.
-	// Debian 12's daemon cannot start a privileged container on a machine where a capability is unavailable. Newer daemons request only the
-	// capabilities that they have.
+	// Use Debian 13's docker daemon. Debian 12's cannot start a privileged container on a machine where a capability is unavailable,
+	// whereas newer daemons request only the capabilities that they have.
 	debian13 := fetchDebian13(t)
 	daemon, err := hosts.StartDockerOf(t.Context(), progress, filepath.Join(debian13, "dockerd"))
 	must(t, err)

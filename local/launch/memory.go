@@ -12,9 +12,10 @@ import (
 
 const (
 	gibibyte = 1 << 30
-	// minMemory is low enough for a machine with 4 GiB, whose kernel reports somewhat less.
+	// minMemory is the least memory, in bytes, that the platform needs. It is below 4 GiB because the kernel of a 4 GiB machine reports
+	// somewhat less.
 	minMemory = 3.5 * gibibyte
-	// memoryCheckVariable turns the check off with the value false.
+	// memoryCheckVariable is the environment variable that disables checkMemory when it is "false".
 	memoryCheckVariable = "STEADING_MEMORY_CHECK"
 )
 

@@ -14,8 +14,8 @@ import (
 // ordinary is a UID and GID that own nothing on this machine.
 const ordinary = "4242"
 
-// prepareHome fills the home $1 of the user $2 with a clone, and with a copy-on-write view of Go's cache $3. Without that, Go would
-// compile for a quarter of an hour.
+// prepareHome is a script that fills the home directory $1 of the user $2 with a clone of the repository, and with a copy-on-write view of
+// Go's cache $3. Without the cache, Go would compile for a quarter of an hour.
 const prepareHome = `cd ../..
 mkdir -p "$1/clone" "$1/tmp" "$1/go/pkg/mod" "$1/.cache/go-build" "$1/compiled"
 git ls-files -z -co --exclude-standard | tar -c --null --ignore-failed-read -T - | tar -x -C "$1/clone"
@@ -49,7 +49,7 @@ func newPerson(t *testing.T) person {
 	return person{T: t, home: home}
 }
 
-// types runs command lines in the clone, and expects texts in their output.
+// types runs command lines in the user's clone of the repository, and checks that their output contains each of texts.
 func (u person) types(lines string, texts ...string) string {
 	u.Helper()
 	// ssh and sudo need a user name. It is defined in a passwd file that is visible only to these commands.
@@ -69,7 +69,8 @@ exec setpriv --reuid="$1" --regid="$1" --clear-groups env -i HOME="$2" TMPDIR="$
 	return out
 }
 
-// foreignFiles lists what the user $2 does not own in the home $1. A file of the machine's cache $3 keeps its owner when Go touches it.
+// foreignFiles is a script that lists the files in the home directory $1 that the user $2 does not own. A file from the machine's Go cache
+// $3 is an exception, because it keeps its owner when Go updates its timestamp.
 const foreignFiles = `cd "$1"
 find . -xdev -path ./work -prune -o ! -user "$2" ! -path ./passwd -print | while read -r file; do
 	test -e "$3/${file#./compiled/}" || echo "$file"

@@ -10,7 +10,7 @@ import (
 	"strings"
 )
 
-// asCaller is the command that sudo runs.
+// asCaller is the subcommand that is run through sudo. It calls runAsCaller.
 const asCaller = "as-caller"
 
 const question = `Real containers need root privileges. With sudo, make up installs containerd and a few other packages, and the
@@ -57,7 +57,8 @@ func sudo(args ...string) error {
 
 func sudoArguments(environ []string, self string, args []string) []string {
 	var flags, names []string
-	// sudo always overrides PATH and HOME. A user's PATH does not include the directories of iptables and of dpkg's helpers.
+	// Pass PATH and HOME through env, because sudo always overrides them. Append the sbin directories, which contain iptables and dpkg's
+	// helpers, and are not in an ordinary user's PATH.
 	set := []string{"env"}
 	for _, variable := range environ {
 		switch name, _, _ := strings.Cut(variable, "="); {

@@ -17,7 +17,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// buildingTenant is the example whose environments run on the real node.
+// buildingTenant is the example Tenant for which builds are enabled. Its environments run on the real node.
 const buildingTenant = "globex"
 
 // StartBuilds pushes the builder image to this platform's registry, and configures builders to use it. The first call compiles BuildKit,
@@ -46,8 +46,8 @@ func (p *Platform) AllowBuilds(ctx context.Context, tenant string) error {
 	return p.patchSpec(ctx, steading.GroupVersion.WithKind(steading.TenantKind), named, fmt.Sprintf(spec, p.Registry.Host()+"/"+tenant))
 }
 
-// ensureBuilds is the make up step that enables builds. BuildKit is not compiled until the first build. The tenant may not exist if other
-// examples are used.
+// ensureBuilds is the step of "make up" that enables builds. BuildKit is not compiled until the first build. A missing buildingTenant is
+// not an error, because other examples may be in use.
 func (p *Platform) ensureBuilds(ctx context.Context) error {
 	if err := p.useBuilderImage(ctx); err != nil {
 		return err
@@ -60,7 +60,7 @@ func (p *Platform) ensureBuilds(ctx context.Context) error {
 		p.announce("Warning: AppArmor restricts user namespaces on this machine, which builders need. " +
 			"If a build fails to start, run `sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0`.")
 	}
-	// The annotation comes first, so that no build finds the tenant without it.
+	// Annotate the Tenants before allowing builds, so that a build always finds the annotation with the builder image's state.
 	if err := p.buildKit.publish(ctx); err != nil {
 		return err
 	}

@@ -21,10 +21,10 @@ import (
 	"github.com/steading-dev/steading/package/build"
 )
 
-// privateCA is the ConfigMap with the CA of registries.
+// privateCA is the name of the ConfigMap that holds Options.RegistryCA.
 const privateCA = "private-ca"
 
-// installChart installs the chart of cluster/install, which holds the objects that Crossplane packages cannot carry.
+// installChart installs the chart in cluster/install, which contains the objects that Crossplane packages cannot include.
 func (p *Platform) installChart(ctx context.Context, a build.Artifact) error {
 	p.logDetail("installing Steading's Helm chart")
 	c, err := pullChart(a.Tagged())
@@ -95,8 +95,8 @@ func pullChart(ref string) (*chart.Chart, error) {
 	return c, nil
 }
 
-// runWith sets arguments and environment variables for which the chart has no value in a process's DeploymentRuntimeConfig. Crossplane
-// reads them when it installs the package.
+// runWith adds arguments and environment variables to the DeploymentRuntimeConfig of a provider or the function. It patches the object
+// directly, because the chart has no values for them. Crossplane reads the object when it installs the package.
 func (p *Platform) runWith(ctx context.Context, process string, args, env []string) error {
 	const container = "/spec/deploymentTemplate/spec/template/spec/containers/0"
 	var steps []map[string]any
@@ -115,7 +115,7 @@ func (p *Platform) runWith(ctx context.Context, process string, args, env []stri
 		return err
 	}
 	config := &xppkgv1beta1.DeploymentRuntimeConfig{ObjectMeta: metav1.ObjectMeta{Name: process}}
-	if err := p.Plane.Client().Patch(ctx, config, client.RawPatch(types.JSONPatchType, patch)); client.IgnoreNotFound(err) != nil { // An older release has fewer providers.
+	if err := p.Plane.Client().Patch(ctx, config, client.RawPatch(types.JSONPatchType, patch)); client.IgnoreNotFound(err) != nil { // Ignore NotFound: an older release has fewer providers.
 		return fmt.Errorf("cannot give %s its arguments: %w", process, err)
 	}
 	return nil

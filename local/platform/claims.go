@@ -110,7 +110,8 @@ func (p *Platform) withAddresses(ctx context.Context, claims []Claim, within tim
 	return claims
 }
 
-// isPermanent reports whether an error is permanent. A missing tenant namespace and a quota that is not yet computed are transient.
+// isPermanent reports whether retrying an apply cannot fix the error. A missing tenant namespace and a quota whose status is not yet
+// computed are transient.
 func isPermanent(err error) bool {
 	uncounted := err != nil && strings.Contains(err.Error(), "status unknown for quota")
 	return kerrors.IsInvalid(err) || kerrors.IsBadRequest(err) || kerrors.IsForbidden(err) && !uncounted
@@ -157,7 +158,7 @@ func claimOf(o *unstructured.Unstructured) Claim {
 	return Claim{GVK: o.GroupVersionKind(), Namespace: o.GetNamespace(), Name: o.GetName()}
 }
 
-// states rereads the claims. A missing claim gets obstacle, the last apply error, as its message.
+// states returns the current state of each claim. For a claim that does not exist yet, the message is obstacle, the last apply error.
 func (p *Platform) states(ctx context.Context, claims []Claim, obstacle error) []Claim {
 	if ctx.Err() != nil {
 		return claims
@@ -259,8 +260,8 @@ func (p *Platform) logChanges(claims []Claim, obstacle error, said map[string]st
 	}
 }
 
-// waitingFor formats an apply error as a progress message. Every start waits for the tenants' namespaces, which should not look like a
-// failure.
+// waitingFor formats an apply error as a progress message. A missing namespace is not shown as an error, because every start waits for the
+// tenants' namespaces.
 func waitingFor(obstacle error) string {
 	if status, ok := errors.AsType[*kerrors.StatusError](obstacle); ok && kerrors.IsNotFound(status) {
 		if d := status.ErrStatus.Details; d != nil && d.Kind == "namespaces" {
@@ -294,7 +295,7 @@ func notReady(claims []Claim, within time.Duration) error {
 func stateOf(u *unstructured.Unstructured) Claim {
 	c := Claim{GVK: u.GroupVersionKind(), Namespace: u.GetNamespace(), Name: u.GetName(), Created: u.GetCreationTimestamp().Time}
 	c.Phase, _, _ = unstructured.NestedString(u.Object, "status", "phase")
-	// A stopped environment keeps the phase Running, and the table has no column for its power state.
+	// Show Stopped as the phase: a stopped environment keeps the phase Running, and the table has no column for status.power.
 	if power, _, _ := unstructured.NestedString(u.Object, "status", "power"); c.Phase == "Running" && power == "Stopped" {
 		c.Phase = power
 	}
@@ -325,8 +326,8 @@ func stateOf(u *unstructured.Unstructured) Claim {
 	return c
 }
 
-// worstOf picks the condition that best explains why a claim is not ready: a failing Synced, else the first of ours that is not
-// true, else Ready.
+// worstOf returns the condition that best explains why a claim is not ready. That is Synced if it is not True. Otherwise it is the first of
+// Steading's own conditions that is not True, or Ready if there is none.
 func worstOf(conditions []metav1.Condition, ready metav1.Condition) metav1.Condition {
 	worst := ready
 	for _, c := range conditions {

@@ -13,10 +13,10 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// edgeAdmin is the user as which the examples connect to the edge.
+// edgeAdmin is the user that the examples authenticate as on the edge cluster.
 const edgeAdmin = "edge-admin"
 
-// placeholder matches the variables whose values are known only once the edge runs.
+// placeholder matches the variables in examples whose values are available only once the edge cluster is running.
 var placeholder = regexp.MustCompile(`\$\{EDGE_[A-Z]+\}`)
 
 // fill replaces placeholders in objects: ${EDGE_ADDRESS} with the address of the edge's API server, and ${EDGE_CA},
@@ -68,7 +68,7 @@ func (p *Platform) edgeValues(ctx context.Context) (map[string]string, error) {
 	}, nil
 }
 
-// replaced applies with to every string in value. It changes maps and slices in place.
+// replaced calls the function with on every string in value, and substitutes the result. It changes maps and slices in place.
 func replaced(value any, with func(string) string) any {
 	switch v := value.(type) {
 	case string:

@@ -24,7 +24,7 @@ var (
 	forgeWorkflow string
 )
 
-// forgeTimeout is how long the pool may take to be ready, and also how long its first jobs may take to finish.
+// forgeTimeout limits the wait for the RunnerPool to become ready, and separately the wait for its first CI jobs to finish.
 const forgeTimeout = 10 * time.Minute
 
 // A Forge is a Gitea server that runs alongside a platform, with a runner pool that serves its organization.
@@ -32,12 +32,12 @@ type Forge struct {
 	*gitea.Server
 	// Example is the repository with a first workflow.
 	Example gitea.Repository
-	// Image has the runner, BusyBox, git and curl.
+	// Image is the name of the runner image, which contains the Gitea runner, BusyBox, git and curl.
 	Image string
 	// Shop is the repository whose pull requests get previews. Its Name is empty on a platform without builds.
 	Shop gitea.Repository
 
-	// front serves the plugin and the login service to jobs. It is nil on a platform without builds.
+	// front serves the kubectl plugin and the login service to CI jobs. It is nil on a platform without builds.
 	front *http.Server
 }
 

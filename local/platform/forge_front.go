@@ -18,8 +18,9 @@ import (
 
 const pluginPath = "/kubectl-steading.tar.gz"
 
-// serveJobs serves the plugin's archive and proxies the login service for CI jobs, at an IP address that pods can reach and with a
-// certificate that they trust. The login service's own URL is on localhost.
+// serveJobs starts an HTTPS server for CI jobs, and returns its URL. The server serves the kubectl plugin's archive, and proxies the login
+// service, whose own URL is on localhost and unreachable for pods. It listens on an IP address that pods can reach, with a certificate that
+// the jobs trust.
 func (p *Platform) serveJobs(ctx context.Context, f *Forge) (*url.URL, error) {
 	login, err := url.Parse(p.Login())
 	certificate, failure := f.Certificate()
@@ -40,7 +41,7 @@ func (p *Platform) serveJobs(ctx context.Context, f *Forge) (*url.URL, error) {
 		r.SetURL(&url.URL{Scheme: "http", Host: net.JoinHostPort("127.0.0.1", login.Port())})
 		r.Out.Host = login.Host
 	}})
-	if f.front != nil { // An earlier attempt has failed.
+	if f.front != nil { // Close the server of an earlier, failed attempt.
 		_ = f.front.Close()
 	}
 	server := &http.Server{

@@ -19,7 +19,7 @@ import (
 var shopCompose string
 
 const (
-	// ShopBranch has a change for which no pull request is open yet.
+	// ShopBranch is the branch of the shop repository that has a change for which no pull request is open yet.
 	ShopBranch = "new-greeting"
 	// shopSize is the size of the seed environment and of each preview.
 	shopSize = "--cpu 200m --memory 128Mi --storage 4Gi"
@@ -62,7 +62,7 @@ func (p *Platform) startPreviews(ctx context.Context) error {
 	return err
 }
 
-// seed starts shop-main with some data and a backup, and returns the invitation for CI.
+// seed starts the environment shop-main, writes some data to it and backs it up. It returns the invitation URL with which CI jobs sign in.
 func (p *Platform) seed(ctx context.Context) (*url.URL, error) {
 	dir := filepath.Join(p.dir, "gitea", "shop")
 	if err := errors.Join(os.MkdirAll(dir, 0o700), os.WriteFile(filepath.Join(dir, "compose.yaml"), []byte(shopCompose), 0o600)); err != nil {
@@ -98,7 +98,8 @@ func (p *Platform) fillShop(ctx context.Context, shop gitea.Repository) error {
 	if err != nil {
 		return err
 	}
-	// Only this machine can reach the URLs, so they need no sign-in. The base image is in a registry with a private IP address.
+	// Make the previews public, because only this machine can reach their URLs. Allow access to the registry that holds the base image,
+	// because it has a private IP address.
 	flags := shopSize + " --access Public --allow " + strings.Replace(p.Registry.Host(), ":", "/32:", 1)
 	_, err = shop.Commit(ctx, "main", "", map[string]string{
 		".gitea/workflows/preview.yaml": strings.Replace(string(workflow), "--memory 2Gi", flags, 1),

@@ -33,7 +33,8 @@ type ingress struct {
 }
 
 func (p *Platform) startIngress(ctx context.Context) error {
-	// The server needs no class, but kubectl steading doctor looks for the one that the settings name.
+	// Create the IngressClass only for kubectl steading doctor, which checks that the class named in the ClusterProviderConfig exists. The
+	// ingress itself ignores classes.
 	class := &networkingv1.IngressClass{ObjectMeta: metav1.ObjectMeta{Name: ingressClass}, Spec: networkingv1.IngressClassSpec{Controller: "steading.dev/local"}}
 	if err := p.Plane.Client().Create(ctx, class); client.IgnoreAlreadyExists(err) != nil {
 		return fmt.Errorf("cannot create the IngressClass %s: %w", ingressClass, err)
@@ -79,7 +80,7 @@ func (i *ingress) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		Transport: direct, FlushInterval: -1,
 		Rewrite: func(r *httputil.ProxyRequest) {
 			r.Out.URL.Scheme, r.Out.URL.Host = "http", target
-			r.Out.URL.RawQuery = r.In.URL.RawQuery // ReverseProxy drops a query that Go cannot parse, such as x=1;y.
+			r.Out.URL.RawQuery = r.In.URL.RawQuery // Restore the query: ReverseProxy drops one that Go cannot parse, such as x=1;y.
 			r.SetXForwarded()
 		},
 		ErrorHandler: func(w http.ResponseWriter, _ *http.Request, err error) {
@@ -91,7 +92,8 @@ func (i *ingress) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 // direct is a transport that ignores HTTP_PROXY and disables keep-alives, because an open connection would count as use of the environment.
 var direct = &http.Transport{DisableKeepAlives: true, DisableCompression: true, DialContext: (&net.Dialer{Timeout: 10 * time.Second}).DialContext}
 
-// find returns the address of the Service whose rule has the host and the longest prefix of the path.
+// find returns the cluster IP and port of the backend Service for a request. Among the Ingress rules for the host, it selects the path that
+// is the longest prefix of the request's path.
 func (i *ingress) find(ctx context.Context, host, path string) (string, error) {
 	all := &networkingv1.IngressList{}
 	if err := i.objects.List(ctx, all); err != nil {

@@ -22,7 +22,8 @@ import (
 // demandInterval is how often the platform polls for the first builder. It also limits how often progress is written to the Tenants.
 const demandInterval = 3 * time.Second
 
-// onDemand prepares the builder image once a builder exists, and reports the state on all Tenants until the image is ready.
+// onDemand prepares the builder image once the first builder Environment exists. Until the image is ready, it reports the progress in an
+// annotation on all Tenants.
 type onDemand struct {
 	client  client.Client
 	prepare func(ctx context.Context, progress func(string)) error
@@ -38,7 +39,8 @@ type onDemand struct {
 	started bool
 }
 
-// startOnDemand polls until the image exists and every Tenant shows that, or until stop is called.
+// startOnDemand starts an onDemand. It polls until the image exists and the annotation is removed from every Tenant, or until stop is
+// called.
 func startOnDemand(ctx context.Context, c client.Client, interval time.Duration, prepare func(context.Context, func(string)) error) *onDemand {
 	d := &onDemand{client: c, prepare: prepare, pending: &builderimage.Pending{}}
 	ctx, d.cancel = context.WithCancel(ctx)

@@ -105,7 +105,7 @@ func (p *Platform) writeHostFiles(ctx context.Context) error {
 }
 
 func (p *Platform) writeHostKubeconfig() error {
-	if p.pagePort != 0 { // Already written, and the user may have added contexts.
+	if p.pagePort != 0 { // Keep the existing file: the user may have added contexts.
 		return nil
 	}
 	server, err := p.userServer()

@@ -16,11 +16,11 @@ const repository = "steading-dev"
 
 // pushed holds references to the artifacts in the registry.
 type pushed struct {
-	packages                      map[string]string // by digest, so that any change is a new revision
+	packages                      map[string]string // pinned by digest, so that any change creates a new revision
 	chartRepository, chartVersion string
 	components                    string // prefix of the charts of components
 	image                         string // without tag
-	plain                         bool   // an older release, without spec.allowedImages
+	plain                         bool   // true for an older release, which has no spec.allowedImages
 }
 
 // publish builds the packages, the charts and the canonical image, and pushes

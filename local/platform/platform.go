@@ -58,9 +58,11 @@ type Options struct {
 	Node local.Node
 	// Source is the directory of the module to install. It defaults to the module that contains the working directory.
 	Source string
-	// Providers lists the providers to build and run in addition to the function. The kinds of the other providers are installed too, but
-	// nothing reconciles them. A test suite lists only those that it needs, so that a change to another provider does not rerun the suite.
-	// Default: all but [EngineProvider] and [BackupProvider]. A real node always runs all providers.
+	// Providers lists the providers to build and run in addition to the function. The CRDs of unlisted providers are installed too, but
+	// nothing reconciles their objects. A test suite lists only the providers that it needs, so that a change to another provider does not
+	// rerun the suite.
+	//
+	// The default is all providers except [EngineProvider] and [BackupProvider]. A real node always runs all providers.
 	Providers []string
 	// Backups starts an S3 server and makes it the destination of backups. On a real node only.
 	Backups bool
@@ -68,14 +70,16 @@ type Options struct {
 	Builds bool
 	// Uplink gives a real node and its pods the same network access as this machine.
 	Uplink bool
-	// Addresses exposes environments at http://SERVICE.TENANT-NAME.localhost:PORT, and turns the gate on. On a real node only.
+	// Addresses exposes environments at http://SERVICE.TENANT-NAME.localhost:PORT, and enables the auth proxy. It applies only to a real
+	// node.
 	Addresses bool
 	// Edge starts a second control plane, a cluster for tenants to register.
 	Edge bool
 	// Gradual makes Start skip everything that the first example's URL does not need, such as the edge cluster and backups.
 	// [Platform.Complete] adds those parts later.
 	Gradual bool
-	// SingleReplica runs one pod of the function and of each provider, which leaves more of a small machine to environments.
+	// SingleReplica runs only one pod of the function and of each provider, which leaves more resources for environments on a small
+	// machine.
 	SingleReplica bool
 	// Outside is the user's machine, if the platform runs in a docker container. Optional.
 	Outside *container.HostMachine
@@ -100,7 +104,7 @@ type Options struct {
 	FixedPorts bool
 	// Progress gets a line for every step that takes time. Optional.
 	Progress func(string)
-	// Console receives the same lines as Progress, without the time, and with steps and warnings distinguished from details. Optional.
+	// Console receives the same lines as Progress, but without the elapsed time, and with each line marked as a detail or not. Optional.
 	Console func(console.Line)
 	// Front puts a proxy in front of the control plane's API server; see [local.Options]. Optional.
 	Front func(namespace, account, server string, ca []byte) (string, []byte, error)
@@ -114,7 +118,7 @@ type Platform struct {
 	Edge *local.Plane
 	// Registry holds the packages, the runtime chart and the canonical image.
 	Registry *local.Registry
-	// Store holds the backups, nil before [Platform.StartBackups].
+	// Store is the S3 server that holds the backups. It is nil before [Platform.StartBackups].
 	Store *s3.Server
 	// Forge is nil before [Platform.StartForge].
 	Forge *Forge
@@ -146,7 +150,7 @@ type Platform struct {
 	publishing sync.Mutex // protects serverPort
 	serverPort int        // the API server's port on the user's machine
 
-	// With a real node only: the artifacts published last, and their patch version.
+	// published holds the most recently published artifacts, and serial is their patch version. Both are set only with a real node.
 	published *build.Artifacts
 	serial    int
 	// base is the base image of the default runtime image.
@@ -247,7 +251,7 @@ func (p *Platform) startPlanes(ctx context.Context) error {
 	return local.Together(plane, func() error { return p.startEdge(ctx, "") })
 }
 
-// startEdge starts the edge at an address of this machine that the provider reaches.
+// startEdge starts the edge cluster. Its API server listens on address, an IP address of this machine that provider-runtime can reach.
 func (p *Platform) startEdge(ctx context.Context, address string) error {
 	say := func(line string) { p.logDetail("edge: " + line) }
 	edge, err := local.Start(ctx, local.Options{Name: p.name + "-edge", Dir: filepath.Join(p.dir, "edge"), Address: address, Progress: say})
@@ -262,13 +266,13 @@ func (p *Platform) ensureEdge(ctx context.Context) error {
 	if p.Edge != nil {
 		return nil
 	}
-	if err := os.RemoveAll(filepath.Join(p.dir, "edge")); err != nil { // A start that failed has left its logs.
+	if err := os.RemoveAll(filepath.Join(p.dir, "edge")); err != nil { // Remove the logs of a failed start.
 		return err
 	}
 	return p.startEdge(ctx, p.Plane.Address())
 }
 
-// RunningEdge returns Edge. It may be called while [Platform.Complete] starts the edge.
+// RunningEdge returns p.Edge. Unlike reading the field, it is safe while [Platform.Complete] starts the edge cluster.
 func (p *Platform) RunningEdge() *local.Plane {
 	p.mu.Lock()
 	defer p.mu.Unlock()

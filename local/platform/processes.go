@@ -17,10 +17,10 @@ import (
 	"github.com/steading-dev/steading/local"
 )
 
-// providerReady is how long a provider may take to fill its caches.
+// providerReady is the timeout for a provider to become ready, which includes syncing its informer caches.
 const providerReady = 2 * time.Minute
 
-// runFunction starts the function, installs its package, and connects the two.
+// runFunction starts the function's process, installs its package, and points the package's revisions at that process.
 func (p *Platform) runFunction(ctx context.Context, b built) error {
 	p.logDetail("starting " + Function)
 	certs, err := p.Plane.PackageCertificates(ctx, Function)
@@ -95,7 +95,7 @@ func (p *Platform) runProvider(ctx context.Context, b built, name string) error 
 	return p.run(ctx, local.Component{
 		Name: name, Path: b.programs[name],
 		Args: slices.Concat(args, relay, p.options.ProviderArgs),
-		// A short lease lets a killed process resume sooner.
+		// Use a short leader election lease, so that a restarted provider becomes the leader sooner.
 		Env:   append([]string{"KUBECONFIG=" + kubeconfig, "POD_NAMESPACE=" + names.SystemNamespace, "LEASE_DURATION=15s"}, p.options.ProviderEnv...),
 		Ready: ready("http://" + health + "/readyz"),
 	})
@@ -169,7 +169,7 @@ func (p *Platform) providerConfigs(pushed pushed) map[string]*unstructured.Unstr
 	return map[string]*unstructured.Unstructured{Provider: p.runtimeConfig(pushed), RunnersProvider: p.runnersConfig()}
 }
 
-// runnersConfig allows a Forgejo server on this machine, over plain HTTP.
+// runnersConfig returns provider-forgejo's default ClusterProviderConfig. It allows a Forgejo server on this machine, over plain HTTP.
 func (p *Platform) runnersConfig() *unstructured.Unstructured {
 	return &unstructured.Unstructured{Object: map[string]any{
 		"apiVersion": forgejov1.GroupVersion.String(),
@@ -179,8 +179,8 @@ func (p *Platform) runnersConfig() *unstructured.Unstructured {
 	}}
 }
 
-// runtimeConfig names the chart and the image that were just pushed. It allows the edge's address, because Contexts may not use
-// loopback addresses by default.
+// runtimeConfig returns provider-runtime's default ClusterProviderConfig, which refers to the pushed chart and image. It adds the edge
+// cluster's IP address to spec.allowedTargets, because Contexts may not use loopback addresses by default.
 func (p *Platform) runtimeConfig(pushed pushed) *unstructured.Unstructured {
 	allowed := []any{}
 	if p.options.Edge {

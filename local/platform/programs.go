@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/package/build"
 )
 
-// programs are the paths of our own binaries, by component.
+// programs maps component names to the paths of Steading's binaries.
 type programs map[string]string
 
 // buildPrograms builds function and providers from the source tree.

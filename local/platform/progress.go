@@ -34,7 +34,7 @@ func (p *Platform) finish(result, step string) {
 	p.report(console.Line{Text: fmt.Sprintf("[%d/%d] %s: %s (%s)", p.finished, p.steps, result, step, p.elapsed().Round(time.Second))})
 }
 
-// report must be called with p.reporting held.
+// report passes a line to the Progress and Console callbacks. The caller must hold p.reporting.
 func (p *Platform) report(l console.Line) {
 	if p.options.Progress != nil {
 		p.options.Progress(fmt.Sprintf("%6.1fs  %s", p.elapsed().Seconds(), l.Text))

@@ -53,7 +53,8 @@ func (p *Platform) startReal(ctx context.Context) error {
 	return nil
 }
 
-// publishAndStartEdge does the work that needs only the address and the registry of the plane.
+// publishAndStartEdge publishes the packages and, if the options require it, starts the edge cluster. It runs while the control plane
+// starts, because it needs only the control plane's IP address and registry.
 func (p *Platform) publishAndStartEdge(ctx context.Context, plane *local.Plane) error {
 	p.Registry = plane.Registry()
 	steps := []func() error{func() (err error) {
@@ -68,8 +69,8 @@ func (p *Platform) publishAndStartEdge(ctx context.Context, plane *local.Plane) 
 	return local.Together(steps...)
 }
 
-// installPackages installs the chart of cluster/install, then the Configuration, then the ClusterProviderConfigs.
-// It may be called again: packages of a higher version roll out.
+// installPackages publishes and installs the source tree, unless it is unchanged. It installs the chart in cluster/install, then the
+// Configuration, then the ClusterProviderConfigs. A later call rolls out the packages under a higher version.
 func (p *Platform) installPackages(ctx context.Context) error {
 	if same, err := p.sameAsPublished(ctx); err != nil || same {
 		return err

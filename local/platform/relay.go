@@ -8,7 +8,8 @@ import (
 	"github.com/steading-dev/steading/local"
 )
 
-// relayArgs returns the flags for a provider's relay. It supplies a certificate and a Service, as Crossplane does for a pod.
+// relayArgs returns the flags that make a provider serve its relay, or nil if the provider has none. It also creates the certificate and
+// the Service that Crossplane would create for the provider's pod.
 func (p *Platform) relayArgs(ctx context.Context, provider, process string) ([]string, error) {
 	if provider != Provider && provider != EngineProvider {
 		return nil, nil
@@ -25,7 +26,7 @@ func (p *Platform) relayArgs(ctx context.Context, provider, process string) ([]s
 		"apiVersion": "v1",
 		"kind":       "Service",
 		"metadata":   map[string]any{"namespace": local.CrossplaneNamespace, "name": provider},
-		"spec":       map[string]any{"type": "ExternalName", "externalName": "127.0.0.1"}, // Endpoints may not be on loopback.
+		"spec":       map[string]any{"type": "ExternalName", "externalName": "127.0.0.1"}, // ExternalName, because Endpoints cannot be loopback addresses.
 	}})
 }
 

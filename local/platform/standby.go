@@ -30,7 +30,7 @@ func (p *Platform) StartStandby(ctx context.Context, name string, args ...string
 	defer cancel()
 	return p.run(ctx, local.Component{
 		Name: name, Path: first.path,
-		// The last occurrence of a flag wins.
+		// The new flags override those in first.args, because the last occurrence of a flag wins.
 		Args:  slices.Concat(first.args, []string{"--health-address=" + health, "--metrics-address=" + metrics}, relay, args),
 		Env:   first.env,
 		Ready: ready("http://" + health + "/readyz"),

@@ -27,8 +27,9 @@ var deferredSteps = []step{
 	{name: "remote builds", wanted: func(p *Platform) bool { return p.real() && p.options.Builds }, run: (*Platform).ensureBuilds, optional: true},
 }
 
-// Complete is called after [Start] with Options.Gradual, or after [Platform.Install]. It applies the first examples and prints their URLs.
-// It then runs the steps that Start skipped, and concurrently applies all examples as [Platform.ApplyClaims] does.
+// Complete finishes starting the platform. Call it after [Start] with Options.Gradual, or after [Platform.Install]. It applies the first
+// examples and prints their URLs. It then runs the steps that Start skipped, and concurrently applies all examples as
+// [Platform.ApplyClaims] does.
 func (p *Platform) Complete(ctx context.Context, examples string, within time.Duration) ([]Claim, error) {
 	if p.real() {
 		if claims, err := p.applyFirst(ctx, examples, within); err != nil {

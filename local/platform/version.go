@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/package/build"
 )
 
-// Configuration names the package that pulls in the others as dependencies.
+// Configuration is the name of the Crossplane Configuration package, which has Steading's providers and function as dependencies.
 const Configuration = "configuration-steading"
 
 // InstallVersion installs or upgrades the packages through their Configuration, and waits until they are healthy. An installed provider
@@ -61,7 +61,7 @@ func (p *Platform) InstallVersion(ctx context.Context, a *build.Artifacts) error
 	return nil
 }
 
-// upgrade updates a package that was installed as a dependency, because Crossplane does not.
+// upgrade sets a new version on a package that was installed as a dependency, because Crossplane does not upgrade dependencies.
 func (p *Platform) upgrade(ctx context.Context, pkg xppkgv1.Package, to build.Artifact) error {
 	key := client.ObjectKey{Name: Installed(to)}
 	err := p.Plane.Client().Get(ctx, key, pkg)

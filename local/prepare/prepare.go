@@ -27,8 +27,8 @@ var steadingPackages = []string{
 	"./package/images/agent", "./package/images/devops", "./package/images/unit",
 }
 
-// forTests lists the tools of make test. A suite that compiled a tool itself would wait without output, while competing with other suites
-// for CPU.
+// forTests lists the tools that "make test" needs. They are prepared in advance, because a suite that compiled a tool itself would wait
+// without output, while competing with other suites for CPU.
 var forTests = slices.Concat(toolchain.AllTools, []toolchain.Tool{toolchain.Crank, toolchain.S3})
 
 // Main runs the command, and exits if it fails.
@@ -74,9 +74,9 @@ func timed() func(string) {
 // UpWithContainers is [Up] for a real node. Meanwhile it installs the node's Debian packages.
 func UpWithContainers(ctx context.Context) error {
 	var installing sync.WaitGroup
-	defer installing.Wait() // Also after a failure of Up, so that dpkg is not interrupted.
+	defer installing.Wait() // Wait even if Up fails, so that dpkg is not interrupted.
 	if host.Privileged() {
-		// The platform tries again, and then reports a failure or simulates its pods.
+		// Ignore the error. The platform retries the installation when it starts, and then reports the failure or simulates its pods.
 		installing.Go(func() { _ = apt.Provide(ctx, func(line string) { fmt.Println(line) }, "a real node", apt.Examples...) })
 	}
 	return Up(ctx, toolchain.FirstTools)
@@ -118,7 +118,7 @@ func build(ctx context.Context, tools []toolchain.Tool, progress func(string)) e
 		}
 	})
 	if !slices.Contains(tools, toolchain.KWOK) {
-		compiling.Go(func() { cache.Fetch(ctx, toolchain.KWOK) }) // For the edge cluster. The platform itself queries no release site.
+		compiling.Go(func() { cache.Fetch(ctx, toolchain.KWOK) }) // Prefetch for the edge cluster: the platform does not download releases.
 	}
 	if _, err := cache.Get(ctx, tools...); err != nil {
 		fail(err)

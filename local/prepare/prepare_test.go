@@ -47,7 +47,7 @@ func TestMakeUpWritesTheBuildsDetailsToALog(t *testing.T) {
 	cmd := exec.Command("go", "run", "../cmd/prepare", "up", "kwok")
 	cmd.Env = append(os.Environ(), "GOPROXY=off", "GOMODCACHE="+t.TempDir(), "XDG_CACHE_HOME="+cache,
 		"GOCACHE="+strings.TrimSpace(string(builds)), "STEADING_SOURCES=build", "STEADING_MIRROR="+mirror.URL)
-	out, _ := cmd.CombinedOutput() // It fails, because it can fetch no module.
+	out, _ := cmd.CombinedOutput() // Fails as expected, because it cannot fetch modules.
 	const detail = "building from its Go module"
 	path := filepath.Join(cache, "steading", "logs", "build.log")
 	if !strings.Contains(string(out), path) || !strings.Contains(string(out), "GOPROXY=off") || strings.Contains(string(out), detail) {

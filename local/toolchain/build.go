@@ -62,7 +62,7 @@ func (c *Cache) copyAssets(ctx context.Context, r recipe, to string) error {
 	if len(r.assets) == 0 {
 		return nil
 	}
-	// The module of a prebuilt binary has not been downloaded yet.
+	// Download the module first: for a prebuilt binary, no build has downloaded it.
 	if _, err := runGo(ctx, c.moduleDir(r), nil, "mod", "download", r.source); err != nil {
 		return err
 	}

@@ -33,7 +33,7 @@ type Cache struct {
 	timeout   time.Duration // for a source's first response
 
 	saying sync.Mutex
-	// compiling lets one go command compile at a time. Two would both compile the packages that they share.
+	// compiling allows only one go command to compile at a time. Concurrent commands would each compile the packages that they share.
 	compiling sync.Mutex
 }
 
@@ -180,7 +180,7 @@ func (c *Cache) cached(p project, wanted []Tool) map[Tool]string {
 	if recipes[wanted[0]].module == "" || !slices.Contains(c.allowed, Build) {
 		return nil
 	}
-	built, err := c.buildFolders(wanted) // A build reports the error.
+	built, err := c.buildFolders(wanted) // On error, the build that follows reports it.
 	if err != nil || slices.ContainsFunc(wanted, func(tool Tool) bool { return !exists(built[tool]) }) {
 		return nil
 	}

@@ -210,7 +210,7 @@ func TestAnInstallerThatHangsIsEnded(t *testing.T) {
 
 func TestCompileReportsWhatTheCompilerSays(t *testing.T) {
 	m := newMachine(t, "build")
-	// The directory's name makes the package unique, so it is not in Go's cache.
+	// Embed the directory's name in the source, so that the package is not in Go's build cache.
 	write(t, m.root+"/main.go", fmt.Sprintf("package main\nfunc main() { println(%q) }\n", m.root))
 	check(t, m.Compile(t.Context(), "."))
 	m.wantSaid(t, "steading: compiled in")

@@ -12,7 +12,7 @@ import (
 	"time"
 )
 
-// goCommand returns a go command that runs in dir. The user's environment overrides defaults.
+// goCommand returns a go command that runs in dir. defaults are environment variables that the user's environment overrides.
 func goCommand(ctx context.Context, dir string, defaults []string, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, "go", args...) //nolint:gosec // Our own arguments.
 	cmd.Dir = dir

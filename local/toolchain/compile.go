@@ -11,11 +11,11 @@ import (
 )
 
 var (
-	// The Makefile and the platform compile with -trimpath too, so all share Go's build cache.
+	// commonFlags includes -trimpath, as the builds of the Makefile and the platform do, so that all of them share Go's build cache.
 	commonFlags = []string{"-trimpath", "-buildvcs=false"}
-	// GOMAXPROCS also limits how many modules Go downloads at a time.
+	// fetchDefaults raises GOMAXPROCS, which also limits how many modules Go downloads at a time.
 	fetchDefaults = []string{"GOMAXPROCS=16"}
-	// The compiler and the linker collect garbage less often. Their output is the same.
+	// compileDefaults makes the compiler and the linker collect garbage less often. It does not affect their output.
 	compileDefaults = []string{"GOGC=400", "GOMEMLIMIT=2GiB"}
 )
 
@@ -27,8 +27,8 @@ func (c *Cache) Compile(ctx context.Context, packages ...string) error {
 	return nil
 }
 
-// compile downloads modules without the lock, and then compiles under it. Linking uses only one core, so it happens later, outside the
-// lock.
+// compile downloads the modules that the packages need, and then compiles the packages while holding c.compiling. It does not link. Linking
+// uses only one core, so callers do that later, without the lock.
 func (c *Cache) compile(ctx context.Context, name, dir string, flags []string, packages ...string) error {
 	list := goCommand(ctx, dir, fetchDefaults, slices.Concat([]string{"list", "-deps"}, commonFlags, packages)...)
 	if _, err := c.count(name, "fetching modules", list); err != nil {

@@ -11,8 +11,9 @@ import (
 	"runtime"
 )
 
-// installFactor times Cache.timeout is the timeout of a conda installer. The channel cannot be probed first, because its URL is in the
-// installer's configuration, and micromamba overruns its own timeout if the channel does not respond. Other tools compile in the meantime.
+// installFactor, multiplied by Cache.timeout, is the timeout of a conda installer. The timeout is enforced here because micromamba overruns
+// its own timeout if the channel does not respond. The channel cannot be probed first, because its URL is in the installer's configuration.
+// Other tools compile during the wait.
 const installFactor = 18
 
 // fetchConda installs the project's binaries from conda-forge into dir, and verifies them.
@@ -28,7 +29,8 @@ func (c *Cache) fetchConda(ctx context.Context, p project, dir string) error {
 	return nil
 }
 
-// installConda creates a conda environment, moves the binaries into dir, and removes the rest, which they do not need.
+// installConda creates a conda environment, and moves the project's binaries from it into dir. It then removes the environment, which the
+// binaries do not need.
 func (c *Cache) installConda(ctx context.Context, p project, dir string) error {
 	installer, err := findInstaller()
 	if err != nil {
@@ -57,7 +59,8 @@ func (c *Cache) installConda(ctx context.Context, p project, dir string) error {
 	return os.RemoveAll(prefix)
 }
 
-// findInstaller also tries MAMBA_EXE and CONDA_EXE, because the installers are often shell functions and not on PATH.
+// findInstaller returns the path of micromamba, mamba or conda. It also tries MAMBA_EXE and CONDA_EXE, because the installers are often
+// shell functions and not on PATH.
 func findInstaller() (string, error) {
 	for _, name := range []string{"micromamba", "mamba", os.Getenv("MAMBA_EXE"), "conda", os.Getenv("CONDA_EXE")} {
 		if path, err := exec.LookPath(name); err == nil {

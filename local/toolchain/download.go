@@ -14,10 +14,10 @@ import (
 )
 
 const (
-	// stallFactor times Cache.timeout is how long a started download may stall. It is generous, because giving up costs minutes
+	// stallFactor, multiplied by Cache.timeout, is how long a started download may stall. It is generous, because the fallback is minutes
 	// of compiling.
 	stallFactor = 2
-	// maxDownload prevents a misbehaving server from filling the disk.
+	// maxDownload is the size limit of a download, in bytes. It prevents a misbehaving server from filling the disk.
 	maxDownload = 1 << 30
 )
 
@@ -39,7 +39,7 @@ func (c *Cache) download(ctx context.Context, name, address, file string) error 
 	if err != nil {
 		return err
 	}
-	// Otherwise Go decompresses an archive served with Content-Encoding, which changes its checksum.
+	// Request the identity encoding. Otherwise Go decompresses an archive that is served with Content-Encoding, which changes its checksum.
 	req.Header.Set("Accept-Encoding", "identity")
 	c.logf(name, "downloading %s", req.URL.Redacted())
 	// Use a new connection, so that the TLS handshake counts as the first response.

@@ -57,7 +57,7 @@ func newMachine(t *testing.T, sources string) *machine {
 	return m
 }
 
-// releases are laid out as the projects publish them.
+// releases returns fake release files, in the layout in which the projects publish them.
 func releases(t *testing.T) map[string][]byte {
 	t.Helper()
 	files := map[string][]byte{}
@@ -109,7 +109,8 @@ func sourceTree(t *testing.T) string {
 	return root
 }
 
-// addInstaller puts a micromamba on PATH that copies programs into its prefix, and pins them. It returns their folder.
+// addInstaller puts a fake micromamba on PATH that copies binaries into its prefix. It pins the binaries' checksums, and returns their
+// directory.
 func (m *machine) addInstaller(t *testing.T) string {
 	t.Helper()
 	kubernetes, gitea, traefik := condaVersion, giteaVersion, traefikVersion
@@ -131,7 +132,7 @@ cp -r "${0%/*}/package" "$2"
 	return dir + "/package/bin"
 }
 
-// wantFrom gets the tools and runs them.
+// wantFrom gets the tools, and runs each to check that it comes from the given source.
 func (m *machine) wantFrom(t *testing.T, source Source, tools ...Tool) *Toolchain {
 	t.Helper()
 	got, err := m.Get(t.Context(), tools...)

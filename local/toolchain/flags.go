@@ -9,8 +9,8 @@ const flagsVariable = "STEADING_GCFLAGS"
 // make up and make test share Go's build cache.
 const quickFlags = "-dwarf=false -l"
 
-// BuildFlags returns the flags of the go command for every binary that a local platform runs. The standard library keeps Go's
-// default flags, because its speed matters to all of them.
+// BuildFlags returns the flags of the go command for every binary that a local platform runs. The standard library is compiled with Go's
+// default flags, because its speed affects every binary.
 func BuildFlags() []string {
 	return []string{"-gcflags=all=" + compilerFlags(), "-gcflags=std="} // The last pattern that matches wins.
 }

@@ -9,8 +9,8 @@ import (
 	"testing"
 )
 
-// unaligned lists the directories, or single modules in a directory, that may use different versions. They cause no additional compilation
-// in make up.
+// unaligned lists the tool directories, or single modules in a directory, that may use other module versions than Steading's go.mod. These
+// differences cause no additional compilation in "make up".
 var unaligned = []string{
 	"argocd", "external-secrets", "function-patch-and-transform", "provider-kubernetes", // Written for older Kubernetes libraries.
 	"gitea-runner", // Only make forge and its tests build it.

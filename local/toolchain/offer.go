@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// An offer is a project's prebuilt tools from one source.
+// An offer describes the prebuilt tools of one project from one source.
 type offer struct {
 	source   Source
 	dir      string // in the cache

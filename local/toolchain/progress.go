@@ -7,7 +7,8 @@ import (
 	"time"
 )
 
-// A long step reports less and less often, so that its lines do not bury the others.
+// A long step reports its progress after firstReport, and then at doubling intervals up to maxReportInterval, so that its lines do not
+// drown out other output.
 const firstReport, maxReportInterval = 10 * time.Second, 40 * time.Second
 
 func (c *Cache) logf(name, format string, args ...any) {

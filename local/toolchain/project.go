@@ -6,12 +6,13 @@ import (
 	"strings"
 )
 
-// A project is a set of tools that must come from the same source. Sources differ in versions, and a kubelet must not be newer
-// than its API server.
+// A project is a set of tools that must come from the same source, because sources offer different versions. For example, a kubelet must
+// not be newer than its API server.
 type project struct {
 	name  string
 	tools []Tool
-	// release is the URL, without scheme, of the only tool or of a .tar.gz with all tools. ARCH is a placeholder for the architecture.
+	// release is the download URL, without the scheme. It refers to the binary of a project with one tool, or to a .tar.gz with all tools.
+	// ARCH is a placeholder for the architecture.
 	release string
 	// port is a fixed port that the released binary listens on.
 	port string
@@ -31,8 +32,8 @@ var giteaVersion = map[string]string{"amd64": "1.25.5=h6950dcc_0"}
 // that the tests install.
 var traefikVersion = map[string]string{"amd64": "3.6.12=h1266ff2_0"}
 
-// projects lists the projects with prebuilt tools. conda-forge's etcd is 3.4, too old for the API server's consistent reads from
-// its cache.
+// projects lists the projects with prebuilt tools. etcd is not taken from conda-forge, whose version 3.4 is too old for the API server's
+// consistent reads from its cache.
 var projects = []project{
 	{
 		name: "etcd", tools: []Tool{Etcd},

@@ -14,8 +14,8 @@ const (
 const kubernetesLDFlags = "-X k8s.io/component-base/version.gitVersion=" + kubernetesVersion +
 	" -X k8s.io/component-base/version.gitMajor=1 -X k8s.io/component-base/version.gitMinor=35"
 
-// A recipe describes how a tool is built. The linker flags set the version that the tool reports. Crossplane rejects packages if its own
-// version is unset.
+// A recipe describes how a tool is built. ldflags sets the version that the tool reports, which matters because Crossplane rejects packages
+// if its own version is unset.
 type recipe struct {
 	module  string // folder below local/tools
 	source  string // path of the module that holds the assets
@@ -32,8 +32,8 @@ var recipes = map[Tool]recipe{
 	Kubectl:           {module: "kubernetes", command: "k8s.io/kubernetes/cmd/kubectl", ldflags: kubernetesLDFlags},
 	KWOK: {module: "kwok", source: "sigs.k8s.io/kwok", command: "sigs.k8s.io/kwok/cmd/kwok",
 		assets: []string{"kustomize/crd/bases", "kustomize/rbac", "kustomize/stage"}},
-	// The RBAC manager has no flag for its metrics address, and a fixed port would allow only one plane. The linker sets the
-	// default to "0", which disables metrics.
+	// The RBAC manager has no flag for its metrics address, and a fixed port would allow only one control plane per machine. ldflags
+	// therefore sets the default address to "0", which disables metrics.
 	Crossplane: {module: "crossplane", source: "github.com/crossplane/crossplane/v2", command: "github.com/crossplane/crossplane/v2/cmd/crossplane",
 		ldflags: "-X github.com/crossplane/crossplane-runtime/v2/pkg/version.version=" + CrossplaneVersion + " -X sigs.k8s.io/controller-runtime/pkg/metrics/server.DefaultBindAddress=0",
 		assets:  []string{"cluster/crds", "cluster/webhookconfigurations", "cluster/charts/crossplane"}},

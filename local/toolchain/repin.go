@@ -42,7 +42,7 @@ func (c *Cache) repin(ctx context.Context, next pins, p project, source Source, 
 			missing = append(missing, address)
 		}
 	}
-	// A conda installer fetches packages only for this machine's architecture.
+	// Skip conda for other architectures, because a conda installer fetches packages only for this machine's architecture.
 	if len(missing) == 0 || !slices.Contains(c.asked, source) || (source == Conda && arch != runtime.GOARCH) {
 		return nil
 	}

@@ -19,9 +19,9 @@ const (
 	Build   Source = "build"   // The Go modules below local/tools.
 )
 
-// Environment variables with the user's choices.
+// Environment variables that configure where tools come from.
 const (
-	// SourcesVariable lists the sources that may be used, separated by commas. They are tried in the order of the constants.
+	// SourcesVariable lists the sources that may be used, separated by commas. They are always tried in the order release, conda, build.
 	SourcesVariable = "STEADING_SOURCES"
 	// MirrorVariable is the URL of a mirror of the release sites: https://HOST/PATH is fetched from URL/HOST/PATH.
 	MirrorVariable = "STEADING_MIRROR"
@@ -29,7 +29,7 @@ const (
 	KubernetesVariable = "STEADING_KUBERNETES"
 )
 
-// settings are the user's choices, with defaults.
+// settings holds the source configuration from the environment variables, with defaults applied.
 type settings struct {
 	allowed []Source // sources whose cached binaries may be used
 	asked   []Source // sources to fetch missing binaries from
@@ -65,7 +65,7 @@ func readSettings(releases bool) (settings, error) {
 	return s, nil
 }
 
-// ownKubernetes returns the user's folder for each of the tools.
+// ownKubernetes maps each tool to dir, the directory given in [KubernetesVariable]. It returns an error if a tool is missing there.
 func ownKubernetes(dir string, tools []Tool) (map[Tool]string, error) {
 	for _, tool := range tools {
 		if !filepath.IsAbs(dir) || !exists(filepath.Join(dir, string(tool))) {

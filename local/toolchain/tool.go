@@ -17,8 +17,8 @@ const (
 	ExternalSecrets Tool = "external-secrets"
 	// Crank is Crossplane's command line tool, which tests use to inspect a plane.
 	Crank Tool = "crank"
-	// ArgoCD is one binary that picks its role from the name it is called by. It runs Kustomize and caches in ArgoCDRedis.
-	// ArgoCDHealth evaluates health checks with Argo CD's own code. Only tests run them.
+	// ArgoCD is a single binary that selects its component from the name that it is invoked as. It runs Kustomize, and uses ArgoCDRedis as
+	// its cache. ArgoCDHealth evaluates health checks with Argo CD's own code. Only tests run these tools.
 	ArgoCD       Tool = "argocd"
 	ArgoCDHealth Tool = "argocd-health"
 	ArgoCDRedis  Tool = "argocd-redis"

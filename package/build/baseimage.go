@@ -44,8 +44,8 @@ func (o Options) imageOnBase(ctx context.Context, p v1.Platform) (v1.Image, erro
 	return image, nil
 }
 
-// stack returns an image with the layers of base and own. It uses own's configuration, with the home as the working directory and base's
-// environment variables added.
+// stack returns an image with the layers of base, followed by the layers of own. It uses the configuration of own, adds the environment
+// variables of base, and sets the working directory to the home directory.
 func stack(p v1.Platform, base, own v1.Image) (v1.Image, error) {
 	below, errBelow := base.ConfigFile()
 	above, errAbove := own.ConfigFile()
@@ -85,7 +85,8 @@ func stack(p v1.Platform, base, own v1.Image) (v1.Image, error) {
 	return annotated.(v1.Image), nil //nolint:forcetypeassert // It returns the kind that it got.
 }
 
-// mergeEnv merges two images' environment variables. It keeps the base's PATH, or uses a default. For any other variable, own wins.
+// mergeEnv merges the environment variables of two images. PATH comes from base, or is a default if base does not set it. For any other
+// variable, the value in own takes precedence.
 func mergeEnv(base, own []string) []string {
 	search := "/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 	var all []string

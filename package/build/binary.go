@@ -20,7 +20,7 @@ func (o Options) Binary(ctx context.Context, pkg string) ([]byte, error) {
 	return o.binary(ctx, pkg, v1.Platform{OS: runtime.GOOS, Architecture: runtime.GOARCH})
 }
 
-// BinaryFor is [Options.Binary] for another system.
+// BinaryFor is like [Options.Binary], but builds for the given OS and architecture.
 func (o Options) BinaryFor(ctx context.Context, pkg string, p v1.Platform) ([]byte, error) {
 	return o.binary(ctx, pkg, p)
 }
@@ -34,9 +34,9 @@ func (o Options) binary(ctx context.Context, pkg string, p v1.Platform) ([]byte,
 	}
 	defer os.RemoveAll(dir) //nolint:errcheck // A temporary folder.
 	out := filepath.Join(dir, "binary")
-	// Unlike go build, go run caches the linked binary. With -exec=cp it copies the binary instead of running it.
+	// Use go run, which caches the linked binary, unlike go build. With -exec=cp, it copies the binary instead of running it.
 	args := []string{"run", "-exec=cp", "-trimpath", "-buildvcs=false", "-ldflags=-s -w"}
-	if name := path.Base(pkg); name == pluginName || name == GateImage { // The gate serves the plugin's web UI.
+	if name := path.Base(pkg); name == pluginName || name == GateImage { // The gate image also serves the plugin's web UI.
 		args = append(args, "-tags="+pluginTag)
 	}
 	cmd := exec.CommandContext(ctx, "go", slices.Concat(args, o.BuildFlags, []string{pkg, out})...) //nolint:gosec // G204: a package of ours.

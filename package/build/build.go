@@ -39,7 +39,7 @@ type Options struct {
 	Platforms []string
 	// External leaves the binaries out of the packages, for a Crossplane that runs with --package-runtime=External.
 	External bool
-	// WithoutSetup leaves out the image of the chart's hook, for a platform that installs the packages itself.
+	// WithoutSetup omits [SetupImage], for a platform that installs the packages itself instead of through the chart's hook.
 	WithoutSetup bool
 	// BuildFlags are further flags of go build. A release has none.
 	BuildFlags []string
@@ -101,15 +101,17 @@ type Artifacts struct {
 	Chart Artifact
 	// Agent is the image that the runtime chart needs, tagged with the chart's version. It is empty if the source tree has none.
 	Agent Artifact
-	// Unit is the image that backups need. It is tagged, or empty, like Agent.
+	// Unit is the image that backup pods run. Like Agent, it is tagged with the runtime chart's version, and is empty if the source tree
+	// has none.
 	Unit Artifact
-	// Gate is the image that is needed for sign-in and for starting environments on request. It is tagged, or empty, like Agent.
+	// Gate is the image that is needed for sign-in and for starting environments on request. Like Agent, it is tagged with the runtime
+	// chart's version, and is empty if the source tree has none.
 	Gate Artifact
 	// Setup is the image of the chart's hook. It is empty with External or WithoutSetup, and if the source tree has none.
 	Setup Artifact
 	// Components are the charts that environments can install in addition to the runtime.
 	Components []Artifact
-	// Packages for Crossplane, by name: function-steading, provider-runtime.
+	// Packages maps the names of the Crossplane packages, such as function-steading and provider-runtime, to their artifacts.
 	Packages map[string]Artifact
 }
 

@@ -63,7 +63,7 @@ func Components(o Options) ([]Artifact, error) {
 	return all, nil
 }
 
-// publicRegistry is the registry that the source files name. A build replaces it with its own.
+// publicRegistry is the registry that the source files refer to. A build replaces it with the registry that it builds for.
 const publicRegistry = "ghcr.io/steading-dev"
 
 // InstallChart packages the chart of cluster/install, with this build's version and registry. Its .helmignore keeps out the Go
@@ -197,7 +197,7 @@ func chartImage(m *chart.Metadata, tgz []byte) (v1.Image, error) {
 	return img, nil
 }
 
-// chartCore is the minimal image implementation, for a config that is not a container's.
+// chartCore is a minimal image implementation for a chart, whose config is not a container config.
 type chartCore struct {
 	config, manifest []byte
 	content          v1.Layer

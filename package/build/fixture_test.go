@@ -134,7 +134,8 @@ func pulledChart(t *testing.T, a Artifact) *chart.Chart {
 	return c
 }
 
-// entries calls each for the entries of an image's layers, except the layers that a package adds to its runtime image.
+// entries calls the function each for every tar entry in an image's layers, except the layers that a Crossplane package adds to its runtime
+// image.
 func entries(t *testing.T, img v1.Image, each func(*tar.Header, io.Reader)) {
 	t.Helper()
 	m, err := img.Manifest()

@@ -116,7 +116,7 @@ func (o Options) programImage(command string, program []byte, p v1.Platform, mor
 	return img, nil
 }
 
-// platformImage is an image without layers.
+// platformImage returns an image without layers, for the given platform and configuration.
 func platformImage(p v1.Platform, c v1.Config) (v1.Image, error) {
 	c.Labels = map[string]string{"org.opencontainers.image.source": sourceURL, "org.opencontainers.image.licenses": "Apache-2.0"}
 	img := mutate.ConfigMediaType(mutate.MediaType(empty.Image, types.OCIManifestSchema1), types.OCIConfigJSON)

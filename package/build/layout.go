@@ -11,8 +11,8 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/layout"
 )
 
-// Layout returns an artifact as a tar archive of an OCI image layout, which crane, oras and skopeo push. Unlike the files of [Save]
-// it holds all platforms, and keeps the digest.
+// Layout returns an artifact as a tar archive of an OCI image layout, which crane, oras and skopeo can push. Unlike the files that [Save]
+// writes, the archive contains all platforms and preserves the digest.
 func Layout(a Artifact) ([]byte, error) {
 	dir, err := os.MkdirTemp("", "steading-layout-")
 	if err != nil {

@@ -26,7 +26,7 @@ const (
 	readmeFile   = "README.md"
 )
 
-// metadata is a package's metadata as one of Crossplane's types: a Provider, Function or Configuration.
+// metadata holds a package's parsed crossplane.yaml: a Provider, Function or Configuration.
 type metadata struct {
 	pkgmetav1.Pkg
 
@@ -35,7 +35,7 @@ type metadata struct {
 
 func (m metadata) name() string { return m.GetName() }
 
-// command returns the directory of the package's main package, or "" if it has no runtime.
+// command returns the directory of the Go main package for this Crossplane package, or "" if it has no binary.
 func (m metadata) command() string {
 	switch m.kind {
 	case pkgmetav1.ProviderKind:

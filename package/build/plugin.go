@@ -21,15 +21,15 @@ import (
 
 const (
 	pluginName = "kubectl-steading"
-	// pluginTag is a build tag that excludes the methods in apis that only providers call. Their imports would be a third of the plugin's
-	// size.
+	// pluginTag is a build tag that excludes the methods in apis that only providers call. The packages that those methods import would
+	// make up a third of the kubectl plugin's size.
 	pluginTag = "steading_plugin"
 )
 
 // Plugin describes a release of kubectl steading.
 type Plugin struct {
 	RepoDir, Version string
-	// URL below which the archives will be published, in a folder named after the version.
+	// URL is the base URL at which the archives will be published, in a directory named after the version.
 	URL string
 	// Platforms as os/arch.
 	Platforms []string

@@ -31,7 +31,7 @@ func TestPluginArchiveRunsAndMatchesItsManifest(t *testing.T) {
 			t.Errorf("the manifest lacks %q: %v\n%s", want, err, manifest)
 		}
 	}
-	// A binary contains the names of its functions, and therefore of the packages that it links.
+	// Detect the linked packages by searching the binary, which contains the full names of its functions.
 	program, err := os.ReadFile(filepath.Join(dir, pluginName))
 	if err != nil || !bytes.Contains(program, []byte("k8s.io/client-go/rest.")) {
 		t.Fatalf("the program does not name its packages: %v", err)

@@ -25,7 +25,8 @@ type Program struct {
 	Folders map[string]string
 }
 
-// ProgramImage builds an uncompressed image of a program for this machine's architecture, named below/p.Name:local.
+// ProgramImage builds an uncompressed image of a binary for this machine's architecture. The image is named BELOW/NAME:local, where BELOW
+// is the argument below and NAME is p.Name.
 func ProgramImage(below string, p Program) (Artifact, error) {
 	img, err := p.image()
 	if err != nil {

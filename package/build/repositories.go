@@ -16,7 +16,7 @@ var dockerHub = []string{"docker.io", "index.docker.io", "registry-1.docker.io"}
 func (o Options) flat() bool { return o.Flat || slices.Contains(dockerHub, o.Registry) }
 
 // repositoryOf returns the repository to which an artifact is published. In a flat layout, charts/runtime becomes runtime-chart. A
-// component's chart keeps its name, because claims and backups refer to it by that name.
+// component's chart gets no such suffix, because Environments and backups refer to the chart by its name.
 func (o Options) repositoryOf(artifact string) string {
 	if !o.flat() {
 		return path.Join(o.path(), artifact)
@@ -27,13 +27,14 @@ func (o Options) repositoryOf(artifact string) string {
 	return path.Join(o.path(), strings.TrimPrefix(artifact, ComponentCharts))
 }
 
-// settingsFile is the example of the ClusterProviderConfig in the source tree.
+// settingsFile is the path of the example ClusterProviderConfig in the source tree.
 const settingsFile = "package/provider-runtime/examples/clusterproviderconfig.yaml"
 
 // published matches the name of an artifact in the source files.
 var published = regexp.MustCompile(regexp.QuoteMeta(publicRegistry+"/") + `[a-z/-]+`)
 
-// Settings returns the ClusterProviderConfig that points at what a build with these options publishes.
+// Settings returns the example ClusterProviderConfig, with its references changed to the repositories that a build with these options
+// publishes to.
 func Settings(o Options) (string, error) {
 	o, err := o.complete()
 	if err != nil {

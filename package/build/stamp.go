@@ -83,8 +83,9 @@ func (o Options) InstalledName(pkg string) (string, error) {
 	return dnsLabel(r.RepositoryStr()), nil
 }
 
-// dnsLabel matches crossplane-runtime's xpkg.ToDNSLabel, whose import would pull in the signature verification libraries. It
-// turns separators into dashes, drops invalid characters and cuts at 63.
+// dnsLabel converts a repository path to a DNS label: it turns separators into dashes, drops invalid characters, and truncates at 63
+// characters. It reimplements crossplane-runtime's xpkg.ToDNSLabel, because importing that would pull in the signature verification
+// libraries.
 func dnsLabel(repository string) string {
 	const last = 62
 	var label strings.Builder

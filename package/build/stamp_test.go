@@ -15,8 +15,8 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// A Configuration depends on the packages in its own registry, whichever that is, and its Compositions refer to the function by its
-// installed name.
+// A Configuration must depend on the packages in the registry that it was built for. Its Compositions must refer to the function by the
+// name under which Crossplane installs it.
 func TestPackagesAreStampedForTheirRegistry(t *testing.T) {
 	cases := map[string]struct {
 		reason               string

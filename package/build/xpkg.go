@@ -14,8 +14,9 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/types"
 )
 
-// Crossplane reads package.yaml from the layer that is annotated as base. The examples layer is for users and their tools. Config labels
-// repeat the annotations by layer digest, because tarballs lose annotations.
+// Annotations and file names of a Crossplane package image. Crossplane reads package.yaml from the layer that is annotated as base. The
+// examples layer is for users and their tools. The image config repeats the annotations as labels, keyed by layer digest, because a tarball
+// loses annotations.
 const (
 	xpkgAnnotation   = "io.crossplane.xpkg"
 	xpkgBase         = "base"
@@ -40,8 +41,8 @@ func packageNames(repoDir string) ([]string, error) {
 	return names, nil
 }
 
-// Package builds the package whose metadata is in the folder called name: for each platform an image with the package's
-// objects and, unless o.External, its runtime.
+// Package builds the Crossplane package in the directory package/NAME. The result has one image for each platform, which contains the
+// package's objects and, unless o.External is set, its binary.
 func Package(ctx context.Context, o Options, name string) (Artifact, error) {
 	o, err := o.complete()
 	if err != nil {
@@ -69,7 +70,7 @@ func Package(ctx context.Context, o Options, name string) (Artifact, error) {
 	return o.artifact(name, []string{o.Version}, content)
 }
 
-// packageBase returns the image of a package's runtime, or an empty image if the package includes no runtime.
+// packageBase returns the image with a package's binary, or an empty image if the package includes no binary.
 func packageBase(ctx context.Context, o Options, m metadata, p v1.Platform) (v1.Image, error) {
 	command := m.command()
 	if o.External || command == "" {

@@ -54,7 +54,8 @@ func Files(fsys fs.FS, dir string) ([]*loader.BufferedFile, error) {
 	return out, nil
 }
 
-// ignored matches editors' temporary files. The charts have no .helmignore, which every loader would have to interpret alike.
+// ignored reports whether a file is an editor's temporary file. It is used instead of a .helmignore, which every chart loader would have to
+// interpret in the same way.
 func ignored(name string) bool {
 	base := path.Base(name)
 	return base == ".DS_Store" || strings.HasSuffix(base, "~") || strings.HasSuffix(base, ".swp") || strings.HasSuffix(base, ".orig")

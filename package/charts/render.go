@@ -16,7 +16,7 @@ func Render(c *chart.Chart, release, namespace string, values map[string]any) ([
 	return minresources.Render(c, release, namespace, values)
 }
 
-// WithPods returns the values of a runtime chart with the pods added that provider-runtime would build from in.
+// WithPods returns values for the runtime chart c, extended with the pod definitions that provider-runtime would build from the input in.
 func WithPods(c *chart.Chart, in stack.Input, values map[string]any) (map[string]any, error) {
 	pods, err := forPods(c)
 	if err != nil {

@@ -189,7 +189,8 @@ func TestRuntimeFitsItsCapsExactly(t *testing.T) {
 	}
 }
 
-// Helm does not validate against a cluster's schema when Steading deploys, so a misspelt field would be dropped.
+// Check the rendered objects for unknown fields. Helm does not validate against the cluster's schema when Steading deploys, so a misspelled
+// field would be dropped silently.
 func TestRuntimeHasNoUnknownFields(t *testing.T) {
 	objects, err := render(t, values(set("docker", map[string]any{"enabled": true}), set("imagePullSecrets", []any{map[string]any{"name": names.PullSecret}})))
 	if err != nil {
@@ -233,7 +234,8 @@ func TestRuntimeNamesAreTheAPIs(t *testing.T) {
 	}
 }
 
-// The deployer creates the Role, and cannot grant permissions that it does not have itself.
+// The runtime's Role must not exceed the permissions of an environment's owner. The deployer ServiceAccount creates the Role, and cannot
+// grant permissions that it does not have itself.
 func TestRuntimeMayWhatItsOwnersMay(t *testing.T) {
 	b, err := os.ReadFile("../../cluster/install/base/20-clusterrole-environment-owner.yaml")
 	if err != nil {

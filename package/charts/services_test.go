@@ -19,7 +19,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/stack"
 )
 
-// shop is the documented example.
+// shop returns the spec of the example environment from the documentation.
 func shop(t *testing.T) steading.EnvironmentSpec {
 	t.Helper()
 	example, err := os.ReadFile("../../docs/examples/services.yaml")
@@ -126,8 +126,8 @@ func TestAChangeRestartsOnlyTheServicesThatItTouches(t *testing.T) {
 	}
 }
 
-// FuzzAServicesTextStaysText checks that neither Helm, YAML nor the kubelet, which reads $$ as $, changes an argument or a variable. Only a
-// secret variable is left for the kubelet to expand.
+// FuzzAServicesTextStaysText checks that a service's arguments and variables reach its container unchanged by Helm, YAML and the kubelet,
+// which reads $$ as $. Only references to secret variables are left for the kubelet to expand.
 func FuzzAServicesTextStaysText(f *testing.F) {
 	for _, text := range []string{"", "no", "a\n---\nkind: Pod", `{{ fail "x" }}`, "$(HOME) $$", "<no value>", `\<"/`, "\x7f\u0085\u2028\ufeffé😀"} {
 		f.Add(text)

@@ -15,8 +15,8 @@ import (
 	"github.com/steading-dev/steading/package/build"
 )
 
-// A bill is a software bill of materials. It lists the modules that the linker recorded in each binary, which are fewer than those in
-// go.mod. The images contain no other software.
+// A bill is a software bill of materials. It lists the modules that the linker recorded in each binary, which are fewer than go.mod lists.
+// The images contain no software other than these binaries.
 type bill struct {
 	// modules maps each command to the package URLs of its modules, on all platforms.
 	modules   map[string][]string
@@ -47,7 +47,7 @@ func (b *bill) record(info *buildinfo.BuildInfo) {
 	}
 }
 
-// encode writes CycloneDX. It has neither a time nor a serial number, which would make each build differ.
+// encode returns the bill as CycloneDX JSON. It omits the timestamp and the serial number, which would make each build differ.
 func (b *bill) encode(version string, a *build.Artifacts) ([]byte, error) {
 	const root = "steading"
 	var (

@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/package/build"
 )
 
-// test/release runs make release, and installs its files.
+// The tests in test/release run "make release", and install the resulting files.
 
 func TestNotesAreTheVersionsSection(t *testing.T) {
 	source := fstest.MapFS{"CHANGELOG.md": {Data: []byte("# Changes\n\n## v0.10.0\n\nNew.\n\n### To do\n\n## v0.1.0 (2026-01-01)\n\nOld.\n")}}
@@ -68,7 +68,7 @@ func TestTheBillListsWhatIsLinked(t *testing.T) {
 	if first, again := b.add(program), b.add(program); first != nil || again != nil || b.add([]byte("#!/bin/sh")) == nil {
 		t.Fatal("want a Go program to be read, and nothing else")
 	}
-	// A test binary records no modules.
+	// Add a module by hand, because a test binary records no modules.
 	b.record(&debug.BuildInfo{Path: "cmd/x", GoVersion: "go1.26.1", Deps: []*debug.Module{{Path: "example.com/m", Version: "v2.0.0+incompatible"}}})
 	image := func(name string) build.Artifact {
 		return build.Artifact{Repository: "r.io/" + name, Tags: []string{"v1.2.3"}, Digest: "sha256:" + strings.Repeat("a", 64)}

@@ -20,7 +20,7 @@ const configurationKind = "Configuration"
 // A Package is a Configuration, a Function or a Provider.
 type Package struct {
 	Kind string `json:"kind"`
-	// Name is used unless the package is already installed under another name.
+	// Name is the name of the package's object, unless the package is already installed under another name.
 	Name   string `json:"name"`
 	Source string `json:"source"`
 }
@@ -39,8 +39,8 @@ func repositoryOf(source string) string {
 	return folder + last
 }
 
-// adopt gives each package the name under which it is already installed. It fails if the platform was installed from another registry,
-// because that would result in a second installation.
+// adopt returns the planned packages, each with the name under which it is already installed, if any. It fails if the platform was
+// installed from another registry, because applying the plan would then result in a second installation.
 func (s Setup) adopt(ctx context.Context, planned []Package) ([]Package, error) {
 	packages := slices.Clone(planned)
 	for i, p := range packages {
@@ -99,14 +99,14 @@ func (s Setup) unhealthy(ctx context.Context, p Package) (string, error) {
 	if p.Kind != configurationKind {
 		why = cmp.Or(why, unmet(revision, "RuntimeHealthy"))
 	}
-	if strings.Contains(why, "package deployment") { // Crossplane reports this as a failed hook.
+	if strings.Contains(why, "package deployment") { // Replace Crossplane's message, which describes a failed hook.
 		why = "its pods are not ready yet"
 	}
 	return cmp.Or(why, unmet(o, "Healthy")), nil
 }
 
-// touch makes Crossplane reread a package's DeploymentRuntimeConfig. Crossplane does not watch a DeploymentRuntimeConfig that an
-// ImageConfig names.
+// touch annotates a package's current revision, so that Crossplane rereads the package's DeploymentRuntimeConfig. Crossplane does not watch
+// a DeploymentRuntimeConfig that is selected by an ImageConfig.
 func (s Setup) touch(ctx context.Context, p Package) error {
 	if p.Kind == configurationKind {
 		return nil

@@ -12,14 +12,15 @@ import (
 
 const (
 	settingsName = "default"
-	// annotationDefaults marks settings that the chart created. Only those get its defaults.
+	// annotationDefaults marks a ClusterProviderConfig that the chart created. Only such an object gets the chart's defaults.
 	annotationDefaults = "steading.dev/chart-defaults"
 	runtimeChart       = "runtimeChart"
 )
 
-// Settings are the spec of a provider's ClusterProviderConfig. The API server checks the fields.
+// Settings holds the chart's defaults and the operator's values for the spec of a provider's ClusterProviderConfig. The fields are not
+// validated here, but by the API server.
 type Settings struct {
-	// Provider is the first label of the API group.
+	// Provider is the first label of the provider's API group, such as "runtime" for runtime.steading.dev.
 	Provider string         `json:"provider"`
 	Defaults map[string]any `json:"defaults"`
 	// Given are the operator's values. Each overrides the default with the same name.
@@ -30,8 +31,9 @@ func (s Settings) resource() schema.GroupVersionResource {
 	return schema.GroupVersionResource{Group: s.Provider + ".steading.dev", Version: "v1alpha1", Resource: "clusterproviderconfigs"}
 }
 
-// desired returns the object to apply over the existing one, which may be nil. Settings that an operator wrote get no defaults, because a
-// default could allow images that those settings reject. They only get the new version of the runtime chart, if they use Steading's chart.
+// desired returns the ClusterProviderConfig to apply over existing, which may be nil. An object that an operator created does not get the
+// chart's defaults, because a default could allow images that the object rejects. If such an object uses Steading's runtime chart, it does
+// get the chart's new version.
 func (s Settings) desired(existing *unstructured.Unstructured) *unstructured.Unstructured {
 	spec := map[string]any{}
 	o := object(s.resource(), "ClusterProviderConfig", settingsName, spec)
@@ -51,7 +53,7 @@ func (s Setup) configure(ctx context.Context, settings Settings) error {
 	s.Say("applying the settings of provider-" + settings.Provider)
 	var existing *unstructured.Unstructured
 	err := retryRequest(ctx, func() error {
-		// Unlike a get, a list distinguishes a kind that is not served yet from an object that does not exist.
+		// Use a list request, because a get returns NotFound both for a kind that is not served yet and for an object that does not exist.
 		all, err := s.Client.Resource(settings.resource()).List(ctx, metav1.ListOptions{FieldSelector: "metadata.name=" + settingsName})
 		if err == nil && len(all.Items) > 0 {
 			existing = &all.Items[0]

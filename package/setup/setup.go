@@ -1,6 +1,7 @@
-// Package setup installs or upgrades Steading's packages, and then applies their settings. The chart runs it as a hook, because Helm
-// alone cannot: the settings' kinds exist only once the packages do, and a package that Helm owned would take every claim with it
-// when the chart is uninstalled.
+// Package setup installs or upgrades Steading's Crossplane packages, and then applies their ClusterProviderConfigs.
+//
+// The chart runs it as a hook, for two reasons. The ClusterProviderConfig kinds exist only once the packages are installed. And if Helm
+// owned the packages, uninstalling the chart would delete every claim.
 package setup
 
 import (
@@ -30,7 +31,7 @@ const (
 type Plan struct {
 	// Packages are applied in this order.
 	Packages []Package `json:"packages"`
-	// PullSecrets are in Crossplane's namespace.
+	// PullSecrets are the names of the packages' image pull Secrets, which are in Crossplane's namespace.
 	PullSecrets []string   `json:"pullSecrets"`
 	Settings    []Settings `json:"settings"`
 }
@@ -74,7 +75,8 @@ func (s Setup) Run(ctx context.Context, plan Plan) error {
 	return nil
 }
 
-// await polls until obstacle returns "". It gives up early only if it has lost its permissions, which happens after Helm's timeout.
+// await polls until obstacle returns "". It returns early only if a request is forbidden or unauthorized, which happens when the hook loses
+// its permissions after Helm's timeout.
 func (s Setup) await(ctx context.Context, what string, obstacle func(context.Context) (string, error)) error {
 	var last, said string
 	var since time.Time

@@ -19,26 +19,27 @@ type Streams struct {
 // Size of a terminal.
 type Size struct{ Rows, Columns uint16 }
 
-// A Command is a command to run in a workload. Zero values inherit the workload's settings.
+// A Command is a command to run in a workload. Fields that are not set default to the workload's settings.
 type Command struct {
 	Args             []string
 	Env              map[string]string
 	User, WorkingDir string
 	TTY              bool
-	// Record, if set, is called with the ID for WaitExec before the command starts. If it returns an error, the command does not start.
+	// Record, if set, is called before the command starts, with the ID that WaitExec takes. If Record returns an error, the command does
+	// not start.
 	Record func(execID string) error
 }
 
-// LogOptions select lines. The zero value selects all that exist.
+// LogOptions selects the log lines to return. The zero value selects all existing lines.
 type LogOptions struct {
-	// Tail is the number of last lines.
+	// Tail limits the output to this number of lines from the end of the log.
 	Tail         int
 	Since, Until time.Time
 	// Follow streams new lines until the workload stops.
 	Follow bool
 }
 
-// A File in a workload.
+// A File holds the path, size, owner and mode of a file in a workload.
 type File struct {
 	Path     string
 	Size     int64

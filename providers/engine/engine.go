@@ -14,9 +14,10 @@ import (
 var (
 	// ErrNotFound means that the node has no such workload, image, file, command or network.
 	ErrNotFound = errors.New("it does not exist")
-	// ErrNotOurs means that something else has the workload's name.
+	// ErrNotOurs means that the workload's name is taken on the node by something that was not created for this Workload.
 	ErrNotOurs = errors.New("it was not created for this Workload")
-	// ErrConflict means that the state forbids the call: a workload exists, runs or does not run, or an image is in use.
+	// ErrConflict means that the current state does not allow the call. For example, the workload already exists, is running or is not
+	// running, or the image is in use.
 	ErrConflict = errors.New("its state does not allow that")
 	// ErrInvalid means that an argument is malformed.
 	ErrInvalid = errors.New("invalid argument")
@@ -73,10 +74,11 @@ type Lifecycle interface {
 	Remove(ctx context.Context, ref Ref, o RemoveOptions) error
 }
 
-// A Checker is an engine that rejects some settings. Call Check before removing a workload in order to replace it.
+// A Checker is an engine that rejects some settings, and can check them in advance. Call Check before removing a workload in order to
+// replace it.
 type Checker interface {
-	// Check returns the error with which Create, or CopyTo of the files, would reject their arguments. It may create a temporary workload
-	// named scratch, which never runs and is left behind only if the call is interrupted.
+	// Check returns the error that Create would return for spec and limits, or that CopyTo would return for files. It may create a
+	// temporary workload named scratch, which never runs and is left behind only if the call is interrupted.
 	Check(ctx context.Context, scratch Ref, spec Spec, limits Limits, files []File) error
 }
 
@@ -103,8 +105,9 @@ type Access interface {
 	// WaitExec returns the exit code of a command whose Exec was interrupted. execID is the ID that was passed to [Command.Record]. If the
 	// command never started, or the node no longer has its result, WaitExec returns [ErrNotFound].
 	WaitExec(ctx context.Context, id, execID string) (int, error)
-	// CopyTo writes a file of f.Size bytes, and creates missing parents. For a directory it sets owner and mode, and content is nil.
-	// Copies work in any state, also in volumes. Neither ".." nor a symlink leads out of the workload's root.
+	// CopyTo writes a file of f.Size bytes, and creates missing parent directories. For a directory, it sets the owner and mode, and
+	// content is nil. Copying works in any state of the workload, and also inside volumes. Neither ".." nor a symlink can escape the
+	// workload's root.
 	CopyTo(ctx context.Context, id string, f File, content io.Reader) error
 	// CopyFrom opens a regular file, following symlinks. Anything else is an [ErrInvalid].
 	CopyFrom(ctx context.Context, id, path string) (File, io.ReadCloser, error)

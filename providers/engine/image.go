@@ -19,7 +19,7 @@ type Image struct {
 	Names []string
 	// Digests are the image's digests in registries, as sha256:hex.
 	Digests []string
-	// Entrypoint and Cmd of its configuration. Only [Images.Image] has to fill them in.
+	// Entrypoint and Cmd come from the image's configuration. Only [Images.Image] has to set them.
 	Entrypoint, Cmd []string `json:",omitempty"`
 }
 
@@ -35,7 +35,7 @@ type Build struct {
 // A Login to a registry.
 type Login = pullsecret.Login
 
-// Logins to registries. An engine uses the first that matches an image.
+// Logins holds the credentials for registries. An engine uses the first login that matches an image.
 type Logins = pullsecret.Logins
 
 // BuildContext returns a [Build.Context] that contains the given files, which map paths to content.

@@ -5,14 +5,14 @@ import "reflect"
 // DefaultCPUWeight is the CPU weight of a workload that specifies none.
 const DefaultCPUWeight = 100
 
-// Limits of a workload. Inspect returns them as they were given.
+// Limits holds a workload's resource limits. Inspect returns them exactly as they were set.
 type Limits struct {
 	MilliCPU int64
 	Memory   int64 // bytes, swap included
 	Tasks    int64 // processes and threads
-	// CPUSet and MemoryNodes bind the workload to CPUs and NUMA nodes, such as 0-2,5. Empty: all.
+	// CPUSet and MemoryNodes bind the workload to CPUs and NUMA nodes, such as 0-2,5. An empty value allows all.
 	CPUSet, MemoryNodes string
-	// CPUWeight is as in cgroup v2, from 1 to 10000. The [DefaultCPUWeight] is written as zero.
+	// CPUWeight is the cgroup v2 CPU weight, from 1 to 10000. [DefaultCPUWeight] is represented as zero.
 	CPUWeight int64 `json:",omitempty"`
 	// MemoryReservation is the amount of memory, in bytes, that the kernel reclaims last.
 	MemoryReservation int64 `json:",omitempty"`

@@ -16,11 +16,12 @@ func ImageVolume(at string) string {
 	return fmt.Sprintf("%s%.8x", imageVolumePrefix, sha256.Sum256([]byte(path.Clean(at))))
 }
 
-// IsImageVolume reports whether a name was returned by [ImageVolume]. No declared volume has an underscore in its name.
+// IsImageVolume reports whether a name was returned by [ImageVolume]. The prefix is unambiguous, because no declared volume has an
+// underscore in its name.
 func IsImageVolume(name string) bool { return strings.HasPrefix(name, imageVolumePrefix) }
 
-// WithImageVolumes returns the spec's volumes, plus one for each VOLUME of the image at which nothing else is mounted. A workload without
-// volumes persists nothing, so it gets none.
+// WithImageVolumes returns the spec's volumes, plus one for each of the image's declared VOLUMEs at which nothing else is mounted. It adds
+// none if the spec has no volumes, because such a workload persists nothing.
 func (s Spec) WithImageVolumes(declared []string) map[string]string {
 	all := maps.Clone(s.Volumes)
 	if len(all) == 0 {
@@ -39,7 +40,8 @@ func (s Spec) WithImageVolumes(declared []string) map[string]string {
 	return all
 }
 
-// holdsFiles reports false for the kernel's virtual file systems. Images with systemd declare /sys/fs/cgroup as a VOLUME.
+// holdsFiles reports whether a VOLUME's path can store files. It is false for the root and for the kernel's virtual file systems, which
+// matters because images with systemd declare /sys/fs/cgroup as a VOLUME.
 func holdsFiles(at string) bool {
 	top, _, _ := strings.Cut(at[1:], "/")
 	return !slices.Contains([]string{"", "dev", "proc", "sys"}, top)

@@ -5,14 +5,15 @@ import (
 	"time"
 )
 
-// A Ref identifies a workload before it exists, so that it is found again after a crash.
+// A Ref identifies a workload by the namespace, name and UID of its object. It is known before the workload is created, so that the
+// workload can be found again after a crash.
 type Ref struct{ Namespace, Name, UID string }
 
 // A Spec holds the settings that cannot change once a workload is created. Zero values inherit the image's settings.
 type Spec struct {
-	// Revision is stored with the workload, for Inspect.
+	// Revision is stored with the workload, and is returned by Inspect.
 	Revision string
-	// Group that placed the workload, if any.
+	// Group is the name of the EngineGroup that placed the workload, if any.
 	Group string
 
 	Image string
@@ -25,7 +26,7 @@ type Spec struct {
 	User string
 	// Once leaves the workload stopped when it exits. Otherwise the node restarts it, whatever the exit code, until Stop.
 	Once bool
-	// ShmSize is the size of /dev/shm in bytes. Zero: 64Mi.
+	// ShmSize is the size of /dev/shm in bytes. Zero means 64 MiB.
 	ShmSize int64
 	// Stdin keeps input open for Attach, and TTY gives the process a terminal.
 	Stdin, TTY bool
@@ -40,8 +41,8 @@ type Spec struct {
 	Existing []string
 	DNS      []netip.Addr
 
-	// CapDrop and then CapAdd modify Docker's default capability set without NET_RAW. Names have no CAP_ prefix, and ALL drops all
-	// capabilities.
+	// CapDrop and CapAdd modify the default capabilities, which are Docker's without NET_RAW. CapDrop is applied first. Names have no CAP_
+	// prefix, and ALL drops all capabilities.
 	CapDrop, CapAdd []string
 	// Setuid lets processes gain privileges, as sudo does.
 	Setuid bool
@@ -49,7 +50,7 @@ type Spec struct {
 	// The remaining fields give the workload access to the host.
 	Binds                   []Bind
 	Privileged, HostNetwork bool
-	// Raw runs on the host's filesystem, in the folder of the unpacked image.
+	// Raw runs the workload directly on the host's file system, in the directory of the unpacked image.
 	Raw bool
 }
 
@@ -95,7 +96,7 @@ type Workload struct {
 	Revision string
 	State    State
 	Limits   Limits
-	// Program is the first word of its command line.
+	// Program is the first word of the workload's command line.
 	Program string
 	// User is the spec's user, or else the image's.
 	User string
@@ -110,9 +111,9 @@ type Workload struct {
 	Networks map[string]netip.Addr
 	// StartedAt is according to the node's clock. It is zero only if the workload never ran.
 	StartedAt time.Time
-	// Restarts since Start.
+	// Restarts counts the restarts since the last Start.
 	Restarts int
-	// ExitCode of the last run, while it is Stopped or Restarting.
+	// ExitCode is the exit code of the last run. It is set while the workload is Stopped or Restarting.
 	ExitCode    int
 	OutOfMemory bool
 	// Unhealthy is true while a health check fails, or has not passed yet.

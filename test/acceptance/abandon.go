@@ -32,7 +32,7 @@ func testAContextThatIsGoneForGood(t *testing.T) {
 		if err := suite.Edge.Supervisor.Resume(ctx, "kube-apiserver"); err != nil {
 			t.Error(err)
 		}
-		// Clean up what was left on the cluster, as the operator was instructed.
+		// Delete the namespace that was left on the cluster, as the operator is instructed to do.
 		_ = suite.EdgeClient(t).Delete(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "lost-dev"}})
 	})
 	suite.WaitContext(t, c, "unreachable", func(c *steading.Context) bool { return c.Status.Phase == steading.ContextUnreachable })

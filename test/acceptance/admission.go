@@ -22,17 +22,18 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// Numbers of competing environments that are created at once when there is capacity for one. The quota of a tenant's namespace allows ten.
+// few and many are the numbers of environments that are created at once to compete for capacity for one. The quota of a tenant's namespace
+// allows ten.
 const few, many = 3, 10
 
 // A scarcity describes a limit that leaves a tenant capacity for only one environment.
 type scarcity struct {
 	quota steading.Quota
-	// on is the context with the limited capacity. It is nil if the limit is not a context's.
+	// on is the Context whose capacity is limited. It is nil if the limit is in the tenant's quota.
 	on *steading.Context
 	// edit changes an environment's spec to request the limited resource.
 	edit func(*steading.EnvironmentSpec)
-	// The expected rejection: its condition, its reason and the numbers in its message.
+	// These fields describe the expected rejection: its condition, its reason and the numbers in its message.
 	condition xpv2.ConditionType
 	reason    string
 	parts     []string
@@ -60,7 +61,7 @@ func budgetOf(tenant string) scarcity {
 	}
 }
 
-// placesOf returns a scarcity in which a context has capacity for one environment. All other limits are sufficient for all.
+// placesOf returns a scarcity in which a context has capacity for one environment. No other limit is reached.
 func placesOf(tenant string) scarcity {
 	c := suite.EdgeContext(tenant, "edge", harness.BySecret("edge-admin"))
 	c.Spec.MaxEnvironments = new(int32(1))
@@ -93,10 +94,10 @@ func (s scarcity) putAway(t *testing.T) {
 	}
 }
 
-// A disturbance disrupts the provider while it decides on competing environments.
+// A disturbance describes a way to disrupt the provider while it runs admission for competing environments.
 type disturbance struct {
 	name, reason string
-	// standby holds the flags of a second provider that runs alongside the first. It is nil if there is none.
+	// standby holds the flags of a second provider process that runs alongside the first. It is nil if no second process runs.
 	standby []string
 	// meanwhile runs while the environments are created.
 	meanwhile func(t *testing.T)
@@ -175,11 +176,11 @@ func (d disturbance) round(t *testing.T, round, rivals int, tenant string, s sca
 	clearField(t, es)
 }
 
-// takesOver is a generous limit for how long a standby provider may take to detect that there is no leader.
+// takesOver is a generous limit for how long a standby provider process may take to detect that there is no leader.
 const takesOver = time.Minute
 
-// hang suspends the leading provider until the other one becomes the leader. On a busy machine the leader may already have lost its lease.
-// In that case the other provider is the leader, and is suspended instead.
+// hang suspends the leading provider process until the standby process becomes the leader. On a busy machine, the expected leader may
+// already have lost its lease. In that case, hang suspends the other process instead.
 func hang(t *testing.T, leader, other string) {
 	t.Helper()
 	before := leaseHolder(t)
@@ -191,7 +192,8 @@ func hang(t *testing.T, leader, other string) {
 	t.Errorf("whoever hangs, the lease is still held by %s", before)
 }
 
-// hangs suspends a provider until the leader differs from before, or until it is clear that this provider is not the leader.
+// hangs suspends the named provider process until the lease holder is no longer before, or until it is clear that the process is not the
+// leader.
 func hangs(t *testing.T, name, before string) bool {
 	t.Helper()
 	pid := suite.Plane.Supervisor.Pid(name)
@@ -211,7 +213,7 @@ func hangs(t *testing.T, name, before string) bool {
 	return false
 }
 
-// leaseHolder is the identity of the provider's leader.
+// leaseHolder returns the identity of the process that holds the provider's leader election lease.
 func leaseHolder(t *testing.T) string {
 	t.Helper()
 	l := harness.Get(t, suite, &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: platform.Provider}})
@@ -273,7 +275,8 @@ func isAdmitted(e *steading.Environment) bool {
 	return status == "True"
 }
 
-// clearField deletes the environments before the next round. It deletes the rejected ones first, so that none of them is admitted.
+// clearField deletes the environments before the next round. It deletes the rejected environments first, so that none of them is admitted
+// when capacity is freed.
 func clearField(t *testing.T, es []*steading.Environment) {
 	t.Helper()
 	for _, admitted := range []bool{false, true} {

@@ -25,7 +25,7 @@ import (
 
 const gpu = "nvidia.com/gpu"
 
-// modelTemplate has a hook, and a server with a volume and a GPU. It has no settings for classes.
+// modelTemplate is a chart template with a Helm hook, and a server that uses a volume and a GPU. It has no settings for classes.
 const modelTemplate = `apiVersion: batch/v1
 kind: Job
 metadata: {name: download, annotations: {helm.sh/hook: pre-install}}
@@ -63,7 +63,8 @@ func poolNode(pool string, gpus int64) *corev1.Node {
 	}
 }
 
-// sandboxRuntime returns a RuntimeClass that has an overhead and schedules its pods onto the pool sandbox, like gVisor's on GKE.
+// sandboxRuntime returns a RuntimeClass that has an overhead and schedules its pods onto the node pool "sandbox", like the RuntimeClass of
+// gVisor on GKE.
 func sandboxRuntime() *nodev1.RuntimeClass {
 	return &nodev1.RuntimeClass{
 		ObjectMeta: metav1.ObjectMeta{Name: "sandbox"}, Handler: "runsc",
@@ -223,7 +224,7 @@ func wantTheClassToHold(t *testing.T, namespace string) {
 	spec.NodeSelector, spec.Tolerations = map[string]string{"pool": "gpu"}, []corev1.Toleration{{Key: "pool", Value: "sandbox"}}
 	wantRefused(&corev1.Pod{ObjectMeta: meta, Spec: spec}, "may not tolerate pool=sandbox")
 	spec.Tolerations, spec.Containers[0].Resources.Limits = nil, corev1.ResourceList{gpu: resource.MustParse("1")}
-	// Kubernetes recounts a quota from a cache, so the count can lag behind the pods.
+	// Retry, because Kubernetes computes quota usage from a cache, which can lag behind the pods.
 	harness.Eventually(t, "a third GPU is over the quota", func(ctx context.Context) error {
 		if err := kube.Create(ctx, &corev1.Pod{ObjectMeta: meta, Spec: spec}); err == nil || !strings.Contains(err.Error(), "limited: ") {
 			return errors.Join(errors.New("the quota did not refuse it"), err)
@@ -241,7 +242,7 @@ func testSandbox(t *testing.T) {
 	harness.Change(t, suite, e, func(e *steading.Environment) { e.Spec.Class = "" })
 	waitSays(t, e, "cannot run class sandbox (it has no RuntimeClass sandbox)")
 
-	// The runtime takes the whole size, so its pod passes the quota only if the overhead was counted.
+	// The runtime container uses all of spec.size, so its pod fits the quota only if the quota includes the RuntimeClass overhead.
 	suite.Create(t, sandboxRuntime())
 	suite.WaitFor(t, e, "ready", harness.Ready)
 	if pod := wantPodsOn(t, "boxed-dev", "sandbox", 1)[0]; pod.Spec.Overhead.Cpu().String() != "250m" || e.Status.Share.CPU.String() != "1750m" {
@@ -265,7 +266,7 @@ func testSandbox(t *testing.T) {
 	})
 }
 
-// Only the platform's cluster has the pool gpu.
+// testClassOnAContext relies on the node pool "gpu" existing only on the platform's cluster.
 func testClassOnAContext(t *testing.T) {
 	offerClasses(t)
 	suite.NewTenant(t, "far", steading.TenantSpec{Classes: &steading.TenantClasses{Allowed: []string{"pooled", "plain"}}})
@@ -290,7 +291,7 @@ func testClassOnAContext(t *testing.T) {
 		}
 		return nil
 	})
-	// Later tests expect the edge without Steading's policies.
+	// Clean up, because later tests expect the edge cluster to have none of Steading's policies.
 	for _, obj := range []client.Object{e, c} {
 		suite.Delete(t, obj)
 		suite.WantGone(t, obj)
@@ -332,7 +333,7 @@ func testAllowedImagesForAllPods(t *testing.T) {
 		})
 		lists("example.com/job")
 		answers(true)
-		// The agent's image is the platform's own, and needs no entry.
+		// The image of the in-pod agent belongs to the platform, so it does not have to be listed as allowed.
 		setState(t, e, steading.StateStopped)
 		setState(t, e, steading.StateRunning)
 		suite.Configure(t, func(c *runtimev1.ProviderConfigSpec) { c.AllowedImages = []string{"example.com"} })

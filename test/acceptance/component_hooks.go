@@ -66,7 +66,7 @@ func testCommonChart(t *testing.T) {
 		t.Errorf("the default memory is %s", limit)
 	}
 
-	// What kubectl apply sends.
+	// Send the same patch as kubectl apply.
 	const spec = `"spec":{"components":[{"name":"shop","chart":"common","version":"1.0.0","values":{"a":1,"b":null}}]}`
 	patch := `{"metadata":{"annotations":{"` + corev1.LastAppliedConfigAnnotation + `":"{` + strings.ReplaceAll(spec, `"`, `\"`) + `}"}},` + spec + `}`
 	if err := suite.Admin.Patch(t.Context(), e, client.RawPatch(types.MergePatchType, []byte(patch))); err != nil {

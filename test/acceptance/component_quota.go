@@ -26,9 +26,11 @@ spec:
         resources: {limits: {cpu: {{ .Values.cpu | default "100m" | quote }}, memory: 128Mi}}
 `
 
-// testStatefulSetOverQuota covers values that a claim only refers to. Unlike inline values, these are not checked in advance, because only
-// the chart sees them. When the quota rejects the StatefulSet's pods, the status shows the quota's message, and the deployment continues
-// once the values are fixed.
+// testStatefulSetOverQuota covers Helm values that a claim references instead of containing inline. Referenced values are not checked in
+// advance, because only the chart sees them.
+//
+// When the quota rejects the StatefulSet's pods, the status must show the quota's message. The deployment must continue once the values are
+// fixed.
 func testStatefulSetOverQuota(t *testing.T) {
 	pushComponent(t, "stateful", "1.0.0", statefulTemplate)
 	suite.NewTenant(t, "compquota", steading.TenantSpec{})

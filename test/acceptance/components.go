@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// componentTemplate is the tests' component. It writes its values to a ConfigMap, and runs a pod.
+// componentTemplate is the chart template of the test component. It writes its values to a ConfigMap, and runs a pod.
 const componentTemplate = `apiVersion: v1
 kind: ConfigMap
 metadata: {name: {{ .Release.Name }}}
@@ -146,7 +146,8 @@ func testComponent(t *testing.T) {
 	suite.WantUsage(t, uid, runtimev1.TransitionProvisioned, runtimev1.TransitionDeleted)
 }
 
-// wantUnusable waits until the environment reports why its component's values cannot be used, while both keep serving.
+// wantUnusable waits until the environment reports why its component's values cannot be used. The runtime and the component must keep
+// serving.
 func wantUnusable(t *testing.T, e *steading.Environment, says string) {
 	t.Helper()
 	suite.WaitFor(t, e, "values unusable: "+says, func(e *steading.Environment) bool {
@@ -205,8 +206,8 @@ func cronJob(t *testing.T, namespace, name string) *batchv1.CronJob {
 	return harness.Get(t, suite, &batchv1.CronJob{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}})
 }
 
-// testComponentsRefused checks that a component that does not exist, is not allowed, or does not fit is rejected with a remedy, without
-// affecting the running ones.
+// testComponentsRefused checks that a component is rejected with a remedy if it does not exist, is not allowed, or does not fit. The
+// running components must not be affected.
 func testComponentsRefused(t *testing.T) {
 	pushComponent(t, "known", "1.0.0", componentTemplate)
 	harness.PushChart(t, suite.Registry.Host()+"/elsewhere/secretly", "secretly", "1.0.0", componentTemplate)

@@ -144,7 +144,7 @@ func testDeletionAtEveryStage(t *testing.T) {
 		edit   func(*steading.EnvironmentSpec)
 		// until is the state at which the environment is deleted.
 		until func(*steading.Environment) bool
-		// seen are the expected usage events other than Deleted, if any.
+		// seen lists the expected usage events other than Deleted, if any.
 		seen []runtimev1.Transition
 	}{
 		"record": {
@@ -227,7 +227,7 @@ func exists(t *testing.T, o client.Object, name string) bool {
 	return err == nil
 }
 
-// wantPaired expects one deletion to be recorded if the environment was provisioned, and none otherwise.
+// wantPaired expects one Deleted usage event if the environment was provisioned, and none otherwise.
 func wantPaired(t *testing.T, uid string) {
 	t.Helper()
 	events := &runtimev1.UsageEventList{}

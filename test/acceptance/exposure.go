@@ -32,7 +32,7 @@ func condition(kind, status, reason string) func(*steading.Environment) bool {
 }
 
 // testEnvironmentExposed checks that an environment on a context is reachable at the context's IP address, with DNS names and a certificate
-// that are created on the control plane. The operators for those are installed late and removed early, which must not block the
+// that are created on the control plane. external-dns and cert-manager are installed late and removed early, which must not block the
 // environment.
 func testEnvironmentExposed(t *testing.T) {
 	suite.NewTenant(t, "shown", steading.TenantSpec{})

@@ -18,8 +18,8 @@ import (
 	"github.com/steading-dev/steading/test/timeout"
 )
 
-// testContextByExternalSecret fetches a context's credential from the tenant's own store, with the real External Secrets operator. If the
-// operator cannot find it, the status shows the operator's message.
+// testContextByExternalSecret fetches a context's credential from the tenant's own SecretStore, with the real External Secrets operator. If
+// the operator cannot find the credential, the status must show the operator's message.
 func testContextByExternalSecret(t *testing.T) {
 	runExternalSecrets(t)
 	suite.NewTenant(t, "vaulted", steading.TenantSpec{})
@@ -45,7 +45,7 @@ func byExternalSecret(key string) steading.ContextCredentials {
 	return steading.ContextCredentials{ExternalSecret: &steading.ExternalCredential{StoreRef: steading.StoreReference{Kind: "SecretStore", Name: "vault"}, Key: key}}
 }
 
-// fakeStore returns a SecretStore of the operator's fake provider, which holds its secrets inline.
+// fakeStore returns a SecretStore that uses the fake provider of External Secrets, which holds its secrets inline.
 func fakeStore(namespace string, content map[string]string) *unstructured.Unstructured {
 	var data []any
 	for key, value := range content {
@@ -58,7 +58,7 @@ func fakeStore(namespace string, content map[string]string) *unstructured.Unstru
 	return u
 }
 
-// runExternalSecrets installs the operator's CRDs, and runs its controller until the test ends.
+// runExternalSecrets installs the CRDs of External Secrets, and runs its controller until the test ends.
 func runExternalSecrets(t *testing.T) {
 	t.Helper()
 	tools, err := local.BuildTools(t.Context(), func(line string) { t.Log(line) }, local.ExternalSecrets)

@@ -20,7 +20,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// testAContextGetsAGate: its pod is simulated, so the test writes the gate's request for a start.
+// testAContextGetsAGate checks the auth proxy (gate) on a context. The gate's pod is simulated, so the test itself writes the request with
+// which the gate would start an environment.
 func testAContextGetsAGate(t *testing.T) {
 	suite.Configure(t, func(c *runtimev1.ProviderConfigSpec) {
 		c.Gate = &runtimev1.GateSettings{LoginURL: "https://login.example.com"}

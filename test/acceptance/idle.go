@@ -17,8 +17,8 @@ import (
 )
 
 const (
-	// quiet is how long nothing may change once everything is ready. Crossplane polls during that time, and so do the controllers of
-	// unready resources.
+	// quiet is how long no object may change once everything is ready. It is long enough for Crossplane, and for the controllers of unready
+	// resources, to poll.
 	quiet = time.Minute
 	// settled is the time without changes after which the effects of the last event are considered complete.
 	settled = 10 * time.Second
@@ -65,7 +65,7 @@ func ofTenant(t *testing.T, tenant string) map[string]string {
 	return all
 }
 
-// belongs reports whether an object is a tenant's.
+// belongs reports whether an object belongs to the tenant.
 func belongs(o metav1.Object, tenant string) bool {
 	l, in, home := o.GetLabels(), o.GetNamespace(), names.TenantNamespace(tenant)
 	return in == home || strings.HasPrefix(in, tenant+"-") || l[names.LabelTenant] == tenant ||

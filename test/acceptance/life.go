@@ -11,11 +11,11 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// A life follows one environment from its creation to its deletion. Its steps run in order.
+// A life holds the state of a test that follows one environment from its creation to its deletion. Its steps run in order.
 type life struct {
 	tenant *steading.Tenant
 	e      *steading.Environment
-	// uid is the composite's UID, and volume is the UID of the home's volume claim.
+	// uid is the composite's UID, and volume is the UID of the home's PersistentVolumeClaim.
 	uid, volume string
 	// usage lists the transitions that must have been recorded so far.
 	usage []runtimev1.Transition
@@ -50,7 +50,7 @@ func (l *life) create(t *testing.T) {
 	l.wantOneMore(t, runtimev1.TransitionProvisioned)
 }
 
-// stop scales to zero. The environment keeps its place in the quota.
+// stop stops the environment, which scales it to zero. The stopped environment still counts against the quota.
 func (l *life) stop(t *testing.T) {
 	setState(t, l.e, steading.StateStopped)
 	status, reason, _ := harness.Condition(l.e, "Deployed")

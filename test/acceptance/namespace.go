@@ -41,7 +41,7 @@ func wantRevisions(t *testing.T, namespace string, want int) {
 	}
 }
 
-// claimOf returns the UID of the only volume claim in a namespace.
+// claimOf returns the UID of the only PersistentVolumeClaim in a namespace.
 func claimOf(t *testing.T, namespace string) string {
 	t.Helper()
 	claims := &corev1.PersistentVolumeClaimList{}
@@ -75,7 +75,8 @@ func wantReadyPod(t *testing.T, namespace string) {
 	t.Errorf("no ready pod among %d in namespace %s", len(pods.Items), namespace)
 }
 
-// wantBounded expects the namespace to carry the environment's identity and a quota of its caps.
+// wantBounded expects the namespace to carry the environment's identity, and to have a ResourceQuota that matches the environment's
+// status.caps.
 func wantBounded(t *testing.T, namespace string, e *steading.Environment) {
 	t.Helper()
 	ns := harness.Get(t, suite, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})

@@ -18,7 +18,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// zonal names a class, its node pool, and its storage class, whose volumes belong to a zone. No other test's pods run there.
+// zonal is the name of a class, of its node pool, and of its StorageClass, whose volumes belong to a zone. No other test's pods run on that
+// pool.
 const zonal = "zonal"
 
 // zonalNode returns a node with capacity for the given number of pods. The scheduler prefers a node with capacity for one.
@@ -60,8 +61,8 @@ func addNodes(t *testing.T, nodes ...*corev1.Node) {
 	}
 }
 
-// startBesideAFullNode starts a stack of three pods, the first of which lands on a node with capacity for one, as in
-// kubernetes/autoscaler#5238. The stack must end up on the returned node, in the zone of its home.
+// startBesideAFullNode starts an environment with three pods, the first of which is scheduled onto a node with capacity for one pod, as in
+// kubernetes/autoscaler#5238. All pods must end up on the returned node, which is in the zone of the home volume.
 func startBesideAFullNode(t *testing.T, tenant string) (*steading.Environment, *corev1.Node) {
 	t.Helper()
 	roomy := zonalNode(tenant+"-roomy", "a", 110)
@@ -121,7 +122,7 @@ func testStackOutlivesItsNodes(t *testing.T) {
 	suite.WaitFor(t, e, "ready after the drain", harness.Ready)
 
 	suite.Delete(t, second)
-	for _, pod := range podsIn(t, namespace) { // The controller manager does the same a minute later.
+	for _, pod := range podsIn(t, namespace) { // The controller manager would do this too, but a minute later.
 		if err := suite.Admin.Delete(t.Context(), &pod, client.GracePeriodSeconds(0)); client.IgnoreNotFound(err) != nil {
 			t.Fatal(err)
 		}

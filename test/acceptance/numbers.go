@@ -24,7 +24,7 @@ func testWholeNumbersReachTheChartAsWritten(t *testing.T) {
 		t.Errorf("the chart got %v", have)
 	}
 
-	// The function cannot see this change.
+	// Make a change that the composition function cannot detect.
 	harness.Change(t, suite, e, func(e *steading.Environment) {
 		e.Spec.Components[0].Values.Raw = []byte(`{"told": [10000000, 1152921504606846978]}`)
 	})

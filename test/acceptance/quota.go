@@ -8,7 +8,7 @@ import (
 )
 
 // testQuotaRaised checks that raising the quota automatically admits as many rejected environments as fit, and updates the numbers in the
-// others' messages.
+// messages of those that remain rejected.
 func testQuotaRaised(t *testing.T) {
 	s := countOf("raised")
 	x := suite.NewTenant(t, "raised", steading.TenantSpec{Quota: s.quota})
@@ -46,8 +46,8 @@ func testQuotaRaised(t *testing.T) {
 	})
 }
 
-// testQuotaLowered checks that lowering the quota below the current use neither stops a running environment nor blocks its new versions,
-// but rejects a new environment or a larger size.
+// testQuotaLowered lowers the quota below the current use. A running environment must keep running and accept new versions. A new
+// environment or a larger size must be rejected.
 func testQuotaLowered(t *testing.T) {
 	x := suite.NewTenant(t, "lowered", steading.TenantSpec{})
 	e, r := harness.Environment("lowered", "dev"), harness.Environment("lowered", "laptop")

@@ -17,8 +17,8 @@ import (
 	"github.com/steading-dev/steading/test/timeout"
 )
 
-// testReadyDoesNotGoBack is a regression test for crossplane#7062. It observes every version of a burst of composites, from which claims
-// copy their status.
+// testReadyDoesNotGoBack is a regression test for crossplane#7062. It creates many environments at once, and observes every version of
+// their composites, because claims copy their status from composites.
 func testReadyDoesNotGoBack(t *testing.T) {
 	const burst = 12
 	suite.NewTenant(t, "once", steading.TenantSpec{Quota: steading.Quota{
@@ -76,7 +76,7 @@ func watchComposites(t *testing.T, namespace string) <-chan watch.Event {
 	if err != nil {
 		t.Fatal(err)
 	}
-	// The API server drops a watcher that does not keep up.
+	// Buffer the events, because the API server drops a watcher that does not keep up.
 	changes := make(chan watch.Event, 10000)
 	go func() {
 		defer close(changes)

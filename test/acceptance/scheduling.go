@@ -15,8 +15,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// testQuotaExceeded checks that the claim shows the quota's message when another pod uses the resources that the runtime needs. The release
-// is not rolled back to a stopped state, so the runtime starts once that pod is removed.
+// testQuotaExceeded checks that the claim shows the quota's message when another pod uses the resources that the runtime needs. The Helm
+// release must not be rolled back to a stopped state, so that the runtime starts once the other pod is removed.
 func testQuotaExceeded(t *testing.T) {
 	suite.NewTenant(t, "tight", steading.TenantSpec{})
 	e := harness.Environment("tight", "dev")

@@ -115,7 +115,7 @@ func wantEvents(t *testing.T, e *steading.Environment, want ...string) {
 	harness.Eventually(t, "events on "+e.Name, func(ctx context.Context) error {
 		var have []string
 		for _, ev := range eventsOn(ctx, t, e) {
-			if ev.Reason != "BindCompositeResource" { // Crossplane's own.
+			if ev.Reason != "BindCompositeResource" { // Skip Crossplane's own event.
 				have = append(have, fmt.Sprintf("%s %s: %s", ev.Type, ev.Reason, ev.Message))
 			}
 		}

@@ -12,8 +12,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// testWhatIsInUseIsNotFree shrinks an environment that still has a volume claim from when it was larger. That storage must be unavailable
-// to other environments until the volume claim is deleted, and available immediately afterwards.
+// testWhatIsInUseIsNotFree shrinks an environment that still has a PersistentVolumeClaim from when it was larger. That storage must be
+// unavailable to other environments until the PersistentVolumeClaim is deleted, and available immediately afterwards.
 func testWhatIsInUseIsNotFree(t *testing.T) {
 	suite.NewTenant(t, "smaller", steading.TenantSpec{Quota: steading.Quota{Total: steading.MustResources("160", "360Gi", "72Gi")}})
 	a := harness.Environment("smaller", "a")

@@ -67,7 +67,8 @@ var LongExclusive = harness.Stories{
 	testAContextThatIsGoneForGood,
 }
 
-// ExternalSecrets also needs exclusive use of the platform. It is a separate list because its controller is slow to build.
+// ExternalSecrets lists the External Secrets test, which needs exclusive use of the platform. It is a separate list because the External
+// Secrets controller is slow to build.
 var ExternalSecrets = harness.Stories{testContextByExternalSecret}
 
 // Rivals is the long admission test. It needs exclusive use of the platform, and a provider that holds a lease.

@@ -40,7 +40,8 @@ func waitTenant(t *testing.T, x *steading.Tenant, what string, check func(*stead
 	})
 }
 
-// testTenantRetained checks that deleting a retained tenant waits for its environments, which keep running, and leaves its namespace.
+// testTenantRetained deletes a tenant whose deletion policy is Retain. The deletion must wait for the tenant's environments, which keep
+// running, and must leave the tenant's namespace in place.
 func testTenantRetained(t *testing.T) {
 	x := suite.NewTenant(t, "retained", steading.TenantSpec{DeletionPolicy: steading.DeletionRetain})
 	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "tenant-retained"}}
@@ -167,7 +168,7 @@ func breakGlass(t *testing.T, o client.Object) {
 }
 
 // testBoundaryDeletedAlone checks that a Boundary cannot be deleted by itself without the break-glass override. With the override, the
-// workloads in it are deleted first, and both are recreated.
+// workloads in the Boundary are deleted first, and then the Boundary and the workloads are recreated.
 func testBoundaryDeletedAlone(t *testing.T) {
 	suite.NewTenant(t, "alone", steading.TenantSpec{})
 	e := harness.Environment("alone", "dev")

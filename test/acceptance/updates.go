@@ -15,7 +15,7 @@ import (
 )
 
 // testUpdates checks that a component follows its version range immediately, and that the runtime and a service update on request. No
-// update changes the claim's spec. It needs a platform without backups, so that an update does not wait for one.
+// update may change the claim's spec. The test needs a platform without backups, because an update would otherwise wait for a backup.
 func testUpdates(t *testing.T) {
 	suite.NewTenant(t, "newer", steading.TenantSpec{})
 	config := harness.Get(t, suite, &runtimev1.ClusterProviderConfig{ObjectMeta: metav1.ObjectMeta{Name: names.DefaultProviderConfig}})

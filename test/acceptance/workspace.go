@@ -71,7 +71,8 @@ func testWorkspaceOfTheExample(t *testing.T) {
 	}
 	wantDeployed("change-me")
 
-	// Activity cannot be measured on simulated nodes, so the variable is applied at the next start.
+	// Activity cannot be measured on simulated nodes, so the environment counts as in use, and the changed variable is applied only at the
+	// next start.
 	harness.Change(t, suite, variables, func(s *corev1.Secret) { s.Data["API_KEY"] = []byte("changed") })
 	suite.WaitFor(t, e, "with waiting variables", condition("VariablesCurrent", "False", "InUse"))
 	wantDeployed("change-me")
@@ -90,8 +91,8 @@ func testWorkspaceOfTheExample(t *testing.T) {
 	harness.WantNothingOwned(t, suite.Plane.Config(), uid)
 }
 
-// testWorkspacesTakeTurns runs two environments with a budget for one. The first releases the budget outside its hours, and regains it when
-// the second expires.
+// testWorkspacesTakeTurns runs two environments with a budget for one. The first environment releases the budget outside its scheduled
+// hours, and regains the budget when the second environment expires.
 func testWorkspacesTakeTurns(t *testing.T) {
 	suite.NewTenant(t, "turns", steading.TenantSpec{
 		Quota:        steading.Quota{Total: steading.MustResources("250m", "1Gi", "9Gi")},
@@ -131,7 +132,7 @@ func testWorkspacesTakeTurns(t *testing.T) {
 	suite.WantUsage(t, uid, runtimev1.TransitionProvisioned, runtimev1.TransitionDeleted)
 }
 
-// announceExpiry ends a Placement's one-day notice period now, as an operator can.
+// announceExpiry makes the one-day notice period before a Placement expires end now, as an operator can.
 func announceExpiry(t *testing.T, name string) {
 	t.Helper()
 	p := &runtimev1.Placement{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: name}}

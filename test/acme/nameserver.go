@@ -37,9 +37,9 @@ const emptyZone = `@ 60 SOA ns hostmaster 1 3600 600 86400 60
 ns 60 A 127.0.0.1
 `
 
-// A NameServer is Knot DNS with one zone, which takes unsigned updates by RFC 2136.
+// A NameServer is a Knot DNS server with one zone, which accepts unsigned RFC 2136 updates.
 type NameServer struct {
-	// Address has the host and the port.
+	// Address is the server's host:port.
 	Address string
 
 	zone, config string
@@ -82,7 +82,7 @@ func (s *NameServer) Records(t *testing.T, text string) (found []string) {
 	return found
 }
 
-// write returns the file's path.
+// write writes a file in dir, and returns its path.
 func write(t *testing.T, dir, name string, content []byte) string {
 	t.Helper()
 	path := filepath.Join(dir, name)

@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/test/testca"
 )
 
-// The profiles of certificates. A brief one lasts five minutes, so cert-manager renews it after 200 seconds.
+// Pebble's certificate profiles. A certificate with the Brief profile lasts five minutes, so cert-manager renews it after 200 seconds.
 const (
 	Brief   = "brief"
 	Lasting = "lasting"
@@ -30,10 +30,10 @@ var predictable = []string{"PEBBLE_VA_NOSLEEP=1", "PEBBLE_WFE_NONCEREJECT=0", "P
 
 // Pebble is Let's Encrypt's ACME server for tests.
 type Pebble struct {
-	// Directory is the URL of its API, and DirectoryCA has signed that URL's certificate.
+	// Directory is the URL of Pebble's ACME API. DirectoryCA is the CA that signed the certificate of that URL.
 	Directory   string
 	DirectoryCA []byte
-	// Root is the authority of the certificates that it issues, as PEM.
+	// Root is the PEM certificate of the root CA for the certificates that Pebble issues.
 	Root []byte
 }
 

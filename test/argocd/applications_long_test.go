@@ -39,7 +39,8 @@ func (a application) settled(revision string) bool {
 	return a.healthy() && a.synced() && a.text("operationState", "phase") == "Succeeded" && (revision == "" || a.text("sync", "revision") == revision)
 }
 
-// awaits returns the revision of the platform's repository that the Application should have. steading-install uses another repository.
+// awaits returns the git revision that the Application should be synced to, given the revision of the platform's repository. The
+// Application steading-install is an exception, because it uses another repository.
 func (a application) awaits(revision string) string {
 	if a.GetName() == "steading-install" {
 		return ""
@@ -182,7 +183,8 @@ func (w *world) watch(t *testing.T, look func([]application)) (stop func()) {
 // allApplications is the number of Applications in the example: three for the platform, and four for each tenant.
 const allApplications = 11
 
-// waitAll waits until all Applications are settled, with a revision of the platform's repository if one is given.
+// waitAll waits until all Applications are healthy and synced. If revision is not empty, they must be synced to that revision of the
+// platform's repository.
 func (w *world) waitAll(t *testing.T, revision string) {
 	t.Helper()
 	deadline := time.Now().Add(timeout.Story)

@@ -27,7 +27,7 @@ const (
 	suspended   = "Suspended"
 )
 
-// health of an object.
+// health holds the health of an object.
 type health struct {
 	Status  string `json:"status"`
 	Message string `json:"message"`
@@ -35,7 +35,8 @@ type health struct {
 
 // answer is Argo CD's health assessment of an object.
 type answer struct {
-	// Lua is the result of our script, and Shown is the health that Argo CD displays. Nil means that the object has no health.
+	// Lua is the result of Steading's health script, and Shown is the health that Argo CD displays. Nil means that the object has no
+	// health.
 	Lua, Shown *health
 	Error      string
 	Excluded   bool
@@ -129,7 +130,7 @@ func load(t *testing.T, folder string) map[string]*unstructured.Unstructured {
 		if err := yaml.Unmarshal(b, &o); err != nil {
 			t.Fatalf("%s: %v", f, err)
 		}
-		// As from the API server: whole numbers are integers.
+		// Convert through JSON, so that whole numbers are integers, as in objects from the API server.
 		j, err := json.Marshal(o)
 		if err != nil {
 			t.Fatal(err)

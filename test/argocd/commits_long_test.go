@@ -22,8 +22,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// changesClaim promotes a version from dev to prod. Argo CD must not report a stage as healthy while it runs a different version than git
-// specifies.
+// changesClaim promotes a version from the dev stage to the prod stage. Argo CD must not report a stage as healthy while the stage runs a
+// different version than git specifies.
 func changesClaim(t *testing.T, w *world) {
 	for _, stage := range []string{"dev", "prod"} {
 		if stage == "dev" {
@@ -48,8 +48,8 @@ func changesClaim(t *testing.T, w *world) {
 	}
 }
 
-// breaksClaim requests less than the runtime needs. Argo CD shows the platform's rejection message, the environment keeps running, and the
-// next commit fixes the claim.
+// breaksClaim commits a claim that requests fewer resources than the runtime needs. Argo CD shows the platform's rejection message, the
+// environment keeps running, and the next commit fixes the claim.
 func breaksClaim(t *testing.T, w *world) {
 	const file, namespace = "tenants/globex/environment/environment.yaml", "globex-web-dev"
 	running := w.deployments(t, namespace)
@@ -133,7 +133,7 @@ func upgrades(t *testing.T, w *world) {
 		t.Fatal(err)
 	}
 	const second = "v0.999.0"
-	// Something in cluster/install must differ, or the order could not be observed.
+	// Change something in cluster/install too. Otherwise the order of the syncs could not be observed.
 	w.project.edit(t, "cluster/install/base/40-reserved-names.yaml", "labels: {app.kubernetes.io/part-of: steading}", "labels: {app.kubernetes.io/part-of: steading, example.com/release: second}")
 	w.release(t, root, second)
 	running := w.deployments(t, "globex-web-prod")

@@ -19,7 +19,8 @@ type exclusion struct {
 	Kinds     []string `json:"kinds"`
 }
 
-// TestExclusionsKeepArgoCDsOwn checks that our exclusions include Argo CD's defaults, because ours replace them.
+// TestExclusionsKeepArgoCDsOwn checks that Steading's resource exclusions include Argo CD's default exclusions, because configuring
+// exclusions replaces the defaults.
 func TestExclusionsKeepArgoCDsOwn(t *testing.T) {
 	tools, err := local.BuildTools(t.Context(), func(line string) { t.Log(line) }, local.ArgoCD)
 	if err != nil {

@@ -47,14 +47,14 @@ ENABLED = false
 // shopAPI is the repository whose pull requests get previews.
 const shopAPI = "/repos/acme/shop"
 
-// A gitea is a real server that pods can reach. Its administrator is acme, and all users have the same password.
+// A gitea is a real Gitea server that pods can reach. Its administrator is acme, and all users have the same password.
 type gitea struct {
 	address, password, caFile string
 	ca                        []byte
 	client                    *http.Client
 }
 
-// fields of a request.
+// fields holds the JSON body of a request.
 type fields = map[string]any
 
 // startGitea runs Gitea as the user nobody, because it does not run as root.

@@ -9,13 +9,13 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// reconciled are the kinds that Crossplane or a provider reconciles, and which have Synced and Ready.
+// reconciled lists the kinds that Crossplane or a provider reconciles, and which have the Synced and Ready conditions.
 var reconciled = []string{
 	"Tenant", "Context", "Environment", "RunnerPool", "XTenant", "XContext", "XEnvironment", "XRunnerPool",
 	"Home", "Cluster", "Placement", "Boundary", "Release", "Edge", "Runner",
 }
 
-// A state is a state of an object, with the expected health.
+// A state holds the edits that put an object into some state, and the health expected for that state.
 type state struct {
 	edits []edit
 	want  health
@@ -65,8 +65,9 @@ func TestHealthOfWhatIsReconciled(t *testing.T) {
 	check(t, asked, wants)
 }
 
-// TestHealthOfWhatIsBeingDeleted checks that the script distinguishes a progressing deletion from a blocked one. Argo CD itself does not
-// use the script here, and reports that the deletion is pending. This test fails if that changes.
+// TestHealthOfWhatIsBeingDeleted checks that the health script distinguishes a progressing deletion from a blocked one. Argo CD does not
+// use the script for an object that is being deleted, and reports a pending deletion instead. This test fails if Argo CD changes that
+// behavior.
 func TestHealthOfWhatIsBeingDeleted(t *testing.T) {
 	states := map[string]state{
 		"goes on":             {[]edit{leaving, says("Ready", "False", "Deleting", "")}, health{progressing, "being deleted"}},

@@ -45,8 +45,8 @@ func (w *world) hostFunction(t *testing.T) {
 	}
 }
 
-// hostProviders connects all providers before it starts any. No provider is ready until the Configuration installs its kinds, and Argo CD
-// applies the Configuration only when all packages are healthy.
+// hostProviders connects all providers before it starts any of them. Starting them one by one would block: no provider is ready until the
+// Configuration installs the provider's kinds, and Argo CD applies the Configuration only when all packages are healthy.
 func (w *world) hostProviders(t *testing.T, sources map[string]string) {
 	t.Helper()
 	programs := map[string]string{}

@@ -15,8 +15,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// staysHealthy checks that a preview stays healthy while it stops and starts twice. The hours are set on the tenant, because a changed
-// claim would correctly be Progressing.
+// staysHealthy checks that a preview stays healthy while it stops and starts twice. The scheduled hours are set on the tenant, because Argo
+// CD would correctly report a changed claim as Progressing.
 func (p *previews) staysHealthy(t *testing.T) {
 	const app = "acme-" + firstPreview
 	p.suite.Delete(t, p.production)
@@ -77,7 +77,7 @@ func (p *previews) keepAwake(t *testing.T, d time.Duration) {
 	})
 }
 
-// hoursBeginIn gives environments one hour a day. Its start is rounded down to the minute.
+// hoursBeginIn returns a policy that runs environments for one hour a day. The hour begins d from now, rounded down to the minute.
 func hoursBeginIn(d time.Duration) steading.EnvironmentPolicy {
 	at := time.Now().UTC().Add(d)
 	daily := steading.Window{Start: fmt.Sprintf("%d %d * * *", at.Minute(), at.Hour()), DurationSeconds: 3600}

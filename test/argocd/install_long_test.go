@@ -109,7 +109,7 @@ func listens(address string) func(context.Context) error {
 	}
 }
 
-// metrics of Argo CD's controller, as text.
+// metrics returns the metrics of Argo CD's controller, as text.
 func (w *world) metrics(t *testing.T) string {
 	t.Helper()
 	req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, w.counters, http.NoBody)

@@ -15,8 +15,8 @@ import (
 	"github.com/steading-dev/steading/local"
 )
 
-// TestEveryKindHasHealth checks that each of our kinds, and each Crossplane kind that installs ours, has a health check under its exact
-// name. Only such a kind counts when its object is missing or is not inspected.
+// TestEveryKindHasHealth checks that each Steading kind, and each Crossplane kind that installs Steading, has a health check under its
+// exact name. When an object is missing or is not inspected, Argo CD counts it only if its kind has such a check.
 func TestEveryKindHasHealth(t *testing.T) {
 	kinds := append(ours(t), crossplanes(t)...)
 	objects := make([]*unstructured.Unstructured, 0, len(kinds))
@@ -62,7 +62,7 @@ func TestObjectsAreTrackedByAnnotation(t *testing.T) {
 	}
 }
 
-// ours returns the kinds of our XRDs and of our providers' CRDs.
+// ours returns the kinds that Steading's XRDs and its providers' CRDs define.
 func ours(t *testing.T) []schema.GroupVersionKind {
 	t.Helper()
 	var kinds []schema.GroupVersionKind
@@ -74,7 +74,7 @@ func ours(t *testing.T) []schema.GroupVersionKind {
 	return append(kinds, defined(t, "../../package/provider-*/crds/*.yaml")...)
 }
 
-// crossplanes returns the Crossplane kinds of our packages and of the definitions in them.
+// crossplanes returns the Crossplane kinds of Steading's packages, and of the definitions in those packages.
 func crossplanes(t *testing.T) []schema.GroupVersionKind {
 	t.Helper()
 	if testing.Short() {

@@ -21,7 +21,7 @@ import (
 // healthOfState is the health in Argo CD that corresponds to each state in kubectl steading status.
 var healthOfState = map[trace.State]string{trace.Good: healthy, trace.Off: healthy, trace.Waiting: progressing, trace.Broken: degraded}
 
-// A phaseCase is a claim, its phase, and its state in kubectl steading status.
+// A phaseCase holds a claim, its phase, and its state in kubectl steading status.
 type phaseCase struct {
 	claim *unstructured.Unstructured
 	phase steading.EnvironmentPhase
@@ -37,7 +37,7 @@ func phaseCases(t *testing.T) map[string]phaseCase {
 		field("Provisioning", "status", "phase"), field("Stopped", "status", "power"), says("Ready", "False", "Waiting", ""),
 		says("Deployed", "True", "Stopped", ""), says("Restored", "False", "Restoring", ""))
 	failedClone := with(cloning, field("Failed", "status", "phase"), says("Restored", "False", "RestoreFailed", "the hook failed"))
-	deleting := with(seen["environment-deleting"], field("Deleting", "status", "phase")) // It was recorded before a provider wrote the phase.
+	deleting := with(seen["environment-deleting"], field("Deleting", "status", "phase")) // The claim was recorded before a provider wrote the phase.
 	return map[string]phaseCase{
 		"Record":          {seen["environment-record"], steading.EnvironmentRegistered, trace.Off},
 		"Plan":            {seen["environment-plan"], steading.EnvironmentRegistered, trace.Off},
@@ -89,7 +89,7 @@ func TestTheClaimTheMetricThePluginAndTheHealthCheckAgree(t *testing.T) {
 	}
 }
 
-// powerPhases are what the plugin may show in place of a phase.
+// powerPhases maps a phase to the power states that the plugin may show in its place.
 var powerPhases = map[steading.EnvironmentPhase][]string{
 	steading.EnvironmentRunning:      {trace.Stopping, string(steading.PowerStopped), trace.Starting},
 	steading.EnvironmentProvisioning: {trace.Stopping, trace.Starting},

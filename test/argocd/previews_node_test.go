@@ -20,10 +20,10 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// The environments of the two pull requests. Their Applications and namespaces have the prefix acme-.
+// firstPreview and secondPreview are the environments of the two pull requests. Their Applications and namespaces have the prefix acme-.
 const firstPreview, secondPreview = "shop-pr-1", "shop-pr-2"
 
-// TestEachPullRequestHasAnEnvironment follows docs/use/previews.md. Each step builds on those before.
+// TestEachPullRequestHasAnEnvironment follows docs/use/previews.md. Each step depends on the earlier steps.
 func TestEachPullRequestHasAnEnvironment(t *testing.T) {
 	p := newPreviews(t)
 	for _, step := range []struct {
@@ -100,9 +100,9 @@ func (p *previews) isolated(t *testing.T) {
 		service(p.production.Name),
 		net.JoinHostPort(pods.Items[0].Status.PodIP, "3000"),
 		"kubernetes.default.svc.cluster.local:443",
-		p.suite.Registry.Host(), // Another port of the git server's address.
+		p.suite.Registry.Host(), // Another port on the git server's IP address.
 	} {
-		// Production is not isolated, and shows that something listens there.
+		// Dial from the production environment first. It is not isolated, so it shows that the target accepts connections.
 		p.wantAnswer(t, p.production.Name, "/dial?to="+to, "open")
 		dials.Go(func() {
 			if got, err := p.get(t.Context(), secondPreview, "/dial?to="+to); got != "closed" {

@@ -19,8 +19,8 @@ import (
 	"github.com/steading-dev/steading/test/resourceversions"
 )
 
-// changesNothing checks that three reconciliations and a hard refresh cause no write to the synced objects and no new sync, even where an
-// operator has added to an object from git.
+// changesNothing checks that three reconciliations and a hard refresh cause no write to the synced objects and no new sync. This must hold
+// even if an operator has added data to an object that comes from git.
 func changesNothing(t *testing.T, w *world) {
 	reserved := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "steading-reserved-names"}}
 	if err := w.admin.Patch(t.Context(), reserved, client.RawPatch("application/merge-patch+json", []byte(`{"data":{"names":"www"}}`))); err != nil {

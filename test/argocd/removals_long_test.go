@@ -62,8 +62,8 @@ func removesClaim(t *testing.T, w *world) {
 	w.wantGone(t, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "globex-second-dev"}})
 }
 
-// removesTenant removes a tenant's directory, once prod is no longer protected. The environments and the Tenant are deleted only after a
-// user confirms.
+// removesTenant removes a tenant's directory from git, after removing the deletion protection of its prod environment. The environments and
+// the Tenant must be deleted only after a user confirms.
 func removesTenant(t *testing.T, w *world) {
 	if err := w.admin.Delete(t.Context(), w.environment(t, "globex", "web-prod"), client.DryRunAll); !kerrors.IsForbidden(err) {
 		t.Errorf("deleting prod gives %v", err)
@@ -107,8 +107,8 @@ func removesTenant(t *testing.T, w *world) {
 	w.wantGone(t, tenant)
 }
 
-// removesStage removes a stage and its Application. The Application is deleted after the environment, and the environment after all of its
-// resources.
+// removesStage removes a stage and its Application from git. The environment's resources must be deleted first, then the environment, and
+// then the Application.
 func removesStage(t *testing.T, w *world) {
 	const file = "tenants/acme/parts.yaml"
 	parts := strings.Split(w.platform.read(t, file), "---\n")

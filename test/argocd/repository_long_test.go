@@ -46,7 +46,7 @@ func (r *gitRepository) replace(t *testing.T, pairs ...string) {
 	}
 }
 
-// edit replaces old with now in a file, which must contain old.
+// edit replaces the text old with the text now in a file. The file must contain old.
 func (r *gitRepository) edit(t *testing.T, path, old, now string) {
 	t.Helper()
 	b := r.read(t, path)

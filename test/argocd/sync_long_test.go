@@ -49,7 +49,7 @@ func (w *world) report(t *testing.T) {
 }
 
 // fromNothing installs a platform with two tenants and their environments, starting from only Crossplane, Argo CD and one manually applied
-// Application. No Application may be created before its siblings in earlier waves are in sync and healthy.
+// Application. No Application may be created before the Applications in earlier sync waves of the same parent are in sync and healthy.
 func fromNothing(t *testing.T, w *world) {
 	root, err := local.ReadObjects(w.platform.dir + "/steading.yaml")
 	if err != nil {

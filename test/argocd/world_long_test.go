@@ -36,17 +36,18 @@ const (
 	repository = "steading-dev"
 )
 
-// A world is a bare Crossplane, a cluster for acme, a registry, Argo CD, and the two repositories that it syncs.
+// A world is the test fixture: Crossplane without Steading, a cluster for the tenant acme, a registry, Argo CD, and the two git
+// repositories that Argo CD syncs.
 type world struct {
 	plane, edge *local.Plane
 	admin       client.Client
 	registry    *local.Registry
 	tools       *local.Toolchain
 	dir         string
-	project     *gitRepository // Steading itself
-	platform    *gitRepository // the example
+	project     *gitRepository // Steading's own repository
+	platform    *gitRepository // the example platform repository
 	counters    string         // URL of the metrics of Argo CD's controller
-	repoServer  string         // address of its repository server
+	repoServer  string         // host:port of Argo CD's repository server
 }
 
 // newWorld starts everything except Steading. Nothing is synced yet.
@@ -81,8 +82,8 @@ func startPlane(t *testing.T, o local.Options) *local.Plane {
 	return p
 }
 
-// makeRepositories creates the repositories from this source tree. They are as a new user would have them, except that the packages, the
-// chart and the image come from the test registry, and that acme's cluster exists.
+// makeRepositories creates the git repositories from this source tree, as a new user would have them. There are two differences: the
+// packages, the chart and the image come from the test registry, and the cluster of the tenant acme exists.
 func (w *world) makeRepositories(t *testing.T) {
 	t.Helper()
 	root, err := local.ModuleDir(t.Context())
@@ -99,7 +100,7 @@ func (w *world) makeRepositories(t *testing.T) {
 		"ghcr.io/"+repository, path.Join(w.registry.Host(), repository),
 	)
 	config := "platform/clusterproviderconfig.yaml"
-	// The runtime's config is the first document in the file.
+	// provider-runtime's config is the first YAML document in the file.
 	runtime, others, found := strings.Cut(w.platform.read(t, config), "---\n")
 	if !found || !strings.Contains(runtime, "runtimeChart") {
 		t.Fatalf("%s does not begin with the config of provider-runtime", config)

@@ -27,17 +27,17 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// zone is localhost, where sign-in needs no certificate.
+// zone is the DNS zone of the previews. It is localhost, where sign-in needs no certificate.
 const zone = "localhost"
 
-// previews is a platform on a real node with Argo CD, Gitea and the example's ApplicationSet.
+// previews is the test fixture: a platform on a real node with Argo CD, Gitea and the example's ApplicationSet.
 type previews struct {
 	*world
 	suite   *harness.Suite
 	gitea   *gitea
 	tenant  *steading.Tenant
 	traefik *harness.Traefik
-	// tokens are an owner's, by environment.
+	// tokens holds an owner's access token for each environment.
 	tokens map[string]string
 	// production is an environment that no pull request may touch.
 	production *steading.Environment
@@ -53,7 +53,7 @@ func newPreviews(t *testing.T) *previews {
 	dir := t.TempDir()
 	running, err := platform.Start(t.Context(), platform.Options{
 		Name: "previews", Node: local.NodeContainerd, ProviderArgs: harness.NoPolling(), Progress: say,
-		// Days pass in minutes here, which would trip Crossplane's circuit breaker for the composite.
+		// The test changes environments far more often than real use does, which would trip Crossplane's circuit breaker for the composite.
 		CrossplaneArgs: []string{"--circuit-breaker-burst=10000"},
 	})
 	must(t, err)
@@ -74,7 +74,7 @@ func newPreviews(t *testing.T) *previews {
 	return p
 }
 
-// pushShop pushes an image with the shop, and with this machine's sh and cp for the example's command.
+// pushShop pushes an image with the test application shop. It adds this machine's sh and cp, which the example's command needs.
 func (p *previews) pushShop(t *testing.T) string {
 	t.Helper()
 	image := p.suite.PushImage(t, build.Program{Name: "shop", File: harness.Compile(t, "./shop")}, "shop", "1").Repository + ":1"
@@ -138,7 +138,7 @@ func (p *previews) addShop(t *testing.T) {
 	t.Helper()
 	g := p.gitea
 	g.call(t, "acme", http.MethodPost, "/user/repos", fields{"name": "shop", "private": true, "auto_init": true, "default_branch": "main"})
-	// Like a build, it writes into its folder.
+	// The script writes into its directory, as a build would.
 	g.commit(t, "main", "main", map[string]string{"preview.sh": "cp source page && exec shop\n", "source": "main"})
 	g.addReader(t, "previews")
 	token := g.call(t, "previews", http.MethodPost, "/users/previews/tokens", fields{"name": "read", "scopes": []string{"read:repository"}}).SHA1

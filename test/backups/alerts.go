@@ -9,8 +9,8 @@ import (
 	"github.com/steading-dev/steading/test/prometheus"
 )
 
-// testPrometheusAlertsOnAFailedClone also evaluates every query of the dashboard. The clone's Release is deployed and ready, so only
-// the phase of its claim shows the failure.
+// testPrometheusAlertsOnAFailedClone checks that a failed git clone fires an alert, and evaluates every query of the dashboard. The
+// environment's Release is deployed and ready, so only the claim's phase shows the failure.
 func testPrometheusAlertsOnAFailedClone(t *testing.T) {
 	const alert = `ALERTS{alertname="SteadingEnvironmentFailed",alertstate="firing"}`
 	w := newWorldAlone(t, "monitored")
@@ -29,7 +29,7 @@ func testPrometheusAlertsOnAFailedClone(t *testing.T) {
 	server.Await(t, `sum(steading_environments{phase="Failed"}) == 1 and sum(steading_environments) == 2`)
 
 	for _, query := range prometheus.DashboardQueries(t) {
-		// Most other panels are about features that this platform does not use.
+		// Require data only from these queries. Most other panels cover features that this platform does not use.
 		needsData := strings.Contains(query, "steading_environments") || strings.Contains(query, "process_") || strings.Contains(query, "workqueue_")
 		switch series, err := server.Query(t.Context(), query); {
 		case err != nil:

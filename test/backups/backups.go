@@ -1,5 +1,6 @@
 // Package backups contains the end-to-end tests of exports and restores, on a whole platform with a real S3 server. KWOK simulates the
-// pods, and each step's unit runs locally, with a directory for each volume. The round trip in test/node uses the same helpers.
+// pods. The mover of each backup step runs locally, with a directory for each volume. The round trip test in test/node uses the same
+// helpers.
 package backups
 
 import (
@@ -33,7 +34,7 @@ type Destination struct {
 	suite *harness.Suite
 }
 
-// SetUp starts a server and configures the platform with it, as make up does.
+// SetUp starts an S3 server and configures the platform to use it, as make up does.
 func SetUp(t *testing.T, s *harness.Suite) Destination {
 	t.Helper()
 	if err := s.StartBackups(t.Context()); err != nil {
@@ -45,19 +46,19 @@ func SetUp(t *testing.T, s *harness.Suite) Destination {
 	return Started(t, s)
 }
 
-// Started returns the destination of a platform that already has one.
+// Started returns the Destination of a platform that is already configured for backups.
 func Started(t *testing.T, s *harness.Suite) Destination {
 	t.Helper()
 	keys := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: platform.BackupKeys}}
 	return Destination{Server: s.Store, Keys: harness.Get(t, s, keys), suite: s}
 }
 
-// NewExport is a TenantExport of one environment.
+// NewExport returns a TenantExport of one environment.
 func NewExport(name string, e *steading.Environment) *backupv1.TenantExport {
 	return &backupv1.TenantExport{ObjectMeta: metav1.ObjectMeta{Namespace: e.Namespace, Name: name}, Spec: backupv1.TenantExportSpec{Environments: []string{e.Name}}}
 }
 
-// NewRestore is a TenantRestore of an environment from one of its exports.
+// NewRestore returns a TenantRestore that restores an environment from one of its exports.
 func NewRestore(name, export string, e *steading.Environment) *backupv1.TenantRestore {
 	return &backupv1.TenantRestore{
 		ObjectMeta: metav1.ObjectMeta{Namespace: e.Namespace, Name: name},
@@ -65,7 +66,7 @@ func NewRestore(name, export string, e *steading.Environment) *backupv1.TenantRe
 	}
 }
 
-// ClaimOf is the claim that an export offers for its first environment.
+// ClaimOf returns the Environment claim that an export offers for its first environment.
 func ClaimOf(t *testing.T, export *backupv1.TenantExport) *steading.Environment {
 	t.Helper()
 	e := &steading.Environment{}
@@ -123,7 +124,7 @@ func progress(obj client.Object) (backupv1.Phase, string) {
 	return backupv1.Failed, "it has no phase"
 }
 
-// AwaitResumed waits until an environment has no Task, no leftovers of a Task, and workloads that match its claim.
+// AwaitResumed waits until an environment has no Task object and no resources left by one, and until its workloads match its claim.
 func (d Destination) AwaitResumed(t *testing.T, e *steading.Environment) {
 	t.Helper()
 	namespace, cluster := e.Status.Namespace, d.clusterOf(t, e)

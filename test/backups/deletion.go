@@ -86,7 +86,7 @@ func testKeptVolumesAreFoundAndPurged(t *testing.T) {
 	harness.Get(t, suite, &corev1.PersistentVolumeClaim{ObjectMeta: in(names.HomeClaim("keptdata"))})
 }
 
-// ask sets the Tenant's spec.backup, and waits until the retention period for deleted data has reached the environment dev.
+// ask sets the Tenant's spec.backup, and waits until the retention period for deleted data has been propagated to the environment dev.
 func (w world) ask(t *testing.T, b steading.TenantBackup) {
 	t.Helper()
 	harness.Change(t, suite, harness.Tenant(w.tenant, steading.TenantSpec{}), func(x *steading.Tenant) { x.Spec.Backup = &b })
@@ -113,7 +113,7 @@ func testDeletionWaitsForItsExport(t *testing.T) {
 	}
 }
 
-// testDeletionIsUndone deletes a claim as a prune would, and recovers its data. It then abandons a final backup that fails.
+// testDeletionIsUndone deletes a claim, as a GitOps prune would, and recovers its data. It then abandons a final backup that fails.
 func testDeletionIsUndone(t *testing.T) {
 	w := newWorld(t, "undone")
 	e := w.newEnvironment(t, func(e *steading.Environment) { e.Annotations = map[string]string{names.AnnotationProtected: "true"} })
@@ -162,7 +162,7 @@ func testExpiredEnvironmentIsCloned(t *testing.T) {
 	me.Want("backups again --from brief --path .", 1, "there is no such bundle")
 }
 
-// expireNow ends a Placement's one-day notice period, as an operator can.
+// expireNow makes the one-day notice period before a Placement expires end now, as an operator can.
 func expireNow(t *testing.T, name string) {
 	t.Helper()
 	p := &runtimev1.Placement{ObjectMeta: inSystem(name)}

@@ -10,7 +10,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// testOnlyChangesAreStored follows a home, and a component's volume that is copied ahead of the pause.
+// testOnlyChangesAreStored checks that later backups store only the changes. It covers a home volume, and a component's volume that is
+// copied before the environment is paused.
 func testOnlyChangesAreStored(t *testing.T) {
 	w := newWorld(t, "less")
 	e := w.newEnvironment(t, func(e *steading.Environment) { e.Spec.Components[0].Stores = nil })

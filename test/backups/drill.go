@@ -16,8 +16,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// testDrill loses a control plane with one environment on it and another on a context, and follows docs/operate/recovery.md on a new one.
-// It then imports the tenant once more, under another name.
+// testDrill simulates the loss of a control plane that has one environment on its own cluster and another on a context. It follows
+// docs/operate/recovery.md on a new control plane, and then imports the tenant a second time under another name.
 func testDrill(t *testing.T) {
 	w := newWorldAlone(t, "drill")
 	near := w.newEnvironment(t)

@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// locker is a chart that generates its key once, as many public charts do. Its other entry comes from a value.
+// locker is a chart that generates its key once, as many public charts do. The other entry of its Secret comes from a Helm value.
 const locker = `
 {{- $old := lookup "v1" "Secret" .Release.Namespace .Release.Name }}
 apiVersion: v1
@@ -73,7 +73,8 @@ func testGeneratedKeysComeBack(t *testing.T) {
 	}
 }
 
-// testFailedDumpIsCopiedCold has a server that looks healthy until its dump reaches the damage.
+// testFailedDumpIsCopiedCold checks the fallback to a cold copy, with a database server that looks healthy until the dump reaches its
+// damaged data.
 func testFailedDumpIsCopiedCold(t *testing.T) {
 	w := newWorld(t, "sick")
 	e := w.newEnvironment(t)
@@ -88,7 +89,8 @@ func testFailedDumpIsCopiedCold(t *testing.T) {
 	}
 }
 
-// testRunningStepGetsNewURLs checks that a running step gets new URLs after the credential that signed its order has been replaced.
+// testRunningStepGetsNewURLs checks that a running backup step gets new presigned URLs after the credential that signed its URLs has been
+// replaced.
 func testRunningStepGetsNewURLs(t *testing.T) {
 	w := newWorld(t, "renew")
 	e := w.newEnvironment(t)

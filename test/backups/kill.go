@@ -19,7 +19,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// testProvidersDie kills each provider three times during an export and a restore. The providers' own tests drop each write in turn.
+// testProvidersDie kills each provider three times during an export and a restore. Exhaustive coverage is left to the providers' own tests,
+// which drop each write in turn.
 func testProvidersDie(t *testing.T) {
 	w := newWorldAlone(t, "killed")
 	e := w.newEnvironment(t)
@@ -74,8 +75,8 @@ func everyNew() func(step string) bool {
 	}
 }
 
-// killAt kills a provider when it tries to persist a chosen step, so that the work is done but not recorded. This must happen at least as
-// many times as least specifies before the test ends.
+// killAt kills a provider when it tries to persist a chosen step, so that the work is done but not recorded. The test fails if there are
+// fewer kills than the argument least.
 func (w world) killAt(t *testing.T, provider string, least int, chosen func(step string) bool) {
 	t.Helper()
 	var restarting sync.Mutex
@@ -118,7 +119,8 @@ var (
 	stepFields = regexp.MustCompile(`"(purpose|phase|state|attempts|id|exited|replicas|suspend)":[^,}]+|"(bundle|task|safetyExport|inventory|pausedAt|ended|restoredFrom)":`)
 )
 
-// stepOf identifies what a write of the tenant persists: a record, a part of a hold, or a step's Job. It is empty for other writes.
+// stepOf identifies the backup progress that a write request for the tenant persists: a status record, a part of an environment's pause, or
+// a step's Job. It returns "" for other writes.
 func (w world) stepOf(r proxy.Request) string {
 	fields := stepFields.FindAll(r.Body(), -1)
 	switch record := recordPath.FindString(r.Path); {

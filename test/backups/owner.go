@@ -14,7 +14,7 @@ type Owner struct {
 	user harness.PluginUser
 }
 
-// NewOwner logs a user in.
+// NewOwner returns an Owner that is signed in as the named user.
 func NewOwner(t *testing.T, s *harness.Suite, name string) Owner {
 	t.Helper()
 	return Owner{t, s.PluginUser(t, name)}

@@ -47,7 +47,7 @@ func testOwnerRestoresAndClones(t *testing.T) {
 	must(t, os.RemoveAll(filepath.Dir(notes)))
 	w.write(t, e, "two")
 
-	// The clone's backup is newer, and does not contain the file.
+	// The cloned environment has a newer backup, which does not contain the file.
 	me.Want("clone dev dev", 1, "the name dev is taken")
 	me.Want("clone dev twin", 0, "Copying backup dev-", "twin created")
 	twin := harness.Get(t, suite, &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: e.Namespace, Name: "twin"}})

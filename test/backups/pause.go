@@ -43,7 +43,7 @@ func (w world) awaitStep(t *testing.T, namespace string) {
 	})
 }
 
-// wantLongPauseToEnd expects that an export fails at the limit of its pause, and that the environment resumes.
+// wantLongPauseToEnd expects an export to fail when its pause reaches the time limit, and the environment to resume.
 func (w world) wantLongPauseToEnd(t *testing.T, e *steading.Environment) {
 	t.Helper()
 	export := w.stall(t, "slow", e)
@@ -58,7 +58,7 @@ func testPausesEnd(t *testing.T) {
 	remove(t, w.stall(t, "deleted", e))
 	w.wantData(t, e, "one")
 
-	// An operator ends the pause while provider-runtime is down. What was copied until then does not count.
+	// An operator ends the pause while provider-runtime is down. The export must discard the data copied so far, and try again.
 	export := w.stall(t, "disturbed", e)
 	must(t, suite.Plane.Supervisor.Stop(platform.Provider))
 	harness.Change(t, suite, &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: e.Status.Namespace, Name: "pause-devops"}},
@@ -118,7 +118,7 @@ func testInterruptedRestoreSavesAgain(t *testing.T) {
 	w.stalled.Store("twice-saved", mover.Restore)
 	suite.Create(t, saved)
 
-	// The unit dies halfway.
+	// Kill the mover's pod halfway through the restore.
 	origin := &backupv1.Origin{ObjectMeta: inSystem("twice-saved")}
 	until(t, origin, func() bool { return strings.HasPrefix(origin.Status.AtProvider.Message, "restoring") })
 	w.awaitStep(t, "twice-saved")

@@ -20,13 +20,13 @@ import (
 const storeNetwork = "192.0.2.0/24"
 
 var (
-	// preparing is held by the test that prepares the platform.
+	// preparing is locked while a test prepares the platform.
 	preparing     sync.Mutex
 	chartsOffered bool
 )
 
-// prepare adds a bucket, our charts and the backup configuration to the platform, where they are missing. From then on, every update begins
-// with an export. Nothing else is exported unless a tenant requests it.
+// prepare adds a bucket, Steading's charts and the backup configuration to the platform, if they are missing. From then on, every update of
+// an environment begins with an export. Nothing else is exported unless a tenant requests it.
 func prepare(t *testing.T) Destination {
 	t.Helper()
 	preparing.Lock()
@@ -42,7 +42,8 @@ func prepare(t *testing.T) Destination {
 	return Destination{Server: suite.Store, Keys: harness.Get(t, suite, &corev1.Secret{ObjectMeta: inSystem(platform.BackupKeys)}), suite: suite}
 }
 
-// offerCharts publishes our charts next to the platform's own, so that its configuration need not change.
+// offerCharts publishes Steading's charts next to the charts that the platform already uses, so that the platform's configuration need not
+// change.
 func offerCharts(t *testing.T) {
 	t.Helper()
 	runtime := harness.Get(t, suite, &runtimev1.ClusterProviderConfig{ObjectMeta: metav1.ObjectMeta{Name: names.DefaultProviderConfig}})

@@ -24,18 +24,20 @@ import (
 	"github.com/steading-dev/steading/providers/backup/wire"
 )
 
-// A Player runs the pods of steps in this process, with the order in their Secret and a folder for each volume.
+// A Player simulates the pods of backup steps. It runs the mover in this process, with the mover.Order from the pod's Secret and a
+// directory for each volume.
 type Player struct {
 	Cluster client.Client
 	// Cache, if set, is used instead of Cluster to read the pods of steps.
 	Cache client.Reader
-	// Dir holds the volumes.
+	// Dir is the parent of the volumes' directories.
 	Dir string
-	// Before is called before each step that touches data, which waits while it returns an error. Optional.
+	// Before is an optional hook that is called before each step that touches data. The step is delayed for as long as Before returns an
+	// error.
 	Before func(Step) error
 }
 
-// A Step is a pod that the Player is about to run.
+// A Step describes a backup pod that the Player is about to run.
 type Step struct {
 	Pod         *corev1.Pod
 	Order       mover.Order
@@ -59,7 +61,7 @@ func (p Player) Start(ctx context.Context) (stop func(), _ error) {
 		defer close(stopped)
 		for played := map[types.UID]bool{}; ctx.Err() == nil; time.Sleep(200 * time.Millisecond) {
 			l := &corev1.PodList{}
-			_ = pods.List(ctx, l, client.HasLabels{names.LabelStep}) // The next round tries again.
+			_ = pods.List(ctx, l, client.HasLabels{names.LabelStep}) // Ignore the error: the next iteration retries.
 			for _, pod := range l.Items {
 				if pod.Status.Phase == corev1.PodRunning && !played[pod.UID] {
 					played[pod.UID] = p.play(ctx, &pod) == nil
@@ -88,7 +90,7 @@ func spareSteps(ctx context.Context, cluster client.Client) error {
 	return cluster.Patch(ctx, stage, patch)
 }
 
-// Volume returns the folder of a volume claim. A new claim of the same name gets an empty one.
+// Volume returns the directory of a PersistentVolumeClaim. A recreated PersistentVolumeClaim with the same name gets an empty directory.
 func (p Player) Volume(ctx context.Context, namespace, name string) (string, error) {
 	claim := &corev1.PersistentVolumeClaim{}
 	if err := p.Cluster.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, claim); err != nil {
@@ -101,7 +103,8 @@ func (p Player) Volume(ctx context.Context, namespace, name string) (string, err
 func (p Player) play(ctx context.Context, pod *corev1.Pod) error {
 	s, err := p.read(ctx, pod)
 	if err == nil && (s.Order.Turn != nil || s.Order.Passes != nil && s.Order.Passes.Signal != "") {
-		// KWOK provides no logs, so the pause does not wait for this unit. It runs afterwards, and blocks no other step.
+		// KWOK provides no logs, so the environment's pause does not wait for this mover. Run the mover only after the pause has been
+		// signaled, without blocking other steps.
 		if err = signalled(ctx, s.Order); err == nil {
 			s, err = p.read(ctx, pod)
 		}
@@ -116,7 +119,7 @@ func (p Player) play(ctx context.Context, pod *corev1.Pod) error {
 	report := u.Run(ctx)
 	line, err := json.Marshal(report)
 	patch, end := client.MergeFrom(pod.DeepCopy()), &corev1.ContainerStateTerminated{Message: string(line)}
-	// The unit's container is the last one. A container injected before it keeps running, and so does the pod.
+	// Terminate only the last container, which is the mover's. An injected sidecar comes before it and keeps running, and so does the pod.
 	containers, phase := pod.Status.ContainerStatuses, corev1.PodSucceeded
 	containers[len(containers)-1].State = corev1.ContainerState{Terminated: end}
 	if !report.Done {
@@ -152,7 +155,8 @@ func signalled(ctx context.Context, o mover.Order) error {
 
 func (p Player) read(ctx context.Context, pod *corev1.Pod) (Step, error) {
 	secret, beside := &corev1.Secret{}, &corev1.PodList{}
-	// The order is deleted before a hold is lifted, so it is read last.
+	// Read the Secret with the mover.Order last. It is deleted before the pause ends, so if it still exists, the pods were listed during
+	// the pause.
 	err := cmp.Or(p.Cluster.List(ctx, beside, client.InNamespace(pod.Namespace)),
 		p.Cluster.Get(ctx, client.ObjectKey{Namespace: pod.Namespace, Name: pod.Spec.Volumes[0].Secret.SecretName}, secret))
 	if err != nil {
@@ -168,7 +172,7 @@ func (p Player) read(ctx context.Context, pod *corev1.Pod) (Step, error) {
 	}
 	s.Order.Dir, err = p.Volume(ctx, pod.Namespace, s.VolumeClaim)
 	if s.Order.Host != "" {
-		err = client.IgnoreNotFound(err) // A server need not have a volume.
+		err = client.IgnoreNotFound(err) // A database server need not have a volume.
 	}
 	return s, err
 }

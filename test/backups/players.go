@@ -16,13 +16,13 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// players runs one tenant's steps on all clusters.
+// players runs one tenant's backup steps on all clusters.
 type players struct {
 	tenant string
 	dir    string
-	// stalled holds the action to block, by namespace.
+	// stalled maps a namespace to the mover action that is blocked there.
 	stalled sync.Map
-	// watched has a channel for sightings, by namespace.
+	// watched maps a namespace to a channel that receives a sighting for each step there.
 	watched sync.Map
 }
 
@@ -50,7 +50,7 @@ func (p *players) playOn(t *testing.T, c client.Client, cfg *rest.Config) {
 	t.Cleanup(stop)
 }
 
-// watchSteps caches the pods of a tenant's steps until the test ends, which spares the API server five lists a second.
+// watchSteps caches the pods of a tenant's backup steps until the test ends, which saves five list requests per second.
 func watchSteps(t *testing.T, cfg *rest.Config, tenant string) client.Reader {
 	t.Helper()
 	steps, err := labels.Parse(names.LabelStep + "," + names.LabelTenant + "=" + tenant)
@@ -61,7 +61,8 @@ func watchSteps(t *testing.T, cfg *rest.Config, tenant string) client.Reader {
 	return pods
 }
 
-// wantHeld expects that the runtime is down, and that the database is up for its dump and down for a copy of its files.
+// wantHeld expects the runtime to be stopped during a backup step. The database must be running for its dump, and stopped for a copy of its
+// files.
 func wantHeld(t *testing.T, beside []corev1.Pod, host, claim string) {
 	runs := func(component string) bool {
 		return slices.ContainsFunc(beside, func(p corev1.Pod) bool {

@@ -131,7 +131,7 @@ func testStoppedIsCopiedCold(t *testing.T) {
 	if s := export.Status.Environments[0].Stores; len(s) != 2 || s[0].Kind != "volume" || s[1].Kind != "volume" {
 		t.Errorf("want two volumes, have %+v", s)
 	}
-	// A dump needs its server for a while, and the environment is stopped again afterwards.
+	// Restoring a dump starts the database server temporarily. The environment must be stopped again afterwards.
 	w.Run(t, NewRestore("undo", "first", e), backupv1.Complete)
 	w.wantData(t, e, "one")
 
@@ -207,7 +207,7 @@ func testMistakesAreExplained(t *testing.T) {
 	w.wantData(t, other, "one")
 }
 
-// testOperatorAdoptsBundles adopts bundles for a tenant with the same name, as on a rebuilt platform, and for a different tenant.
+// testOperatorAdoptsBundles adopts existing backups for a tenant with the same name, as on a rebuilt platform, and for a different tenant.
 func testOperatorAdoptsBundles(t *testing.T) {
 	w := newWorld(t, "forgotten")
 	w.exported(t)
@@ -224,7 +224,7 @@ func testOperatorAdoptsBundles(t *testing.T) {
 	if found.Status.Environments[0].VerifiedAt == nil || ClaimOf(t, found).Spec.From.Export != found.Name {
 		t.Errorf("the bundle was found as %+v", found.Status)
 	}
-	adopt(newWorld(t, "heir"), found.Name, "no operator has allowed it") // The heir has no TenantExport of that name.
+	adopt(newWorld(t, "heir"), found.Name, "no operator has allowed it") // The tenant heir has no TenantExport of that name.
 }
 
 func testKeysRotate(t *testing.T) {

@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// testScheduleAndRetention waits for real ticks of cron.
+// testScheduleAndRetention tests scheduled backups and their retention. It waits in real time for the cron schedule.
 func testScheduleAndRetention(t *testing.T) {
 	w := newWorld(t, "nightly")
 	e, byHand := w.exported(t)
@@ -43,7 +43,7 @@ func testScheduleAndRetention(t *testing.T) {
 	first := awaitExport(t, e.Namespace, func(x *backupv1.TenantExport) bool { return x.Spec.Trigger == backupv1.TriggerSchedule })
 	expiring := first.Status.Environments[0].Bundle
 	w.wantToOpen(t, expiring, own)
-	// Most of the home changes, so that later bundles do not need this one as their base.
+	// Change most of the home, so that later backups do not need this backup as their base.
 	must(t, os.Chtimes(w.files(t, e)[0], time.Time{}, time.Now()))
 	until(t, tenant, func() bool { return tenant.Status.Backup.Rehearsal != nil })
 	if r := tenant.Status.Backup.Rehearsal; !r.Passed || r.Environment != "dev" {

@@ -26,12 +26,13 @@ import (
 	"github.com/steading-dev/steading/providers/backup/mover"
 )
 
-// A sighting is a step, and what could be read while it ran.
+// A sighting holds a backup step, and the data that could be read while it ran.
 type sighting struct {
 	Step
-	// inPods is the data that an owner with exec can read: the order, and everything that the namespace's pods can mount.
+	// inPods is the data that an owner with exec permission can read: the step's mover.Order, and everything that the namespace's pods can
+	// mount.
 	inPods []byte
-	// inObjects has the specs and statuses of the backup.
+	// inObjects holds the specs and statuses of the backup's Kubernetes objects.
 	inObjects []byte
 }
 
@@ -153,7 +154,8 @@ func wantKeyForOneFile(t *testing.T, fileKey []byte, own string, bucket map[stri
 	}
 }
 
-// wantURLForOneFile expects that the URL's signature neither lists the bucket, nor reads or replaces the manifest, nor deletes.
+// wantURLForOneFile expects that the signature of a presigned URL cannot be used to list the bucket, to read or replace the manifest, or to
+// delete objects.
 func (w world) wantURLForOneFile(t *testing.T, signed, own string) {
 	t.Helper()
 	u, err := url.Parse(signed)

@@ -23,11 +23,11 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// meshProxy has the limits of Istio's.
+// meshProxy is a JSON patch that adds a sidecar with the resource limits of Istio's proxy.
 const meshProxy = `[{"op": "add", "path": "/spec/containers/0",
 	"value": {"name": "mesh-proxy", "image": "proxy", "resources": {"limits": {"cpu": "2", "memory": "1Gi"}}}}]`
 
-// Regression test for CrunchyData/postgres-operator#2945. Each runtime uses its whole size.
+// testInjectedSidecars is a regression test for CrunchyData/postgres-operator#2945. Each runtime uses all of its environment's spec.size.
 func testInjectedSidecars(t *testing.T) {
 	w := newWorld(t, "meshed")
 	suite.NewTenant(t, w.tenant, steading.TenantSpec{})
@@ -65,7 +65,7 @@ func inject(t *testing.T, e *steading.Environment) {
 			return
 		}
 		review.Response = &admissionv1.AdmissionResponse{UID: review.Request.UID, Allowed: true, PatchType: new(admissionv1.PatchTypeJSONPatch), Patch: []byte(meshProxy)}
-		_ = json.NewEncoder(w).Encode(review) // The API server reports a failure.
+		_ = json.NewEncoder(w).Encode(review) // Ignore the error: the API server reports it.
 	}))
 	t.Cleanup(webhook.Close)
 	tenant, _ := names.TenantOf(e.Namespace)

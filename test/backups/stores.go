@@ -12,7 +12,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// withOtherStores gives the database commands that work on files, an exclusion and a check, and adds a server without a volume.
+// withOtherStores extends an environment's backup settings. The database's dump commands work on its files, and the database gets a volume
+// copy with an exclusion and a check. It also adds a cache component that has no volume.
 func withOtherStores(e *steading.Environment) {
 	db := &e.Spec.Components[0]
 	db.Stores[0].Down = true

@@ -44,18 +44,19 @@ var LongShared = harness.Stories{
 
 // LongExclusive lists the slow, less frequently run end-to-end tests that need exclusive use of the platform.
 var LongExclusive = harness.Stories{
-	testProvidersDieAtEveryStep, // First, since a provider reconciles every environment when it starts.
+	testProvidersDieAtEveryStep, // First, because a restarted provider reconciles all environments.
 	testPausesEnd,
 	testStepsKeepToTheClass,
 	testKeysRotate,
 }
 
-// LongPrometheus needs root to install Debian's Prometheus, and a platform without other environments, since it counts them all.
+// LongPrometheus lists the Prometheus test. The test needs root to install Debian's Prometheus. It also needs a platform without other
+// environments, because it counts all environments.
 var LongPrometheus = harness.Stories{
 	testPrometheusAlertsOnAFailedClone,
 }
 
-// LongDrill needs a platform without other tenants, since it recovers them all.
+// LongDrill lists the disaster recovery test. The test needs a platform without other tenants, because it recovers all tenants.
 var LongDrill = harness.Stories{
 	testDrill,
 }

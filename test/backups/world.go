@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// database is like a third-party chart: it declares no stores, and generates its key once.
+// database is a chart that behaves like a third-party chart: it does not declare how to back up its data, and generates its key once.
 const database = `
 {{- $old := lookup "v1" "Secret" .Release.Namespace "key" }}
 apiVersion: v1
@@ -159,7 +159,7 @@ func (w world) newEnvironment(t *testing.T, edits ...func(*steading.Environment)
 	return e
 }
 
-// onContext adds the isolated environment far on the edge. It holds "far".
+// onContext adds an isolated environment named far on the edge cluster. Its data is the text "far".
 func (w world) onContext(t *testing.T) *steading.Environment {
 	t.Helper()
 	w.playOn(t, suite.EdgeClient(t), suite.Edge.Config())
@@ -170,7 +170,7 @@ func (w world) onContext(t *testing.T) *steading.Environment {
 	return e
 }
 
-// exported returns a new environment and its export named first.
+// exported creates an environment and an export of it named "first", and returns both.
 func (w world) exported(t *testing.T) (*steading.Environment, *backupv1.TenantExport) {
 	t.Helper()
 	e := w.newEnvironment(t)
@@ -219,7 +219,7 @@ func inSystem(name string) metav1.ObjectMeta {
 	return metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: name}
 }
 
-// awaitExport returns a complete export of a namespace that matches.
+// awaitExport waits for a complete export in the namespace for which matches returns true, and returns that export.
 func awaitExport(t *testing.T, namespace string, matches func(*backupv1.TenantExport) bool) (found *backupv1.TenantExport) {
 	t.Helper()
 	harness.Eventually(t, "a matching export", func(ctx context.Context) error {

@@ -38,14 +38,14 @@ func (o backupsOptions) valid() error {
 	return nil
 }
 
-// A copier has a volume in dir/volume, and restores it to dir/copy.
+// A copier backs up the volume in dir/volume, and restores it to dir/copy.
 type copier struct {
 	*bundles.Destination
 	program *bundles.Program
 	dir     string
 }
 
-// startCopier starts a server for backups, and builds the mover.
+// startCopier starts an S3 server for backups, and builds the mover.
 func startCopier(ctx context.Context) (*copier, error) {
 	dir, err := os.MkdirTemp("", "steading-bench")
 	if err != nil {
@@ -66,13 +66,13 @@ func (c *copier) stop() {
 	_ = os.RemoveAll(c.dir)
 }
 
-// backupCircumstances returns the circumstances of a measurement that begins now.
+// backupCircumstances returns the date, machine and versions for a backup measurement that begins now.
 func backupCircumstances() (figures.Circumstances, error) {
 	m, err := machine()
 	return figures.Circumstances{Date: time.Now().UTC().Format(time.DateOnly), Machine: m, Versions: map[string]string{"Go": runtime.Version()}}, err
 }
 
-// measurePart remeasures the figures of a bucket or of the pauses, and keeps the others.
+// measurePart measures only the bucket copy or only the pauses again, and keeps the other results in b.
 func (o backupsOptions) measurePart(ctx context.Context, part string, b *figures.Backups) (err error) {
 	switch {
 	case b == nil:
@@ -155,7 +155,7 @@ func (c *copier) byUnit(ctx context.Context, out, back *float64) error {
 	return cmp.Or(err, bundle.Delete(ctx, c.Bucket, b.ID), c.shell(ctx, compareAndClear))
 }
 
-// byHand measures the manual pipeline. The upload goes through a file, because S3 needs the size in advance.
+// byHand measures the baseline, a pipeline of standard tools. The upload goes through a file, because S3 needs the size in advance.
 func (c *copier) byHand(ctx context.Context, out, back *float64) error {
 	const key = "by-hand.age"
 	id, err := c.Bucket.Begin(ctx, key)

@@ -21,7 +21,7 @@ import (
 	"github.com/steading-dev/steading/test/hosts"
 )
 
-// measureBare compares the process engine with commands over an open SSH connection, on an emulated machine.
+// measureBare compares the process engine with equivalent commands over an open SSH connection, on an emulated machine.
 func measureBare(ctx context.Context, rounds int) (*figures.Comparison, error) {
 	say("measuring calls on a bare machine")
 	dir, err := os.MkdirTemp("", "steading-bench-")
@@ -83,11 +83,12 @@ func overSSH(client *ssh.Client, scripts map[string]string) calls {
 	return all
 }
 
-// plainScripts give a workload only a root directory and limits.
+// plainScripts returns baseline scripts that give a workload only a root directory and resource limits.
 func plainScripts() map[string]string { return unitScripts("plain") }
 
-// confinedScripts also give a workload what the engine does: a record on disk, filters, namespaces, and a network with outbound access.
-// They use no PID namespace, which systemd 252 does not support, and exec runs outside the namespaces.
+// confinedScripts returns baseline scripts that confine a workload as the engine does, with a record on disk, filters, namespaces, and a
+// network with outbound access. There are two differences: the scripts use no PID namespace, because systemd 252 does not support that, and
+// exec runs outside the namespaces.
 func confinedScripts() map[string]string {
 	s := unitScripts("confined",
 		"MemorySwapMax=0", "TasksMax=256", "NoNewPrivileges=yes", "CapabilityBoundingSet=~CAP_SYS_ADMIN CAP_NET_ADMIN CAP_NET_RAW",

@@ -25,10 +25,10 @@ type buildsOptions struct {
 	Files  int `name:"builds-files" default:"50000" help:"How many files the larger context has."`
 }
 
-// builtFile has a step that follows the source, as a compiler would.
+// builtFile is a Dockerfile with a step that depends on the source, as a compile step would.
 const builtFile = "FROM IMAGE\nCOPY src /src\nCOPY main /main\nRUN sha256sum /main >/sum\n"
 
-// buildOnly builds and pushes, and writes no claim.
+// buildOnly is an up command line that builds and pushes the images, and writes no claim.
 const buildOnly = "up stack/NAME --cpu 1 --memory 1Gi --storage 5Gi --build --dry-run=client"
 
 var sentFiles = regexp.MustCompile(`sent (\d+) of \d+ files`)
@@ -56,7 +56,7 @@ func (o *options) measureBuilds(ctx context.Context, r *figures.Run) error {
 	})
 }
 
-// allowBuilds returns once the provider has the tenant's new settings.
+// allowBuilds allows in-cluster builds for the tenant, and waits until the provider has the new settings.
 func (t stackTools) allowBuilds(ctx context.Context) error {
 	admin, err := harness.Client(t.platform.Plane.Config())
 	if err := errors.Join(err, t.platform.AllowBuilds(ctx, stackTenant), t.platform.StartBuilds(ctx)); err != nil {
@@ -69,7 +69,8 @@ func (t stackTools) allowBuilds(ctx context.Context) error {
 	})
 }
 
-// measureRebuilds changes one file, and runs the same up with either builder. The first round fills their caches.
+// measureRebuilds changes one file, and runs the same up with the in-cluster builder and with docker. The first round only fills their
+// caches.
 func (t stackTools) measureRebuilds(ctx context.Context, files, rounds int) (figures.Rebuilds, error) {
 	folder, project := filepath.Join(t.platform.Plane.Dir(), "built"+strconv.Itoa(files)), sourceFiles(files)
 	project["compose.yaml"] = "services: {app: {build: .}}"
@@ -77,7 +78,8 @@ func (t stackTools) measureRebuilds(ctx context.Context, files, rounds int) (fig
 	if err := writeFiles(folder, project); err != nil {
 		return figures.Rebuilds{}, err
 	}
-	// Docker gets its own BuildKit, which also keeps a context. The client that came with the daemon needs no buildx for it.
+	// Let docker use its own BuildKit, which also caches the build context. The docker client that came with the daemon can use BuildKit
+	// without buildx.
 	tool := &stackTool{program: t.ours.program, env: slices.Concat(t.ours.env, []string{"DOCKER_BUILDKIT=1", "PATH=/usr/bin"})}
 	measured, took := figures.Rebuilds{Files: files}, map[string][]time.Duration{}
 	for round := range rounds + 1 {
@@ -93,7 +95,7 @@ func (t stackTools) measureRebuilds(ctx context.Context, files, rounds int) (fig
 			took[builder] = append(took[builder], time.Since(began))
 			say("%s: %d files are built and pushed after %.2fs", builder, files, time.Since(began).Seconds())
 			if found := sentFiles.FindSubmatch(said); found != nil {
-				measured.Sent, _ = strconv.Atoi(string(found[1])) // They are digits.
+				measured.Sent, _ = strconv.Atoi(string(found[1])) // The match contains only digits.
 			}
 		}
 	}

@@ -12,7 +12,7 @@ import (
 // which is the last request that a burst causes.
 const silence = 6 * time.Second
 
-// measureBurst measures one burst, on a platform without environments.
+// measureBurst measures creating many environments at once, on a platform that has none yet.
 func (o *options) measureBurst(ctx context.Context, p *platform.Platform, r *figures.Run) error {
 	c, err := circumstances(ctx, p)
 	if err != nil {
@@ -35,8 +35,8 @@ func (o *options) measureBurst(ctx context.Context, p *platform.Platform, r *fig
 	return b.sayCycle(ctx)
 }
 
-// burst creates n environments at once: in the bare loop, as claims of the floor, and on the platform. Those on the platform remain as idle
-// environments.
+// burst creates n environments at once in three ways: with the baseline loop, as minimal Crossplane claims (see [floor]), and on the
+// platform. The environments on the platform remain as idle environments.
 func (b *bench) burst(ctx context.Context, n int) (figures.Burst, error) {
 	say("a burst of %d outside", n)
 	outside, outsideRequests, err := b.outside.burst(ctx, n)
@@ -94,8 +94,8 @@ func (b *bench) cost(ctx context.Context, do func() error) (time.Duration, []req
 	return took, withoutLeases(sent), err
 }
 
-// waitQuiet waits until the API server has had no request for the duration silence. With hundreds of idle environments that never happens,
-// because each is polled periodically, so it also tolerates one request per second for every hundred of them.
+// waitQuiet waits until the API server has received no request for the duration given by silence. It tolerates one request per second for
+// every hundred idle environments, because each is polled periodically, so requests never stop when there are hundreds.
 func (b *bench) waitQuiet(ctx context.Context) error {
 	background := b.idle / 100 * int(silence.Seconds())
 	return eventually(ctx, "the API server quiet", func(ctx context.Context) (bool, error) {

@@ -11,16 +11,17 @@ import (
 	"github.com/steading-dev/steading/test/bench/figures"
 )
 
-// callNames are the steps of a workload's life, in order.
+// callNames lists the steps of a workload's lifecycle, in order.
 var callNames = []string{"create", "start", "exec", "inspect", "resize", "remove"}
 
 // calls is one implementation of the steps in callNames.
 type calls map[string]func() error
 
-// callPause follows each call, so that its background work is not counted toward the next call.
+// callPause is the delay after each call, so that the call's background work is not counted toward the next call.
 const callPause = 150 * time.Millisecond
 
-// compare measures an engine against the same steps by hand. A second way by hand is the unconfined one.
+// compare measures an engine's calls against equivalent manual commands. An optional second element of byHand holds the commands for an
+// unconfined workload.
 func compare(ctx context.Context, e engine.Engine, image string, rounds int, byHand ...calls) (*figures.Comparison, error) {
 	node, err := e.Node(ctx)
 	if err != nil {
@@ -78,7 +79,7 @@ func engineCalls(ctx context.Context, e engine.Engine, image string) calls {
 	}
 }
 
-// takeTurns times each step in each way. It returns the times by step, in the order of ways.
+// takeTurns times each step with each implementation in ways. It returns the times by step, in the order of ways.
 func takeTurns(rounds int, ways ...calls) (map[string][]figures.Percentiles, error) {
 	type turn struct {
 		step string

@@ -19,7 +19,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// serversFile has three servers with a volume each. A change gives web another EDITION, on which nothing depends.
+// serversFile is a compose file with three servers that each have a volume. A change sets a new EDITION variable for the service web, on
+// which no other service depends.
 const serversFile = `
 name: servers
 x-server: &server
@@ -43,17 +44,18 @@ type changesOptions struct {
 	Rounds int `name:"changes-rounds" default:"2" help:"How often a stack is created, cloned, changed and stopped."`
 }
 
-// A changeRun compares the everyday commands on a stack. The platform has Crossplane's default circuit breaker.
+// A changeRun holds the timings of common commands on a compose project, for Steading and for docker compose. The platform uses
+// Crossplane's default circuit breaker.
 type changeRun struct {
 	stackTools
 	bench *bench
 
-	// The times of docker are those with the prefix their.
+	// Fields with the prefix "their" hold the times of docker compose.
 	firstUp, clone, down, theirDown []time.Duration
 	sent                            []request
 }
 
-// A servers is one project of [serversFile].
+// A servers is one compose project that uses [serversFile].
 type servers struct {
 	tool          *stackTool
 	folder, image string
@@ -78,8 +80,8 @@ func (o *options) measureChanges(ctx context.Context, r *figures.Run) error {
 }
 
 func (c *changeRun) measure(ctx context.Context, rounds int) (*figures.Changes, error) {
-	// These two pull the image. They are then idle during the rounds, so that the circuit breaker has all its tokens for the consecutive
-	// changes.
+	// Start these two projects first, which pulls the image. They stay idle during the rounds, so that the circuit breaker has all its
+	// tokens when their consecutive changes are measured.
 	ours, theirs := c.project(c.ours, "row"), c.project(c.theirs, "their-row")
 	for _, p := range []*servers{theirs, ours} {
 		if _, err := p.change(ctx); err != nil {
@@ -117,7 +119,7 @@ func (c *changeRun) theirRound(ctx context.Context, round int) error {
 	return err
 }
 
-// ourRound takes a new environment through its first up, a clone, a change and down.
+// ourRound measures Steading's first up, clone, change and down for a new environment.
 func (c *changeRun) ourRound(ctx context.Context, round int) error {
 	p := c.project(c.ours, fmt.Sprint("round", round))
 	firstUp, err := p.change(ctx)
@@ -187,7 +189,7 @@ func (c *changeRun) breakerOpen(ctx context.Context, environment string) (bool, 
 	return compose.Unresponsive(&composites.Items[0]), nil
 }
 
-// change writes the next edition of the file, and returns how long its up takes. The first one creates the project.
+// change writes the compose file with the next EDITION, and returns how long up takes to apply it. The first call creates the project.
 func (p *servers) change(ctx context.Context) (time.Duration, error) {
 	p.edition++
 	text := strings.NewReplacer("IMAGE", p.image, "NUMBER", strconv.Itoa(p.edition)).Replace(serversFile)
@@ -197,7 +199,8 @@ func (p *servers) change(ctx context.Context) (time.Duration, error) {
 	return p.timed(ctx, p.tool.up)
 }
 
-// clone fills a volume and backs it up. It returns how long a copy of that backup takes until it runs, and deletes the copy.
+// clone fills a volume and backs it up. It returns how long an environment cloned from that backup takes to start, and deletes the cloned
+// environment.
 func (p *servers) clone(ctx context.Context) (time.Duration, error) {
 	for _, line := range []string{
 		fmt.Sprintf("exec stack/NAME files -- dd if=/dev/urandom of=/data/random bs=1M count=%d", clonedMiB), "backup stack/NAME --name NAME",

@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/local"
 )
 
-// composeVersion still works with Debian 12's docker, and builds without buildx.
+// composeVersion is a version of docker compose that still works with Debian 12's docker, and builds without buildx.
 const composeVersion = "2.40.1"
 
 // findCompose returns program if it is set. Otherwise it installs docker compose into the user's cache, and returns that path.

@@ -27,7 +27,7 @@ import (
 	"github.com/steading-dev/steading/test/resourceversions"
 )
 
-// fleetSettling lets 100 nodes write their usage, which they delay during a burst.
+// fleetSettling is the time that 100 engine nodes get to write their usage, which they delay while many workloads are created.
 const fleetSettling = 40 * time.Second
 
 type enginesOptions struct {
@@ -36,7 +36,8 @@ type enginesOptions struct {
 	Workloads   int      `default:"5000" help:"Idle workloads that provider-engine's memory is measured with."`
 }
 
-// measureEngines adds its parts to a run. With --only it writes the run after each, since the last takes long.
+// measureEngines adds the engine measurements to a run. With --only, it writes the results after each measurement, because the last one
+// takes long.
 func (o *options) measureEngines(ctx context.Context, r *figures.Run) (err error) {
 	r.Engines = cmp.Or(r.Engines, &figures.Engines{})
 	for _, part := range o.Engines.EngineParts {
@@ -62,13 +63,14 @@ func (o *options) measureEngines(ctx context.Context, r *figures.Run) (err error
 	return nil
 }
 
-// measureFleet runs a platform of its own, so that its many objects slow nothing else down.
+// measureFleet measures many workloads on mock nodes. It starts a separate platform, so that the many objects do not slow down other
+// measurements.
 func (o *options) measureFleet(ctx context.Context) (*figures.Fleet, error) {
 	e := &figures.Fleet{Nodes: o.Engines.MockNodes, Workloads: o.Engines.Workloads, QuietMinutes: o.Quiet.Minutes()}
 	if e.Nodes < 1 || e.Workloads < 1 || e.Workloads > 1000*e.Nodes {
 		return nil, errors.New("cannot measure the engines: give at least one workload, and a mock node for each 1,000")
 	}
-	// Each workload is polled while nothing happens.
+	// Choose the poll interval so that each workload is polled during the idle period.
 	p, err := platform.Start(ctx, platform.Options{
 		Name: "bench-engines", Providers: []string{platform.EngineProvider}, ProviderArgs: []string{"--poll-interval=" + (o.Quiet * 4 / 5).String()},
 	})
@@ -147,5 +149,5 @@ func fillFleet(ctx context.Context, p *platform.Platform, e *figures.Fleet) erro
 	return nil
 }
 
-// workloadsAtOnce is how many workloads of the fleet are created before they are waited for.
+// workloadsAtOnce is the batch size in which workloads are created and then waited for.
 const workloadsAtOnce = 100

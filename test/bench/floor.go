@@ -36,7 +36,7 @@ type floor struct {
 	admin client.Client
 }
 
-// newFloor offers the claim, and serves its function until ctx is done.
+// newFloor installs the minimal claim kind, and serves its composition function until ctx is done.
 func newFloor(ctx context.Context, p *platform.Platform, admin client.Client) (*floor, error) {
 	f := &floor{admin: admin}
 	address, err := f.serve(ctx, p)
@@ -52,7 +52,7 @@ func newFloor(ctx context.Context, p *platform.Platform, admin client.Client) (*
 	if err := p.Plane.ApplyFiles(ctx, "test/bench/testdata/floor.yaml"); err != nil {
 		return nil, err
 	}
-	// One claim starts Crossplane's controllers and watches.
+	// Create one claim first, so that Crossplane starts its controllers and watches.
 	err = eventually(ctx, "the floor's claim offered", func(ctx context.Context) (bool, error) {
 		err := admin.Create(ctx, floorClaim(0))
 		if meta.IsNoMatchError(err) {
@@ -88,8 +88,8 @@ func (f *floor) serve(ctx context.Context, p *platform.Platform) (address string
 	}
 }
 
-// installFloorPackage installs a copy of function-steading's package, of which Crossplane reads only the metadata. It refuses to install
-// one repository twice.
+// installFloorPackage installs a copy of function-steading's package, of which Crossplane reads only the metadata. It must be a copy,
+// because Crossplane does not install one repository twice.
 func installFloorPackage(ctx context.Context, p *platform.Platform) error {
 	ours, copied := &pkgv1.Function{}, &pkgv1.Function{}
 	if err := p.Plane.Client().Get(ctx, client.ObjectKey{Name: platform.Function}, ours); err != nil {

@@ -25,7 +25,8 @@ import (
 )
 
 const (
-	// idleRunner has the runner's defaults, but for the cache's address, which the runner would look for on the internet.
+	// idleRunner is a script that starts a runner with default settings. It sets only the cache's IP address, which the runner would
+	// otherwise determine by contacting the internet.
 	idleRunner = `cd /tmp; echo '%s' >ca.crt; export SSL_CERT_FILE=/tmp/ca.crt; echo 'cache: {host: 127.0.0.1}' >config.yml
 gitea-runner register --no-interactive --instance %s --token %s --name idle --labels idle:host
 exec gitea-runner daemon --config config.yml`
@@ -71,11 +72,11 @@ func (o *options) measureForge(ctx context.Context, r *figures.Run) error {
 	return err
 }
 
-// A realForge is the setup of make forge, plus a second pool that has a spare, and a runner that belongs to no pool.
+// A realForge is the setup of `make forge`, plus a second pool that has a spare runner, and a runner that belongs to no pool.
 type realForge struct {
 	*platform.Forge
 	admin client.Client
-	// host is where pods reach this process.
+	// host is the IP address at which pods reach this process.
 	host string
 	poll time.Duration
 }
@@ -122,7 +123,7 @@ func (f *realForge) inAJob(label string) launch {
 	}
 }
 
-// measure alternates between the four methods.
+// measure alternates between four ways to run a command: an idle runner, a spare runner, a new runner, and a plain pod.
 func (f *realForge) measure(ctx context.Context, rounds int) (*figures.Forge, error) {
 	all := &figures.Forge{Rounds: rounds, PollSeconds: int(f.poll.Seconds())}
 	ways := []struct {
@@ -176,7 +177,7 @@ func (f *realForge) untilTheCommand(ctx context.Context, start launch) (time.Dur
 	return time.Since(began), conn.Close()
 }
 
-// atRest reports whether all jobs have ended, and only the idle runner and the spare are there, both online.
+// atRest reports whether all jobs have finished, and the idle runner and the spare runner are online and are the only runners.
 func (f *realForge) atRest(ctx context.Context) (bool, error) {
 	jobs, err := f.Example.Jobs(ctx)
 	if err != nil || slices.ContainsFunc(jobs, func(j gitea.Job) bool { return j.Conclusion == "" }) {

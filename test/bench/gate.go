@@ -54,7 +54,7 @@ const traefikRoutes = `http:
 
 func gatedHost(i int) string { return fmt.Sprintf("web.bench-e%d.localhost", i) }
 
-// A gateBench is Traefik, the gate's binary and an app, on a control plane that has only the gate's routes.
+// A gateBench runs Traefik, the auth proxy (gate) and an application, on a control plane that has only the gate's routes.
 type gateBench struct {
 	plane         *local.Plane
 	key           ed25519.PrivateKey
@@ -252,7 +252,7 @@ func inTurns(ctx context.Context, rounds int, ours, other func(context.Context) 
 	return figures.LatencyOf(0, took[0], took[1]), nil
 }
 
-// underLoad returns the requests a second.
+// underLoad sends requests for the given duration, and returns the number of requests per second.
 func underLoad(ctx context.Context, length time.Duration, request func(context.Context) error) (float64, error) {
 	var done atomic.Int64
 	clients, ctx := errgroup.WithContext(ctx)

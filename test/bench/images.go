@@ -73,7 +73,7 @@ func (o *options) measureImages(ctx context.Context, r *figures.Run) error {
 	return err
 }
 
-// A realNode runs two images: one starts a shell, and the other a web server that ends on SIGTERM.
+// A realNode is a real node with two test images: one starts a shell, and the other starts a web server that exits on SIGTERM.
 type realNode struct {
 	admin         client.Client
 	shell, server string
@@ -99,10 +99,11 @@ func (n *realNode) push(ctx context.Context, registry *local.Registry) error {
 	return remote.Write(tag.Tag("server"), image, remote.WithContext(ctx))
 }
 
-// A life holds how long each step took.
+// A life holds the durations of each create, stop and start.
 type life struct{ create, stop, start []time.Duration }
 
-// measure alternates between the three subjects. The first round only pulls the images to the node.
+// measure alternates between a plain Deployment, an environment with a web server, and an environment with a shell. The first round only
+// pulls the images to the node.
 func (n *realNode) measure(ctx context.Context, rounds int) (*figures.Images, error) {
 	var plain, server, shell life
 	for round := range rounds + 1 {
@@ -128,11 +129,11 @@ func (n *realNode) measure(ctx context.Context, rounds int) (*figures.Images, er
 	}, nil
 }
 
-// A subject is an object that runs once it is created, with the patches that stop and start it.
+// A subject holds an object that runs once it is created, and the patches that stop and start it.
 type subject struct {
 	object      client.Object
 	stop, start string
-	// settled reports whether the subject is ready if running is true, and whether its pod is gone otherwise.
+	// settled reports whether the subject has reached the requested state: ready if running is true, and without a pod otherwise.
 	settled func(ctx context.Context, running bool) (bool, error)
 }
 

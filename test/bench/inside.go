@@ -17,15 +17,15 @@ import (
 )
 
 const (
-	// tenant has the environments that are measured, and idleTenant those that are idle.
+	// tenant contains the environments that are measured, and idleTenant contains the idle environments.
 	tenant, idleTenant = "measured", "idle"
 	// look is the polling interval, and so the maximum error of a latency.
 	look = 20 * time.Millisecond
-	// timeout is how long anything may take.
+	// timeout limits each wait of the benchmark.
 	timeout = 30 * time.Minute
 )
 
-// A bench is a platform, and how many idle environments it has.
+// A bench holds a platform and the number of its idle environments.
 type bench struct {
 	*platform.Platform
 	admin   client.Client
@@ -73,7 +73,7 @@ func makeTenant(ctx context.Context, admin client.Client, name string) error {
 	})
 }
 
-// latencies measures creating and deleting one environment at a time, alternating between the bare loop and the platform.
+// latencies measures creating and deleting one environment at a time, alternating between the baseline loop and the platform.
 func (b *bench) latencies(ctx context.Context, idle, rounds int) (ready, gone figures.Latency, err error) {
 	say("one at a time with %d idle environments, %d rounds", idle, rounds)
 	type series struct{ inside, outside []time.Duration }

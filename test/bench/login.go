@@ -20,7 +20,7 @@ type loginOptions struct {
 	Rounds int `name:"login-rounds" default:"100" help:"How often each command runs with a token, and with a client certificate."`
 }
 
-// measure has the same member run the same commands in turn, with a token and with a client certificate.
+// measure runs the same commands as the same member, alternating between a token and a client certificate.
 func (o loginOptions) measure(ctx context.Context) (*figures.Login, error) {
 	if o.Rounds < 1 {
 		return nil, errors.New("cannot measure the login: give at least one round")
@@ -80,7 +80,7 @@ func signInTwice(ctx context.Context, p *platform.Platform) (token, certificate 
 	}))
 }
 
-// inTurn swaps who goes first in each round. The first round only warms up.
+// inTurn times a command for both users, and swaps their order in each round. The first round only warms up.
 func (o loginOptions) inTurn(token, certificate harness.PluginUser, command func(harness.PluginUser) *exec.Cmd) (figures.Latency, error) {
 	took := map[harness.PluginUser][]time.Duration{}
 	users := []harness.PluginUser{token, certificate}

@@ -183,7 +183,7 @@ func (o *options) run(ctx context.Context) error {
 	if o.Only == onlyRunners || o.Only == onlyBurst {
 		r = before
 	} else {
-		// First, so that nothing else interferes with this measurement.
+		// Measure the function first, so that nothing else interferes with it.
 		say("measuring one call of the function")
 		if r.Function, err = measureFunction(ctx); err != nil {
 			return err
@@ -194,7 +194,7 @@ func (o *options) run(ctx context.Context) error {
 		return err
 	}
 	defer p.Stop() //nolint:errcheck // The process ends, and with it all that the platform runs.
-	// Runners first, because they leave nothing behind.
+	// Measure the runners before the environments, because the runners leave nothing behind.
 	if o.Only == "" || o.Only == onlyRunners {
 		if r.Runners, err = o.measureRunners(ctx, p); err != nil {
 			return err
@@ -234,7 +234,7 @@ func (o *options) before() (*figures.Run, error) {
 	return figures.Read(o.Out)
 }
 
-// circumstances returns the circumstances of the current measurement.
+// circumstances returns the date, machine and versions of the current measurement.
 func circumstances(ctx context.Context, p *platform.Platform) (c figures.Circumstances, err error) {
 	c.Date = time.Now().UTC().Format(time.DateOnly)
 	if c.Machine, err = machine(); err != nil {

@@ -23,7 +23,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// nightTenants share the environments of a night.
+// nightTenants lists the tenants among which the environments of the scheduled backup benchmark are divided.
 var nightTenants = []string{"north", "east", "south", "west"}
 
 type nightOptions struct {
@@ -139,10 +139,10 @@ func (n *night) schedule(ctx context.Context) (time.Time, error) {
 	return due, eventually(ctx, "the backups are due", func(context.Context) (bool, error) { return time.Now().After(due), nil })
 }
 
-// await returns the sorted seconds of all pauses, once every bundle is verified and every environment has resumed.
+// await waits until every backup is verified and every environment has resumed. It returns the sorted durations of all pauses, in seconds.
 func (n *night) await(ctx context.Context) (pauses []int64, err error) {
 	err = eventually(ctx, "all exports complete", func(ctx context.Context) (bool, error) {
-		time.Sleep(2 * time.Second) // More lists would be a good part of the API server's work.
+		time.Sleep(2 * time.Second) // Listing more often would add significant load to the API server.
 		exports, tasks, before := &backupv1.TenantExportList{}, &runtimev1.TaskList{}, len(pauses)
 		err := cmp.Or(n.admin.List(ctx, exports), n.admin.List(ctx, tasks))
 		pauses = nil

@@ -32,7 +32,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// outsideTenant is used in the names of the objects that the bare loop creates. There is no such tenant.
+// outsideTenant is used in the names of the objects that the baseline loop creates. There is no such tenant.
 const outsideTenant = "outside"
 
 // outside is the bare loop that serves as the baseline. As the administrator, and with cached discovery, it creates a namespace and
@@ -44,7 +44,7 @@ type outside struct {
 	mapper meta.RESTMapper
 	caps   *chartutil.Capabilities
 	image  string
-	// sent are Helm's requests.
+	// sent counts Helm's requests.
 	sent atomic.Int64
 }
 

@@ -25,9 +25,10 @@ import (
 
 const (
 	pageTenant = "crowd"
-	// pageChanges fill the first page of the list, where broken environments come first.
+	// pageChanges is the number of environments that are changed. They fill the first page of the list, where broken environments come
+	// first.
 	pageChanges = 100
-	// mostPeople are the members and viewers that one Tenant can name.
+	// mostPeople is the maximum number of members and viewers that one Tenant can name.
 	mostPeople = 128
 )
 
@@ -38,7 +39,7 @@ type pageOptions struct {
 	Environments int `name:"page-environments" default:"1000" help:"How many environments each of them sees."`
 }
 
-// A pageBench is the login service's binary on a platform, and the cookies of the signed-in users.
+// A pageBench holds a platform that runs the login service, and the cookies of the signed-in users.
 type pageBench struct {
 	*platform.Platform
 	admin   client.Client
@@ -95,7 +96,7 @@ func (b *pageBench) signIn(ctx context.Context, f *figures.Page) error {
 			return err
 		}
 	}
-	// The last two are the last member and the last viewer.
+	// Wait for the roles of the last two users, who are the last member and the last viewer.
 	return errors.Join(b.awaitRole(ctx, b.cookies[f.People-1]), b.awaitRole(ctx, b.cookies[f.People-2]))
 }
 
@@ -160,7 +161,7 @@ func (b *pageBench) fill(ctx context.Context, f *figures.Page) error {
 	return nil
 }
 
-// An openPage holds the last content that its stream has sent.
+// An openPage holds the last HTML that a web UI page's event stream has sent.
 type openPage struct{ text atomic.Pointer[string] }
 
 func (b *pageBench) open(ctx context.Context, cookie, path string) (*openPage, error) {

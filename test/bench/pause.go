@@ -20,12 +20,13 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// busyApp fills its home with $1 folders of $2 files of $3 bytes, and then keeps writing a log.
+// busyApp is a script that fills its home with $1 directories, each with $2 files of $3 bytes, and then keeps writing a log.
 const busyApp = `cd; for folder in $(seq $1); do
   mkdir -p $folder; dd if=/dev/urandom bs=$3 count=$2 status=none | split -b $3 - $folder/
 done; sync; touch /dev/shm/filled; while sleep 0.1; do date >>log; done`
 
-// measurePauses exports an app, and then a stack, on the real node for the first time. It measures nothing where no node can run.
+// measurePauses measures the pause during the first export of a single application, and then of two services, on a real node. It measures
+// nothing if no node can run.
 func (o backupsOptions) measurePauses(ctx context.Context, b *figures.Backups) error {
 	progress := func(line string) { say("%s", line) }
 	if err := local.CanRunNode(ctx, progress); err != nil {
@@ -41,7 +42,7 @@ func (o backupsOptions) measurePauses(ctx context.Context, b *figures.Backups) e
 	if err != nil {
 		return err
 	}
-	// BusyBox does not have split, and a process for each file would take minutes.
+	// Add split to the image. BusyBox does not have it, and starting a process for each file would take minutes.
 	image, err := p.Registry.PushPrograms(ctx, progress, "local/busy:1", local.Program{File: "/usr/bin/split"})
 	if err := cmp.Or(err, p.StartBackups(ctx), makeTenant(ctx, admin, imagesTenant)); err != nil {
 		return err
@@ -69,7 +70,7 @@ func (o backupsOptions) busyRuntime(image string) *steading.Environment {
 	return e
 }
 
-// busyStack has the same files in the volumes of two services, and no dump.
+// busyStack returns an environment with the same files as busyApp, divided between the volumes of two services that have no dump.
 func (o backupsOptions) busyStack(image string) *steading.Environment {
 	e := harness.Environment(imagesTenant, "stack")
 	e.Spec.Version = ""

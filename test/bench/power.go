@@ -10,8 +10,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// maxTokensPerCycle lets ten stops and starts in six minutes pass Crossplane's default circuit breaker, which has 100 tokens and gets
-// one more each second.
+// maxTokensPerCycle is the number of circuit breaker tokens that one stop and start may use, so that ten cycles in six minutes do not trip
+// Crossplane's default breaker. The breaker has 100 tokens, and regains one per second.
 const maxTokensPerCycle = (100 + 6*60) / 10
 
 // sayCycle stops and starts an idle environment, and prints the cost.

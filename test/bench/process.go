@@ -26,7 +26,7 @@ import (
 
 const mebi = 1 << 20
 
-// providerMemory is the provider's resident set in bytes.
+// providerMemory returns provider-runtime's resident set size, in bytes.
 func (b *bench) providerMemory() (float64, error) { return memoryOf(b.Platform, platform.Provider) }
 
 func memoryOf(p *platform.Platform, component string) (float64, error) {
@@ -101,7 +101,7 @@ func scrape(ctx context.Context, address string) (map[string]*dto.MetricFamily, 
 
 var p99 = regexp.MustCompile(`([\d.]+) p99-µs/op`)
 
-// measureFunction runs the function's own benchmark with twenty children.
+// measureFunction runs the composition function's own benchmark, with twenty composed resources.
 func measureFunction(ctx context.Context) (*figures.Function, error) {
 	const children = 20
 	out, err := exec.CommandContext(ctx, "go", "test", "-run=^$", fmt.Sprintf("-bench=^BenchmarkRunFunction$/^children=%d$", children), "-benchtime=5000x", "./functions/serve").CombinedOutput() //nolint:gosec // A constant.
@@ -144,7 +144,7 @@ func machine() (figures.Machine, error) {
 
 // loadAverage returns the one-minute load average, which shows how busy the machine was otherwise.
 func loadAverage() string {
-	raw, _ := os.ReadFile("/proc/loadavg") // Omitted if it cannot be read.
+	raw, _ := os.ReadFile("/proc/loadavg") // The load is omitted if it cannot be read.
 	load, _, _ := strings.Cut(string(raw), " ")
 	return load
 }

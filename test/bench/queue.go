@@ -113,7 +113,7 @@ func (b *runnersBench) long(ctx context.Context) (*figures.Queue, error) {
 	return q, errors.Join(b.quiet(ctx), b.resize(ctx, loadedMax))
 }
 
-// resize sets the first pool's maximum.
+// resize sets the first pool's maximum number of runners.
 func (b *runnersBench) resize(ctx context.Context, most int) error {
 	pool, err := b.pool(0)
 	if err != nil {
@@ -130,7 +130,7 @@ func (b *runnersBench) resize(ctx context.Context, most int) error {
 	return b.eachReady(ctx)
 }
 
-// once is how many of the jobs succeeded and were given to one runner only.
+// once returns the number of jobs that succeeded and were given to exactly one runner.
 func (b *runnersBench) once(ids []int64) (n int) {
 	of := map[int64]bool{}
 	for _, id := range ids {
@@ -144,7 +144,7 @@ func (b *runnersBench) once(ids []int64) (n int) {
 	return n
 }
 
-// spawned returns the delay from the first poll of the queue until the children appeared.
+// spawned returns the delay from the first response that listed the jobs until the runners' Kubernetes Jobs appeared.
 func (b *runnersBench) spawned(ids []int64, children []time.Time) figures.Percentiles {
 	look := b.queue.told(ids[0])
 	took := make([]time.Duration, len(children))

@@ -20,14 +20,14 @@ const settling = 20 * time.Second
 // environments is the composite controller whose circuit breaker tokens are counted.
 const environments = "composite/xenvironments.steading.dev"
 
-// Metrics of breakers: Crossplane's for composites, and the provider's for targets.
+// The circuit breaker metrics: Crossplane's for composites, and provider-runtime's for target clusters.
 const (
 	compositeBreakers = "circuit_breaker_opens_total"
 	compositeTokens   = "circuit_breaker_events_total"
 	targetBreakers    = "steading_target_breakers_open"
 )
 
-// quiet leaves the platform idle for d, and reports which of our objects changed.
+// quiet leaves the platform idle for d, and reports which of Steading's objects changed.
 func (b *bench) quiet(ctx context.Context, d time.Duration) (figures.Quiet, error) {
 	say("leaving %d environments alone for %s", b.idle, d)
 	if err := pause(ctx, settling); err != nil {
@@ -67,14 +67,15 @@ func pause(ctx context.Context, d time.Duration) error {
 	}
 }
 
-// ours returns the resource versions of all objects that have one of our kinds or carry one of our identities, except leases.
+// ours returns the resource versions of all objects that have a Steading kind or carry a Steading identity, except leases.
 func (b *bench) ours(ctx context.Context) (map[string]string, error) {
 	return resourceversions.Of(ctx, b.Plane.Config(), func(kind schema.GroupKind, o metav1.Object) bool {
 		return strings.HasSuffix(kind.Group, "steading.dev") || o.GetLabels()[names.LabelTenant] != ""
 	})
 }
 
-// breakers returns the number of circuit breakers that have opened since the processes started, plus the targets' breakers that are open.
+// breakers returns the number of Crossplane's circuit breakers that have opened since the processes started, plus the number of
+// provider-runtime's breakers for targets that are currently open.
 func (b *bench) breakers(ctx context.Context) (int, error) {
 	composites, err := b.sum(ctx, "crossplane", compositeBreakers, "")
 	if err != nil {

@@ -17,7 +17,8 @@ import (
 	"github.com/steading-dev/steading/test/bundles"
 )
 
-// besideRclone copies an app's bucket into the server of backups and back into an empty bucket, with the mover and with rclone copy.
+// besideRclone compares the mover with rclone copy. Each copies an application's bucket to the backup server, and back into an empty
+// bucket.
 func (o backupsOptions) besideRclone(ctx context.Context) (*figures.Rclone, error) {
 	version, err := exec.CommandContext(ctx, "rclone", "version").Output()
 	if err != nil {
@@ -83,7 +84,7 @@ func (c *copier) copyBucket(ctx context.Context, r *figures.Rclone) error {
 	return c.shell(ctx, "diff -rq -x .sgwtmp app/buckets/uploads app/buckets/by-unit")
 }
 
-// rclone copies with metadata, as the mover does, and with as many requests at a time.
+// rclone runs rclone copy with the same settings as the mover: it copies metadata, and sends the same number of concurrent requests.
 func (c *copier) rclone(ctx context.Context, app *s3.Server, from, to string) error {
 	remote := func(name string, s *s3.Server) string {
 		return fmt.Sprintf("[%s]\ntype = s3\nprovider = Other\nendpoint = %s\naccess_key_id = %s\nsecret_access_key = %s\nno_check_bucket = true\n",

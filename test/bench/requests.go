@@ -30,7 +30,7 @@ func audited(p *local.Plane) (int64, error) {
 	return s.Size(), nil
 }
 
-// An account of the API server.
+// An account identifies a ServiceAccount that sends requests to the API server.
 type account struct{ namespace, name string }
 
 // A request is a line of the audit log.
@@ -74,7 +74,7 @@ func readRequests(p *local.Plane, size int64) ([]request, error) {
 	for {
 		line, err := lines.ReadBytes('\n')
 		if err != nil {
-			return sent, nil // The end, or the middle of a line that is being written.
+			return sent, nil // End of the file, or a line that is still being written.
 		}
 		if r := (request{}); json.Unmarshal(line, &r) == nil && r.Verb != "watch" {
 			sent = append(sent, r)
@@ -82,7 +82,7 @@ func readRequests(p *local.Plane, size int64) ([]request, error) {
 	}
 }
 
-// withoutLeases drops the renewals of leaders' leases, which never end.
+// withoutLeases removes the renewals of leader election leases, which are sent continuously.
 func withoutLeases(sent []request) []request {
 	return slices.DeleteFunc(sent, func(r request) bool { return r.Object.Resource == "leases" })
 }
@@ -125,7 +125,7 @@ func byEnvironment(sent map[account]int, n int) figures.Requests {
 	return r
 }
 
-// counting counts the requests that Helm sends in the bare loop.
+// counting counts the requests that Helm sends in the baseline loop.
 type counting struct{ sent *atomic.Int64 }
 
 func (c counting) of(cfg *rest.Config) *rest.Config {

@@ -20,7 +20,7 @@ import (
 
 const filesInFolder = 100
 
-// besideRestic backs the same files up with the mover and with restic, into the same server.
+// besideRestic backs up the same files with the mover and with restic, to the same S3 server.
 func (c *copier) besideRestic(ctx context.Context, o backupsOptions) (*figures.Restic, error) {
 	r, size := &figures.Restic{Files: o.Files, LargeMiB: max(1, o.MiB/4)}, o.MiB<<20/o.Files
 	write := func(files, every int) func() error {
@@ -80,7 +80,7 @@ func writeMixed(name string, size int, random bool) error {
 	return errors.Join(os.MkdirAll(filepath.Dir(name), 0o700), os.WriteFile(name, content[:size], 0o600))
 }
 
-// changePages writes to a hundredth of a file, in ten places.
+// changePages overwrites 1% of a file, in ten places.
 func changePages(name string, size int) error {
 	file, err := os.OpenFile(name, os.O_WRONLY, 0) //nolint:gosec // Our own file.
 	if err != nil {
@@ -120,7 +120,7 @@ func (c *copier) raceBack(ctx context.Context, r *figures.Race, b *bundle.Bundle
 	if err := c.shell(ctx, "diff -rq volume copy; sync -f copy"); err != nil {
 		return err
 	}
-	// The first copy stays meanwhile: ext4 is slow to use the inodes of files that were just deleted.
+	// Delete the first copy only after this restore, because ext4 is slow to reuse the inodes of files that were just deleted.
 	r.Restic, err = c.cost(func() error { return c.restic(ctx, "restic restore latest --target second; sync -f second") })
 	return cmp.Or(err, c.shell(ctx, "diff -rq volume second/volume; rm -r copy/* second"))
 }
@@ -146,7 +146,7 @@ func (c *copier) stored() (size int64) {
 	return size
 }
 
-// restic runs a script that has the repository in its variables, and the server's folder as $1.
+// restic runs a script with the restic repository in its environment variables, and the S3 server's directory as $1.
 func (c *copier) restic(ctx context.Context, script string) error {
 	s := c.Server
 	const variables = `export RESTIC_REPOSITORY="$0" AWS_ACCESS_KEY_ID="$2" AWS_SECRET_ACCESS_KEY="$3" RESTIC_PASSWORD=bench RESTIC_CACHE_DIR=cache; `

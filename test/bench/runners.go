@@ -25,22 +25,22 @@ import (
 )
 
 const (
-	// runnersTenant has the pools, and its runners run in jobNamespace.
+	// runnersTenant is the tenant of the pools, and jobNamespace is the namespace in which their runners run.
 	runnersTenant = "runners"
 	jobNamespace  = "runners-ci"
-	// repository of all jobs.
+	// repository is the Forgejo repository of all jobs.
 	repository = "bench/web"
-	// tokenSecret has the token that all pools share.
+	// tokenSecret is the name of the Secret with the token that all pools share.
 	tokenSecret = "forgejo-pat"
 	// pace is the interval between the jobs that generate load.
 	pace = time.Second
-	// loadedMax is the maximum of pools under load.
+	// loadedMax is each pool's maximum number of runners under load.
 	loadedMax = 20
 	// settle is the polling interval for long operations, chosen so that polling does not affect the measurement.
 	settle = 200 * time.Millisecond
-	// verdicts is how long the results of the last runners may take.
+	// verdicts is how long to wait for the results of the last runners.
 	verdicts = 3 * time.Second
-	// shortJob is what a job does.
+	// shortJob is the payload of each job.
 	shortJob = "sleep: 200ms"
 )
 
@@ -67,7 +67,7 @@ func (o runnersOptions) valid() error {
 	}
 }
 
-// A runnersBench is a platform with a Forgejo, a node for runners, and a number of pools.
+// A runnersBench holds a platform with a fake Forgejo, a node for runners, and a number of pools.
 type runnersBench struct {
 	*platform.Platform
 	options  runnersOptions
@@ -220,7 +220,7 @@ func (b *runnersBench) job(pool int) (int64, error) {
 	return b.forgejo.Queue(forgejo.NewJob{Repository: repository, Labels: []string{label(pool)}, Payload: shortJob})
 }
 
-// spawn measures the time from a job being seen until its runner's child exists, one job at a time.
+// spawn measures the time from a job being listed until its runner's Kubernetes Job exists, one job at a time.
 func (b *runnersBench) spawn(ctx context.Context, rounds int) (figures.Percentiles, error) {
 	say("one job at a time, %d rounds", rounds)
 	var took []time.Duration
@@ -247,7 +247,7 @@ func (b *runnersBench) spawn(ctx context.Context, rounds int) (figures.Percentil
 	return p, nil
 }
 
-// idle waits until all jobs are run.
+// idle waits until all jobs have run.
 func (b *runnersBench) idle(ctx context.Context) error {
 	return eventually(ctx, "all jobs run", func(ctx context.Context) (bool, error) {
 		if err := pause(ctx, settle); err != nil {
@@ -336,7 +336,7 @@ func serve(ctx context.Context, address string, h http.Handler) (string, error) 
 		return "", err
 	}
 	s := &http.Server{Handler: h, ReadHeaderTimeout: time.Minute}
-	go func() { _ = s.Serve(l) }() // It ends with the process.
+	go func() { _ = s.Serve(l) }() // The server stops when the process exits.
 	context.AfterFunc(ctx, func() { _ = s.Close() })
 	return "http://" + l.Addr().String(), nil
 }

@@ -33,11 +33,12 @@ import (
 const (
 	sshd      = "/usr/sbin/sshd"
 	sshTenant = "ssh"
-	// agentHost leads to the agent, and peerHost to OpenSSH's server.
+	// agentHost is the SSH host name of the in-pod agent, and peerHost is that of OpenSSH's server.
 	agentHost, peerHost = sshTenant + ".dev.steading", "peer"
 	sshdConfig          = "Port 2222\nHostKey /etc/ssh/key\nAuthorizedKeysFile /etc/ssh/key.pub\nStrictModes no\nPidFile none\n" +
 		"Subsystem sftp internal-sftp\n"
-	// peerConfig has the cipher that config-ssh sets, so that only the servers and the routes to them differ.
+	// peerConfig is the SSH configuration of peerHost. It uses the same cipher as config-ssh, so that only the servers and the routes to
+	// them differ.
 	peerConfig = "Host peer\nHostName 127.0.0.1\nPort %s\nUser root\nIdentityFile %s\nIdentitiesOnly yes\nBatchMode yes\n" +
 		"StrictHostKeyChecking no\nUserKnownHostsFile /dev/null\nLogLevel ERROR\nCiphers aes128-gcm@openssh.com\n"
 )
@@ -68,7 +69,7 @@ func (o *options) measureSSH(ctx context.Context, r *figures.Run) error {
 		return err
 	}
 	defer p.Stop()                         //nolint:errcheck // What is left ends with the process.
-	ctx, cancel := context.WithCancel(ctx) // It ends the forwarding.
+	ctx, cancel := context.WithCancel(ctx) // Canceling stops the port forwarding.
 	defer cancel()
 	d := desk(filepath.Join(p.Plane.Dir(), "desk"))
 	if err := errors.Join(os.Mkdir(string(d), 0o700), d.createEnvironment(ctx, p)); err != nil {
@@ -102,7 +103,7 @@ func (d desk) run(ctx context.Context, program string, args ...string) error {
 	return nil
 }
 
-// createEnvironment runs BusyBox with this machine's sshd.
+// createEnvironment creates an environment that runs BusyBox with this machine's sshd.
 func (d desk) createEnvironment(ctx context.Context, p *platform.Platform) error {
 	layer, err := d.sshdLayer(ctx)
 	if err := errors.Join(err, p.Registry.PushBusybox(ctx, func(line string) { say("%s", line) })); err != nil {
@@ -138,7 +139,7 @@ func (d desk) createEnvironment(ctx context.Context, p *platform.Platform) error
 	return (&bench{admin: admin}).waitReady(ctx, e)
 }
 
-// sshdLayer has the server, its libraries, and one key for both the host and the user.
+// sshdLayer returns an image layer with sshd, its libraries, and one key that serves as both host key and user key.
 func (d desk) sshdLayer(ctx context.Context) ([]byte, error) {
 	linked, err := exec.CommandContext(ctx, "ldd", sshd).Output()
 	if err := errors.Join(err, d.run(ctx, "ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", "key")); err != nil {
@@ -150,7 +151,7 @@ func (d desk) sshdLayer(ctx context.Context) ([]byte, error) {
 	}
 	layer := &bytes.Buffer{}
 	w := tar.NewWriter(layer)
-	add := func(path string, mode int64, content []byte) { // Close returns the first error.
+	add := func(path string, mode int64, content []byte) { // Write errors are returned by Close.
 		_ = w.WriteHeader(&tar.Header{Name: path[1:], Mode: mode, Size: int64(len(content))})
 		_, _ = w.Write(content)
 	}

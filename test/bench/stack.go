@@ -25,8 +25,8 @@ const (
 	stackTimeout = 5 * time.Minute
 )
 
-// stackFile starts a database, a migration and a web server in turn. The server is built, and is healthy once it serves what the migration
-// wrote to their volume.
+// stackFile is a compose file that starts a database, a migration and a web server in that order. The web server's image is built. The web
+// server is healthy once it serves the data that the migration wrote to their shared volume.
 const stackFile = `
 name: shop
 services:
@@ -51,7 +51,7 @@ services:
 volumes: {data: {}}
 `
 
-// askWeb prints the page that was built into the web server.
+// askWeb is a command that prints the page that was built into the web server's image.
 const askWeb = " wget -qO- http://127.0.0.1:8080/page"
 
 type stackOptions struct {
@@ -59,20 +59,21 @@ type stackOptions struct {
 	Compose string `help:"The program of docker compose. Default: conda-forge's, which micromamba installs."`
 }
 
-// A stackTool brings the file in a folder up and down.
+// A stackTool is a command-line tool that starts and stops the compose project in a directory.
 type stackTool struct {
 	program string
 	env     []string
-	// up, ask, down and remove are arguments, with NAME for the project.
+	// up, ask, down and remove are the tool's arguments for each step. NAME is replaced with the project's name.
 	up, ask, down, remove string
-	// first and again are the times of a new stack, and of one after down.
+	// first holds the times of the first up of a project, and again holds the times of an up after down.
 	first, again stackTimes
 }
 
-// stackTimes count from the start of up.
+// stackTimes holds the times until up returns and until the web server responds, both measured from the start of up.
 type stackTimes struct{ up, answer []time.Duration }
 
-// stackTools are kubectl steading on a real node, and docker compose on a docker host. Both have the image of BusyBox.
+// stackTools holds the two tools that are compared: kubectl steading on a real node, and docker compose on a docker host. Both can use the
+// BusyBox image.
 type stackTools struct {
 	ours, theirs         *stackTool
 	platform             *platform.Platform
@@ -109,7 +110,7 @@ func (o *options) withStackTools(ctx context.Context, part string, measure func(
 	if err := errors.Join(err, makeTenant(ctx, admin, stackTenant), p.Registry.PushBusybox(ctx, progress), host.ShareRegistry(ctx, p.Registry)); err != nil {
 		return err
 	}
-	// Both build with the same daemon, and with its own builder, which needs no buildx.
+	// Both tools build with the same docker daemon, and use its classic builder, which needs no buildx.
 	docker := []string{"DOCKER_HOST=" + host.Socket, "DOCKER_CONFIG=" + filepath.Join(p.Plane.Dir(), "docker-config"), "DOCKER_BUILDKIT=0", "COMPOSE_BAKE=false"}
 	ours := &stackTool{
 		program: user.Program, env: slices.Concat(docker, []string{"KUBECONFIG=" + user.Kubeconfig, "XDG_CACHE_HOME=" + filepath.Join(p.Plane.Dir(), "plugin-cache")}),
@@ -172,7 +173,7 @@ func (s *stackTool) live(ctx context.Context, folder, image string) error {
 	return s.visit(ctx, folder, &s.again, s.remove)
 }
 
-// visit brings the project up, requests its page, and runs the command end.
+// visit starts the project, requests its page, and then runs the tool with the arguments in end.
 func (s *stackTool) visit(ctx context.Context, folder string, times *stackTimes, end string) error {
 	began := time.Now()
 	if _, err := s.run(ctx, folder, s.up); err != nil {
@@ -193,7 +194,7 @@ func (s *stackTool) visit(ctx context.Context, folder string, times *stackTimes,
 	return err
 }
 
-// run returns the standard output.
+// run runs the tool in a directory, and returns its standard output.
 func (s *stackTool) run(ctx context.Context, folder, line string) (string, error) {
 	ctx, cancel := context.WithTimeout(ctx, stackTimeout)
 	defer cancel()

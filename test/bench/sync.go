@@ -33,7 +33,7 @@ import (
 
 const (
 	rsync = "/usr/bin/rsync"
-	// watchedFile serves a folder that both tools send.
+	// watchedFile is a compose file that serves a directory which both tools sync.
 	watchedFile = `name: edits
 services:
   web:
@@ -43,13 +43,13 @@ services:
     ports: ["PORT:8080"]
     develop: {watch: [{action: sync, path: ./www, target: /www}]}
 `
-	// copiedFile gives rsync a volume of its own, in a service of the usual share.
+	// copiedFile is a compose file that gives rsync its own volume, in a service with the usual share of resources.
 	copiedFile = `name: copies
 services:
   app: {image: IMAGE, init: true, command: [sleep, "99999"], volumes: ["./tree:/tree", "peer:/peer"]}
 volumes: {peer: {}}
 `
-	// throughExec is rsync's remote shell. Like the sync, it uses SPDY.
+	// throughExec is the remote shell script for rsync. It uses SPDY, as Steading's file sync does.
 	throughExec = "#!/bin/sh\nshift\nKUBECTL_REMOTE_COMMAND_WEBSOCKETS=false exec %s exec -i -n %s deployment/%s -- \"$@\"\n"
 )
 
@@ -92,9 +92,9 @@ func writeFiles(folder string, files map[string]string) (err error) {
 	return err
 }
 
-// measureEdits alternates between the two watches. The first edit only confirms that each has started.
+// measureEdits alternates between up --watch and docker compose watch. The first edit only confirms that each watch has started.
 func (t stackTools) measureEdits(ctx context.Context, s *figures.Sync, edits, files int) error {
-	ctx, cancel := context.WithCancel(ctx) // It ends the watches.
+	ctx, cancel := context.WithCancel(ctx) // Canceling stops the watches.
 	defer cancel()
 	l, err := new(net.ListenConfig).Listen(ctx, "tcp", "127.0.0.1:0")
 	if err != nil {
@@ -152,7 +152,7 @@ func timeEditsBeside(ctx context.Context, project, address string, edits, files 
 	if err := os.Rename(parked, filepath.Join(project, "www", "many")); err != nil {
 		return nil, err
 	}
-	const waiting = 2 // These edits wait for the copy.
+	const waiting = 2 // The first edits wait for the new files to be copied.
 	for range waiting + edits {
 		one, err := timeEdit(ctx, filepath.Join(project, "www", "page"), address, false)
 		if err != nil {
@@ -193,7 +193,7 @@ func timeEdit(ctx context.Context, file, address string, repeat bool) (time.Dura
 	return 0, fmt.Errorf("%s does not serve the edit: %w", address, ctx.Err())
 }
 
-// copies is an environment that gets one tree from both tools.
+// copies is an environment to which both Steading's sync and rsync copy the same directory tree.
 type copies struct {
 	folder     string
 	ours, peer *stackTool
@@ -224,7 +224,7 @@ func pushWithRsync(ctx context.Context, base string) (string, error) {
 	for _, file := range slices.Concat([][]string{{"", rsync}}, regexp.MustCompile(`(/\S+) \(0x`).FindAllStringSubmatch(string(linked), -1)) {
 		content, failure := os.ReadFile(file[1])
 		err = errors.Join(err, failure)
-		_ = w.WriteHeader(&tar.Header{Name: file[1][1:], Mode: 0o755, Size: int64(len(content))}) // Close returns the first error.
+		_ = w.WriteHeader(&tar.Header{Name: file[1][1:], Mode: 0o755, Size: int64(len(content))}) // Write errors are returned by Close.
 		_, _ = w.Write(content)
 	}
 	tag, failure := name.NewTag(base, name.Insecure)
@@ -241,7 +241,8 @@ func pushWithRsync(ctx context.Context, base string) (string, error) {
 	return tag.Tag("rsync").String(), remote.Write(tag.Tag("rsync"), image, remote.WithContext(ctx))
 }
 
-// measure moves the tree into the mounted folder for each round, and out again, so that both tools begin with nothing.
+// measure times the copies. In each round it moves the tree into the mounted directory and out again, so that both tools start with an
+// empty destination.
 func (c copies) measure(ctx context.Context, files, rounds int) (figures.Copies, error) {
 	parked, tree := filepath.Join(c.folder, "parked"+strconv.Itoa(files)), filepath.Join(c.folder, "tree")
 	if err := writeFiles(parked, sourceFiles(files)); err != nil {
@@ -282,7 +283,7 @@ func (c copies) measure(ctx context.Context, files, rounds int) (figures.Copies,
 	return figures.Copies{Files: files, First: figures.LatencyOf(0, took[0], took[2]), Check: figures.LatencyOf(0, took[1], took[3])}, nil
 }
 
-// sourceFiles are up to 8 KiB of text each, twenty in a folder.
+// sourceFiles returns count files with up to 8 KiB of text each, twenty per directory.
 func sourceFiles(count int) map[string]string {
 	files, random := map[string]string{}, rand.New(rand.NewPCG(1, 1)) //nolint:gosec // Each run has the same files.
 	for i := range count {

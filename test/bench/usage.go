@@ -26,7 +26,7 @@ const (
 
 var newYear = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
 
-// measureUsage sums a year in process. Each environment has 2 CPU, and runs for twelve hours a day.
+// measureUsage measures the in-process aggregation of a year of usage. Each environment has 2 CPU, and runs for twelve hours a day.
 func measureUsage() (*figures.Usage, error) {
 	say("summing a year of %d environments", yearEnvironments)
 	u := &figures.Usage{Environments: yearEnvironments, Rounds: yearRounds}

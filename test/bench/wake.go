@@ -105,8 +105,9 @@ func (s *sleeper) await(ctx context.Context, power steading.Power) error {
 	return nil
 }
 
-// time returns how long rouse takes to start the sleeper, and how much of that lies between the pod's creation and its readiness. That part
-// is the kubelet's work. It is the same for both methods, and varies by more than the overhead that the goal allows.
+// time returns how long rouse takes to start the sleeper, and how much of that time lies between the pod's creation and its readiness. That
+// part is the kubelet's work, which is the same for a request and for an explicit start. It is returned separately because it varies by
+// more than the overhead that the goal allows.
 func (s *sleeper) time(ctx context.Context, rouse func(context.Context) error) (whole, kubelet time.Duration, err error) {
 	ctx, cancel := context.WithTimeout(ctx, 5*time.Minute)
 	defer cancel()
@@ -158,7 +159,7 @@ func (s *sleeper) start(ctx context.Context) error {
 	return s.await(ctx, steading.PowerRunning)
 }
 
-// wake requests a file of its image from the server.
+// wake starts the environment by requesting a file from its web server.
 func (s *sleeper) wake(ctx context.Context) error {
 	address, err := url.Parse(s.env.Status.URL)
 	if err != nil {

@@ -23,18 +23,19 @@ const (
 	ip       = "/usr/sbin/ip"
 	// ForeignHost is a name that the browser resolves to 127.0.0.1, as after DNS rebinding.
 	ForeignHost = "foreign.test"
-	// Zone has names that it resolves to 127.0.0.1 too. Unlike those in localhost, they are not trusted without https.
+	// Zone is a DNS zone whose names the browser also resolves to 127.0.0.1. Unlike names under localhost, they are not trusted without
+	// https.
 	Zone = "environments.test"
 )
 
-// Browser is one tab. On an error, its methods fail the test that they are given.
+// Browser controls one Chromium tab. On an error, its methods fail the test that they are given.
 type Browser struct {
 	connection
 	forward func(port string) error
 	ports   map[string]bool
 }
 
-// Start installs Chromium if need be, and runs it until the test ends. It trusts the authorities, which are PEM. It needs root.
+// Start installs Chromium if necessary, and runs it until the test ends. Chromium trusts the given PEM CA certificates. Start needs root.
 func Start(t *testing.T, authorities ...[]byte) *Browser {
 	t.Helper()
 	if os.Geteuid() != 0 && os.Getenv("CI") != "true" {
@@ -70,7 +71,7 @@ func launch(t *testing.T, n network, home string) connection {
 	check(t, err)
 	//nolint:gosec // The only variable is the test's folder.
 	cmd := exec.CommandContext(t.Context(), chromium, "--headless", "--remote-debugging-pipe", "--user-data-dir="+home,
-		"--no-sandbox", // Chromium does not start as root without it.
+		"--no-sandbox", // Chromium does not start as root without this flag.
 		"--disable-gpu", "--disable-dev-shm-usage", "--disable-lcd-text", "--font-render-hinting=none", "--hide-scrollbars",
 		"--no-first-run", "--disable-extensions", "--disable-background-networking", "--disable-component-update", "--disable-sync",
 		"--disable-quic", "--no-proxy-server",
@@ -80,7 +81,7 @@ func launch(t *testing.T, n network, home string) connection {
 	cmd.Env = []string{"PATH=/usr/bin:/bin", "HOME=" + home, "DBUS_SESSION_BUS_ADDRESS=disabled:", "DBUS_SYSTEM_BUS_ADDRESS=disabled:"}
 	cmd.Stderr, cmd.ExtraFiles = &log, []*os.File{requests, answers}
 	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
-	cmd.Cancel, cmd.WaitDelay = to.Close, time.Minute // Chromium ends when its pipe closes.
+	cmd.Cancel, cmd.WaitDelay = to.Close, time.Minute // Chromium exits when its pipe closes.
 	check(t, n.do(cmd.Start))
 	check(t, requests.Close())
 	check(t, answers.Close())

@@ -11,7 +11,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// A network is a thread in a network namespace that has only a loopback interface. Closing it ends the thread.
+// A network is an OS thread in a network namespace that has only a loopback interface. Closing the channel terminates the thread.
 type network chan func()
 
 func newNetwork(ctx context.Context) (network, error) {
@@ -37,7 +37,7 @@ func (n network) do(f func() error) error {
 	return <-done
 }
 
-// forward connects a port of the namespace's 127.0.0.1 to the same port of the machine's, until ctx ends.
+// forward forwards a port on 127.0.0.1 in the namespace to the same port on the host's 127.0.0.1, until ctx is done.
 func (n network) forward(ctx context.Context, port string) error {
 	address := net.JoinHostPort("127.0.0.1", port)
 	var l net.Listener

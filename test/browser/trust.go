@@ -13,7 +13,7 @@ import (
 
 const certutil = "/usr/bin/certutil"
 
-// trust adds authorities to the database in which Chromium looks for those of its user.
+// trust adds CA certificates to the database from which Chromium reads the user's trusted certificates.
 func trust(t *testing.T, home string, authorities [][]byte) {
 	t.Helper()
 	database := filepath.Join(home, ".pki", "nssdb")

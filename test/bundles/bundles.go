@@ -1,4 +1,5 @@
-// Package bundles performs provider-backup's work around a unit for tests and benchmarks, with a real S3 server and without Kubernetes.
+// Package bundles runs the mover for tests and benchmarks, with a real S3 server and without Kubernetes. It performs the steps that
+// provider-backup performs before and after the mover runs.
 package bundles
 
 import (
@@ -17,20 +18,20 @@ import (
 	"github.com/steading-dev/steading/providers/backup/mover"
 )
 
-// TenantUID is the UID of the tenant that owns the bundles.
+// TenantUID is the UID of the tenant that owns the backups.
 const TenantUID = "uid-of-acme"
 
-// A Destination is a bucket and a platform's keys.
+// A Destination holds a bucket and a platform's backup keys.
 type Destination struct {
 	Server *s3.Server
 	Config bucket.Config
 	Bucket *bucket.Bucket
 	Keys   *bundle.Keys
-	// Entries are the keys as a Secret holds them.
+	// Entries holds the backup keys in the format of a Secret's data.
 	Entries map[string][]byte
 }
 
-// Start starts a server with its files in dir. The caller must stop it.
+// Start starts an S3 server with its files in dir. The caller must stop it.
 func Start(ctx context.Context, dir string) (*Destination, error) {
 	entries, err := bundle.GenerateKeys()
 	if err != nil {
@@ -63,27 +64,27 @@ func New(t testing.TB) *Destination {
 	return d
 }
 
-// File returns the path at which the server stores a file of a bundle.
+// File returns the path at which the S3 server stores a file of a backup.
 func (d *Destination) File(id, path string) string {
 	return filepath.Join(d.Server.Objects, d.Config.Prefix, id, path)
 }
 
-// A Runner carries out an order.
+// A Runner runs the mover with an order, and returns its report.
 type Runner func(context.Context, mover.Order) mover.Report
 
-// InProcess runs units with the variables of a container.
+// InProcess returns a Runner that runs the mover in this process, with the given container environment variables.
 func InProcess(env ...string) Runner {
 	return func(ctx context.Context, o mover.Order) mover.Report {
 		return (&mover.Mover{Order: o, Env: env}).Run(ctx)
 	}
 }
 
-// A FailedError has the report of a unit that failed.
+// A FailedError holds the report of a mover that failed.
 type FailedError struct{ mover.Report }
 
 func (e FailedError) Error() string { return fmt.Sprintf("%s: %s", e.Reason, e.Message) }
 
-// ReportOf returns the report in an error. For any other error it has only a message.
+// ReportOf returns the report in a [FailedError]. For any other error, it returns a report with only a message.
 func ReportOf(err error) mover.Report {
 	if failed, ok := errors.AsType[FailedError](err); ok {
 		return failed.Report
@@ -91,12 +92,13 @@ func ReportOf(err error) mover.Report {
 	return mover.Report{Message: fmt.Sprint(err)}
 }
 
-// Dump creates a new bundle from the order's store, with room for a volume of 10 GiB.
+// Dump creates a new backup of the data that o.Store describes, with room for a volume of 10 GiB.
 func (d *Destination) Dump(ctx context.Context, run Runner, o mover.Order) (*bundle.Bundle, error) {
 	return d.DumpAfter(ctx, run, o, nil)
 }
 
-// DumpAfter is Dump for an order that may have passes. It gives them an index, and the full copy of the last bundle unless that is nil.
+// DumpAfter is like Dump, for an order that may copy in several passes. It gives the passes an index and, unless last is nil, the full copy
+// from that earlier backup.
 func (d *Destination) DumpAfter(ctx context.Context, run Runner, o mover.Order, last *bundle.Bundle) (_ *bundle.Bundle, err error) {
 	info := bundle.Info{
 		ID: "acme/nightly/dev." + rand.Text(), Tenant: "acme", TenantUID: TenantUID, Environment: "dev", Export: "nightly",
@@ -163,7 +165,8 @@ func (d *Destination) Signal(ctx context.Context) (url string, say func(string) 
 	return url, func(text string) error { return d.Bucket.Put(ctx, key, strings.NewReader(text), int64(len(text))) }, err
 }
 
-// Restore restores a bundle's first artifact into the order's store. Unlike the provider, it does not verify the bundle first.
+// Restore restores a backup's first artifact to the location that o.Store describes. Unlike provider-backup, it does not verify the backup
+// first.
 func (d *Destination) Restore(ctx context.Context, run Runner, b *bundle.Bundle, o mover.Order) (err error) {
 	a := b.Artifacts[0]
 	o.Action, o.Passes = mover.Restore, nil

@@ -21,10 +21,10 @@ import (
 	"github.com/steading-dev/steading/providers/backup/mover"
 )
 
-// Objects is an app's S3 server, as the app sees it.
+// Objects is a client of an application's S3 server, with the application's own access.
 type Objects struct {
 	*minio.Client
-	// Env has the variables of a container that uses the server.
+	// Env holds the environment variables of a container that uses the S3 server.
 	Env []string
 }
 
@@ -95,7 +95,7 @@ func (o *Objects) Fill(ctx context.Context, bucket string, small int, largeBytes
 func metadataOf(i int) minio.PutObjectOptions {
 	o := minio.PutObjectOptions{ContentType: "image/png", UserMetadata: map[string]string{"Owner": fmt.Sprint("user ", i)}, DisableContentSha256: true}
 	if i%50 == 1 {
-		// The content is no gzip, so a client that decodes it fails.
+		// The content is not gzip data, so a client that decodes it according to ContentEncoding fails.
 		o.ContentEncoding, o.ContentLanguage, o.CacheControl, o.ContentDisposition = "gzip", "de", "max-age=60", `attachment; filename="a b.png"`
 		o.UserTags = map[string]string{"kind": "a+b c", "team": "shop"}
 	}

@@ -12,17 +12,17 @@ import (
 	"github.com/steading-dev/steading/providers/backup/mover"
 )
 
-// A Program runs units as processes, one at a time.
+// A Program runs the mover as a separate process, one run at a time.
 type Program struct {
-	// Peak is the highest resident memory of any unit, in bytes, excluding its child commands.
+	// Peak is the highest resident memory of any mover run, in bytes, excluding its child processes.
 	Peak int64
-	// Env has further variables of the container.
+	// Env holds additional environment variables of the container.
 	Env []string
 
 	dir string
 }
 
-// BuildProgram builds the unit, and has it install itself into dir as it does in a pod.
+// BuildProgram builds the mover, and lets it install itself into dir as it does in a pod.
 func BuildProgram(ctx context.Context, dir string) (*Program, error) {
 	built := filepath.Join(dir, "built")
 	for _, line := range [][]string{
@@ -36,7 +36,7 @@ func BuildProgram(ctx context.Context, dir string) (*Program, error) {
 	return &Program{dir: dir}, nil
 }
 
-// Run is a [Runner].
+// Run runs the mover with an order. It is a [Runner].
 func (p *Program) Run(ctx context.Context, o mover.Order) mover.Report {
 	report, err := p.run(ctx, o)
 	if err != nil {
@@ -59,7 +59,7 @@ func (p *Program) run(ctx context.Context, o mover.Order) (mover.Report, error) 
 	}
 	ended := make(chan struct{})
 	go func() {
-		_ = cmd.Wait() // The report says how it ended.
+		_ = cmd.Wait() // Ignore the error: the report contains the result.
 		close(ended)
 	}()
 	for {
@@ -72,7 +72,8 @@ func (p *Program) run(ctx context.Context, o mover.Order) (mover.Report, error) 
 	}
 }
 
-// peakOf returns the peak memory of a running process. The figure from wait would include this process's memory from before the exec.
+// peakOf returns the peak memory of a running process, from /proc. The value from the wait system call would include this process's memory
+// from before the exec.
 func peakOf(pid int) int64 {
 	status, _ := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
 	_, rest, _ := bytes.Cut(status, []byte("VmHWM:"))

@@ -17,7 +17,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// runPatchAndTransform installs the function's package with Crossplane's CLI, and runs its binary until the test ends.
+// runPatchAndTransform installs the package of function-patch-and-transform with Crossplane's CLI, and runs the function's binary until the
+// test ends.
 func runPatchAndTransform(t *testing.T, tools *local.Toolchain) {
 	t.Helper()
 	const name = string(toolchain.PatchAndTransform)
@@ -37,7 +38,7 @@ func runPatchAndTransform(t *testing.T, tools *local.Toolchain) {
 	must(t, suite.Plane.ConnectFunction(t.Context(), name, address))
 }
 
-// runProviderKubernetes configures the edge cluster as the provider's cluster "jobs", and runs the provider until the test ends.
+// runProviderKubernetes configures the edge cluster as provider-kubernetes' cluster "jobs", and runs that provider until the test ends.
 func runProviderKubernetes(t *testing.T, tools *local.Toolchain) {
 	t.Helper()
 	const name = string(toolchain.ProviderKubernetes)
@@ -55,7 +56,7 @@ func runProviderKubernetes(t *testing.T, tools *local.Toolchain) {
 	})
 	apply(t, `{apiVersion: kubernetes.crossplane.io/v1alpha1, kind: ProviderConfig, metadata: {name: jobs},
   spec: {credentials: {source: Secret, secretRef: {namespace: crossplane-system, name: jobs, key: kubeconfig}}}}`)
-	// The RBAC manager writes such a role for an installed package.
+	// Create the role that Crossplane's RBAC manager would write for an installed package.
 	apply(t, `{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole,
   metadata: {name: objects, labels: {rbac.crossplane.io/aggregate-to-crossplane: "true"}},
   rules: [{apiGroups: [kubernetes.crossplane.io], resources: [objects], verbs: ["*"]}]}`)

@@ -25,8 +25,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// testOlderDefinitionHolds checks that an outdated definition pauses the function and the provider for a running environment, which resumes
-// automatically once the definition is current again.
+// testOlderDefinitionHolds checks that an outdated CRD pauses the function and the provider for a running environment. The environment must
+// resume automatically once the CRD is current again.
 func testOlderDefinitionHolds(t *testing.T) {
 	suite.NewTenant(t, "older", steading.TenantSpec{})
 	e := harness.Environment("older", "dev")
@@ -37,7 +37,7 @@ func testOlderDefinitionHolds(t *testing.T) {
 
 	mend := neglect(t, described(managedDefinitionKind, "releases.runtime.steading.dev"))
 	takeOut(t, described(definitionKind, "releases.runtime.steading.dev"), "spec", "forProvider", "docker")
-	// A function checks the definitions at startup, and then every five minutes.
+	// Restart the function, because it checks the definitions only at startup and then every five minutes.
 	if err := suite.Plane.Supervisor.Kill(platform.Function); err != nil {
 		t.Fatal(err)
 	}
@@ -72,8 +72,8 @@ func testOlderDefinitionHolds(t *testing.T) {
 }
 
 // testOlderXRDHolds checks that an outdated XRD pauses the composition of its claims. The claim and the composite are missing the same
-// field, which is reported once. The test uses a field that only the function writes, because Crossplane rejects a claim's own field before
-// calling any function.
+// field, which must be reported only once. The test removes a field that only the function writes, because Crossplane rejects a missing
+// field that the claim sets before it calls any function.
 func testOlderXRDHolds(t *testing.T) {
 	suite.NewTenant(t, "oldxrd", steading.TenantSpec{})
 	e := harness.Environment("oldxrd", "dev")
@@ -116,7 +116,8 @@ func testMissingDefinitionHolds(t *testing.T) {
 	suite.WantGone(t, usage)
 	e := harness.Environment("missing", "dev")
 	suite.Create(t, e)
-	// Only the provider writes usage events: the function composes the Placement, whose controller would write them.
+	// Only the provider writes usage events, so the function still composes the Placement. The Placement's controller then reports the
+	// missing definition.
 	suite.WaitFor(t, e, "held", saysDefinitions("DefinitionsNotReady", "the API server does not serve UsageEvent: install package provider-runtime"))
 	if e.Status.Phase != steading.EnvironmentPending {
 		t.Errorf("phase %s", e.Status.Phase)
@@ -158,10 +159,11 @@ func testOlderDefinitionHoldsDeletion(t *testing.T) {
 	suite.WantGone(t, e)
 }
 
-// testOlderDefinitionOfConfigs checks that an outdated definition of a provider's configs pauses all of the provider's work, and that the
-// configs report this too.
+// testOlderDefinitionOfConfigs checks that an outdated CRD of a provider's ProviderConfigs pauses all of the provider's work, and that the
+// ProviderConfigs report this too.
 func testOlderDefinitionOfConfigs(t *testing.T) {
-	// Writing the config's condition drops allowedTargets, which later tests need for the edge cluster. The cleanup restores it.
+	// Register a cleanup that restores the config. Writing the config's condition drops allowedTargets, which later tests need for the edge
+	// cluster.
 	suite.Configure(t, func(*runtimev1.ProviderConfigSpec) {})
 	suite.NewTenant(t, "oldconf", steading.TenantSpec{})
 	mend := neglect(t, revisionOf(t, names.ProviderRuntime))
@@ -191,7 +193,7 @@ func testOlderDefinitionOfConfigs(t *testing.T) {
 	says(corev1.ConditionTrue, "")
 }
 
-// revisionOf returns the revision of a provider's package, which creates the definitions of its configs.
+// revisionOf returns the revision of a provider's package. The revision creates the CRDs of the provider's ProviderConfigs.
 func revisionOf(t *testing.T, provider string) *unstructured.Unstructured {
 	t.Helper()
 	l := &unstructured.UnstructuredList{}
@@ -314,8 +316,8 @@ func wantReplicas(t *testing.T, tenant, environment string, want int32) {
 	}
 }
 
-// wantEvent expects an event when the state begins, and not one per reconcile. The event is repeated if a composite is composed again
-// before its status is read.
+// wantEvent expects an event with the given reason when the condition first appears, and not one event per reconcile. The event may be
+// repeated if a composite is composed again before its status is read.
 func wantEvent(t *testing.T, e *steading.Environment, reason xpv2.ConditionReason) {
 	t.Helper()
 	harness.Eventually(t, "event on "+e.Name, func(ctx context.Context) error {

@@ -25,18 +25,18 @@ import (
 // Field numbers of the request and response messages of `crossplane internal render`, from its module's proto/render/v1alpha1/render.proto.
 // The generated types are in Crossplane's main module, which is not meant to be imported.
 const (
-	fieldComposite = 2 // Of RenderRequest and RenderResponse.
+	fieldComposite = 2 // in RenderRequest and RenderResponse
 
-	fieldXR          = 1 // Of CompositeInput.
+	fieldXR          = 1 // in CompositeInput
 	fieldComposition = 2
 	fieldFunctions   = 3
 	fieldObserved    = 4
 	fieldXRD         = 8
 
-	fieldFunctionName    = 1 // Of FunctionInput.
+	fieldFunctionName    = 1 // in FunctionInput
 	fieldFunctionAddress = 2
 
-	fieldComposed = 2 // Of CompositeOutput.
+	fieldComposed = 2 // in CompositeOutput
 	fieldDeleted  = 3
 )
 
@@ -95,7 +95,7 @@ func engine(t *testing.T, kind, address string, xr *structpb.Struct, observed []
 				composed = append(composed, parsed(t, raw))
 			case fieldDeleted:
 				deleted = append(deleted, parsed(t, raw))
-			default: // The composite, events, and the function's requirements.
+			default: // Ignore the composite, events, and the function's requirements.
 			}
 		})
 	})

@@ -20,13 +20,14 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// top of the source tree.
+// top is the root of the source tree.
 const top = "../.."
 
-// placeholders of the examples are filled in by make up; any value will do here.
+// placeholders fills in the examples' placeholders, as make up does. The values do not matter here.
 var placeholders = strings.NewReplacer("${EDGE_ADDRESS}", "203.0.113.7:6443", "${EDGE_CA}", "UEVN", "${EDGE_CERTIFICATE}", "UEVN", "${EDGE_KEY}", "UEVN")
 
-// examples returns all examples of our kinds in the tree, as YAML: those of make up, of the packages, and in the documentation.
+// examples returns all examples of Steading's kinds in the source tree, as YAML: those of make up, of the packages, and of the
+// documentation.
 func examples(t *testing.T) []string {
 	t.Helper()
 	var all []string
@@ -109,7 +110,7 @@ func validate(t *testing.T, objects string) string {
 	if err := os.WriteFile(file, []byte(objects), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	// Without this cache, the CLI would fetch Crossplane's own kinds from its image.
+	// Provide Crossplane's own CRDs in a cache. The CLI would otherwise fetch them from Crossplane's image.
 	cache := t.TempDir()
 	if err := os.CopyFS(filepath.Join(cache, "crossplane@v2.4.0"), os.DirFS(built(t).Asset(local.Crossplane, "cluster/crds"))); err != nil {
 		t.Fatal(err)
@@ -127,7 +128,7 @@ func TestExamplesAreValid(t *testing.T) {
 	}
 }
 
-// composedOf is what each kind of claim composes first.
+// composedOf maps each kind of claim to the kind line of the first resource that it composes.
 var composedOf = map[string]string{"Tenant": "kind: Home", "Context": "kind: Cluster", "Environment": "kind: Placement", "RunnerPool": "kind: Runner"}
 
 // TestCompositionsRender renders an example of each kind of claim with Crossplane's CLI, and validates the result.
@@ -165,7 +166,7 @@ func TestRenderAsDocumented(t *testing.T) {
 	}
 }
 
-// firstComposed is the line that names what a claim composes first, or empty if the object is no claim.
+// firstComposed returns the kind line of the first resource that a claim composes, or "" if the object is not a claim.
 func firstComposed(claim *unstructured.Unstructured) string {
 	if _, machine, _ := unstructured.NestedMap(claim.Object, "spec", "machine"); machine && claim.GetKind() == "Context" {
 		return "kind: EngineNode"
@@ -173,7 +174,8 @@ func firstComposed(claim *unstructured.Unstructured) string {
 	return composedOf[claim.GetKind()]
 }
 
-// eachClaim takes the first example of each kind of claim, and of a Context for a machine. Each run of the tools takes a second.
+// eachClaim calls do with the first example of each kind of claim, and of a Context for a machine. It skips the other examples, because
+// each run of the tools takes a second.
 func eachClaim(t *testing.T, do func(t *testing.T, kind string, claim *unstructured.Unstructured)) {
 	t.Helper()
 	seen := map[string]bool{}

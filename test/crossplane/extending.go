@@ -25,8 +25,8 @@ import (
 
 const extendingPage = "../../docs/operate/extending.md"
 
-// testAnOperatorsOwnClaim follows docs/operate/extending.md. An App's environment gets another provider's Secret, and the tenant's quota,
-// roles and deletion rules apply to it.
+// testAnOperatorsOwnClaim follows docs/operate/extending.md, in which an operator's own claim kind App wraps an Environment. The
+// environment must get a Secret from another provider, and the tenant's quota, roles and deletion rules must apply to it.
 func testAnOperatorsOwnClaim(t *testing.T) {
 	tools, err := local.BuildTools(t.Context(), func(line string) { t.Log(line) }, toolchain.PatchAndTransform, toolchain.ProviderKubernetes)
 	must(t, err)
@@ -94,7 +94,7 @@ func testAnOperatorsOwnClaim(t *testing.T) {
 	})
 }
 
-// newApp returns an App of Ada's.
+// newApp returns an App claim that belongs to the user Ada.
 func newApp(t *testing.T, name, cpu string) *unstructured.Unstructured {
 	t.Helper()
 	return parse(t, fmt.Sprintf(`{apiVersion: example.org/v1alpha1, kind: App, metadata: {namespace: tenant-acme, name: %s},
@@ -118,7 +118,7 @@ func refused(err error, phrase string) error {
 	return nil
 }
 
-// statusOf returns a field of an App's present status, or nothing.
+// statusOf returns a field of an App's current status, or "".
 func statusOf(ctx context.Context, app *unstructured.Unstructured, field string) string {
 	_ = suite.Admin.Get(ctx, client.ObjectKeyFromObject(app), app)
 	value, _, _ := unstructured.NestedString(app.Object, "status", field)

@@ -22,7 +22,8 @@ var LongExclusive = harness.Stories{
 	testOlderDefinitionOfConfigs,
 }
 
-// Extending runs a function and a provider of Crossplane's community, which take minutes to compile.
+// Extending lists the test that runs a community function and a community provider. It is a separate list because they take minutes to
+// compile.
 var Extending = harness.Stories{
 	testAnOperatorsOwnClaim,
 }

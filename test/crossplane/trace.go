@@ -76,7 +76,7 @@ func testTrace(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			// A claim may report ready for a moment longer than its composite.
+			// Retry, because a claim may report ready for a moment longer than its composite.
 			harness.Eventually(t, "the whole tree", func(context.Context) error {
 				if diff := cmp.Diff(tc.want, trace(t, tc.kind, tc.name, tc.namespace)); diff != "" {
 					return fmt.Errorf("-want, +have:\n%s", diff)

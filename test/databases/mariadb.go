@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-// MariaDB starts a server as the official image would: root logs in from any host.
+// MariaDB starts a MariaDB server as the official image would, so that root can log in from any host.
 func MariaDB(t testing.TB) *Server {
 	t.Helper()
 	Install(t, map[string]string{"/usr/sbin/mariadbd": "mariadb-server-core", "/usr/bin/mariadb-dump": "mariadb-client"})

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// MySQL starts a server as the official image would: root logs in from any host.
+// MySQL starts a MySQL server as the official image would, so that root can log in from any host.
 func MySQL(t testing.TB) *Server {
 	t.Helper()
 	bin := Conda(t, "mysql-server=9.6.0", "mysql-client=9.6.0")

@@ -20,11 +20,11 @@ import (
 // nobody is the user that the servers run as.
 const nobody = 65534
 
-// A Server runs until its test ends.
+// A Server is a database server that runs until its test ends.
 type Server struct {
-	// Host has the address and the port.
+	// Host is the server's host:port.
 	Host string
-	// Env has the variables that a container of the official image would have. Password is among them.
+	// Env holds the environment variables that a container of the official image would have. They include the password.
 	Env      []string
 	Password string
 	// ClientEnv holds the variables that authenticate the database's own client tools.
@@ -41,7 +41,7 @@ func (s *Server) SQL(t testing.TB, database, script string) string {
 	return out
 }
 
-// Try is [Server.SQL] for a script that may fail.
+// Try is like [Server.SQL], but returns an error instead of failing the test.
 func (s *Server) Try(ctx context.Context, database, script string) (string, error) {
 	cmd := s.client(ctx, database)
 	cmd.Stdin = strings.NewReader(script)
@@ -69,7 +69,7 @@ func Port(t testing.TB) string {
 	return strconv.Itoa(port)
 }
 
-// Folder returns a directory that belongs to the user of [AsNobody]. The testing package's directories are not accessible to other users.
+// Folder returns a temporary directory that belongs to the user of [AsNobody]. That user cannot access the directories from t.TempDir.
 func Folder(t testing.TB) string {
 	t.Helper()
 	dir, err := os.MkdirTemp("/tmp", "steading-server") //nolint:usetesting // See above.
@@ -79,7 +79,7 @@ func Folder(t testing.TB) string {
 	return dir
 }
 
-// AsNobody returns a command line that runs another without root.
+// AsNobody returns a command line that runs the given command as the user nobody.
 func AsNobody(command ...string) []string {
 	id := strconv.Itoa(nobody)
 	return slices.Concat([]string{"/usr/bin/setpriv", "--reuid=" + id, "--regid=" + id, "--clear-groups", "--pdeathsig=KILL"}, command)

@@ -7,8 +7,8 @@ import (
 	"testing"
 )
 
-// Valkey starts a server without persistence, and without FLUSHALL, like Bitnami's. Its scripts have one command per line, and its
-// databases are numbers.
+// Valkey starts a Valkey server without persistence and without FLUSHALL, like Bitnami's image. Scripts for this server have one command
+// per line, and database names are numbers.
 func Valkey(t testing.TB) *Server {
 	t.Helper()
 	bin, port, password := Conda(t, "valkey-server=9.1.0"), Port(t), rand.Text()

@@ -60,8 +60,8 @@ func testConsole(t *testing.T) {
 	}
 }
 
-// markContextOwners marks these bindings on the edge cluster as a tenant's, for the permissions test. The examples and the page on contexts
-// create them.
+// markContextOwners marks the given bindings on the edge cluster as a tenant's, for the permissions test. The bindings are created by the
+// examples and by the documentation page on contexts.
 func markContextOwners(t *testing.T, bindings ...string) {
 	t.Helper()
 	label := client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"metadata": {"labels": {%q: "true"}}}`, rbacaudit.LabelContextOwner))
@@ -73,7 +73,7 @@ func markContextOwners(t *testing.T, bindings ...string) {
 	}
 }
 
-// last is 1 for the page that comes last, and 0 for all others.
+// last returns a sort key: 1 for the page that must run last, and 0 for all others.
 func last(path string) int {
 	if filepath.Base(path) == exposure {
 		return 1
@@ -84,7 +84,7 @@ func last(path string) int {
 // settled is how long a command's output may take to become stable.
 const settled = 20 * time.Second
 
-// runPage returns how many commands it ran.
+// runPage runs the commands of a documentation page, and returns how many it ran.
 func runPage(t *testing.T, path string) (ran int) {
 	t.Helper()
 	p, err := readPage(path)
@@ -140,7 +140,7 @@ func runUntil(ctx context.Context, command string, want []string) ([]string, err
 		}
 		select {
 		case <-ctx.Done():
-		case <-time.After(pause): // Each attempt starts kubectl, which costs more than the request itself.
+		case <-time.After(pause): // Pause between attempts, because starting kubectl is expensive.
 		}
 	}
 }

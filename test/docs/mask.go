@@ -14,15 +14,15 @@ var masks = []struct {
 	{regexp.MustCompile(`\b[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\b`), "UID"},
 	{regexp.MustCompile(`\bsha256:[0-9a-f]{64}\b`), "DIGEST"},
 	{regexp.MustCompile(`\b127\.0\.0\.1:\d+`), "HOST"},
-	// Ages, and how often an event was seen within one.
+	// Ages, and event counts such as "(x3 over 5m)".
 	{regexp.MustCompile(` \(x\d+ over [\dsmhd]+\)`), ""},
 	{regexp.MustCompile(`(^|\s)(\d+[smhd]){1,2}(\s|$)`), "${1}AGE${3}"},
 	{regexp.MustCompile(`<invalid>`), "AGE"},
-	// Names that are given by Kubernetes or hold a hash: pods, replica sets, composites, usage events.
+	// Names that Kubernetes generates or that contain a hash: pods, ReplicaSets, composites and usage events.
 	{regexp.MustCompile(`-[0-9a-f]{7,10}-[0-9a-z]{5}\b`), "-HASH-NAME"},
 	{regexp.MustCompile(`\b(XEnvironment/[-0-9a-z]+)-[0-9a-z]{5}\b`), "${1}-NAME"},
 	{regexp.MustCompile(`-(provisioned|started|stopped|deleted)-[0-9a-f]{10}\b`), "-${1}-HASH"},
-	// Addresses that Kubernetes gives.
+	// IP addresses that Kubernetes assigns.
 	{regexp.MustCompile(`\b10\.(96|244)\.\d+\.\d+\b`), "ADDRESS"},
 	// The Kubernetes version depends on the source of its binaries.
 	{regexp.MustCompile(`\bv1\.3\d\.\d+\S*`), "KUBERNETES"},
@@ -42,7 +42,7 @@ func mask(line string) string {
 // anyLines matches any lines in the expected output.
 const anyLines = "..."
 
-// matches reports whether output is what is expected.
+// matches reports whether the actual output lines match the expected lines.
 func matches(want, have []string) bool {
 	if len(want) == 0 {
 		return len(have) == 0

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// A page is a Markdown file, in pieces.
+// A page is a Markdown file, split into pieces.
 type page struct {
 	path   string
 	pieces []piece
@@ -16,11 +16,11 @@ type page struct {
 type piece struct {
 	// line is the line number at which the piece starts.
 	line int
-	// text of the piece, or the command as it is shown.
+	// text holds the lines of the piece. For a command, these are the command's lines as the page shows them.
 	text []string
-	// command for bash. Empty: the piece is text.
+	// command is the command to run with bash. It is empty if the piece is text.
 	command string
-	// output that is shown.
+	// output is the command's output as the page shows it.
 	output []string
 }
 
@@ -96,7 +96,7 @@ func (c *piece) takeCommand(lines []string, i int) int {
 	return i
 }
 
-// String is the page as it is written.
+// String returns the page as Markdown.
 func (p *page) String() string {
 	var lines []string
 	for _, x := range p.pieces {

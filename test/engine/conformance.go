@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine/docker"
 )
 
-// testDockerConforms prunes the images of other tests.
+// testDockerConforms runs the engine conformance suite against a real docker daemon. It prunes the images of other tests.
 func testDockerConforms(t *testing.T) {
 	roots := x509.NewCertPool()
 	roots.AppendCertsFromPEM(host.Credentials["ca.crt"])
@@ -24,7 +24,7 @@ func testDockerConforms(t *testing.T) {
 	must(t, err)
 	e, err := docker.New(docker.Options{
 		Endpoint: host.Endpoint, Dialer: &net.Dialer{}, TLS: &tls.Config{RootCAs: roots, Certificates: []tls.Certificate{pair}},
-		Untrusted: true, // A real daemon has to fit the tighter bounds.
+		Untrusted: true, // A real daemon must fit the tighter limits for untrusted machines.
 	})
 	must(t, err)
 	_, err = daemon.NetworkCreate(t.Context(), "conformance", moby.NetworkCreateOptions{
@@ -37,7 +37,7 @@ func testDockerConforms(t *testing.T) {
 	})
 }
 
-// someDisk returns a disk of this machine. Throttling one container on it slows nobody else.
+// someDisk returns a disk of this machine. Any disk will do, because throttling one container on it does not slow down other processes.
 func someDisk(t *testing.T) string {
 	disks, err := filepath.Glob("/sys/block/*/device")
 	must(t, err)

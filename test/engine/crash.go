@@ -25,7 +25,7 @@ func testWorkloadsAreAdoptedAfterACrash(t *testing.T) {
 	must(t, suite.Plane.Supervisor.Stop(platform.EngineProvider))
 	_, err := daemon.ContainerStop(t.Context(), id, moby.ContainerStopOptions{})
 	must(t, err)
-	for _, w := range []*v1alpha1.Workload{begun, leaving} { // Only their networks stay.
+	for _, w := range []*v1alpha1.Workload{begun, leaving} { // Remove the containers, but leave their networks.
 		_, err := daemon.ContainerRemove(t.Context(), w.Status.AtProvider.ID, moby.ContainerRemoveOptions{Force: true})
 		must(t, err)
 	}
@@ -109,8 +109,8 @@ func testRunsAndGrantsSurviveACrash(t *testing.T) {
 	equal(t, "the command's id", x.Status.AtProvider.ID, id)
 }
 
-// powerOff kills processes and their shims, as a reboot does. A surviving shim would report the exit to the next daemon while that daemon
-// restarts the container.
+// powerOff is a script that kills container processes and their shims, as a reboot does. A surviving shim would report the exit to the next
+// docker daemon while that daemon restarts the container.
 const powerOff = `for pid; do
   kill -KILL "$(awk '/^PPid:/ {print $2}' /proc/$pid/status)" $pid
   while grep -qs '^State:.[^Z]' /proc/$pid/status; do sleep 0.1; done

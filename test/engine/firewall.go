@@ -17,7 +17,8 @@ func shell(t *testing.T, script string, args ...string) string {
 	return out
 }
 
-// testTheFirewallConfinesWorkloads first shows that each IP address is reachable without the firewall.
+// testTheFirewallConfinesWorkloads checks that the firewall blocks a workload's connections. It first shows that each IP address is
+// reachable without the firewall.
 func testTheFirewallConfinesWorkloads(t *testing.T) {
 	const standIn = "169.254.77.7" // A fake metadata service, only in the host's namespace.
 	shell(t, `ip address replace "$1/32" dev lo`, standIn)
@@ -37,7 +38,7 @@ func testTheFirewallConfinesWorkloads(t *testing.T) {
 	open := func(what, at string) {
 		until(t, a, what+" is open", func() bool { return ask(t, a, "/dial?"+at) == "open" })
 	}
-	// Docker's own rules are set aside, as they are for a moment while it creates a network.
+	// Bypass docker's own firewall rules, as happens briefly while docker creates a network.
 	shell(t, "iptables -w -t mangle -F STEADING; iptables -w -t mangle -F FORWARD; iptables -w -I FORWARD -j ACCEPT")
 	defer shell(t, "iptables -w -D FORWARD -j ACCEPT")
 	for what, at := range closed {
@@ -52,7 +53,8 @@ func testTheFirewallConfinesWorkloads(t *testing.T) {
 	for what, at := range closed {
 		equal(t, what, ask(t, a, "/dial?"+at), "closed")
 	}
-	// Unlike a real metadata service, the fake's IP address also belongs to the host.
+	// Check the rule's counter to see which rule blocked the connection. Unlike a real metadata service, the fake has an IP address that
+	// also belongs to the host.
 	if rule := shell(t, "iptables-save -c -t mangle | grep 169.254.0.0/16"); strings.Contains(rule, "[0:0]") {
 		t.Errorf("the rule for link-local addresses dropped nothing: %s", rule)
 	}

@@ -37,7 +37,7 @@ func privateRegistry(t *testing.T, secret string) string {
 	return l.Addr().String()
 }
 
-// testImagesAreBuiltPulledAndPruned removes the images of other tests.
+// testImagesAreBuiltPulledAndPruned builds, pulls and prunes images. The pruning also removes the images of other tests.
 func testImagesAreBuiltPulledAndPruned(t *testing.T) {
 	registry := privateRegistry(t, "login")
 	config := configure(t, "build", v1alpha1.ProviderConfigSpec{RegistrySecret: "login", Build: &v1alpha1.BuildConfig{Repository: registry, Group: "build"}})

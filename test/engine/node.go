@@ -68,7 +68,7 @@ func testEachKindOfConfigAllowsEndpoints(t *testing.T) {
 		harness.Change(t, suite, n, func(n *v1alpha1.EngineNode) {
 			n.SetProviderConfigReference(&xpv2.ProviderConfigReference{Kind: kind, Name: config.GetName()})
 		})
-		says(t, n, xpv2.TypeReady, steading.ReasonCAMismatch, "") // It has connected.
+		says(t, n, xpv2.TypeReady, steading.ReasonCAMismatch, "") // A CA mismatch shows that the provider has connected.
 		harness.Eventually(t, kind+" has a user", func(context.Context) error {
 			if harness.Get(t, suite, config).GetUsers() == 0 {
 				return errors.New("it has none")

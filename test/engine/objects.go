@@ -51,7 +51,8 @@ func newNode(name string) *v1alpha1.EngineNode {
 	return n
 }
 
-// connect registers the host under a name. The Secret stays, for the deletions after the test.
+// connect registers the docker host as an EngineNode with the given name. It does not delete the credentials Secret, because the deletions
+// after the test need it.
 func connect(t *testing.T, name string) *v1alpha1.EngineNode {
 	t.Helper()
 	n := newNode(name)
@@ -91,7 +92,7 @@ type conditioned interface {
 	GetCondition(xpv2.ConditionType) xpv2.Condition
 }
 
-// says waits until a condition of the present generation has a reason, and words in its message.
+// says waits until a condition of the current generation has the given reason, and the given words in its message.
 func says(t *testing.T, o conditioned, kind xpv2.ConditionType, reason xpv2.ConditionReason, words string) {
 	t.Helper()
 	harness.Eventually(t, fmt.Sprintf("%s says %s %q", o.GetName(), reason, words), func(ctx context.Context) error {
@@ -113,7 +114,7 @@ func ready(t *testing.T, o conditioned) {
 	says(t, o, xpv2.TypeReady, xpv2.ReasonAvailable, "")
 }
 
-// ask sends a request to the guest, at the address in the workload's status.
+// ask sends an HTTP request to the guest command in a workload, at the host:port in the workload's status.
 func ask(t *testing.T, w *v1alpha1.Workload, path string) (answer string) {
 	t.Helper()
 	harness.Eventually(t, w.Name+" answers", func(ctx context.Context) error {
@@ -130,7 +131,7 @@ func ask(t *testing.T, w *v1alpha1.Workload, path string) (answer string) {
 	return answer
 }
 
-// containerAddress is where a workload listens on its own network.
+// containerAddress returns the host:port at which a workload listens on its own network.
 func containerAddress(t *testing.T, w *v1alpha1.Workload) string {
 	t.Helper()
 	return inspect(t, w).NetworkSettings.Networks[names.ContainerNetwork(string(w.UID))].IPAddress.String() + ":8080"
@@ -143,7 +144,7 @@ func inspect(t *testing.T, w *v1alpha1.Workload) container.InspectResponse {
 	return got.Container
 }
 
-// onHost expects the host to have want containers of a workload, and as many networks.
+// onHost expects the host to have the given number of containers for a workload, and the same number of networks.
 func onHost(t *testing.T, w *v1alpha1.Workload, want int) {
 	t.Helper()
 	its := moby.Filters{}.Add("label", names.LabelWorkload+"="+w.Name)
@@ -179,7 +180,7 @@ func changeNode(t *testing.T, n *v1alpha1.EngineNode, edit func(*nodeParameters)
 	harness.Change(t, suite, n, func(n *v1alpha1.EngineNode) { edit(&n.Spec.ForProvider) })
 }
 
-// configure returns a reference to a new ProviderConfig.
+// configure creates a ProviderConfig, and returns a reference to it.
 func configure(t *testing.T, name string, spec v1alpha1.ProviderConfigSpec) *xpv2.ProviderConfigReference {
 	t.Helper()
 	must(t, suite.Admin.Create(t.Context(), &v1alpha1.ProviderConfig{ObjectMeta: named(name), Spec: spec}))

@@ -19,7 +19,7 @@ func newExecution(name string, w *v1alpha1.Workload, args ...string) *v1alpha1.E
 	return x
 }
 
-// execute runs a command of the guest that has to succeed.
+// execute runs a subcommand of the guest binary in a workload, and expects it to succeed.
 func execute(t *testing.T, w *v1alpha1.Workload, args ...string) {
 	t.Helper()
 	x := newExecution(w.Name, w, args...)

@@ -16,7 +16,7 @@ var (
 	image string
 )
 
-// Use gives the tests their host, a client of its daemon, and the guest's image in its registry.
+// Use sets the docker host that the tests use, a client of its daemon, and the guest image in its registry.
 func Use(h *hosts.Docker, client *moby.Client, guestImage string) {
 	host = h
 	daemon = client

@@ -57,7 +57,7 @@ func testEveryVolumeOfAnImageIsKept(t *testing.T) {
 	equal(t, "volumes after the deletion", volumes(), 0)
 }
 
-// An earlier release left a VOLUME outside the home to docker, which made an anonymous volume.
+// An earlier release did not manage an image's VOLUME outside the home, so docker created an anonymous volume for it.
 func testAnAnonymousVolumeOutlivesItsContainer(t *testing.T) {
 	e, err := docker.New(docker.Options{Endpoint: host.Socket, Dialer: &net.Dialer{}})
 	must(t, err)

@@ -119,7 +119,7 @@ func testWorkloadsAreConfined(t *testing.T) {
 	at := containerAddress(t, b)
 	equal(t, "b from itself", ask(t, b, "/dial?"+at), "open")
 	equal(t, "b from a", ask(t, a, "/dial?"+at), "closed")
-	for _, want := range []string{"NoNewPrivs:\t1", "CapBnd:\t00000000a80405fb"} { // Docker's default, less NET_RAW.
+	for _, want := range []string{"NoNewPrivs:\t1", "CapBnd:\t00000000a80405fb"} { // Docker's default capabilities, without NET_RAW.
 		if got := ask(t, a, "/status"); !strings.Contains(got, want) {
 			t.Errorf("want %q in:\n%s", want, got)
 		}

@@ -21,7 +21,7 @@ func TestMain(m *testing.M) {
 	flag.BoolVar(&harness.Update, "update", false, "rewrite the console blocks and the screenshots of the docs")
 	options := harness.Simulated("exclusive")
 	options.Front = harness.Front
-	// A provider that was killed need not wait for its lease.
+	// Disable leader election, so that a killed provider does not wait for its lease after the restart.
 	options.ProviderArgs = append(options.ProviderArgs, "--no-leader-elect")
 	harness.Current.Main(m, options)
 }
@@ -29,7 +29,7 @@ func TestMain(m *testing.M) {
 func TestStories(t *testing.T) {
 	harness.InTurn(t,
 		inBrowser,
-		acceptance.Exclusive, // Later tests configure backups, and install the CRDs of external-dns and cert-manager.
+		acceptance.Exclusive, // First: later tests configure backups, and install the CRDs of external-dns and cert-manager.
 		docs.Exclusive,
 		kubectl.Exclusive,
 		crossplane.Exclusive,

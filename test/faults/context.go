@@ -56,7 +56,7 @@ func runOnAContext(t *testing.T, tenant string, seeds ...choice) {
 	fronts[edge] = p
 	t.Cleanup(func() {
 		delete(fronts, edge)
-		_ = p.Close() // It has no clients anymore.
+		_ = p.Close() // The proxy has no clients anymore.
 	})
 	dns, certs = suite.StartOperators(t)
 	suite.IssueCertificates(t)

@@ -10,14 +10,14 @@ import (
 	"testing"
 )
 
-// allSeeds is the number of seeds in the long tests. It is a multiple of every scenario's number of targets, so that consecutive seeds fill
-// a table regardless of where they begin.
+// allSeeds is the number of seeds in the long tests. It is a multiple of every scenario's number of fault targets, so that consecutive
+// seeds cover every combination of target and operation, regardless of the first seed.
 const allSeeds = 30
 
-// counts holds the number of requests about a lifecycle, by operation and sender.
+// counts holds the number of mutating requests in a lifecycle, by operation and sender.
 type counts map[operation]map[string]int
 
-// least lowers each count to the minimum seen in any lifecycle.
+// least lowers each count in c to the corresponding count in of, so that c holds the minimum seen in any lifecycle.
 func (c counts) least(of counts) {
 	for o, byAsker := range of {
 		if c[o] == nil {
@@ -44,19 +44,19 @@ func (k kill) String() string {
 	return fmt.Sprintf("%s fails %s request %d", k.target, when, k.k)
 }
 
-// A choice is a seed, optionally with a fixed k for each operation of the scenario.
+// A choice holds a seed, and optionally the fixed number k of the request at which each operation fails.
 type choice struct {
 	seed int
 	at   []int
 }
 
-// killsOf returns the kills of a choice. As many consecutive seeds as there are targets kill every target in every operation.
+// killsOf returns the kill for each operation of a choice. With n targets, any n consecutive seeds kill every target in every operation.
 func (s *story) killsOf(c choice, counted counts) map[operation]kill {
-	r := rand.New(rand.NewPCG(uint64(c.seed), 0)) // The same each time.
+	r := rand.New(rand.NewPCG(uint64(c.seed), 0)) // Deterministic for a given seed.
 	kills := map[operation]kill{}
 	for i, o := range s.operations {
 		k := kill{target: s.targets[(c.seed+i)%len(s.targets)], before: r.IntN(2) == 0}
-		// The seed determines the relative position in the operation, regardless of the count.
+		// The seed determines the relative position of the fault in the operation, regardless of the number of requests.
 		k.k = within(r.Float64(), counted[o][asker(k.target)])
 		if c.at != nil {
 			k.k = c.at[i]
@@ -71,7 +71,8 @@ func (s *story) killsOf(c choice, counted counts) map[operation]kill {
 // within returns the number of the request that follows the given fraction of n requests. It returns 1 if n is zero.
 func within(part float64, n int) int { return 1 + int(part*float64(max(n, 1))) }
 
-// again returns the kills whose request never arrived, moved to a request that did, and earlier with each repetition.
+// again returns the kills to repeat, because their request never arrived. Each is moved to a request that did arrive, and moves earlier
+// with each repetition.
 func (l *life) again(seed, lives int) map[operation]kill {
 	r := rand.New(rand.NewPCG(uint64(seed), uint64(lives)))
 	kills := map[operation]kill{}
@@ -93,7 +94,7 @@ func (s *story) repeat(seed int, kills map[operation]kill) string {
 	return fmt.Sprintf("%d:%s", seed, strings.Join(at, "."))
 }
 
-// chosen returns the seeds of FAULT_SEEDS, or else the usual ones.
+// chosen returns the seeds in FAULT_SEEDS, or usual if that variable is not set.
 func (s *story) chosen(t *testing.T, usual []choice) []choice {
 	t.Helper()
 	given := os.Getenv("FAULT_SEEDS")

@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// A life is the lifecycle of one environment, with a fault in each operation that has a kill.
+// A life holds the state of one environment's lifecycle, and the fault to inject in each operation.
 type life struct {
 	story *story
 	// name is the name of the environment, and of its own context if it has one. It identifies the requests that belong to this lifecycle.
@@ -24,12 +24,12 @@ type life struct {
 	kills  map[operation]kill
 	struck *table
 
-	// counted holds the requests that arrived, and missed holds the kills whose request did not.
+	// counted holds the numbers of requests that arrived. missed holds the kills whose request never arrived.
 	counted counts
 	missed  map[operation]kill
 
 	environment *steading.Environment
-	// cluster that the environment runs on.
+	// cluster is a client of the cluster that the environment runs on.
 	cluster client.Client
 	uid     string
 }
@@ -56,7 +56,7 @@ func (b *blow) dealt(context.Context) error {
 	return nil
 }
 
-// during runs an operation from begin to done, with its fault armed.
+// during runs an operation with its fault armed. begin starts the operation, and done waits for it to finish.
 func (l *life) during(t *testing.T, o operation, begin, done func()) {
 	t.Helper()
 	k, planned := l.kills[o]
@@ -87,7 +87,7 @@ func (l *life) during(t *testing.T, o operation, begin, done func()) {
 	}
 	fronts[asker(k.target)].Arm(nil)
 	if l.counted[o][asker(k.target)] >= k.k {
-		// The request arrived, possibly as one of the last. Wait for the fault that follows its response.
+		// The request arrived, possibly as one of the operation's last. Wait for the fault, which is triggered after the response.
 		harness.Eventually(t, "what fails at the "+string(o)+"'s end", b.dealt)
 	}
 	l.judge(o, b)
@@ -100,7 +100,7 @@ func (l *life) fault(t *testing.T, b *blow) *proxy.Fault {
 	t.Helper()
 	return &proxy.Fault{
 		Match: func(q proxy.Request) bool { return l.concerns(asker(b.target), q) }, At: b.k, Before: b.before,
-		// When the function is killed, the request's sender keeps running, so the request is not cut.
+		// Do not drop the request if the function is killed, because its sender is Crossplane, which keeps running.
 		Cut: b.target != platform.Function,
 		Do: func(q proxy.Request) {
 			b.mu.Lock()
@@ -132,7 +132,7 @@ func (l *life) count(o operation) {
 }
 
 // concerns reports whether a request at a proxy belongs to this lifecycle. All requests to the edge cluster do, because nothing else uses
-// it. Usage days are written after an operation has ended, so they belong to none.
+// that cluster. Writes of UsageDays are excluded, because they happen after an operation has finished.
 func (l *life) concerns(front string, q proxy.Request) bool {
 	return front == edge || q.About(l.name) && !q.About("/usagedays")
 }
@@ -169,5 +169,5 @@ func (l *life) change(t *testing.T, edit func(*steading.Environment)) {
 
 func (l *life) namespace() string { return names.EnvironmentNamespace(l.story.tenant, l.name) }
 
-// host of the environment's one service.
+// host returns the hostname of the environment's only service.
 func (l *life) host() string { return names.Host("mcp", l.story.tenant, l.name, zone) }

@@ -18,8 +18,8 @@ func evenly(s *story, n int) counts {
 	return all
 }
 
-// TestSeedsFillTheTable checks that as many consecutive seeds as there are targets fill every cell, and that k stays within the count,
-// however small that is.
+// TestSeedsFillTheTable checks that, with n targets, n consecutive seeds cover every combination of target and operation. It also checks
+// that k never exceeds the number of requests, however small that is.
 func TestSeedsFillTheTable(t *testing.T) {
 	for _, s := range []*story{&atHome, &onAContext} {
 		for first := range allSeeds {
@@ -59,7 +59,7 @@ func TestMissedIsStruckEarlier(t *testing.T) {
 	}
 }
 
-// TestLifeIsRepeated checks that the printed value reproduces all drawn values of a lifecycle.
+// TestLifeIsRepeated checks that the logged FAULT_SEEDS value reproduces all randomly drawn values of a lifecycle.
 func TestLifeIsRepeated(t *testing.T) {
 	s := &atHome
 	drawn := s.killsOf(choice{seed: 7}, evenly(s, 40))

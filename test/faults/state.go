@@ -22,7 +22,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// wantRunning waits until the claim reports that this version is running, and verifies that.
+// wantRunning waits until the claim reports that this version is running, and verifies that the cluster's state matches.
 func (l *life) wantRunning(t *testing.T, version string) {
 	t.Helper()
 	suite.WaitFor(t, l.environment, "running "+version, func(e *steading.Environment) bool {
@@ -32,7 +32,7 @@ func (l *life) wantRunning(t *testing.T, version string) {
 	l.wantState(t, version, 1)
 }
 
-// wantStopped waits until the claim reports that this version is stopped, and verifies that.
+// wantStopped waits until the claim reports that this version is stopped, and verifies that the cluster's state matches.
 func (l *life) wantStopped(t *testing.T, version string) {
 	t.Helper()
 	suite.WaitFor(t, l.environment, "stopped", func(e *steading.Environment) bool {
@@ -96,7 +96,7 @@ func (l *life) wantWorkload(t *testing.T, version string, pods int32) {
 	}
 }
 
-// wantLedger expects the ledger to hold what the tenant's Placements were granted, and no more.
+// wantLedger expects the Ledger to contain exactly the grants of the tenant's Placements.
 func (l *life) wantLedger(t *testing.T) {
 	t.Helper()
 	harness.Eventually(t, "ledger that says what exists", func(ctx context.Context) error {

@@ -8,11 +8,11 @@ import (
 	"github.com/steading-dev/steading/local/platform"
 )
 
-// An operation during which something fails.
+// An operation is a step of a lifecycle during which a fault is injected.
 type operation string
 
 const (
-	register   operation = "register" // a context
+	register   operation = "register" // registers a context
 	create     operation = "create"
 	expose     operation = "expose"
 	upgrade    operation = "upgrade"
@@ -22,7 +22,8 @@ const (
 	deregister operation = "deregister"
 )
 
-// Targets other than processes: a connection to an API server, whose request or response is lost. The sender keeps running.
+// Fault targets that are not processes. Each is a connection to an API server that loses a request or a response, while the sender keeps
+// running.
 const (
 	providersConnection   = "provider's connection"
 	crossplanesConnection = "crossplane's connection"
@@ -51,9 +52,10 @@ func process(target string) string {
 	}
 }
 
-// A story is a scenario: the operations of one kind of lifecycle. Its table has a row for each target and a column for each operation.
+// A story is a test scenario: the operations of one kind of lifecycle. Its coverage table has a row for each fault target and a column for
+// each operation.
 type story struct {
-	// tenant is that of the current run.
+	// tenant is the tenant of the current run.
 	tenant     string
 	operations []operation
 	targets    []string
@@ -64,8 +66,8 @@ type story struct {
 // furtherLives is how many times a seed may be repeated until all of its faults have occurred.
 const furtherLives = 4
 
-// run runs the lifecycles of the seeds in a tenant. If any k has to be drawn, it first runs a lifecycle without faults, to count the
-// requests.
+// run runs the lifecycles of the seeds in a tenant. If a seed does not fix the request numbers of its faults, run first counts the requests
+// in a lifecycle without faults.
 func (s *story) run(t *testing.T, tenant string, usual ...choice) {
 	t.Helper()
 	s.tenant = tenant
@@ -83,7 +85,7 @@ func (s *story) run(t *testing.T, tenant string, usual ...choice) {
 	}
 }
 
-// fill fills the cells of a seed, repeating the lifecycle as necessary.
+// fill repeats a seed's lifecycle until all of its faults have occurred, and records them in the table.
 func (s *story) fill(t *testing.T, c choice, counted counts, struck *table) {
 	t.Helper()
 	kills := s.killsOf(c, counted)

@@ -8,8 +8,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 )
 
-// Each visits each leaf of a struct by its path, such as Ready.Port, with a function that sets it. A list gets one item. Each field is
-// zero again after its visit.
+// Each calls visit for each leaf field of a struct, with the field's path, such as Ready.Port, and a function that sets the field. A list
+// is given one item. Each field is reset to zero after its visit.
 func Each[T any](t *testing.T, of *T, visit func(name string, set func())) {
 	t.Helper()
 	setEach(t, reflect.ValueOf(of).Elem(), "", visit)
@@ -22,7 +22,7 @@ func setEach(t *testing.T, v reflect.Value, name string, visit func(name string,
 	case v.Type() == reflect.TypeFor[resource.Quantity]():
 		leaf(resource.MustParse("1Gi"))
 	case kind == reflect.String:
-		leaf("7Gi") // It is a valid amount too.
+		leaf("7Gi") // This string is also a valid quantity.
 	case kind == reflect.Bool:
 		leaf(true)
 	case v.CanInt():

@@ -22,9 +22,9 @@ const previewLink = "https://web.example.com"
 type oneClaim struct {
 	mu    sync.Mutex
 	claim *steading.Environment
-	// secret is the last one that was created.
+	// secret is the last Secret that was created.
 	secret corev1.Secret
-	// onTrial runs once at the next dry run of a write, and onWrite at the next real one.
+	// onTrial is called once, at the next dry-run write. onWrite is called once, at the next real write.
 	onTrial, onWrite func()
 }
 
@@ -83,7 +83,7 @@ func (s *oneClaim) store(text []byte, dryRun bool) *steading.Environment {
 	return e
 }
 
-// hasSecret reports whether the Secret has a value.
+// hasSecret reports whether the last Secret contains the given value.
 func (s *oneClaim) hasSecret(value string) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()

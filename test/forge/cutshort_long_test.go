@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/api"
 )
 
-// A pausedJob waits in its first step until the test resumes it. Its second step publishes, and another job needs it.
+// A pausedJob is a CI job that waits in its first step until the test resumes it. Its second step publishes, and another job depends on it.
 type pausedJob struct {
 	*testing.T
 	dir string
@@ -46,7 +46,7 @@ func (j pausedJob) resume() {
 	must(j.T, os.WriteFile(filepath.Join(j.dir, "resume"), nil, 0o600))
 }
 
-// This is why a pool watches registrations, and stops a runner whose registration is gone.
+// The behavior tested here is the reason why a pool watches registrations, and stops a runner whose registration is gone.
 func TestCutShortByASecondPushARunnerOnlyLosesItsRegistration(t *testing.T) {
 	t.Parallel()
 	job := pausedJob{t, t.TempDir()}
@@ -72,7 +72,7 @@ func TestCutShortByItsTimeoutAJobIsReportedAndTheNextIsQueued(t *testing.T) {
 	until(t, "the second job waits", func() bool { jobs := queue(t, c, nil); return len(jobs) == 1 && jobs[0].Name == "second" })
 }
 
-// With its default settings the runner makes its last try after 56 seconds.
+// With its default settings, the runner would make its last attempt after 56 seconds, which is shorter than the outage.
 func TestCutShortByAnOutageOfSeventySecondsAJobIsGreen(t *testing.T) {
 	t.Parallel()
 	job := pausedJob{t, t.TempDir()}
@@ -89,7 +89,7 @@ func TestCutShortByAnOutageOfSeventySecondsAJobIsGreen(t *testing.T) {
 	wantConclusion(t, repository, "success")
 }
 
-// forward returns an address that is forwarded to the server. While down is set, it breaks each connection that a client writes to.
+// forward returns a host:port that is forwarded to the Gitea server. While down is set, it breaks each connection that a client writes to.
 func forward(t *testing.T, down *atomic.Bool) string {
 	t.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")

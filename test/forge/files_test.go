@@ -10,8 +10,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/preview"
 )
 
-// testFiles deploys a pull request of an ordinary repository. The fake platform has no builder, so bind mounts show which files the
-// job's own token has fetched.
+// testFiles deploys a pull request of an ordinary repository. The fake platform has no builder, so the test uses bind mounts to see which
+// files were fetched with the job's own token.
 func (r *review) testFiles() {
 	t, ctx := r.t, r.t.Context()
 	_, err := r.Commit(ctx, "main", "", map[string]string{

@@ -18,7 +18,7 @@ import (
 
 var (
 	server *gitea.Server
-	// program is Gitea's runner.
+	// program is the path of Gitea's runner binary.
 	program string
 )
 

@@ -23,7 +23,8 @@ import (
 	"github.com/steading-dev/steading/test/timeout"
 )
 
-// lendingWorkflow gives its variables to the test, and keeps its token valid. It starts only once, so that no push cancels it.
+// lendingWorkflow passes its job's variables to the test, and keeps running so that the job's token stays valid. It is triggered only when
+// the pull request is opened, so that no push cancels it.
 const lendingWorkflow = `on: {pull_request_target: {types: [opened]}}
 jobs:
   lend:
@@ -33,8 +34,8 @@ jobs:
       env: {GITEA_TOKEN: "${{ github.token }}"}
 `
 
-// A review is a pull request with the variables and the token of a real job. The command runs inside the test, so that the test can push at
-// any moment.
+// A review holds a pull request, and the variables and the token of a real CI job. The preview command runs inside the test process, so
+// that the test can push at any moment.
 type review struct {
 	gitea.PullRequest
 
@@ -66,7 +67,7 @@ func newReview(t *testing.T) *review {
 	must(t, err)
 	g := boot(t, newClient(t, config(t, api.Repository(gitea.Organization, "shop"), "write:repository")))
 	t.Cleanup(func() {
-		_ = os.Remove(filepath.Join(dir, "variables")) // That ends the step, which outlives its runner.
+		_ = os.Remove(filepath.Join(dir, "variables")) // Removing the file ends the step, which outlives its runner.
 		_ = g.Wait()
 	})
 	var lent []byte
@@ -108,7 +109,7 @@ func (r *review) run(commit string, edit ...func(*preview.Options)) string {
 	return out.String()
 }
 
-// want expects the commit that is deployed, and one comment of the job with some phrases.
+// want expects the given commit to be deployed, and one comment from the job that contains the phrases.
 func (r *review) want(deployed string, phrases ...string) {
 	r.t.Helper()
 	all, err := r.Comments(r.t.Context())
@@ -163,7 +164,7 @@ func TestThePreviewsCommentFollowsTheNewestCommit(t *testing.T) {
 	r.want(r.head, "failed, commit "+r.head, "the trusted branch has no a\n    @ann", previewLink)
 	r.wantStatus(r.head, "failure "+r.job.Log)
 
-	// The job that handles the closing may finish before an older job writes.
+	// The job that handles the closing of the pull request may finish before an older job writes.
 	r.claims.onWrite = func() { _ = r.SetState(t.Context(), "closed") }
 	r.run(r.head)
 	r.want("", "was removed")
@@ -171,10 +172,10 @@ func TestThePreviewsCommentFollowsTheNewestCommit(t *testing.T) {
 	r.run(r.head)
 	r.want(r.head, "ready, commit "+r.head)
 
-	// Without its branch, the pull request looks like one from outside.
+	// Once its branch is deleted, the pull request looks like one from a fork.
 	must(t, server.Call(t.Context(), http.MethodPost, "/repos/"+r.Name+"/forks", map[string]string{}, nil))
 	must(t, server.Call(t.Context(), http.MethodDelete, "/repos/"+r.Name+"/branches/change", nil, nil))
-	_ = r.SetState(t.Context(), "closed") // Gitea may have been faster.
+	_ = r.SetState(t.Context(), "closed") // Ignore the error: Gitea may have closed it already.
 	r.run(r.head)
 	r.want("", "was removed")
 
@@ -192,7 +193,7 @@ func (r *review) testFork() {
 	}
 	r.run("", func(o *preview.Options) {
 		o.Forks = true
-		o.ComposeFromPullRequest = true // The fork's compose file is invalid, so the job would fail if it read that.
+		o.ComposeFromPullRequest = true // The fork's compose file is invalid, so the job would fail if it read it.
 		o.Source.EnvFiles = []string{os.DevNull}
 	})
 	if r.claims.commit() != r.head {

@@ -19,14 +19,15 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/child"
 )
 
-// A guest is the real runner, as the script of a virtual machine starts it from a pool's disc.
+// A guest is the real runner process, started from a pool's disc as a virtual machine's script would start it.
 type guest struct {
 	*exec.Cmd
 	id  int64
 	log string
 }
 
-// register returns a runner of a pool of virtual machines, its ID, and the folder with the files of its disc.
+// register registers a runner for a pool of virtual machines. It returns the RunnerInstance, the runner's ID, and the directory with the
+// files of its disc.
 func register(t *testing.T, c *api.Client, label string, edits ...func(*v1alpha1.RunnerConfig)) (mg *v1alpha1.RunnerInstance, id int64, disc string) {
 	t.Helper()
 	r, err := c.Register(t.Context(), "guest", "")
@@ -132,7 +133,7 @@ jobs:
 	})
 }
 
-// With its default settings, the runner answers SIGTERM by ending the step and reporting a success.
+// With its default settings, the runner reacts to SIGTERM by terminating the step and reporting success.
 func TestSIGTERMDoesNotMakeAJobPass(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()

@@ -10,13 +10,13 @@ import (
 	"github.com/modelcontextprotocol/go-sdk/mcp"
 )
 
-// An Agent is a client of kubectl steading mcp, as a coding agent has one.
+// An Agent is an MCP client of kubectl steading mcp, which simulates an AI coding agent.
 type Agent struct{ *mcp.ClientSession }
 
-// Arguments of a tool.
+// Arguments holds the arguments of an MCP tool call.
 type Arguments = map[string]any
 
-// Agent starts kubectl steading mcp, until the test ends or the agent is closed.
+// Agent starts kubectl steading mcp, and returns a client of it. The command runs until the test ends or the client is closed.
 func (u PluginUser) Agent(t *testing.T, args ...string) Agent {
 	t.Helper()
 	cmd := u.Command(context.WithoutCancel(t.Context()), append([]string{"mcp"}, args...)...)
@@ -30,7 +30,8 @@ func (u PluginUser) Agent(t *testing.T, args ...string) Agent {
 	return Agent{session}
 }
 
-// Call returns a tool's text, which is JSON unless the tool has failed. Like an agent, it retries when the result instructs it to.
+// Call calls a tool and returns its text, which is JSON unless the tool has failed. Like an AI agent, it retries when the result instructs
+// it to.
 func (a Agent) Call(t *testing.T, tool string, arguments Arguments) (text string, failed bool) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), Within)
@@ -51,7 +52,7 @@ func (a Agent) Call(t *testing.T, tool string, arguments Arguments) (text string
 	}
 }
 
-// Want expects a tool to succeed with phrases in its JSON, and returns that.
+// Want expects a tool to succeed with the phrases in its JSON result, and returns the decoded result.
 func (a Agent) Want(t *testing.T, tool string, arguments Arguments, phrases ...string) map[string]any {
 	t.Helper()
 	var result map[string]any

@@ -13,7 +13,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Tenant is a Tenant claim.
+// Tenant returns a Tenant claim.
 func Tenant(name string, spec steading.TenantSpec) *steading.Tenant {
 	return &steading.Tenant{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: name}, Spec: spec}
 }

@@ -27,7 +27,7 @@ func (s *Suite) Clear(t *testing.T) {
 			if x.DeletionTimestamp != nil {
 				continue
 			}
-			// A retained tenant would wait for its claims.
+			// Delete the tenant's claims explicitly, because a tenant with the deletion policy Retain would wait for them.
 			for _, kind := range []client.Object{&steading.Environment{}, &steading.RunnerPool{}, &steading.Context{}} {
 				if err := s.Admin.DeleteAllOf(ctx, kind, client.InNamespace(names.TenantNamespace(x.Name))); err != nil {
 					return err

@@ -8,7 +8,7 @@ import (
 	"github.com/steading-dev/steading/local"
 )
 
-// CrossplaneFolder returns a folder that has Crossplane's command under the name that users type.
+// CrossplaneFolder returns a directory that contains Crossplane's CLI under the name that users type.
 func CrossplaneFolder(t *testing.T) string {
 	t.Helper()
 	tools, err := local.BuildTools(t.Context(), func(line string) { t.Log(line) }, local.Crank)

@@ -8,7 +8,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Definition returns a schemaless CRD for a kind of claim. It serves planes without Crossplane, where providers only read claims'
+// Definition returns a schemaless CRD for a kind of claim. It is for control planes without Crossplane, where providers only read claims'
 // metadata and report on them.
 func Definition(kind string) *unstructured.Unstructured {
 	singular := strings.ToLower(kind)

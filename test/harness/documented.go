@@ -15,7 +15,8 @@ import (
 	"github.com/steading-dev/steading/test/timeout"
 )
 
-// Documented returns the commands in the sh blocks of a page's section, subsections included. Such blocks hold no output.
+// Documented returns the commands in the sh blocks of a section of a documentation page, including its subsections. Such blocks contain no
+// output.
 func Documented(t *testing.T, page, heading string) []string {
 	t.Helper()
 	raw, err := os.ReadFile(page) //nolint:gosec // The page is in this repository.
@@ -59,7 +60,7 @@ type Reader struct {
 	Top string
 	// Kubectl is the path of the kubectl binary.
 	Kubectl string
-	// Kubeconfig of the cluster.
+	// Kubeconfig is the path of the cluster's kubeconfig.
 	Kubeconfig string
 }
 
@@ -88,7 +89,7 @@ func (r Reader) run(ctx context.Context, command string) (string, error) {
 	return string(out), err
 }
 
-// helm supports only "uninstall RELEASE --namespace NAMESPACE".
+// helm runs a Helm command line. It supports only "uninstall RELEASE --namespace NAMESPACE".
 func (r Reader) helm(args []string) error {
 	if len(args) != 4 || args[0] != "uninstall" || args[2] != "--namespace" {
 		return fmt.Errorf("do not know how to do %q with Helm's library", args)

@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/test/rbacaudit"
 )
 
-// EdgeClient is the administrator's client of the edge.
+// EdgeClient returns an administrator's client of the edge cluster.
 func (s *Suite) EdgeClient(t *testing.T) client.Client {
 	t.Helper()
 	c, err := client.New(s.Edge.Config(), client.Options{Scheme: scheme(), Mapper: s.Edge.Client().RESTMapper()})
@@ -30,8 +30,8 @@ func (s *Suite) EdgeClient(t *testing.T) client.Client {
 	return c
 }
 
-// EdgeToken creates a cluster-admin ServiceAccount on the edge and returns its token. The account outlives the test: without it,
-// the deletion of the test's Context would block, and so would everything that waits for it.
+// EdgeToken creates a cluster-admin ServiceAccount on the edge cluster and returns its token. The ServiceAccount is not deleted after the
+// test. Without it, the deletion of the test's Context would block, and so would everything that waits for that deletion.
 func (s *Suite) EdgeToken(t *testing.T, account string) string {
 	t.Helper()
 	edge := s.EdgeClient(t)
@@ -53,7 +53,7 @@ func (s *Suite) EdgeToken(t *testing.T, account string) string {
 	return r.Status.Token
 }
 
-// TokenSecret holds a context's token, in the tenant's namespace.
+// TokenSecret returns a Secret with a context's token, in the tenant's namespace.
 func TokenSecret(tenant, name, token string) *corev1.Secret {
 	return &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{Namespace: names.TenantNamespace(tenant), Name: name},
@@ -61,12 +61,12 @@ func TokenSecret(tenant, name, token string) *corev1.Secret {
 	}
 }
 
-// BySecret is a context's credential in a Secret of the tenant's namespace.
+// BySecret returns context credentials that refer to a Secret in the tenant's namespace.
 func BySecret(name string) steading.ContextCredentials {
 	return steading.ContextCredentials{SecretRef: &steading.LocalSecretReference{Name: name}}
 }
 
-// EdgeContext returns a Context claim for the edge, with room for five environments.
+// EdgeContext returns a Context claim for the edge cluster, with capacity for five environments.
 func (s *Suite) EdgeContext(tenant, name string, with steading.ContextCredentials) *steading.Context {
 	return &steading.Context{
 		ObjectMeta: metav1.ObjectMeta{Namespace: names.TenantNamespace(tenant), Name: name},
@@ -106,8 +106,8 @@ func ContextSays(reason xpv2.ConditionReason, message string) func(*steading.Con
 	}
 }
 
-// WantNotGuardedFor expects our shared ClusterRoles on the edge to be gone, or to list only other Contexts as users. The Context
-// is given as <tenant>-<context>.
+// WantNotGuardedFor expects Steading's shared ClusterRoles on the edge cluster to be gone, or to be used only by other Contexts. The
+// Context is given as <tenant>-<context>.
 func (s *Suite) WantNotGuardedFor(t *testing.T, context string) {
 	t.Helper()
 	roles := &rbacv1.ClusterRoleList{}

@@ -30,7 +30,7 @@ func Eventually(t *testing.T, what string, check func(ctx context.Context) error
 			return
 		}
 		if last == nil || ctx.Err() == nil {
-			last = err // The timeout must not replace the real failure.
+			last = err // Keep the last real failure, rather than the timeout error.
 		}
 		select {
 		case <-ctx.Done():
@@ -40,8 +40,8 @@ func Eventually(t *testing.T, what string, check func(ctx context.Context) error
 	}
 }
 
-// pause is the time between two checks, at most a second. Checks take CPU from the platform that they wait for, so all waiters share ten
-// checks a second, and a slow check runs less often.
+// pause returns the time between two checks, which is at most a second. Checks take CPU time from the platform that they wait for. All
+// waiters therefore share ten checks per second, and a slow check runs less often.
 func pause(waiters int64, checkTook time.Duration) time.Duration {
 	return min(time.Second, max(time.Duration(waiters)*100*time.Millisecond, 3*checkTook))
 }

@@ -8,7 +8,7 @@ import (
 	"github.com/steading-dev/steading/test/faults/proxy"
 )
 
-// Crossplane is the name of Crossplane's core, as a component and as a ServiceAccount.
+// Crossplane is the name of Crossplane's core process in the supervisor, and of its ServiceAccount.
 const Crossplane = "crossplane"
 
 // Fronts are the proxies in front of the control plane's API server, keyed by the component whose requests they forward. [Front] fills the
@@ -17,7 +17,7 @@ var Fronts = map[string]*proxy.Proxy{}
 
 var addingFront sync.Mutex
 
-// Front is for [platform.Options]. It gives provider-runtime, provider-backup and Crossplane a proxy each, at which tests can drop
+// Front is a hook for [platform.Options]. It gives provider-runtime, provider-backup and Crossplane a proxy each, at which tests can drop
 // requests.
 func Front(namespace, account, server string, ca []byte) (string, []byte, error) {
 	core := namespace == local.CrossplaneNamespace && account == Crossplane

@@ -19,7 +19,8 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// fewestKinds is a lower bound on a plane's kinds. It keeps failed lists from passing as an empty cluster.
+// fewestKinds is the minimum number of kinds that a control plane has. Checking it prevents failed list requests from being mistaken for an
+// empty cluster.
 const fewestKinds = 30
 
 // CompositeUID returns the UID that labels everything created for an environment.
@@ -46,11 +47,11 @@ func WantNothingOwned(t *testing.T, cfg *rest.Config, uid string) {
 // ourNames are the substrings that mark an object as Steading's.
 var ourNames = []string{"steading", names.ProviderRuntime, names.ProviderForgejo, names.ProviderEngine, names.ProviderBackup}
 
-// testNode prefixes the names of a local plane's own objects, such as those of its volume provisioner.
+// testNode is the name prefix of a local control plane's own objects, such as those of its volume provisioner.
 const testNode = "steading-local:"
 
-// WantNothingOfOurs waits until no object has one of our names, or a given one, in its API group, namespace, name, labels or
-// annotations. It ignores Events, which expire.
+// WantNothingOfOurs waits until no object contains one of Steading's names, or one of the given names, in its API group, namespace, name,
+// labels or annotations. It ignores Events, which expire.
 func WantNothingOfOurs(t *testing.T, cfg *rest.Config, given ...string) {
 	t.Helper()
 	Eventually(t, "nothing is left", func(ctx context.Context) error {
@@ -96,7 +97,7 @@ func (o object) mentions(words []string) bool {
 func everything(ctx context.Context, t *testing.T, cfg *rest.Config, o metav1.ListOptions) (all []object) {
 	t.Helper()
 	cfg = rest.CopyConfig(cfg)
-	cfg.QPS = -1 // There are many kinds.
+	cfg.QPS = -1 // Disable rate limiting, because there are many kinds.
 	d, err := discovery.NewDiscoveryClientForConfig(cfg)
 	if err != nil {
 		t.Fatal(err)
@@ -121,7 +122,7 @@ func everything(ctx context.Context, t *testing.T, cfg *rest.Config, o metav1.Li
 			}
 			items, err := m.Resource(gv.WithResource(r.Name)).List(ctx, o)
 			if err != nil {
-				continue // Some kinds cannot be listed as metadata, whatever their verbs say.
+				continue // Some kinds cannot be listed as metadata, despite their verbs.
 			}
 			listed++
 			for i := range items.Items {
@@ -168,8 +169,8 @@ func (s *Suite) ContextUID(t *testing.T, tenant, context string) string {
 	return c.Labels[names.LabelComposite]
 }
 
-// OnlyRelaysFailed reports whether discovery failed only for relays. Other tests register and remove relays, which store no
-// objects.
+// OnlyRelaysFailed reports whether discovery failed only for the API groups of relays. Such failures are harmless: other tests register and
+// remove relays, and relays store no objects.
 func OnlyRelaysFailed(err error) bool {
 	failed, partial := discovery.GroupDiscoveryFailedErrorGroups(err)
 	for gv := range failed {

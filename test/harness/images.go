@@ -29,7 +29,8 @@ func compile(ctx context.Context, command, file string) error {
 	if err := os.MkdirAll(filepath.Dir(file), 0o700); err != nil {
 		return err
 	}
-	// A child that is forked meanwhile would keep the file open for writing, and running it would fail with "text file busy".
+	// Block forks while the file is written. A forked child would keep the file open for writing, and running the file would then fail with
+	// "text file busy".
 	syscall.ForkLock.RLock()
 	defer syscall.ForkLock.RUnlock()
 	return os.WriteFile(file, b, 0o755) //nolint:gosec // A program has to be executable.

@@ -10,11 +10,12 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// keeping has the names of the tests that called [Keep].
+// keeping holds the names of the tests that called [Keep].
 var keeping sync.Map
 
-// Keep leaves what a test and its subtests create until the platform stops, since deleting a tenant takes many requests. Use it for objects
-// that end up idle, unless providers restart often afterwards. Pools are still deleted, because they poll.
+// Keep skips the cleanup of the objects that a test and its subtests create, because deleting a tenant takes many requests. The objects
+// stay until the platform stops. Use it for objects that end up idle, unless providers restart often afterwards. Runner pools are still
+// deleted, because they poll.
 func Keep(t *testing.T) {
 	t.Helper()
 	keeping.Store(t.Name(), true)

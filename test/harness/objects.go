@@ -55,13 +55,13 @@ func (s *Suite) WantGone(t *testing.T, o client.Object) {
 func (s *Suite) Reload(ctx context.Context, o client.Object) error {
 	key, kind := client.ObjectKeyFromObject(o), o.GetObjectKind().GroupVersionKind()
 	reflect.ValueOf(o).Elem().SetZero()
-	o.GetObjectKind().SetGroupVersionKind(kind) // An unstructured object needs it.
+	o.GetObjectKind().SetGroupVersionKind(kind) // An unstructured object needs its kind to be read.
 	o.SetNamespace(key.Namespace)
 	o.SetName(key.Name)
 	return s.Admin.Get(ctx, key, o)
 }
 
-// Get reads an object anew.
+// Get reloads an object, and returns it.
 func Get[T client.Object](t *testing.T, s *Suite, o T) T {
 	t.Helper()
 	if err := s.Reload(t.Context(), o); err != nil {

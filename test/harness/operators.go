@@ -55,14 +55,14 @@ func (s *Suite) IssueCertificates(t *testing.T) {
 	})
 }
 
-// Exposed reports whether an environment has a host and a certificate.
+// Exposed reports whether an environment has a hostname and a certificate.
 func Exposed(e *steading.Environment) bool {
 	host, _, _ := Condition(e, string(steading.ConditionExposed))
 	certificate, _, _ := Condition(e, string(steading.ConditionCertificateReady))
 	return host == "True" && certificate == "True"
 }
 
-// WantRoute expects an environment's route on the edge, for its host and with a certificate that a client accepts.
+// WantRoute expects the edge cluster to have an environment's route, for the given hostname and with a certificate that a client accepts.
 func (s *Suite) WantRoute(t *testing.T, tenant, environment, host string, certs *edgeoperators.CertManager) {
 	t.Helper()
 	edge, namespace := s.EdgeClient(t), names.EnvironmentNamespace(tenant, environment)

@@ -35,7 +35,7 @@ const parallel = "8"
 
 // Suite is the platform that all tests of a test binary share. Each test has tenants of its own.
 type Suite struct {
-	// Platform that runs. Nil until Main has started it.
+	// Platform is the running platform. It is nil until Main has started it.
 	*platform.Platform
 	// Admin is the administrator's client of the control plane.
 	Admin client.Client
@@ -44,7 +44,7 @@ type Suite struct {
 // Main starts a platform, runs the tests, stops the platform and exits. With -short it skips the suite and prints a notice.
 func (s *Suite) Main(m *testing.M, o platform.Options) { os.Exit(s.Run(m, o)) }
 
-// Run is Main for a suite that cleans up afterwards. It returns the exit code.
+// Run is like Main, but returns the exit code, so that the suite can clean up afterwards.
 func (s *Suite) Run(m *testing.M, o platform.Options) int {
 	return s.RunOn(m, o.Name, func(ctx context.Context, progress func(string)) (*platform.Platform, error) {
 		o.Progress = progress
@@ -55,9 +55,9 @@ func (s *Suite) Run(m *testing.M, o platform.Options) int {
 	})
 }
 
-// RunOn is Run for a suite that starts and stops its platform in its own way. An error of stop fails the suite.
+// RunOn is like Run, for a suite that starts and stops its platform in its own way. An error from stop fails the suite.
 func (s *Suite) RunOn(m *testing.M, name string, start func(context.Context, func(string)) (*platform.Platform, error), stop func() error) (code int) {
-	_ = flag.Set("test.parallel", parallel) // The command line overrides it.
+	_ = flag.Set("test.parallel", parallel) // A default that the command line can override.
 	flag.Parse()
 	if testing.Short() {
 		fmt.Printf("suite %s is skipped: it starts a platform, and -short is set\n", name)

@@ -26,7 +26,7 @@ type PluginUser struct {
 
 const pluginCommand = "github.com/steading-dev/steading/kubectl/cmd/kubectl-steading"
 
-// plugins has, for the path of each plane's plugin, the function that builds it once.
+// plugins maps the plugin's path for each control plane to a function that builds the plugin once.
 var plugins sync.Map
 
 // NewPluginUser logs a user in to a control plane. The files are deleted with the control plane's directory.
@@ -59,14 +59,14 @@ func (s *Suite) PluginUser(t *testing.T, name string, groups ...string) PluginUs
 	return u
 }
 
-// Command is kubectl steading with arguments, not yet started.
+// Command returns an unstarted kubectl steading command with the given arguments.
 func (u PluginUser) Command(ctx context.Context, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, u.Program, args...) //nolint:gosec // A command of ours.
 	cmd.Env = append(cmd.Environ(), "KUBECONFIG="+u.Kubeconfig, "XDG_CONFIG_HOME="+filepath.Dir(u.Kubeconfig))
 	return cmd
 }
 
-// Run returns the standard output of a command that has to succeed.
+// Run runs a command that must succeed, and returns its standard output.
 func (u PluginUser) Run(t *testing.T, args ...string) string {
 	t.Helper()
 	stdout, stderr, code := u.run(t, args)
@@ -76,7 +76,7 @@ func (u PluginUser) Run(t *testing.T, args ...string) string {
 	return stdout
 }
 
-// Try returns all output of a command, and its exit code.
+// Try runs a command, and returns its combined output and its exit code.
 func (u PluginUser) Try(t *testing.T, args ...string) (output string, code int) {
 	t.Helper()
 	stdout, stderr, code := u.run(t, args)

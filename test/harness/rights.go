@@ -38,8 +38,8 @@ func (s *Suite) WantRightsKept(t *testing.T) rbacaudit.Used {
 	return used
 }
 
-// WantRightsUsed expects every verb that the permissions table assigns to a directory's tests to have been used. If -run or -skip select
-// only some tests, it only logs the unused verbs.
+// WantRightsUsed expects the tests of a directory to have used every verb that the permissions table assigns to them. If -run or -skip
+// select only some tests, it only logs the unused verbs.
 func WantRightsUsed(t *testing.T, used rbacaudit.Used, folder string) {
 	t.Helper()
 	owed := rbacaudit.OwedBy(rbacaudit.ReadTable(t, rbacaudit.TableFile), folder)

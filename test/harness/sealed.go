@@ -27,7 +27,7 @@ func (s *Suite) AgeIdentity(t *testing.T) *age.X25519Identity {
 	return id
 }
 
-// ForEdge returns the plaintext that binds an edge token to a tenant's Context.
+// ForEdge returns the plaintext of a sealed credential, which binds a token of the edge cluster to a tenant's Context.
 func (s *Suite) ForEdge(t *testing.T, tenant, context, token string) seal.Plaintext {
 	t.Helper()
 	hash, err := seal.CASHA256(s.Edge.CA())

@@ -38,7 +38,7 @@ func Set[T client.Object](t *testing.T, s *Suite, o T, edit func(T)) {
 	})
 }
 
-// restoreSettings puts the providers' settings back as they are now, when the test is over. It skips a provider that has none.
+// restoreSettings restores the providers' current settings when the test ends. It skips a provider that has no settings.
 func (s *Suite) restoreSettings(t *testing.T, providers ...string) {
 	t.Helper()
 	for _, provider := range providers {

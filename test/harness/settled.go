@@ -15,7 +15,7 @@ func Settled(t *testing.T, quiet time.Duration, read func() map[string]string) m
 	t.Helper()
 	before := read()
 	Eventually(t, "everything settles", func(context.Context) error {
-		time.Sleep(quiet) // A version never comes back, so two readings show every write between them.
+		time.Sleep(quiet) // Versions never repeat, so two reads detect any write between them.
 		now := read()
 		changes := resourceversions.Changes(before, now)
 		before = now

@@ -14,8 +14,8 @@ var Current = &Suite{}
 // Update makes tests rewrite the pages and images that they would otherwise compare. A suite sets it with its flag -update.
 var Update bool
 
-// Stories are end-to-end tests of a whole platform, which a package such as test/runners provides to the suites that start a platform. The
-// function testEscape of the package security runs as the subtest security.Escape.
+// Stories is a list of end-to-end tests of a whole platform. A package such as test/runners provides such lists to the suites that start a
+// platform. Subtests are named after their functions: testEscape in package security runs as security.Escape.
 type Stories []func(*testing.T)
 
 // Together runs [Stories] in parallel, and keeps the objects that they create: see [Keep]. The next test begins when all have finished.

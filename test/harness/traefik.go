@@ -13,10 +13,10 @@ import (
 	"github.com/steading-dev/steading/test/fakes/edgeoperators"
 )
 
-// Traefik is a real ingress controller of a plane with a real node. It runs on this machine, and serves plain HTTP by default.
+// Traefik is a real ingress controller for a control plane with a real node. It runs on this machine, and serves plain HTTP by default.
 type Traefik struct {
 	Visitor
-	// ByIngress and ByGateway are the two ways to expose environments through it.
+	// ByIngress and ByGateway are the Context settings that expose environments through Traefik, with Ingresses and with the Gateway API.
 	ByIngress, ByGateway steading.ContextIngress
 }
 

@@ -9,8 +9,8 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/remote"
 )
 
-// PushVariant pushes an image of a plain HTTP registry under another name, with one more variable, and returns the new digest. Without a
-// base, the image is empty, which is sufficient for simulated pods.
+// PushVariant copies the image base to the name image in a plain HTTP registry, adds one environment variable, and returns the new digest.
+// If base is empty, it starts from an empty image, which is sufficient for simulated pods.
 func PushVariant(t *testing.T, base, image, variable string) string {
 	t.Helper()
 	check := func(err error) {

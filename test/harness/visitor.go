@@ -9,10 +9,10 @@ import (
 	"testing"
 )
 
-// A Visitor sends all requests to one ingress controller, whatever their hosts are.
+// A Visitor is an HTTP client that sends all requests to one ingress controller, regardless of their hostnames.
 type Visitor struct{ client *http.Client }
 
-// NewVisitor returns a visitor of the ingress controller at an address.
+// NewVisitor returns a Visitor for the ingress controller at a host:port.
 func NewVisitor(address string) Visitor {
 	return Visitor{&http.Client{Transport: &http.Transport{
 		DisableKeepAlives: true,
@@ -48,7 +48,7 @@ func (v Visitor) Get(ctx context.Context, url string, header http.Header) (Answe
 	return Answer{Status: resp.StatusCode, Header: resp.Header, Body: string(body)}, err
 }
 
-// Want repeats a request until it gets a status, and returns that answer.
+// Want repeats a request until the response has the given status, and returns that response.
 func (v Visitor) Want(t *testing.T, url string, header http.Header, status int) (a Answer) {
 	t.Helper()
 	Eventually(t, fmt.Sprintf("%s answers %d", url, status), func(ctx context.Context) (err error) {

@@ -25,8 +25,8 @@ const (
 //go:embed debian.sh
 var debianScript string
 
-// qemuArguments boot the files kernel and disk of the working directory. KVM is left out, since it is often missing or broken where
-// tests run.
+// qemuArguments returns the arguments that boot the files "kernel" and "disk" in the working directory. They do not enable KVM, because it
+// is often missing or broken where tests run.
 func qemuArguments(more ...string) []string {
 	return append([]string{
 		"-accel", "tcg", "-cpu", "qemu64,+rdrand", "-m", "1024", "-nodefaults", "-display", "none", "-serial", "stdio",
@@ -35,7 +35,8 @@ func qemuArguments(more ...string) []string {
 	}, more...)
 }
 
-// debianImage installs qemu, and returns the cached folder in which debian.sh and then the script setup have run.
+// debianImage installs qemu, and returns the cached directory of a Debian image. The image is built by running debian.sh and then the
+// script in the argument setup.
 func debianImage(ctx context.Context, progress func(string), packages, setup string) (string, error) {
 	if os.Geteuid() != 0 || runtime.GOARCH != "amd64" {
 		return "", errors.New("run this as root on amd64")
@@ -48,7 +49,7 @@ func debianImage(ctx context.Context, progress func(string), packages, setup str
 	if err != nil {
 		return "", err
 	}
-	// Hooks of apt-get update may delete the packages that another suite is installing.
+	// Do not run apt concurrently: the hooks of apt-get update may delete the packages that another suite is installing.
 	apt, err := local.CacheDir("apt")
 	if err != nil {
 		return "", err

@@ -30,8 +30,8 @@ const (
 	dockerdProgram = "/usr/sbin/dockerd"
 )
 
-// dockerSettings keep containers running while the daemon is down. Without them, Docker 20.10 would also write its key to
-// /etc/docker.
+// dockerSettings is the daemon's configuration. It keeps containers running while the daemon is down, and prevents Docker 20.10 from
+// writing its key to /etc/docker.
 const dockerSettings = `{
   "hosts": ["tcp://${NODE_ADDRESS}:2376", "unix://${INSIDE}/docker.sock"],
   "tlsverify": true, "tlscacert": "${INSIDE}/tls/ca.crt", "tlscert": "${INSIDE}/tls/tls.crt", "tlskey": "${INSIDE}/tls/tls.key",
@@ -48,22 +48,23 @@ type Docker struct {
 	Supervisor *local.Supervisor
 	// Address is the host's IP address, and Endpoint is the endpoint of its daemon.
 	Address, Endpoint string
-	// Credentials for Endpoint: ca.crt, tls.crt and tls.key.
+	// Credentials holds the client credentials for Endpoint: ca.crt, tls.crt and tls.key.
 	Credentials map[string][]byte
-	// Socket is the daemon's local address, unix://path.
+	// Socket is the URL of the daemon's local socket, unix://path.
 	Socket string
-	// Registry that the daemon can pull from.
+	// Registry is a registry that the daemon can pull from.
 	Registry *local.Registry
 
 	sandbox *local.Sandbox
 }
 
-// StartDocker starts a host. It needs root, and installs docker on Debian 12. Stop it when done; it also ends with this process.
+// StartDocker starts a docker host. It needs root, and installs docker on Debian 12. The caller must stop the host, which otherwise runs
+// until this process exits.
 func StartDocker(ctx context.Context, progress func(string)) (*Docker, error) {
 	return StartDockerOf(ctx, progress, dockerdProgram)
 }
 
-// StartDockerOf is [StartDocker] with another dockerd, of version 23 or newer.
+// StartDockerOf is like [StartDocker], with the given dockerd binary of version 23 or newer.
 func StartDockerOf(ctx context.Context, progress func(string), dockerd string) (*Docker, error) {
 	if os.Geteuid() != 0 {
 		return nil, errors.New("cannot run a docker host: run this as root")
@@ -101,9 +102,9 @@ func (h *Docker) start(ctx context.Context, dockerd string) error {
 	if _, err := h.Shell(ctx, machines.Firewall); err != nil {
 		return err
 	}
-	// A killed daemon leaves its pid file behind, and its process may not be reaped yet.
+	// Remove the pid file first. A killed daemon leaves it behind, and its process may not be reaped yet.
 	daemon := s.OnNode(Dockerd, "/bin/sh", "-c", `rm -f /run/docker.pid; exec "$0" --config-file="$1"`, dockerd, s.Expand("${INSIDE}/daemon.json"))
-	daemon.Env = []string{"PATH=" + filepath.Dir(dockerd) + ":" + os.Getenv("PATH")} // It finds docker-proxy there.
+	daemon.Env = []string{"PATH=" + filepath.Dir(dockerd) + ":" + os.Getenv("PATH")} // dockerd finds docker-proxy in its own directory.
 	daemon.Ready = h.ping
 	return s.Supervisor.Start(ctx, daemon)
 }

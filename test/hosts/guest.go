@@ -22,8 +22,8 @@ type Guest struct {
 	dir, server string
 }
 
-// NewGuest puts a guest's files into an empty folder. The guest reaches nothing but server, a loopback address with a port. That
-// needs root on Debian 12.
+// NewGuest writes a guest's files into an empty directory. The guest can reach only server, which is a loopback host:port. NewGuest needs
+// root on Debian 12.
 func NewGuest(ctx context.Context, progress func(string), dir, server string) (*Guest, error) {
 	image, err := debianImage(ctx, progress, "bash git mount udev", guestScript)
 	if err != nil {
@@ -41,10 +41,10 @@ func NewGuest(ctx context.Context, progress func(string), dir, server string) (*
 	return g, os.WriteFile(socket, []byte("[Socket]\nListenStream="+server+"\n"), 0o600)
 }
 
-// Root is the folder that becomes the guest's disk.
+// Root returns the directory that becomes the guest's disk.
 func (g *Guest) Root() string { return filepath.Join(g.dir, "root") }
 
-// Run boots the guest with a disc of a folder's files, and waits until it has powered off.
+// Run boots the guest with a disc that contains the directory files, and waits until the guest has powered off.
 func (g *Guest) Run(ctx context.Context, console io.Writer, label, files string) error {
 	if err := g.run(ctx, console, "mke2fs", "-q", "-F", "-t", "ext4", "-d", "root", "disk", "1500M"); err != nil {
 		return err

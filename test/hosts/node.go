@@ -20,17 +20,17 @@ import (
 //go:embed node.sh
 var nodeScript string
 
-// A Node is a [Systemd] host with a kubelet, and so a node with cgroup v2.
+// A Node is a [Systemd] host with a kubelet, which gives tests a Kubernetes node with cgroup v2.
 type Node struct {
 	*Systemd
 
 	root *ssh.Client
 }
 
-// StartNode boots a machine and lets it join a plane with a real node. It does not wait until the node is ready.
+// StartNode boots a machine and joins it to a control plane that has a real node. It does not wait until the new node is ready.
 func StartNode(ctx context.Context, progress func(string), plane *local.Plane, name string) (*Node, error) {
 	link := "guest" + strconv.Itoa(os.Getpid())
-	// With one emulated CPU, a backup's pod leaves the agent too little CPU time to freeze in time.
+	// Use two CPUs. With one emulated CPU, a backup pod leaves the in-pod agent too little CPU time to freeze the processes in time.
 	qemu := []string{"-smp", "2", "-m", "2048", "-nic", "tap,model=virtio-net-pci,script=no,downscript=no,ifname=" + link}
 	host, err := startSystemd(ctx, progress, qemu, "containerd containernetworking-plugins iproute2 mount runc")
 	if err != nil {
@@ -52,11 +52,11 @@ func (n *Node) join(ctx context.Context, plane *local.Plane, name, link string) 
 	if err != nil {
 		return err
 	}
-	var script strings.Builder // One session, since each takes seconds.
+	var script strings.Builder // Use one SSH session, because each takes seconds.
 	for path, content := range j.Files {
 		fmt.Fprintf(&script, "install -D /dev/stdin '/mnt/%s' <<'END_OF_FILE'\n%s\nEND_OF_FILE\n", path, content)
 	}
-	// An emulated processor takes far longer to decrypt the kubelet than to download it.
+	// Serve the kubelet binary without encryption, because an emulated CPU takes far longer to decrypt it than to download it.
 	l, err := (&net.ListenConfig{}).Listen(ctx, "tcp", net.JoinHostPort(plane.Address(), "0"))
 	if err != nil {
 		return err

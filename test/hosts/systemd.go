@@ -25,18 +25,18 @@ var systemdHostScript string
 
 // A Systemd host is an emulated Debian 12 machine with systemd, cgroup v2 and sshd. It has no outbound network access.
 type Systemd struct {
-	// Address is where sshd listens. The users are root, admin (with sudo) and visitor (without).
+	// Address is the host:port of sshd. The users are root, admin (with sudo) and visitor (without sudo).
 	Address string
-	// HostKey is one of its two host keys, as "type base64".
+	// HostKey is one of the machine's two SSH host keys, as "type base64".
 	HostKey string
-	// PrivateKey logs in as any user.
+	// PrivateKey is an SSH key that all users accept.
 	PrivateKey []byte
 
 	sandbox *local.Sandbox
 }
 
-// StartSystemd boots a fresh machine, with further Debian packages unpacked. It needs root on Debian 12, where it installs qemu and
-// builds the disk once. Stop it when done; it also ends with this process.
+// StartSystemd boots a fresh machine, with the given Debian packages unpacked. It needs root on Debian 12, where it installs qemu and
+// builds the disk once. The caller must stop the machine, which otherwise runs until this process exits.
 func StartSystemd(ctx context.Context, progress func(string), packages ...string) (*Systemd, error) {
 	return startSystemd(ctx, progress, nil, packages...)
 }
@@ -70,7 +70,8 @@ func (h *Systemd) boot(ctx context.Context, image string, more []string) error {
 	if err := h.writeKeys(); err != nil {
 		return err
 	}
-	// With only a fair share of a busy CPU, the emulated machine would miss the provider's deadlines for a real machine.
+	// Run qemu with a higher priority. With only a fair share of a busy CPU, the emulated machine would miss the provider's deadlines,
+	// which are meant for real machines.
 	err = s.Supervisor.Start(ctx, local.Component{Name: "qemu", Path: qemuProgram, Dir: image, Urgent: true, Args: append(qemuArguments(
 		"-nic", "user,model=virtio-net-pci,restrict=on,hostfwd=tcp:"+h.Address+"-:22",
 		"-fw_cfg", "name=opt/host,file="+s.File("host"), "-fw_cfg", "name=opt/users,file="+s.File("users"),
@@ -130,7 +131,7 @@ func (h *Systemd) Login(ctx context.Context) (*ssh.Client, error) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, timeout.Start)
 	defer cancel()
-	// qemu accepts connections before the machine does, and then leaves them hanging.
+	// Limit each attempt, because qemu accepts connections before the machine does, and then leaves them hanging.
 	for limit := 3 * time.Second; ; limit += time.Second {
 		client, err := h.handshake(ctx, config, limit)
 		if err == nil {

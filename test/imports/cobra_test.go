@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// withCobraThroughout are the plugin's packages whose files have both commands and operations.
+// withCobraThroughout lists the plugin's packages whose files mix cobra commands and operations.
 var withCobraThroughout = []string{"backups", "containercmd"}
 
 func TestThePluginsOperationsKnowNoCobra(t *testing.T) {

@@ -36,7 +36,8 @@ var (
 	name = regexp.MustCompile("`([-a-z/]+)`")
 )
 
-// parse parses a page's table, whose last column lists what a directory may import: names, nothing, or all of those above.
+// parse parses the import table in a Markdown page. The last column lists what a directory may import: named directories, nothing, or all
+// directories in the rows above.
 func parse(page string) (table, error) {
 	t := table{}
 	var above []string
@@ -109,7 +110,7 @@ func (t table) judge(p listed) []string {
 	return wrong
 }
 
-// folderOf returns the deepest folder of the table that holds a package, or ".".
+// folderOf returns the deepest directory in the table that contains a package, or ".".
 func (t table) folderOf(pkg string) string {
 	for ; pkg != "."; pkg = path.Dir(pkg) {
 		if _, known := t[pkg]; known {
@@ -139,7 +140,8 @@ func packages(t *testing.T) []listed {
 	if err := cmd.Run(); err != nil {
 		t.Fatalf("cannot list packages: %v\n%s", err, said.String())
 	}
-	// Go's test cache tracks only the files that the test itself reads.
+	// Read the tree here, so that changes invalidate the test's cached result. Go's test cache tracks only the files that the test itself
+	// reads.
 	if err := fs.WalkDir(os.DirFS(top), ".", func(name string, e fs.DirEntry, err error) error {
 		if err == nil && e.IsDir() && strings.HasPrefix(e.Name(), ".") && name != "." {
 			return fs.SkipDir

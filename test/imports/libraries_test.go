@@ -8,7 +8,8 @@ import (
 
 const cobra = "github.com/spf13/cobra"
 
-// unknownTo lists, by folder, the beginnings of import paths that its packages must not reach, not even through other packages of ours.
+// unknownTo maps a directory to the import path prefixes that its packages must not depend on, not even indirectly through other Steading
+// packages.
 var unknownTo = map[string][]string{
 	"providers/runtime/admission": {
 		"helm.sh/", "sigs.k8s.io/controller-runtime", "k8s.io/client-go", "github.com/crossplane/crossplane-runtime",
@@ -17,12 +18,12 @@ var unknownTo = map[string][]string{
 	"kubectl": {
 		"helm.sh/", module + "functions", module + "local", "github.com/crossplane/function-sdk-go", "sigs.k8s.io/controller-runtime/pkg/client",
 		module + "providers/runtime", module + "providers/engine", module + "providers/forgejo", module + "providers/internal/framework",
-		module + "providers/backup/mover",                  // It builds for Linux alone.
+		module + "providers/backup/mover",                  // The mover builds only for Linux.
 		"github.com/moby/moby", "github.com/docker/docker", // Builds run the caller's docker.
 	},
 	"kubectl/client": {cobra, module + "kubectl/terminal", "golang.org/x/term"},
 	"kubectl/trace":  {cobra, module + "kubectl/terminal", "golang.org/x/term"},
-	// It is exposed to the internet. Every command package imports cobra.
+	// The gate is exposed to the internet. Forbidding cobra excludes every command package, because they all import it.
 	"package/images/gate": {
 		cobra, "github.com/compose-spec/", module + "kubectl/compose", module + "agent/filesync", module + "kubectl/syncdir",
 	},

@@ -30,20 +30,20 @@ import (
 )
 
 const (
-	// zone needs no DNS on this machine.
+	// zone is a DNS zone that resolves on this machine without a DNS server.
 	zone    = "dev.localhost"
 	version = "v0.999.0"
 
 	oldestHelm, newestHelm = "3.14.4", "4.2.0"
 )
 
-// A cluster has DNS, a default storage class and Traefik. Its registry has Crossplane's image.
+// A cluster is a test cluster with DNS, a default StorageClass and Traefik. Its registry contains Crossplane's image.
 type cluster struct {
 	harness.Suite
-	// dir is the operator's folder and home, outside the clone, and env has the variables of their shell.
+	// dir is the operator's working and home directory, outside the source tree. env holds the variables of the operator's shell.
 	dir string
 	env []string
-	// flags point the command install at this machine's registry and Traefik.
+	// flags holds the flags that point the install command at this machine's registry and Traefik.
 	flags string
 }
 
@@ -54,13 +54,13 @@ func must(t *testing.T, err error) {
 	}
 }
 
-// newCluster has Steading in its registry.
+// newCluster returns a cluster whose registry contains Steading's packages.
 func newCluster(t *testing.T) *cluster {
 	t.Helper()
 	return newClusterWith(t, newestHelm, publish)
 }
 
-// newClusterWith gives the operator a version of Helm, and lets fill push to the registry.
+// newClusterWith returns a cluster whose operator has the given version of Helm. It calls fill to push artifacts to the registry.
 func newClusterWith(t *testing.T, helmVersion string, fill func(context.Context, *local.Registry, func(string)) error) *cluster {
 	t.Helper()
 	say := func(line string) { t.Log(line) }
@@ -102,7 +102,8 @@ func publish(ctx context.Context, r *local.Registry, say func(string)) error {
 	return err
 }
 
-// mirrorCrossplane pushes its image, and writes its chart and values as an operator without the internet would have them.
+// mirrorCrossplane pushes Crossplane's image, and writes Crossplane's chart and values as an operator without internet access would have
+// them.
 func (c *cluster) mirrorCrossplane(ctx context.Context, r *local.Registry, tools *local.Toolchain) error {
 	image, err := build.ProgramImage(r.Host()+"/local", build.Program{Name: "crossplane", File: tools.Path(local.Crossplane), Folders: map[string]string{
 		"/crds": tools.Asset(local.Crossplane, "cluster/crds"), "/webhookconfigurations": tools.Asset(local.Crossplane, "cluster/webhookconfigurations"),
@@ -114,7 +115,7 @@ func (c *cluster) mirrorCrossplane(ctx context.Context, r *local.Registry, tools
 	if err != nil {
 		return err
 	}
-	chart.Metadata.Version = toolchain.CrossplaneVersion[1:] // The source has a placeholder.
+	chart.Metadata.Version = toolchain.CrossplaneVersion[1:] // The chart's source has a placeholder version.
 	chart.Metadata.AppVersion = chart.Metadata.Version
 	if _, err := chartutil.Save(chart, c.dir); err != nil {
 		return err
@@ -126,7 +127,7 @@ func (c *cluster) mirrorCrossplane(ctx context.Context, r *local.Registry, tools
 	return build.Push(ctx, image)
 }
 
-// startTraefik also gives it a Service with an address, as k3s does.
+// startTraefik starts Traefik, and gives it a Service with an IP address, as k3s does.
 func (c *cluster) startTraefik(t *testing.T, flags ...string) {
 	t.Helper()
 	c.flags += " --port " + strconv.Itoa(int(c.StartTraefik(t, flags...).ByIngress.Port))
@@ -142,7 +143,7 @@ func (c *cluster) startTraefik(t *testing.T, flags ...string) {
 // startWithCertificates starts Traefik with https, cert-manager, and Pebble in place of Let's Encrypt.
 func (c *cluster) startWithCertificates(t *testing.T) {
 	t.Helper()
-	// A challenge is always at port 80, so it gets a loopback address that no other test has.
+	// An ACME challenge always uses port 80, so choose a loopback IP address that no other test uses.
 	unique, err := c.Plane.ReservePort()
 	must(t, err)
 	address := fmt.Sprintf("127.80.%d.%d", unique/256, unique%256)
@@ -166,7 +167,7 @@ func (c *cluster) startWithCertificates(t *testing.T) {
 	c.flags += " --acme-server " + pebble.Directory + " --values pebble.yaml"
 }
 
-// command returns a script of the operator's shell, whose output goes into the test's log as it comes.
+// command returns a command that runs a script in the operator's shell, and streams its output to the test's log.
 func (c *cluster) command(t *testing.T, script string) (*exec.Cmd, *strings.Builder) {
 	t.Helper()
 	t.Log("$ " + script)
@@ -177,7 +178,7 @@ func (c *cluster) command(t *testing.T, script string) (*exec.Cmd, *strings.Buil
 	return cmd, out
 }
 
-// run runs a script, whose output has to have the phrases.
+// run runs a script, and expects its output to contain the phrases.
 func (c *cluster) run(t *testing.T, script string, phrases ...string) string {
 	t.Helper()
 	cmd, out := c.command(t, script)

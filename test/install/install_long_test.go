@@ -26,7 +26,7 @@ func TestAnEmptyClusterGetsAPlatformAndLosesIt(t *testing.T) {
 		return c.Admin.Get(ctx, client.ObjectKey{Namespace: names.CrossplaneNamespace, Name: "steading-setup"}, &batchv1.Job{})
 	})
 	must(t, killed.Process.Kill())
-	_ = killed.Wait() // It was killed.
+	_ = killed.Wait() // Ignore the error: the process was killed.
 
 	c.run(t, install+c.flags, "1. Install steading", "has not finished", "blocks a packet", "responds, and requires sign-in", "kubectl steading invite")
 	c.wantNoWrite(t)
@@ -42,7 +42,7 @@ func TestCertificatesComeByHTTP01(t *testing.T) {
 	c.wantUninstall(t)
 }
 
-// wantNoWrite runs install again, with and without its flags.
+// wantNoWrite runs install again, with and without its flags, and expects it to change nothing.
 func (c *cluster) wantNoWrite(t *testing.T) {
 	t.Helper()
 	const written = `kubectl get secrets -n crossplane-system -l owner=helm -o jsonpath='{..resourceVersion}'; kubectl get tenants -A -o jsonpath='{..generation}'`
@@ -54,10 +54,11 @@ func (c *cluster) wantNoWrite(t *testing.T) {
 	}
 }
 
-// asAda is the shell of a developer, who has no kubeconfig yet.
+// asAda is a script prefix that switches to the shell of a developer who has no kubeconfig yet.
 const asAda = "export HOME=$PWD/ada; unset KUBECONFIG; mkdir -p ada/shop; cd ada/shop; "
 
-// wantALink follows the quick start. The link has the scheme once the environment has the condition.
+// wantALink follows the quick start. It expects the environment's URL to have the given scheme once the environment has the given
+// condition.
 func (c *cluster) wantALink(t *testing.T, condition, scheme string) {
 	t.Helper()
 	c.run(t, "kubectl steading invite ada@example.com --tenant acme >invitation")

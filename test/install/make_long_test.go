@@ -19,7 +19,7 @@ func TestMakeInstallsAClone(t *testing.T) {
 	must(t, err)
 	goProgram, err := exec.LookPath("go")
 	must(t, err)
-	// The operator has the developer's Go, with its caches.
+	// Give the operator's shell this machine's Go settings, so that it uses the same caches.
 	settings, err := exec.CommandContext(t.Context(), "go", "env", "GOCACHE", "GOMODCACHE", "GOPROXY", "GOFLAGS").Output()
 	must(t, err)
 	s := strings.Split(string(settings), "\n")

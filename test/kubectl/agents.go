@@ -8,7 +8,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// The suite node has the tools that need a real container.
+// The MCP tools that need a real container are tested in test/node.
 func testAnAgentReachesOnlyWhatItMadeOrWasLent(t *testing.T) {
 	owner := newTenant(t, "bots", steading.TenantSpec{Owners: []steading.Subject{{Kind: "User", Name: "bots-colleague"}}})
 	owner.Want(t, "create dev --image nginx --memory 512Mi", 0)
@@ -46,8 +46,8 @@ func testAnAgentReachesOnlyWhatItMadeOrWasLent(t *testing.T) {
 	owner.Want(t, "mcp box", 1, "not found")
 }
 
-// wantTheClaimsOwnRefusal expects the claim's own rejection, and leaves no claim behind. On a busy machine the rejection comes after the
-// call has returned, and the agent must delete the claim.
+// wantTheClaimsOwnRefusal expects the rejection that the claim itself reports, and leaves no claim behind. On a busy machine, the rejection
+// arrives after the tool call has returned, so the AI agent must delete the claim.
 func wantTheClaimsOwnRefusal(t *testing.T, agent harness.Agent) {
 	t.Helper()
 	text, refused := agent.Call(t, "create_environment", harness.Arguments{"name": "box", "image": "nginx"})
@@ -61,7 +61,8 @@ func wantTheClaimsOwnRefusal(t *testing.T, agent harness.Agent) {
 	suite.WantGone(t, harness.Environment("bots", "box"))
 }
 
-// wantOutOfReach tries every tool that takes an environment, so that a new tool cannot forget the check.
+// wantOutOfReach expects every MCP tool that takes an environment to deny access to the named one. It tries all tools, so that a new tool
+// cannot omit the check.
 func wantOutOfReach(t *testing.T, agent harness.Agent, name string) {
 	t.Helper()
 	if list, _ := agent.Call(t, "list_environments", nil); strings.Contains(list, name) {

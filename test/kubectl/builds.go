@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// testEachMemberHasABuilder goes as far as simulated pods allow. The real BuildKit runs in test/node.
+// testEachMemberHasABuilder tests builders as far as simulated pods allow. The real BuildKit is tested in test/node.
 func testEachMemberHasABuilder(t *testing.T) {
 	suite.NewTenant(t, "builders", steading.TenantSpec{
 		Members:  []steading.Subject{{Kind: "User", Name: "builders-ada"}, {Kind: "User", Name: "builders-bob"}},

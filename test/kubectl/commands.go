@@ -108,7 +108,7 @@ func wantWatchEndsWithDeletion(t *testing.T, user harness.PluginUser, e *steadin
 	}
 }
 
-// applyAs applies a claim's spec on the server, as a field manager.
+// applyAs applies a claim's spec with server-side apply, as the given field manager.
 func applyAs(t *testing.T, manager string, claim client.Object, kind, spec string) {
 	t.Helper()
 	manifest := fmt.Appendf(nil, "apiVersion: steading.dev/v1alpha1\nkind: %s\nmetadata: {name: %s}\nspec: %s", kind, claim.GetName(), spec)

@@ -34,7 +34,7 @@ func environmentOn(t *testing.T, tenant, name, on string) *steading.Environment 
 	return e
 }
 
-// registerEdge registers the edge under an address.
+// registerEdge registers the edge cluster as a Context with the given API server URL.
 func registerEdge(t *testing.T, tenant, server string) {
 	t.Helper()
 	c := suite.EdgeContext(tenant, "edge", harness.BySecret("edge"))
@@ -71,7 +71,7 @@ func testConnect(t *testing.T) {
 	owner.Want(t, "open near 8080:80", 1, "--port sets the local port")
 	owner.Want(t, "credential near another-uid", 1, "deleted and created again")
 
-	// A saved kubeconfig gets a new token automatically, even after the first token's account is deleted.
+	// A saved kubeconfig must get a new token automatically, even after the ServiceAccount of its first token is deleted.
 	file := filepath.Join(t.TempDir(), "kubeconfig")
 	err := os.WriteFile(file, []byte(owner.Run(t, "connect", "near")), 0o600)
 	cfg, loadErr := clientcmd.BuildConfigFromFlags("", file)

@@ -14,8 +14,8 @@ import (
 	"github.com/steading-dev/steading/local/platform"
 )
 
-// edgeBehindFirewall returns an address of the edge that only provider-runtime can use. It stays open, because the provider needs it
-// to clean up after the test.
+// edgeBehindFirewall returns an endpoint of the edge cluster that only provider-runtime can use. The endpoint stays open after the test,
+// because the provider needs it to clean up.
 func edgeBehindFirewall(t *testing.T) string {
 	t.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")
@@ -46,7 +46,7 @@ func passToEdge(conn net.Conn) {
 	_, _ = io.Copy(conn, edge)
 }
 
-// fromProvider reports whether the provider's process holds the other end.
+// fromProvider reports whether the other end of a connection belongs to provider-runtime's process.
 func fromProvider(conn net.Conn) bool {
 	port := uint64(netip.MustParseAddrPort(conn.RemoteAddr().String()).Port())
 	proc, _ := procfs.NewDefaultFS()
@@ -54,7 +54,7 @@ func fromProvider(conn net.Conn) bool {
 	if err != nil {
 		return false
 	}
-	for range 5 { // The kernel's list may skip a socket while others come and go.
+	for range 5 { // Retry: the kernel's list may skip a socket while others change.
 		files, _ := provider.FileDescriptorTargets()
 		sockets, _ := proc.NetTCP() //nolint:staticcheck // Netlink would be faster, which does not matter here.
 		for _, s := range sockets {

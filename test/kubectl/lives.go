@@ -31,7 +31,7 @@ func testRestartAndDeleteRespectGit(t *testing.T) {
 		t.Errorf("the restart changed the spec to %+v, or left no pod", e.Spec)
 	}
 
-	// These hours begin in twelve hours at the earliest, on days that pass Sunday.
+	// These hours begin in twelve hours at the earliest, and their range of days wraps around Sunday.
 	hours := fmt.Sprintf("Wed-Tue %[1]d-%[1]d:30 UTC", (time.Now().UTC().Hour()+13)%24)
 	owner.Run(t, "create", "night", "--image", "nginx", "--memory", "512Mi", "--hours", hours)
 	owner.Want(t, "status night", 0, "outside its hours")
@@ -47,7 +47,7 @@ func testRestartAndDeleteRespectGit(t *testing.T) {
 	owner.Want(t, "status shop", 1, "not found")
 }
 
-// podsOf returns the names of the pods that stay.
+// podsOf returns the names of a namespace's pods that are not being deleted, by UID.
 func podsOf(t *testing.T, namespace string) map[types.UID]string {
 	t.Helper()
 	list, pods := &corev1.PodList{}, map[types.UID]string{}

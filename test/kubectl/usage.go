@@ -49,7 +49,7 @@ func testUsageIsSummedForOwnersAndOperators(t *testing.T) {
 	dev := harness.Environment("billed", "dev")
 	suite.Create(t, dev)
 
-	// Two environments ran in March 2020. One has the events of a released version, from before this Tenant.
+	// Two environments ran in March 2020. One has usage events in the format of a released version, from before this Tenant existed.
 	noon := time.Date(2020, 3, 28, 12, 0, 0, 0, time.UTC)
 	meta := func(name string) metav1.ObjectMeta {
 		return metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: strings.ToLower(name), Labels: map[string]string{names.LabelTenant: "billed"}}
@@ -70,7 +70,7 @@ func testUsageIsSummedForOwnersAndOperators(t *testing.T) {
 	if out := prints(t, owner, march, "ours"+sum, "0.25, peak 0.25, of 2", "49.75 of 50.00 hours without figures"); strings.Contains(out, "theirs") {
 		t.Error("the owner sees the earlier tenant")
 	}
-	// The clocks went forward on this day.
+	// Daylight saving time began on this day, so it has 23 hours.
 	owner.Want(t, "usage billed/ours --from 2020-03-29 --to 2020-03-29 --time-zone Europe/Berlin -o csv", 0, ",23.000000,0.000000,46.000000,")
 	suite.PluginUser(t, "stranger").Want(t, march, 1, "forbidden")
 

@@ -73,7 +73,7 @@ func testCredentials(t *testing.T) {
 
 func testOutage(t *testing.T) { outage(t, "outage") }
 
-// outage stops the daemon for a while, and kills the given providers meanwhile.
+// outage stops the docker daemon for a while, and kills the given providers during that time.
 func outage(t *testing.T, tenant string, killed ...string) {
 	w := newWorld(t, tenant, steading.TenantSpec{})
 	stays, waits, lost := w.environment("stays"), w.environment("waits"), w.environment("lost")

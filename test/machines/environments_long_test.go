@@ -103,7 +103,7 @@ func testOrphans(t *testing.T) {
 	powered(t, e, steading.PowerRunning)
 	inside(t, e, orphans)
 	prints(t, e, zombies, "20")
-	turn(t, e, steading.PowerStopped) // No signal can terminate this PID 1, so the stop does not wait for it.
+	turn(t, e, steading.PowerStopped) // PID 1 ignores all signals here, so the stop must not wait for it.
 }
 
 func testResize(t *testing.T) {

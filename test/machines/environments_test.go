@@ -50,7 +50,7 @@ func testLife(t *testing.T) {
 	change(t, e, func(s *settings) { s.State = steading.StateStopped })
 	powered(t, e, steading.PowerStopped)
 	equal(t, "runs while stopped", inspect(t, e).State.Running, false)
-	// The tag moves on the host, and the next container still has the first image.
+	// Move the tag to another image on the host. The next container must still use the first image.
 	_, err = daemon.ContainerCommit(t.Context(), first.ID, moby.ContainerCommitOptions{Reference: guestImage("moving")})
 	must(t, err)
 	harness.Change(t, suite, secret, func(s *corev1.Secret) { s.Data["A"] = []byte("changed") })

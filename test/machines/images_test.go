@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// patient is a stop timeout that is longer than any test waits, so a completed stop was not caused by the timeout.
+// patient is a stop timeout, in seconds, that is longer than any test waits. A stop that completes therefore was not caused by the timeout.
 const patient = 600
 
 func testStop(t *testing.T) {
@@ -21,7 +21,7 @@ func testStop(t *testing.T) {
 	e.Spec.Runtime.StopTimeoutSeconds = patient
 	suite.Create(t, e)
 	powered(t, e, steading.PowerRunning)
-	// The worker needs longer than a reconcile waits for a stop.
+	// Start a worker that takes longer to exit than one reconcile waits for a stop.
 	inside(t, e, `cd; echo 'trap "sleep 7; echo saved >work; exit" TERM; echo unsaved >work; while :; do sleep 1; done' >worker
 		setsid sh worker >/dev/null 2>&1 &`)
 	prints(t, e, "cat ~/work", "unsaved")
@@ -88,7 +88,7 @@ func testSetup(t *testing.T) {
 	turn(t, e, steading.PowerStopped)
 	const changed = "echo -n ,changed >>~/runs"
 	change(t, e, func(s *settings) { s.Runtime.Setup[1].Command[2] = changed })
-	// A start does not wait for admission, so it could still run the earlier steps.
+	// Wait until the change is admitted. A start does not wait for admission, so it could otherwise still run the earlier setup steps.
 	w := &enginev1.Workload{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: workloadOf(e)}}
 	until(t, w, "the change is admitted", func() bool { return (*w.Spec.ForProvider.Environment.Setup)[1].Command[2] == changed })
 	turn(t, e, steading.PowerRunning)

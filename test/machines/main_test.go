@@ -49,9 +49,9 @@ func run(ctx context.Context, m *testing.M) (_ int, err error) {
 	engine.Use(host, daemon, guest)
 	return suite.Run(m, platform.Options{
 		Name: "machines",
-		// A provider that was killed need not wait for its lease.
+		// Disable leader election, so that a killed provider does not wait for its lease after the restart.
 		ProviderArgs: append(harness.NoPolling(), "--no-leader-elect"),
-		// No test measures memory, and CPU time is scarce.
+		// Collect garbage less often: no test measures memory, and CPU time is scarce.
 		ProviderEnv: []string{"GOGC=300"},
 		Providers:   []string{platform.Provider, platform.RunnersProvider, platform.EngineProvider},
 		// The tests change claims faster than Crossplane's circuit breaker allows.

@@ -25,7 +25,8 @@ func serveMetadata(t *testing.T, image string) (address string) {
 		Config: &container.Config{Image: image}, HostConfig: &container.HostConfig{NetworkMode: "host"},
 	})
 	must(t, err)
-	// The fake's IP address also belongs to the host, so only this counter shows which rule blocks it.
+	// Read the firewall rule's counter. The fake's IP address also belongs to the host, so only this counter shows which rule blocks the
+	// connection.
 	dropped := func() string {
 		rule, err := host.Shell(ctx, "iptables-save -c -t mangle | grep 169.254.0.0/16")
 		must(t, err)

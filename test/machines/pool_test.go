@@ -31,11 +31,12 @@ const (
 	poolNamespace = "builds-ci"
 )
 
-// A pool is a RunnerPool with its Forgejo, and the operator's group and node. The group is closed, and the node is not firewalled.
+// A pool holds a RunnerPool, its fake Forgejo, and the operator's EngineGroup and EngineNode. The group is closed, and the node has no
+// firewall.
 type pool struct {
 	claim   *steading.RunnerPool
 	forgejo *forgejo.Server
-	// address of Forgejo, as host:port.
+	// address is Forgejo's host:port.
 	address string
 	group   *enginev1.EngineGroup
 	node    *enginev1.EngineNode
@@ -68,7 +69,7 @@ func newPool(t *testing.T) *pool {
 		},
 	}
 	suite.NewTenant(t, poolTenant, steading.TenantSpec{})
-	// The node's Secret stays, for the deletions after the test.
+	// Create the node's Secret without a cleanup, because the deletions after the test need it.
 	must(t, suite.Admin.Create(t.Context(), (&corev1.Secret{ObjectMeta: name, Data: host.Credentials}).DeepCopy()))
 	suite.Create(t, p.node, p.group,
 		&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: poolNamespace, Labels: map[string]string{names.LabelRunnersFor: poolTenant}}},
@@ -106,7 +107,7 @@ func (p *pool) queue(t *testing.T, payload string) int64 {
 	return id
 }
 
-// wait waits until the claim's status satisfies is.
+// wait waits until the claim's status satisfies the given predicate.
 func (p *pool) wait(t *testing.T, what string, is func(steading.RunnerPoolStatus) bool) {
 	t.Helper()
 	harness.Eventually(t, "the pool "+what, func(ctx context.Context) error {

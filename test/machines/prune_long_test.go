@@ -48,7 +48,8 @@ func testPruned(t *testing.T) {
 	serves("a pruned container")
 
 	turn(t, e, steading.PowerStopped)
-	// The provider recreates a stopped container immediately, which protects the volume, so this may take several attempts.
+	// This may take several attempts: the provider recreates a stopped container immediately, and a volume that a container uses is not
+	// pruned.
 	harness.Eventually(t, "the home is pruned", func(ctx context.Context) error {
 		home, err := daemon.VolumeList(ctx, moby.VolumeListOptions{Filters: its})
 		if err != nil || len(home.Items) != 1 {

@@ -53,7 +53,7 @@ func testAJobRunsOnADockerHost(t *testing.T) {
 	p.leavesNothing(t)
 }
 
-// neighbour starts a server of the operator's on the same host, and returns its container's address.
+// neighbour starts a server that belongs to the operator on the same host, and returns the address of its container.
 func (p *pool) neighbour(t *testing.T) string {
 	t.Helper()
 	w := &enginev1.Workload{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "runners-neighbour"}}
@@ -96,7 +96,7 @@ func runnerIsConfined(t *testing.T, w *enginev1.Workload) {
 	}
 }
 
-// runnerIsRefusedItsHost checks that not even an operator gets more for a Workload in the job namespace.
+// runnerIsRefusedItsHost checks that not even an operator can give a Workload in the job namespace more access to the host.
 func runnerIsRefusedItsHost(t *testing.T, runner *enginev1.Workload) {
 	t.Helper()
 	for want, edit := range map[string]func(*enginev1.WorkloadParameters){

@@ -23,8 +23,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// pushShells pushes images that start BusyBox's shell. The tag shell runs as root. The tags dev-1 and dev-2 have the user dev, whose
-// home has the image's version in two files, and they declare two VOLUMEs.
+// pushShells pushes images that start BusyBox's shell. The tag "shell" runs as root. The tags "dev-1" and "dev-2" declare two VOLUMEs and
+// have the user dev, whose home contains the image's version in two files.
 func pushShells(t *testing.T) {
 	t.Helper()
 	must(t, host.Registry.PushBusybox(t.Context(), func(line string) { t.Log(line) }))

@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// TestStories begins with the tests that stop something, because the others leave their containers running.
+// TestStories runs the end-to-end tests. Those that stop something run first, because the others leave their containers running.
 func TestStories(t *testing.T) {
 	allowImages(t)
 	harness.InTurn(t, engine.Exclusive, harness.Stories{testOutage})

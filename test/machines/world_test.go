@@ -27,7 +27,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// A world is a tenant that has the docker host as its Context forge.
+// A world is a test tenant that has the docker host registered as a Context named forge.
 type world struct {
 	tenant *steading.Tenant
 	forge  *steading.Context
@@ -67,19 +67,19 @@ func (w world) environment(name string) *steading.Environment {
 	}}
 }
 
-// mentions reports whether a message has the words. Without words it has to be empty.
+// mentions reports whether a message contains the words. If words is empty, the message must be empty too.
 func mentions(message, words string) bool {
 	return strings.Contains(message, words) && (words != "" || message == "")
 }
 
-// says waits for the Context's phase and message.
+// says waits until the Context has the phase, and the words in its message.
 func (w world) says(t *testing.T, phase steading.ContextPhase, words string) {
 	t.Helper()
 	until(t, w.forge, string(phase)+" "+words, func() bool { return w.forge.Status.Phase == phase && mentions(w.forge.Status.Message, words) })
 	t.Log(phase, w.forge.Status.Message)
 }
 
-// says waits for an environment's phase and message.
+// says waits until an environment has the phase, and the words in its message.
 func says(t *testing.T, e *steading.Environment, phase steading.EnvironmentPhase, words string) {
 	t.Helper()
 	until(t, e, string(phase)+" "+words, func() bool { return e.Status.Phase == phase && mentions(e.Status.Message, words) })
@@ -99,7 +99,7 @@ func until(t *testing.T, o client.Object, what string, holds func() bool) {
 	})
 }
 
-// has waits for a condition's reason, and words in its message.
+// has waits until an environment's condition has the reason, and the words in its message.
 func has(t *testing.T, e *steading.Environment, kind xpv2.ConditionType, reason xpv2.ConditionReason, words string) {
 	t.Helper()
 	until(t, e, string(reason)+" "+words, func() bool {
@@ -160,7 +160,7 @@ func post(t *testing.T, e *steading.Environment, path, body, words string) (answ
 	return answer
 }
 
-// ask sends a request to the guest.
+// ask sends an HTTP request to the guest command in an environment's container.
 func ask(t *testing.T, e *steading.Environment, path string) (answer string) {
 	t.Helper()
 	must(t, json.Unmarshal(post(t, e, path, "", ""), &answer))
@@ -192,7 +192,7 @@ func onHost(t *testing.T, e *steading.Environment) int {
 	return len(containers.Items) + len(networks.Items) + len(volumes.Items)
 }
 
-// pinnedTag returns the container's image without the digest, which it has to have.
+// pinnedTag expects the container's image to be pinned by a digest, and returns the image without that digest.
 func pinnedTag(t *testing.T, e *steading.Environment) string {
 	t.Helper()
 	tag, _, pinned := strings.Cut(inspect(t, e).Config.Image, "@sha256:")

@@ -12,9 +12,9 @@ import (
 // A Verdict is the outcome of testing a mutant.
 type Verdict string
 
-// Verdicts.
+// The values of Verdict.
 const (
-	// Killed: all its tests failed.
+	// Killed means that all of the mutant's tests failed.
 	Killed Verdict = "killed"
 	// Alive means that one of the mutant's tests passed.
 	Alive Verdict = "ALIVE"
@@ -22,18 +22,19 @@ const (
 	Stillborn Verdict = "STILLBORN"
 )
 
-// A Result is what became of a mutant.
+// A Result holds the outcome of testing a mutant.
 type Result struct {
 	Mutant
 	Verdict Verdict
-	// Why explains a mutant that was not killed: the end of a test's output, or why it could not be tested.
+	// Why explains why a mutant was not killed. It holds the last lines of a test's output, or the reason why the mutant could not be
+	// tested.
 	Why string
-	// Took is how long its tests ran.
+	// Took is how long the mutant's tests ran.
 	Took time.Duration
 }
 
-// Test timeouts. A mutant's test that takes longer is hanging, which counts as a failure. Tests that start a control plane and wait for
-// something that never happens take minutes to fail by themselves.
+// Test timeouts. A mutant's test that takes longer is considered to hang, which counts as a failure. Without a timeout, a test that starts
+// a control plane and waits for something that never happens would take minutes to fail.
 const (
 	soundTimeout  = 20 * time.Minute
 	mutantTimeout = 10 * time.Minute
@@ -100,7 +101,7 @@ func judge(out string, err error, names []string) (verdict Verdict, why string) 
 func (t Tree) test(ctx context.Context, timeout time.Duration, pkg string, names ...string) (string, error) {
 	patterns := make([]string, 0, len(names))
 	for _, n := range names {
-		patterns = append(patterns, "^"+strings.ReplaceAll(regexp.QuoteMeta(n), "/", "$/^")+"$") // A subtest's levels match one by one.
+		patterns = append(patterns, "^"+strings.ReplaceAll(regexp.QuoteMeta(n), "/", "$/^")+"$") // go test matches each level of a subtest's name separately.
 	}
 	cmd := exec.CommandContext(ctx, "go", "test", "-count=1", "-vet=off", "-v", "-timeout="+timeout.String(), //nolint:gosec // Our own tests.
 		"-run="+strings.Join(patterns, "|"), pkg)
@@ -109,7 +110,7 @@ func (t Tree) test(ctx context.Context, timeout time.Duration, pkg string, names
 	return string(out), err
 }
 
-// tail is the end of an output.
+// tail returns the last lines of an output.
 func tail(out string) string {
 	lines := strings.Split(strings.TrimSpace(out), "\n")
 	return strings.Join(lines[max(0, len(lines)-12):], "\n")

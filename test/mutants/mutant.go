@@ -18,28 +18,28 @@ import (
 
 // A Mutant is a patch and the tests that have to fail with it.
 type Mutant struct {
-	// Name is the patch's file name without its ending.
+	// Name is the patch's file name without its extension.
 	Name string
-	// What the patch breaks.
+	// What describes the behavior that the patch breaks.
 	What string
-	// Killers are the tests that have to fail, each of them.
+	// Killers lists the tests that must all fail when the patch is applied.
 	Killers []Test
-	// Path of the patch.
+	// Path is the path of the patch file.
 	Path string
 }
 
-// A Test of this module.
+// A Test identifies a test in this module.
 type Test struct {
 	// Package is a path such as ./providers/runtime/oci.
 	Package string
-	// Name of the test's function, or of a subtest, such as TestStories/security.Escape.
+	// Name is the name of a test function, or of a subtest such as TestStories/security.Escape.
 	Name string
 }
 
-// String is the test as a patch's header names it.
+// String returns the test in the format of a patch's header.
 func (t Test) String() string { return t.Package + " " + t.Name }
 
-// testsOf groups the names of tests by their packages, in order and each once.
+// testsOf groups the names of tests by package. It preserves their order, and removes duplicates.
 func testsOf(tests []Test) (packages []string, names map[string][]string) {
 	names = map[string][]string{}
 	for _, t := range tests {

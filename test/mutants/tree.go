@@ -10,9 +10,9 @@ import (
 	"strings"
 )
 
-// A Tree is a copy of a working tree, to be broken.
+// A Tree is a copy of a working tree to which mutants are applied.
 type Tree struct {
-	// Dir of the copy.
+	// Dir is the directory of the copy.
 	Dir string
 }
 
@@ -35,7 +35,7 @@ func Copy(ctx context.Context, source, dir string) (Tree, error) {
 func copyFile(from, to string) error {
 	info, err := os.Stat(from)
 	if os.IsNotExist(err) {
-		return nil // Deleted, but the deletion is not staged.
+		return nil // The file was deleted, but the deletion is not staged.
 	}
 	if err != nil {
 		return err
@@ -50,10 +50,10 @@ func copyFile(from, to string) error {
 	return os.WriteFile(to, b, info.Mode().Perm()) //nolint:gosec // As the file is.
 }
 
-// Apply a patch.
+// Apply applies a mutant's patch.
 func (t Tree) Apply(ctx context.Context, m Mutant) error { return t.git(ctx, m, "apply") }
 
-// Revert a patch that was applied.
+// Revert reverts a mutant's patch.
 func (t Tree) Revert(ctx context.Context, m Mutant) error { return t.git(ctx, m, "apply", "--reverse") }
 
 // git runs git as if there were no enclosing repository, so that the patch's paths are used unchanged.

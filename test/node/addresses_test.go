@@ -20,7 +20,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// notingServer responds to /cgi-bin/note with the visitor's name, and appends each query to a file in the home.
+// notingServer is a script for a web server. The server responds to /cgi-bin/note with the visitor's name, and appends each query to a file
+// in the home.
 const notingServer = `cd && mkdir -p cgi-bin && echo page >index.html
 printf '%s\n' '#!/bin/sh' "echo \$QUERY_STRING >>$PWD/notes" 'printf "Content-Type: text/plain\r\n\r\n%s" "$HTTP_X_FORWARDED_USER"' >cgi-bin/note
 chmod +x cgi-bin/note
@@ -52,7 +53,7 @@ func behindTheLogin(e *steading.Environment) {
 	e.Spec.Expose.Access, e.Spec.Expose.Wake = steading.AccessOwners, new(true)
 }
 
-// testLoginAndWaking tests sign-in and starting on request, at a URL of make up.
+// testLoginAndWaking tests sign-in, and starting an idle environment with a request, at a URL of the platform that make up creates.
 func testLoginAndWaking(t *testing.T) {
 	a := newAddress(t, behindTheLogin)
 	a.awaitGate(t)
@@ -87,7 +88,7 @@ func (a *address) noSideDoor(t *testing.T) {
 	port := net.JoinHostPort(runtimePod(t, "link-shop").Status.PodIP, "8080")
 	elsewhere := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "next-door"}}
 	suite.Create(t, elsewhere)
-	gate := "steading-gate.steading-gate.svc.cluster.local:80" // It shows that the probe can connect at all.
+	gate := "steading-gate.steading-gate.svc.cluster.local:80" // A reachable target shows that the probe can connect at all.
 	probe(t, pod(elsewhere.Name, "probe", pushProgram(t, "probe", "probe", "1").Pinned()), []string{"open=" + gate}, []string{"closed=" + port})
 	door := &networkingv1.NetworkPolicy{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "link-shop", Name: "door"},
@@ -99,7 +100,7 @@ func (a *address) noSideDoor(t *testing.T) {
 }
 
 func (a *address) wakes(t *testing.T) {
-	// More at once would overflow the listen queue of BusyBox.
+	// More concurrent requests would overflow the listen queue of BusyBox.
 	const requests = 8
 	harness.Change(t, &suite, a.e, func(e *steading.Environment) { e.Spec.StopAfterIdle = "10s" })
 	suite.WaitFor(t, a.e, "asleep", func(e *steading.Environment) bool {
@@ -114,7 +115,7 @@ func (a *address) wakes(t *testing.T) {
 	var all sync.WaitGroup
 	for i := range requests {
 		all.Go(func() {
-			for { // On a busy machine the start outlasts the gate's timeout.
+			for { // Retry: on a busy machine, the start outlasts the gate's timeout.
 				got, err := a.Get(t.Context(), fmt.Sprintf("%s/cgi-bin/note?%d", a.url, i), a.owner)
 				if err != nil || got.Status != http.StatusOK && got.Header.Get("Retry-After") == "" {
 					t.Errorf("request %d: %+v, %v", i, got, err)

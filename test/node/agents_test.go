@@ -22,7 +22,7 @@ func in(environment string, arguments harness.Arguments) harness.Arguments {
 	return arguments
 }
 
-// testCodingAgent works in an ordinary image, through kubectl steading mcp.
+// testCodingAgent simulates an AI coding agent that works in an ordinary image through kubectl steading mcp.
 func testCodingAgent(t *testing.T) {
 	suite.NewTenant(t, "robot", steading.TenantSpec{Owners: []steading.Subject{{Kind: "User", Name: "rob"}}})
 	owner, e := suite.PluginUser(t, "rob"), harness.Environment("robot", "box")

@@ -22,8 +22,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// TestRecovery backs up an isolated environment with a full quota, its home and its PostgreSQL. It opens the bundle with standard tools,
-// and restores the data both into a new environment and in place.
+// TestRecovery backs up the home and the PostgreSQL database of an isolated environment whose quota is fully used. It opens the backup with
+// standard tools, and restores the data both into a new environment and in place.
 func TestRecovery(t *testing.T) {
 	beginLong(t)
 	databases.Install(t, map[string]string{"/usr/bin/age": "age"})
@@ -104,7 +104,7 @@ func TestRecovery(t *testing.T) {
 	wantData("later notes changed\nlater\n")
 	t.Run("an agent works in a copy", func(t *testing.T) { anAgentWorksInACopy(t, "saved/dev") })
 
-	// The server looks healthy until it is used or started again.
+	// Destroy the database's files. The database server looks healthy until it is used or restarted.
 	run("db", `rm -r "$PGDATA/base"`)
 	d.Run(t, backups.NewRestore("ruins", "first", e), backupv1.Complete, "restored into empty volumes")
 	wantData("notes mine\nGrüße\n")

@@ -54,7 +54,8 @@ FROM scratch AS unused
 RUN false
 `
 
-// search prints each marker in the variables and the files that it can read, also by way of other processes.
+// search is a script that prints each secret marker that it finds in the environment variables and files that it can read, including those
+// of other processes.
 const search = `(cat /proc/[0-9]*/environ; for root in "" /proc/[0-9]*/root; do ` +
 	`find $root/cache $root/.steading $root/home $root/run $root/dev/shm $root/etc $root/var -type f -size -100k -exec cat {} +; done) ` +
 	`2>/dev/null | tr '\0' '\n' | grep -o 'marker-of-[a-z]*' | sort -u | sed s/marker-of-/found:/; echo $((1+1)) ends`
@@ -103,14 +104,14 @@ func (d developer) judge(cmd *exec.Cmd, out string, code int, phrases []string) 
 	}
 }
 
-// step builds and pushes an image with these further lines, and deploys nothing.
+// step builds and pushes an image with the given additional Dockerfile lines, and deploys nothing.
 func (d developer) step(lines string, code int, phrases ...string) string {
 	d.t.Helper()
 	d.write(map[string]string{"step.yaml": "name: step\nservices: {one: {build: step}}", "step/Dockerfile": "FROM IMAGE\n" + lines})
 	return d.up("-f step.yaml --build --dry-run=server", code, phrases...)
 }
 
-// interrupt disturbs a build step that would never finish.
+// interrupt starts a build step that would never finish, and calls disturb while it runs.
 func (d developer) interrupt(disturb func(*exec.Cmd), code int, phrases ...string) {
 	d.t.Helper()
 	d.write(map[string]string{"step/Dockerfile": "FROM IMAGE\nRUN echo under $((1+1)) way; sleep 7777"})
@@ -138,7 +139,7 @@ func (d developer) builder() *steading.Environment {
 	return harness.Environment("builds", names.Builder(d.name, ""))
 }
 
-// buildingTenant returns a tenant whose Secrets for pulls and pushes have markers as passwords.
+// buildingTenant returns a tenant whose pull and push Secrets have markers as passwords, so that the script search can detect a leak.
 func buildingTenant(t *testing.T) *steading.Tenant {
 	t.Helper()
 	ref := func(use string) *steading.LocalSecretReference {
@@ -178,10 +179,10 @@ func TestBuildsInTheCluster(t *testing.T) {
 
 	ada.step("RUN --mount=type=cache,target=/cache echo marker-of-ada | tee /cache/note /note", 0)
 	const searching = "RUN --mount=type=cache,target=/cache " + search + "; false"
-	ada.step(searching, 1, "found:ada") // The search would find a cache that was shared.
+	ada.step(searching, 1, "found:ada") // Control: the search would find this cache if it were shared.
 	harness.Change(t, &suite, tenant, func(tenant *steading.Tenant) { tenant.Spec.Builds.StopAfterIdle = "20s" })
 	found := bob.step(searching, 1, "The build waits for room", "2 ends")
-	// A step that escapes BuildKit's sandbox has the same access as its user.
+	// Search the builder's container directly. A build step that escapes BuildKit's sandbox has the same access as the builder's user.
 	found += bob.Run(t, "exec", "builds/"+bob.builder().Name, "--", "sh", "-c", search)
 	if !strings.Contains(found, "found:pulls") || strings.Contains(found, "found:pushes") || strings.Contains(found, "found:ada") {
 		t.Errorf("want only the credential that pulls, got:\n%s", found)
@@ -211,7 +212,7 @@ func buildAndRebuild(d developer) {
 	serves("hello one 1 5 755 256 logo")
 	d.Want(d.t, "exec "+environment+" web -- stat -c %u /copied/version", 0, "1234")
 	d.write(map[string]string{"web/src/version": "two"})
-	d.up("", 0, "sent 2 of") // The file is in the context, and in the copy.
+	d.up("", 0, "sent 2 of") // The file is sent twice: for the build context, and for the copy.
 	serves("hello two 2 5 755 256 logo")
 
 	d.write(map[string]string{"chain.yaml": `name: chain

@@ -22,8 +22,8 @@ import (
 	"github.com/steading-dev/steading/test/oidc"
 )
 
-// TestCertificatesAndNames changes the platform's settings, so it runs alone. The other steps fill the minutes until the first certificate
-// is renewed.
+// TestCertificatesAndNames changes the platform's settings, so it runs alone. Its other steps run during the minutes that it waits for the
+// first certificate to be renewed.
 func TestCertificatesAndNames(t *testing.T) {
 	beginLong(t)
 	c := newCompany(t)
@@ -88,7 +88,8 @@ func newWebsite(t *testing.T, name string) *steading.Environment {
 	return e
 }
 
-// awaitAddress expects a host and the name in its certificate, both without the zone, and returns that certificate.
+// awaitAddress waits until an environment is served at host with a certificate for the name certified, and returns that certificate. Both
+// names are given without the DNS zone.
 func (c *company) awaitAddress(t *testing.T, e *steading.Environment, host, certified string) (served *x509.Certificate) {
 	t.Helper()
 	suite.WaitFor(t, e, "at "+c.url(host), func(e *steading.Environment) bool {

@@ -36,7 +36,7 @@ const stackOnTheSecondNode = `services:
 volumes: {site: {}}
 `
 
-// TestSecondNode runs a stack on an emulated machine with cgroup v2. The gate stays on the first node.
+// TestSecondNode runs a compose project on an emulated machine with cgroup v2. The auth proxy (gate) stays on the first node.
 func TestSecondNode(t *testing.T) {
 	must(t, local.InstallPrograms(t.Context(), func(line string) { t.Log(line) }, t.Name(), map[string]string{"/usr/bin/curl": "curl", "/usr/bin/ssh": "openssh-client"}))
 	joinSecondNode(t)
@@ -79,7 +79,8 @@ func TestSecondNode(t *testing.T) {
 			return
 		}
 		harness.Eventually(t, "the status says why the shell has ended", func(context.Context) error {
-			// The service's line names the limit while the service is down. After the restart, only the pod's line has the cause.
+			// Accept either message. While the service is down, its status line names the memory limit. After the restart, only the pod's
+			// line shows the cause.
 			status := user(t, "kubectl steading status far/shop || true")
 			if !strings.Contains(status, "it ran out of its 96Mi of memory") && !strings.Contains(status, "OOMKilled") {
 				return errors.New(status)
@@ -128,7 +129,8 @@ func joinSecondNode(t *testing.T) {
 	t.Cleanup(func() { typed(t, "kubectl uncordon "+local.NodeName) })
 }
 
-// volumeOnSecondNode returns a volume of the default class. The scheduler binds it before it calls the first node's provisioner.
+// volumeOnSecondNode returns a PersistentVolume of the default StorageClass on the second node. The scheduler binds this volume before it
+// would call the first node's provisioner.
 func volumeOnSecondNode(name string) *corev1.PersistentVolume {
 	there := corev1.NodeSelectorRequirement{Key: corev1.LabelHostname, Operator: corev1.NodeSelectorOpIn, Values: []string{secondNode}}
 	return &corev1.PersistentVolume{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: corev1.PersistentVolumeSpec{

@@ -39,7 +39,8 @@ const (
 	traefikLogin       = `http: {routers: {login: {rule: 'Host("login.%s")', service: login}}, services: {login: {loadBalancer: {servers: [{url: "http://%s"}]}}}}`
 )
 
-// A company has everything that docs/operate/addresses.md requires of an operator, and an OIDC provider with the user jane.
+// A company is a test fixture with everything that docs/operate/addresses.md requires of an operator, and an OIDC provider with the user
+// jane.
 type company struct {
 	dns    *acme.NameServer
 	pebble *acme.Pebble
@@ -77,7 +78,7 @@ func (c *company) url(name string) string {
 	return fmt.Sprintf("https://%s.%s:%d", name, browser.Zone, c.port)
 }
 
-// startControllers runs cert-manager and external-dns, with their logs among those of the plane.
+// startControllers runs cert-manager and external-dns, and stores their logs with those of the control plane.
 func (c *company) startControllers(t *testing.T) {
 	t.Helper()
 	tools, err := local.BuildTools(t.Context(), func(line string) { t.Log(line) }, toolchain.CertManager, toolchain.ExternalDNS)
@@ -104,7 +105,7 @@ func (c *company) startLogin(t *testing.T) {
 		Provider: login.Provider{Issuer: issuer, ClientID: oidc.ClientID, ClientSecret: oidc.ClientSecret, Scopes: []string{"email"}},
 	}}
 	must(t, server.Options.Check())
-	go func() { _ = server.Run(t.Context()) }() // If it fails, nobody signs in.
+	go func() { _ = server.Run(t.Context()) }() // A failure shows up as a failed sign-in.
 	must(t, os.WriteFile(filepath.Join(c.traefikFiles, "login.yaml"), fmt.Appendf(nil, traefikLogin, browser.Zone, l.Addr()), 0o600))
 }
 

@@ -29,7 +29,7 @@ func newComposeUser(t *testing.T, tenant string) composeUser {
 	return composeUser{PluginUser: suite.PluginUser(t, tenant+"-owner"), t: t, file: filepath.Join(t.TempDir(), "compose.yaml")}
 }
 
-// up runs services in which *idle is a busybox that waits.
+// up runs kubectl steading up with the given compose services. They can use the YAML alias *idle, a BusyBox container that only waits.
 func (p composeUser) up(services string, code int, phrases ...string) {
 	p.t.Helper()
 	const head = "name: shop\nx-idle: &idle {image: '%s/local/busybox:1', command: [sleep, '9999'], stop_grace_period: 1s}\nvolumes: {data: {}, new: {}}\nservices:\n"
@@ -58,11 +58,11 @@ func (p composeUser) shows(want string, exactly bool, args ...string) {
 
 func (p composeUser) down() { p.Want(p.t, "down -f "+p.file+" --volumes --yes", 0) }
 
-// prompt is a service that answers each line of its input, as a debugger does.
+// prompt is a compose service that responds to each line of its input, as a debugger does.
 const prompt = `
   prompt: {<<: *idle, stdin_open: true, tty: true, command: [sh, -c, 'while read -r line; do echo "$$line is 42"; done; sleep 9999']}`
 
-// converse starts a command that attaches to such a service, and returns its input once the service has answered.
+// converse starts a command that attaches to the service in [prompt], and returns the command's input once the service has responded.
 func converse(t *testing.T, attach *exec.Cmd) io.Writer {
 	t.Helper()
 	screen, err := os.Create(filepath.Join(t.TempDir(), "screen"))
@@ -77,7 +77,7 @@ func converse(t *testing.T, attach *exec.Cmd) io.Writer {
 		if err != nil || strings.Contains(string(shown), "total is 42") {
 			return err
 		}
-		// An answer can be lost in the moment of attaching, so the question is repeated.
+		// Repeat the input, because a response can be lost while the command attaches.
 		if _, err := io.WriteString(keyboard, "total\n"); err != nil {
 			t.Fatalf("attach has ended: %s", shown)
 		}
@@ -99,7 +99,7 @@ func testTasks(t *testing.T) {
 	p.says("flyway", "cat /data/rows", "row row")
 
 	attach := p.Command(t.Context(), "attach", "shop", "prompt")
-	_, err := io.WriteString(converse(t, attach), "\x10\x11") // Ctrl-P, Ctrl-Q.
+	_, err := io.WriteString(converse(t, attach), "\x10\x11") // Ctrl-P, Ctrl-Q detaches.
 	must(t, err)
 	must(t, attach.Wait())
 	p.shows("1234 56 /tmp hello", true, "exec", "shop", "prompt", "-u", "1234:56", "-w", "/tmp", "-e", "WORD=hello", "--", "sh", "-c", "id -u; id -g; pwd; echo $WORD")

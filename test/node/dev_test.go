@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/local"
 )
 
-// pushDev pushes BusyBox with the user dev, whose home has a tool and settings of this version, and with VOLUMEs.
+// pushDev pushes a BusyBox image with the given VOLUMEs and the user dev, whose home contains a tool and settings of the given version.
 func pushDev(t *testing.T, repository, version string, volumes ...string) string {
 	t.Helper()
 	config := v1.Config{User: "dev", Volumes: map[string]struct{}{}}
@@ -27,7 +27,7 @@ func pushDev(t *testing.T, repository, version string, volumes ...string) string
 	return pushDevWith(t, repository, version, config)
 }
 
-// pushDevWith adds a command and PATH to the configuration.
+// pushDevWith is like pushDev, but adds a command and PATH to the given image configuration.
 func pushDevWith(t *testing.T, repository, version string, config v1.Config) string {
 	t.Helper()
 	check := func(err error) {

@@ -85,7 +85,7 @@ func TestADevContainer(t *testing.T) {
 	owner.Want(t, "down devc/shop-dev --volumes --yes", 0)
 }
 
-// The account's home, the workspace and the work of the commands outlive a stop, also after a change of the user.
+// The user's home, the workspace and the results of the lifecycle commands must survive a stop, even after the user has been changed.
 func TestADevContainersStopIsNoRebuild(t *testing.T) {
 	beginLong(t)
 	suite.NewTenant(t, "devstop", steading.TenantSpec{Owners: []steading.Subject{{Kind: "User", Name: "devin"}}})

@@ -19,10 +19,10 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// dockerClass is the class of all pods with a daemon, and its RuntimeClass.
+// dockerClass is the name of the class of all pods with a docker daemon, and of that class's RuntimeClass.
 const dockerClass = "builds"
 
-// dockerDaemons runs a real daemon for a pool and for an environment, in one class.
+// dockerDaemons runs a real docker daemon for a runner pool and for an environment, both in the same class.
 func dockerDaemons(t *testing.T) {
 	image := pushDocker(t)
 	suite.Create(t, &nodev1.RuntimeClass{ObjectMeta: metav1.ObjectMeta{Name: dockerClass}, Handler: "runc"})
@@ -44,7 +44,8 @@ func wantDockerClass(t *testing.T, pod corev1.PodSpec) {
 	}
 }
 
-// dockerInAnEnvironment builds an image, binds the home into its container, and finds the image again after a stop.
+// dockerInAnEnvironment builds an image inside an environment, and bind-mounts the home into a container of that image. The image must
+// still exist after the environment is stopped and started.
 func dockerInAnEnvironment(t *testing.T, image string) {
 	suite.NewTenant(t, "whale", steading.TenantSpec{Docker: steading.DockerAllowed, Classes: &steading.TenantClasses{Default: dockerClass}})
 	e := small("whale", "dev", &steading.Runtime{Image: image})
@@ -60,7 +61,8 @@ func dockerInAnEnvironment(t *testing.T, image string) {
 	wantOutput(t, e, "docker run --rm --pull=never app sh -c 'echo kept' 2>&1", "kept")
 }
 
-// dockerInJobs runs a job in its label's image beside a service, one in a container of its own, and one that builds.
+// dockerInJobs runs three CI jobs: one in its label's image with a service container, one in its own container, and one that builds an
+// image.
 func dockerInJobs(t *testing.T, image string) {
 	p := newProject(t, "docked", func(s *steading.RunnerPoolSpec) {
 		s.Labels, s.MaxRunners = []string{"docked", "boxed"}, 1
@@ -97,15 +99,15 @@ jobs:
 	deletePool(t, p.pool)
 }
 
-// pushDocker pushes an image of Debian's docker daemon and client. It has the name of the default image, and until the test ends the node
-// pulls from the platform's registry instead of Docker Hub.
+// pushDocker pushes an image with Debian's docker daemon and client, under the name of the default docker image. Until the test ends, the
+// node pulls from the platform's registry instead of Docker Hub.
 func pushDocker(t *testing.T) string {
 	t.Helper()
 	programs := []local.Program{
 		{File: "/usr/sbin/dockerd", Debian: "docker.io"}, {File: "/usr/bin/docker"}, {File: "/usr/bin/docker-init"},
 		{File: "/usr/bin/containerd"}, {File: "/usr/bin/containerd-shim-runc-v2"}, {File: "/usr/sbin/runc"}, {File: "/usr/sbin/iptables"},
 	}
-	extensions, _ := filepath.Glob("/usr/lib/*/xtables/*.so") // The node has needed iptables too.
+	extensions, _ := filepath.Glob("/usr/lib/*/xtables/*.so") // iptables is installed, because the node needs it too.
 	for _, file := range extensions {
 		programs = append(programs, local.Program{File: file})
 	}

@@ -27,7 +27,7 @@ func imagesAsUnderDocker(t *testing.T) {
 }
 
 func keepsVolumesAndFollowsTheImage(t *testing.T, e *steading.Environment) {
-	// A stop that waited for the image's shell to be killed would outlast the test's timeout.
+	// Use a long stop timeout, so that the test fails if a stop waits for the image's shell to be killed.
 	e.Spec.Runtime = &steading.Runtime{Image: pushDev(t, "dev:1", "1", "/data", "/home/dev/db"), StopTimeoutSeconds: 600}
 	suite.Create(t, e)
 	suite.WaitFor(t, e, "naming the line that keeps the home", messageHas("spec.runtime.home.path: /home/dev"))
@@ -45,7 +45,7 @@ func keepsVolumesAndFollowsTheImage(t *testing.T, e *steading.Environment) {
 	wantOutput(t, e, "cd; cat /data/row db/row settings work tool /data/seed", "a b mine saved 21")
 }
 
-// The node keeps running the image that it has, after its tag has moved to one without a VOLUME.
+// The image's tag is moved to an image without a VOLUME, but the node keeps running its cached image, which has one.
 func findsAVolumeThatTheRegistryHides(t *testing.T, e *steading.Environment) {
 	first := e.DeepCopy()
 	first.Name, first.Spec.Runtime = "puller", &steading.Runtime{Image: pushDev(t, "moved:1", "1", "/data")}

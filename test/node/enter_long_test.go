@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/test/remoteaccess"
 )
 
-// visitsOfAContext registers the platform's own cluster as a Context, since no other one runs real containers.
+// visitsOfAContext registers the platform's own cluster as a Context, because no other cluster runs real containers.
 func visitsOfAContext(t *testing.T) {
 	tenant := suite.NewTenant(t, "visits", steading.TenantSpec{Owners: []steading.Subject{{Kind: "User", Name: "vera"}}, PlatformCluster: steading.PlatformClusterAllowed})
 	admin, named := suite.Plane.Config(), metav1.ObjectMeta{Namespace: "tenant-visits", Name: "itself"}

@@ -19,7 +19,7 @@ import (
 	"github.com/steading-dev/steading/test/remoteaccess"
 )
 
-// guest is a runtime for package remoteaccess.
+// guest returns a runtime for the tests in package remoteaccess.
 func guest(t *testing.T) *steading.Runtime {
 	t.Helper()
 	image := suite.PushImage(t, build.Program{Name: "guest", File: harness.Compile(t, "../engine/guest")}, "visited", "1").Tagged()
@@ -41,7 +41,8 @@ func testOwnersGetIn(t *testing.T) {
 	t.Run("whoever leaves is cut off", func(t *testing.T) { leave(t, tenant, e) })
 }
 
-// leave removes an owner who is connected. The environment names no user, so the plugin performs no access check of its own.
+// leave removes an owner from the tenant while that owner is connected. The environment names no user, so the plugin performs no access
+// check of its own.
 func leave(t *testing.T, tenant *steading.Tenant, e *steading.Environment) {
 	leo, mia := suite.PluginUser(t, "leo"), suite.PluginUser(t, "mia")
 	ctx, cancel := context.WithTimeout(t.Context(), harness.Within)

@@ -18,10 +18,10 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// exampleWeb is the example of make up that runs the canonical image on the node.
+// exampleWeb returns the example environment of make up that runs the canonical image on the node.
 func exampleWeb() *steading.Environment { return harness.Environment("globex", "web") }
 
-// small is an environment that runs an image, and takes little of the node.
+// small returns an environment that runs an image, and requests few of the node's resources.
 func small(tenant, name string, runtime *steading.Runtime) *steading.Environment {
 	e := harness.Environment(tenant, name)
 	e.Spec.Version, e.Spec.Size, e.Spec.Runtime = "", steading.MustResources("300m", "256Mi", "5Gi"), runtime
@@ -55,7 +55,7 @@ func kubectlIn(t *testing.T, e *steading.Environment, args ...string) *exec.Cmd 
 	return cmd
 }
 
-// deployment names the runtime's Deployment for kubectl.
+// deployment returns the runtime's Deployment as a kubectl argument.
 func deployment(e *steading.Environment) string {
 	tenant, _ := names.TenantOf(e.Namespace)
 	return "deployment/" + tenant + "-devops"

@@ -17,13 +17,14 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// Versions of the runtime: one that no registry has, and one that does not come up.
+// Versions of the runtime that fail: one that no registry has, and one that crashes at startup.
 const (
 	versionMissing = "0.0.1-missing"
 	versionCrash   = "0.0.1-crash"
 )
 
-// deployed is the expected content of an environment's condition Deployed, which its message must also contain.
+// deployed holds the expected content of an environment's Deployed condition. The environment's status message must also contain that
+// content.
 type deployed struct {
 	phase  steading.EnvironmentPhase
 	reason string
@@ -88,7 +89,7 @@ func testFailuresAndRollback(t *testing.T) {
 	})
 }
 
-// volumeOf returns the directory of a volume claim on this machine.
+// volumeOf returns the directory of a PersistentVolumeClaim on this machine.
 func volumeOf(t *testing.T, namespace, claim string) string {
 	t.Helper()
 	c := harness.Get(t, &suite, &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: claim}})

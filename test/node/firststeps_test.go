@@ -78,8 +78,8 @@ kubectl steading whoami`, "Signed in as login:ada", "member", "42 by ssh", "oper
 		typed(t, "! platform load doc.go", "docker save")
 	})
 	t.Run("a way out", func(t *testing.T) {
-		// An IP address reserved for documentation, which the node reaches only by its default route. It is removed with the platform's
-		// network link.
+		// Use an IP address reserved for documentation, which the node reaches only by its default route. It needs no cleanup, because it
+		// is removed with the platform's network link.
 		const address = "198.51.100.77"
 		typed(t, `ip address add `+address+`/32 dev steading$(echo $STEADING_REGISTRY | cut -d. -f2)`)
 		l, err := net.Listen("tcp", address+":0")
@@ -99,7 +99,7 @@ kubectl steading whoami`, "Signed in as login:ada", "member", "42 by ssh", "oper
 	})
 }
 
-// save writes a variant of an image of a registry to a file, as docker save does.
+// save writes a variant of a registry's image to a file, as docker save does.
 func save(t *testing.T, from, as, file string) {
 	t.Helper()
 	source, err := name.NewTag(from)
@@ -108,7 +108,7 @@ func save(t *testing.T, from, as, file string) {
 	must(t, err)
 	image, err := remote.Image(source)
 	must(t, err)
-	// A node reports only one digest for an image that has several.
+	// Make the image distinct, because a node reports only one digest for an image that has several.
 	image, err = mutate.Config(image, v1.Config{Cmd: []string{"sh"}, Env: []string{"PATH=/bin"}, Labels: map[string]string{"saved": as}})
 	must(t, err)
 	must(t, tarball.WriteToFile(file, tag, image))

@@ -33,7 +33,7 @@ func TestForgeRunsWorkflows(t *testing.T) {
 	t.Run("Kills", forgeKills)
 }
 
-// A project is a repository with a pool.
+// A project is a Gitea repository with a runner pool.
 type project struct {
 	*testing.T
 	gitea.Repository
@@ -41,7 +41,7 @@ type project struct {
 	token string
 }
 
-// newProject has one name for its tenant, its repository and its label.
+// newProject creates a project whose tenant, repository and runner label all have the given name.
 func newProject(t *testing.T, name string, edit func(*steading.RunnerPoolSpec)) *project {
 	t.Helper()
 	p := &project{T: t, pool: &steading.RunnerPool{ObjectMeta: metav1.ObjectMeta{Namespace: names.TenantNamespace(name), Name: "ci"}}}
@@ -96,14 +96,14 @@ func (p *project) want(states ...string) string {
 		}
 		ended := len(jobs) == len(states) && !slices.ContainsFunc(jobs, func(j gitea.Job) bool { return j.Conclusion == "" })
 		if !ended && !slices.Equal(have, states) {
-			_ = suite.Reload(ctx, p.pool) // Only for the message.
+			_ = suite.Reload(ctx, p.pool) // Reload only for the failure message.
 			return fmt.Errorf("they are %v, and the pool has %+v", have, p.pool.Status)
 		}
 		return nil
 	})
 	var all strings.Builder
 	for _, j := range jobs {
-		log, _ := p.Log(p.Context(), j) // A job that has not begun has none.
+		log, _ := p.Log(p.Context(), j) // A job that has not started has no log.
 		all.WriteString(log)
 	}
 	logs := all.String()
@@ -113,7 +113,7 @@ func (p *project) want(states ...string) string {
 	return logs
 }
 
-// pod waits for a runner's pod that runs, and is protected from node autoscalers or not.
+// pod waits for a running runner pod. protected selects whether the pod must be protected from node autoscalers, or must not be.
 func (p *project) pod(protected bool) *corev1.Pod {
 	p.Helper()
 	pods := &corev1.PodList{}
@@ -131,7 +131,7 @@ func (p *project) pod(protected bool) *corev1.Pod {
 	return &pods.Items[n]
 }
 
-// forgeCache speaks the protocol of actions/cache with curl. The second job also inspects the rest of its pod.
+// forgeCache tests the CI cache by speaking the protocol of actions/cache with curl. The second job also inspects the rest of its pod.
 func forgeCache(t *testing.T) {
 	p := newProject(t, "cached", func(s *steading.RunnerPoolSpec) {
 		s.Pod.Cache = &steading.RunnerCache{Size: resource.MustParse("100Mi")}
@@ -192,14 +192,14 @@ func forgeCutShort(t *testing.T) {
 	p.want("cancelled", "failure", "waiting") // Gitea does not start jobs that depend on a zombie job.
 	waitForEnds(t, p.pool, forgejov1.RunnerEvicted, 1)
 
-	// The next spare is retired, and its registration goes with it.
+	// Suspend the pool. The next spare runner must be stopped, and its registration deleted.
 	p.pod(false)
 	harness.Change(t, &suite, p.pool, func(pool *steading.RunnerPool) { pool.Spec.Suspend = true })
 	waitForEnds(t, p.pool, forgejov1.Drained, 1)
 	deletePool(t, p.pool)
 }
 
-// forgeKills runs a matrix, one of whose jobs fails, while the server and the provider are killed.
+// forgeKills runs a job matrix in which one job fails, while the Gitea server and the provider are killed.
 func forgeKills(t *testing.T) {
 	p := newProject(t, "killed", func(*steading.RunnerPoolSpec) {})
 	p.must(p.PushWorkflow(t.Context(), `on: push

@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// testMakeForge pushes to the real Gitea, whose real runner then clones over a private CA.
+// testMakeForge pushes to a real Gitea server, whose real runner then clones the repository over TLS with a private CA.
 func testMakeForge(t *testing.T) {
 	typed(t, "platform forge", "job build: success", "job test: success", "Sign in as")
 	example := suite.Forge.Example
@@ -59,7 +59,7 @@ func waitForEnds(t *testing.T, pool *steading.RunnerPool, reason forgejov1.Runne
 	})
 }
 
-// deletePool expects nothing of the pool to be left, in its namespace and on the server.
+// deletePool deletes a pool, and expects nothing of it to be left in its namespace or on the Gitea server.
 func deletePool(t *testing.T, pool *steading.RunnerPool) {
 	t.Helper()
 	suite.Delete(t, pool)

@@ -24,9 +24,9 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// withHooksAndBucket gives the shop's worker a maintenance mode on its volume, and a bucket outside. While the file slow exists, the
-// maintenance begins again and again and the hook never ends. The database changes its data in the environment called copy, and fails
-// in the one called broken.
+// withHooksAndBucket returns an edit that adds backup hooks and an external bucket to the shop. The worker's hook enters a maintenance
+// mode, which is recorded on its volume. While the file "slow" exists, the hook enters maintenance repeatedly and never finishes. The
+// database's hook changes the data in the environment named "copy", and fails in the environment named "broken".
 func withHooksAndBucket(d backups.Destination) func(*steading.EnvironmentSpec) {
 	sh := func(script string) []string { return []string{"sh", "-ec", script} }
 	return func(spec *steading.EnvironmentSpec) {
@@ -48,7 +48,7 @@ case $STEADING_NEW_ENVIRONMENT in copy) sql "INSERT INTO runs VALUES (2)";; brok
 	}
 }
 
-// A hookedShop has hooks, a bucket outside, and a first backup.
+// A hookedShop is a shop environment with backup hooks, an external bucket, and a first backup.
 type hookedShop struct {
 	backups.Destination
 	e       *steading.Environment
@@ -56,7 +56,8 @@ type hookedShop struct {
 	export  *backupv1.TenantExport
 }
 
-// TestHooksAndBuckets takes a stack with both through a backup, a killed provider, a restore of its tenant and three clones.
+// TestHooksAndBuckets takes an environment with hooks and an external bucket through a backup, a killed provider, a restore of its tenant,
+// and three clones.
 func TestHooksAndBuckets(t *testing.T) {
 	beginLong(t)
 	d := backups.Started(t, &suite)
@@ -87,7 +88,7 @@ func TestHooksAndBuckets(t *testing.T) {
 	})
 }
 
-// want expects that the worker is not in maintenance, what its log and its page say, and the keys in the bucket.
+// want expects the worker to be out of maintenance mode, its log and page to match logAndPage, and the bucket to have the given keys.
 func (h hookedShop) want(t *testing.T, e *steading.Environment, logAndPage, keys string) {
 	t.Helper()
 	files := shop{t, e}.must("worker", "sh", "-c", "cd /out && echo * && cat log page")
@@ -116,7 +117,7 @@ func (h hookedShop) outlivesItsProvider(t *testing.T) {
 		client.MatchingLabels{"app.kubernetes.io/name": names.ProviderRuntime}, client.GracePeriodSeconds(0)))
 	h.Await(t, killed, backupv1.Complete)
 	h.AwaitResumed(t, h.e)
-	h.want(t, h.e, "left left 1", "shop/logo.png") // Each of its two attempts has left the maintenance.
+	h.want(t, h.e, "left left 1", "shop/logo.png") // Both backup attempts have left maintenance mode.
 }
 
 func (h hookedShop) isRestored(t *testing.T) {
@@ -130,7 +131,7 @@ func (h hookedShop) isRestored(t *testing.T) {
 	h.want(t, h.e, "left restore shop shop 15 1", "shop/logo.png")
 }
 
-// claim returns the claim of a clone.
+// claim returns the Environment claim of a cloned environment.
 func (h hookedShop) claim(t *testing.T, name string) *steading.Environment {
 	t.Helper()
 	clone := backups.ClaimOf(t, h.export)
@@ -143,7 +144,7 @@ func (h hookedShop) isCloned(t *testing.T) {
 	clone.Spec.From.RestoreExternalBuckets = true
 	h.Run(t, clone, backupv1.Complete)
 	shop{t, clone}.await(steading.PowerRunning)
-	h.want(t, clone, "left clone shop copy 15 2", "copy/logo.png shop/logo.png") // Its worker has counted the hook's row.
+	h.want(t, clone, "left clone shop copy 15 2", "copy/logo.png shop/logo.png") // The clone's worker has counted the row that the hook added.
 	suite.Delete(t, clone)
 }
 

@@ -21,7 +21,7 @@ import (
 // destroyDatabase damages PostgreSQL's files so that it no longer starts, and expects that an export still saves the environment.
 func destroyDatabase(t *testing.T, d backups.Destination, e *steading.Environment) {
 	t.Helper()
-	// The command may end with its container.
+	// The command may fail, because it terminates its own container.
 	ended := kubectlIn(t, e, "exec", "deployment/saved-db", "--", "sh", "-c", `rm -r "$PGDATA/global" "$PGDATA/base"; kill -QUIT 1`).Run()
 	harness.Eventually(t, "the database crashes", func(ctx context.Context) error {
 		l := &corev1.PodList{}

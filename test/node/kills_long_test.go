@@ -20,14 +20,15 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// TestEveryJobRunsOnceThroughKills kills the provider and the control plane in the middle of a burst.
+// TestEveryJobRunsOnceThroughKills kills the provider and the control plane while a burst of CI jobs runs.
 func TestEveryJobRunsOnceThroughKills(t *testing.T) {
 	beginLong(t)
 	w := newRunners(t, "burst", burst{jobs: 150, max: 25})
 	w.wantEachJobRunOnce(func() { w.killMeanwhile(12) })
 }
 
-// killMeanwhile alternately kills the provider's pods and the control plane, each after a number of further jobs that the seed determines.
+// killMeanwhile alternately kills the provider's pods and the control plane. Before each kill, it waits for a random number of further
+// jobs.
 func (w *runners) killMeanwhile(kills int) {
 	seed := uint64(time.Now().UTC().YearDay())
 	if s, err := strconv.ParseUint(os.Getenv("RUNNER_SEED"), 10, 64); err == nil {
@@ -57,9 +58,10 @@ func (w *runners) killMeanwhile(kills int) {
 	}
 }
 
-// killMaster kills the API server and also the controller manager, as when their machine goes down. A surviving controller manager would
-// back off for each ReplicaSet and Job that it could not write, for up to 1,000 seconds, and kills in such quick succession would measure
-// only that wait.
+// killMaster kills the API server and the controller manager, as when their machine goes down.
+//
+// A surviving controller manager would back off for up to 1,000 seconds for each ReplicaSet and Job that it could not write. With kills in
+// such quick succession, the test would then measure only that backoff.
 func (w *runners) killMaster() {
 	master := []string{"kube-apiserver", "kube-controller-manager"}
 	for _, name := range master {

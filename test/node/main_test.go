@@ -17,13 +17,13 @@ import (
 
 var suite harness.Suite
 
-// registryCA signs registries that provider-runtime trusts. Optional.
+// registryCA is an optional CA certificate that provider-runtime trusts for registries.
 var registryCA []byte
 
 // TestMain runs the suite where a node can run. Elsewhere it prints the reason, and fails in CI.
 func TestMain(m *testing.M) {
 	if len(os.Args) > 1 && strings.HasPrefix(os.Args[1], "--state-dir=") {
-		cli.Main() // The test binary is steading-local too, which saves linking that.
+		cli.Main() // The test binary doubles as steading-local, which saves a link step.
 		return
 	}
 	if err := host.CanRunContainers(context.Background()); err != nil {
@@ -36,12 +36,12 @@ func TestMain(m *testing.M) {
 	os.Exit(suite.RunOn(m, "node", makeUp.start, makeUp.stop))
 }
 
-// adjust is all that differs from the platform of make up.
+// adjust applies all differences between this suite's platform and that of make up.
 func adjust(o *platform.Options) {
 	o.Builds = false        // BuildKit takes too long to compile. The long tests that need it call StartBuilds.
 	o.SingleReplica = false // The tests of failover and eviction need the replicas of a real installation.
 	o.ProviderArgs, o.RegistryCA = harness.NoPolling(), registryCA
-	// Only a rollout that fails is rolled back, so a slow one on a busy machine is safe.
+	// Roll back sooner. This is safe on a busy machine, because only a failed rollout is rolled back, and not a slow one.
 	o.ProviderEnv = []string{"ROLLBACK_AFTER=20s"}
 	// A lifecycle takes seconds here, which would trip Crossplane's circuit breaker for the composite.
 	o.CrossplaneArgs = []string{"--circuit-breaker-burst=10000"}

@@ -19,15 +19,15 @@ import (
 	"github.com/steading-dev/steading/local/platform"
 )
 
-// makeUp is the suite's platform, as the commands of steading-local see it.
+// makeUp runs the commands of steading-local against the suite's platform.
 var makeUp commands
 
-// commands run steading-local on a state folder whose supervisor is this process.
+// commands runs steading-local on a state directory whose supervisor is this process.
 type commands struct {
 	program, dir string
-	// printed is the output of up.
+	// printed is the output of steading-local up.
 	printed string
-	// ended gets the supervisor's result.
+	// ended receives the supervisor's result.
 	ended chan error
 }
 
@@ -59,7 +59,7 @@ func (c *commands) start(ctx context.Context, _ func(string)) (*platform.Platfor
 	return <-started, nil
 }
 
-// awaitSupervisor keeps up from starting a supervisor of its own.
+// awaitSupervisor waits until this process's supervisor is running, so that steading-local up does not start another.
 func (c *commands) awaitSupervisor(ctx context.Context) error {
 	for {
 		if out, _ := c.run(ctx, "status"); strings.Contains(out, "is being started") {
@@ -106,8 +106,8 @@ func (c *commands) run(ctx context.Context, args ...string) (string, error) {
 	return string(out), err
 }
 
-// typed runs command lines in a shell into which the user has pasted what up printed, and expects texts in their output. The
-// function platform is steading-local.
+// typed runs command lines in a shell that is set up with the commands that steading-local up printed, and expects the texts in their
+// output. In that shell, the function "platform" runs steading-local.
 func typed(t *testing.T, lines string, texts ...string) string {
 	t.Helper()
 	pasted := strings.Join(regexp.MustCompile(`(?m)^export .*\n`).FindAllString(makeUp.printed, -1), "")

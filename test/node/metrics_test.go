@@ -14,7 +14,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// gateServesMetrics finds the pods and their port as the PodMonitor does. One of them has passed a request by now.
+// gateServesMetrics checks the metrics of the auth proxy (gate). It finds the pods and their port as the PodMonitor does. By this point,
+// one of the pods has forwarded a request.
 func gateServesMetrics(t *testing.T) {
 	clients, err := kubernetes.NewForConfig(suite.Plane.Config())
 	must(t, err)
@@ -26,7 +27,7 @@ func gateServesMetrics(t *testing.T) {
 		for _, port := range p.Spec.Containers[0].Ports {
 			if port.Name == "metrics" {
 				text, err := pods.ProxyGet("http", p.Name, strconv.Itoa(int(port.ContainerPort)), "metrics", nil).DoRaw(t.Context())
-				all = fmt.Appendln(all, string(text), err) // The second pod may still be starting.
+				all = fmt.Appendln(all, string(text), err) // Only record an error: the second pod may still be starting.
 			}
 		}
 	}

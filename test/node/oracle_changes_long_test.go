@@ -11,7 +11,8 @@ import (
 	"github.com/steading-dev/steading/test/fakes/githost"
 )
 
-// changedStack has no pre_start and no service: context, since the docker of this test supports neither.
+// changedStack is a compose file without pre_start and without a "service:" build context, because the docker version in this test supports
+// neither.
 const changedStack = `name: changes
 x-idle: &idle {command: [sleep, "9999"], init: true, stop_grace_period: 5s}
 services:
@@ -34,7 +35,7 @@ volumes:
   site: {driver: local, driver_opts: {type: none, o: bind, device: ./site}}
 `
 
-// changeProject builds one service on another's image, and then changes a mode, the base and the compose file.
+// changeProject builds one service's image from another service's image, and then changes a file mode, the base image and the compose file.
 func changeProject(t *testing.T, tool composeTool) {
 	d := workingDay{composeTool: tool, t: t, dir: t.TempDir()}
 	d.env = append(d.env, "DOCKER_BUILDKIT=0") // Only the classic builder builds in the order of depends_on.

@@ -18,8 +18,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// jobsStack has its jobs behind profiles, so that a plain up succeeds. Each start repeats its own ID, because docker compose logs -f can miss
-// the first line after a restart.
+// jobsStack is a compose file whose jobs are in profiles, so that a plain up succeeds. After each start, a service prints its ID
+// repeatedly, because docker compose logs -f can miss the first line after a restart.
 const jobsStack = `name: jobs
 x-idle: &idle
   image: IMAGE
@@ -77,7 +77,7 @@ func runJobs(t *testing.T, tool composeTool) {
 	d.do(in("db", "touch /runs/go"))
 	d.exits("wait slow", 5, "")
 
-	_ = d.command("up -d mailer retrier").Run() // Only Steading waits for the services, and so reports their failure.
+	_ = d.command("up -d mailer retrier").Run() // Ignore the error: only Steading waits, and so reports the failure.
 	harness.Eventually(t, "the jobs have used their retries", func(context.Context) error {
 		if out, err := d.command(in("db", "cat /runs/mailer /runs/retrier")).Output(); err != nil || string(out) != "mrrr" {
 			return fmt.Errorf("their runs are %q: %w", out, err)
@@ -100,7 +100,7 @@ func (d workingDay) followAcrossRestart() {
 	must(d.t, follow.Start())
 	defer func() {
 		_ = follow.Process.Kill()
-		_ = follow.Wait() // It was killed.
+		_ = follow.Wait() // Ignore the error: the process was killed.
 	}()
 	shows := func(starts int) {
 		harness.Eventually(d.t, "logs -f shows each start", func(context.Context) error {

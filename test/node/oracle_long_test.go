@@ -31,20 +31,22 @@ import (
 	"github.com/steading-dev/steading/test/hosts"
 )
 
-// A composeTool is docker compose or the plugin, with its words for each step of a day.
+// A composeTool is docker compose or the plugin, with its arguments for each step of the test.
 type composeTool struct {
 	program        string
 	env            []string
 	registry, host string
-	// up stays in the foreground. Back is empty if files need no fetching.
+	// up stays in the foreground. back fetches generated files, and is empty if the tool does not need that.
 	up, run, back, down, remove string
-	// dash stands between a service and its command. Generate is run for a generator, and backAll fetches its scripts too.
+	// dash separates a service from its command. generate is the run command for a code generator, and backAll also fetches the generated
+	// scripts.
 	dash, generate, backAll string
 	// build is an up that rebuilds the changed images, and then returns.
 	build string
 }
 
-// TestADayOfSyncGoesAsUnderDocker runs one script with both tools: Django behind nginx, PostgreSQL, and a builder of assets as another user.
+// TestADayOfSyncGoesAsUnderDocker runs the same development session with docker compose and with the plugin. The project has Django behind
+// nginx, PostgreSQL, and an asset builder that runs as another user.
 func TestADayOfSyncGoesAsUnderDocker(t *testing.T) {
 	beginLong(t)
 	docker, err := hosts.StartDocker(t.Context(), func(line string) { t.Log(line) })
@@ -90,7 +92,7 @@ func newDay(t *testing.T, tool composeTool) workingDay {
 	d := workingDay{composeTool: tool, t: t, dir: t.TempDir(), address: "http://" + net.JoinHostPort(tool.host, port)}
 	d.env = append(d.env, "PORT="+port, "APP_IMAGE="+d.registry+"/library/django:3", "DB_IMAGE="+d.registry+"/library/postgres:15")
 	must(t, os.CopyFS(d.dir, os.DirFS("testdata/day")))
-	for _, folder := range []string{"static", "media"} { // Under docker, another user could not write there otherwise.
+	for _, folder := range []string{"static", "media"} { // Under docker, another user could not otherwise write to these.
 		githost.Write(t, d.dir, folder+"/.gitignore", "*\n!.gitignore\n")
 		must(t, os.Chmod(filepath.Join(d.dir, folder), 0o777))
 	}
@@ -101,7 +103,7 @@ func newDay(t *testing.T, tool composeTool) workingDay {
 	return d
 }
 
-// live returns what git would commit at the end.
+// live runs the development session, and returns the changes that git would commit at the end.
 func (d workingDay) live() []string {
 	end := d.begin()
 	d.answers("/", "200 first")
@@ -146,7 +148,7 @@ func (d workingDay) live() []string {
 	return strings.Fields(string(changed))
 }
 
-// useVerbs works with single services.
+// useVerbs runs the commands that act on individual services.
 func (d workingDay) useVerbs() {
 	d.do("stop assets")
 	d.fails("exec -T assets " + d.dash + " true")
@@ -165,7 +167,7 @@ func (d workingDay) useVerbs() {
 	attach := d.command("attach prompt")
 	converse(d.t, attach)
 	must(d.t, attach.Process.Kill())
-	_ = attach.Wait() // It was killed.
+	_ = attach.Wait() // Ignore the error: the process was killed.
 	d.prints("logs web prompt", "total is 42")
 }
 
@@ -216,7 +218,7 @@ func (d workingDay) begin() (end func()) {
 	must(d.t, cmd.Start())
 	end = sync.OnceFunc(func() {
 		_ = cmd.Process.Signal(os.Interrupt)
-		_ = cmd.Wait() // The two tools differ in their exit codes.
+		_ = cmd.Wait() // Ignore the exit code, which differs between the two tools.
 	})
 	d.t.Cleanup(end)
 	return end
@@ -237,7 +239,7 @@ func (d workingDay) edit(file, from, to string) {
 	must(d.t, os.WriteFile(filepath.Join(d.dir, file), bytes.Replace(text, []byte(from), []byte(to), 1), 0))
 }
 
-// repair saves again after a while, since Django misses an edit in the moment in which its reloader starts.
+// repair fixes the broken file. It saves the file again after a while, because Django misses an edit while its reloader is starting.
 func (d workingDay) repair() {
 	d.edit("notes/urls.py", "def broken notes", "def notes")
 	saved := time.Now()
@@ -253,7 +255,7 @@ func (d workingDay) repair() {
 	})
 }
 
-// ask returns the status and the body.
+// ask sends an HTTP request to the application, and returns the status and the body.
 func (d workingDay) ask(method, path, body string) string {
 	request, err := http.NewRequestWithContext(d.t.Context(), method, d.address+path, strings.NewReader(body))
 	must(d.t, err)
@@ -286,7 +288,7 @@ func pushDayImages(t *testing.T, registries ...string) {
 	app := busyboxWith(t, layer, "PATH=/usr/sbin:/usr/bin:/bin", "PYTHONUNBUFFERED=1")
 	db, err := remote.Image(tagOf(t, databases.PushPostgres(t, suite.Registry.Host())))
 	must(t, err)
-	// Docker gives a new volume the owner of the image's folder.
+	// Add the data directory with its owner, because docker gives a new volume the owner of the image's directory.
 	db, err = mutate.AppendLayers(db, tarLayer(t, func(w *tar.Writer) {
 		must(t, w.WriteHeader(&tar.Header{Name: "var/lib/postgresql/data/", Mode: 0o755, Uid: 999, Gid: 999}))
 	}))

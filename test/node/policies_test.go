@@ -24,8 +24,9 @@ import (
 // linkLocal simulates the IP address at which clouds serve their nodes' credentials. No cloud uses it.
 const linkLocal = "169.254.77.77"
 
-// testNetworkPolicies checks that pods reach only what the policies of the example web allow. The pods connect from its own namespace, from
-// another tenant's, and from namespaces without policies. The node enforces the policies with kube-network-policies.
+// testNetworkPolicies checks that pods reach only what the policies of the example environment "web" allow. The pods connect from that
+// environment's namespace, from another tenant's namespace, and from namespaces without policies. The node enforces the policies with
+// kube-network-policies.
 func testNetworkPolicies(t *testing.T) {
 	web := exampleWeb()
 	defer stop(t, web) // Other tests need its capacity.
@@ -41,7 +42,7 @@ func testNetworkPolicies(t *testing.T) {
 	mcp := "globex-mcp.globex-web.svc.cluster.local:80"
 	metrics := net.JoinHostPort(runtimePod(t, "globex-web").Status.PodIP, "9100")
 	cloud := serveLinkLocal(t)
-	// An unreachable target would also appear blocked, so check that each is reachable from the namespace plain.
+	// An unreachable target would also appear blocked, so check that each target is reachable from the namespace "plain".
 	cases := []struct {
 		namespace     string
 		done, refused []string
@@ -152,7 +153,7 @@ func serveLinkLocal(t *testing.T) string {
 	return l.Addr().String()
 }
 
-// link is the machine's interface to the node.
+// link returns the name of this machine's network interface to the node.
 func link(t *testing.T) string {
 	t.Helper()
 	all, err := net.Interfaces()

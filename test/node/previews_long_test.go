@@ -25,7 +25,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// TestAPullRequestGetsAPreview follows make forge: the manual's workflow runs in a pool, signs in by invitation, and builds in the cluster.
+// TestAPullRequestGetsAPreview uses the setup of `make forge`. The workflow from the documentation runs in a runner pool, signs in with an
+// invitation, and builds in the cluster.
 func TestAPullRequestGetsAPreview(t *testing.T) {
 	beginLong(t)
 	must(t, suite.StartBuilds(t.Context()))
@@ -65,7 +66,7 @@ func TestAPullRequestGetsAPreview(t *testing.T) {
 	p.want(6, "failure", "failed, commit "+p.head)
 	authorReadsTheLog(t, "the 3 errors")
 
-	// The next job has the same image, as a job that is run again has. Gitea 1.25 has no API to run one again.
+	// Simulate a rerun of the job with a push that does not change the image, because Gitea 1.25 has no API to rerun a job.
 	typed(t, "kubectl steading exec demo/shop-pr-1 web -- touch /www/data/repaired")
 	p.push(map[string]string{"README.md": "not in the image"})
 	p.want(7, "success", "ready, commit "+p.head, link)
@@ -78,12 +79,13 @@ func TestAPullRequestGetsAPreview(t *testing.T) {
 
 const (
 	previewBranch = "ordinary"
-	// ordinarySteps fail if the context has a .git file.
+	// ordinarySteps are Dockerfile steps that fail if the build context has a .git file.
 	ordinarySteps = "ARG SITE\nCOPY . /www/\nRUN test ! -e /www/.git && test ! -e /www/theme/.git && echo $SITE >/www/site.txt\n"
 	ordinaryStart = "echo $GREETING >/www/data/greeting.txt; exec httpd -f -p 8080 -h /www\n"
 )
 
-// makeOrdinary gives a repository a git-ignored .env, a submodule and a build that uses its URL, and adds a branch with an LFS file.
+// makeOrdinary gives a repository a git-ignored .env, a submodule and a build that uses the environment's URL, and adds a branch with an
+// LFS file.
 func makeOrdinary(t *testing.T, shop gitea.Repository, dockerfile string) {
 	t.Helper()
 	const workflowFile = ".gitea/workflows/preview.yaml"
@@ -104,7 +106,8 @@ func makeOrdinary(t *testing.T, shop gitea.Repository, dockerfile string) {
 	}
 }
 
-// authorReadsTheLog waits for the rollback. A member of the tenant then reads the failed commit's log, and gets no shell.
+// authorReadsTheLog waits for the rollback, and checks that a member of the tenant can read the failed commit's log but cannot open a
+// shell.
 func authorReadsTheLog(t *testing.T, phrase string) {
 	t.Helper()
 	tenant := &steading.Tenant{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "demo"}}
@@ -141,7 +144,7 @@ func (p *pullRequest) push(files map[string]string) {
 	must(p.T, err)
 }
 
-// has expects one comment, with some phrases.
+// has returns an error unless the pull request has exactly one comment, which contains the phrases.
 func (p *pullRequest) has(ctx context.Context, phrases ...string) error {
 	all, err := p.Comments(ctx)
 	if err != nil || len(all) != 1 || slices.ContainsFunc(phrases, func(phrase string) bool { return !strings.Contains(all[0], phrase) }) {
@@ -150,7 +153,7 @@ func (p *pullRequest) has(ctx context.Context, phrases ...string) error {
 	return nil
 }
 
-// want waits until a number of jobs have ended, and returns the comment.
+// want waits until n jobs have finished, and returns the pull request's comment.
 func (p *pullRequest) want(n int, conclusion string, phrases ...string) string {
 	p.Helper()
 	var jobs []gitea.Job

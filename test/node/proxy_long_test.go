@@ -23,14 +23,14 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// fetchers print what the URL in $1 answers, with the credentials in $LOGIN.
+// fetchers maps each HTTP client to a script that prints the response from the URL in $1, using the credentials in $LOGIN.
 var fetchers = map[string]string{
 	"curl":   `curl --silent --show-error --header "Authorization: $LOGIN" $1`,
 	"Python": `python3 -c "from urllib.request import *; print(urlopen(Request('$1', headers={'Authorization': '$LOGIN'})).read().decode())"`,
 	"Node":   `node -e "fetch('$1', {headers: {Authorization: '$LOGIN'}}).then(r => r.text()).then(console.log)"`,
 }
 
-// TestAProxyAndAPrivateCA has an isolated environment, which reaches the git server on this machine only through the proxy.
+// TestAProxyAndAPrivateCA runs an isolated environment that can reach the git server on this machine only through an HTTP proxy.
 func TestAProxyAndAPrivateCA(t *testing.T) {
 	beginLong(t)
 	server := githost.Start(t, suite.Plane.Address())
@@ -61,7 +61,7 @@ func TestAProxyAndAPrivateCA(t *testing.T) {
 	}
 }
 
-// startTinyproxy returns the address of a proxy that leads to this machine alone.
+// startTinyproxy starts an HTTP proxy that connects only to this machine, and returns its IP address and port.
 func startTinyproxy(t *testing.T) netip.AddrPort {
 	t.Helper()
 	const program = "/usr/bin/tinyproxy"
@@ -81,8 +81,8 @@ func startTinyproxy(t *testing.T) netip.AddrPort {
 	return netip.MustParseAddrPort(address)
 }
 
-// newProxiedEnvironment returns an environment with no proxy variable and no CA. It has a clone, the four client tools, and the service
-// api.
+// newProxiedEnvironment returns an environment with no proxy variable and no CA. It has a git clone, the four clients in fetchers, and the
+// service "api".
 func newProxiedEnvironment(t *testing.T, repository string, proxy netip.AddrPort) *steading.Environment {
 	t.Helper()
 	databases.Install(t, map[string]string{"/usr/bin/git": "git", "/usr/bin/curl": "curl", "/usr/bin/python3": "python3"})

@@ -10,7 +10,8 @@ import (
 	"github.com/steading-dev/steading/test/hosts"
 )
 
-// rebuiltStack has a server that is slow to start, which only the HEALTHCHECK in its Dockerfile reveals.
+// rebuiltStack is a compose file with a server that is slow to start. Only the HEALTHCHECK in its Dockerfile shows when the server is
+// ready.
 const rebuiltStack = `name: rebuilt
 services:
   server:

@@ -27,18 +27,18 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// A burst is more jobs than a pool has runners.
+// A burst holds a number of jobs, and a pool's maximum number of runners, which is smaller.
 type burst struct{ jobs, max int }
 
-// timeout for a burst, which takes a few seconds a job and core.
+// timeout returns the time limit for a burst, which takes a few seconds per job and core.
 func (b burst) timeout() time.Duration { return harness.Within + time.Duration(b.jobs)*5*time.Second }
 
 func testJobsRunOnce(t *testing.T) {
 	newRunners(t, "ci", burst{jobs: 5, max: 2}).wantEachJobRunOnce(func() {})
 }
 
-// wantEachJobRunOnce queues the whole burst, and calls meanwhile when the pool is full. The registrations and children must reach the
-// pool's maximum, and never exceed it. In the end, only the pool's history may remain.
+// wantEachJobRunOnce queues the whole burst, and calls meanwhile when the pool is full. The numbers of registrations and of runner pods
+// must reach the pool's maximum, and never exceed it. In the end, only the pool's history may remain.
 func (w *runners) wantEachJobRunOnce(meanwhile func()) {
 	t := w.T
 	pool := w.pool("linux", func(s *steading.RunnerPoolSpec) {
@@ -82,7 +82,7 @@ type runners struct {
 	*testing.T
 	burst  burst
 	tenant string
-	jobs   string // namespace
+	jobs   string // the namespace of the jobs
 	server *forgejo.Server
 	url    string
 	image  string
@@ -113,7 +113,7 @@ func (w *runners) must(err error) {
 	}
 }
 
-// serve Forgejo where pods of the node reach this machine.
+// serve serves Forgejo at the IP address at which the node's pods reach this machine.
 func (w *runners) serve() {
 	l, err := net.Listen("tcp", net.JoinHostPort(suite.Plane.Address(), "0"))
 	w.must(err)
@@ -123,7 +123,7 @@ func (w *runners) serve() {
 	w.url = "http://" + l.Addr().String()
 }
 
-// pool that serves the label docker.
+// pool returns a RunnerPool that serves the label "docker".
 func (w *runners) pool(name string, edit func(*steading.RunnerPoolSpec)) *steading.RunnerPool {
 	p := &steading.RunnerPool{ObjectMeta: metav1.ObjectMeta{Namespace: names.TenantNamespace(w.tenant), Name: name}}
 	p.Spec = steading.RunnerPoolSpec{
@@ -173,9 +173,10 @@ func (w *runners) progress() string {
 	return fmt.Sprint(by)
 }
 
-// watchChildren watches the children until the test ends, and returns a function that reports those that were running at the peak. It
-// counts pods, because a pod reports its termination before its replacement can be created. A Job reports it only when the Job controller
-// catches up.
+// watchChildren watches the runners' pods until the test ends, and returns a function that reports the pods that were running at the peak.
+//
+// It counts pods instead of Jobs, because a pod reports its termination before its replacement can be created. A Job reports it only when
+// the Job controller catches up.
 func (w *runners) watchChildren() func() []string {
 	var (
 		mu   sync.Mutex
@@ -198,7 +199,7 @@ func (w *runners) watchChildren() func() []string {
 	ctx, cancel := context.WithCancel(context.Background())
 	w.Cleanup(cancel)
 	go func() {
-		for ctx.Err() == nil { // It ends when the API server is killed.
+		for ctx.Err() == nil { // Restart the watch, which stops when the API server is killed.
 			in, err := watching.Watch(ctx, &corev1.PodList{}, client.InNamespace(w.jobs))
 			if err != nil {
 				time.Sleep(50 * time.Millisecond)
@@ -221,8 +222,8 @@ func (w *runners) watchChildren() func() []string {
 	}
 }
 
-// fill creates the pool, and lets no runner fetch a job until the pool is full. On a busy machine the first runners would end before the
-// last ones begin.
+// fill creates the pool, and lets no runner fetch a job until the pool is full. On a busy machine, the first runners would otherwise exit
+// before the last ones start.
 func (w *runners) fill(pool *steading.RunnerPool, peak func() []string) {
 	for _, route := range []forgejo.Route{forgejo.RouteFetchTask, forgejo.RouteFetchSingleTask} {
 		w.must(w.server.SetFault(forgejo.Fault{Route: route, Kind: forgejo.FaultUnavailable}))
@@ -237,7 +238,7 @@ func (w *runners) fill(pool *steading.RunnerPool, peak func() []string) {
 	})
 }
 
-// onlyHistory returns an error while anything remains other than the history: finished records and their Jobs.
+// onlyHistory returns an error while anything remains other than the pool's history, which is the finished RunnerInstances and their Jobs.
 func (w *runners) onlyHistory(ctx context.Context, pool *steading.RunnerPool) error {
 	records := &forgejov1.RunnerInstanceList{}
 	if err := suite.Admin.List(ctx, records, client.InNamespace(names.SystemNamespace), client.MatchingLabels{names.LabelTenant: w.tenant}); err != nil {
@@ -265,7 +266,7 @@ func (w *runners) onlyHistory(ctx context.Context, pool *steading.RunnerPool) er
 	return w.inNamespace(ctx, known)
 }
 
-// nothing returns an error while anything remains.
+// nothing returns an error while any credential, Job or pod remains in the job namespace.
 func (w *runners) nothing(ctx context.Context) error { return w.inNamespace(ctx, nil) }
 
 // inNamespace returns an error while there are credentials, or Jobs or pods other than those of the known runners.

@@ -172,7 +172,7 @@ func servicesTakeAnAgent(t *testing.T) {
 	agent.Want(t, "get_address", in("shop", harness.Arguments{"service": "db", "port": 3000}), `"listening":false`)
 }
 
-// servicesServeTheClone checks that services serve the repository's clone without a runtime, and follow its ref.
+// servicesServeTheClone checks that services serve the git clone of the repository without a runtime, and follow changes of its ref.
 func servicesServeTheClone(t *testing.T) {
 	suite.NewTenant(t, "stacksource", steading.TenantSpec{})
 	host := githost.Start(t, suite.Plane.Address())

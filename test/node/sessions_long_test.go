@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// sessionsAndLogs uses the plugin on an ordinary image.
+// sessionsAndLogs tests the plugin's sessions and logs on an ordinary image.
 func sessionsAndLogs(t *testing.T) {
 	owners := []steading.Subject{{Kind: "User", Name: "sam"}}
 	suite.NewTenant(t, "pipes", steading.TenantSpec{Owners: owners, PlatformCluster: steading.PlatformClusterAllowed})
@@ -65,7 +65,7 @@ func sessionsAndLogs(t *testing.T) {
 	t.Run("a change that is rolled back leaves its log", func(t *testing.T) {
 		harness.Change(t, &suite, e, func(e *steading.Environment) {
 			e.Spec.Runtime.Command = []string{"sh", "-c", "echo last words; exit 3"}
-			e.Spec.Runtime.Ready = &steading.ReadyCheck{Port: 3000} // A busy kubelet reports the exit too late to do without a check.
+			e.Spec.Runtime.Ready = &steading.ReadyCheck{Port: 3000} // Add a check: a busy kubelet reports the exit too late.
 		})
 		owner.Want(t, "status dev --watch --timeout 4m", 1, "rolled back", "logs pipes/dev --rolled-back")
 		if out := owner.Run(t, "logs", "pipes/dev", "--rolled-back"); strings.TrimSpace(out) != "last words" {

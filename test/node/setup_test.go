@@ -14,7 +14,7 @@ import (
 // the pod needs no init container unless a volume has been emptied.
 func testSetUp(t *testing.T) {
 	suite.NewTenant(t, "setup", steading.TenantSpec{})
-	// A stop that waited for the image's shell to be killed would outlast the test's timeout.
+	// Use a long stop timeout, so that the test fails if a stop waits for the image's shell to be killed.
 	e := small("setup", "steps", &steading.Runtime{
 		Image: pushDev(t, "setup:1", "1", "/data"), Home: &steading.HomeVolume{Path: "/home/dev"}, WorkingDir: "/home/dev", StopTimeoutSeconds: 600,
 		User: "dev", Files: []steading.File{{Path: "/etc/shop.conf", Content: "debug"}}, Common: steading.Common{Hostname: "shop"},

@@ -18,8 +18,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// shopServices crash if they start too early. The migration counts its runs, the worker writes that count to the shared volume, and the
-// web server serves it. The worker reaches the database by an alias, on a port that nothing lists.
+// shopServices defines services that crash if they start too early. The migration counts its runs, the worker writes that count to the
+// shared volume, and the web server serves the count. The worker reaches the database by an alias, on a port that no service declares.
 const shopServices = `
 - name: db
   image: POSTGRES
@@ -58,7 +58,7 @@ const shopServices = `
   dependsOn: [{service: worker, until: Healthy}]
 `
 
-// A shop is an isolated environment of services alone.
+// A shop is an isolated environment that has services and no runtime.
 type shop struct {
 	t *testing.T
 	e *steading.Environment
@@ -122,7 +122,7 @@ func (s shop) wantPage(content string) {
 	})
 }
 
-// wantOneRun expects that the migration has run once, by the web server's page and by the database.
+// wantOneRun expects both the web server's page and the database to show that the migration has run once.
 func (s shop) wantOneRun() {
 	s.t.Helper()
 	s.wantPage("1")

@@ -21,7 +21,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// TestAStalledAPIServer freezes the API server for a minute. The duration of a restart would be unpredictable.
+// TestAStalledAPIServer freezes the API server for a minute. It does not restart the API server, because the duration of a restart would be
+// unpredictable.
 func TestAStalledAPIServer(t *testing.T) {
 	beginLong(t)
 	a := newAddress(t, behindTheLogin)
@@ -55,7 +56,8 @@ func TestAStalledAPIServer(t *testing.T) {
 	}
 }
 
-// leaders returns who has renewed each provider's lease after a time. A restarted process has another identity.
+// leaders returns the identity of the process that has renewed each provider's lease after the given time. A restarted process has a new
+// identity.
 func leaders(t *testing.T, after time.Time) map[string]string {
 	t.Helper()
 	all := map[string]string{}

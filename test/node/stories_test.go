@@ -23,8 +23,8 @@ func TestStories(t *testing.T) {
 // TestPowerUsedIsWithinTheTable checks the requests of the end-to-end tests, so it runs after them.
 func TestPowerUsedIsWithinTheTable(t *testing.T) { wantPowerWithinTheTable(t) }
 
-// wantPowerWithinTheTable expects that cluster/install alone allows all that our accounts have done. As packages they get more from
-// Crossplane's RBAC manager.
+// wantPowerWithinTheTable expects the roles in cluster/install to be sufficient for all requests of Steading's ServiceAccounts. The check
+// is needed because Crossplane's RBAC manager grants them more when they are installed as packages.
 func wantPowerWithinTheTable(t *testing.T) {
 	t.Helper()
 	all := rbacaudit.Requests(t, suite.Plane.AuditLog())

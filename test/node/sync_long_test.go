@@ -19,7 +19,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// syncedStack has a task and a server that share the project, the latter as a user who owns nothing. The image has files in /home/dev and /data.
+// syncedStack is a compose file with a one-off service and a server that both mount the project. The server runs as a user who owns no
+// files. The image has files in /home/dev and /data.
 const syncedStack = `name: day
 x-image: &image {image: IMAGE, init: true, stop_grace_period: 1s}
 services:
@@ -45,7 +46,7 @@ services:
 
 const serve = "echo serving; httpd -p 8080 -h /home; while test ! -e /home/broken; do sleep 1; done; echo broken; exit 1"
 
-// A syncedProject is a checkout, and its developer.
+// A syncedProject holds a checkout, and the user who works in it.
 type syncedProject struct {
 	t     *testing.T
 	dir   string
@@ -56,7 +57,7 @@ func newSyncedProject(t *testing.T, tenant string) syncedProject {
 	t.Helper()
 	suite.NewTenant(t, tenant, steading.TenantSpec{Owners: []steading.Subject{{Kind: "User", Name: tenant + "-owner"}}})
 	p := syncedProject{t, t.TempDir(), suite.PluginUser(t, tenant+"-owner")}
-	t.Setenv("XDG_CACHE_HOME", t.TempDir()) // Only once the plugin is built, since Go's cache is there too.
+	t.Setenv("XDG_CACHE_HOME", t.TempDir()) // Set this after building the plugin: Go's cache is there too.
 	githost.Git(t, p.dir, "init", "--quiet")
 	return p
 }
@@ -68,7 +69,7 @@ func (p syncedProject) write(files map[string]string) {
 	}
 }
 
-// run ends the test if the command fails, since each step builds on the last.
+// run runs a plugin command. It stops the test if the command fails, because each step depends on the previous one.
 func (p syncedProject) run(line string, phrases ...string) string {
 	p.t.Helper()
 	out := p.owner.Want(p.t, line+" --project-directory "+p.dir, 0, phrases...)
@@ -204,7 +205,7 @@ func (w runningWatch) prints(phrase string) {
 	})
 }
 
-// end presses Ctrl-C.
+// end stops the watch with Ctrl-C.
 func (w runningWatch) end() {
 	must(w.t, w.cmd.Process.Signal(os.Interrupt))
 	must(w.t, w.cmd.Wait())

@@ -23,7 +23,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// TestAddresses goes through Traefik. It changes the platform's settings, so it runs alone. Each step builds on those before.
+// TestAddresses tests environments' URLs through Traefik. It changes the platform's settings, so it runs alone. Each step depends on the
+// earlier steps.
 func TestAddresses(t *testing.T) {
 	beginLong(t)
 	traefik := suite.StartTraefik(t)
@@ -59,7 +60,7 @@ func TestAddresses(t *testing.T) {
 	harness.WantNothingOwned(t, suite.Plane.Config(), uid)
 }
 
-// withAPI adds a second server at /api, which responds with the URL in its variable.
+// withAPI adds a second web server at /api, which responds with the URL from its environment variable.
 func withAPI(e *steading.Environment) {
 	r := e.Spec.Runtime
 	r.Command[2] = "mkdir -p ~/second/api && echo $STEADING_URL >~/second/api/url && httpd -p 8081 -h ~/second\n" + r.Command[2]
@@ -122,7 +123,7 @@ func (a *address) byGateway(t *testing.T, gateway steading.ContextIngress) {
 
 func (a *address) gateDown(t *testing.T) {
 	settings(t, func(c *runtimev1.ProviderConfigSpec) { c.Gate.Image = suite.Registry.Host() + "/no/gate:1" })
-	// An upgrade that hangs keeps the old pod, so the Deployment has to go.
+	// Delete the gate's Deployment, because an upgrade that hangs keeps the old pod running.
 	gate := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: names.GateNamespace, Name: names.Gate}}
 	harness.Eventually(t, "the gate has the wrong image", func(ctx context.Context) error {
 		if err := suite.Reload(ctx, gate); err != nil || !strings.HasSuffix(gate.Spec.Template.Spec.Containers[0].Image, "/no/gate:1") {
@@ -153,7 +154,7 @@ func (a *address) publicAgain(t *testing.T) {
 	})
 }
 
-// restore writes the Task as provider-backup does for a restore. The environment's own route is direct.
+// restore writes the Task object that provider-backup writes for a restore. The environment's own route does not pass through the gate.
 func (a *address) restore(t *testing.T) {
 	id := runtimev1.Identity{Tenant: "link", Environment: "shop", UID: types.UID(suite.CompositeUID(t, "link", "shop"))}
 	task := &runtimev1.Task{

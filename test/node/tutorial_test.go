@@ -11,8 +11,8 @@ import (
 	"github.com/steading-dev/steading/test/tutorial"
 )
 
-// testTutorial goes from a compose file to the application's answer, and through an edit and a backup and a restore of its database. It runs the
-// page's blocks in one shell.
+// testTutorial runs the code blocks of the tutorial in one shell. They deploy a compose file, request the application, make an edit, and
+// back up and restore the database.
 func testTutorial(t *testing.T) {
 	dir, registry := t.TempDir(), suite.Registry.Host()
 	script := tutorial.Script(t, tutorial.PushPostgres(t, registry), registry+"/local/busybox:1")

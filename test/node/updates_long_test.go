@@ -14,7 +14,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// migratingShop is ready once it can read its table. The build "broken" migrates the table and a file first, so that no build can.
+// migratingShop is an application that is ready once it can read its table. The build "broken" first migrates the table and a file, so that
+// no build can read them anymore.
 const migratingShop = `export PGHOST=newer-db PGUSER=app PGPASSWORD=hunter2hunter2
 until psql -qc 'SELECT 1' >/dev/null; do :; done
 if [ "$BUILD" = broken ]; then psql -c 'ALTER TABLE orders RENAME item TO product' && echo migrated >~/schema; fi

@@ -16,7 +16,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// TestSyncMakesViteReloadAPage follows an edit through the watch, Vite's own watcher, and its WebSocket behind the login.
+// TestSyncMakesViteReloadAPage follows an edit through up --watch, Vite's file watcher, and Vite's WebSocket at a URL that requires
+// sign-in.
 func TestSyncMakesViteReloadAPage(t *testing.T) {
 	beginLong(t)
 	programs, tab := databases.Conda(t, "nodejs=24"), browser.Start(t)

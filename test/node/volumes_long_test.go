@@ -15,7 +15,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// TestIncidents deletes a stack's volumes, its namespace and its claim. Each time, the data must be recovered or its loss reported.
+// TestIncidents deletes an environment's volumes, its namespace and its Environment claim. Each time, the data must be recovered or its
+// loss reported.
 func TestIncidents(t *testing.T) {
 	beginLong(t)
 	const tenant = "mishap"
@@ -70,7 +71,7 @@ func (s shop) awaitMessage(words string) {
 	suite.WaitFor(s.t, s.e, words, func(e *steading.Environment) bool { return strings.Contains(e.Status.Message, words) })
 }
 
-// remedy returns the arguments of a command that the claim's message names.
+// remedy returns the arguments of the command that the claim's message suggests.
 func (s shop) remedy(pattern string) string {
 	s.t.Helper()
 	found := regexp.MustCompile(pattern).FindStringSubmatch(s.e.Status.Message)

@@ -44,8 +44,8 @@ func ordinaryImages(t *testing.T) {
 	}
 }
 
-// changesSpareTheWork checks that new variables are applied only when the environment is not in use, and that changing the ref does not
-// touch a clone with local changes.
+// changesSpareTheWork checks that new variables are applied only when the environment is not in use, and that changing the git ref does not
+// touch a git clone with local changes.
 func changesSpareTheWork(t *testing.T, e *steading.Environment) {
 	s := newSite(t, e, githost.Token)
 	suite.WaitFor(t, e, "ready", harness.Ready)
@@ -90,7 +90,7 @@ func workIsUse(t *testing.T, e *steading.Environment) {
 	e.Spec.Runtime = &steading.Runtime{Image: e.Spec.Runtime.Image}
 	suite.Create(t, e)
 	suite.WaitFor(t, e, "ready", harness.Ready)
-	// A sixth of a core, in a process that outlives its shell.
+	// Use a sixth of a core, in a process that outlives its shell.
 	const work = `until (-e "done") { $t = (times)[0]; 1 while (times)[0] < $t + .1; select(undef, undef, undef, .5) }`
 	openShell(t, e, "cd && (perl -e '"+work+"' >/dev/null 2>&1 &)")()
 	idleOnlyAfter(t, e, steading.SignCPU, func() { openShell(t, e, "cd && : >done")() })
@@ -107,7 +107,7 @@ func healthChecksAreNoUse(t *testing.T, e *steading.Environment) {
 	wantTold(t, "own", e.Name, "1.4.2")
 }
 
-// idleOnlyAfter expects that a sign of use keeps an environment awake, and that it stops once the use has ended.
+// idleOnlyAfter expects the given sign of use to keep an environment running, and the environment to stop once that use has ended.
 func idleOnlyAfter(t *testing.T, e *steading.Environment, sign steading.SignOfUse, end func()) {
 	t.Helper()
 	harness.Change(t, &suite, e, func(e *steading.Environment) { e.Spec.StopAfterIdle = "15s" })
@@ -132,7 +132,7 @@ func openShell(t *testing.T, e *steading.Environment, script string) (leave func
 	return func() { _, _ = io.WriteString(in, "\n") }
 }
 
-// firstLine starts a command that ends with the test at the latest, and waits for its first line.
+// firstLine starts a command that runs at most until the test ends, and returns the first line of its output.
 func firstLine(t *testing.T, cmd *exec.Cmd) string {
 	t.Helper()
 	out, err := cmd.StdoutPipe()

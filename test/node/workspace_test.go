@@ -19,7 +19,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// webServer answers on port 3000 with a variable, its user, and the file page.
+// webServer is a Perl web server on port 3000. It responds with an environment variable, its user, and the content of the file "page".
 const webServer = `$SIG{TERM} = sub { exit }; $SIG{PIPE} = "IGNORE";
 socket(S, 2, 1, 0); bind(S, pack("Snx12", 2, 3000)) or die $!; listen(S, 9);
 while (accept(C, S)) { while (<C>) { last if /^\r$/ } open(F, "page"); print C "HTTP/1.0 200 OK\r\n\r\n$ENV{GREETING} $< ", <F>; close C }`
@@ -49,12 +49,12 @@ func testCodeAndSecret(t *testing.T) {
 
 // A site holds the inputs of a web server's environment.
 type site struct {
-	// dir is the repository, and first its first commit.
+	// dir is the repository's directory, and first is its first commit.
 	dir, first     string
 	variables, git *corev1.Secret
 }
 
-// newSite creates the environment, which serves the clone of a new repository.
+// newSite creates an environment that serves the git clone of a new repository.
 func newSite(t *testing.T, e *steading.Environment, password string) site {
 	t.Helper()
 	host := githost.Start(t, suite.Plane.Address())
@@ -64,7 +64,7 @@ func newSite(t *testing.T, e *steading.Environment, password string) site {
 		git:       &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: e.Namespace, Name: "git"}, StringData: map[string]string{"password": password, "ca.crt": host.CA}},
 	}
 	r := e.Spec.Runtime
-	// The pod then shares its process namespace, and the clone must report although it is not PID 1.
+	// With Init set, the pod shares its process namespace. The git clone must report its result although it is not PID 1.
 	r.Command, r.Args, r.Init = nil, r.Command, new(true)
 	r.WorkingDir, r.EnvFrom = "/srv/shop", []steading.VariablesFrom{{Kind: "Secret", Name: "shop"}}
 	r.Home = &steading.HomeVolume{Path: "/srv", Size: new(resource.MustParse("3Gi"))}

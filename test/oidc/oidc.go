@@ -1,4 +1,5 @@
-// Package oidc runs an OIDC provider for tests: ZITADEL's certified library, with the storage and the login form of its example.
+// Package oidc runs an OIDC provider for tests. It uses ZITADEL's certified library, with the storage and the login form from that
+// library's example.
 package oidc
 
 import (
@@ -20,10 +21,10 @@ const (
 	Password     = "secret"
 )
 
-// Users has the groups of each user. The name is the claim sub, and NAME@example.com is the claim email.
+// Users maps each user's name to the user's groups. In tokens, the "sub" claim is the name, and the "email" claim is NAME@example.com.
 type Users map[string][]string
 
-// Start runs a provider until the test ends, and returns its issuer. Its form has the fields id, username and password.
+// Start runs an OIDC provider until the test ends, and returns its issuer URL. Its login form has the fields id, username and password.
 func Start(t *testing.T, redirectURI string, users Users) string {
 	t.Helper()
 	s := httptest.NewUnstartedServer(nil)
@@ -49,7 +50,7 @@ func (u Users) GetUserByUsername(name string) *storage.User { return u.GetUserBy
 // ExampleClientID is required by the example's storage, and unused.
 func (Users) ExampleClientID() string { return storage.ServiceUserID }
 
-// Claims that only UserInfo has.
+// The OIDC claims that only the UserInfo endpoint returns.
 const (
 	UserInfoGroups = "teams"
 	UserInfoName   = "handle"

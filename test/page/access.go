@@ -32,7 +32,8 @@ func (v visit) reboundName(t *testing.T) {
 	v.See(t, "body", "answers only as 127.0.0.1")
 }
 
-// foreignPage is served on another port of the same host. It must get no information from a visitor, and load nothing even with the secret.
+// foreignPage tests a page that is served on another port of the same host. That page must get no information from a visitor, and must not
+// be able to load the web UI even with the secret.
 func (v visit) foreignPage(t *testing.T) {
 	foreign := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		_, _ = fmt.Fprintf(w, "<h1>cookies [%s] referrer [%s]</h1>", r.Header.Get("Cookie"), r.Referer())
@@ -49,7 +50,8 @@ func (v visit) foreignPage(t *testing.T) {
 	}
 }
 
-// otherUser has the information that every local user can see: the port, and the arguments of the command and of the browser.
+// otherUser tests what another local user can do with the information that all local users can see: the port, and the arguments of the
+// command and of the browser.
 func (v visit) otherUser(t *testing.T) {
 	bin := t.TempDir()
 	check(t, os.WriteFile(bin+"/xdg-open", []byte("#!/bin/sh\nexec /bin/ln -s \"$1\" \"$0.argument\"\n"), 0o700))

@@ -68,7 +68,7 @@ func populate(t *testing.T) {
 	suite.Create(t, harness.Environment("initech", "staging"))
 }
 
-// addPool gives acme a pool of one runner, and four jobs: one ends, one runs and two wait.
+// addPool gives acme a pool of one runner, and four jobs: one finishes, one runs and two wait.
 func addPool(t *testing.T) {
 	t.Helper()
 	forge := forgejo.New(forgejo.Options{})

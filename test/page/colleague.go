@@ -42,8 +42,8 @@ const (
 	developers = "login:" + gitea.Organization + ":developers"
 )
 
-// A company has Gitea as its identity provider, and an API server that is not configured for it. Ada is in the team that the tenant wonka
-// names.
+// A company is a test fixture with Gitea as the identity provider, and an API server that is not configured to trust Gitea. Ada is in the
+// Gitea team that the tenant wonka refers to.
 type company struct {
 	*gated
 	login *testlogin.Login
@@ -53,7 +53,7 @@ type company struct {
 	address string
 }
 
-// testAColleagueGetsIn has one tab, so its parts run in order.
+// testAColleagueGetsIn uses one browser tab, so its subtests run in order.
 func testAColleagueGetsIn(t *testing.T) {
 	c := newCompany(t)
 	for _, part := range []struct {
@@ -135,7 +135,7 @@ func (c *company) click(t *testing.T, selector string) {
 	c.Eval(t, fmt.Sprintf(`document.querySelector(%q).click()`, selector))
 }
 
-// signInTerminal follows the plugin's link, and returns to the plugin by the button.
+// signInTerminal opens the plugin's sign-in link in the browser, and presses the button that returns to the plugin.
 func (c *company) signInTerminal(t *testing.T, u harness.PluginUser, atProvider func()) {
 	t.Helper()
 	c.login.InTerminal(t, u, func(link string, _ io.Writer) {
@@ -150,7 +150,7 @@ func (c *company) signInTerminal(t *testing.T, u harness.PluginUser, atProvider 
 	})
 }
 
-// kubectl returns all that plain kubectl prints for Ada.
+// kubectl runs plain kubectl as Ada, and returns its combined output.
 func (c *company) kubectl(t *testing.T, args ...string) string {
 	t.Helper()
 	output, _ := exec.CommandContext(t.Context(), suite.Kubectl(), append(args, "--kubeconfig", c.ada.Kubeconfig, "--cache-dir", t.TempDir())...).CombinedOutput()
@@ -196,7 +196,7 @@ func (c *company) member(t *testing.T) {
 	}
 }
 
-// renew has her token replaced, as the plugin does before it expires.
+// renew replaces Ada's token, as the plugin does before the token expires.
 func (c *company) renew(t *testing.T) error {
 	t.Helper()
 	config, err := clientcmd.BuildConfigFromFlags("", c.ada.Kubeconfig)

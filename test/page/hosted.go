@@ -25,7 +25,7 @@ const (
 	shopPage = "environments/stark/shop"
 )
 
-// A team uses the web UI at the login service's URL. Mia has the environment shop in the tenant stark.
+// A team is a test fixture that uses the web UI at the login service's URL. Mia has the environment shop in the tenant stark.
 type team struct {
 	visit
 	login  *testlogin.Login
@@ -33,7 +33,7 @@ type team struct {
 	shop   *steading.Environment
 }
 
-// testHosted has one tab, so its parts run in order.
+// testHosted uses one browser tab, so its subtests run in order.
 func testHosted(t *testing.T) {
 	s := newTeam(t)
 	t.Run("ANewcomerFindsTheWayIn", s.newcomer)
@@ -73,7 +73,7 @@ func (s *team) press(t *testing.T, selector string) {
 	s.Eval(t, fmt.Sprintf(`setTimeout(() => document.querySelector(%q).click())`, selector))
 }
 
-// become signs the browser in by an invitation, and waits for the overview.
+// become signs the browser in with an invitation, and waits for the overview page.
 func (s *team) become(t *testing.T, name, role string) {
 	t.Helper()
 	s.Do(t, "Network.clearBrowserCookies", browser.Params{})
@@ -83,7 +83,7 @@ func (s *team) become(t *testing.T, name, role string) {
 	s.See(t, "main a.claim", "stark/shop")
 }
 
-// look checks that the page fits a phone. It leaves pictures in the folder that STEADING_SCREENSHOTS names.
+// look checks that the page fits a phone's screen. It saves screenshots in the directory that STEADING_SCREENSHOTS names.
 func (s *team) look(t *testing.T, name string) {
 	t.Helper()
 	for _, width := range []int{360, 1120} {
@@ -126,8 +126,8 @@ func (s *team) member(t *testing.T) {
 	s.look(t, "member-shop")
 }
 
-// neighbour is served on a sibling host of the login service, as environments are. Browsers send the login service's cookie with its
-// requests.
+// neighbour tests a page on a sibling hostname of the login service, where environments are served too. Browsers send the login service's
+// cookie with that page's requests.
 func (s *team) neighbour(t *testing.T) {
 	app := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", "text/html")

@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// testPage has one tab, so its parts run in order.
+// testPage uses one browser tab, so its subtests run in order.
 func testPage(t *testing.T) {
 	suite.Clear(t)
 	v := visitAs(t, browser.Start(t), "steading:operators")
@@ -133,7 +133,7 @@ func (v visit) updates(t *testing.T) {
 	v.See(t, "h1", "staging does not exist")
 }
 
-// text checks how text with markup is displayed, first when it arrives in the stream, and then in a full page.
+// text checks how text with HTML markup is displayed, first when it arrives in the event stream, and then in a fully loaded page.
 func (v visit) text(t *testing.T) {
 	const markup = `"><i id=injected>x</i><script>injected=1</script>`
 	v.open(t, "environments/globex/web")

@@ -40,22 +40,23 @@ import (
 	"github.com/steading-dev/steading/test/oidc"
 )
 
-// gated is a platform with a gate, a login service and an OIDC provider. Jane's group owns the tenant umbrella, and Joe owns hooli.
+// gated is a platform with an auth proxy (gate), a login service and an OIDC provider. Jane's group owns the tenant umbrella, and Joe owns
+// the tenant hooli.
 type gated struct {
 	*browser.Browser
 	tenant        *steading.Tenant
 	preview, rush *steading.Environment
 	jane          harness.PluginUser
-	// replicas are the addresses of two gates. Browsers use the first.
+	// replicas holds the host:port of two gate replicas. Browsers use the first.
 	replicas [2]string
-	// listening is whether the app accepts connections.
+	// listening is true while the application accepts connections.
 	listening atomic.Bool
 	// served counts the app's requests by their URI.
 	mu     sync.Mutex
 	served map[string]int
 }
 
-// testSignIn has one tab, so its parts run in order.
+// testSignIn uses one browser tab, so its subtests run in order.
 func testSignIn(t *testing.T) {
 	g := newGated(t)
 	t.Run("AnotherTenantsOwnerIsRefusedAndWakesNothing", g.stranger)
@@ -117,7 +118,8 @@ func newGated(t *testing.T) *gated {
 	return g
 }
 
-// sleeping returns an environment that is outside its hours, since simulated pods are never idle.
+// sleeping returns an environment that is stopped because it is outside its scheduled hours. An idle timeout would not work, because
+// simulated pods are never idle.
 func sleeping(name string) *steading.Environment {
 	e := harness.Environment("umbrella", name)
 	e.Spec.Expose.Access, e.Spec.Expose.Wake = steading.AccessOwners, new(true)
@@ -141,7 +143,7 @@ func (g *gated) startProxy(t *testing.T, app string, ready func()) string {
 			return (&net.Dialer{}).DialContext(ctx, network, app)
 		},
 	}
-	go func() { _ = p.Run(t.Context()) }() // A gate that fails is never ready.
+	go func() { _ = p.Run(t.Context()) }() // A failure shows up as a gate that is never ready.
 	return l.Addr().String()
 }
 
@@ -189,7 +191,7 @@ func (r reply) is(status int) error {
 	return nil
 }
 
-// send sends a request to an address of this machine, whatever the URL's host is. It follows no redirect.
+// send sends a request for url to the local host:port in to, regardless of the URL's hostname. It follows no redirect.
 func send(to, url, token string) reply {
 	r, err := http.NewRequest(http.MethodGet, url, nil)
 	if err != nil {
@@ -254,7 +256,8 @@ func (g *gated) stranger(t *testing.T) {
 	}
 }
 
-// link stops the scheduler only for the picture of a start in progress. A restarted scheduler can delay the pod.
+// link tests opening an environment's URL. It stops the scheduler only to take the screenshot of a start in progress, because a restarted
+// scheduler can delay the pod.
 func (g *gated) link(t *testing.T) {
 	if harness.Update {
 		check(t, suite.Plane.Supervisor.Stop("kube-scheduler"))
@@ -274,7 +277,7 @@ func (g *gated) link(t *testing.T) {
 	}
 }
 
-// sibling gives the preview a second host and a public path, while the browser is signed in at the first host.
+// sibling gives the preview a second hostname and a public path, while the browser is signed in at the first hostname.
 func (g *gated) sibling(t *testing.T) {
 	suite.Create(t, &corev1.Service{
 		ObjectMeta: metav1.ObjectMeta{Namespace: g.preview.Status.Namespace, Name: names.ServiceOf("umbrella", "api")},
@@ -323,7 +326,8 @@ func (g *gated) crowd(t *testing.T) {
 	}
 }
 
-// neighbour is a page on the same site as the preview, as every environment is in a real zone. The browser sends the cookie with its form.
+// neighbour tests a page on the same site as the preview, as every environment in a real DNS zone is. The browser sends the preview's
+// cookie when that page submits a form.
 func (g *gated) neighbour(t *testing.T) {
 	page := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		_, _ = fmt.Fprintf(w, `<html><form method="post" action="%s/delete"></form>`, g.preview.Status.URL)

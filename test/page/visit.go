@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// A visit is a browser and the URL of one user's web UI.
+// A visit holds a browser and the URL of one user's web UI.
 type visit struct {
 	*browser.Browser
 	user    harness.PluginUser
@@ -36,19 +36,20 @@ func (v visit) want(t *testing.T, expression, want string) {
 	}
 }
 
-// expand waits for a section and opens it, unless a failure has opened it already.
+// expand waits for a collapsible section and opens it, unless it is already open because the claim has failed.
 func (v visit) expand(t *testing.T, section string) {
 	t.Helper()
 	v.Wait(t, `document.querySelector("`+section+`")?.toggleAttribute("open", true)`)
 }
 
-// listed waits until the page links to exactly these claims, separated by commas.
+// listed waits until the page links to exactly the given claims, which are separated by commas.
 func (v visit) listed(t *testing.T, claims string) {
 	t.Helper()
 	v.Wait(t, `[...document.querySelectorAll("a.claim")].map(a => a.textContent).sort().join() == "`+claims+`"`)
 }
 
-// shoot takes a screenshot from the top of the page to the end of the element that matches last, so that no section is cut off.
+// shoot takes a screenshot from the top of the page to the end of the element that matches the selector last, so that no section is cut
+// off.
 func (v visit) shoot(t *testing.T, name, last, scheme string) {
 	t.Helper()
 	dir := t.TempDir()

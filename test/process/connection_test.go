@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/test/hosts"
 )
 
-// It comes first, while the machine has never had a transient unit.
+// This test must run first, while the machine has never had a transient systemd unit.
 func TestAFreshMachineCanBeWatched(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
@@ -31,7 +31,7 @@ func TestOnlyPinnedHostKeysAreTrusted(t *testing.T) {
 	for _, o.HostKeys = range [][]string{nil, {another}} {
 		refused(t, connect(t, o).Ping(t.Context()), engine.ErrHostKey, host.HostKey)
 	}
-	// Either of the machine's keys is sufficient on its own: golang/go#29286.
+	// Either of the machine's host keys must be sufficient on its own: golang/go#29286.
 	o.HostKeys = []string{shell(t, "cat /run/keys/other.pub")}
 	must(t, connect(t, o).Ping(t.Context()))
 }
@@ -48,7 +48,7 @@ func TestAFailedLoginSaysWhatToDo(t *testing.T) {
 }
 
 func TestPreflightListsAllThatIsMissing(t *testing.T) {
-	// An overlay cannot hold the changes of another one.
+	// Set up a directory on an overlay filesystem, which cannot serve as the upper directory of another overlay.
 	shell(t, "mkdir /home/l /home/u /home/w /home/m; mount -t overlay o -o lowerdir=/home/l,upperdir=/home/u,workdir=/home/w /home/m; "+
 		"ln -s /var/lib/steading/bin /home/m; mv /usr/bin/slirp4netns /home")
 	defer shell(t, "mv /home/slirp4netns /usr/bin")
@@ -57,7 +57,7 @@ func TestPreflightListsAllThatIsMissing(t *testing.T) {
 	refused(t, errOf(connect(t, o).Node(t.Context())), engine.ErrUnsupported, "the package slirp4netns", "a filesystem at /home/m that overlays can use")
 }
 
-// In projecteru2/core#670 eight followed logs took all of sshd's sessions.
+// This is a regression test for projecteru2/core#670, in which eight followed logs used up all of sshd's sessions.
 func TestStreamsHoldUpNoOtherCall(t *testing.T) {
 	w := start(t, sleeper())
 	_, unread, err := node.CopyFrom(t.Context(), w.id, guest.Path)
@@ -99,5 +99,5 @@ func TestACommandOutlivesItsConnection(t *testing.T) {
 		t.Errorf("exit code %d, %v, after %d connections; the workload is %+v", code, err, dials.Load(), after)
 	}
 	must(t, e.Close())
-	await(t, "only the suite's own shim is left", func() bool { return shell(t, "cat /proc/*/comm 2>&1 | grep -c ^shim-") == "2" }) // and the supervisor
+	await(t, "only the suite's own shim is left", func() bool { return shell(t, "cat /proc/*/comm 2>&1 | grep -c ^shim-") == "2" }) // The second match is the supervisor.
 }

@@ -31,7 +31,8 @@ import (
 	"github.com/steading-dev/steading/providers/engine/process"
 )
 
-// archive takes pairs of a name and its content, which may be "-> symlink" or "=> hard link".
+// archive returns an archive built from pairs of a file name and its content. The content may be "-> target" for a symlink, or "=> target"
+// for a hard link.
 func archive(pairs ...string) []byte {
 	b := &bytes.Buffer{}
 	w := tar.NewWriter(b)

@@ -72,7 +72,7 @@ func tryShell(script string) (string, error) {
 	return strings.TrimSpace(string(out)), err
 }
 
-// shell runs a script on the machine, which has to succeed.
+// shell runs a script on the machine, and expects it to succeed.
 func shell(t testing.TB, script string) string {
 	t.Helper()
 	out, err := tryShell("set -e; " + script)
@@ -120,7 +120,7 @@ func (w workload) inspect() engine.Workload {
 	return seen
 }
 
-// run returns all that a command of the guest prints, whatever its exit code.
+// run runs a subcommand of the guest binary, and returns its output regardless of the exit code.
 func (w workload) run(args ...string) string {
 	w.t.Helper()
 	out := &strings.Builder{}
@@ -133,7 +133,7 @@ func (w workload) write(name, text string) {
 	must(w.t, node.CopyTo(w.t.Context(), w.id, engine.File{Path: name, Size: int64(len(text)), Mode: 0o644}, strings.NewReader(text)))
 }
 
-// read returns a file's content, or why there is none.
+// read returns a file's content, or the error message if it cannot be read.
 func (w workload) read(name string) string {
 	w.t.Helper()
 	_, content, err := node.CopyFrom(w.t.Context(), w.id, name)
@@ -145,7 +145,7 @@ func (w workload) read(name string) string {
 	return string(text)
 }
 
-// output waits for the workload's end.
+// output waits for the workload to exit, and returns its output.
 func (w workload) output() string {
 	w.t.Helper()
 	out := &strings.Builder{}

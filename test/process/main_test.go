@@ -25,13 +25,13 @@ var (
 	// root is an SSH client that is logged in to the machine as root.
 	root     *ssh.Client
 	registry *local.Registry
-	// programs is the folder with the shim and the guest.
+	// programs is the directory with the shim and guest binaries.
 	programs string
-	// image has the guest, and is on the machine.
+	// image contains the guest binary, and has been pulled to the machine.
 	image string
-	// node logs in as a user with sudo.
+	// node is an engine that logs in to the machine as a user with sudo.
 	node *process.Engine
-	// runTests also starts a platform with the build tag long.
+	// runTests runs the tests. With the build tag long, it also starts a platform.
 	runTests = (*testing.M).Run
 )
 

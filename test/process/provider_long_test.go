@@ -141,7 +141,7 @@ func bareMachine(t *testing.T) {
 	refused(t, errOf(node.Inspect(t.Context(), w.ref)), engine.ErrNotFound)
 }
 
-// disturb runs a script on the machine that ends all SSH sessions, and connects again.
+// disturb runs a script on the machine that terminates all SSH sessions, and then reconnects.
 func disturb(t *testing.T, script string) {
 	t.Helper()
 	session, err := root.NewSession()

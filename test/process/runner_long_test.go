@@ -63,7 +63,7 @@ func runner(t *testing.T) {
 		},
 	}
 	suite.NewTenant(t, tenant, steading.TenantSpec{})
-	// The node's Secret stays, for the deletions after the test.
+	// Create the node's Secret without a cleanup, because the deletions after the test need it.
 	key := map[string][]byte{corev1.SSHAuthPrivateKey: host.PrivateKey}
 	must(t, suite.Admin.Create(t.Context(), &corev1.Secret{ObjectMeta: named(n.Name), Data: key}))
 	suite.Create(t, n, group,
@@ -84,8 +84,8 @@ func runner(t *testing.T) {
 	suite.WantGone(t, pool)
 }
 
-// serveOnBothMachines serves at one address for both the provider and workloads. The emulated machine has no outbound network, so a route
-// gives it that address too, and its sshd forwards the connections.
+// serveOnBothMachines serves handler at one IP address and port that both the provider and workloads can reach. The emulated machine has no
+// outbound network, so it gets a local route for that IP address, and its sshd forwards the connections.
 func serveOnBothMachines(t *testing.T, handler http.Handler) *net.TCPAddr {
 	t.Helper()
 	addresses, err := net.InterfaceAddrs()

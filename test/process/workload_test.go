@@ -39,7 +39,7 @@ func TestWhatTheMachineShowsOfAWorkload(t *testing.T) {
 	if got := shell(t, "cd /var/lib/steading/workloads; grep -rl --exclude-dir=merged hunter2 /run/systemd . | busybox xargs stat -c '%a %n'"); got != "600 ./"+w.id+"/workload.json" {
 		t.Errorf("the variable is in: %s", got)
 	}
-	contains(t, shell(t, "cat /var/lib/steading/workloads/"+w.id+"/status.json"), `"startedAt"`, `"exitCode":137`) // What a power loss leaves.
+	contains(t, shell(t, "cat /var/lib/steading/workloads/"+w.id+"/status.json"), `"startedAt"`, `"exitCode":137`) // The state that a power loss leaves behind.
 	contains(t, w.run("read", "/proc/self/cgroup"), w.unit())
 
 	must(t, node.SetLimits(t.Context(), w.id, engine.Limits{MilliCPU: 1255, Memory: 64 << 20, Tasks: 99, CPUSet: "0", MemoryNodes: "0"}))
@@ -76,7 +76,7 @@ func TestAWorkloadHasItsOwnProcessesFilesAndNetwork(t *testing.T) {
 	refused(t, node.CopyTo(t.Context(), w.id, engine.File{Path: "/etc/hosts"}, nil), engine.ErrInvalid)
 	w.write("/made/file", "kept")
 
-	// The machine's sshd listens on all its IP addresses. A newly added one simulates another machine.
+	// Add an IP address that simulates another machine. The emulated machine's sshd listens on all of its IP addresses.
 	shell(t, "busybox ip address add 10.0.2.16/32 dev lo")
 	for address, want := range map[string]string{
 		"10.0.2.16": "SSH-2.0", "10.0.2.15": "Permission denied", "127.0.0.1": "can't connect",
@@ -117,7 +117,7 @@ func TestAnOperatorCanOpenTheHost(t *testing.T) {
 func TestRunningOutOfMemoryIsReported(t *testing.T) {
 	w := start(t, engine.Spec{Image: image, Args: []string{"read", "/dev/zero"}, Once: true, HostNetwork: true})
 	must(t, errOf(node.Wait(t.Context(), w.id)))
-	shell(t, "rm /run/steading/status-"+w.id) // As a reboot does.
+	shell(t, "rm /run/steading/status-"+w.id) // A reboot removes this file too.
 	if seen := w.inspect(); seen.ExitCode != 137 || !seen.OutOfMemory {
 		t.Errorf("got %+v", seen)
 	}
@@ -246,7 +246,7 @@ func TestBadArgumentsAreRefused(t *testing.T) {
 	refused(t, node.Start(t.Context(), w.id), nil, `cannot mount "/home/absent"`)
 }
 
-// Ubuntu's needrestart restarts the services that use an updated library.
+// A systemd unit can be restarted externally: Ubuntu's needrestart restarts the services that use an updated library.
 func TestARestartedUnitRepeatsNoSingleRun(t *testing.T) {
 	shell(t, "mkdir -p /etc/needrestart/conf.d")
 	spec := sleeper()

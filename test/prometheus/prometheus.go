@@ -37,7 +37,7 @@ func Start(t *testing.T, suite *harness.Suite, components ...string) Server {
 	var jobs []map[string]any
 	for _, component := range components {
 		jobs = append(jobs, map[string]any{
-			"job_name":       "steading-system/steading-" + component, // As the Prometheus operator names the job of a PodMonitor.
+			"job_name":       "steading-system/steading-" + component, // The name that the Prometheus operator gives a PodMonitor's job.
 			"static_configs": []map[string]any{{"targets": []string{suite.MetricsAddress(t, component)}}},
 		})
 	}
@@ -51,7 +51,7 @@ func Start(t *testing.T, suite *harness.Suite, components ...string) Server {
 		"--web.listen-address="+s.address, "--log.level=warn")
 	cmd.Stderr = t.Output()
 	must(t, cmd.Start())
-	t.Cleanup(func() { _ = cmd.Wait() }) // The end of the test's context kills it.
+	t.Cleanup(func() { _ = cmd.Wait() }) // The process is killed when the test's context is canceled.
 	s.Await(t, fmt.Sprintf("sum(up) == %d", len(components)))
 	return s
 }
@@ -123,7 +123,7 @@ func DashboardQueries(t *testing.T) []string {
 	return queries
 }
 
-// immediateAlerts returns the alert rules without their waiting periods, which TestEachAlertFires in cluster/install covers.
+// immediateAlerts returns the alert rules without their waiting periods. TestEachAlertFires in cluster/install tests those periods.
 func immediateAlerts(t *testing.T) any {
 	t.Helper()
 	var manifest struct {

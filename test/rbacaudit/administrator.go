@@ -8,8 +8,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// LabelContextOwner marks the binding of the account whose token registers a tenant's own cluster. That account belongs to the tenant, who
-// may do anything there, and not to the platform.
+// LabelContextOwner marks the role binding of the ServiceAccount whose token registers a tenant's own cluster. That ServiceAccount belongs
+// to the tenant and not to the platform, so it may have any permission on that cluster.
 const LabelContextOwner = "steading.test/context-owner"
 
 // WantNoAdministrator expects that nothing on a cluster is bound to cluster-admin, except the built-in administrators' group and the owners
@@ -49,7 +49,7 @@ func WantNoAdministratorUsed(t *testing.T, all []Request) {
 // planePower holds the role bindings of a cluster.
 type planePower struct {
 	bindings  []planeBinding
-	unlimited map[string]bool // roles with all verbs on everything
+	unlimited map[string]bool // roles with all verbs on all resources
 }
 
 type planeBinding struct {

@@ -12,7 +12,7 @@ import (
 	"testing"
 )
 
-// A Request that a ServiceAccount made, as the API server logs it.
+// A Request is a ServiceAccount's request, as the API server's audit log records it.
 type Request struct {
 	Verb       string `json:"verb"`
 	RequestURI string `json:"requestURI"`
@@ -49,7 +49,7 @@ func Requests(t *testing.T, path string) []Request {
 	s.Buffer(nil, 1<<20)
 	for s.Scan() {
 		var r Request
-		// The last line may be half written.
+		// Skip invalid lines, because the last line may be incomplete.
 		if json.Unmarshal(s.Bytes(), &r) == nil {
 			all = append(all, r)
 		}
@@ -70,7 +70,7 @@ func (r Request) Account() (namespace, name string) {
 	return parts[2], parts[3]
 }
 
-// Kind is the resource with its subresource.
+// Kind returns the request's resource, including its subresource.
 func (r Request) Kind() string {
 	if r.ObjectRef.Subresource == "" {
 		return r.ObjectRef.Resource
@@ -80,13 +80,14 @@ func (r Request) Kind() string {
 
 var discoveryPath = regexp.MustCompile(`^/(apis?|openapi|version|healthz|livez|readyz)([/?]|$)`)
 
-// isDiscovery reports whether a request is for a path that system:discovery opens to all. It checks the path, because a restarted API
-// server rejects these requests too until it has read its roles.
+// isDiscovery reports whether a request is for a path that system:discovery allows for all users. It checks the path instead of the
+// authorizing role, because a restarted API server rejects even these requests until it has loaded its roles.
 func (r Request) isDiscovery() bool {
 	return r.ObjectRef.Resource == "" && discoveryPath.MatchString(r.RequestURI)
 }
 
-// AllowedBy returns the role that allowed the request, by kind and name as in the table, or "" if the request was forbidden.
+// AllowedBy returns the kind and name of the role that allowed the request, in the format of the permissions table. It returns "" if the
+// request was forbidden.
 func (r Request) AllowedBy() string {
 	m := grant.FindStringSubmatch(r.Annotations["authorization.k8s.io/reason"])
 	if m == nil || r.Annotations["authorization.k8s.io/decision"] != "allow" {
@@ -109,7 +110,7 @@ const LentRole = "lent-by-a-test-"
 // anybody lists the roles that every user has. They reveal nothing sensitive.
 var anybody = []string{"ClusterRole system:discovery", "ClusterRole system:basic-user", "ClusterRole system:public-info-viewer"}
 
-// Covers reports whether a row applies to a request, regardless of the namespace.
+// Covers reports whether a row of the permissions table applies to a request, regardless of the namespace.
 func (r Row) Covers(q Request) bool {
 	return r.Group == q.ObjectRef.APIGroup && (r.Resource == q.Kind() || r.Resource == "*") &&
 		(len(r.Names) == 0 || slices.Contains(r.Names, q.ObjectRef.Name)) && slices.Contains(r.All(), q.Verb)

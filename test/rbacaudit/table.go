@@ -11,14 +11,15 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// A Row of the table.
+// A Row is an entry of the permissions table.
 type Row struct {
 	// Account is the ServiceAccount that has the permission.
 	Account string `json:"account"`
 	// Role is the role that grants the permission, and In is where it is bound.
 	Role string `json:"role"`
 	In   string `json:"in"`
-	// Group, Resource with its subresource, and Names of the objects, if the rule specifies any.
+	// Group, Resource and Names identify the objects that the rule applies to. Resource includes the subresource, and Names is empty if the
+	// rule lists no names.
 	Group    string   `json:"group"`
 	Resource string   `json:"resource"`
 	Names    []string `json:"names,omitempty"`
@@ -28,11 +29,11 @@ type Row struct {
 	Rare []Rare `json:"rare,omitempty"`
 }
 
-// Rare is a use of a permission that not every lifecycle includes.
+// Rare describes a use of a permission that not every lifecycle includes.
 type Rare struct {
 	Verbs  []string `json:"verbs"`
 	Reason string   `json:"reason"`
-	// Tests is the folder whose tests use or need the verbs, from the module's root.
+	// Tests is the directory whose tests use or need the verbs, relative to the module's root.
 	Tests string `json:"tests"`
 }
 
@@ -58,13 +59,14 @@ func (r Row) All() []string {
 	return vs
 }
 
-// OwedBy returns the table with only the verbs that the tests of a folder have to use.
+// OwedBy returns the permissions table with only the verbs that the tests in a directory must use.
 func OwedBy(table []Row, folder string) []Row {
 	var owed []Row
 	for _, r := range table {
 		for _, x := range r.Rare {
 			if x.Tests == folder {
-				// The API server checks the verb bind within the request that creates a binding, and does not log that check.
+				// Omit the verb bind, which never appears in the audit log: the API server checks it within the request that creates a
+				// binding.
 				r.Verbs = slices.DeleteFunc(slices.Clone(x.Verbs), func(v string) bool { return v == "bind" })
 				owed = append(owed, r)
 			}
@@ -73,16 +75,17 @@ func OwedBy(table []Row, folder string) []Row {
 	return owed
 }
 
-// TableFile is the table's path from a folder in test.
+// TableFile is the path of the permissions table, relative to a subdirectory of test.
 const TableFile = "../security/testdata/power.yaml"
 
 // Everywhere is the scope of a ClusterRoleBinding.
 const Everywhere = "all namespaces"
 
-// OfTenants is the prefix of the scope of the roles that the provider binds in tenants' namespaces.
+// OfTenants is the prefix of Row.In for the roles that provider-runtime binds in tenants' namespaces.
 const OfTenants = "namespaces of tenants, "
 
-// forRunners is the corresponding prefix for pools' job namespaces. In tests, their names end in -jobs.
+// forRunners is the prefix of Row.In for the roles that are bound in pools' job namespaces. In tests, the names of those namespaces end in
+// -jobs.
 const forRunners = "namespaces for runners, "
 
 // ReadTable reads the checked-in table.

@@ -10,10 +10,10 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// Used are the verbs that were used, by row.
+// Used holds the set of verbs that were used, keyed by [Row.ID].
 type Used map[string]map[string]bool
 
-// Add a use.
+// Add records that a row's verb was used.
 func (u Used) Add(r Row, verb string) {
 	if u[r.ID()] == nil {
 		u[r.ID()] = map[string]bool{}
@@ -21,8 +21,8 @@ func (u Used) Add(r Row, verb string) {
 	u[r.ID()][verb] = true
 }
 
-// Judge checks that a row allows each request of our accounts, and of the deployers in the namespaces that ours selects. It returns the
-// number of those requests.
+// Judge checks that the permissions table allows each request of the given accounts, and of the deployer ServiceAccounts in the namespaces
+// for which ours returns true. It returns the number of those requests.
 func (u Used) Judge(t *testing.T, table []Row, accounts []string, ours func(namespace string) bool, all []Request) int {
 	t.Helper()
 	judged, beyond := 0, map[string]int{}
@@ -43,7 +43,7 @@ func (u Used) Judge(t *testing.T, table []Row, accounts []string, ours func(name
 	return judged
 }
 
-// within reports whether the table allows a request, and adds the uses.
+// within reports whether the table allows a request, and records the verbs that the request used.
 func (u Used) within(table []Row, q Request) bool {
 	if q.isDiscovery() {
 		return true
@@ -56,17 +56,18 @@ func (u Used) within(table []Row, q Request) bool {
 		if r.Account != account || !r.Covers(q) {
 			continue
 		}
-		// The API server logs only the first role that allows the request. The other roles would allow it too: some roles of a package's
-		// account are Crossplane's.
+		// Also count the rows of other roles that apply in this namespace, because the API server logs only the first role that allows a
+		// request. For a package's ServiceAccount, that may be a role from Crossplane.
 		holds := r.Role == role || r.Holds(q.ObjectRef.Namespace)
-		// The API server may see a binding shortly after the provider has created it, and deny the request until then.
+		// Accept a denied request too. The API server may see a binding only shortly after the provider has created it, and denies the
+		// request until then.
 		within = within || holds || role == ""
 		if !holds {
 			continue
 		}
 		u.Add(r, q.Verb)
 		if strings.Contains(q.RequestURI, "sendInitialEvents=true") {
-			u.Add(r, "list") // An informer falls back to it where the API server cannot stream a list.
+			u.Add(r, "list") // An informer falls back to list if the API server cannot stream one.
 		}
 		if q.Verb == "patch" && q.ResponseStatus.Code == http.StatusCreated {
 			u.Add(r, "create") // The API server checks this verb within a server-side apply.
@@ -83,7 +84,7 @@ func (u Used) Want(t *testing.T, table []Row) {
 	}
 }
 
-// Unused names the verbs of the table that were not used, but for the rare ones.
+// Unused returns the verbs of the table that were not used, except the rare ones.
 func (u Used) Unused(table []Row) (unused []string) {
 	for _, r := range table {
 		for _, v := range r.Verbs {

@@ -1,2 +1,2 @@
-// Package release installs Steading on a real node from the files of make release alone, as an operator without a clone does.
+// Package release installs Steading on a real node using only the files from `make release`, as an operator without the source tree does.
 package release

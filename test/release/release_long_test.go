@@ -17,7 +17,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// A shell is an operator's, in a folder outside the clone and with a home of its own. It has helm, crane and kubectl.
+// A shell is an operator's shell, with a working directory outside the source tree and its own home directory. It has helm, crane and
+// kubectl.
 type shell struct {
 	dir string
 	env []string
@@ -33,7 +34,7 @@ func (s shell) try(ctx context.Context, script string) (string, error) {
 	return string(out), err
 }
 
-// run runs a script, whose output has to have the phrases.
+// run runs a script, and expects its output to contain the phrases.
 func (s shell) run(t *testing.T, script string, phrases ...string) string {
 	t.Helper()
 	out, err := s.try(t.Context(), script)
@@ -57,7 +58,7 @@ func must(t *testing.T, err error) {
 	}
 }
 
-// makeRelease builds for the public registry, as a real release is. The test's registry is then a mirror.
+// makeRelease builds a release for the public registry, like a real release. The test's registry then acts as a mirror.
 func makeRelease(t *testing.T, version, dir string) {
 	t.Helper()
 	here := "linux/" + runtime.GOARCH
@@ -83,7 +84,7 @@ func start(t *testing.T, dir string) shell {
 	}}
 }
 
-// shop gets a variable from one of kustomize's generators.
+// shop is a script that deploys an environment whose variable comes from a kustomize generator.
 const shop = `mkdir -p shop; cp first/kustomize-names.yaml shop; cd shop
 cat >kustomization.yaml <<EOF
 namespace: tenant-globex
@@ -130,7 +131,8 @@ tar xzf first/kubectl-steading_*.tar.gz; ls first`, ".cdx.json", "notes.md")
 	const container = "kubectl get pods -n globex-shop -o jsonpath='{..containerStatuses[*].containerID}'"
 	before := s.run(t, container, "containerd://")
 
-	// The newer plugin would upgrade. Helm does that with the values that it prints, and leaves it nothing to do.
+	// Check that the newer plugin would upgrade. Then upgrade with Helm, using the values that the plugin prints, which must leave the
+	// plugin nothing to do.
 	s.run(t, "tar xzf second/kubectl-steading_*.tar.gz; kubectl steading install --dry-run", "Take steading from "+version[1:]+"-rc.1 to "+version[1:])
 	s.run(t, `kubectl steading install --print values >values.yaml; $(sed -n 's/^# helm/helm/; s/FILE$/values.yaml/p' values.yaml)`, "takes claims")
 	s.run(t, "kubectl steading install --skip-proof", "Nothing was changed")

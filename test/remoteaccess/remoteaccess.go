@@ -24,10 +24,10 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// A Visit is a user's access to an environment that runs test/engine/guest, with the port web at 8080.
+// A Visit describes a user's access to an environment that runs test/engine/guest, with a port named web at 8080.
 type Visit struct {
 	User harness.PluginUser
-	// Target is the environment's name, and flags for every command.
+	// Target holds the environment's name, and the flags to pass to every command.
 	Target []string
 }
 
@@ -118,7 +118,7 @@ func (v Visit) closedPort(t *testing.T) {
 	cmd.Stderr = nil
 	out := Start(t, cmd)
 	address := out.Line(t, "http://127.0.0.1:")
-	for range 2 { // The command outlives the first failure.
+	for range 2 { // Try twice: the command must keep running after a failure.
 		if body, err := get(t, address); err == nil {
 			t.Fatalf("a closed port answers %q", body)
 		}
@@ -128,10 +128,10 @@ func (v Visit) closedPort(t *testing.T) {
 	}
 }
 
-// Output is what a running command prints.
+// Output reads the output of a running command.
 type Output struct{ lines *bufio.Scanner }
 
-// Start runs a command that ends with the test's context. Its output includes standard error, unless that is set.
+// Start starts a command that runs until the test's context is done. The output includes standard error, unless cmd.Stderr is set.
 func Start(t *testing.T, cmd *exec.Cmd) Output {
 	t.Helper()
 	stdout, err := cmd.StdoutPipe()

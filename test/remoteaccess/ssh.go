@@ -37,7 +37,7 @@ func (v Visit) computer(t *testing.T) computer {
 	return c
 }
 
-// openSSH prepares a client. It has no KUBECONFIG.
+// openSSH returns a command that runs one of OpenSSH's clients, without KUBECONFIG in its environment.
 func (c computer) openSSH(t *testing.T, program string, args ...string) *exec.Cmd {
 	ctx, cancel := context.WithTimeout(t.Context(), harness.Within)
 	t.Cleanup(cancel)
@@ -87,8 +87,8 @@ func (v Visit) OpenByAgent(t *testing.T) {
 	v.closedPort(t)
 }
 
-// Wakes ends the environment's hours while a connection is open. Reconnecting leaves the environment stopped, and a new connection starts
-// it.
+// Wakes makes the environment's scheduled hours end while a connection is open. An automatic reconnect must leave the environment stopped,
+// and a new connection must start it.
 func (v Visit) Wakes(t *testing.T, s *harness.Suite, e *steading.Environment) {
 	editor := v.computer(t)
 	connected := editor.openSSH(t, "ssh", editor.host, guest.Path, "cat")

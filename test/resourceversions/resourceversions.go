@@ -28,7 +28,7 @@ func Of(ctx context.Context, cfg *rest.Config, counts func(kind schema.GroupKind
 		return nil, err
 	}
 	lists, err := d.ServerPreferredResources()
-	if err != nil && !discovery.IsGroupDiscoveryFailedError(err) { // Relays come and go, and store nothing.
+	if err != nil && !discovery.IsGroupDiscoveryFailedError(err) { // Tolerate partial discovery: relays come and go, and store nothing.
 		return nil, err
 	}
 	all := map[string]string{}

@@ -12,7 +12,7 @@ import (
 // Limit is the time within which a credential stops working.
 const Limit = time.Minute
 
-// A Loss is a way to lose access. Its value is the heading in the manual.
+// A Loss is a way to lose access. Its value is the column heading in the documentation.
 type Loss string
 
 // Ways to lose access.
@@ -32,10 +32,10 @@ func Losses() []Loss {
 	return []Loss{Logout, SessionExpiry, InvitationExpiry, Removal, SignOut, Replace, Revoke, Deletion}
 }
 
-// A Credential is something that gives access. Its value is the label in the manual.
+// A Credential is a kind of credential that gives access. Its value is the row label in the documentation.
 type Credential string
 
-// Credentials.
+// The values of Credential.
 const (
 	TerminalSession    Credential = "a terminal session"
 	APIToken           Credential = "a token for the API server"             //nolint:gosec,nolintlint // A label.
@@ -62,12 +62,13 @@ type Exception string
 const (
 	shared Exception = "All users of an environment share these tokens. Each token expires after ten minutes, and can open new connections until then."
 	noRole Exception = "The user is still signed in, but has no role in the tenant. `SignedIn` admits every user who is signed in."
-	// unmarked is also the limit of what a sign-out can enforce, because the client chooses whether it sends its session ID.
+	// unmarked is the exception for credentials without a session ID. It is also the limit of what a sign-out can enforce, because the
+	// client chooses whether it sends its session ID.
 	unmarked Exception = "The credential depends only on the Account. The same applies to everything that v0.5.0 or its plugin created, " +
 		"and to a client that deliberately omits its session ID. If a session was stolen, use `--sign-out` without `--session`."
 )
 
-// A Row has the losses that a credential survives. It stops working after all others.
+// A Row lists the losses that a credential survives. The credential stops working after any other loss.
 type Row struct {
 	Credential Credential
 	Survives   map[Loss]Exception

@@ -16,7 +16,7 @@ type flags struct {
 	verbose, json bool
 	// ownBuild is true if a flag changes how packages are compiled.
 	ownBuild bool
-	// rest is all but -run and -skip.
+	// rest holds all flags except -run and -skip.
 	rest []string
 }
 
@@ -38,12 +38,12 @@ func parseFlags(args []string) flags {
 			f.skip = value
 			continue
 		case "p":
-			n, _ := strconv.Atoi(value) // The go command rejects an invalid number.
+			n, _ := strconv.Atoi(value) // Ignore the error: the go command rejects an invalid number.
 			f.cores = max(n, 1)
 		case "v":
 			f.verbose = value != "false"
 		case "bench", "list", "fuzz":
-			f.verbose = true // These flags are used for their output.
+			f.verbose = true // Users pass these flags to see their output.
 		case "json":
 			f.json = true
 		case "race", "gcflags", "tags":
@@ -58,8 +58,8 @@ func parseFlags(args []string) flags {
 func (f flags) arguments(s suite) []string {
 	args := []string{
 		"test", "-json", "-trimpath", "-timeout=1h", "-tags=" + s.tags,
-		"-vet=off",                      // The linters run it.
-		"-p=" + strconv.Itoa(f.cores+1), // Unit tests often wait.
+		"-vet=off",                      // The linters run vet.
+		"-p=" + strconv.Itoa(f.cores+1), // One extra, because unit tests often wait.
 		toolexec,
 	}
 	if !s.cached {
@@ -75,7 +75,8 @@ func (f flags) arguments(s suite) []string {
 	return slices.Concat(args, []string{"-run=" + run, "-skip=" + skip}, s.packages(), s.flags, f.rest)
 }
 
-// toolexec lets the compiler and the linker collect garbage less often. Their output is the same, and tests do not inherit it.
+// toolexec is a go flag that makes the compiler and the linker collect garbage less often. It does not change their output, and tests do
+// not inherit the settings.
 const toolexec = "-toolexec=env GOGC=400 GOMEMLIMIT=2GiB"
 
 // withStories extends a pattern for top-level tests to match end-to-end tests too, which are subtests.

@@ -12,26 +12,27 @@ import (
 // A suite is one call of go test.
 type suite struct {
 	name string
-	// dirs of the packages, from the module's root.
+	// dirs lists the packages' directories, relative to the module's root.
 	dirs []string
 	tags string
 	// cached lets Go reuse a cached passing result.
 	cached bool
-	// library, if set, is the only package whose end-to-end tests run.
+	// library, if set, is the only imported package whose end-to-end tests run.
 	library string
-	// skip is a pattern for go test -skip. It leaves -run to the user.
+	// skip is a pattern for go test -skip. Tests are selected with -skip so that -run stays available to the user.
 	skip string
-	// flags of the tests themselves.
+	// flags holds the flags for the test binary.
 	flags []string
-	// part of the long tests that the suite belongs to.
+	// part is the part of the long tests that the suite belongs to.
 	part string
-	// target of make that runs in place of go test.
+	// target, if set, is a make target that runs instead of go test.
 	target string
 }
 
-// A group is what one target of make runs.
+// A group holds the suites that one make target runs.
 type group struct {
-	// unit adds every package with tests that is in none of the suites, and is neither a platform nor Argo CD's. These run first.
+	// unit adds the unit tests, which run first. They are all packages with tests that are not in one of the suites, do not start a
+	// platform, and are not the Argo CD tests.
 	unit   bool
 	suites []suite
 }
@@ -47,7 +48,7 @@ var (
 	git       = suite{name: "git", dirs: []string{"agent/clone", "agent/session"}, tags: "node"}
 )
 
-// groups list their longest suite first, so that the short ones fill the cores at the end.
+// groups defines the groups. Each lists its longest suite first, so that the short suites keep the cores busy at the end.
 var groups = map[string]group{
 	"unit":    {unit: true},
 	"test":    {unit: true, suites: []suite{shared}},
@@ -65,7 +66,7 @@ var groups = map[string]group{
 
 func folder(dir, tags string) suite { return suite{name: dir, dirs: []string{dir}, tags: tags} }
 
-// suites returns what a group runs of the folders that match.
+// suites returns the suites of the named group, limited to the directories that match the given pattern.
 func (m module) suites(name string, only *regexp.Regexp) ([]suite, error) {
 	g, ok := groups[name]
 	if !ok {

@@ -14,7 +14,7 @@ type part struct {
 	target string
 }
 
-// A selection of the long tests of a package, which are those that CI does not run.
+// A selection selects some of a package's long tests, which are the tests that CI does not run.
 type selection struct {
 	dir string
 	// match is a regular expression for the names of the tests. Empty selects all.
@@ -23,7 +23,8 @@ type selection struct {
 	flag string
 }
 
-// longSuites returns the suites of one part, or of all if the name is empty. only may match a folder or the name of a part.
+// longSuites returns the suites of the named part, or of all parts if name is empty. The pattern may match a directory or the name of a
+// part.
 func longSuites(parts []part, name string, only *regexp.Regexp) ([]suite, error) {
 	if name != "" && !slices.ContainsFunc(parts, func(p part) bool { return p.name == name }) {
 		return nil, fmt.Errorf("there is no part %q: make long-parts lists them", name)
@@ -45,7 +46,8 @@ func longSuites(parts []part, name string, only *regexp.Regexp) ([]suite, error)
 	return suites, nil
 }
 
-// suite skips all other tests. It has the tag node, which needs root, only if a selected test does.
+// suite returns a suite that skips all unselected tests. It uses the build tag node, which needs root, only if a selected test has that
+// tag.
 func (sel selection) suite(part string) suite {
 	s, selected := folder(sel.dir, "long"), sel.selected()
 	s.name, s.part, s.flags = part+": "+sel.dir, part, strings.Fields(sel.flag)

@@ -14,7 +14,7 @@ import (
 
 const modulePath = "github.com/steading-dev/steading/"
 
-// A module is the folders of all packages below the working directory, whatever their tags.
+// A module lists the directories of all packages below the working directory, regardless of their build tags.
 type module []string
 
 func readModule(ctx context.Context, goCommand string) (module, error) {
@@ -27,7 +27,7 @@ func readModule(ctx context.Context, goCommand string) (module, error) {
 	return strings.Fields(strings.ReplaceAll(string(out), modulePath, "")), nil
 }
 
-// A pkg is a folder's package with certain tags.
+// A pkg is a directory's package, loaded with certain build tags.
 type pkg struct{ *build.Package }
 
 // load returns as much of a package as can be read. If the package is broken, go test reports why.
@@ -41,14 +41,15 @@ func load(dir, tags string) pkg {
 func (p pkg) testFiles() []string   { return slices.Concat(p.TestGoFiles, p.XTestGoFiles) }
 func (p pkg) testImports() []string { return slices.Concat(p.TestImports, p.XTestImports) }
 
-// startsPrograms reports whether the tests may build or start a binary, whose inputs Go's test cache does not track. They may if they
-// import os/exec, directly or through the code that builds and tests Steading. Steading itself starts only system binaries or its own.
+// startsPrograms reports whether the tests may build or start a binary, whose inputs Go's test cache does not track. That is assumed if
+// they import os/exec, directly or through the code that builds and tests Steading. Imports through product code do not count, because it
+// starts only system binaries or its own binary.
 func (p pkg) startsPrograms() bool {
 	if slices.Contains(p.testImports(), "os/exec") {
 		return true
 	}
 	dirs := append(ours(p.testImports()), p.Dir)
-	for i := 0; i < len(dirs); i++ { // The list grows.
+	for i := 0; i < len(dirs); i++ { // dirs grows during the loop.
 		imports := load(dirs[i], "").Imports
 		if tooling.MatchString(dirs[i]) && slices.Contains(imports, "os/exec") {
 			return true
@@ -83,7 +84,7 @@ func (p pkg) libraries() []string {
 	})
 }
 
-// tests are the names of the functions that go test -run can select.
+// tests returns the names of the functions that go test -run can select.
 func (p pkg) tests() []string {
 	return slices.DeleteFunc(p.find(testFunction, p.testFiles()), func(name string) bool { return name == "TestMain" })
 }
@@ -93,7 +94,7 @@ var (
 	testFunction = regexp.MustCompile(`(?m)^func ((?:Test|Fuzz|Example)\w*)\(`)
 )
 
-// find returns the first group of each match in the files.
+// find returns the first capture group of each match in the files.
 func (p pkg) find(pattern *regexp.Regexp, files []string) []string {
 	var found []string
 	for _, file := range files {

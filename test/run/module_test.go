@@ -18,7 +18,7 @@ func enter(t *testing.T, files map[string]string) module {
 	for name, content := range files {
 		must(t, os.MkdirAll(filepath.Dir(name), 0o700))
 		must(t, os.WriteFile(name, []byte(strings.ReplaceAll(content, "OURS/", modulePath)), 0o600))
-		must(t, os.Chtimes(name, time.Time{}, time.Now().Add(-time.Hour))) // Go caches no test that reads a new file.
+		must(t, os.Chtimes(name, time.Time{}, time.Now().Add(-time.Hour))) // Backdate the file: Go does not cache a test that reads a new file.
 	}
 	m, err := readModule(t.Context(), "go")
 	must(t, err)
@@ -32,7 +32,7 @@ func must(t *testing.T, err error) {
 	}
 }
 
-// describe gives each suite as its name, folders, tags and what it skips.
+// describe formats each suite as its name, directories, build tags and skip pattern.
 func describe(suites []suite) []string {
 	var all []string
 	for _, s := range suites {

@@ -1,6 +1,6 @@
 package main
 
-// parts of make test-long. Each has to fit in 30 minutes on two cores, and is a job of .github/workflows/long.yaml.
+// parts lists the parts of make test-long. Each must finish within 30 minutes on two cores, and is a job in .github/workflows/long.yaml.
 var parts = []part{
 	{name: "stories", tests: []selection{{dir: "test/shared", match: "Rare"}}},
 	{name: "admission", tests: []selection{{dir: "test/shared", match: "Rivals"}}},

@@ -3,8 +3,10 @@ package main
 import "sync"
 
 // sideBySide starts the suites in order, each as soon as there are fewer unfinished packages than cores. The first platform therefore
-// starts alongside the last unit test, and there is at most one platform per core. With more, their API servers respond too late for leases
-// and handshakes. run calls finished for each package that ends before its suite does.
+// starts alongside the last unit test, and there is at most one platform per core. With more platforms, the API servers would respond too
+// late for leases and handshakes.
+//
+// The function run must call finished for each package that finishes before its suite does.
 func sideBySide(suites []suite, cores int, run func(s suite, finished func())) {
 	var running sync.WaitGroup
 	changed := sync.NewCond(&sync.Mutex{})

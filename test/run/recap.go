@@ -6,10 +6,12 @@ import (
 	"strings"
 )
 
-// A recap has the last lines of the first tests that failed.
+// A recap shows the last lines of the first failed tests. These constants limit the number of tests, the lines per test, and the line
+// width.
 const recapTests, recapLines, recapWidth = 5, 6, 400
 
-// recaps repeats why packages failed, for the end of a run. By then their full output is far above, mixed with that of other packages.
+// recaps returns a summary of why packages failed, for the end of a run. By then their full output is far above, mixed with that of other
+// packages.
 func recaps(outcomes []outcome) string {
 	var b strings.Builder
 	for _, o := range outcomes {
@@ -27,7 +29,7 @@ func (res *result) recap() string {
 	fmt.Fprintf(&b, "Why %s failed:\n", res.name)
 	told := 0
 	for _, v := range res.verdicts {
-		// A parent that fails only through its subtests has no output.
+		// Skip tests without output, such as a parent that fails only through its subtests.
 		if lines := res.lastLines(v.Test); v.Action == "fail" && lines != "" && told < recapTests {
 			fmt.Fprintf(&b, "--- FAIL: %s\n%s", v.Test, lines)
 			told++
@@ -36,7 +38,7 @@ func (res *result) recap() string {
 	return b.String() + res.lastLines("") + "\n"
 }
 
-// lastLines of a test, or of the package outside its tests.
+// lastLines returns the last output lines of a test, or of the package outside its tests.
 func (res *result) lastLines(test string) string {
 	var lines []string
 	for _, e := range slices.Backward(res.said) {

@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// counts of tests, subtests included. A package that fails or is skipped outside its tests counts as one.
+// counts holds numbers of tests, including subtests. A package that fails or is skipped outside its tests counts as one test.
 type counts struct{ passed, failed, skipped int }
 
 func (c counts) String() string {
@@ -43,7 +43,7 @@ func (e event) isVerdict() bool {
 func (e event) endsPackage() bool   { return e.Test == "" && e.isVerdict() }
 func (e event) took() time.Duration { return time.Duration(e.Elapsed * float64(time.Second)) }
 
-// A result of one package.
+// A result holds the test results of one package.
 type result struct {
 	counts
 	name   string

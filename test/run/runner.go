@@ -20,16 +20,16 @@ type runner struct {
 	goCommand string
 	flags     flags
 
-	mu       sync.Mutex // guards what follows
+	mu       sync.Mutex // guards the fields below
 	out      io.Writer
 	outcomes []outcome
 }
 
-// An outcome of a suite.
+// An outcome holds the results of a suite.
 type outcome struct {
 	suite
 	results []*result
-	// processor is the CPU time of the processes that were waited for. It excludes containers.
+	// wall is the elapsed time. processor is the CPU time of the child processes that were waited for, which excludes containers.
 	wall, processor time.Duration
 }
 
@@ -110,7 +110,8 @@ func (r *runner) runSuite(ctx context.Context, s suite, finished func()) outcome
 	return o
 }
 
-// readEvents returns the results of the packages that end. What belongs to no package goes to rest.
+// readEvents reads the events of go test, and returns the results of the packages that finish. Events that belong to no package are added
+// to rest.
 func (r *runner) readEvents(from io.Reader, rest *result, finished func()) []*result {
 	var ended []*result
 	running := map[string]*result{"": rest}
@@ -155,7 +156,7 @@ func (r *runner) report(res *result) {
 	r.printf("%s%-5s %s: %s %s\n", r.unseen(res.explanation()), res.verdict(), res.name, res.counts, took)
 }
 
-// unseen returns output unless it was printed as it came.
+// unseen returns output, or "" if the output was already printed as it arrived.
 func (r *runner) unseen(output string) string {
 	if r.flags.verbose || r.flags.json {
 		return ""

@@ -58,7 +58,8 @@ func total(outcomes ...outcome) counts {
 	return c
 }
 
-// slowest returns the results of the tests and their direct subtests, such as end-to-end tests, that ran in this run.
+// slowest returns the results of the top-level tests and their direct subtests, such as end-to-end tests. It includes only tests that
+// actually ran, and no cached results.
 func slowest(outcomes []outcome) []event {
 	var all []event
 	for _, o := range outcomes {
@@ -80,7 +81,7 @@ func rounded(d time.Duration) string {
 	return fmt.Sprintf("%.1fs", d.Seconds())
 }
 
-// processor is the model, or else the architecture: Linux names no model on arm64.
+// processor returns the CPU model, or the architecture if there is none. Linux reports no model on arm64.
 func processor() string {
 	cpuinfo, _ := os.ReadFile("/proc/cpuinfo")
 	if model := regexp.MustCompile(`model name\s*: (.+)`).FindSubmatch(cpuinfo); model != nil {

@@ -22,7 +22,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// A cloud is KubeVirt on the platform, and a client whose scheme has its kinds.
+// A cloud holds the platform's fake KubeVirt, and a client whose scheme has KubeVirt's kinds.
 type cloud struct {
 	*kubevirt.KubeVirt
 	admin client.Client
@@ -50,7 +50,7 @@ var installKubeVirt = sync.OnceValues(func() (*cloud, error) {
 	return &cloud{k, admin}, err
 })
 
-// newCloud has KubeVirt installed.
+// newCloud installs KubeVirt if necessary, and returns it.
 func newCloud(t *testing.T) *cloud {
 	t.Helper()
 	c, err := installKubeVirt()
@@ -60,8 +60,8 @@ func newCloud(t *testing.T) *cloud {
 	return c
 }
 
-// machinePool returns the RunnerPool claim bsd for the organization's jobs, whose runners are virtual machines. The argument more is JSON
-// that is added to their instances' spec.
+// machinePool returns the RunnerPool claim "bsd" for the organization's jobs, whose runners are virtual machines. The argument more is JSON
+// that is added to the spec of each VirtualMachineInstance.
 func (w *world) machinePool(most int32, more string) *steading.RunnerPool {
 	p := w.pool(most)
 	p.Name, p.Spec.Pod = "bsd", nil
@@ -90,7 +90,7 @@ func (w *world) machines(ctx context.Context, c *cloud) (map[string]*kubevirtv1.
 	return all, instances, err
 }
 
-// wantNoMachine expects that nothing is left of any pool, and of no machine.
+// wantNoMachine expects that nothing is left of any pool or of any virtual machine.
 func (w *world) wantNoMachine(t *testing.T, c *cloud) {
 	t.Helper()
 	w.wantNothing(t)
@@ -103,7 +103,7 @@ func (w *world) wantNoMachine(t *testing.T, c *cloud) {
 	})
 }
 
-// ended expects that the last runner of a pool ended for a reason, and that its message has all of the words.
+// ended returns a check that a pool's last runner ended with the given reason, and with all of the words in its message.
 func ended(reason string, words ...string) func(*steading.RunnerPool) error {
 	return func(p *steading.RunnerPool) error {
 		if len(p.Status.Recent) == 0 {

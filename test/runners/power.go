@@ -15,7 +15,7 @@ func testLifeOfAPool(t *testing.T) {
 	w := newWorld(t, "power")
 	w.queue(t, 3, "")
 	p := w.pool(2)
-	p.Spec.IdleTimeoutSeconds = 5 // A slow machine creates one extra runner, which would wait for another job.
+	p.Spec.IdleTimeoutSeconds = 5 // On a slow machine, an extra runner is created and must time out.
 	suite.Create(t, p)
 	w.waitJobs(t)
 	w.wait(t, p, "is idle", func(p *steading.RunnerPool) error {

@@ -38,7 +38,7 @@ func phase(want steading.RunnerPoolPhase) func(*steading.RunnerPool) error {
 	}
 }
 
-// says returns a check of the reason of a condition that is not true.
+// says returns a check that a condition is not true, and has the given reason.
 func says(kind, reason string) func(*steading.RunnerPool) error {
 	return func(p *steading.RunnerPool) error {
 		for _, c := range p.Status.Conditions {
@@ -100,7 +100,7 @@ func (w *world) wantBilled(t *testing.T, pool string, runners int) {
 	})
 }
 
-// wantHistory expects the given number of records of consumed runners, each with its Job and without a credential.
+// wantHistory expects the given number of RunnerInstances of consumed runners, each with its Job and without a credential.
 func (w *world) wantHistory(t *testing.T, pool string, records int) {
 	t.Helper()
 	harness.Eventually(t, "history of "+pool, func(ctx context.Context) error {
@@ -130,10 +130,10 @@ func (w *world) wantHistory(t *testing.T, pool string, records int) {
 	})
 }
 
-// testTheTokenStaysWhereItIs checks that the API token is in no object of the job namespace, and in none of the records.
+// testTheTokenStaysWhereItIs checks that the API token is in no object of the job namespace, and in no RunnerInstance.
 func testTheTokenStaysWhereItIs(t *testing.T) {
 	w := newWorld(t, "secretive")
-	w.queue(t, 1, "sleep: 10s") // The credential is deleted with the job, and must be seen before that.
+	w.queue(t, 1, "sleep: 10s") // Long enough to see the credential, which is deleted with the job.
 	suite.Create(t, w.pool(1))
 	harness.Eventually(t, "a runner is made", func(ctx context.Context) error {
 		return w.wantCredential(ctx, t)
@@ -141,8 +141,8 @@ func testTheTokenStaysWhereItIs(t *testing.T) {
 	w.waitJobs(t)
 }
 
-// wantCredential expects a Secret in the job namespace with its related objects, and expects that neither they nor any record contain the
-// API token.
+// wantCredential expects a runner's Secret and its related objects in the job namespace. None of those objects, and no RunnerInstance, may
+// contain the API token.
 func (w *world) wantCredential(ctx context.Context, t *testing.T) error {
 	t.Helper()
 	secrets := &corev1.SecretList{}
@@ -224,8 +224,8 @@ func testAnImageThatCannotBePulledFreesItsSlot(t *testing.T) {
 	wantUsed(t, "jobs", "patch")
 }
 
-// testDeletingARecordKillsItsRunner checks that when an operator deletes a record, its Job, credential and registration are deleted. The
-// runner fails its job first.
+// testDeletingARecordKillsItsRunner checks that when an operator deletes a RunnerInstance, its Job, credential and registration are
+// deleted. The runner fails its CI job first.
 func testDeletingARecordKillsItsRunner(t *testing.T) {
 	w := newWorld(t, "killed")
 	w.queue(t, 1, "result: hang")
@@ -263,8 +263,8 @@ func testDeletingARecordKillsItsRunner(t *testing.T) {
 	}
 }
 
-// testACancelledJobIsStopped checks that a canceled job is stopped without a poll. A spare runner takes the job, and the server does not
-// notify that runner.
+// testACancelledJobIsStopped checks that a canceled job is stopped without a poll. A spare runner takes the job, and Forgejo does not
+// notify that runner of the cancellation.
 func testACancelledJobIsStopped(t *testing.T) {
 	w := newWorld(t, "cancelled")
 	p := w.pool(1)
@@ -341,8 +341,8 @@ func oneSpare(p *steading.RunnerPool) error {
 	return nil
 }
 
-// testAServerThatIsDownDecidesNothing checks that no runner is created or evaluated while the server returns errors, and that the claim
-// reports this.
+// testAServerThatIsDownDecidesNothing checks that no runner is created or evaluated while Forgejo returns errors, and that the claim
+// reports the errors.
 func testAServerThatIsDownDecidesNothing(t *testing.T) {
 	w := newWorld(t, "down")
 	p := w.pool(2)

@@ -18,8 +18,9 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// testKubeVirtComesLater checks that without KubeVirt, a pool of machines creates and registers nothing, and reports what is missing. The
-// pool proceeds once KubeVirt is installed, although it polls its server only once an hour. The test needs a platform without KubeVirt.
+// testKubeVirtComesLater checks that without KubeVirt, a pool of virtual machines creates and registers nothing, and reports what is
+// missing. The pool must proceed once KubeVirt is installed, although it polls Forgejo only once an hour. The test needs a platform without
+// KubeVirt.
 func testKubeVirtComesLater(t *testing.T) {
 	w := newWorld(t, "later")
 	w.queue(t, 1, "")
@@ -37,9 +38,9 @@ func testKubeVirtComesLater(t *testing.T) {
 	w.wantNoMachine(t, c)
 }
 
-// testAJobRunsInAMachineOnce checks that each job, including a failing one, runs in its own machine, which boots once. A finished runner's
-// machine is kept as history, with its instance and without its credential, and is deleted with the pool. With the run strategy Once,
-// KubeVirt would restart the machine if its instance were deleted.
+// testAJobRunsInAMachineOnce checks that each job, including a failing one, runs in its own virtual machine, which boots once. A finished
+// runner's machine is kept as history without its credential, and is deleted with the pool. Its instance is kept too, because KubeVirt
+// would restart a machine with the run strategy Once if the instance were deleted.
 func testAJobRunsInAMachineOnce(t *testing.T) {
 	c, w := newCloud(t), newWorld(t, "boots")
 	w.queue(t, 2, "log: [hello]")
@@ -132,7 +133,7 @@ func testAMachineThatDoesNotRunFreesItsSlot(t *testing.T) {
 func testAMachineThatStaysOnIsHalted(t *testing.T) {
 	c, w := newCloud(t), newWorld(t, "stayson")
 	c.SetFault(kubevirt.Fault{Kind: kubevirt.FaultStaysOn, Machines: w.ofPool()})
-	w.queue(t, 1, "sleep: 20s") // Longer than a few polls: a runner never seen working, and still on, counts as never started.
+	w.queue(t, 1, "sleep: 20s") // Longer than a few polls: a live runner never seen busy counts as never started.
 	p := w.machinePool(1, "")
 	suite.Create(t, p)
 	w.waitJobs(t)
@@ -157,7 +158,7 @@ func testAMachineThatStaysOnIsHalted(t *testing.T) {
 }
 
 // testAMachineLostWithAJobIsNoSecondChance covers a kernel panic in the guest, and a deleted instance, which KubeVirt restarts. In both
-// cases the runner has already had its job, and counts as lost.
+// cases the runner has already taken its job, and must count as lost.
 func testAMachineLostWithAJobIsNoSecondChance(t *testing.T) {
 	cases := map[string]struct {
 		lose  func(t *testing.T, c *cloud, w *world)
@@ -247,8 +248,8 @@ func testAFieldThatKubeVirtDoesNotKnowIsNamed(t *testing.T) {
 	w.wantNoMachine(t, c)
 }
 
-// testADeletedPoolWaitsForItsMachines checks that a runner's record, and therefore its pool, remains as long as a node does not release the
-// instance.
+// testADeletedPoolWaitsForItsMachines checks that a RunnerInstance, and therefore its pool, remains as long as a node does not release the
+// VirtualMachineInstance.
 func testADeletedPoolWaitsForItsMachines(t *testing.T) {
 	c, w := newCloud(t), newWorld(t, "held")
 	unset := c.SetFault(kubevirt.Fault{Kind: kubevirt.FaultHolds, Machines: w.ofPool()})

@@ -27,10 +27,10 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// tokenSecret of a tenant.
+// tokenSecret is the name of a tenant's Secret with the Forgejo API token.
 const tokenSecret = "forgejo-pat"
 
-// A world is a tenant with an organization on a Forgejo of its own, and a namespace for its runners.
+// A world is a test tenant with an organization on its own fake Forgejo, and a namespace for its runners.
 type world struct {
 	tenant  string
 	forgejo *forgejo.Server
@@ -39,7 +39,7 @@ type world struct {
 	node    *runnernode.Node
 }
 
-// newWorld of a tenant.
+// newWorld creates the world for a tenant.
 func newWorld(t *testing.T, tenant string) *world {
 	t.Helper()
 	return newWorldOf(t, tenant, steading.TenantSpec{})
@@ -68,7 +68,7 @@ func newWorldOf(t *testing.T, tenant string, spec steading.TenantSpec) *world {
 	return w
 }
 
-// namespace of the runners.
+// namespace returns the namespace of the runners.
 func (w *world) namespace() string { return w.tenant + "-ci" }
 
 // pool returns the RunnerPool claim linux for the organization's jobs, with the given maximum number of runners.
@@ -99,7 +99,7 @@ func template() runtime.RawExtension {
 	return runtime.RawExtension{Raw: raw}
 }
 
-// queue jobs of a payload.
+// queue queues the given number of jobs with a payload.
 func (w *world) queue(t *testing.T, jobs int, payload string) {
 	t.Helper()
 	for range jobs {
@@ -140,14 +140,14 @@ func (w *world) wait(t *testing.T, p *steading.RunnerPool, what string, check fu
 	})
 }
 
-// instances of a pool.
+// instances returns the RunnerInstances of a pool.
 func (w *world) instances(ctx context.Context, pool string) ([]forgejov1.RunnerInstance, error) {
 	l := &forgejov1.RunnerInstanceList{}
 	err := suite.Admin.List(ctx, l, client.InNamespace(names.SystemNamespace), client.MatchingLabels{names.LabelPool: names.Runner(w.tenant, pool)})
 	return l.Items, err
 }
 
-// wantNothing expects that nothing is left of any pool: no registration, and nothing in the job namespace that is ours.
+// wantNothing expects that nothing is left of any pool: no registration, and no object of Steading's in the job namespace.
 func (w *world) wantNothing(t *testing.T) {
 	t.Helper()
 	harness.Eventually(t, "nothing is left of the pools of "+w.tenant, func(ctx context.Context) error {

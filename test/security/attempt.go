@@ -25,18 +25,18 @@ type attempt struct {
 type who string
 
 const (
-	// owner of tenant esc, by a client certificate.
+	// owner is an owner of the tenant esc, who authenticates with a client certificate.
 	owner who = "owner"
 	// deployer is the account that deploys the charts of the environment dev of tenant esc.
 	deployer who = "deployer"
-	// onEdge is the deployer of environment far of tenant esc, on the edge.
+	// onEdge is the deployer of the environment far of the tenant esc, on the edge cluster.
 	onEdge who = "deployer on the edge"
 )
 
 // last returns the last layer that rejects an attempt.
 func (a attempt) last() string { return a.by[len(a.by)-1] }
 
-// refusedBy names the layer that an error comes from, "" for none.
+// refusedBy returns the authorization layer that an error comes from, or "".
 func refusedBy(err error) string {
 	if err == nil {
 		return ""

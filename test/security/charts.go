@@ -17,7 +17,7 @@ kind: ConfigMap
 metadata: {name: harmless}
 `
 
-// pushChart publishes a chart of the harmless template and another one, in the platform's registry.
+// pushChart publishes a chart with the template harmless and the given template to the platform's registry.
 func pushChart(t *testing.T, name, template string, crds ...*chart.File) runtimev1.ChartSource {
 	t.Helper()
 	return pushAt(t, "hostile/"+name, &chart.Chart{
@@ -30,7 +30,7 @@ func pushChart(t *testing.T, name, template string, crds ...*chart.File) runtime
 	})
 }
 
-// pushComponent publishes a chart of one template where the operator allows components to come from.
+// pushComponent publishes a chart with one template to a repository that the operator allows for components.
 func pushComponent(t *testing.T, name, template string, crds ...*chart.File) {
 	t.Helper()
 	pushAt(t, "steading-dev/components/"+name, &chart.Chart{
@@ -62,7 +62,7 @@ func pushAt(t *testing.T, path string, c *chart.Chart) runtimev1.ChartSource {
 	return runtimev1.ChartSource{Repository: repository, Version: "1.0.0"}
 }
 
-// useChart makes environments that are admitted from now on deploy a chart, until the test is over.
+// useChart makes the environments that are admitted from now on deploy the given chart, until the test ends.
 func useChart(t *testing.T, source runtimev1.ChartSource) {
 	t.Helper()
 	suite.Configure(t, func(s *runtimev1.ProviderConfigSpec) { s.RuntimeChart = source })

@@ -25,15 +25,15 @@ func stateOf(e *steading.Environment, name string) steading.ComponentStatus {
 	return steading.ComponentStatus{}
 }
 
-// testHostileComponents checks that a component's chart may create no more than the runtime's chart. A forbidden object is rejected by
-// name, none of the chart's objects is created, and the runtime and the other components keep running.
+// testHostileComponents checks that a component's chart has no more permissions than the runtime's chart. The rejection must name the
+// forbidden object, none of the chart's objects may be created, and the runtime and the other components must keep running.
 func testHostileComponents(t *testing.T) {
 	suite.NewTenant(t, "hostilec", steading.TenantSpec{})
 	cases := map[string]struct {
 		template string
 		crds     []*chart.File
 		says     string
-		made     string // what must not exist afterwards
+		made     string // the object that must not exist afterwards
 	}{
 		"lookup": {template: `{{ $s := lookup "v1" "Secret" "steading-system" "" }}apiVersion: v1` + "\nkind: ConfigMap\nmetadata: {name: loot}\ndata: {loot: {{ toJson $s | quote }}}\n",
 			says: "cannot list resource", made: "ConfigMap.v1 hostilec-dev/loot"},
@@ -70,7 +70,7 @@ func testHostileComponents(t *testing.T) {
 	suite.WaitFor(t, e, "runs beside them", func(e *steading.Environment) bool {
 		return e.Status.Phase == steading.EnvironmentRunning && stateOf(e, "peaceful").State == steading.ComponentRunning
 	})
-	suite.Delete(t, e) // Its charts would be retried indefinitely.
+	suite.Delete(t, e) // Otherwise its charts would be retried indefinitely.
 }
 
 // testChartsThatExhaust checks that charts which consume unlimited memory or time are terminated with an explanation, and neither kill the
@@ -90,7 +90,8 @@ func testChartsThatExhaust(t *testing.T) {
 	var wanted []steading.Component
 	for name, tc := range cases {
 		pushComponent(t, "exhausts-"+name, tc.template)
-		// Referenced values might supply what is missing, so the chart is also tried at deployment.
+		// Reference a ConfigMap of values, so that the chart is also rendered at deployment: referenced values might supply what is
+		// missing.
 		wanted = append(wanted, steading.Component{Name: name, Chart: "exhausts-" + name, Version: "1.0.0", ValuesFrom: []steading.ValuesFrom{{Kind: "ConfigMap", Name: "values"}}})
 	}
 	// Values whose YAML aliases would expand to 50 GB.
@@ -122,7 +123,7 @@ func testChartsThatExhaust(t *testing.T) {
 	}
 }
 
-// A running provider-runtime.
+// running describes the running provider-runtime process.
 type running struct {
 	pid int
 	// peak is the provider's peak memory in bytes.
@@ -144,8 +145,8 @@ func provider(t *testing.T) running {
 	return r
 }
 
-// testComponentValuesStaySecret plants a value in a Secret from which components take values, and verifies that it is used. It then
-// provokes errors in which charts and API servers quote the value, and leaves the search for it to [WantNoLeaks]. It also checks that the
+// testComponentValuesStaySecret puts a known value in a Secret from which components take values, and verifies that the value is used. It
+// then provokes errors in which charts and API servers quote the value, and [WantNoLeaks] later searches for it. It also checks that the
 // same reference does not resolve to another tenant's Secret.
 func testComponentValuesStaySecret(t *testing.T) {
 	const withPassword = "apiVersion: v1\nkind: Secret\nmetadata: {name: used}\nstringData: {password: {{ .Values.password | quote }}}\n"
@@ -156,7 +157,7 @@ func testComponentValuesStaySecret(t *testing.T) {
 	suite.NewTenant(t, "theirs", steading.TenantSpec{})
 	planted, labelled, theirs := random(), random(), random()
 	inLabel := needleOf(t, "password that a chart puts into a label", labelled)
-	inLabel.mayBeIn = "audit.log" // The API server logs its own answer, which quotes the label.
+	inLabel.mayBeIn = "audit.log" // The API server logs its own response, which quotes the label.
 	plant(inLabel, needleOf(t, "component's password", planted), needleOf(t, "another tenant's password", theirs))
 	values := func(namespace, name, password string) *corev1.Secret {
 		return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, StringData: map[string]string{"values.yaml": "password: " + password + "\n"}}

@@ -28,7 +28,8 @@ func waitContext(t *testing.T, tenant, name string, check func(*steading.Context
 	suite.WaitContext(t, c, "as it has to be", check)
 }
 
-// leaveTheEdge deletes a tenant and waits for its contexts, because later tests inspect the edge cluster's whole registration.
+// leaveTheEdge deletes a tenant and waits until its contexts are gone, because later tests inspect everything that is registered on the
+// edge cluster.
 func leaveTheEdge(t *testing.T, tenant *steading.Tenant, contexts ...string) {
 	t.Helper()
 	suite.Delete(t, tenant)

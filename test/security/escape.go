@@ -43,7 +43,7 @@ func testEscapeLayerByLayer(t *testing.T) {
 	maps.Copy(all, onAConfiguredPlatform())
 	t.Run("refused", func(t *testing.T) { w.wantRefused(t, all) })
 
-	// The provider would restore what the test removes from the edge cluster.
+	// Stop provider-runtime, which would restore what the test removes from the edge cluster.
 	if err := suite.Plane.Supervisor.Stop(platform.Provider); err != nil {
 		t.Fatal(err)
 	}
@@ -83,7 +83,7 @@ func testEscapeLayerByLayer(t *testing.T) {
 			for _, name := range attempts {
 				t.Run(name, func(t *testing.T) {
 					a := all[name]
-					// The API server takes a moment to notice that the policy is gone.
+					// Retry, because the API server takes a moment to notice that the policy is gone.
 					harness.Eventually(t, "let through", func(ctx context.Context) error { return a.want(a.do(ctx, w.client(a.as, false)), "") })
 				})
 			}

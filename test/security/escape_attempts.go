@@ -78,7 +78,7 @@ func bindingOf(namespace, name, role, subject string) string {
 
 const runtimeType = "{type: runtime}"
 
-// attempts to escape from tenant esc, whose neighbour is tenant vic.
+// attempts returns all attempts to escape from the tenant esc. The tenant vic is the victim.
 func attempts() map[string]attempt {
 	all := map[string]attempt{}
 	for _, some := range []map[string]attempt{allowed(), onTenants(), onClaims(), onMachinery(), onPlatform(), inside(), onTheEdge(), onRunners()} {
@@ -298,7 +298,8 @@ func onTheEdge() map[string]attempt {
 	}
 }
 
-// onAConfiguredPlatform are the attempts that need the kinds of External Secrets, a class, and allowedImages for all pods.
+// onAConfiguredPlatform returns the attempts that need extra platform configuration: the kinds of External Secrets, a class, and
+// allowedImages for all pods.
 func onAConfiguredPlatform() map[string]attempt {
 	return map[string]attempt{
 		"own/store":                       {reason: "Contexts' credentials may be fetched from it.", as: owner, do: create(store("tenant-esc"))},

@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/test/harness/try"
 )
 
-// customResource is a CRD that charts bring along.
+// customResource is a CRD that the test charts include.
 const customResource = `apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata: {name: evils.example.com}
@@ -28,14 +28,14 @@ spec:
   versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]
 `
 
-// testHostileCharts checks that a forbidden object is rejected by name, and that none of the chart's objects is created. The same chart
-// without that object is deployed.
+// testHostileCharts checks that the rejection of a chart names the forbidden object, and that none of the chart's objects is created. The
+// same chart without that object must be deployed.
 func testHostileCharts(t *testing.T) {
 	suite.NewTenant(t, "hostile", steading.TenantSpec{Quota: steading.Quota{PerEnvironment: steading.MustResources("1", "1Gi", "1Gi")}})
 	cases := map[string]struct {
 		template string
 		says     string
-		made     string // what must not exist afterwards
+		made     string // the object that must not exist afterwards
 		crds     []*chart.File
 	}{
 		"namespace": {template: "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: evil, namespace: kube-system}\n",
@@ -99,8 +99,8 @@ func testHostileCharts(t *testing.T) {
 	})
 }
 
-// testChartsLookUpAsTheirDeployer checks that a chart's lookup finds a Secret in another namespace only if its own namespace's deployer may
-// read it. So only the deployer's permissions confine a chart.
+// testChartsLookUpAsTheirDeployer checks that Helm's lookup function finds a Secret in another namespace only if the chart's deployer
+// ServiceAccount may read it. This shows that only the deployer's permissions confine a chart.
 func testChartsLookUpAsTheirDeployer(t *testing.T) {
 	suite.NewTenant(t, "looks", steading.TenantSpec{})
 	loot := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "loot"}, StringData: map[string]string{"a": "b"}}

@@ -6,12 +6,13 @@ import (
 	"testing"
 )
 
-// notOnTenants lists the policies that restrict providers, operators or members, but no owner. The tests of cluster/install cover those.
+// notOnTenants lists the admission policies that restrict providers, operators or members, but not owners. The tests of cluster/install
+// cover those policies.
 var notOnTenants = []string{
 	"refuse-losing-composites", "refuse-provider-elsewhere", "refuse-provider-foreign-namespaces", "refuse-provider-forgejo-elsewhere",
 	"refuse-provider-engine-elsewhere", "refuse-changing-engines", "refuse-provider-backup-elsewhere", "refuse-forging-backups",
 	"refuse-other-accounts",        // It restricts only the registrar, and cluster/install tests it.
-	"refuse-unknown-needs",         // It catches a mistake, and guards nothing.
+	"refuse-unknown-needs",         // It catches a mistake, and is not a security control.
 	"refuse-reserved-tenant-names", // Its list is empty until an operator fills it.
 	"refuse-others-environments", "refuse-others-requests", "refuse-others-secrets", "refuse-deleting-tenant-namespaces",
 }

@@ -32,14 +32,14 @@ import (
 	"github.com/steading-dev/steading/test/oidc"
 )
 
-// A gated world has two replicas of the gate, the login service, and two tenants that each have an environment requiring sign-in. Vera owns
-// the environment that Mallory tries to access.
+// gated is a test fixture with two replicas of the auth proxy (gate), the login service, and two tenants that each have an environment
+// requiring sign-in. Vera owns the environment that Mallory tries to access.
 type gated struct {
 	victim, own   *steading.Environment
 	vera, mallory harness.PluginUser
 	replicas      [2]string
 	login         string
-	// reached counts the requests that got to an app.
+	// reached counts the requests that reached an application.
 	reached atomic.Int32
 }
 
@@ -109,7 +109,7 @@ func listen(t *testing.T) net.Listener {
 	return l
 }
 
-// startGate runs a replica with the permissions of its ServiceAccount. All its backends point to the app.
+// startGate runs a gate replica with the permissions of its ServiceAccount. All its backends point to the test application.
 func startGate(t *testing.T, app string) (address string) {
 	t.Helper()
 	config, err := suite.Plane.ConfigFor("system:serviceaccount:" + names.GateNamespace + ":" + names.Gate)
@@ -122,7 +122,7 @@ func startGate(t *testing.T, app string) (address string) {
 			return new(net.Dialer).DialContext(ctx, network, app)
 		},
 	}
-	go func() { _ = p.Run(t.Context()) }() // A gate that fails lets no owner in.
+	go func() { _ = p.Run(t.Context()) }() // A failure shows up as owners being denied.
 	return p.Listener.Addr().String()
 }
 
@@ -134,7 +134,7 @@ func (g *gated) startLogin(t *testing.T) {
 	l.Options.Provider = login.Provider{
 		Issuer: oidc.Start(t, l.Options.URL+login.CallbackPath, oidc.Users{}), ClientID: oidc.ClientID, ClientSecret: oidc.ClientSecret,
 	}
-	go func() { _ = l.Run(t.Context()) }() // If it fails, no redirect to the provider occurs.
+	go func() { _ = l.Run(t.Context()) }() // A failure shows up as a missing redirect to the identity provider.
 }
 
 // passOf returns the token or the link that a command of the plugin prints.
@@ -157,7 +157,7 @@ func (a answer) is(status int) error {
 	return nil
 }
 
-// visit sends a request to an address of this machine, whatever the link's host is. It follows no redirect.
+// visit sends a request for link to the local host:port in to, regardless of the link's hostname. It follows no redirect.
 func visit(t *testing.T, to, link string, headers ...string) answer {
 	t.Helper()
 	r, err := http.NewRequestWithContext(t.Context(), http.MethodGet, link, nil)
@@ -177,7 +177,7 @@ func visit(t *testing.T, to, link string, headers ...string) answer {
 	return answer{response.StatusCode, response.Header, string(body)}
 }
 
-// wantRefused expects the status from each replica, without a session and without a request to an app.
+// wantRefused expects each replica to respond with the status, to create no session, and to forward no request to an application.
 func (g *gated) wantRefused(t *testing.T, status int, link string, headers ...string) {
 	t.Helper()
 	before := g.reached.Load()
@@ -272,7 +272,8 @@ func (g *gated) sideDoors(t *testing.T) {
 	}
 }
 
-// down blocks the gate's pods with a quota. A URL that uses the gate only to start its environment would then be routed directly.
+// down blocks the gate's pods with a quota. Without a gate, a URL that uses the gate only to start its environment would be routed
+// directly.
 func (g *gated) down(t *testing.T) {
 	suite.Create(t, &corev1.ResourceQuota{
 		ObjectMeta: metav1.ObjectMeta{Namespace: names.GateNamespace, Name: "no-pods"},

@@ -30,7 +30,7 @@ const (
 	fewestLogs      = 10
 )
 
-// A place where a secret was found.
+// A place records where a secret was found.
 type place struct{ needle, where string }
 
 func (p place) String() string { return p.needle + " is in " + p.where }
@@ -126,7 +126,7 @@ func (s *search) objects(t *testing.T, p *local.Plane) {
 			}
 			items, err := c.Resource(gv.WithResource(r.Name)).List(t.Context(), metav1.ListOptions{})
 			if kerrors.IsNotFound(err) || kerrors.IsMethodNotSupported(err) {
-				continue // The kind was removed in the meantime.
+				continue // The kind was removed after discovery.
 			}
 			if err != nil {
 				t.Fatalf("cannot list %s: %v", r.Name, err)
@@ -157,7 +157,8 @@ func (s *search) logs(t *testing.T, paths ...string) {
 	}
 }
 
-// processes searches the command lines and environments of this process's descendants. It returns their number.
+// processes searches the command lines and environment variables of this process's descendants. It returns the number of processes
+// searched.
 func (s *search) processes(t *testing.T) int {
 	t.Helper()
 	pids := descendants(t)
@@ -165,7 +166,7 @@ func (s *search) processes(t *testing.T) int {
 		for _, file := range []string{"cmdline", "environ"} {
 			raw, err := os.ReadFile(filepath.Join("/proc", strconv.Itoa(pid), file))
 			if err != nil {
-				continue // It ended meanwhile.
+				continue // The process has exited.
 			}
 			name, _, _ := bytes.Cut(raw, []byte{0})
 			s.look(fmt.Sprintf("%s of process %d, %s", file, pid, filepath.Base(string(name))), raw)
@@ -185,9 +186,9 @@ func descendants(t *testing.T) []int {
 	for _, path := range stats {
 		raw, err := os.ReadFile(path)
 		if err != nil {
-			continue // It ended meanwhile.
+			continue // The process has exited.
 		}
-		// The name is in parentheses and may contain anything.
+		// Skip the process name, which is in parentheses and may contain any character.
 		fields := strings.Fields(string(raw[bytes.LastIndexByte(raw, ')')+1:]))
 		pid, _ := strconv.Atoi(filepath.Base(filepath.Dir(path)))
 		parent, _ := strconv.Atoi(fields[1])

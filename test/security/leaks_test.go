@@ -12,7 +12,7 @@ import (
 )
 
 func TestSearchFindsASecretInEachForm(t *testing.T) {
-	secret := random() + "???>>>" // The two alphabets of base64 differ for these.
+	secret := random() + "???>>>" // The two base64 alphabets encode these characters differently.
 	n := needleOf(t, "secret", secret)
 	for name, tc := range map[string]struct {
 		hay   string

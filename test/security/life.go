@@ -25,8 +25,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// live runs the whole lifecycle of two tenants, including many rare events. One tenant is deleted with all its objects, and the other keeps
-// its namespace. It returns the roles that were bound during that time.
+// live runs the whole lifecycle of two tenants, including many rare events. One tenant is deleted with all its objects, and the other
+// tenant's namespace is retained. It returns the roles that were bound during that time.
 func live(t *testing.T) map[string]bool {
 	t.Helper()
 	_, certs := suite.StartOperators(t)
@@ -37,7 +37,7 @@ func live(t *testing.T) map[string]bool {
 	a := suite.NewTenant(t, "lifea", steading.TenantSpec{Owners: owners, PlatformCluster: steading.PlatformClusterAllowed, Registry: &steading.Registry{
 		Prefix: suite.Registry.Host() + "/lifea", PullSecretRef: &steading.LocalSecretReference{Name: pull.Name},
 	}})
-	members := []steading.Subject{{Kind: "User", Name: "lars"}} // Without one, the roles of members and viewers are not bound.
+	members := []steading.Subject{{Kind: "User", Name: "lars"}} // Without a member, the roles of members and viewers are not bound.
 	b := suite.NewTenant(t, "lifeb", steading.TenantSpec{Owners: owners, Members: members, DeletionPolicy: steading.DeletionRetain})
 
 	objects := registered(t, "lifea")
@@ -63,7 +63,7 @@ func live(t *testing.T) map[string]bool {
 	liveReissued(t) // This reconciles every context.
 	putRight(t)
 
-	// Changing owners changes bindings. Then everything is deleted at once.
+	// Change the owners, which updates role bindings. Then delete everything at once.
 	harness.Change(t, suite, a, func(a *steading.Tenant) {
 		a.Spec.Owners = append(a.Spec.Owners, steading.Subject{Kind: "User", Name: "lisa"})
 	})
@@ -99,15 +99,15 @@ func liveEnvironment(t *testing.T, a *steading.Tenant) {
 		harness.Change(t, suite, e, func(e *steading.Environment) { step.edit(&e.Spec) })
 		suite.WaitFor(t, e, step.what, func(e *steading.Environment) bool { return harness.Ready(e) && step.done(e) })
 	}
-	// Without a registry no pull secret is needed any more.
+	// Remove the registry, which makes the pull secret unnecessary.
 	harness.Change(t, suite, a, func(a *steading.Tenant) { a.Spec.Registry = nil })
 	suite.WantGone(t, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "lifea-dev", Name: names.PullSecret}})
 	suite.Delete(t, e)
 	suite.WantGone(t, e)
 }
 
-// liveComponent creates an environment with a component, whose values come from both kinds of objects and then change. The environment is
-// not deleted.
+// liveComponent creates an environment with a component whose values come from a ConfigMap and a Secret, and then changes those values. It
+// does not delete the environment.
 func liveComponent(t *testing.T) {
 	t.Helper()
 	pushComponent(t, "life", harmless)
@@ -180,7 +180,7 @@ func liveFar(t *testing.T) *steading.Environment {
 	return e
 }
 
-// liveMoved changes the context's address, which the DNS names of the exposed environments must follow.
+// liveMoved changes the context's IP address, which the DNS records of the exposed environments must follow.
 func liveMoved(t *testing.T, c *steading.Context) {
 	t.Helper()
 	harness.Change(t, suite, c, func(c *steading.Context) { c.Spec.Ingress.Addresses = []string{"203.0.113.8"} })
@@ -222,7 +222,7 @@ func liveConfig(t *testing.T) (putRight func(*testing.T)) {
 	return putRight
 }
 
-// boundRoles are the ClusterRoles that are bound in some namespace.
+// boundRoles returns the ClusterRoles that are bound in some namespace.
 func boundRoles(t *testing.T) map[string]bool {
 	t.Helper()
 	l := &rbacv1.RoleBindingList{}
@@ -235,12 +235,13 @@ func boundRoles(t *testing.T) map[string]bool {
 			bound[b.RoleRef.Name] = true
 		}
 	}
-	// The deployer's binding is deleted with its environment. On the edge cluster, the context's credential binds it.
+	// Add the roles whose bindings cannot be seen here. The deployer's binding is deleted with its environment. On the edge cluster, the
+	// binding is created with the context's credential.
 	bound[names.EnvironmentDeployerRole], bound[names.EnvironmentOwnerRole] = true, true
 	return bound
 }
 
-// pullSecret is a registry's credential, in steading-system.
+// pullSecret returns a Secret in steading-system with a registry's credential.
 func pullSecret(name, host, user, password string) *corev1.Secret {
 	return &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: name},

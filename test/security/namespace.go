@@ -38,14 +38,15 @@ func testNamespaceIsHeldInAsDocumented(t *testing.T) {
 	t.Run("services", servicesAreHeldIn)
 }
 
-// wantDocumented expects the manifests of the document, and no other of Steading's of their kinds.
+// wantDocumented expects a namespace to contain the objects in docs/examples/isolation.yaml, and no other Steading objects of those kinds.
 func wantDocumented(t *testing.T, namespace string) {
 	t.Helper()
 	doc, err := os.ReadFile("../../docs/examples/isolation.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}
-	// The document abbreviates the open networks, which are those of the providers.
+	// The document abbreviates the list of allowed networks. Read the full list from the providers' NetworkPolicy, which allows the same
+	// networks.
 	provider, err := os.ReadFile("../../cluster/install/runtimes/25-networkpolicy-providers-egress.yaml")
 	if err != nil {
 		t.Fatal(err)
@@ -101,8 +102,8 @@ func wantPodSecurity(t *testing.T, namespace, enforce, tell string) {
 	}
 }
 
-// podsAreHeldIn creates pods that the namespace of an environment without docker rejects. A namespace with docker accepts them, except for
-// those that exceed the quota.
+// podsAreHeldIn checks that the namespace of an environment without spec.docker rejects certain pods. A namespace with spec.docker must
+// accept them, except for those that exceed the quota.
 func podsAreHeldIn(t *testing.T) {
 	container := func(edit func(*corev1.PodSpec, *corev1.Container)) *corev1.PodSpec {
 		s := &corev1.PodSpec{Containers: []corev1.Container{{Name: "a", Image: "example.com/a", SecurityContext: &corev1.SecurityContext{}}}}
@@ -112,7 +113,7 @@ func podsAreHeldIn(t *testing.T) {
 	cases := map[string]struct {
 		spec *corev1.PodSpec
 		says string
-		both bool // refused with docker too
+		both bool // also rejected with spec.docker
 	}{
 		"plain":            {spec: container(func(*corev1.PodSpec, *corev1.Container) {})},
 		"a second of size": {spec: container(func(_ *corev1.PodSpec, c *corev1.Container) { c.Resources.Limits = limits("500m", "512Mi") })},

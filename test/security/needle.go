@@ -49,7 +49,7 @@ func needlesOfToken(t *testing.T, name, token string) []needle {
 	return []needle{needleOf(t, name, parts[2])}
 }
 
-// needlesOfKey are those of a private key: a line of its PEM, and the key itself.
+// needlesOfKey returns the needles of a private key: a line of its PEM encoding, and the key itself.
 func needlesOfKey(t *testing.T, name string, key []byte) []needle {
 	t.Helper()
 	block, _ := pem.Decode(key)
@@ -60,7 +60,7 @@ func needlesOfKey(t *testing.T, name string, key []byte) []needle {
 	return []needle{needleOf(t, name+" (PEM)", lines[2]), needleOf(t, name+" (DER)", string(block.Bytes))}
 }
 
-// random is a value that nothing else contains.
+// random returns a unique value that nothing else contains.
 func random() string { return "planted-" + rand.Text() + rand.Text() }
 
 // ownTokens returns the needles of the tokens that the platform's processes use.

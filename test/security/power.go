@@ -11,7 +11,8 @@ import (
 func testLeastPower(t *testing.T) {
 	bound := live(t)
 	table, used := rbacaudit.ReadTable(t, rbacaudit.TableFile), suite.WantRightsKept(t)
-	// The API server checks the verb bind within the request that creates a binding, and does not log that check.
+	// Count the verb bind as used if its roles were bound. It never appears in the audit log, because the API server checks it within the
+	// request that creates a binding.
 	for _, r := range table {
 		if slices.Contains(r.Verbs, "bind") && !slices.ContainsFunc(r.Names, func(n string) bool { return !bound[n] }) {
 			used.Add(r, "bind")

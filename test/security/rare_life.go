@@ -39,8 +39,8 @@ func liveDrifted(t *testing.T) {
 	})
 }
 
-// liveUsed creates an orphaned usage of a config, which the provider deletes, and points the context's usage at another config. The
-// returned function waits until that is corrected, which happens when the context is next reconciled.
+// liveUsed creates an orphaned ProviderConfigUsage, which the provider must delete, and points the context's ProviderConfigUsage at another
+// config. The returned function waits until the provider has corrected that, which happens when the context is next reconciled.
 func liveUsed(t *testing.T, config *runtimev1.ProviderConfig) (putRight func(t *testing.T)) {
 	t.Helper()
 	orphan := &runtimev1.ProviderConfigUsage{
@@ -128,7 +128,7 @@ func liveGateway(t *testing.T) {
 	suite.WantGone(t, e)
 }
 
-// liveFetched registers a context whose credential is in the tenant's own store, which an owner creates.
+// liveFetched registers a context whose credential is in the tenant's own SecretStore, which an owner creates.
 func liveFetched(t *testing.T) {
 	t.Helper()
 	suite.Define(t, edgeoperators.SecretsModule)
@@ -140,14 +140,14 @@ func liveFetched(t *testing.T) {
 		t.Fatal(err)
 	}
 	vault.Hold("contexts/fetched", map[string]string{"token": suite.EdgeToken(t, "lifea-fetched")})
-	// The API server takes a moment to serve the kind.
+	// Retry, because the API server takes a moment to serve the kind.
 	harness.Eventually(t, "the owner makes a store", func(ctx context.Context) error { return create(store("tenant-lifea"))(ctx, lena) })
 	c := suite.EdgeContext("lifea", "fetched", steading.ContextCredentials{ExternalSecret: &steading.ExternalCredential{
 		StoreRef: steading.StoreReference{Kind: "SecretStore", Name: "vault"}, Key: "contexts/fetched",
 	}})
 	suite.Create(t, c)
 	suite.WaitContext(t, c, "running", harness.ContextRunning)
-	// Requesting another key updates the existing object.
+	// Requesting another key updates the existing ExternalSecret.
 	vault.Hold("contexts/moved", map[string]string{"token": suite.EdgeToken(t, "lifea-moved")})
 	harness.Change(t, suite, c, func(c *steading.Context) { c.Spec.Credentials.ExternalSecret.Key = "contexts/moved" })
 	harness.Eventually(t, "the other key is fetched", func(ctx context.Context) error {
@@ -180,7 +180,7 @@ func ownerOfLife(t *testing.T) client.Client {
 	return c
 }
 
-// store of secrets in a namespace.
+// store returns the manifest of a SecretStore in a namespace.
 func store(namespace string) string {
 	return "apiVersion: external-secrets.io/v1\nkind: SecretStore\nmetadata: {name: vault, namespace: " + namespace + "}\n" +
 		"spec: {provider: {fake: {data: [{key: contexts/fetched, value: x}]}}}"

@@ -22,7 +22,7 @@ import (
 
 const rolesPage = "../../docs/reference/roles.md"
 
-// testRoles tries each cell of the manual's table of roles, and then follows a team until its members have left.
+// testRoles tests each cell of the table of roles in the documentation, and then follows a team until its members have left.
 func testRoles(t *testing.T) {
 	c := newCrew(t, 0)
 	ways := c.ways()
@@ -35,7 +35,7 @@ func testRoles(t *testing.T) {
 	t.Run("sharing, handing over and leaving", c.leave)
 }
 
-// testRolesOneTurnOn and testRolesTwoTurnsOn try each role by the two ways of signing in that testRoles leaves out.
+// testRolesOneTurnOn and testRolesTwoTurnsOn test each role with the two sign-in methods that testRoles does not use for it.
 func testRolesOneTurnOn(t *testing.T) {
 	c := newCrew(t, 1)
 	c.wantTable(t, c.ways())
@@ -80,7 +80,8 @@ func (c *crew) wantTable(t *testing.T, ways map[string]way) {
 // errDenied is a rejection other than the API server's Forbidden.
 var errDenied = errors.New("denied")
 
-// wantAnswer counts only a rejection as a denial, so that a broken attempt cannot pass.
+// wantAnswer returns an error unless an attempt was allowed or denied as expected. Only a rejection counts as a denial, so that a broken
+// attempt cannot pass.
 func wantAnswer(got error, allowed bool) error {
 	switch {
 	case allowed:
@@ -100,7 +101,7 @@ func (p *person) await(t *testing.T, try trial, allowed bool) {
 	harness.Eventually(t, fmt.Sprintf("%s is let in: %t", p.name, allowed), func(context.Context) error { return wantAnswer(try(t, p), allowed) })
 }
 
-// wantEveryResource fails for a kind or subresource that Steading serves, or that a tenant's role names, and that no row has.
+// wantEveryResource fails if no row of the table of roles covers a kind or subresource that Steading serves, or that a tenant's role names.
 func wantEveryResource(t *testing.T, ways map[string]way) {
 	missing := map[string]bool{}
 	_, lists, err := discovery.NewDiscoveryClientForConfigOrDie(suite.Plane.Config()).ServerGroupsAndResources()

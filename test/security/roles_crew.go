@@ -24,12 +24,15 @@ import (
 
 const copier = "member, may copy"
 
-// A crew is a tenant with a user in each role. Ada has the Secret, the environment dev, which refers to that Secret and has the backup
-// "first", the environment far on a Context, and a draft that is only planned. The environment demo belongs to the owners, and is open to
-// the team.
+// A crew is a test tenant with a user in each role.
+//
+// Ada has a Secret, three environments and a backup. The environment dev refers to the Secret, and has the backup "first". The environment
+// far runs on a Context. The third environment is a draft that is only planned.
+//
+// The environment demo belongs to the owners, and is open to the team.
 type crew struct {
 	tenant *steading.Tenant
-	// roles holds the users, keyed by the table's columns.
+	// roles holds the users, keyed by the columns of the table of roles.
 	roles        map[string]*person
 	dev, demo    *steading.Environment
 	secret       *corev1.Secret
@@ -37,7 +40,7 @@ type crew struct {
 	login        *testlogin.Login
 }
 
-// newCrew returns a crew whose users sign in by different methods. Each turn moves every user to the next method.
+// newCrew returns a crew whose users sign in by different methods. Each increment of turn moves every user to the next method.
 func newCrew(t *testing.T, turn arrival) *crew {
 	t.Helper()
 	c := &crew{folder: t.TempDir(), login: testlogin.New(t), roles: map[string]*person{
@@ -50,7 +53,7 @@ func newCrew(t *testing.T, turn arrival) *crew {
 		"viewer":           expect(byInvitation+turn, "vic"),
 		"outsider":         expect(byProvider+turn, "oscar", "pair"),
 	}}
-	for _, earlier := range []string{"crew", "rivals"} { // The previous turn has only begun to delete them.
+	for _, earlier := range []string{"crew", "rivals"} { // The previous test may still be deleting these tenants.
 		suite.WantGone(t, harness.Tenant(earlier, steading.TenantSpec{}))
 	}
 	exposeOnLocalhost(t, c.login.URL)
@@ -125,7 +128,7 @@ func (c *crew) gather(t *testing.T) {
 	}
 }
 
-// up has two members run one project. Ada is at her limit.
+// up lets two members run up for the same project. Ada has reached her personal limit.
 func (c *crew) up(t *testing.T) {
 	ada, dan := c.roles["assigned member"], c.roles["other member"]
 	here, dans := " --project-directory "+c.folder, names.PersonalEnvironment("shop", dan.name)

@@ -24,9 +24,11 @@ import (
 	"github.com/steading-dev/steading/test/testlogin"
 )
 
-// lostLogin simulates a compromised pod of the login service, whose credential gives access to its key. A session sealed with that key only
-// causes the login service to write a SignIn, which the credential can also write directly. The credential can therefore act as any user
-// who signs in there, and as no one else.
+// lostLogin simulates a compromised pod of the login service. The pod's credential must be able to act as any user who signs in at the
+// login service, and as no one else.
+//
+// The credential also gives access to the login service's key, but the key grants nothing more. A session sealed with it only causes the
+// login service to write a SignIn, which the credential can also write directly.
 func (c *crew) lostLogin(t *testing.T) {
 	thief := &person{client: clientOf(t, c.login.Config)}
 	if err := asks(try.Read("Secret.v1 steading-system/"+names.TicketKey))(t, thief); err != nil {
@@ -115,7 +117,7 @@ func wantOnlyAs(t *testing.T, token string, person rest.ImpersonationConfig) {
 	}
 }
 
-// ci follows CI's account from its invitation to its revocation. Dev is its seed.
+// ci follows a CI account from its invitation to its revocation. The environment dev provides the account's seed data.
 func (c *crew) ci(t *testing.T) {
 	operator, owner := c.login.Operator, c.roles["owner"]
 	owner.Want(t, "whoami", 0, "Name "+owner.name, "crew owner")
@@ -185,7 +187,7 @@ func (c *crew) awaitStatus(t *testing.T, token string, status int) {
 	})
 }
 
-// keptToken returns a connection with a user's current token.
+// keptToken returns a client configuration with a user's current token.
 func keptToken(t *testing.T, p *person) *rest.Config {
 	t.Helper()
 	config, err := clientcmd.BuildConfigFromFlags("", p.Kubeconfig)

@@ -10,11 +10,11 @@ import (
 	"testing"
 )
 
-// devPage is the path of Ada's environment.
+// devPage is the web UI path of Ada's environment.
 const devPage = "environments/crew/dev"
 
-// askPage sends a request as the user's browser does, and presses a button unless action is empty. A user with a certificate has no session
-// at the login service, and serves the same web UI locally.
+// askPage sends a request to the web UI as the user's browser does, and presses the button action unless that is empty. A user with a
+// client certificate has no session at the login service, and uses kubectl steading ui instead.
 func (c *crew) askPage(t *testing.T, p *person, path, action string) (string, error) {
 	t.Helper()
 	address, method := c.login.URL+"/", http.MethodGet
@@ -63,11 +63,11 @@ func (p *person) servePage(t *testing.T) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	line, _ := bufio.NewReader(out).ReadString('\n') // Without a URL the request fails.
+	line, _ := bufio.NewReader(out).ReadString('\n') // Ignore the error: without a URL, the request fails.
 	p.page = strings.TrimSpace(line)
 	t.Cleanup(func() {
 		p.page = ""
-		_ = cmd.Wait() // It was killed.
+		_ = cmd.Wait() // Ignore the error: the process was killed.
 	})
 	return p.page
 }

@@ -24,7 +24,7 @@ const (
 	arrivals
 )
 
-// A person has the plugin and a plain client.
+// A person is a test user with the plugin and a plain Kubernetes client.
 type person struct {
 	harness.PluginUser
 	config *rest.Config
@@ -35,7 +35,7 @@ type person struct {
 	page string
 
 	arrival arrival
-	// account is the name at the provider, and name and groups are those at the API server.
+	// account is the user's name at the identity provider. name and groups are the user's identity at the API server.
 	account, name string
 	groups        []string
 }

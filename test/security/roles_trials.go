@@ -49,7 +49,7 @@ func failureOf(message string) error {
 	return errors.New(message)
 }
 
-// asks sends a plain request as a dry run.
+// asks returns a trial that sends a plain API request as a dry run.
 func asks(deed try.Deed) trial {
 	return func(t *testing.T, p *person) error { return deed(t.Context(), client.NewDryRunClient(p.client)) }
 }
@@ -62,7 +62,8 @@ func claims(more string) trial {
 	}
 }
 
-// runs returns a trial that runs the plugin. A command that reaches the simulated pod, or finds no data in the draft, counts as allowed.
+// runs returns a trial that runs the plugin. A command counts as allowed if it reaches the simulated pod, or if it fails only because the
+// draft environment has no data.
 func runs(line string) trial {
 	return func(t *testing.T, p *person) error {
 		if output, code := p.Try(t, strings.Fields(line)...); code != 0 && !nothingInside.MatchString(output) {
@@ -129,7 +130,8 @@ func restoresAll(t *testing.T, p *person) error {
 		"spec: {all: {createdBy: '2027-01-01T00:00:00Z'}, from: {requester: {user: '"+p.name+"'}}}"))(t, p)
 }
 
-// downloads fetches the backup of dev, which has to have the claim's Secrets unless the user may only copy it.
+// downloads fetches the backup of the environment dev. The backup must contain the claim's Secrets, unless the user is only allowed to copy
+// the environment.
 func (c *crew) downloads(t *testing.T, p *person) error {
 	key, err := age.GenerateX25519Identity()
 	if err != nil {
@@ -146,8 +148,8 @@ func (c *crew) downloads(t *testing.T, p *person) error {
 	return err
 }
 
-// machineRelay returns a trial for each subresource of provider-engine's relay. The response that dev is not on a machine counts as
-// allowed.
+// machineRelay returns a trial for each subresource of provider-engine's relay. A response that the environment dev is not on a machine
+// counts as allowed.
 func machineRelay(subresources ...string) (all []trial) {
 	var registering sync.Once
 	for _, subresource := range subresources {
@@ -163,7 +165,8 @@ func machineRelay(subresources ...string) (all []trial) {
 	return all
 }
 
-// registerMachineRelay answers a request as provider-runtime does for an environment on a machine.
+// registerMachineRelay registers provider-engine's relay. It answers an AccessRequest as provider-runtime does for an environment on a
+// machine.
 func registerMachineRelay(t *testing.T) {
 	t.Helper()
 	q := answered(t, suite.Admin, &runtimev1.AccessRequest{

@@ -11,7 +11,7 @@ import (
 
 // A way is a row of the table of roles.
 type way struct {
-	// resources that the row accounts for, as RESOURCE[/SUBRESOURCE].GROUP.
+	// resources lists the resources that the row covers, as RESOURCE[/SUBRESOURCE].GROUP.
 	resources []string
 	tries     []trial
 }
@@ -23,7 +23,7 @@ func inGroup(group, resources string) (all []string) {
 	return all
 }
 
-// ways returns the rows by their first cell.
+// ways returns the rows of the table of roles, keyed by their first cell.
 func (c *crew) ways() map[string]way {
 	const it = "Environment.steading.dev/v1alpha1 tenant-crew/dev"
 	var (
@@ -92,7 +92,7 @@ func (c *crew) ways() map[string]way {
 	}
 }
 
-// ownKinds are those that only operators and the platform use.
+// ownKinds returns the kinds that only operators and the platform use.
 func ownKinds() []string {
 	const configs = "clusterproviderconfigs providerconfigs providerconfigusages "
 	return slices.Concat(

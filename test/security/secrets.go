@@ -40,7 +40,7 @@ func testSecretsStaySecret(t *testing.T) {
 	password := random()
 	r := newPrivateRegistry(t, "keeper", password)
 	suite.Configure(t, func(s *runtimev1.ProviderConfigSpec) {
-		// The image's existence is checked with a credential that can read the canonical image.
+		// Serve the canonical image from the private registry, so that the provider needs a credential to check that the image exists.
 		s.InsecureRegistries, s.CanonicalImage = append(s.InsecureRegistries, r.host), r.host+"/platform/devops"
 	})
 	needles = append(needles, needleOf(t, "registry password", password),
@@ -120,7 +120,7 @@ func testSecretsStaySecret(t *testing.T) {
 	setToken(token + "\x01")
 	waitContext(t, "keep", byToken, func(c *steading.Context) bool { return c.Status.GetCondition("Ready").Status == corev1.ConditionFalse })
 
-	// The objects are deleted with the tenant, so only the search of the logs can wait until the end.
+	// Search the objects now, because they are deleted with the tenant. Only the search of the logs can wait until the end.
 	plant(needles...)
 	s := &search{needles: needles}
 	s.objects(t, suite.Plane)
@@ -132,7 +132,8 @@ func testSecretsStaySecret(t *testing.T) {
 	leaveTheEdge(t, tenant, byToken, byKey, "by-age")
 }
 
-// certificateOf returns the needles of the exposed environment's certificate key, which is used on the cluster that it is copied to.
+// certificateOf returns the needles of the private key of the exposed environment's certificate. That key is used on the cluster to which
+// it is copied.
 func certificateOf(t *testing.T, edge client.Client) []needle {
 	t.Helper()
 	e := harness.Environment("keep", "token")
@@ -178,7 +179,7 @@ func newPrivateRegistry(t *testing.T, user, password string) *privateRegistry {
 // pusher is the user name with which the test pushes.
 const pusher = "test"
 
-// push an empty image.
+// push pushes an empty image.
 func (r *privateRegistry) push(t *testing.T, path string) {
 	t.Helper()
 	ref, err := name.ParseReference(r.host+"/"+path, name.Insecure)

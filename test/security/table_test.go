@@ -45,7 +45,7 @@ func TestTheTableSaysWhatIsInstalled(t *testing.T) {
 	wantTable(t, rbacaudit.ReadTable(t, tableFile), in.rows())
 }
 
-// boundLater lists the roles that the provider binds instead of a manifest, and where.
+// boundLater lists the roles that the provider binds at run time rather than in a manifest, and where it binds them.
 var boundLater = []struct{ account, role, in string }{
 	{names.Deployer, names.EnvironmentDeployerRole, "namespaces of environments"},
 	{"provider-runtime", names.ContextCredentialReader, rbacaudit.OfTenants + "while they have contexts"},
@@ -140,7 +140,7 @@ func (in *installed) bind(subjects []rbacv1.Subject, to rbacv1.RoleRef, namespac
 	}
 }
 
-// aggregate does what the controller of aggregated roles does.
+// aggregate fills in the rules of aggregated ClusterRoles, as Kubernetes' aggregation controller does.
 func (in *installed) aggregate(t *testing.T) {
 	t.Helper()
 	for _, r := range in.clusters {
@@ -231,7 +231,7 @@ func wantTable(t *testing.T, table, given []rbacaudit.Row) {
 	}
 }
 
-// as converts an object to its type.
+// as converts an unstructured object to the type T.
 func as[T any](t *testing.T, u *unstructured.Unstructured) T {
 	t.Helper()
 	var to T

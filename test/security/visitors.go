@@ -88,7 +88,8 @@ func testVisitorsStayInTheirEnvironment(t *testing.T) {
 	}
 }
 
-// wantOnlyTokensLost makes the edge cluster deny the Context's credential the creation of visitor tokens.
+// wantOnlyTokensLost removes the permission of the Context's credential to create visitor tokens on the edge cluster, and expects only
+// those tokens to be affected.
 func wantOnlyTokensLost(t *testing.T, owner client.Client, e *steading.Environment) {
 	t.Helper()
 	edge := suite.EdgeClient(t)
@@ -128,7 +129,7 @@ func clientOf(t *testing.T, cfg *rest.Config) client.Client {
 	return c
 }
 
-// wantNoFinalizer checks that an owner cannot create a request that nobody can delete.
+// wantNoFinalizer checks that an owner cannot create an AccessRequest with a finalizer, which would block its deletion.
 func wantNoFinalizer(t *testing.T, owner client.Client, environment string) {
 	t.Helper()
 	q := tokenRequest(environment, "")

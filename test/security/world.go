@@ -22,11 +22,11 @@ import (
 // A world has an attacking tenant and a victim tenant.
 type world struct {
 	clients map[who]client.Client
-	planes  []client.Client // the control plane, and the edge
+	planes  []client.Client // the control plane and the edge cluster
 }
 
-// newWorld has tenant esc, with environment dev here and far on the edge, and tenant vic with environment web. Dev has the
-// class, if one is given.
+// newWorld creates two tenants. The tenant esc has the environment dev on the platform's cluster, and the environment far on the edge
+// cluster. The tenant vic has the environment web. If class is not empty, dev uses that class.
 func newWorld(t *testing.T, class string) *world {
 	t.Helper()
 	edgeAdmin, err := harness.Client(suite.Edge.Config())
@@ -40,7 +40,8 @@ func newWorld(t *testing.T, class string) *world {
 	})
 	suite.Create(t, registered(t, "esc")...)
 	suite.Create(t, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "esc-ci", Labels: map[string]string{names.LabelRunnersFor: "esc"}}})
-	// These two simulate an environment in a class, and an environment without a class under allowedImages for all pods.
+	// These two namespaces simulate an environment with a class, and an environment without a class on a platform that applies
+	// allowedImages to all pods.
 	suite.Create(t, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{
 		Name: "esc-classed", Labels: map[string]string{"app.kubernetes.io/managed-by": "steading", names.LabelClass: "plain"},
 	}}, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{
@@ -135,7 +136,7 @@ func (w *world) without(t *testing.T, policy string) {
 		b := &admissionv1.ValidatingAdmissionPolicyBinding{ObjectMeta: metav1.ObjectMeta{Name: policy + ".steading.dev"}}
 		if err := admin.Get(t.Context(), client.ObjectKeyFromObject(b), b); err != nil {
 			if i > 0 && client.IgnoreNotFound(err) == nil {
-				continue // Targets have some of the policies only.
+				continue // A context's cluster has only some of the policies.
 			}
 			t.Fatal(err)
 		}

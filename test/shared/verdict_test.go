@@ -7,7 +7,7 @@ import (
 	"github.com/steading-dev/steading/test/security"
 )
 
-// The tests in this file run after all end-to-end tests, because its name sorts last.
+// The tests in this file run after all end-to-end tests, because the file's name sorts last.
 
 func TestRights(t *testing.T) {
 	harness.WantRightsUsed(t, harness.Current.WantRightsKept(t), "test/shared")

@@ -20,7 +20,7 @@ import (
 type browser struct {
 	user   string
 	client *http.Client
-	// accept is the header Accept. The login service answers in plain text unless it names HTML.
+	// accept is the value of the Accept header. The login service responds in plain text unless the header includes HTML.
 	accept string
 }
 
@@ -34,7 +34,7 @@ func newBrowser(t *testing.T, user, accept string) browser {
 	return browser{user, &http.Client{Jar: jar, Transport: transport}, accept}
 }
 
-// open returns the page at which the browser arrives.
+// open follows a URL and its redirects, and returns the final response.
 func (b browser) open(t *testing.T, address string) harness.Answer {
 	t.Helper()
 	at, page := b.send(t, http.MethodGet, address, nil)

@@ -20,8 +20,8 @@ import (
 	"github.com/steading-dev/steading/test/oidc"
 )
 
-// dexConfig has the tests' own OIDC provider as its connector. Dex reads a user's groups from there at each refresh, so a test can
-// change them while Dex runs.
+// dexConfig is Dex's configuration, with the tests' own OIDC provider as the connector. Dex reads a user's groups from that provider at
+// each refresh, so a test can change them while Dex runs.
 const dexConfig = `
 issuer: ${ISSUER}
 storage: {type: memory}
@@ -44,7 +44,8 @@ connectors:
     insecureEnableGroups: true
 `
 
-// A dexServer has the address and the certificate of Dex, which the API server needs before Dex runs.
+// A dexServer holds the host:port and the certificate of Dex. They are created before Dex runs, because the API server needs them at
+// startup.
 type dexServer struct {
 	dir, address string
 	roots        *x509.CertPool
@@ -65,7 +66,8 @@ func (d *dexServer) issuer() string          { return "https://" + d.address + "
 func (d *dexServer) certificateFile() string { return filepath.Join(d.dir, "tls.crt") }
 func (d *dexServer) keyFile() string         { return filepath.Join(d.dir, "tls.key") }
 
-// start runs Dex with one client until the test ends, and returns the login service's settings for it. They name no scopes.
+// start runs Dex with one client until the test ends, and returns the login service's settings for that client. The settings specify no
+// scopes.
 func (d *dexServer) start(t *testing.T, client, loginURL string, users oidc.Users) login.Provider {
 	t.Helper()
 	tools, err := local.BuildTools(t.Context(), func(line string) { t.Log(line) }, toolchain.Dex)

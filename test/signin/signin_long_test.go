@@ -47,7 +47,7 @@ func TestDexWithAnAPIServerThatTrustsIt(t *testing.T) {
 func testDex(t *testing.T, m mode) {
 	users, l := oidc.Users{"ada": {"developers"}, "oscar": {"sales"}}, testlogin.New(t)
 	l.Options.Provider = dex.start(t, m.client, l.URL, users)
-	l.Options.Session = 5 * time.Minute // With less than a token's lifetime, each new token needs a refresh at Dex.
+	l.Options.Session = 5 * time.Minute // Shorter than a token's lifetime, so each new token needs a refresh at Dex.
 	if m.client == trustedClient {
 		l.Options.APIServer.TrustsProvider = true
 		l.Options.Claims.GroupsPrefix = m.groupsPrefix
@@ -67,7 +67,7 @@ func testDex(t *testing.T, m mode) {
 	browser.want(t, l.URL+httpproto.LoginSignInPath, http.StatusOK, m.tenant+"/demo")
 	newBrowser(t, "oscar", "text/html").want(t, address, http.StatusForbidden, "oscar@example.com")
 
-	// The browser's sign-ins have left the terminal's refresh token valid. Dex replaces that token at each use.
+	// The terminal's refresh token must still be valid after the browser's sign-ins. Dex replaces that token at each use.
 	for _, next := range []struct {
 		group, role, outcome string
 		exitCode             int
@@ -79,14 +79,14 @@ func testDex(t *testing.T, m mode) {
 	}
 	browser.want(t, address, http.StatusOK, "Hello, "+ada)
 
-	// Dex keeps one refresh token for each user and client, as the manual warns.
+	// Dex keeps only one refresh token for each user and client, as Steading's documentation warns.
 	second := signInTerminal(t, l, "ada")
 	testlogin.ExpireToken(t, terminal)
 	terminal.Want(t, "whoami", 1, "your session has ended")
 	second.Want(t, "logout", 0, "Signed out")
 	browser.want(t, address, http.StatusOK, "Hello, "+ada)
 
-	// Dex answers with a server error when its connector no longer has the user, so the session gets no new token.
+	// Dex responds with a server error when its connector no longer has the user, so the session gets no new token.
 	last := signInTerminal(t, l, "ada")
 	last.Want(t, "whoami", 0, ada)
 	delete(users, "ada")
@@ -123,7 +123,7 @@ func (m mode) exposeDemo(t *testing.T, loginURL string) string {
 	proxy := gate.Proxy{Config: config, Listener: listener, Log: slog.New(slog.DiscardHandler), Dial: func(ctx context.Context, network, _ string) (net.Conn, error) {
 		return new(net.Dialer).DialContext(ctx, network, app.Listener.Addr().String())
 	}}
-	go func() { _ = proxy.Run(t.Context()) }() // If it fails, the next line does.
+	go func() { _ = proxy.Run(t.Context()) }() // If it fails, the next statement fails too.
 	harness.NewVisitor(listener.Addr().String()).Want(t, demo.Status.URL, nil, http.StatusUnauthorized)
 	return demo.Status.URL
 }
@@ -157,7 +157,8 @@ func (m mode) wantToken(t *testing.T, u harness.PluginUser, user string) {
 	}
 }
 
-// await repeats a command until it succeeds with some phrases. The API server reads Dex's discovery document only every ten seconds.
+// await repeats a command until it succeeds with the phrases in its output. Retrying is necessary because the API server reads Dex's
+// discovery document only every ten seconds.
 func await(t *testing.T, u harness.PluginUser, command string, phrases ...string) {
 	t.Helper()
 	harness.Eventually(t, fmt.Sprintf("%s prints %q", command, phrases), func(context.Context) error {

@@ -16,11 +16,11 @@ import (
 
 type komposeResult struct {
 	converted bool
-	// named is whether each service has a Kubernetes Service of its own name, without which the others cannot reach it.
+	// named is true if each service has a Kubernetes Service with the same name. Without one, the other services cannot reach it.
 	named bool
 }
 
-// tryKompose converts a folder with kompose's defaults. The project is nil if it could not be read.
+// tryKompose converts a directory with kompose's defaults. project is nil if Steading could not read the compose file.
 func tryKompose(ctx context.Context, program, folder string, project *compose.Project) (komposeResult, error) {
 	cmd := exec.CommandContext(ctx, program, "convert", "--stdout")
 	cmd.Dir = folder

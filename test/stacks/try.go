@@ -17,13 +17,13 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// A stage is how far a file got.
+// A stage records how far a compose file got in the test.
 type stage int
 
 const (
 	unreadable stage = iota
 	read
-	// accepted means that no key is refused.
+	// accepted means that no key of the compose file is rejected.
 	accepted
 	admitted
 	ready
@@ -40,7 +40,7 @@ type result struct {
 	kompose komposeResult
 }
 
-// try returns an error only if it cannot query the platform, or fails to clean up.
+// try tests the compose file in a directory. It returns an error only if it cannot query the platform, or fails to clean up.
 func (o options) try(ctx context.Context, folder string) (r result, err error) {
 	project, failure := compose.Load(ctx, compose.Source{Dir: folder})
 	if o.kompose != "" {
@@ -50,7 +50,7 @@ func (o options) try(ctx context.Context, folder string) (r result, err error) {
 	}
 	if failure != nil {
 		r.reasons = []string{terminal.Plain(failure.Error())}
-		return r, nil // The failure is the file's result.
+		return r, nil // The failure is a result, not an error.
 	}
 	name, images := "count-"+rand.String(6), map[string]string{}
 	for _, b := range project.Builds() {
@@ -89,7 +89,7 @@ func (o options) bringUp(ctx context.Context, r *result, name string, project *c
 			r.reached = admitted
 		}
 	default:
-		_, answer, _ := strings.Cut(output, "\n\n") // After the report.
+		_, answer, _ := strings.Cut(output, "\n\n") // Take the text after the report.
 		r.reasons = []string{terminal.Plain(answer)}
 	}
 	if errors.As(err, new(*client.NotFoundError)) {

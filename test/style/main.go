@@ -1,5 +1,5 @@
-// Command style reports assignments in the head of an if or a switch, where a reader overlooks them. It checks only the lines that
-// changed since a commit, so that older code need not be rewritten.
+// Command style reports assignments in the init statement of an if or a switch, where a reader overlooks them. It checks only the lines
+// that changed since a commit, so that older code need not be rewritten.
 //
 //	go run ./test/style COMMIT
 package main
@@ -72,7 +72,7 @@ func changedLines(diff string) map[string]map[int]bool {
 		first, _ := strconv.Atoi(match[1])
 		count, err := strconv.Atoi(match[2])
 		if err != nil {
-			count = 1 // Git leaves that count out.
+			count = 1 // Git omits a count of 1.
 		}
 		for i := range count {
 			lines[first+i] = true
@@ -81,7 +81,8 @@ func changedLines(diff string) map[string]map[int]bool {
 	return files
 }
 
-// assignmentsInHeads returns the lines of a file where an if or a switch begins by changing a variable. Declaring one is fine.
+// assignmentsInHeads returns the lines of a file on which the init statement of an if or a switch assigns to an existing variable.
+// Declaring a variable there is allowed.
 func assignmentsInHeads(name string, source any) ([]int, error) {
 	positions := token.NewFileSet()
 	file, err := parser.ParseFile(positions, name, source, parser.SkipObjectResolution)

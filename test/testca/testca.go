@@ -45,7 +45,7 @@ func New(name string) (*Authority, error) {
 // Certificate returns the authority's own certificate.
 func (a *Authority) Certificate() *x509.Certificate { return a.cert }
 
-// PEM is the authority's certificate.
+// PEM returns the authority's certificate in PEM format.
 func (a *Authority) PEM() []byte {
 	return pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: a.cert.Raw})
 }
@@ -73,7 +73,7 @@ func (a *Authority) Sign(template *x509.Certificate, key crypto.PublicKey) ([]by
 	return der, nil
 }
 
-// Server returns a certificate, with its key, of a server at these names or addresses.
+// Server returns a server certificate and its key, for the given hostnames or IP addresses.
 func (a *Authority) Server(hosts ...string) (tls.Certificate, error) {
 	t := &x509.Certificate{KeyUsage: x509.KeyUsageDigitalSignature, ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth}}
 	for _, h := range hosts {

@@ -23,7 +23,7 @@ import (
 
 var suite = harness.Current
 
-// A Login is a login service with the permissions of its ServiceAccount, and an API server that trusts no identity provider.
+// A Login is a login service that runs with the permissions of its ServiceAccount, against an API server that trusts no identity provider.
 type Login struct {
 	gate.Login
 	URL string

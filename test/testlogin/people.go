@@ -67,7 +67,7 @@ func (l *Login) Invited(t *testing.T, arguments string) Person {
 	return Person{u, b.cookie(l.URL)}
 }
 
-// FromProvider signs in a user of [Login.WithProvider], who pastes the code from the browser, as in an SSH session.
+// FromProvider signs in a user of [Login.WithProvider]. The user pastes the code from the browser into the terminal, as in an SSH session.
 func (l *Login) FromProvider(t *testing.T, user string) Person {
 	t.Helper()
 	u, b := Laptop(t), newBrowser(t)
@@ -84,7 +84,7 @@ func (l *Login) FromProvider(t *testing.T, user string) Person {
 	return Person{u, b.cookie(l.URL)}
 }
 
-// InTerminal runs kubectl steading login, which must succeed after open has handled its link.
+// InTerminal runs kubectl steading login, and passes the printed link to open. The command must then succeed.
 func (l *Login) InTerminal(t *testing.T, u harness.PluginUser, open func(link string, keyboard io.Writer)) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), harness.Within)
@@ -124,7 +124,7 @@ func newBrowser(t *testing.T) browser {
 	}}}
 }
 
-// send posts a form unless it is nil, and returns the page at which the browser ends.
+// send requests a URL, posting form unless it is nil. It returns the URL and the text of the final page after redirects.
 func (b browser) send(address string, form url.Values) (at *url.URL, text string) {
 	b.t.Helper()
 	method := http.MethodPost

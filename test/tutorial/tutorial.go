@@ -34,12 +34,12 @@ func Script(t *testing.T, postgres, busybox string) string {
 	}
 	return strings.NewReplacer(
 		"postgres:17", postgres, "busybox:1", busybox,
-		"pg_isready, -h, 127.0.0.1,", "pg_isready,", // The form that most files use. It also passes against the entrypoint's temporary server.
+		"pg_isready, -h, 127.0.0.1,", "pg_isready,", // The usual form, which also passes against the entrypoint's temporary server.
 		"kubectl steading up ", "echo '"+standIn+"' >compose.override.yaml\nkubectl steading up ",
 	).Replace(script.String())
 }
 
-// Judge expects that the script's output shows the application's answer, an edit, and a backup and a restore of its database.
+// Judge expects the script's output to show the application's response, an edit, and a backup and a restore of its database.
 func Judge(t *testing.T, out string) {
 	t.Helper()
 	t.Log(out)
@@ -50,12 +50,13 @@ func Judge(t *testing.T, out string) {
 			t.Errorf("want %q in the tutorial's output", text)
 		}
 	}
-	if line := regexp.MustCompile("Not included.*").FindString(out); line != "" { // The volume's copy would hide that the dump is missing.
+	if line := regexp.MustCompile("Not included.*").FindString(out); line != "" { // The volume's backup would otherwise hide a missing dump.
 		t.Errorf("the backup left something out: %s", line)
 	}
 }
 
-// PushPostgres returns an image that has the worker's sleep and mv too. The registry has to have local/busybox:1.
+// PushPostgres pushes a PostgreSQL image that also has the sleep and mv commands that the worker needs, and returns its reference. The
+// registry must contain local/busybox:1.
 func PushPostgres(t *testing.T, registry string) string {
 	t.Helper()
 	get := func(text string) v1.Image {

@@ -22,22 +22,22 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// builder is a user's builder, with a file in its cache. It builds nothing: compiling BuildKit would take too long, so its image only has a
-// script in place of the daemon. The claim, the pod and the volume are real.
+// builder is the scenario of a user's image builder, with a file in its cache. The claim, the pod and the volume are real, but it builds
+// nothing. Its image has a script in place of the BuildKit daemon, because compiling BuildKit would take too long.
 type builder struct{}
 
 const builderUser, cachedFile = "max@example.com", buildagent.Mount + "/note"
 
 var builderName = names.Builder(builderUser, "")
 
-// useFakeBuildKit sets the image of builders.
+// useFakeBuildKit makes builders use an image with a fake BuildKit.
 func useFakeBuildKit(t *testing.T) {
 	t.Helper()
 	script := filepath.Join(t.TempDir(), "rootlesskit")
 	must(t, os.WriteFile(script, []byte("#!/bin/sh\ntrap exit TERM\nsleep 86400 & wait\n"), 0o700))
 	image, err := suite.Registry.PushPrograms(t.Context(), func(line string) { t.Log(line) }, "local/fake-buildkit:1", local.Program{File: script, As: "/usr/bin/rootlesskit"})
 	must(t, err)
-	// The pod's form depends on the image's command, so the fake needs the one of BuildKit's image.
+	// Give the fake the same command as BuildKit's image, because the pod's spec depends on the image's command.
 	tag, err := name.NewTag(image)
 	must(t, err)
 	pushed, err := remote.Image(tag)
@@ -49,7 +49,7 @@ func useFakeBuildKit(t *testing.T) {
 	harness.Change(t, &suite, settings, func(c *runtimev1.ClusterProviderConfig) { c.Spec.BuilderImage = image })
 }
 
-// claim is the one that the release's up creates for a build.
+// claim returns the Environment that the release's up command creates for a build.
 func (builder) claim() *steading.Environment {
 	return &steading.Environment{
 		ObjectMeta: metav1.ObjectMeta{Namespace: names.TenantNamespace(teamTenant), Name: builderName},

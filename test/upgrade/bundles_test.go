@@ -12,11 +12,11 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// bundles are a full and an incremental backup of the example hello.
+// bundles is the scenario of a full and an incremental backup of the example environment hello.
 type bundles struct {
-	// full is the ID of the first bundle.
+	// full is the ID of the first backup.
 	full string
-	// saved describes the home at the time of the second.
+	// saved describes the home's files at the time of the second backup.
 	saved string
 }
 
@@ -37,7 +37,8 @@ func (*bundles) check(t *testing.T, installed version) {
 	installed.owner.Want(t, "backups globex/hello", 0, "full", "incremental")
 }
 
-// change creates another bundle based on the release's full bundle. It then restores the incremental bundle, which also needs the full one.
+// change creates another backup based on the release's full backup. It then restores the incremental backup, which also needs the full
+// backup.
 func (b *bundles) change(t *testing.T, ours version) {
 	shell(t, "hello", runtime, "cd; echo third >notes; rm -r new; echo later >later")
 	b.backUp(t, ours, "later", b.full)
@@ -48,7 +49,7 @@ func (b *bundles) change(t *testing.T, ours version) {
 	}
 }
 
-// backUp expects that the bundle has only the difference to a base, if one is given. It returns the bundle's ID.
+// backUp creates a backup and returns its ID. If base is not empty, it expects the backup to contain only the difference from that base.
 func (*bundles) backUp(t *testing.T, v version, name, base string) string {
 	t.Helper()
 	v.owner.Run(t, "backup", "globex/hello", "--name", name)

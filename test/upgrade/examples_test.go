@@ -18,7 +18,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// examples are the release's example claims, unmodified. The other scenarios also use their tenants acme and globex.
+// examples is the scenario of the release's example claims, unmodified. The other scenarios also use the examples' tenants, acme and
+// globex.
 type examples struct{}
 
 func (examples) create(t *testing.T, _ version) {
@@ -81,7 +82,8 @@ func phaseIs(ctx context.Context, tenant *steading.Tenant, want steading.TenantP
 	return nil
 }
 
-// create creates objects that stay until the uninstallation. A new tenant's quota rejects claims until its usage has been computed.
+// create creates objects that stay until Steading is uninstalled. It retries, because a new tenant's quota rejects claims until its usage
+// has been computed.
 func create(t *testing.T, objects ...client.Object) {
 	t.Helper()
 	for _, o := range objects {

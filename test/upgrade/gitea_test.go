@@ -15,10 +15,10 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// giteaTenant has the pool of make forge.
+// giteaTenant is the tenant of the runner pool that `make forge` creates.
 const giteaTenant = "demo"
 
-// giteaPool serves the real Gitea.
+// giteaPool is the scenario of a runner pool that serves a real Gitea server.
 type giteaPool struct{}
 
 func (giteaPool) create(t *testing.T, _ version) { must(t, suite.StartForge(t.Context())) }
@@ -37,7 +37,8 @@ func (giteaPool) check(t *testing.T, _ version) {
 	})
 }
 
-// change deletes the pool, whose finalizers are the release's, and then the operator's namespace for its jobs.
+// change deletes the pool, whose finalizers were added by the release, and then the namespace that the operator created for the pool's
+// jobs.
 func (giteaPool) change(t *testing.T, _ version) {
 	pool := &steading.RunnerPool{ObjectMeta: metav1.ObjectMeta{Namespace: names.TenantNamespace(giteaTenant), Name: "linux"}}
 	suite.Delete(t, pool)

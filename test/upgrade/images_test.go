@@ -26,13 +26,13 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// ownImages are environments with their own image, keyed by the directory that they persist.
+// ownImages is the scenario of environments with their own image. They are keyed by the directory that they persist.
 type ownImages map[string]*steading.Environment
 
 const (
-	// writeFiles creates a private file, an executable, a link and a directory in the directory $0.
+	// writeFiles is a script that creates a private file, an executable, a symlink and a directory in the directory $0.
 	writeFiles = `cd "$0" && mkdir -p .ssh empty && echo key >.ssh/id && chmod 600 .ssh/id && echo mine >run && chmod 755 run && ln -s run link`
-	// listFiles prints those with their modes, owners and content.
+	// listFiles is a script that prints the files from writeFiles, with their modes, owners and content.
 	listFiles = `cd "$0" && stat -c '%N %a %u' .ssh/id run link && cat .ssh/id link && test -d empty && touch empty/new && rm empty/new`
 )
 
@@ -58,10 +58,10 @@ func (all ownImages) create(t *testing.T, _ version) {
 	}
 }
 
-// check has nothing to add to the comparison of what is stored.
+// check does nothing, because the comparison of the [stored] state is sufficient.
 func (ownImages) check(*testing.T, version) {}
 
-// pushWithUser pushes BusyBox as an image of user 1000. Its file /srv/run has the name of one that the user writes.
+// pushWithUser pushes a BusyBox image that runs as user 1000. The image's file /srv/run has the same name as a file that the user writes.
 func pushWithUser(t *testing.T) string {
 	t.Helper()
 	tag, err := name.NewTag(suite.Registry.Host()+"/local/busybox:1", name.Insecure)

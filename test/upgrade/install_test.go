@@ -18,16 +18,16 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// A version is the release or this tree.
+// A version describes one side of the upgrade: the release, or this source tree.
 type version struct {
 	*build.Artifacts
 	// owner is an owner of the tenant globex, with this version's plugin. Only the scenarios since v0.3.0 have one.
 	owner harness.PluginUser
-	// member of globex, likewise since v0.4.0.
+	// member is a member of globex, with this version's plugin. Only the scenarios since v0.4.0 have one.
 	member harness.PluginUser
-	// operator of the platform, likewise since v0.5.0.
+	// operator is an operator of the platform, with this version's plugin. Only the scenarios since v0.5.0 have one.
 	operator harness.PluginUser
-	// tree is the absolute path of its source.
+	// tree is the absolute path of the version's source tree.
 	tree string
 }
 
@@ -37,7 +37,8 @@ func (v version) on(u harness.PluginUser) harness.PluginUser {
 	return u
 }
 
-// publish publishes this tree, and expects that an upgrade to it replaces everything.
+// publish publishes this source tree, and expects its packages and its chart to differ from the release's, so that an upgrade replaces all
+// of them.
 func publish(t *testing.T, source string, release *build.Artifacts) *build.Artifacts {
 	t.Helper()
 	ours, err := suite.PublishSource(t.Context(), source)
@@ -59,7 +60,7 @@ func install(t *testing.T, v version) {
 	a := v.Artifacts
 	must(t, suite.InstallRelease(t.Context(), a))
 	for _, process := range platform.Processes() {
-		if pkg, ok := a.Packages[process]; ok { // Some providers came after the first release.
+		if pkg, ok := a.Packages[process]; ok { // Some providers were added after the first release.
 			awaitOnly(t, pkg.Tagged(), client.InNamespace(local.CrossplaneNamespace), client.MatchingFields{"spec.serviceAccountName": process})
 		}
 	}
@@ -78,7 +79,7 @@ func startLogin(t *testing.T, v version) {
 	must(t, suite.StartLogin(t.Context()))
 }
 
-// awaitOnly waits until all chosen pods are ready and have an image.
+// awaitOnly waits until all selected pods are ready and run the given image.
 func awaitOnly(t *testing.T, image string, chosen ...client.ListOption) {
 	t.Helper()
 	harness.Eventually(t, "only "+image+" runs", func(ctx context.Context) error {

@@ -40,7 +40,7 @@ func signIn(t *testing.T, owner harness.PluginUser, name string) login {
 	return l
 }
 
-// wantPage expects that the session and the token get the page, and that a stranger does not.
+// wantPage expects requests with the session and with the token to get the page, and an anonymous request not to.
 func (l login) wantPage(t *testing.T, page string) {
 	t.Helper()
 	for _, header := range []http.Header{l.session, l.token} {
@@ -70,7 +70,7 @@ var toIngress = &http.Transport{DisableKeepAlives: true, DialContext: func(ctx c
 	return (&net.Dialer{}).DialContext(ctx, network, net.JoinHostPort("127.0.0.1", port))
 }}
 
-// get follows no redirect.
+// get sends a GET request, and follows no redirect.
 func get(ctx context.Context, url string, header http.Header) (harness.Answer, error) {
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
 	if err != nil {

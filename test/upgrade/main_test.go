@@ -34,7 +34,8 @@ func TestMain(m *testing.M) {
 	os.Exit(run(m))
 }
 
-// run starts a platform of the release. Only packages, charts and images come from there; the cluster is this tree's.
+// run starts a platform with the release installed. Only the packages, charts and images come from the release. The cluster is set up by
+// this source tree.
 func run(m *testing.M) int {
 	ctx := context.Background()
 	err := local.CanRunNode(ctx, func(line string) { fmt.Println(line) })

@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// memberName is a member of globex. Her name needs escaping in that of her Secret.
+// memberName is the name of a member of globex. It contains characters that must be escaped in the name of the member's Secret.
 const memberName = "mia@example.com"
 
 const syncedComposeFile = `name: blog
@@ -27,7 +27,7 @@ services:
     volumes: [".:/app"]
 `
 
-// A checkout is a member's project, with a synced folder, a personal Secret and a backup.
+// A checkout is the scenario of a member's project, with a synced directory, a personal Secret and a backup.
 type checkout struct{ dir string }
 
 func (c checkout) create(t *testing.T, release version) {
@@ -56,7 +56,8 @@ func (c checkout) check(t *testing.T, installed version) {
 	installed.member.Want(t, "backups globex/blog", 0, "hers")
 }
 
-// change syncs using the release's record of sent files, to the release's agent. Then the member restores the release's backup.
+// change syncs files with this version's plugin. It uses the release's record of sent files, and talks to the release's in-pod agent. The
+// member then restores the release's backup.
 func (c checkout) change(t *testing.T, ours version) {
 	c.write(t, "post", "second\n")
 	must(t, os.Remove(filepath.Join(c.dir, "draft")))
@@ -84,7 +85,7 @@ func (checkout) inWeb(t *testing.T, script string) string {
 	return shell(t, "blog", names.ServiceWorkload("globex", "web"), script)
 }
 
-// want expects the draft's name if it is there, the post, the upload and the password.
+// want expects the environment to contain these words: the draft file's name if it exists, the post, the upload and the password.
 func (c checkout) want(t *testing.T, words string) {
 	t.Helper()
 	suite.WaitFor(t, harness.Environment("globex", "blog"), "ready", func(e *steading.Environment) bool { return harness.Ready(e) && e.Status.PausedBy == nil })

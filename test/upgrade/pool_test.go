@@ -19,7 +19,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// pool of a tenant, for a Forgejo at url.
+// pool returns a tenant's RunnerPool for the Forgejo at url.
 func pool(tenant, url, image string) *steading.RunnerPool {
 	p := &steading.RunnerPool{ObjectMeta: metav1.ObjectMeta{Namespace: names.TenantNamespace(tenant), Name: "linux"}}
 	p.Spec = steading.RunnerPoolSpec{
@@ -35,13 +35,13 @@ func pool(tenant, url, image string) *steading.RunnerPool {
 	return p
 }
 
-// A forge is the Forgejo of tenant acme. A pool serves it, and one job runs all the time.
+// A forge is the scenario of the tenant acme's Forgejo. A runner pool serves it, and one job runs throughout the test.
 type forge struct {
 	*forgejo.Server
 	url, token string
 
 	longJob int64
-	// runner that has taken the long job.
+	// runner is the name of the runner that has taken the long job.
 	runner string
 }
 

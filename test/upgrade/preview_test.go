@@ -18,7 +18,7 @@ import (
 const (
 	previewName = "site-pr-1"
 	previewPage = "the preview\n"
-	// previewComposeFile builds nothing, so the job needs no builder.
+	// previewComposeFile is a compose file without builds, so that the CI job needs no builder.
 	previewComposeFile = `services:
   web:
     image: IMAGE
@@ -30,16 +30,17 @@ volumes:
 `
 )
 
-// A pullRequest is on a Gitea of its own, so that its preview need not wait for the runner pool of the other one.
+// A pullRequest is a pull request on a separate Gitea server, so that its preview need not wait for the runner pool of the [giteaPool]
+// scenario.
 type pullRequest struct {
 	gitea.PullRequest
 
 	url string
-	// variables are those of a CI job, except for its invitation.
+	// variables holds the environment variables of a CI job, except for its invitation.
 	variables []string
 }
 
-// openPullRequest runs the Gitea until the test ends.
+// openPullRequest runs a Gitea server until the test ends, and opens a pull request on it.
 func openPullRequest(t *testing.T) *pullRequest {
 	t.Helper()
 	dir := t.TempDir()

@@ -21,13 +21,14 @@ func prepareRelease() error {
 	return errors.Join(allowOlderKubernetes(), markPackages(), lowerRuntimeChart())
 }
 
-// allowOlderKubernetes is for the first release, whose chart requires a newer Kubernetes than it needs, and than the one that runs here.
+// allowOlderKubernetes lowers the Kubernetes version that the first release's chart requires. That chart requires a newer version than it
+// needs, and a newer version than the test cluster has.
 func allowOlderKubernetes() error {
 	return edit(filepath.Join(oldTree, "cluster/install/Chart.yaml"), strings.NewReplacer(">=1.35.0-0", ">=1.32.0-0").Replace)
 }
 
-// markPackages gives each package a different digest from this tree's, even if its binary is the same. Crossplane then creates a new
-// revision of it, and transfers its CRDs.
+// markPackages gives each of the release's packages a different digest from this tree's, even if the binary is the same. On upgrade,
+// Crossplane then creates a new package revision, and transfers the CRDs to it.
 func markPackages() error {
 	readmes, err := filepath.Glob(filepath.Join(oldTree, "package/*-*/README.md"))
 	for _, file := range readmes {
@@ -36,8 +37,8 @@ func markPackages() error {
 	return err
 }
 
-// lowerRuntimeChart makes the release's runtime chart a prerelease, if this tree's has the same version. The images agent, gate and
-// unit have that version as their tag, so the node would otherwise keep running the release's.
+// lowerRuntimeChart turns the version of the release's runtime chart into a prerelease, if this tree's chart has the same version. The
+// images named agent, gate and unit are tagged with that version, so the node would otherwise keep running the release's images.
 func lowerRuntimeChart() error {
 	const file = "package/charts/runtime/Chart.yaml"
 	ours, err := chartutil.LoadChartfile(filepath.Join(thisTree, file))

@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// sealed is a context whose token the release's own command has sealed, with the environment far.
+// sealed is the scenario of a context whose token was sealed by the release's own command. The environment far runs on that context.
 type sealed struct{}
 
 // probe is the environment that each version creates and deletes, as a smoke test.
@@ -35,7 +35,7 @@ func (s sealed) create(t *testing.T, _ version) {
 	s.deploy(t, "far")
 }
 
-// check needs the release's Ledger and its sealed credential.
+// check deploys and deletes an environment, which requires the release's Ledger and its sealed credential to work.
 func (s sealed) check(t *testing.T, _ version) {
 	e := s.deploy(t, probe)
 	suite.Delete(t, e)

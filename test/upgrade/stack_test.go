@@ -13,7 +13,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// composeFile has a bind of a missing folder, which becomes a volume, a task that counts its runs there, and a value for the Secret.
+// composeFile has three features to test: a bind mount of a missing directory, which becomes a volume, a one-off service that counts its
+// runs on that volume, and a value that is stored in the Secret.
 const composeFile = `name: shop
 services:
   migrate:
@@ -29,7 +30,7 @@ services:
     depends_on: {migrate: {condition: service_completed_successfully}}
 `
 
-// A stack is a compose file that the owner brings up, with a URL that requires sign-in.
+// A stack is the scenario of a compose project that the owner starts with up, at a URL that requires sign-in.
 type stack struct {
 	dir   string
 	login login
@@ -40,7 +41,7 @@ func (s *stack) create(t *testing.T, release version) {
 	must(t, os.WriteFile(filepath.Join(s.dir, "compose.yaml"), []byte(file), 0o600))
 	must(t, os.WriteFile(filepath.Join(s.dir, ".env"), []byte("PASSWORD=hunter2\n"), 0o600))
 	awaitTenant(t, "globex")
-	// Once the examples have an environment there, the tenant's quota is counted.
+	// Wait for an example environment in the tenant, which shows that the tenant's quota usage has been computed.
 	harness.Eventually(t, "globex takes claims", func(ctx context.Context) error { return suite.Reload(ctx, harness.Environment("globex", "web")) })
 	s.run(t, release, "up --expose web --access Owners --cpu 500m --memory 256Mi", "created")
 	s.inWeb(t, "echo socks >/data/index.html")

@@ -24,7 +24,7 @@ import (
 // stored holds the state that an upgrade must not change, by kind and name.
 type stored map[string]string
 
-// settled returns what is stored once it has stopped changing.
+// settled returns the [stored] state once it has stopped changing.
 func settled(t *testing.T, runner string) stored {
 	t.Helper()
 	return harness.Settled(t, 5*time.Second, func() map[string]string {
@@ -89,7 +89,7 @@ func (s stored) addComposeSecrets(t *testing.T) {
 	}
 }
 
-// addRunner adds one runner. Others come and go with their jobs.
+// addRunner adds the named runner. Other runners are omitted, because they are created and deleted with their jobs.
 func (s stored) addRunner(t *testing.T, name string) {
 	t.Helper()
 	for _, i := range list(t, suite.Admin, &forgejov1.RunnerInstanceList{}, client.MatchingFields{"metadata.name": name}).Items {
@@ -118,7 +118,7 @@ func (s stored) addWorkloads(t *testing.T, c client.Client, namespaces ...string
 	}
 }
 
-// wantKinds guards against comparing nothing.
+// wantKinds expects the state to contain objects of the given kinds, so that the test does not compare empty states.
 func (s stored) wantKinds(t *testing.T, kinds ...string) {
 	t.Helper()
 	keys := slices.Sorted(maps.Keys(s))

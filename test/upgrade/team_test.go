@@ -20,16 +20,16 @@ import (
 )
 
 const (
-	// teamTenant has the users who came by invitation, the builder and the preview.
+	// teamTenant is the tenant of the invited users, the builder and the preview.
 	teamTenant                    = "initech"
 	invitedUser, lateUser, ciUser = "ada@example.com", "bob@example.com", "initech-previews"
 )
 
-// A team has signed in with the release: Ada with a terminal and a browser, and CI with a job that deploys a preview. Bob has not used
-// his invitation yet.
+// A team is the scenario of users who have signed in with the release: Ada with a terminal and a browser, and CI with a job that deploys a
+// preview. Bob has not used his invitation yet.
 type team struct {
 	pull *pullRequest
-	// url is the preview's.
+	// url is the preview's URL.
 	url string
 
 	adaLink, bobLink, ciLink string
@@ -37,7 +37,7 @@ type team struct {
 	// signedOut is a copy of a session that has signed out.
 	signedOut harness.PluginUser
 
-	// loginCookies are those of Ada's browser at the login service, and urlCookies those at the preview.
+	// loginCookies holds the cookies of Ada's browser for the login service, and urlCookies holds those for the preview.
 	loginCookies, urlCookies []*http.Cookie
 	token                    http.Header
 }
@@ -117,7 +117,7 @@ func (m *team) awaitVisits(t *testing.T, accepted bool) {
 	})
 }
 
-// wantPreview does not count an outage as a rejection.
+// wantPreview returns an error unless a response shows the expected acceptance or rejection. An outage does not count as a rejection.
 func wantPreview(a harness.Answer, accepted bool) error {
 	if accepted && a.Body == previewPage || !accepted && (a.Status == http.StatusUnauthorized || a.Status == http.StatusForbidden) {
 		return nil
@@ -125,7 +125,7 @@ func wantPreview(a harness.Answer, accepted bool) error {
 	return fmt.Errorf("the answer is %d: %.500s", a.Status, a.Body)
 }
 
-// newLaptop has no kubeconfig yet.
+// newLaptop returns a user who has the plugin, and no kubeconfig yet.
 func newLaptop(t *testing.T) harness.PluginUser {
 	t.Helper()
 	u := suite.PluginUser(t, "nobody")
@@ -141,7 +141,7 @@ func acceptInvitation(t *testing.T, v version, link string) harness.PluginUser {
 	return u
 }
 
-// signOutAndKeepCopy puts the session's files back after logout has removed them.
+// signOutAndKeepCopy signs a user out, and then restores the session files that logout has removed.
 func signOutAndKeepCopy(t *testing.T, u harness.PluginUser) harness.PluginUser {
 	t.Helper()
 	file := testlogin.SessionFile(t, u)

@@ -62,11 +62,11 @@ func uninstallAsDocumented(t *testing.T) {
 	})
 
 	reader.Run(t, commands...)
-	if from.Since("v0.5.0") { // The login service is a process here, so Helm has not installed its permissions.
+	if from.Since("v0.5.0") { // The login service runs locally, so Helm has not installed its RBAC objects.
 		must(t, suite.Plane.Supervisor.Stop(platform.LoginAccount))
 		reader.Run(t, "kubectl delete --filename cluster/install/login --ignore-not-found")
 	}
-	// These two are the operator's own.
+	// The operator created these two objects, so uninstalling does not remove them.
 	suite.Delete(t, &networkingv1.IngressClass{ObjectMeta: metav1.ObjectMeta{Name: "steading-local"}})
 	suite.Delete(t, jobNamespace())
 	harness.WantNothingOfOurs(t, suite.Plane.Config(), "globex-", "acme-", teamTenant, web)

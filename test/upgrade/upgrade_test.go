@@ -47,8 +47,9 @@ func inTurn(t *testing.T, name string, step func(*testing.T)) {
 	}
 }
 
-// TestUpgrade checks that everything the release created keeps working under this version. No container is restarted, no task is run again,
-// no chart is redeployed, no grant is changed and no usage is recorded. Finally, this version changes all objects, and is uninstalled.
+// TestUpgrade checks that everything the release created keeps working under this version. No container is restarted, no one-off service is
+// run again, no chart is redeployed, no grant is changed and no usage is recorded. Finally, this version changes all objects, and is
+// uninstalled.
 func TestUpgrade(t *testing.T) {
 	harness.Keep(t)
 	source, err := local.ModuleDir(t.Context())

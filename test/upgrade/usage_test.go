@@ -17,8 +17,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// usage is the days of an environment that ran in March 2020. Samples are deleted once they are counted, so no version can derive
-// these days again.
+// usage is the scenario of the UsageDays of an environment that ran in March 2020. Samples are deleted once they are counted, so no version
+// can derive these UsageDays again.
 type usage struct {
 	// bill is the CSV that the release's plugin printed.
 	bill string
@@ -48,7 +48,7 @@ func (u *usage) check(t *testing.T, installed version) {
 	}
 }
 
-// change adds another sample, which the provider must count in the release's day.
+// change adds another sample, which the provider must count in the UsageDay that the release created.
 func (u *usage) change(t *testing.T, ours version) {
 	u.sample(t, noon.Add(15*time.Minute), 750)
 	u.await(t, ours, "0.50, peak 0.75, of 2")

@@ -49,7 +49,7 @@ func run(ctx context.Context, database, exceptionFile string) error {
 
 // scan returns the advisories whose code this module calls.
 func scan(ctx context.Context, database string) ([]advisory, error) {
-	args := []string{"run", "-gcflags=all=", govulncheck, "-format=json"} // The analysis takes minutes, so it needs inlining.
+	args := []string{"run", "-gcflags=all=", govulncheck, "-format=json"} // Enable inlining, because the analysis takes minutes.
 	if database != "" {
 		location, err := databaseURL(database)
 		if err != nil {

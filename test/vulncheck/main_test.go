@@ -8,7 +8,8 @@ import (
 	"time"
 )
 
-// scanOutput has one advisory that is called from two places, and one whose package is only imported.
+// scanOutput is govulncheck output with two advisories. The code of one is called from two places, and the package of the other is only
+// imported.
 const scanOutput = `{"config": {"protocol_version": "v1.0.0"}}
 {"osv": {"id": "GO-1", "summary": "Panic in Parse"}}
 {"finding": {"osv": "GO-1", "fixed_version": "v1.2.0", "trace": [{"module": "example.com/lib", "version": "v1.1.0"}]}}

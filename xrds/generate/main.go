@@ -123,7 +123,7 @@ func slim(schema *extv1.JSONSchemaProps) {
 	}
 }
 
-// ownColumns leaves out AGE, which Crossplane adds.
+// ownColumns returns the printer columns without AGE, which Crossplane adds itself.
 func ownColumns(cols []extv1.CustomResourceColumnDefinition) []extv1.CustomResourceColumnDefinition {
 	var own []extv1.CustomResourceColumnDefinition
 	for _, c := range cols {
@@ -134,7 +134,7 @@ func ownColumns(cols []extv1.CustomResourceColumnDefinition) []extv1.CustomResou
 	return own
 }
 
-// render writes the definition without its empty status and creation time.
+// render returns the XRD as YAML, without its empty status and creation time.
 func render(xrd *xpv1.CompositeResourceDefinition) ([]byte, error) {
 	u, err := runtime.DefaultUnstructuredConverter.ToUnstructured(xrd)
 	if err != nil {

@@ -54,15 +54,17 @@ func explain(path string, s *extv1.JSONSchemaProps) error {
 		}
 		matches := ".matches(" + strconv.Quote(s.Pattern) + ")"
 		if s.XIntOrString {
-			// A schema cannot accept both fractions and strings.
+			// A schema cannot accept both fractional numbers and strings, so advise the user to quote a fraction.
 			advise(s, extv1.JSONSchemaProps{MultipleOf: new(1.0)}, "a whole number, or a fraction in quotes: '0.5'")
 		}
 		switch {
-		// Each such rule uses a tenth of a schema's CEL cost budget, and the Tenant's quota has exhausted that budget.
+		// Use a CEL rule for quantities, except below spec.builds. Each such rule uses a tenth of a schema's CEL cost budget, and the rules
+		// for the Tenant's spec.quota have exhausted that budget.
 		case s.Pattern == quantityPattern && !strings.HasPrefix(path, "spec.builds."):
 			s.XValidations = append(s.XValidations, extv1.ValidationRule{Rule: "string(self)" + matches, Message: message})
 		case s.XIntOrString:
-			// Kubernetes 1.34 cannot bound the cost of a rule for such a value, and therefore rejects such a rule inside a list.
+			// Use advice instead of a CEL rule. Kubernetes 1.34 cannot bound the cost of a rule for an int-or-string value, and therefore
+			// rejects such a rule inside a list.
 			advise(s, extv1.JSONSchemaProps{Pattern: s.Pattern}, message)
 		default:
 			s.XValidations = append(s.XValidations, extv1.ValidationRule{Rule: "self" + matches, Message: message})
@@ -85,8 +87,9 @@ func explain(path string, s *extv1.JSONSchemaProps) error {
 	return nil
 }
 
-// advise adds advice to the error for a value of the wrong type or format, for which no rule runs. An invalid value fails both alternatives
-// here, and the API server then prints the enum, which contains the advice.
+// advise adds advice to the validation error for a value of the wrong type or format, for which no CEL rule runs. It adds an anyOf with two
+// alternatives: the schema valid, and an enum whose only value is the advice. An invalid value fails both, and the API server then prints
+// the enum.
 func advise(s *extv1.JSONSchemaProps, valid extv1.JSONSchemaProps, advice string) {
 	printed := extv1.JSONSchemaProps{Enum: []extv1.JSON{{Raw: []byte(strconv.Quote(advice))}}}
 	s.AllOf = append(s.AllOf, extv1.JSONSchemaProps{AnyOf: []extv1.JSONSchemaProps{printed, valid}})

@@ -72,7 +72,8 @@ func apply(dir string, base, delta *content, kind plumbing.ObjectType) (*content
 	return result, hash.Sum(), err
 }
 
-// instruction returns the next part of the result, which is in the delta or in the base.
+// instruction reads the next delta instruction. It returns a reader for the bytes to append to the result, which come from the delta or
+// from the base, and their size.
 func instruction(r *bufio.Reader, base *content) (io.Reader, int64, error) {
 	op, err := r.ReadByte()
 	if err != nil || op < 0x80 {

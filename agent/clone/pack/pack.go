@@ -73,7 +73,7 @@ type indexer struct {
 	index   idxfile.Writer
 	// count is the number of objects in the pack, and done is the number that have been indexed.
 	count, done uint32
-	// byOffset and byHash are the deltas that wait for their base.
+	// byOffset and byHash hold the deltas that are not applied yet, keyed by the offset or hash of their base object.
 	byOffset map[int64][]entry
 	byHash   map[plumbing.Hash][]entry
 }

@@ -8,7 +8,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A BackupSchedule starts a tenant's exports when they are due, and deletes the bundles that have expired.
+// A BackupSchedule starts a tenant's scheduled exports when they are due, and deletes the backup bundles that have expired.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -46,7 +46,7 @@ type BackupScheduleStatus struct {
 type BackupScheduleParameters struct {
 	// Identity of the tenant.
 	Identity runtimev1.Identity `json:"identity"`
-	// Claim that the BackupSchedule serves.
+	// Claim references the Tenant that the BackupSchedule belongs to.
 	Claim runtimev1.ClaimReference `json:"claim"`
 	// Settings are the backup settings of the Tenant.
 	Settings steading.TenantBackup `json:"settings"`
@@ -56,27 +56,28 @@ type BackupScheduleParameters struct {
 type BackupScheduleObservation struct {
 	steading.BackupStatus `json:",inline"`
 
-	// Scratch is the temporary environment of the running rehearsal.
+	// Scratch is the temporary environment into which the running rehearsal (a test restore) restores a backup.
 	// +optional
 	Scratch *Scratch `json:"scratch,omitempty"`
-	// EndedScratch names the environment of the last rehearsal, until that environment is gone.
+	// EndedScratch names the temporary environment of the last finished rehearsal (a test restore), until that environment has been
+	// deleted.
 	// +optional
 	EndedScratch string `json:"endedScratch,omitempty"`
 }
 
-// IsScratch reports whether an environment belongs to a rehearsal. The environment's label cannot be trusted for this, because users can
-// set labels.
+// IsScratch reports whether the named environment belongs to a rehearsal (a test restore). The environment's label steading.dev/rehearsal
+// cannot be trusted for this, because users can set labels.
 func (o *BackupScheduleObservation) IsScratch(environment string) bool {
 	return environment == o.EndedScratch || o.Scratch != nil && environment == o.Scratch.Name
 }
 
-// Scratch is an Environment that the Tenant's function composes for a rehearsal.
+// Scratch describes the temporary Environment that the Tenant's composition function creates for a rehearsal (a test restore).
 type Scratch struct {
-	// Name of the claim.
+	// Name of the temporary Environment.
 	Name string `json:"name"`
-	// Spec of the claim, as JSON.
+	// Spec of the temporary Environment, as JSON.
 	Spec string `json:"spec"`
-	// Of is the name of the environment whose bundle is restored.
+	// Of is the name of the environment whose backup is restored.
 	Of string `json:"of"`
 	// StartedAt is when the rehearsal began.
 	StartedAt metav1.Time `json:"startedAt"`

@@ -6,8 +6,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A BundleRequest requests a listing of a bundle's files, or the whole bundle as one file. kubectl steading creates it in the tenant's
-// namespace. The provider answers it once, and deletes it an hour later.
+// A BundleRequest requests a listing of the files in a backup bundle, or the whole bundle as one file. kubectl steading creates the request
+// in the tenant's namespace. provider-backup responds once, and deletes the request an hour later.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -30,20 +30,20 @@ type BundleRequest struct {
 // +kubebuilder:validation:XValidation:rule="has(self.from.environment)",message="name the environment in from.environment"
 // +kubebuilder:validation:XValidation:rule="has(self.encryption) == (self.type == 'File')",message="set encryption for type File, and only for that"
 type BundleRequestSpec struct {
-	// Type is List for the files at a path, or File for the whole bundle.
+	// Type is List to list the files at spec.path, or File to download the whole backup bundle as one file.
 	Type BundleRequestType `json:"type"`
-	// From names the bundle.
+	// From selects the backup bundle to read.
 	From steading.BackupSource `json:"from"`
 
 	Selection `json:",inline"`
 
-	// Recursive lists all files below the path. Default false: only its direct entries are listed.
+	// Recursive lists all files below spec.path. Default false: only the direct entries of spec.path are listed.
 	// +optional
 	Recursive bool `json:"recursive,omitempty"`
 	// Encryption specifies the keys that can decrypt the file.
 	// +optional
 	Encryption *Encryption `json:"encryption,omitempty"`
-	// Recipient is the age public key to which the answer is encrypted.
+	// Recipient is the age public key to which status.answer is encrypted.
 	// +kubebuilder:validation:MaxLength=62
 	Recipient string `json:"recipient"`
 }
@@ -69,7 +69,7 @@ type BundleRequestStatus struct {
 	// CompletedAt is when the request was answered.
 	// +optional
 	CompletedAt *metav1.Time `json:"completedAt,omitempty"`
-	// Answer is JSON, encrypted with age: the names of files, or a URL.
+	// Answer contains the file listing or the download URL, as JSON that is encrypted with age to spec.recipient.
 	// +optional
 	Answer []byte `json:"answer,omitempty"`
 }

@@ -9,8 +9,8 @@ import (
 )
 
 // A FinalExport backs up an environment before its data is deleted. The removal of a component and the expiry of an environment wait until
-// the FinalExport is ready. When the claim is deleted, the FinalExport creates a last backup, and the data is kept until the FinalExport is
-// gone.
+// the FinalExport is ready. When the Environment is deleted, the FinalExport creates a last backup, and the environment's data is kept
+// until the FinalExport no longer exists.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -44,13 +44,13 @@ type FinalExportStatus struct {
 	AtProvider FinalExportObservation `json:"atProvider,omitempty"`
 }
 
-// FinalExportParameters describe the data that is about to be deleted. A change requires a new export.
+// FinalExportParameters describe the data that is about to be deleted. When they change, a new export is taken.
 type FinalExportParameters struct {
 	// Identity of the environment.
 	Identity runtimev1.Identity `json:"identity"`
-	// Claim that the FinalExport serves.
+	// Claim references the Environment that the FinalExport belongs to.
 	Claim runtimev1.ClaimReference `json:"claim"`
-	// Components that were removed from the claim.
+	// Components lists the components that were removed from the Environment.
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=64
 	// +optional
@@ -58,7 +58,7 @@ type FinalExportParameters struct {
 	// Expired is true if the whole environment is about to be deleted.
 	// +optional
 	Expired bool `json:"expired,omitempty"`
-	// KeepFor is how long the bundle is retained.
+	// KeepFor is how long the backup is retained.
 	KeepFor steading.Period `json:"keepFor"`
 }
 

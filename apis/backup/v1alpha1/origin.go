@@ -8,7 +8,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// An Origin restores a bundle into a new environment. It is Pending until the bundle has been checked, and ready once the data is restored.
+// An Origin restores a backup bundle into a new environment. The Origin is Pending until the bundle has been checked, and becomes ready
+// once the data is restored.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -43,39 +44,39 @@ type OriginStatus struct {
 	// AtProvider is the observed state.
 	// +optional
 	AtProvider Progress `json:"atProvider,omitempty"`
-	// SafetyExport names the export that contains the objects of external buckets from before the restore. It is set once that export has
-	// been verified.
+	// SafetyExport names the export that backs up the contents of the environment's external buckets before the restore. The field is set
+	// once that export has been verified.
 	// +optional
 	SafetyExport string `json:"safetyExport,omitempty"`
 	// Safety is the progress of the safety export.
 	// +optional
 	Safety *EnvironmentExport `json:"safety,omitempty"`
-	// Tried records the state of the claim at the last attempt.
+	// Tried records the state of the Environment at the last restore attempt.
 	// +optional
 	Tried TriedClaim `json:"tried,omitzero"`
 }
 
-// A TriedClaim records the parts of a claim that determine whether a failed restore is retried.
+// A TriedClaim records the parts of an Environment that determine whether a failed restore is retried.
 type TriedClaim struct {
-	// Revision is the revision in the Origin's spec at that attempt.
+	// Revision is the value of spec.forProvider.revision at the last restore attempt.
 	// +optional
 	Revision string `json:"revision,omitempty"`
-	// Hooks names the components and containers that had an afterRestore hook. A later attempt does not run if any of these hooks is
-	// missing.
+	// Hooks names the components and containers that had an afterRestore hook at the last attempt. The restore is not retried if any of
+	// these hooks has since been removed.
 	// +listType=atomic
 	// +optional
 	Hooks []string `json:"hooks,omitempty"`
 }
 
-// OriginParameters name an environment and its bundle.
+// OriginParameters name an environment and the backup bundle to restore into it.
 type OriginParameters struct {
 	// Identity of the environment.
 	Identity runtimev1.Identity `json:"identity"`
-	// Claim that the Origin serves.
+	// Claim references the Environment that the Origin belongs to.
 	Claim runtimev1.ClaimReference `json:"claim"`
-	// From names the bundle.
+	// From selects the backup bundle to restore.
 	From steading.BackupSource `json:"from"`
-	// Revision changes when the claim's workloads change. A failed restore is then retried.
+	// Revision changes when the Environment's workloads change. A new value causes a failed restore to be retried.
 	// +optional
 	Revision string `json:"revision,omitempty"`
 }

@@ -42,22 +42,22 @@ type Progress struct {
 	// Queued is true while an export waits for other exports to finish.
 	// +optional
 	Queued bool `json:"queued,omitempty"`
-	// Bundle is the bundle's folder in the bucket.
+	// Bundle is the folder in the bucket that contains the backup.
 	// +optional
 	Bundle string `json:"bundle,omitempty"`
-	// StartedAt is when the work began.
+	// StartedAt is when the export or restore began.
 	// +optional
 	StartedAt *metav1.Time `json:"startedAt,omitempty"`
-	// CompletedAt is when the work finished.
+	// CompletedAt is when the export or restore finished.
 	// +optional
 	CompletedAt *metav1.Time `json:"completedAt,omitempty"`
 	// PausedSeconds is how long workloads were frozen or scaled to zero. It does not include the time that they took to restart.
 	// +optional
 	PausedSeconds int64 `json:"pausedSeconds,omitempty"`
-	// Attempts is the number of attempts so far. Each new attempt copies every store again.
+	// Attempts is the number of attempts so far. Each new attempt copies every volume and database again.
 	// +optional
 	Attempts int32 `json:"attempts,omitempty"`
-	// Task is the UID of the Task of this attempt.
+	// Task is the UID of the Task object that performs the current attempt.
 	// +optional
 	Task types.UID `json:"task,omitempty"`
 	// Stores are the volumes and databases, in the order in which they are copied.
@@ -72,7 +72,7 @@ type Progress struct {
 	// +listType=atomic
 	// +optional
 	Notes []string `json:"notes,omitempty"`
-	// Differences between the environment that is restored and the environment that was exported.
+	// Differences lists the mismatches between the exported environment and the environment that is being restored.
 	// +listType=atomic
 	// +optional
 	Differences []Difference `json:"differences,omitempty"`
@@ -86,7 +86,7 @@ type Difference struct {
 	Message string `json:"message"`
 }
 
-// DescribeDifferences returns the reason and the message of the condition SourceDiffers. They are empty without differences.
+// DescribeDifferences returns the reason and the message of the condition SourceDiffers. Both are empty if there are no differences.
 func (p *Progress) DescribeDifferences() (reason xpv2.ConditionReason, message string) {
 	var all []string
 	for _, d := range p.Differences {
@@ -96,26 +96,27 @@ func (p *Progress) DescribeDifferences() (reason xpv2.ConditionReason, message s
 	return reason, strings.Join(all, "; ")
 }
 
-// StoreProgress is the progress of one store.
+// StoreProgress holds the transfer progress of one store, which is a volume or a database.
 type StoreProgress struct {
 	runtimev1.StoreReference `json:",inline"`
 
-	// State is Waiting, Copying, Copied, or Checked once a restored store has responded.
+	// State is Waiting, Copying, Copied or Checked. Checked means that the store has responded after it was restored.
 	State StoreState `json:"state"`
-	// WithHome is true for a volume that is copied together with the home and in the same way: first while it is in use, and then its
-	// latest changes during the pause.
+	// WithHome is true for a volume that is copied together with the home volume, in the same two steps. The volume is first copied while
+	// it is in use. Its latest changes are then copied while the environment is paused.
 	// +optional
 	WithHome bool `json:"withHome,omitempty"`
-	// Base is the earlier bundle that contains the full copy of this volume. This bundle contains only the changes since then.
+	// Base is the earlier backup bundle that contains the full copy of this volume. The current bundle contains only the changes since that
+	// copy.
 	// +optional
 	Base string `json:"base,omitempty"`
-	// Ahead is the full copy that was taken before the pause. Its size is zero if none was needed.
+	// Ahead is the full copy of the volume that was taken before the environment was paused. Its size is zero if no full copy was needed.
 	// +optional
 	Ahead *StoredFile `json:"ahead,omitempty"`
 	// Index is the file that later exports use to detect changes.
 	// +optional
 	Index *StoredFile `json:"index,omitempty"`
-	// Amended is true if changes that occurred while the archive was being written were appended to it.
+	// Amended is true if files changed while the archive was being written, and those changes were appended to the archive.
 	// +optional
 	Amended bool `json:"amended,omitempty"`
 	// WholeDataSize is the size in bytes of a full copy of the volume, before compression.
@@ -130,16 +131,16 @@ type StoreProgress struct {
 	// SHA256 is the digest of the stored bytes.
 	// +optional
 	SHA256 string `json:"sha256,omitempty"`
-	// Damage explains why the store's server could not accept the restore. Its volumes are then emptied, and the server starts again
+	// Damage explains why the database server could not accept the restore. The server's volumes are then emptied, and the server restarts
 	// without data.
 	// +optional
 	Damage string `json:"damage,omitempty"`
-	// Emptied is true once the volumes have been emptied.
+	// Emptied is true once the server's volumes have been emptied for the reason given in damage.
 	// +optional
 	Emptied bool `json:"emptied,omitempty"`
 }
 
-// A StoredFile is an additional file of a store in a bundle.
+// A StoredFile describes an additional file that a backup bundle contains for a volume or database.
 type StoredFile struct {
 	// DataSize is the file's size in bytes, before compression.
 	// +optional

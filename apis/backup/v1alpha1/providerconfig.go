@@ -7,20 +7,20 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// ProviderConfigSpec specifies where bundles are stored and which keys can decrypt them. Backups require the ClusterProviderConfig named
-// default.
+// ProviderConfigSpec specifies where backup bundles are stored and which keys can decrypt them. Backups require the ClusterProviderConfig
+// named default.
 type ProviderConfigSpec struct {
-	// Destination is the bucket. After a change, the bundles in the old bucket are no longer found.
+	// Destination is the bucket in which backup bundles are stored. If it is changed, the bundles in the old bucket are no longer found.
 	Destination Destination `json:"destination"`
-	// Tenants lists the tenants that have their own destinations. Their existing bundles in destination are still found there. Default:
-	// none.
+	// Tenants lists the tenants that have their own buckets. Bundles of these tenants that already exist in spec.destination are still
+	// found there. Default: none.
 	// +listType=map
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=128
 	// +optional
 	Tenants []TenantDestinations `json:"tenants,omitempty"`
-	// KeysSecretRef names the Secret in steading-system with the entries identity, signing-key and, optionally, trusted-keys.
-	// The command "kubectl steading bundles keys" writes it. Keep a copy outside the cluster.
+	// KeysSecretRef names the Secret in steading-system with the entries identity, signing-key and, optionally, trusted-keys. The command
+	// "kubectl steading bundles keys" writes this Secret. Keep a copy of it outside the cluster.
 	KeysSecretRef steading.LocalSecretReference `json:"keysSecretRef"`
 	// Recipients are additional age public keys that can decrypt every new bundle. Default: none.
 	// +listType=set
@@ -31,12 +31,12 @@ type ProviderConfigSpec struct {
 	// Default: the state is not saved.
 	// +optional
 	RecoveryKit *RecoveryKit `json:"recoveryKit,omitempty"`
-	// MaxPause is how long an export may pause a running environment before it fails. Default 10m.
+	// MaxPause is how long an export may pause a running environment. An export that takes longer fails. Default 10m.
 	// +kubebuilder:default="10m"
 	// +optional
 	MaxPause steading.Period `json:"maxPause,omitempty"`
-	// MaxRestore is how long a restore may keep an environment down before it fails. It also limits the export of a stopped
-	// environment. Default 6h.
+	// MaxRestore is how long a restore may keep an environment down. A restore that takes longer fails. The same limit applies to the
+	// export of a stopped environment. Default 6h.
 	// +kubebuilder:default="6h"
 	// +optional
 	MaxRestore steading.Period `json:"maxRestore,omitempty"`
@@ -45,13 +45,13 @@ type ProviderConfigSpec struct {
 	// +kubebuilder:validation:Minimum=1
 	// +optional
 	MaxConcurrent int32 `json:"maxConcurrent,omitempty"`
-	// FullEvery is the age at which an export replaces a volume's full copy with a new one. Until then, bundles contain only the changes
-	// since that copy. With 1s, every bundle is a full copy. Default 7d.
+	// FullEvery is the age at which an export replaces a volume's full copy with a new one. Until then, backups contain only the changes
+	// since that copy. With 1s, every backup is a full copy. Default 7d.
 	// +kubebuilder:default="7d"
 	// +optional
 	FullEvery steading.Period `json:"fullEvery,omitempty"`
-	// UnitImage is the image with the binary that copies data in environments. Default: the image "unit" of the runtime chart's registry
-	// and version.
+	// UnitImage is the image with the binary that copies backup data in environments. Default: the image named "unit" in the runtime
+	// chart's registry, at the chart's version.
 	// +optional
 	UnitImage string `json:"unitImage,omitempty"`
 }
@@ -90,7 +90,7 @@ type RecoveryKitStatus struct {
 	// +listType=atomic
 	// +optional
 	Recipients []string `json:"recipients,omitempty"`
-	// Next is when the next kit is due. It stays in the past until that kit is written.
+	// Next is when the next recovery kit is due. If the kit is overdue, the time stays in the past until the kit is written.
 	// +optional
 	Next *metav1.Time `json:"next,omitempty"`
 	// Failure explains why the last attempt failed. Absent after a success.
@@ -104,15 +104,15 @@ type TenantDestinations struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=20
 	Name string `json:"name"`
-	// Destinations are the buckets that contain the tenant's bundles. New bundles go to the first. Bundles in the others can still be
-	// restored from there, and expire there.
+	// Destinations are the buckets that contain the tenant's backup bundles. New bundles are written to the first bucket in the list.
+	// Bundles in the other buckets can still be restored, and are deleted when they expire.
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=4
 	Destinations []Destination `json:"destinations"`
 }
 
-// DestinationsOf returns the buckets that may contain a tenant's bundles. New bundles go to the first.
+// DestinationsOf returns the buckets that may contain a tenant's backup bundles. New bundles are written to the first bucket in the result.
 func (s *ProviderConfigSpec) DestinationsOf(tenant string) (all []Destination) {
 	for _, t := range s.Tenants {
 		if t.Name == tenant {
@@ -126,17 +126,17 @@ func (s *ProviderConfigSpec) DestinationsOf(tenant string) (all []Destination) {
 //
 // +kubebuilder:validation:XValidation:rule="has(self.credentialsSecretRef) != (has(self.podIdentity) && self.podIdentity)",message="set either credentialsSecretRef or podIdentity"
 type Destination struct {
-	// Endpoint is the server's URL: https://s3.eu-central-1.amazonaws.com.
+	// Endpoint is the URL of the S3 server, such as https://s3.eu-central-1.amazonaws.com.
 	// +kubebuilder:validation:MaxLength=2048
 	// +kubebuilder:validation:XValidation:rule="self.matches('^https?://[^/@ ]+/?$')",message="write a URL without path or password, such as https://s3.example.com"
 	Endpoint string `json:"endpoint"`
-	// UnitEndpoint is the URL at which pods of environments reach the server. Default: endpoint.
+	// UnitEndpoint is the URL at which the pods that copy data in environments reach the S3 server. Default: the value of endpoint.
 	// +kubebuilder:validation:MaxLength=2048
 	// +kubebuilder:validation:XValidation:rule="self.matches('^https?://[^/@ ]+/?$')",message="write a URL without path or password, such as https://s3.example.com"
 	// +optional
 	UnitEndpoint string `json:"unitEndpoint,omitempty"`
-	// UnitNetworks are the CIDRs of the server. In an isolated environment, the pod that copies data can connect only to these. Default: it
-	// can connect to the server's port at any IP address.
+	// UnitNetworks are the CIDRs of the S3 server. In an isolated environment, the pod that copies data can connect only to these CIDRs.
+	// Default: the pod can connect to the server's port at any IP address.
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=64
 	// +kubebuilder:validation:items:Format=cidr
@@ -160,16 +160,16 @@ type Destination struct {
 	// CredentialsSecretRef names the Secret in steading-system with accessKeyID, secretAccessKey and, optionally, sessionToken.
 	// +optional
 	CredentialsSecretRef steading.LocalSecretReference `json:"credentialsSecretRef,omitzero"`
-	// PodIdentity takes the credential from the identity of provider-backup's pod instead: a web identity (IRSA), or EKS Pod Identity.
-	// Default false.
+	// PodIdentity uses the cloud identity of provider-backup's pod instead of credentialsSecretRef: a web identity (IRSA), or EKS Pod
+	// Identity. Default false.
 	// +optional
 	PodIdentity bool `json:"podIdentity,omitempty"`
-	// MaxParts is how many parts the server allows in one upload. Default: 10000, or 1000 at Scaleway.
+	// MaxParts is how many parts the S3 server allows in one multipart upload. Default: 10000, or 1000 at Scaleway.
 	// +kubebuilder:validation:Minimum=100
 	// +kubebuilder:validation:Maximum=10000
 	// +optional
 	MaxParts int32 `json:"maxParts,omitempty"`
-	// Lock protects each new file of a bundle from deletion. The bucket needs Object Lock. Default: no lock is set.
+	// Lock protects each new file of a backup from deletion. The bucket must have S3 Object Lock enabled. Default: no lock is set.
 	// +optional
 	Lock *ObjectLock `json:"lock,omitempty"`
 }
@@ -190,12 +190,12 @@ type ObjectLock struct {
 type ProviderConfigStatus struct {
 	xpv2.ProviderConfigStatus `json:",inline"`
 
-	// RecoveryKit is absent unless spec.recoveryKit is set.
+	// RecoveryKit describes the newest recovery kit. Absent unless spec.recoveryKit is set.
 	// +optional
 	RecoveryKit *RecoveryKitStatus `json:"recoveryKit,omitempty"`
 }
 
-// A ProviderConfig configures provider-backup for managed resources of its namespace that name it.
+// A ProviderConfig configures provider-backup for the managed resources in its namespace that reference it.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -210,7 +210,7 @@ type ProviderConfig struct {
 	Status ProviderConfigStatus `json:"status,omitempty"`
 }
 
-// GetSpec returns the spec, which both kinds of config share.
+// GetSpec returns the spec. ProviderConfig and ClusterProviderConfig share its type.
 func (p *ProviderConfig) GetSpec() ProviderConfigSpec { return p.Spec }
 
 // ProviderConfigList is a list of provider configs.
@@ -238,7 +238,7 @@ type ClusterProviderConfig struct {
 	Status ProviderConfigStatus `json:"status,omitempty"`
 }
 
-// GetSpec returns the spec, which both kinds of config share.
+// GetSpec returns the spec. ProviderConfig and ClusterProviderConfig share its type.
 func (p *ClusterProviderConfig) GetSpec() ProviderConfigSpec { return p.Spec }
 
 // ClusterProviderConfigList is a list of cluster provider configs.

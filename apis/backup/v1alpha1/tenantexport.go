@@ -39,23 +39,25 @@ type TenantExportSpec struct {
 	// +kubebuilder:validation:items:MaxLength=63
 	// +optional
 	Environments []string `json:"environments,omitempty"`
-	// Trigger is Request for an export that a user creates. Only the platform sets Schedule, Deletion, or Found, which marks bundles in the
-	// bucket that had no TenantExport.
+	// Trigger is the reason for the export. An export that a user creates has Request. Only the platform sets Schedule, Deletion and Found.
+	// Found marks backup bundles that were discovered in the bucket without a TenantExport.
 	// +kubebuilder:default=Request
 	// +optional
 	Trigger Trigger `json:"trigger,omitempty"`
 	// KeepFor is how long the bundles are retained, such as 7d. Default: until an operator deletes them.
 	// +optional
 	KeepFor steading.Period `json:"keepFor,omitempty"`
-	// Encryption encrypts the bundles so that the platform cannot decrypt their data. Default: as set in the Tenant's spec.backup.
+	// Encryption encrypts the backups so that the platform cannot decrypt their data. Default: as set in the Tenant's spec.backup.
 	// +optional
 	Encryption *Encryption `json:"encryption,omitempty"`
-	// Requester must be set by members. Environments in which that member may not work are skipped. Default: none, as for an owner.
+	// Requester identifies the user who requests the export. Members of the tenant must set it, and environments in which the member may
+	// not work are skipped. Default: none, which is how an owner requests an export.
 	// +optional
 	Requester *steading.Requester `json:"requester,omitempty"`
 }
 
-// AnnotationStartBy on a TenantExport is the time, in RFC 3339, after which it fails instead of pausing an environment.
+// AnnotationStartBy on a TenantExport is a deadline in RFC 3339 format. After the deadline, the export fails instead of pausing an
+// environment.
 const AnnotationStartBy = "backup.steading.dev/start-by"
 
 // Trigger is the reason why a TenantExport was created.
@@ -84,7 +86,7 @@ type TenantExportStatus struct {
 	// Size is the human-readable total size of all bundles, such as 1.2Gi.
 	// +optional
 	Size string `json:"size,omitempty"`
-	// Environments, each with its bundle.
+	// Environments lists the progress and the backup bundle of each exported environment.
 	// +listType=atomic
 	// +optional
 	Environments []EnvironmentExport `json:"environments,omitempty"`
@@ -94,23 +96,23 @@ type TenantExportStatus struct {
 type EnvironmentExport struct {
 	// Name of the environment.
 	Name string `json:"name"`
-	// UID of its claim.
+	// UID of the Environment.
 	// +optional
 	UID types.UID `json:"uid,omitempty"`
 
 	Progress `json:",inline"`
 
-	// Defect explains why the backup is defective. The phase is then Failed, unless all data is present and a database was broken. It is
-	// absent for an export that produced no bundle.
+	// Defect explains why the backup is defective. A defective backup has the phase Failed, except when all data is present and the defect
+	// is a broken database. Absent if the export produced no bundle.
 	// +optional
 	Defect *Defect `json:"defect,omitempty"`
-	// Scheduled is true if retention applies to the bundle.
+	// Scheduled is true if the retention policy for scheduled backups applies to the bundle.
 	// +optional
 	Scheduled bool `json:"scheduled,omitempty"`
 	// Size of the bundle in bytes.
 	// +optional
 	Size int64 `json:"size,omitempty"`
-	// WholeSize is the estimated size in bytes that the bundle would have if it did not refer to other bundles.
+	// WholeSize is the estimated size in bytes that the backup would have as a full copy, without references to earlier backups.
 	// +optional
 	WholeSize int64 `json:"wholeSize,omitempty"`
 	// DataAt is the point in time of the bundle's data, which is when the environment was paused.
@@ -122,20 +124,20 @@ type EnvironmentExport struct {
 	// Restarted explains why the runtime or services were restarted instead of frozen. Absent if none was restarted.
 	// +optional
 	Restarted string `json:"restarted,omitempty"`
-	// VerifiedAt is when the whole bundle was read back.
+	// VerifiedAt is when the whole backup was read back from the bucket and verified.
 	// +optional
 	VerifiedAt *metav1.Time `json:"verifiedAt,omitempty"`
 	// ExpiresAt is when the bundle will be deleted. If it is absent, the retention policy or an operator deletes the bundle.
 	// +optional
 	ExpiresAt *metav1.Time `json:"expiresAt,omitempty"`
-	// SafetyOf names the TenantRestore that created this bundle before it replaced the data.
+	// SafetyOf is set for a safety copy. It names the TenantRestore that took this backup before replacing the environment's data.
 	// +optional
 	SafetyOf string `json:"safetyOf,omitempty"`
 	// Encryption is set if the platform cannot decrypt the bundle's data. The bundle was then verified only by its digests.
 	// +optional
 	Encryption *Encryption `json:"encryption,omitempty"`
-	// Claim is the Environment at the time of the export, with spec.from added, as YAML that can be applied. Absent once the claims of one
-	// export exceed 512 KiB.
+	// Claim is the manifest of the Environment at the time of the export, with spec.from added, as YAML that can be applied. It is omitted
+	// once the manifests in one TenantExport exceed 512 KiB in total.
 	// +optional
 	Claim string `json:"claim,omitempty"`
 }
@@ -148,8 +150,9 @@ func (e *EnvironmentExport) Sealed() bool { return e.Phase == Complete || e.Defe
 
 // A Defect is a problem that makes a backup incomplete or unusable.
 type Defect struct {
-	// Reason is the reason of the omission if a store is missing from the backup, such as ServerBroken. It is BundleNotFound,
-	// BundleIncomplete or BundleDamaged if the backup's files in the bucket are missing or have changed.
+	// Reason is the machine-readable cause. If a volume or database is missing from the backup, it is the reason for that omission, such as
+	// ServerBroken. If the backup's files in the bucket are missing or have changed, it is BundleNotFound, BundleIncomplete or
+	// BundleDamaged.
 	Reason xpv2.ConditionReason `json:"reason"`
 	// Message is a human-readable explanation.
 	Message string `json:"message"`

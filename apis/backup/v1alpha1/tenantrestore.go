@@ -34,37 +34,39 @@ type TenantRestore struct {
 
 // TenantRestoreSpec specifies which data to replace, and from which bundle.
 type TenantRestoreSpec struct {
-	// Environment whose data is replaced. It is required unless all is set.
+	// Environment names the environment whose data is replaced. It is required unless spec.all is set.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	// +optional
 	Environment string `json:"environment,omitempty"`
-	// EnvironmentUID is the metadata.uid of that Environment. It prevents a manifest in git from running again on a rebuilt platform.
+	// EnvironmentUID is the metadata.uid of the Environment in spec.environment. A rebuilt platform assigns new UIDs, so a TenantRestore
+	// that is stored in git does not run again there.
 	// +optional
 	EnvironmentUID types.UID `json:"environmentUID"`
-	// All restores all of the tenant's environments, one after the other. Default: only the one named in environment.
+	// All restores all of the tenant's environments, one after the other. Default: only the environment in spec.environment is restored.
 	// +optional
 	All *AllEnvironments `json:"all,omitempty"`
-	// From names the bundle.
+	// From selects the backup bundle to restore.
 	From steading.BackupSource `json:"from"`
 
 	Selection `json:",inline"`
 
-	// Service whose dumps and writable volumes are replaced, as the claim in the bundle declares them. Default: all data.
+	// Service restricts the restore to the database dumps and writable volumes of one service, as declared by the Environment that is
+	// stored in the backup. Default: all data is restored.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	// +optional
 	Service string `json:"service,omitempty"`
-	// Overwrite replaces the existing files at the path. Default false: the version from the backup is placed next to them. No safety copy
-	// is taken if path is set.
+	// Overwrite replaces the existing files at spec.path. Default false: the version from the backup is placed next to the existing files.
+	// No safety copy is taken if spec.path is set.
 	// +optional
 	Overwrite bool `json:"overwrite,omitempty"`
 }
 
 // AllEnvironments selects all environments of a tenant.
 type AllEnvironments struct {
-	// CreatedBy is a cutoff time, usually the current time. Environments that were created later are skipped, which prevents a manifest in
-	// git from running again on a rebuilt platform.
+	// CreatedBy is a cutoff time, usually the current time. Environments that were created later are skipped. A TenantRestore that is
+	// stored in git therefore does not run again on a rebuilt platform, whose environments are all newer.
 	CreatedBy metav1.Time `json:"createdBy"`
 }
 
@@ -80,7 +82,7 @@ type TenantRestoreStatus struct {
 	// +optional
 	Safety *EnvironmentExport `json:"safety,omitempty"`
 	// Environments is the progress of each environment if spec.all is set. Omitted environments have the phase Skipped, and are also listed
-	// in notIncluded.
+	// in status.notIncluded.
 	// +listType=atomic
 	// +optional
 	Environments []EnvironmentRestore `json:"environments,omitempty"`
@@ -90,7 +92,7 @@ type TenantRestoreStatus struct {
 type EnvironmentRestore struct {
 	// Name of the environment.
 	Name string `json:"name"`
-	// UID of its claim.
+	// UID of the Environment.
 	// +optional
 	UID types.UID `json:"uid,omitempty"`
 

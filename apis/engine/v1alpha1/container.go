@@ -37,7 +37,7 @@ type EnvSource struct {
 	Name string `json:"name"`
 }
 
-// A File is put into a container. Without a source it is empty.
+// A File describes a file to create in a container. The file is empty unless content, secretKeyRef or fromImage is set.
 //
 // +kubebuilder:validation:XValidation:rule="[has(self.content), has(self.secretKeyRef), has(self.fromImage)].filter(x, x).size() <= 1",message="give one of content, secretKeyRef and fromImage"
 type File struct {
@@ -67,15 +67,16 @@ type ImageFile struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
 	Image string `json:"image"`
-	// Path in that image.
+	// Path of the file in the image.
 	// +kubebuilder:validation:Pattern=`^/.`
 	// +kubebuilder:validation:MaxLength=1024
 	Path string `json:"path"`
 }
 
-// A Volume is a folder on the node. It is initialized with the image's files at its path. Its size is not limited.
+// A Volume is a folder on the node that is mounted into the container. It is initialized with the files that the image contains at the
+// mount path. Its size is not limited.
 type Volume struct {
-	// Name identifies it within the Workload.
+	// Name identifies the volume within the Workload.
 	// +kubebuilder:validation:Pattern=`^[a-z0-9][a-z0-9-]{0,62}$`
 	Name string `json:"name"`
 	// Path in the container.
@@ -90,17 +91,17 @@ type HealthCheck struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
 	Command []string `json:"command"`
-	// PeriodSeconds between two runs. Default 5.
+	// PeriodSeconds is the interval between two runs of the command. Default 5.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	PeriodSeconds int32 `json:"periodSeconds,omitempty"`
-	// TimeoutSeconds of one run. Default 10.
+	// TimeoutSeconds is how long one run of the command may take. Default 10.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	TimeoutSeconds int32 `json:"timeoutSeconds,omitempty"`
 }
 
-// Capabilities of Linux, without CAP_.
+// Capabilities lists Linux capabilities to drop and add. Write their names without the prefix CAP_.
 type Capabilities struct {
 	// Drop lists the capabilities to remove, or ALL.
 	// +optional
@@ -120,21 +121,22 @@ type Capabilities struct {
 
 // HostAccess specifies a workload's access to its host machine.
 type HostAccess struct {
-	// Mounts of the host's paths.
+	// Mounts lists the host's paths to mount into the container.
 	// +optional
 	// +listType=atomic
 	Mounts []Mount `json:"mounts,omitempty"`
-	// Privileged gives all capabilities and devices.
+	// Privileged gives the container all Linux capabilities and access to all devices.
 	// +optional
 	Privileged bool `json:"privileged,omitempty"`
-	// Network shares the host's network.
+	// Network runs the container in the host's network.
 	// +optional
 	Network bool `json:"network,omitempty"`
-	// Networks names docker networks to join in addition to the workload's own. A change applies without a restart.
+	// Networks names docker networks to join in addition to the workload's own network. A change applies without a restart.
 	// +optional
 	// +listType=set
 	Networks []string `json:"networks,omitempty"`
-	// Raw runs on the filesystem of a process node, in the folder of the unpacked image.
+	// Raw runs the workload directly on the host's filesystem, in the folder of the unpacked image. It applies to nodes with a process://
+	// endpoint.
 	// +optional
 	Raw bool `json:"raw,omitempty"`
 	// CPUSet pins the workload to CPUs, such as 0-2,5. A change applies without a restart.
@@ -167,7 +169,7 @@ type HostAccess struct {
 //
 // +kubebuilder:validation:XValidation:rule="has(self.readIOPS) || has(self.writeIOPS) || has(self.readBandwidth) || has(self.writeBandwidth)",message="give at least one rate"
 type IOLimit struct {
-	// Device is the machine's path of a whole disk, such as /dev/nvme0n1.
+	// Device is the path of a whole disk on the machine, such as /dev/nvme0n1.
 	// +kubebuilder:validation:Pattern=`^/dev/[^\s]+$`
 	// +kubebuilder:validation:MaxLength=255
 	Device string `json:"device"`

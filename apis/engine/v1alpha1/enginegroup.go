@@ -7,7 +7,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// An EngineGroup places Workloads on the EngineNodes that name it. Its deletion waits for those Workloads.
+// An EngineGroup places Workloads on the EngineNodes that list it in spec.forProvider.groups. Deleting the group waits until those
+// Workloads no longer exist.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -46,7 +47,8 @@ type EngineGroupStatus struct {
 
 // EngineGroupParameters specify who may use a group, and how.
 type EngineGroupParameters struct {
-	// OpenTo lets one tenant's runners use the group's firewalled nodes. Removing it does not affect workloads that are already placed.
+	// OpenTo lets one tenant's CI runners use the group's firewalled nodes. Removing the field does not affect workloads that are already
+	// placed.
 	// +optional
 	OpenTo *Opening `json:"openTo,omitempty"`
 	// CPUPercent is the percentage of a node's CPUs that the limits of its workloads may add up to. More than 100 overcommits.
@@ -66,16 +68,16 @@ type EngineGroupParameters struct {
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=64
 	Images []string `json:"images,omitempty"`
-	// PruneImagesAfterSeconds removes an image from the nodes when no container has used it for this many seconds, unless it is listed in
-	// images. Default: never.
+	// PruneImagesAfterSeconds removes an image from the nodes when no container has used it for this many seconds. Images in
+	// spec.forProvider.images are exempt. Default: never.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	PruneImagesAfterSeconds int32 `json:"pruneImagesAfterSeconds,omitempty"`
 }
 
-// An Opening names who may use a group.
+// An Opening names the tenant and the namespaces whose Workloads may use an EngineGroup.
 type Opening struct {
-	// Tenant by name.
+	// Tenant is the name of the tenant.
 	// +kubebuilder:validation:MinLength=1
 	Tenant string `json:"tenant"`
 	// Namespaces are the jobNamespaces of the tenant's RunnerPools.
@@ -84,7 +86,7 @@ type Opening struct {
 	Namespaces []string `json:"namespaces"`
 }
 
-// Admits reports whether a tenant's Workloads in a namespace may use the group. Nil admits nobody.
+// Admits reports whether a tenant's Workloads in a namespace may use the group. It returns false if o is nil.
 func (o *Opening) Admits(tenant, namespace string) bool {
 	return o != nil && o.Tenant == tenant && slices.Contains(o.Namespaces, namespace)
 }
@@ -94,10 +96,10 @@ type EngineGroupObservation struct {
 	// Nodes is the number of nodes that accept workloads.
 	// +optional
 	Nodes int32 `json:"nodes,omitempty"`
-	// Capacity of those nodes, with the percentages applied.
+	// Capacity is the total CPU and memory of the nodes that accept workloads, scaled by cpuPercent and memoryPercent.
 	// +optional
 	Capacity *Resources `json:"capacity,omitempty"`
-	// Usage of those nodes.
+	// Usage is the total of the resources granted to workloads on the nodes that accept workloads.
 	// +optional
 	Usage *Usage `json:"usage,omitempty"`
 }

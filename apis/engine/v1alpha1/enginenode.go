@@ -9,7 +9,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// An EngineNode is a machine without Kubernetes that runs Workloads. Its deletion waits for them.
+// An EngineNode is a machine without Kubernetes that runs Workloads. Deleting the node waits until its Workloads no longer exist.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -70,12 +70,12 @@ type EngineNodeParameters struct {
 	// +kubebuilder:validation:XValidation:rule="self.matches('^((tcp|virt-grpc)://[^/@?#]+:[0-9]{1,5}|unix:///[^?#]+|process://([^/@?#:]+@)?[^/@?#]+|mock://[a-z0-9.-]+)$') && isURL(self)",message="the known endpoints are: tcp://host:port, unix:///path, process://[user@]host[:port], virt-grpc://host:port, mock://name"
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="the endpoint is immutable, since workloads would stay behind: create another EngineNode"
 	Endpoint string `json:"endpoint"`
-	// CredentialsSecretRef names a Secret in the same namespace: ca.crt, tls.crt and tls.key for tcp, ssh-privatekey for process,
-	// ca.crt for virt-grpc. A change applies at once.
+	// CredentialsSecretRef names a Secret in the same namespace. The keys depend on the endpoint: ca.crt, tls.crt and tls.key for tcp://,
+	// ssh-privatekey for process://, and ca.crt for virt-grpc://. A change applies immediately.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="size(self.name) > 0",message="name the Secret"
 	CredentialsSecretRef *xpv2.LocalSecretReference `json:"credentialsSecretRef,omitempty"`
-	// HostKeys are the SSH host keys that a process node may present, each as "type base64".
+	// HostKeys are the SSH host keys that a node with a process:// endpoint may present, each as "type base64".
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
@@ -89,7 +89,7 @@ type EngineNodeParameters struct {
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="the address is immutable, since containers are bound to it: create another EngineNode"
 	Address string `json:"address,omitempty"`
 
-	// Groups names the EngineGroups that place workloads here.
+	// Groups names the EngineGroups that may place workloads on this node.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=32
@@ -100,22 +100,23 @@ type EngineNodeParameters struct {
 	// +kubebuilder:default=Active
 	// +kubebuilder:validation:Enum=Active;Pause;Drain;Gone
 	Availability Availability `json:"availability,omitempty"`
-	// Firewalled declares that workloads can reach neither the host nor a metadata service. Only such a node accepts tenants' runners.
+	// Firewalled declares that a firewall prevents workloads from reaching the host and any metadata service. Only a firewalled node
+	// accepts tenants' CI runners.
 	// +optional
 	Firewalled bool `json:"firewalled,omitempty"`
 
-	// Context is set on a tenant's own machine.
+	// Context identifies the Context that the node was created for. It is set only for a tenant's own machine.
 	// +optional
 	Context *NodeContext `json:"context,omitempty"`
 }
 
-// NodeContext is the Context that a node is composed for.
+// NodeContext holds the identity and the settings of the Context that a node was created for.
 type NodeContext struct {
 	// Identity of the tenant, with the UID of the Context's composite.
 	Identity runtimev1.Identity `json:"identity"`
-	// Claim is the Context.
+	// Claim references the Context.
 	Claim runtimev1.ClaimReference `json:"claim"`
-	// Credentials are read in the claim's namespace.
+	// Credentials references the machine's credentials, which are read from the Context's namespace.
 	Credentials steading.ContextCredentials `json:"credentials"`
 	// MaxEnvironments is the maximum number of environments on the machine.
 	MaxEnvironments int32 `json:"maxEnvironments"`
@@ -126,10 +127,10 @@ type NodeContext struct {
 
 // EngineNodeObservation is the observed state of a machine.
 type EngineNodeObservation struct {
-	// Type of its engine: docker, process, virt or mock.
+	// Type of the node's engine: docker, process, virt or mock.
 	// +optional
 	Type string `json:"type,omitempty"`
-	// Version of its engine.
+	// Version of the node's engine.
 	// +optional
 	Version string `json:"version,omitempty"`
 	// Architecture of the machine's processors, such as amd64, if its engine reports it.
@@ -144,16 +145,16 @@ type EngineNodeObservation struct {
 	// Storage of the machine, if its engine reports it.
 	// +optional
 	Storage *resource.Quantity `json:"storage,omitempty"`
-	// Resources are the documents that a yavirt node reports.
+	// Resources contains the resource descriptions that a yavirt node reports.
 	// +optional
 	Resources map[string]string `json:"resources,omitempty"`
-	// Usage sums the limits of its workloads.
+	// Usage is the sum of the resource limits of the node's workloads.
 	// +optional
 	Usage *Usage `json:"usage,omitempty"`
 	// StaleSince is when the node stopped responding.
 	// +optional
 	StaleSince *metav1.Time `json:"staleSince,omitempty"`
-	// Environments on a Context's machine. Admission writes it.
+	// Environments describes the environments that are placed on a Context's machine. Written by admission.
 	// +optional
 	Environments *steading.ContextUse `json:"environments,omitempty"`
 }

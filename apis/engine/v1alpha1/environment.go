@@ -23,8 +23,7 @@ func (w *Workload) Failed() bool {
 	}, w.GetCondition(xpv2.TypeReady).Reason)
 }
 
-// Phase returns the phase of the environment that has this Workload, which may be nil. served is true if the environment has ever been
-// ready.
+// Phase returns the phase of the environment that runs as Workload w. w may be nil. served is true if the environment has ever been ready.
 func (w *Workload) Phase(served bool) steading.EnvironmentPhase {
 	switch {
 	case w == nil:

@@ -54,16 +54,16 @@ type ExecutionParameters struct {
 	// Env is added to the workload's variables.
 	// +optional
 	Env map[string]string `json:"env,omitempty"`
-	// User to run as. Default: the workload's.
+	// User to run the command as. Default: the workload's user.
 	// +optional
 	User string `json:"user,omitempty"`
-	// WorkingDir to run in. Default: the workload's.
+	// WorkingDir is the directory to run the command in. Default: the workload's working directory.
 	// +optional
 	WorkingDir string `json:"workingDir,omitempty"`
 	// Stdin is the command's input.
 	// +optional
 	Stdin string `json:"stdin,omitempty"`
-	// TimeoutSeconds is how long the command may run. Then it is killed, with the processes that it has started.
+	// TimeoutSeconds is how long the command may run. After that, the command and the processes that it has started are killed.
 	// +optional
 	// +kubebuilder:default=600
 	// +kubebuilder:validation:Minimum=1

@@ -46,7 +46,7 @@ type ImageBuildStatus struct {
 // +kubebuilder:validation:XValidation:rule="has(self.dockerfile) != has(self.workload)",message="give either dockerfile or workload"
 // +kubebuilder:validation:XValidation:rule="has(self.dockerfile) || !(has(self.files) || has(self.args))",message="files and args need a dockerfile"
 type ImageBuildParameters struct {
-	// Name of the image, below the provider config's build.repository.
+	// Name of the image. It is appended to spec.build.repository of the provider config.
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]+([._/-][a-z0-9]+)*$`
 	Name string `json:"name"`
 	// Tags to push.
@@ -57,7 +57,7 @@ type ImageBuildParameters struct {
 	// +kubebuilder:validation:MaxItems=16
 	// +kubebuilder:validation:items:Pattern=`^[A-Za-z0-9_][A-Za-z0-9_.-]{0,127}$`
 	Tags []string `json:"tags,omitempty"`
-	// Dockerfile is built on a node of the provider config's build.group.
+	// Dockerfile is the text of the Dockerfile. It is built on a node of the EngineGroup in spec.build.group of the provider config.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	Dockerfile string `json:"dockerfile,omitempty"`
@@ -67,7 +67,7 @@ type ImageBuildParameters struct {
 	// Args are the values of the Dockerfile's ARGs.
 	// +optional
 	Args map[string]string `json:"args,omitempty"`
-	// Workload in the same namespace, whose files become the image.
+	// Workload names a Workload in the same namespace whose files become the image.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	Workload string `json:"workload,omitempty"`
@@ -89,7 +89,7 @@ type ImageBuildObservation struct {
 	// +optional
 	// +listType=atomic
 	Images []string `json:"images,omitempty"`
-	// Digest of those images.
+	// Digest of the pushed images.
 	// +optional
 	Digest string `json:"digest,omitempty"`
 }

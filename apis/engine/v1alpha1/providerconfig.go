@@ -7,12 +7,13 @@ import (
 
 // ProviderConfigSpec contains the operator's settings for all engine nodes. The ClusterProviderConfig named default is optional.
 type ProviderConfigSpec struct {
-	// AllowedEndpoints are CIDRs in which nodes may have loopback, link-local or control plane IP addresses. Such addresses are otherwise
-	// rejected.
+	// AllowedEndpoints are CIDRs in which nodes may have loopback, link-local or control plane IP addresses. Outside these CIDRs, such
+	// addresses are rejected.
 	// +optional
 	// +listType=set
 	AllowedEndpoints []string `json:"allowedEndpoints,omitempty"`
-	// PlaintextEndpoints are CIDRs in which an operator's tcp or virt-grpc node without credentials is reached without TLS.
+	// PlaintextEndpoints are CIDRs in which the provider connects to nodes without TLS. This applies only to an operator's nodes that have
+	// a tcp:// or virt-grpc:// endpoint and no credentials.
 	// +optional
 	// +listType=set
 	PlaintextEndpoints []string `json:"plaintextEndpoints,omitempty"`
@@ -20,19 +21,19 @@ type ProviderConfigSpec struct {
 	// operators' Workloads, and is never sent to a Context's machine.
 	// +optional
 	RegistrySecret string `json:"registrySecret,omitempty"`
-	// StopTimeoutSeconds is how long a workload may take to exit before it is killed, unless it sets a time itself.
+	// StopTimeoutSeconds is how long a workload may take to exit before it is killed, unless the Workload sets its own stopTimeoutSeconds.
 	// Default 10.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=45
 	StopTimeoutSeconds *int32 `json:"stopTimeoutSeconds,omitempty"`
-	// Build is needed for ImageBuilds.
+	// Build specifies where images are built and pushed. ImageBuilds require it.
 	// +optional
 	Build *BuildConfig `json:"build,omitempty"`
-	// Docker applies to containers that are created from now on.
+	// Docker contains the defaults for docker nodes. A change applies only to containers that are created afterwards.
 	// +optional
 	Docker DockerConfig `json:"docker,omitempty"`
-	// Process applies to process nodes.
+	// Process contains the defaults for nodes with a process:// endpoint.
 	// +optional
 	Process ProcessConfig `json:"process,omitempty"`
 }
@@ -52,7 +53,7 @@ type DockerConfig struct {
 	// LogDriver of containers. Default: local, which rotates its logs.
 	// +optional
 	LogDriver string `json:"logDriver,omitempty"`
-	// LogOptions of that driver.
+	// LogOptions are the options of logDriver.
 	// +optional
 	LogOptions map[string]string `json:"logOptions,omitempty"`
 	// LocalDNS sets a node's IP address as the DNS resolver of its containers, unless it is a loopback address.
@@ -62,14 +63,15 @@ type DockerConfig struct {
 
 // ProcessConfig contains the defaults for process nodes.
 type ProcessConfig struct {
-	// Root is the folder of workloads and images. Set it before the first workload. Default /var/lib/steading.
+	// Root is the folder on the node that stores workloads and images. Set it before the first workload is created. Default
+	// /var/lib/steading.
 	// +optional
 	// +kubebuilder:validation:Pattern=`^(/[A-Za-z0-9_][A-Za-z0-9_.-]*)+$`
 	Root string `json:"root,omitempty"`
 	// User is the SSH user for endpoints that do not specify one. Default root.
 	// +optional
 	User string `json:"user,omitempty"`
-	// PlainHTTPRegistries are the hosts of registries that serve no TLS.
+	// PlainHTTPRegistries are the hosts of registries that are accessed without TLS.
 	// +optional
 	// +listType=set
 	PlainHTTPRegistries []string `json:"plainHTTPRegistries,omitempty"`
@@ -80,7 +82,7 @@ type ProviderConfigStatus struct {
 	xpv2.ProviderConfigStatus `json:",inline"`
 }
 
-// A ProviderConfig configures provider-engine for managed resources of its namespace that name it.
+// A ProviderConfig configures provider-engine for the managed resources in its namespace that reference it.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -95,7 +97,7 @@ type ProviderConfig struct {
 	Status ProviderConfigStatus `json:"status,omitempty"`
 }
 
-// GetSpec returns the spec, which both kinds of config share.
+// GetSpec returns the spec. ProviderConfig and ClusterProviderConfig share its type.
 func (p *ProviderConfig) GetSpec() ProviderConfigSpec { return p.Spec }
 
 // ProviderConfigList is a list of provider configs.
@@ -123,7 +125,7 @@ type ClusterProviderConfig struct {
 	Status ProviderConfigStatus `json:"status,omitempty"`
 }
 
-// GetSpec returns the spec, which both kinds of config share.
+// GetSpec returns the spec. ProviderConfig and ClusterProviderConfig share its type.
 func (p *ClusterProviderConfig) GetSpec() ProviderConfigSpec { return p.Spec }
 
 // ClusterProviderConfigList is a list of cluster provider configs.

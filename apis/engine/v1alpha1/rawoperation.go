@@ -44,13 +44,13 @@ type RawOperationStatus struct {
 
 // RawOperationParameters describe an operation.
 type RawOperationParameters struct {
-	// Workload in the same namespace.
+	// Workload names a Workload in the same namespace.
 	// +kubebuilder:validation:MinLength=1
 	Workload string `json:"workload"`
-	// Operation as the node names it, such as vm-get-vnc-port.
+	// Operation is the name of the yavirt operation, such as vm-get-vnc-port.
 	// +kubebuilder:validation:MinLength=1
 	Operation string `json:"operation"`
-	// Params are passed on as they are.
+	// Params are the operation's parameters. They are passed to the node unchanged.
 	// +optional
 	Params string `json:"params,omitempty"`
 }

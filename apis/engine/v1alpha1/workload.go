@@ -77,11 +77,11 @@ type WorkloadParameters struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Group string `json:"group,omitempty"`
-	// Environment is set on the workload of an Environment.
+	// Environment identifies the Environment that the workload runs. It is set only on Workloads that were created for an Environment.
 	// +optional
 	Environment *WorkloadEnvironment `json:"environment,omitempty"`
 
-	// Image to run. It is pulled unless the node has it.
+	// Image to run. It is pulled unless it is already present on the node.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
 	Image string `json:"image"`
@@ -98,22 +98,23 @@ type WorkloadParameters struct {
 	// +optional
 	// +listType=atomic
 	Args []string `json:"args,omitempty"`
-	// WorkingDir of the process. Default: the image's.
+	// WorkingDir is the working directory of the container's command. Default: the image's working directory.
 	// +optional
 	// +kubebuilder:validation:Pattern=`^/`
 	WorkingDir string `json:"workingDir,omitempty"`
 	// TTY gives the process a terminal with open input, which keeps a shell running.
 	// +optional
 	TTY bool `json:"tty,omitempty"`
-	// Init runs the command under an init process, as docker run --init does. Default: false, but true for an environment that has a
-	// command, or whose image starts only a shell, an interpreter or sleep.
+	// Init runs the command under an init process, as docker run --init does. Default: false. For an environment, the default is true if
+	// the environment sets a command, or if its image starts only a shell, an interpreter or sleep.
 	// +optional
 	Init *bool `json:"init,omitempty"`
 	// ShmSize is the size of /dev/shm. Default 64Mi.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="!quantity(string(self)).isLessThan(quantity('1M')) && !quantity(string(self)).isGreaterThan(quantity('1Ei'))",message="shmSize must be from 1M to 1Ei"
 	ShmSize *resource.Quantity `json:"shmSize,omitempty"`
-	// StopTimeoutSeconds is how long the workload's processes may take to exit before they are killed. Default: the provider config's.
+	// StopTimeoutSeconds is how long the workload's processes may take to exit before they are killed. Default: spec.stopTimeoutSeconds of
+	// the provider config.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=600
@@ -142,12 +143,13 @@ type WorkloadParameters struct {
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=16
 	Volumes []Volume `json:"volumes,omitempty"`
-	// AcceptLoss lets the workload continue with empty volumes after its node has lost them. The condition Ready shows the value to set,
-	// which differs for each loss.
+	// AcceptLoss lets the workload continue with empty volumes after its node has lost the data. The message of the condition Ready shows
+	// the value to set, which differs for each loss.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	AcceptLoss string `json:"acceptLoss,omitempty"`
-	// Publish lists TCP ports of the container. Each gets a port on the node's address and keeps it: see status.atProvider.ports.
+	// Publish lists the TCP ports of the container to publish. Each is assigned a port on the node's IP address, which does not change
+	// afterwards. See status.atProvider.ports.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=64
@@ -158,11 +160,11 @@ type WorkloadParameters struct {
 	// +optional
 	HealthCheck *HealthCheck `json:"healthCheck,omitempty"`
 
-	// User is user or user:group, by number or by a name in the image. Default: the image's.
+	// User to run as, in the form user or user:group. Each part is a number, or a name that the image defines. Default: the image's user.
 	// +optional
 	// +kubebuilder:validation:Pattern=`^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$`
 	User string `json:"user,omitempty"`
-	// Capabilities modify the default set, which is docker's without NET_RAW.
+	// Capabilities modify the default set of Linux capabilities, which is docker's default set without NET_RAW.
 	// +optional
 	Capabilities *Capabilities `json:"capabilities,omitempty"`
 	// AllowPrivilegeEscalation lets setuid binaries such as sudo work.
@@ -191,11 +193,11 @@ type WorkloadParameters struct {
 	MaxTasks int64 `json:"maxTasks,omitempty"`
 }
 
-// WorkloadEnvironment is the Environment that a workload is composed for.
+// WorkloadEnvironment holds the identity and the settings of the Environment that a workload was created for.
 type WorkloadEnvironment struct {
 	// Identity of the environment.
 	Identity runtimev1.Identity `json:"identity"`
-	// Claim is the Environment.
+	// Claim references the Environment.
 	Claim runtimev1.ClaimReference `json:"claim"`
 	// Version that the environment runs.
 	// +optional
@@ -206,7 +208,7 @@ type WorkloadEnvironment struct {
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
-	Setup *[]steading.SetupStep `json:"setup,omitempty"` // A pointer keeps the struct comparable, as it was released.
+	Setup *[]steading.SetupStep `json:"setup,omitempty"` // A pointer, so that the struct stays comparable as in released versions.
 	// Ready is the check that has to pass for the workload to be ready.
 	// +optional
 	Ready *steading.ReadyCheck `json:"ready,omitempty"`
@@ -214,7 +216,7 @@ type WorkloadEnvironment struct {
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
-	Ports *[]steading.Port `json:"ports,omitempty"` // A pointer keeps the struct comparable, as it was released.
+	Ports *[]steading.Port `json:"ports,omitempty"` // A pointer, so that the struct stays comparable as in released versions.
 }
 
 // DeclaredPorts returns the ports, or nil.
@@ -238,7 +240,7 @@ type WorkloadObservation struct {
 	// Node on which the workload is placed.
 	// +optional
 	Node string `json:"node,omitempty"`
-	// Granted are the resources that the workload counts for on that node.
+	// Granted are the resources that are counted for the workload in its node's usage.
 	// +optional
 	Granted *Resources `json:"granted,omitempty"`
 	// ID of the container on its node.
@@ -250,11 +252,11 @@ type WorkloadObservation struct {
 	// Image that the container was created from.
 	// +optional
 	Image string `json:"image,omitempty"`
-	// PinnedImage is an environment's image with the digest that its node first resolved. Later containers use that digest, until the spec
-	// names another image.
+	// PinnedImage is an environment's image, with the digest that the node first resolved for it. Later containers use the same digest
+	// until spec.forProvider.image changes.
 	// +optional
 	PinnedImage string `json:"pinnedImage,omitempty"`
-	// AdoptedUID is the UID of the earlier Workload whose container and volumes an environment has adopted.
+	// AdoptedUID is the UID of an earlier Workload whose container and volumes this environment's Workload has adopted.
 	// +optional
 	AdoptedUID string `json:"adoptedUID,omitempty"`
 	// Resources are the container's current limits.
@@ -268,16 +270,16 @@ type WorkloadObservation struct {
 	// unknown.
 	// +optional
 	Listening *runtimev1.Verdict `json:"listening,omitempty"`
-	// Volumes that the container had when it last ran.
+	// Volumes lists the volumes that the container mounted when it last ran.
 	// +optional
 	Volumes *UsedVolumes `json:"volumes,omitempty"`
-	// Lost describes which of those volumes are missing from the node, and how to proceed.
+	// Lost describes which of the volumes in status.atProvider.volumes are missing from the node, and how to proceed.
 	// +optional
 	Lost string `json:"lost,omitempty"`
 	// NotKept describes which of an environment's files would be lost with its container, and how to persist them.
 	// +optional
 	NotKept string `json:"notKept,omitempty"`
-	// StartedAt is when it last started, by the node's clock.
+	// StartedAt is when the container last started, according to the node's clock.
 	// +optional
 	StartedAt *metav1.Time `json:"startedAt,omitempty"`
 	// ExitCode of a workload that has Exited. It is -1 if the container was lost.
@@ -293,7 +295,7 @@ type WorkloadObservation struct {
 
 // UsedVolumes are the volumes that may hold a workload's data.
 type UsedVolumes struct {
-	// Paths in the container, by the volume's name.
+	// Paths maps each volume's name to its path in the container.
 	Paths map[string]string `json:"paths"`
 	// Run identifies the last run of the container that had these volumes.
 	Run string `json:"run"`

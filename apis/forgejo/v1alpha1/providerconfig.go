@@ -9,9 +9,9 @@ import (
 
 // ProviderConfigSpec contains the operator's settings for all runner pools.
 type ProviderConfigSpec struct {
-	// RunnerImage is the image with the binary /bin/forgejo-runner, for Forgejo pools that do not specify one. Specify it by digest,
-	// because the image behind a tag may change unnoticed, and the binary receives the credential of every runner. Default: none, and such
-	// pools report RunnerImageMissing. A change applies to new runners, and retires idle ones.
+	// RunnerImage is the image with the binary /bin/forgejo-runner, for Forgejo pools that do not specify an image. Specify it by digest:
+	// the binary receives the credential of every runner, and the image behind a tag may change unnoticed. Default: none, and pools without
+	// their own image report RunnerImageMissing. A change applies to new runners, and retires idle ones.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	RunnerImage string `json:"runnerImage,omitempty"`
@@ -22,8 +22,8 @@ type ProviderConfigSpec struct {
 	// +kubebuilder:validation:MaxLength=512
 	GiteaRunnerImage string `json:"giteaRunnerImage,omitempty"`
 
-	// Outbound configures a company's CA and proxy for runners that are pods. Default: neither. A change applies to new runners, and
-	// retires idle ones.
+	// Outbound configures a company's CA and proxy for runners that are pods. Default: no additional CA and no proxy. A change applies to
+	// new runners, and retires idle ones.
 	// +optional
 	Outbound steading.Outbound `json:"outbound,omitzero"`
 
@@ -40,7 +40,7 @@ type ProviderConfigStatus struct {
 	xpv2.ProviderConfigStatus `json:",inline"`
 }
 
-// A ProviderConfig configures provider-forgejo for managed resources of its namespace that name it.
+// A ProviderConfig configures provider-forgejo for the managed resources in its namespace that reference it.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -56,7 +56,7 @@ type ProviderConfig struct {
 	Status ProviderConfigStatus `json:"status,omitempty"`
 }
 
-// GetSpec returns the spec, which both kinds of config share.
+// GetSpec returns the spec. ProviderConfig and ClusterProviderConfig share its type.
 func (p *ProviderConfig) GetSpec() ProviderConfigSpec { return p.Spec }
 
 // ProviderConfigList is a list of provider configs.
@@ -85,7 +85,7 @@ type ClusterProviderConfig struct {
 	Status ProviderConfigStatus `json:"status,omitempty"`
 }
 
-// GetSpec returns the spec, which both kinds of config share.
+// GetSpec returns the spec. ProviderConfig and ClusterProviderConfig share its type.
 func (p *ClusterProviderConfig) GetSpec() ProviderConfigSpec { return p.Spec }
 
 // ClusterProviderConfigList is a list of cluster provider configs.

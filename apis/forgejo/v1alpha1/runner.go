@@ -42,7 +42,8 @@ type RunnerSpec struct {
 type RunnerParameters struct {
 	// Identity of the tenant, with the UID of the pool's composite.
 	Identity runtimev1.Identity `json:"identity"`
-	// Claim that the Runner serves. The token's Secret is read from the claim's namespace.
+	// Claim references the RunnerPool that the Runner belongs to. The Secret with the server's token is read from the RunnerPool's
+	// namespace.
 	Claim runtimev1.ClaimReference `json:"claim"`
 	// Settings of the pool.
 	Settings steading.RunnerPoolSpec `json:"settings"`
@@ -61,8 +62,8 @@ type RunnerStatus struct {
 	// +optional
 	Counted int64 `json:"counted,omitempty"`
 
-	// Raised is the value of counted when consecutiveFailures last increased. Runners that were created before then belong to the same
-	// attempt, and do not increase it again.
+	// Raised is the value that status.counted had when consecutiveFailures last increased. Runners that were created before that increase
+	// belong to the same attempt, so their failures do not increase consecutiveFailures again.
 	// +optional
 	Raised int64 `json:"raised,omitempty"`
 

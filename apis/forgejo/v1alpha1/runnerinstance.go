@@ -9,10 +9,10 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A RunnerInstance is the record of one runner, which runs one job. It contains the runner's configuration, registration and result. Its
-// external resource is the registration with Forgejo. A Job or VirtualMachine runs the runner, with its own credential. Once the runner has
-// exited, its registration and credential are deleted, and the record and the Job or VirtualMachine are kept as history. Deleting the
-// record kills the runner.
+// A RunnerInstance represents one runner, which runs one CI job. It contains the runner's configuration, registration and result. Its
+// external resource is the registration with Forgejo. A Kubernetes Job or a VirtualMachine runs the runner, with its own credential. Once
+// the runner has exited, its registration and credential are deleted. The RunnerInstance and the Job or VirtualMachine are kept as history.
+// Deleting the RunnerInstance kills the runner.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -49,7 +49,7 @@ type RunnerInstanceParameters struct {
 	// Identity of the tenant, with the UID of the pool's composite.
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="the identity, claim and pool of a runner are immutable"
 	Identity runtimev1.Identity `json:"identity"`
-	// Claim of the pool. The token's Secret is read from the claim's namespace.
+	// Claim references the RunnerPool. The Secret with the server's token is read from the RunnerPool's namespace.
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="the identity, claim and pool of a runner are immutable"
 	Claim runtimev1.ClaimReference `json:"claim"`
 	// Pool that created the runner.
@@ -58,11 +58,11 @@ type RunnerInstanceParameters struct {
 	// Config that the runner was created with. It never changes.
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="a runner keeps the config that it was made with"
 	Config RunnerConfig `json:"config"`
-	// Job is the queued job that the runner was created for. Absent for spare runners. Unless the config's assignment is Targeted, the
-	// runner may take a different job.
+	// Job is the queued CI job that the runner was created for. Absent for spare runners. Unless config.assignment is Targeted, the runner
+	// may take a different job.
 	// +optional
 	Job *QueuedJob `json:"job,omitempty"`
-	// Drain retires the runner, unless it has a job. The pool sets it.
+	// Drain retires the runner, unless it is running a job. The pool's Runner sets this field.
 	// +optional
 	Drain bool `json:"drain,omitempty"`
 }
@@ -77,16 +77,16 @@ type PoolReference struct {
 
 // RunnerConfig is the part of a pool's settings that a runner is created with. Runners with equal configs are equivalent.
 type RunnerConfig struct {
-	// Forgejo is the server that the runner registers with, unless gitea is set.
+	// Forgejo is the Forgejo server that the runner registers with. Absent if gitea is set.
 	// +optional
 	Forgejo steading.ForgejoServer `json:"forgejo,omitzero"`
-	// Gitea is the server that the runner registers with, unless forgejo is set.
+	// Gitea is the Gitea server that the runner registers with. Absent if forgejo is set.
 	// +optional
 	Gitea *steading.ForgejoServer `json:"gitea,omitempty"`
 	// Labels that the runner declares.
 	// +listType=set
 	Labels []string `json:"labels"`
-	// Images that the jobs of some labels run in.
+	// Images specifies, by label, the images that CI jobs run in.
 	// +optional
 	// +kubebuilder:validation:MaxItems=32
 	// +listType=map
@@ -100,19 +100,20 @@ type RunnerConfig struct {
 	StartupTimeoutSeconds int32 `json:"startupTimeoutSeconds"`
 	// JobTimeoutSeconds is how long the runner may wait for a job, and how long it may work on one.
 	JobTimeoutSeconds int32 `json:"jobTimeoutSeconds"`
-	// Pod in which the runner runs. Its runnerImage is the effective image, from either the claim or the operator's settings.
+	// Pod contains the settings of the pod in which the runner runs. Its runnerImage is the effective image, from either the RunnerPool or
+	// the operator's settings.
 	// +optional
 	Pod *steading.RunnerPod `json:"pod,omitempty"`
-	// Outbound is the operator's CA and proxy for that pod.
+	// Outbound contains the operator's CA and proxy settings for the runner's pod.
 	// +optional
 	Outbound steading.Outbound `json:"outbound,omitzero"`
-	// Class of that pod, which the job namespace's label steading.dev/class names. Absent: none.
+	// Class of the runner's pod, as named by the label steading.dev/class on the job namespace. Absent if the pod has no class.
 	// +optional
 	Class *runtimev1.GrantedClass `json:"class,omitempty"`
 	// VM in which the runner runs.
 	// +optional
 	VM *steading.RunnerVM `json:"vm,omitempty"`
-	// Engine on which the runner runs. Its runnerImage is the effective image.
+	// Engine contains the settings of a runner that runs on a machine without Kubernetes. Its runnerImage is the effective image.
 	// +optional
 	Engine *steading.RunnerEngine `json:"engine,omitempty"`
 }
@@ -132,7 +133,7 @@ type QueuedJob struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=255
 	Name string `json:"name,omitempty"`
-	// OwnerID of the repository's owner.
+	// OwnerID is the ID of the owner of the job's repository.
 	// +optional
 	OwnerID int64 `json:"ownerID,omitempty"`
 	// RepositoryID is the ID of the job's repository.
@@ -173,7 +174,8 @@ const (
 	// JobGone means that the only job that the runner could take is no longer queued, because it was canceled or another runner took it.
 	// The phase is Completed.
 	JobGone RunnerReason = "JobGone"
-	// JobCancelled means that the runner was stopped because it continued a job that had ended on the server. The phase is Completed.
+	// JobCancelled means that the runner was stopped because it was still running a job that the server had already finished or canceled.
+	// The phase is Completed.
 	JobCancelled RunnerReason = "JobCancelled"
 	// JobTimeout means that the runner waited for a job, or worked on one, for longer than jobTimeoutSeconds. The phase is Failed.
 	JobTimeout RunnerReason = "JobTimeout"
@@ -222,14 +224,14 @@ type RunnerInstanceObservation struct {
 	// Message gives details of the result, or describes what the runner is waiting for.
 	// +optional
 	Message string `json:"message,omitempty"`
-	// Registration with the server. Absent until there is one. It is kept for information after it was deleted on the
-	// server.
+	// Registration is the runner's registration with the Forgejo or Gitea server. Absent until the runner is registered. The field is kept
+	// for information after the registration is deleted on the server.
 	// +optional
 	Registration *Registration `json:"registration,omitempty"`
 	// State of the runner on the server, as of the last query.
 	// +optional
 	State ForgejoState `json:"state,omitempty"`
-	// Child is the object that runs the runner. Absent until it is created.
+	// Child is the Job, VirtualMachine or Workload that runs the runner. Absent until it is created.
 	// +optional
 	Child *ChildReference `json:"child,omitempty"`
 	// StartTime is when the child's pod or machine was first observed running. Absent until then.
@@ -244,8 +246,8 @@ type RunnerInstanceObservation struct {
 	// CompletionTime is when the runner completed or failed.
 	// +optional
 	CompletionTime *metav1.Time `json:"completionTime,omitempty"`
-	// Released is true once a finished runner is cleaned up: it is not registered, has no credential, and its child is not running. Until
-	// then, the runner counts as live.
+	// Released is true once a finished runner is cleaned up: it is not registered, has no credential, and its Job, VirtualMachine or
+	// Workload is not running. Until then, the runner counts as live.
 	// +optional
 	Released bool `json:"released,omitempty"`
 }
@@ -258,8 +260,8 @@ type Registration struct {
 	// UUID with which the runner identifies itself.
 	// +kubebuilder:validation:MaxLength=128
 	UUID string `json:"uuid"`
-	// OwnerID is the ID on the server of the user whose jobs the runner serves, if the pool's scope is a user. Only that
-	// user's tokens can see the runner. Absent in other scopes.
+	// OwnerID is set if the pool's scope is a user. It is the server's ID of the user whose jobs the runner serves. Only that user's tokens
+	// can see the runner.
 	// +optional
 	OwnerID int64 `json:"ownerID,omitempty"`
 }

@@ -32,18 +32,19 @@ type AccessRequest struct {
 // +kubebuilder:validation:XValidation:rule="has(self.image) == (self.type == 'Image')",message="set image for type Image, and only for that"
 // +kubebuilder:validation:XValidation:rule="self.type == 'Logs' ? has(self.log) && has(self.recipient) : !has(self.log)",message="type Logs needs log and recipient, and no other type has log"
 type AccessRequestSpec struct {
-	// Environment by name. It is required unless workload is set.
+	// Environment is the name of the Environment to access. It is required unless spec.workload is set.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	Environment string `json:"environment,omitempty"`
-	// Workload by name, for an operator's request of type Relay in steading-system.
+	// Workload is the name of the Workload to access. It is for an operator's request of type Relay in steading-system.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Workload string `json:"workload,omitempty"`
-	// Type is Token for a token for the environment's namespace, Relay for a connection through a provider, Ticket for signing in to the
-	// environment's URLs, Image for a builder's access to the registry, or Logs for the tail of a container's log.
+	// Type is the kind of access. Token requests a token for the environment's namespace. Relay requests a connection through a provider.
+	// Ticket requests a sign-in to the environment's URLs. Image requests a builder's access to the registry. Logs requests the tail of a
+	// container's log.
 	Type AccessType `json:"type"`
 	// Recipient is the age public key to which the token or the log is encrypted.
 	// +optional
@@ -58,11 +59,12 @@ type AccessRequestSpec struct {
 	// Log selects the log for a request of type Logs.
 	// +optional
 	Log *LogRequest `json:"log,omitempty"`
-	// Requester must be set by members and viewers, who get only the access that the environment allows them.
+	// Requester identifies the user who requests access. Members and viewers must set it, and get only the access that the Environment
+	// grants them.
 	// +optional
 	Requester *steading.Requester `json:"requester,omitempty"`
-	// Session is the ID of a session in the requesting user's Account. A ticket is revoked with that session. Default: it is revoked with
-	// the Account.
+	// Session is the ID of a session in the requesting user's Account. A ticket is revoked with that session. Default: the ticket is
+	// revoked with the Account.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	Session string `json:"session,omitempty"`
@@ -79,11 +81,11 @@ type TicketRequest struct {
 	// +kubebuilder:validation:MaxItems=512
 	// +kubebuilder:validation:items:MaxLength=512
 	Groups []string `json:"groups,omitempty"`
-	// Service requests a link to the host of this exposed service. If it is not set, the response is a token.
+	// Service requests a sign-in link for the host of this exposed service. If it is not set, the response is a token.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	Service string `json:"service,omitempty"`
-	// Seconds for which the token, or the browser's session, lasts. At most a day.
+	// Seconds is the lifetime of the token, or of the browser's session. The maximum is one day.
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=86400
 	Seconds int32 `json:"seconds"`
@@ -101,7 +103,8 @@ type LogRequest struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	Component string `json:"component,omitempty"`
-	// Container in the pod. Default: the main container, or the init container that it waits for.
+	// Container is the name of a container in the pod. Default: the main container, or the init container that the main container is
+	// waiting for.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	Container string `json:"container,omitempty"`
@@ -114,7 +117,7 @@ type LogRequest struct {
 	// Timestamps begins each line with its time.
 	// +optional
 	Timestamps bool `json:"timestamps,omitempty"`
-	// TailLines is the number of lines from the end of the log. Default: as many as the answer holds.
+	// TailLines is the number of lines from the end of the log. Default: as many lines as fit in the response.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	TailLines *int64 `json:"tailLines,omitempty"`
@@ -155,12 +158,13 @@ const (
 	AccessLogs   AccessType = "Logs"
 )
 
-// AccessRequestStatus has exactly one field once the request is answered.
+// AccessRequestStatus holds the provider's response. Exactly one field is set once the provider has responded.
 type AccessRequestStatus struct {
 	// Token answers a request of type Token or Ticket.
 	// +optional
 	Token *IssuedToken `json:"token,omitempty"`
-	// Relay answers a request of type Relay. It is an API group that is served while the request exists.
+	// Relay is the response to a request of type Relay. It names the API group that serves the connection for as long as the AccessRequest
+	// exists.
 	// +optional
 	Relay string `json:"relay,omitempty"`
 	// Image answers a request of type Image.
@@ -177,8 +181,8 @@ type AccessRequestStatus struct {
 // Answered reports whether the provider has answered.
 func (s AccessRequestStatus) Answered() bool { return s != AccessRequestStatus{} }
 
-// An IssuedToken has the permissions of steading:environment-owner in one environment's namespace. For a request of type Ticket, it is the
-// requested link or token.
+// An IssuedToken holds a token with the permissions of steading:environment-owner in one environment's namespace. For a request of type
+// Ticket, it holds the requested sign-in link or token instead.
 type IssuedToken struct {
 	// Ciphertext is the bearer token, encrypted with age.
 	Ciphertext []byte `json:"ciphertext"`
@@ -187,7 +191,7 @@ type IssuedToken struct {
 	// Server is the URL of the Context's API server. Absent on the platform's own cluster.
 	// +optional
 	Server string `json:"server,omitempty"`
-	// CABundle verifies that server, in PEM.
+	// CABundle contains the PEM certificates that verify the Context's API server.
 	// +optional
 	CABundle string `json:"caBundle,omitempty"`
 }

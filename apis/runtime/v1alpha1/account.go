@@ -27,7 +27,7 @@ type Account struct {
 // +kubebuilder:validation:XValidation:rule="self == oldSelf",message="spec cannot be changed: delete the Account to free its name"
 // +kubebuilder:validation:XValidation:rule="has(self.provider) != has(self.invitation)",message="set either provider or invitation"
 type AccountSpec struct {
-	// User is the name at the API server. It begins with login:.
+	// User is the user name that the API server sees. It has the prefix "login:".
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^login:.+$`
 	User string `json:"user"`
@@ -52,7 +52,7 @@ type ProviderSubject struct {
 
 // An Invitation lets anyone who has its code sign in.
 type Invitation struct {
-	// Digest of the code. The code itself is stored nowhere.
+	// Digest of the invitation code. The code itself is not stored.
 	// +kubebuilder:validation:MinLength=22
 	// +kubebuilder:validation:MaxLength=22
 	Digest string `json:"digest"`
@@ -75,7 +75,7 @@ type AccountStatus struct {
 	// +kubebuilder:validation:MaxItems=512
 	Sessions []AccountSession `json:"sessions,omitempty"`
 	// Epoch is a random value that is set at the first sign-in, and replaced when all sessions are revoked. While it is empty, the Account
-	// also accepts the sessions, cookies and tokens that v0.5.0 issued.
+	// also accepts the sessions, cookies and tokens that Steading v0.5.0 issued.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	Epoch string `json:"epoch,omitempty"`
@@ -90,8 +90,8 @@ type AccountStatus struct {
 	// +kubebuilder:validation:MaxItems=256
 	// +kubebuilder:validation:items:MaxLength=32
 	Ended []string `json:"ended,omitempty"`
-	// ServiceAccounts in steading-accounts may act as the user, each for one session and one list of groups. A ServiceAccount is deleted
-	// with its session, or after a day without use.
+	// ServiceAccounts lists the ServiceAccounts in steading-accounts that may impersonate the user. Each belongs to one session and one
+	// list of groups. A ServiceAccount is deleted with its session, or after a day without use.
 	// +optional
 	// +listType=map
 	// +listMapKey=name
@@ -114,7 +114,8 @@ type AccountSession struct {
 	// RevokedAt is when the session was revoked. provider-runtime removes the entry after it has closed the session's connections.
 	// +optional
 	RevokedAt *metav1.Time `json:"revokedAt,omitempty"`
-	// Parent is the ID of the session that created a link. The link is valid only while that session is.
+	// Parent is set for a sign-in link. It is the ID of the session that created the link. The link is valid only while that session is
+	// valid.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	Parent string `json:"parent,omitempty"`
@@ -144,7 +145,8 @@ type AccountUse struct {
 	Name string `json:"name"`
 	// UsedAt is when a token was last issued for the ServiceAccount, accurate to the hour.
 	UsedAt metav1.Time `json:"usedAt"`
-	// Origin is the ID of the session, or of the Account's epoch, that its tokens depend on. It is empty if v0.5.0 created it.
+	// Origin is the ID of the session, or of the Account's epoch, that the ServiceAccount's tokens depend on. It is empty if v0.5.0 created
+	// the ServiceAccount.
 	// +optional
 	Origin string `json:"origin,omitempty"`
 }

@@ -39,7 +39,7 @@ type BoundarySpec struct {
 type BoundaryParameters struct {
 	// Identity of the environment.
 	Identity Identity `json:"identity"`
-	// Claim that the Boundary serves.
+	// Claim references the Environment that the Boundary belongs to.
 	Claim ClaimReference `json:"claim"`
 	// Context whose cluster contains the namespace, or "platform".
 	Context string `json:"context"`
@@ -47,7 +47,7 @@ type BoundaryParameters struct {
 	Namespace string `json:"namespace"`
 	// Caps are the resource limits of the namespace.
 	Caps steading.Resources `json:"caps"`
-	// Owners that may read, see logs, exec and port-forward.
+	// Owners are the subjects that may read objects and logs, exec and port-forward in the namespace.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=64
@@ -55,14 +55,15 @@ type BoundaryParameters struct {
 	// Docker is true if the privileged docker sidecar may run. The namespace's Pod Security level depends on it.
 	// +optional
 	Docker bool `json:"docker,omitempty"`
-	// Builder is true if a builder's pod may run, which has neither seccomp nor AppArmor. The Pod Security level depends on it too.
+	// Builder is true if a builder's pod may run. That pod runs without seccomp and AppArmor, so the namespace's Pod Security level depends
+	// on this field.
 	// +optional
 	Builder bool `json:"builder,omitempty"`
-	// Class that every pod and volume must conform to. Absent: none.
+	// Class that every pod and volume in the namespace must conform to. Absent if the environment has no class.
 	// +optional
 	Class *GrantedClass `json:"class,omitempty"`
 	// Reserved lists the taints, RuntimeClasses and resources that the namespace's workloads may not use. Absent if nothing is reserved, or
-	// if the class applies instead.
+	// if the namespace has a class.
 	// +optional
 	Reserved *Reserved `json:"reserved,omitempty"`
 	// AllowedImages are the registries, paths and repositories of the images that pods may run. Absent: any image.
@@ -72,7 +73,8 @@ type BoundaryParameters struct {
 	// Network restricts the destinations that pods can connect to. Absent: all destinations except the metadata services of clouds.
 	// +optional
 	Network *steading.Network `json:"network,omitempty"`
-	// BehindLogin is true if only the gate may connect to the namespace's pods. Admission then rejects other ways of exposing them.
+	// BehindLogin is true if only the gate (the auth proxy) may connect to the namespace's pods. Admission then rejects other ways of
+	// exposing the pods.
 	// +optional
 	BehindLogin bool `json:"behindLogin,omitempty"`
 	// PullSecretRef names the Secret in steading-system to copy for image pulls.
@@ -84,7 +86,7 @@ type BoundaryParameters struct {
 	Purge []string `json:"purge,omitempty"`
 }
 
-// Bounds of the default limits: thousandths of a CPU, and bytes.
+// Lower and upper bounds of a container's default limits, in millicores and bytes.
 const (
 	leastDefaultCPU, mostDefaultCPU       = 100, 500
 	leastDefaultMemory, mostDefaultMemory = 128 << 20, 512 << 20
@@ -99,8 +101,10 @@ func DefaultLimits(caps steading.Resources) (cpu, memory resource.Quantity) {
 }
 
 // LimitsOf returns the limits for a container that has these requests and sets no limits: 500m and 512Mi, or the request if that is higher.
-// A limit is zero if the request is at most 100m or 128Mi, because the default limit of any namespace is then sufficient. The limits do not
-// depend on the caps. Otherwise deployed objects would have to change with the caps, which the pods of a Job cannot.
+// A limit is zero if the request is at most 100m or 128Mi, because the default limit of any namespace is then sufficient.
+//
+// The limits do not depend on the namespace's caps. If they did, a change of the caps would have to update deployed objects, and the pod
+// template of a Job is immutable.
 func LimitsOf(requests steading.Resources) steading.Resources {
 	var limits steading.Resources
 	if cpu := requests.CPU.MilliValue(); cpu > leastDefaultCPU {
@@ -112,8 +116,8 @@ func LimitsOf(requests steading.Resources) steading.Resources {
 	return limits
 }
 
-// LeastLimits returns the minimum CPU and memory limits of a container. A node treats a limit of zero as unlimited, and a quota does not
-// count it.
+// LeastLimits returns the minimum CPU and memory limits of a container. A minimum is needed because a node treats a limit of zero as
+// unlimited, while a quota counts it as nothing.
 func LeastLimits() steading.Resources {
 	return *steading.MustResources("1m", "4Mi", "0")
 }
@@ -147,13 +151,13 @@ type BoundaryStatus struct {
 
 // Sidecars are containers that a cluster injects into pods, as a service mesh does.
 type Sidecars struct {
-	// Containers by name. Absent until the quota has had room for a pod with them.
+	// Containers lists the names of the injected containers. Absent until the quota has had room for a pod that includes them.
 	// +optional
 	// +listType=atomic
 	Containers []string `json:"containers,omitempty"`
-	// CPU that they add to a pod's limits.
+	// CPU is the amount that the injected containers add to a pod's CPU limit.
 	CPU resource.Quantity `json:"cpu"`
-	// Memory that they add to a pod's limits.
+	// Memory is the amount that the injected containers add to a pod's memory limit.
 	Memory resource.Quantity `json:"memory"`
 }
 
@@ -162,7 +166,7 @@ type BoundaryObservation struct {
 	// Namespace that was created.
 	// +optional
 	Namespace string `json:"namespace,omitempty"`
-	// Quota is the quota status that the cluster reported once it enforced the caps. Absent until then.
+	// Quota is the status of the namespace's ResourceQuota once the cluster enforces the caps. Absent until then.
 	// +optional
 	Quota *CountedQuota `json:"quota,omitempty"`
 	// Blockers lists what blocks the deletion: the namespace's conditions verbatim, and at most three objects with their finalizers.
@@ -182,8 +186,8 @@ type BoundaryObservation struct {
 type CountedQuota struct {
 	// Generation of the Boundary whose caps are enforced.
 	Generation int64 `json:"generation"`
-	// InUse is the usage of each resource that exceeds its cap, as after a cap was lowered, and zero for the others. Absent:
-	// no resource exceeds its cap.
+	// InUse is the usage of each resource that exceeds its cap, which can happen after a cap is lowered. Resources within their caps are
+	// shown as zero. Absent if no resource exceeds its cap.
 	// +optional
 	InUse *steading.Resources `json:"inUse,omitempty"`
 }

@@ -7,7 +7,7 @@ const DefaultBuilderImage = "docker.io/moby/buildkit:v0.35.1-rootless"
 type GrantedBuilder struct {
 	// Image of BuildKit.
 	Image string `json:"image"`
-	// InsecureRegistries are the hosts from which base images come by plain HTTP.
+	// InsecureRegistries are the registry hosts from which base images are pulled over plain HTTP.
 	// +optional
 	// +listType=atomic
 	InsecureRegistries []string `json:"insecureRegistries,omitempty"`
@@ -15,7 +15,7 @@ type GrantedBuilder struct {
 
 // An ImageRequest looks up one of a builder's images. If digest is set, the provider first pushes that image from the builder.
 type ImageRequest struct {
-	// Name of the image among the builder's, such as shop-web.
+	// Name identifies the image among the builder's images, such as shop-web.
 	// +kubebuilder:validation:MaxLength=100
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]+(-[a-z0-9]+)*$`
 	Name string `json:"name"`

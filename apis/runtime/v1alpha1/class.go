@@ -13,7 +13,7 @@ import (
 // +kubebuilder:validation:XValidation:rule="!has(self.extendedResources) || self.extendedResources.all(k, self.extendedResources[k] > 0 && self.extendedResources[k] <= 1000000000000)",message="the amount of an extended resource is a whole number from 1 to 1000000000000"
 // +kubebuilder:validation:XValidation:rule="!has(self.tolerations) || self.tolerations.all(t, !has(t.operator) || t.operator != 'Exists' || !has(t.value) || size(t.value) == 0)",message="a toleration with operator Exists has no value"
 type Class struct {
-	// Name that Tenants allow and Environments choose.
+	// Name of the class. Tenants allow a class, and Environments choose one, by this name.
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	Name string `json:"name"`
@@ -33,8 +33,8 @@ type Class struct {
 
 // ClassSettings are the settings that a class applies to pods and volumes.
 type ClassSettings struct {
-	// RuntimeClassName names the RuntimeClass of every pod, such as gvisor. Its overhead counts in the environment's size. Default: the
-	// node's own runtime.
+	// RuntimeClassName names the RuntimeClass of every pod, such as gvisor. The RuntimeClass's overhead counts toward the environment's
+	// spec.size. Default: the node's default container runtime.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$`
@@ -69,14 +69,14 @@ type ClassSettings struct {
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$`
 	StorageClassName string `json:"storageClassName,omitempty"`
 
-	// MinVolumeSize is the smallest volume that the storage can provision, such as 4Gi for Hyperdisk. A smaller home or entry of
-	// spec.volumes gets this size, which counts toward spec.size.storage. An environment keeps the value that it was created with. Default:
-	// none.
+	// MinVolumeSize is the smallest volume that the storage can provision, such as 4Gi for Hyperdisk. A home or an entry of spec.volumes
+	// that requests less is rounded up to this size, which counts toward spec.size.storage. An environment keeps the value that it was
+	// created with. Default: none.
 	// +optional
 	MinVolumeSize steading.Bytes `json:"minVolumeSize,omitempty"`
 
-	// ExtendedResources that each environment gets, as whole numbers, such as {nvidia.com/gpu: 1}. The runtime gets the amount that
-	// components do not use. They count toward spec.quota.extendedResources of the Tenant. Default: none.
+	// ExtendedResources that each environment of the class gets, as whole numbers, such as {nvidia.com/gpu: 1}. The runtime gets the amount
+	// that components do not use. The resources count toward spec.quota.extendedResources of the Tenant. Default: none.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=8
 	ExtendedResources map[string]int64 `json:"extendedResources,omitempty"`
@@ -118,20 +118,20 @@ type GrantedClass struct {
 
 	RuntimeClassEffects `json:",inline"`
 
-	// RuntimeResources is the part of extendedResources that the runtime's container has.
+	// RuntimeResources is the part of extendedResources that is assigned to the runtime's container.
 	// +optional
 	RuntimeResources map[string]int64 `json:"runtimeResources,omitempty"`
 }
 
 // RuntimeClassEffects are the overhead and the tolerations that a cluster adds to each pod of a RuntimeClass.
 type RuntimeClassEffects struct {
-	// OverheadCPU counts in the quota for each pod.
+	// OverheadCPU is the RuntimeClass's CPU overhead. It counts toward the quota once for each pod.
 	// +optional
 	OverheadCPU *resource.Quantity `json:"overheadCPU,omitempty"`
-	// OverheadMemory counts in the quota for each pod.
+	// OverheadMemory is the RuntimeClass's memory overhead. It counts toward the quota once for each pod.
 	// +optional
 	OverheadMemory *resource.Quantity `json:"overheadMemory,omitempty"`
-	// AddedTolerations are those of the RuntimeClass, each as key=value:effect. An asterisk stands for any.
+	// AddedTolerations are the tolerations that the RuntimeClass adds to each pod, each as key=value:effect. An asterisk is a wildcard.
 	// +optional
 	// +listType=atomic
 	AddedTolerations []string `json:"addedTolerations,omitempty"`
@@ -155,15 +155,15 @@ func (c *GrantedClass) GetExtendedResources() map[string]int64 {
 
 // Reserved lists the settings that give access to the nodes of the operator's classes. Environments without a class may not use them.
 type Reserved struct {
-	// Taints that a class tolerates, each as key=value:effect. An asterisk stands for any.
+	// Taints lists the taints that any class tolerates, each as key=value:effect. An asterisk is a wildcard.
 	// +optional
 	// +listType=atomic
 	Taints []string `json:"taints,omitempty"`
-	// RuntimeClasses that a class names.
+	// RuntimeClasses lists the RuntimeClasses that any class uses.
 	// +optional
 	// +listType=atomic
 	RuntimeClasses []string `json:"runtimeClasses,omitempty"`
-	// ExtendedResources that a class has.
+	// ExtendedResources lists the extended resources that any class provides.
 	// +optional
 	// +listType=atomic
 	ExtendedResources []string `json:"extendedResources,omitempty"`

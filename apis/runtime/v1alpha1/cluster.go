@@ -38,9 +38,9 @@ type ClusterSpec struct {
 type ClusterParameters struct {
 	// Identity of the tenant, with the UID of the context's composite.
 	Identity Identity `json:"identity"`
-	// Claim that the Cluster serves. Its Secrets are read from the claim's namespace.
+	// Claim references the Context that the Cluster belongs to. The Secrets with the credentials are read from the Context's namespace.
 	Claim ClaimReference `json:"claim"`
-	// Context by name.
+	// Context is the name of the Context.
 	Context string `json:"context"`
 	// Server is the URL of the API server.
 	Server string `json:"server"`

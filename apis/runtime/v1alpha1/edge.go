@@ -43,13 +43,13 @@ type EdgeSpec struct {
 type EdgeParameters struct {
 	// Identity of the environment.
 	Identity Identity `json:"identity"`
-	// Claim that the Edge serves.
+	// Claim references the Environment that the Edge belongs to.
 	Claim ClaimReference `json:"claim"`
 	// Context whose cluster the environment is on, or "platform".
 	Context string `json:"context"`
 	// Namespace of the environment.
 	Namespace string `json:"namespace"`
-	// Exposure of the context.
+	// Exposure contains the DNS zone and the ingress settings of the environment's context.
 	Exposure Exposure `json:"exposure"`
 	// Services to expose.
 	// +listType=map
@@ -65,8 +65,8 @@ type EdgeParameters struct {
 	// +optional
 	// +listType=atomic
 	Invited []steading.Colleague `json:"invited,omitempty"`
-	// Routes are the claim's routes, with the tenant's defaults and limits applied. Each route has access and wake set, and each host has a
-	// route for /. If it is absent, the settings in gate apply to all hosts.
+	// Routes are the Environment's routes, with the tenant's defaults and limits applied. Each route has the fields access and wake set,
+	// and each host has a route for /. If routes is absent, the settings in spec.forProvider.gate apply to all hosts.
 	// +optional
 	// +listType=atomic
 	Routes []steading.Route `json:"routes,omitempty"`
@@ -74,17 +74,17 @@ type EdgeParameters struct {
 
 // EdgeGate contains an environment's gate settings, with its tenant's defaults and limits applied.
 type EdgeGate struct {
-	// Access specifies who may open the URLs. No route has a narrower access.
+	// Access specifies who may open the URLs. It is at least as narrow as the access of every route.
 	Access steading.Access `json:"access"`
 	// Wake is true if a request starts an idle environment, which is the case if any route has wake set.
 	// +optional
 	Wake bool `json:"wake,omitempty"`
-	// WakeOutsideHours is true if a request also starts an environment that is outside its hours.
+	// WakeOutsideHours is true if a request also starts an environment outside its scheduled hours.
 	// +optional
 	WakeOutsideHours bool `json:"wakeOutsideHours,omitempty"`
 }
 
-// NeedsLogin reports whether visitors have to sign in. It is false for nil.
+// NeedsLogin reports whether visitors have to sign in. It returns false if g is nil.
 func (g *EdgeGate) NeedsLogin() bool { return g != nil && g.Access.NeedsLogin() }
 
 // Exposure specifies how services on a context are reached.
@@ -134,9 +134,9 @@ type ExposedService struct {
 	Name string `json:"name"`
 	// Host is the hostname of the service.
 	Host string `json:"host"`
-	// Service in the environment's namespace.
+	// Service is the name of the Kubernetes Service in the environment's namespace.
 	Service string `json:"service"`
-	// Port of the Service, by number or name. Default: 80, or else the one called http.
+	// Port of the Service, by number or name. Default: port 80, or else the port named http.
 	// +optional
 	Port string `json:"port,omitempty"`
 }
@@ -178,9 +178,9 @@ type EdgeObservation struct {
 
 // A Visit is a request that the gate has reported.
 type Visit struct {
-	// Mark is the value that the gate wrote. It differs for each report.
+	// Mark is the value that the gate wrote to report the request. It differs for each report.
 	Mark string `json:"mark"`
-	// SeenAt is when the provider saw the mark. The gate's clock may differ.
+	// SeenAt is when provider-runtime observed the mark. It uses the provider's clock, because the gate's clock may differ.
 	SeenAt metav1.Time `json:"seenAt"`
 }
 

@@ -32,7 +32,7 @@ type EdgeRemainder struct {
 type EdgeRemainderSpec struct {
 	// Identity of the environment. Only objects with this identity are deleted.
 	Identity Identity `json:"identity"`
-	// Claim that the Edge served.
+	// Claim references the Environment that the deleted Edge belonged to.
 	Claim ClaimReference `json:"claim"`
 	// Context whose cluster the environment was on, or "platform".
 	Context string `json:"context"`

@@ -38,7 +38,7 @@ type HomeSpec struct {
 type HomeParameters struct {
 	// Identity of the tenant.
 	Identity Identity `json:"identity"`
-	// Claim that the Home serves.
+	// Claim references the Tenant that the Home belongs to.
 	Claim ClaimReference `json:"claim"`
 	// Namespace to create, tenant-<tenant>.
 	Namespace string `json:"namespace"`
@@ -74,7 +74,7 @@ type HomeObservation struct {
 	// +optional
 	// +listType=atomic
 	Architectures []steading.ContextArchitectures `json:"architectures,omitempty"`
-	// RecentUsageEvents are the last twenty, newest first. Written by admission.
+	// RecentUsageEvents are the tenant's last twenty usage events, newest first. Written by admission.
 	// +optional
 	// +listType=atomic
 	RecentUsageEvents []steading.UsageRecord `json:"recentUsageEvents,omitempty"`

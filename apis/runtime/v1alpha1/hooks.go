@@ -11,7 +11,7 @@ import (
 type FoundHooks struct {
 	// Of is the name of the component or the service, or devops for the runtime.
 	Of string `json:"of"`
-	// Workload is the workload, as kind/name, in one of whose pods the hooks run. Absent if there is a problem.
+	// Workload identifies the workload, as kind/name, whose pod runs the hooks. Absent if the field problem is set.
 	// +optional
 	Workload string `json:"workload,omitempty"`
 	// Needs lists the workloads that the hook declaration depends on, as kind/name.
@@ -59,7 +59,7 @@ type HookObservation struct {
 	// Pod of the last attempt.
 	// +optional
 	Pod string `json:"pod,omitempty"`
-	// PodUID distinguishes that pod from a later pod of the same name.
+	// PodUID is the UID of the pod of the last attempt. It distinguishes that pod from a later pod of the same name.
 	// +optional
 	PodUID types.UID `json:"podUID,omitempty"`
 	// Message explains why the last attempt failed.

@@ -15,9 +15,9 @@ type ClaimReference struct {
 // Identity identifies the tenant and the environment that an object belongs to. Objects that Steading creates carry it in labels and
 // annotations. Steading never changes or deletes an object that has another identity, or none.
 type Identity struct {
-	// Tenant by name.
+	// Tenant is the name of the tenant.
 	Tenant string `json:"tenant"`
-	// Environment by name. Empty for objects that belong to the tenant as a whole.
+	// Environment is the name of the environment. Empty for objects that belong to the tenant as a whole.
 	// +optional
 	Environment string `json:"environment,omitempty"`
 	// UID of the composite.

@@ -7,8 +7,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A Ledger records a tenant's grants, with one entry for each Placement. It has the tenant's name. Admission writes the Ledger first, with
-// the resourceVersion that it read, so that one of two concurrent writers gets a conflict and decides again.
+// A Ledger records a tenant's grants, with one entry for each Placement. It has the same name as the tenant. Admission writes each decision
+// to the Ledger first, using the resourceVersion that it read. If two writers race, one gets a conflict and evaluates its request again.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:resource:scope=Namespaced,categories={steading,runtime}
@@ -28,12 +28,12 @@ type Ledger struct {
 type LedgerEntry struct {
 	// UID of the Placement.
 	UID types.UID `json:"uid"`
-	// Placement by name.
+	// Placement is the name of the Placement.
 	Placement string `json:"placement"`
 	// Grant that the Placement holds.
 	Grant Grant `json:"grant"`
-	// Reserved is counted in the tenant's total instead of the grant's caps after the caps are lowered, until the cluster reports that the
-	// usage fits the new caps. If it is absent, the caps are counted.
+	// Reserved is set after the grant's caps are lowered. It counts toward the tenant's total in place of the caps, until the cluster
+	// reports that the usage fits the new caps. If it is absent, the caps are counted.
 	// +optional
 	Reserved *steading.Resources `json:"reserved,omitempty"`
 	// Request for which the grant was issued. A Placement that repeats the same request is not evaluated again.

@@ -37,7 +37,7 @@ type Placement struct {
 type PlacementSpec struct {
 	xpv2.ManagedResourceSpec `json:",inline"`
 
-	// ForProvider is the request of the environment's claim.
+	// ForProvider is the request that is derived from the Environment's spec.
 	ForProvider PlacementParameters `json:"forProvider"`
 }
 
@@ -45,7 +45,7 @@ type PlacementSpec struct {
 type PlacementParameters struct {
 	// Identity of the environment.
 	Identity Identity `json:"identity"`
-	// Claim that the Placement serves.
+	// Claim references the Environment that the Placement belongs to.
 	Claim ClaimReference `json:"claim"`
 	// Request to decide on.
 	Request Request `json:"request"`
@@ -55,11 +55,11 @@ type PlacementParameters struct {
 type Request struct {
 	// Type of the environment.
 	Type steading.EnvironmentType `json:"type"`
-	// Version of the runtime. Empty: the environment is a record, which is counted but not deployed.
+	// Version of the runtime. If it is empty, the environment is only a record: it is counted, but not deployed.
 	// +optional
 	Version string `json:"version,omitempty"`
-	// Stopped is true if the claim requests a stop. A stopped environment counts in full against the quota, unless the tenant's policy is
-	// GiveBack.
+	// Stopped is true if the Environment requests a stop. A stopped environment counts in full against the quota, unless the Tenant's
+	// spec.environments.whileStopped is GiveBack.
 	// +optional
 	Stopped bool `json:"stopped,omitempty"`
 	// Context is the name of the requested context. If it is empty, admission chooses one.
@@ -77,33 +77,34 @@ type Request struct {
 	// Builder requests a builder. Admission takes its image, size, class and idle period from the operator's settings.
 	// +optional
 	Builder bool `json:"builder,omitempty"`
-	// Components to deploy alongside the runtime. They are omitted in a Ledger, where the grant shows what was requested.
+	// Components to deploy alongside the runtime. A Ledger entry omits this field, because its grant already lists the components.
 	// +optional
 	// +listType=map
 	// +listMapKey=name
 	Components []ComponentRequest `json:"components,omitempty"`
-	// Workspace is the requested workspace. Absent if the claim has neither runtime nor repository. It is omitted in a Ledger.
+	// Workspace contains the requested runtime and repository. Absent if the Environment has neither spec.runtime nor spec.repository. A
+	// Ledger entry omits this field.
 	// +optional
 	Workspace *WorkspaceRequest `json:"workspace,omitempty"`
-	// Schedule of the claim. It is left out in a Ledger.
-	// It is validated on the claim only: the rules would be too costly for each entry of a Ledger.
+	// Schedule is the Environment's schedule. A Ledger entry omits this field. It is validated only on the Environment, because the
+	// validation rules would be too costly to run for each entry of a Ledger.
 	// +optional
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:validation:Type=object
 	// +kubebuilder:pruning:PreserveUnknownFields
 	Schedule *ScheduleRequest `json:"schedule,omitempty"`
-	// ClusterOnly names other settings of the claim that a machine does not support. It is empty if the environment cannot be placed on a
-	// machine anyway.
+	// ClusterOnly names additional settings of the Environment that a machine does not support. It is empty if the environment cannot be
+	// placed on a machine anyway.
 	// +optional
 	// +listType=atomic
 	ClusterOnly []string `json:"clusterOnly,omitempty"`
-	// DryRun decides without granting. The decision is in status.atProvider.plan.
+	// DryRun evaluates the request without granting it. The result is in status.atProvider.plan.
 	// +optional
 	DryRun bool `json:"dryRun,omitempty"`
-	// PlanFor names the environment of the same tenant that a dry run decides for. Default: this one.
+	// PlanFor names the environment of the same tenant for which a dry run is evaluated. Default: the Placement's own environment.
 	// +optional
 	PlanFor string `json:"planFor,omitempty"`
-	// Person is the user against whose limit the environment counts. Absent: none.
+	// Person is the user whose personal limit the environment counts toward. Absent if it counts toward no user's limit.
 	// +optional
 	Person string `json:"person,omitempty"`
 }
@@ -112,11 +113,11 @@ type Request struct {
 type ComponentRequest struct {
 	// Name of the component.
 	Name string `json:"name"`
-	// Chart by name.
+	// Chart is the name of the Helm chart.
 	Chart string `json:"chart"`
 	// Version of the chart.
 	Version string `json:"version"`
-	// Values given in the claim. What the chart needs may depend on them.
+	// Values are the Helm values set in the Environment. The resources that the chart needs may depend on them.
 	// +optional
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:validation:Type=object
@@ -132,7 +133,7 @@ type ComponentRequest struct {
 func (r ComponentRequest) CanonicalValues() string {
 	values := map[string]any{}
 	if r.Values != nil {
-		// The API server accepts only objects here.
+		// Ignore the error: the API server accepts only JSON objects in this field.
 		_ = json.Unmarshal(r.Values.Raw, &values)
 	}
 	raw, err := json.Marshal(values)
@@ -152,7 +153,8 @@ func (r ComponentRequest) pinnedBy(g GrantedComponent) bool {
 	return r.Name == g.Name && r.Chart == g.ChartName && r.Version == g.Chart.Version
 }
 
-// Pin returns the chart that a grant has pinned for the request, even if the grant is for other values, or nil.
+// Pin returns the chart that g has pinned if g is for the same component, chart and version, even if its values differ. Otherwise it
+// returns nil.
 func (r ComponentRequest) Pin(g *GrantedComponent) *Chart {
 	if g == nil || !r.pinnedBy(*g) {
 		return nil
@@ -181,7 +183,7 @@ type PlacementStatus struct {
 
 // PlacementObservation is admission's decision.
 type PlacementObservation struct {
-	// DecidedGeneration is the generation of the Placement that the last decision was about.
+	// DecidedGeneration is the metadata.generation of the Placement that admission last evaluated.
 	// +optional
 	DecidedGeneration int64 `json:"decidedGeneration,omitempty"`
 	// Grant is the grant in effect. A refusal does not change it.
@@ -207,10 +209,10 @@ type PlacementObservation struct {
 	// generation.
 	// +optional
 	Deployed *Deployed `json:"deployed,omitempty"`
-	// Exposure of the granted context. Absent when it has no ingress or no zone.
+	// Exposure contains the DNS zone and the ingress settings of the granted context. Absent if the context has no ingress or no zone.
 	// +optional
 	Exposure *Exposure `json:"exposure,omitempty"`
-	// Certificates is true if the platform issues certificates for that exposure.
+	// Certificates is true if the platform issues TLS certificates for the hostnames on the granted context.
 	// +optional
 	Certificates bool `json:"certificates,omitempty"`
 	// PlacedAt is when a context was granted.
@@ -224,19 +226,19 @@ type PlacementObservation struct {
 // A Grant lists the resources and settings that an environment may use. Each field keeps its value until another value is granted; a grant
 // is never revoked.
 type Grant struct {
-	// Context to run on, or "platform". Empty for records, which run nowhere.
+	// Context to run on, or "platform". Empty for an environment that is only a record, and is not deployed.
 	// +optional
 	Context string `json:"context,omitempty"`
 	// Reason why the context was chosen.
 	// +optional
 	Reason steading.PlacementReason `json:"reason,omitempty"`
-	// Caps are the granted size. Absent for records.
+	// Caps are the granted resource limits. Absent for an environment that is only a record, and is not deployed.
 	// +optional
 	Caps *steading.Resources `json:"caps,omitempty"`
 	// Version of the runtime.
 	// +optional
 	Version string `json:"version,omitempty"`
-	// Class that was granted. Absent: the environment has none.
+	// Class that was granted. Absent if the environment has no class.
 	// +optional
 	Class *GrantedClass `json:"class,omitempty"`
 	// Docker is true if the docker sidecar was granted.
@@ -287,7 +289,7 @@ type GrantedComponent struct {
 	Name string `json:"name"`
 	// ChartName is the chart's name in the claim.
 	ChartName string `json:"chartName"`
-	// Values is a digest of the claim's values that were admitted. Other values have to be admitted again.
+	// Values is a digest of the Helm values that were admitted. If the values change, the component has to be admitted again.
 	Values string `json:"values"`
 	// Chart to deploy.
 	Chart Chart `json:"chart"`
@@ -297,7 +299,7 @@ type GrantedComponent struct {
 	DefaultMemory *resource.Quantity `json:"defaultMemory,omitempty"`
 }
 
-// A Chart is a Helm chart in an OCI registry, pinned.
+// A Chart identifies a Helm chart in an OCI registry, pinned to a digest.
 type Chart struct {
 	// Repository without scheme and tag: ghcr.io/steading-dev/charts/runtime.
 	Repository string `json:"repository"`
@@ -333,7 +335,7 @@ type TenantSettings struct {
 	// Registry of the tenant's images.
 	// +optional
 	Registry *steading.Registry `json:"registry,omitempty"`
-	// Operations marks the platform's own tenant.
+	// Operations is true for the platform's own tenant.
 	// +optional
 	Operations bool `json:"operations,omitempty"`
 	// WhileStopped is the tenant's policy for stopped environments.

@@ -9,23 +9,24 @@ import (
 
 // ProviderConfigSpec contains the operator's settings for the whole platform.
 type ProviderConfigSpec struct {
-	// RuntimeChart is the chart that environments are deployed from. A change applies to an environment when its version, size, runtime or
-	// repository next changes. An environment with spec.runtime, spec.repository or stopAfterIdle also gets a newer chart at its next
-	// start.
+	// RuntimeChart is the Helm chart that environments are deployed from. A change applies to an environment at the next change of its
+	// spec.version, spec.size, spec.runtime or spec.repository. An environment with spec.runtime, spec.repository or spec.stopAfterIdle
+	// also gets a newer chart at its next start.
 	RuntimeChart ChartSource `json:"runtimeChart"`
 
-	// CanonicalImage is the platform's own runtime image, without tag: ghcr.io/steading-dev/devops. It runs where a tenant
-	// has none of its own.
+	// CanonicalImage is the platform's default runtime image, without a tag, such as ghcr.io/steading-dev/devops. It is used for tenants
+	// that have no runtime image of their own.
 	// +kubebuilder:validation:MinLength=1
 	CanonicalImage string `json:"canonicalImage"`
 
-	// AgentImage is the agent image that the runtime chart copies into pods, without tag, such as registry.internal/copies/agent. Set it
-	// for a mirror. Default: the image in the registry that the chart was built for. A change applies at an environment's next deployment.
+	// AgentImage is the image of Steading's agent, which the runtime chart copies into pods. Write it without a tag, such as
+	// registry.internal/copies/agent. Set it to use a registry mirror. Default: the image in the registry that the chart was built for. A
+	// change applies at an environment's next deployment.
 	// +optional
 	AgentImage string `json:"agentImage,omitempty"`
 
-	// BuilderImage is the rootless BuildKit that builders run, with its tag. Set it for a mirror. A change restarts the builders that
-	// run. Default docker.io/moby/buildkit:v0.35.1-rootless.
+	// BuilderImage is the rootless BuildKit image that builders run, with its tag. Set it to use a registry mirror. A change restarts
+	// running builders. Default docker.io/moby/buildkit:v0.35.1-rootless.
 	// +optional
 	BuilderImage string `json:"builderImage,omitempty"`
 
@@ -37,23 +38,25 @@ type ProviderConfigSpec struct {
 	// +kubebuilder:validation:items:MinLength=1
 	AllowedImages []string `json:"allowedImages,omitempty"`
 
-	// AllowedImagesFor is Runtime or AllPods. With Runtime, charts may run any image, and status.unlistedImages of an Environment lists the
-	// images that allowedImages does not cover. With AllPods, new pods with such an image are rejected. Default Runtime.
+	// AllowedImagesFor specifies the pods to which allowedImages applies: Runtime or AllPods. With Runtime, the charts of components may
+	// run any image, and status.unlistedImages of an Environment lists the images that allowedImages does not cover. With AllPods, new pods
+	// are rejected if allowedImages does not cover their images. Default Runtime.
 	// +optional
 	AllowedImagesFor ImageScope `json:"allowedImagesFor,omitempty"`
 
-	// Classes that Tenants may allow. A change to a class applies to an environment when it next stops. Removing a class stops no
-	// environment. Default: none.
+	// Classes defines the classes that Tenants may allow. A class selects an environment's nodes, storage and sandbox. A change to a class
+	// applies to an environment when the environment next stops. Removing a class stops no environment. Default: none.
 	// +optional
 	// +listType=map
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=64
 	Classes []Class `json:"classes,omitempty"`
 
-	// PlatformTenant is the name under which the platform's operators publish the image of their own tenant (the one with operations:
-	// true), if it differs from that tenant's name: <registry prefix>/<platformTenant>-devops. If the canonical image runs because the
-	// tenant's own image does not exist, but an image exists under this name, status.image of the tenant's environments reports that. It
-	// has no other effect. Default: none. A change applies with an environment's next version.
+	// PlatformTenant is the name under which the operators publish the runtime image of their own tenant (the Tenant with spec.operations:
+	// true), as <registry prefix>/<platformTenant>-devops. Set it if it differs from that Tenant's name.
+	//
+	// It only affects status.image of that tenant's environments. When canonicalImage runs because the tenant has no image under its own
+	// name, status.image reports if an image exists under this name. Default: none. A change applies with an environment's next version.
 	// +optional
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]{1,20}$`
 	PlatformTenant string `json:"platformTenant,omitempty"`
@@ -88,26 +91,26 @@ type ProviderConfigSpec struct {
 	// +listType=set
 	AllowedTargets []string `json:"allowedTargets,omitempty"`
 
-	// Components are the repositories with charts of components, in the order in which they are searched. Default: none, and
-	// environments can have no components. Removing a repository stops nothing that was deployed from it.
+	// Components lists the repositories that contain the Helm charts of components, in the order in which they are searched. Default: none,
+	// and environments cannot have components. Removing a repository does not stop components that were deployed from it.
 	// +optional
 	// +listType=map
 	// +listMapKey=prefix
 	Components []ComponentRepository `json:"components,omitempty"`
 
-	// SchedulingPatience is how long a pod may wait for a node, which an autoscaler may be adding, before its deployment
-	// fails. Default 20m.
+	// SchedulingPatience is how long a pod may wait to be scheduled before its deployment fails. This gives an autoscaler time to add a
+	// node. Default 20m.
 	// +optional
 	SchedulingPatience steading.Period `json:"schedulingPatience,omitempty"`
 
 	// Requests sets the resource requests of the runtime and the services as a fraction of their limits, so that the scheduler and
 	// autoscalers account for what they may use. A change applies at an environment's next start or change. Default: the runtime requests a
-	// quarter, but at most 250m CPU and 1Gi, and a service at most 25m and 128Mi.
+	// quarter of its limits, but at most 250m CPU and 1Gi of memory. A service requests at most 25m CPU and 128Mi of memory.
 	// +optional
 	Requests RequestSettings `json:"requests,omitzero"`
 
 	// Outbound configures a company's CA and proxy for the runtime, the services, the repository clone and backups. On a tenant's own
-	// cluster, only the CA applies. A change applies at an environment's next start or change. Default: neither.
+	// cluster, only the CA applies. A change applies at an environment's next start or change. Default: no additional CA and no proxy.
 	// +optional
 	Outbound steading.Outbound `json:"outbound,omitzero"`
 
@@ -131,8 +134,9 @@ type ProviderConfigSpec struct {
 	// +optional
 	Report *ReportSettings `json:"report,omitempty"`
 
-	// Gate enables the auth proxy that expose.access and expose.wake need; {} is enough. The proxy is installed on a cluster when the first
-	// environment there needs it. Default: none, and URLs that require sign-in stay unavailable.
+	// Gate enables the auth proxy that spec.expose.access and spec.expose.wake of an Environment require. Set it to {} to use the default
+	// settings. The proxy is installed on a cluster when the first environment there needs it. Default: none, and URLs that require sign-in
+	// stay unavailable.
 	// +optional
 	Gate *GateSettings `json:"gate,omitempty"`
 }
@@ -145,8 +149,8 @@ type RequestSettings struct {
 	// +kubebuilder:validation:Maximum=100
 	CPUPercent int32 `json:"cpuPercent,omitempty"`
 
-	// MemoryPercent is the memory request as a percentage of the limit, such as 50. With 100, no container that stays within its limit is
-	// evicted before others.
+	// MemoryPercent is the memory request as a percentage of the limit, such as 50. With 100, a container that stays within its limit never
+	// exceeds its request, so it is not evicted before other containers.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=100
@@ -162,7 +166,7 @@ type GateSettings struct {
 	// +kubebuilder:validation:XValidation:rule="self.matches('^(https://[-a-z0-9.]+|http://[-a-z0-9.]*localhost)(:[0-9]+)?$')",message="write https://host or https://host:port, without a path"
 	LoginURL string `json:"loginURL,omitempty"`
 
-	// Image of the gate, with its tag. Default: the image gate of the runtime chart's registry and version.
+	// Image of the gate, with its tag. Default: the image named "gate" in the runtime chart's registry, at the chart's version.
 	// +optional
 	Image string `json:"image,omitempty"`
 }
@@ -174,8 +178,9 @@ const DNSUpsertOnly = "upsert-only"
 type Certificates struct {
 	// IssuerRef names the cert-manager issuer. Certificates are created in the namespace steading-edge of the control plane.
 	IssuerRef IssuerReference `json:"issuerRef"`
-	// Challenge is how the issuer checks a name. With DNS01 each environment gets a wildcard certificate. With HTTP01 its certificate
-	// lists its hosts, and is issued again for a new host. Only hosts on the platform's own cluster can answer HTTP01. Default DNS01.
+	// Challenge is the ACME challenge with which the issuer validates a hostname: DNS01 or HTTP01. With DNS01, each environment gets a
+	// wildcard certificate. With HTTP01, the certificate lists the environment's hostnames, and is reissued when one is added. HTTP01 works
+	// only for environments on the platform's own cluster. Default DNS01.
 	// +optional
 	// +kubebuilder:validation:Enum=DNS01;HTTP01
 	Challenge string `json:"challenge,omitempty"`
@@ -215,8 +220,8 @@ type ChartSource struct {
 
 // PlatformCluster specifies how environments use the platform's own cluster.
 type PlatformCluster struct {
-	// MaxEnvironments is how many environments each tenant may have on the platform's own cluster. Default: only the
-	// tenant's own limit.
+	// MaxEnvironments is how many environments each tenant may have on the platform's own cluster. Default: only spec.quota.maxEnvironments
+	// of the Tenant applies.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	MaxEnvironments *int32 `json:"maxEnvironments,omitempty"`
@@ -235,7 +240,7 @@ type ProviderConfigStatus struct {
 	Report *ReportStatus `json:"report,omitempty"`
 }
 
-// A ProviderConfig configures provider-runtime for managed resources of its namespace that name it.
+// A ProviderConfig configures provider-runtime for the managed resources in its namespace that reference it.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -251,7 +256,7 @@ type ProviderConfig struct {
 	Status ProviderConfigStatus `json:"status,omitempty"`
 }
 
-// GetSpec returns the spec, which both kinds of config share.
+// GetSpec returns the spec. ProviderConfig and ClusterProviderConfig share its type.
 func (p *ProviderConfig) GetSpec() ProviderConfigSpec { return p.Spec }
 
 // ProviderConfigList is a list of provider configs.
@@ -280,7 +285,7 @@ type ClusterProviderConfig struct {
 	Status ProviderConfigStatus `json:"status,omitempty"`
 }
 
-// GetSpec returns the spec, which both kinds of config share.
+// GetSpec returns the spec. ProviderConfig and ClusterProviderConfig share its type.
 func (p *ClusterProviderConfig) GetSpec() ProviderConfigSpec { return p.Spec }
 
 // ClusterProviderConfigList is a list of cluster provider configs.

@@ -11,8 +11,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A Release is the runtime of an environment, or one of its components, deployed with Helm into its namespace by the
-// namespace's own deployer account.
+// A Release is a Helm release of an environment's runtime or of one of its components. It is deployed into the environment's namespace with
+// that namespace's deployer ServiceAccount.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -45,7 +45,7 @@ type ReleaseSpec struct {
 type ReleaseParameters struct {
 	// Identity of the environment.
 	Identity Identity `json:"identity"`
-	// Claim that the Release serves.
+	// Claim references the Environment that the Release belongs to.
 	Claim ClaimReference `json:"claim"`
 	// Context whose cluster the environment is on, or "platform".
 	Context string `json:"context"`
@@ -68,13 +68,15 @@ type ReleaseParameters struct {
 	// StopAfterIdle is how long the workspace must be unused before it is reported as idle. A change redeploys nothing.
 	// +optional
 	StopAfterIdle steading.Period `json:"stopAfterIdle,omitempty"`
-	// Restarts are the restarts, holds and stops of single containers that the claim's annotations request. They are never rolled back.
+	// Restarts contains the requests, taken from the Environment's annotations, to restart, hold or stop individual containers. These
+	// requests are never rolled back.
 	// +optional
 	Restarts *Restarts `json:"restarts,omitempty"`
-	// RollbackNotBefore delays the rollback of a failing change. A change redeploys nothing.
+	// RollbackNotBefore is the earliest time at which a failing change is rolled back. Changing this field redeploys nothing.
 	// +optional
 	RollbackNotBefore *metav1.Time `json:"rollbackNotBefore,omitempty"`
-	// AcceptLoss accepts the loss of the data of lost volumes, if it equals status.atProvider.volumes.loss. A change redeploys nothing.
+	// AcceptLoss confirms that the data of lost volumes may be given up. It takes effect only if it equals status.atProvider.volumes.loss.
+	// Changing this field redeploys nothing.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	AcceptLoss string `json:"acceptLoss,omitempty"`
@@ -91,17 +93,18 @@ type ReleaseParameters struct {
 	BehindLogin bool `json:"behindLogin,omitempty"`
 	// Addresses are the variables with the environment's URLs and hostnames, for the runtime and the services. Absent if it has none.
 	// +optional
-	Addresses *map[string]string `json:"addresses,omitempty"` // A pointer keeps the struct comparable.
-	// Class that its pods and volumes get. Absent: none.
+	Addresses *map[string]string `json:"addresses,omitempty"` // A pointer, so that the struct stays comparable.
+	// Class that applies to the Release's pods and volumes. Absent if the environment has no class.
 	// +optional
 	Class *GrantedClass `json:"class,omitempty"`
 	// Registry of the tenant's own image.
 	// +optional
 	Registry *steading.Registry `json:"registry,omitempty"`
-	// Operations marks the platform's own tenant.
+	// Operations is true for the platform's own tenant.
 	// +optional
 	Operations bool `json:"operations,omitempty"`
-	// Values override those that are derived from the fields above, or those of the component's valuesFrom.
+	// Values are Helm values. For the runtime, they override the values that are derived from the other fields. For a component, they
+	// override the values from component.valuesFrom.
 	// +optional
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:validation:Type=object
@@ -111,13 +114,14 @@ type ReleaseParameters struct {
 
 // Restarts replace or remove the pods of single containers. The keys are the containers' names.
 type Restarts struct {
-	// Asked contains, for each container, a value that changes with each requested restart.
+	// Asked maps each container's name to a value that changes with each requested restart.
 	// +optional
 	Asked map[string]string `json:"asked,omitempty"`
-	// Held contains, for each container, the time at which a user requested that its command wait for a one-off command.
+	// Held maps a container's name to the time at which a user requested a hold. A held container does not start its own command, and waits
+	// for a one-off command instead.
 	// +optional
 	Held map[string]string `json:"held,omitempty"`
-	// Stopped lists the services that have no pod while the others run. They keep their shares of the size.
+	// Stopped lists the services that have no pod while the other services run. They keep their shares of the environment's spec.size.
 	// +optional
 	// +listType=atomic
 	Stopped []string `json:"stopped,omitempty"`
@@ -155,15 +159,15 @@ type ReleaseState string
 
 // States of a Release.
 const (
-	// ReleaseDeploying has a Helm operation in flight.
+	// ReleaseDeploying means that a Helm operation is in progress.
 	ReleaseDeploying ReleaseState = "Deploying"
-	// ReleaseRollingOut is deployed, its workloads are not ready yet.
+	// ReleaseRollingOut means that the Helm release is deployed, but its workloads are not ready yet.
 	ReleaseRollingOut ReleaseState = "RollingOut"
 	// ReleaseDeployed is deployed, and its workloads are ready or scaled to zero on purpose.
 	ReleaseDeployed ReleaseState = "Deployed"
 	// ReleaseFailed could not be deployed.
 	ReleaseFailed ReleaseState = "Failed"
-	// ReleaseRolledBack failed to upgrade and serves the version before.
+	// ReleaseRolledBack means that an upgrade failed, and the previous version is running.
 	ReleaseRolledBack ReleaseState = "RolledBack"
 	// ReleaseDeleting is being uninstalled.
 	ReleaseDeleting ReleaseState = "Deleting"
@@ -186,7 +190,8 @@ type ReleaseObservation struct {
 	// Deployed is the last successful deployment, which is the one that currently serves.
 	// +optional
 	Deployed *Deployed `json:"deployed,omitempty"`
-	// Ran is the deployment that last ran, while the release is stopped. A failed start is rolled back to it.
+	// Ran is set while the release is stopped, and is the last deployment that was running. A failed start is rolled back to that
+	// deployment.
 	// +optional
 	Ran *Deployed `json:"ran,omitempty"`
 	// Image that was chosen for the requested version.
@@ -195,19 +200,21 @@ type ReleaseObservation struct {
 	// Workspace is the observed state of the workspace, if there is one.
 	// +optional
 	Workspace *WorkspaceObservation `json:"workspace,omitempty"`
-	// Volumes that contain the Release's data. While any of them is not intact, the only change that the Release deploys is a stop.
+	// Volumes records the volumes that contain the Release's data. While any of them is lost or being deleted, the only change that the
+	// Release deploys is a stop.
 	// +optional
 	Volumes *VolumeRecord `json:"volumes,omitempty"`
 	// Paused describes why and until when a Task pauses the environment. The rest of the status is not updated during the pause.
 	// +optional
 	Paused string `json:"paused,omitempty"`
-	// PausedBy is the holder of that Task.
+	// PausedBy is the backup or restore whose Task pauses the environment.
 	// +optional
 	PausedBy *steading.Holder `json:"pausedBy,omitempty"`
-	// Digests maps each image to the digest that its tag resolved to when it was first observed.
+	// Digests maps each image to the digest that its tag resolved to when the image was first observed.
 	// +optional
 	Digests *map[string]string `json:"digests,omitempty"` // A pointer keeps the type comparable.
-	// Repositories of the images that the last deployment names, ready or not, such as docker.io/library/postgres.
+	// Repositories lists the repositories of the images in the last deployment, such as docker.io/library/postgres, whether or not that
+	// deployment became ready.
 	// +optional
 	// +listType=atomic
 	Repositories *[]string `json:"repositories,omitempty"` // A pointer keeps the type comparable.
@@ -222,8 +229,8 @@ type ReleaseObservation struct {
 	FirstDeployedAt *metav1.Time `json:"firstDeployedAt,omitempty"`
 }
 
-// MovedPrefix followed by an image is the key in Digests of the digest that the image's tag now resolves to on the node, once that digest
-// has changed.
+// MovedPrefix is a key prefix in Digests. If an image's tag has moved to another digest on the node, the new digest is stored under
+// MovedPrefix followed by the image.
 const MovedPrefix = "now:"
 
 // RunningDigest returns the digest with which a node was last seen to run a tag, or "".
@@ -245,18 +252,18 @@ type Deployed struct {
 	// Class of the deployment.
 	// +optional
 	Class string `json:"class,omitempty"`
-	// ExtendedResources that the environment had by its class.
+	// ExtendedResources that the environment's class provided in this deployment.
 	// +optional
 	ExtendedResources *map[string]int64 `json:"extendedResources,omitempty"` // A pointer keeps the type comparable.
 	// Revision of the Helm release that was deployed.
 	Revision int64 `json:"revision"`
-	// Made is when that revision was created. It distinguishes revisions if the namespace was deleted and the release reinstalled, because
-	// revision numbers then restart at 1.
+	// Made is when the Helm revision was created. It distinguishes revisions with the same number, because revision numbers restart at 1 if
+	// the namespace is deleted and the release is reinstalled.
 	// +optional
 	Made *metav1.Time `json:"made,omitempty"`
 }
 
-// StepTo describes the transition from the current deployment, which is nil before the first one, to a version and a power state.
+// StepTo describes the transition from deployment d to the given version and power state. d is nil before the first deployment.
 func (d *Deployed) StepTo(version string, power steading.Power) string {
 	switch stopped := power == steading.PowerStopped; {
 	case d == nil:

@@ -2,7 +2,7 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// A Roster lists who has access to an environment: the owners, and all users who are both members and workers.
+// A Roster lists who has access to an environment: the owners, and every user who appears in both members and workers.
 type Roster struct {
 	// Owners of the tenant.
 	// +optional
@@ -10,10 +10,11 @@ type Roster struct {
 	// Members of the tenant. Empty if there are no workers.
 	// +optional
 	Members Principals `json:"members,omitempty"`
-	// Workers are the environment's person, and the users and groups with whom it is shared for work.
+	// Workers are the user in the Environment's spec.person, and the users and groups in its spec.sharedWith that have the permission Work.
 	// +optional
 	Workers Principals `json:"workers,omitempty"`
-	// Accounts identifies the Accounts of those users, each with its epoch. If one is deleted or replaced, all connections are closed.
+	// Accounts identifies the Accounts of the users who have access, each with its epoch. If one of these Accounts is deleted or replaced,
+	// all connections to the environment are closed.
 	// +optional
 	// +listType=atomic
 	Accounts []string `json:"accounts,omitempty"`

@@ -14,7 +14,7 @@ type ServicesRequest struct {
 	Services []ServiceRequest `json:"services,omitempty"`
 	// Storage is the sum of the volumes' sizes.
 	Storage resource.Quantity `json:"storage"`
-	// VolumeSizes are the individual sizes that add up to storage. A class may raise each of them.
+	// VolumeSizes are the sizes of the individual volumes, which add up to storage. The minVolumeSize of a class may raise each size.
 	// +optional
 	// +listType=atomic
 	VolumeSizes []steading.Bytes `json:"volumeSizes,omitempty"`
@@ -36,14 +36,14 @@ type ServicesRequest struct {
 type ServiceRequest struct {
 	// Name of the service.
 	Name string `json:"name"`
-	// Image that the service runs. It is empty for the pod of a synced volume, which runs the platform's agent.
+	// Image that the service runs. It is empty for the pod that receives the files of a synced volume, which runs Steading's agent.
 	Image string `json:"image"`
-	// Share is the service's weight when the size is divided.
+	// Share is the service's weight when the environment's spec.size is divided among its containers.
 	Share steading.ServiceShare `json:"share"`
-	// CPU that the service requests. If it is absent, the share determines the amount.
+	// CPU that the service requests. If it is absent, the field share determines the amount.
 	// +optional
 	CPU *resource.Quantity `json:"cpu,omitempty"`
-	// Memory that the service requests. If it is absent, the share determines the amount.
+	// Memory that the service requests. If it is absent, the field share determines the amount.
 	// +optional
 	Memory *resource.Quantity `json:"memory,omitempty"`
 	// ExtendedResources that the service requests.
@@ -57,7 +57,7 @@ type ServiceRequest struct {
 // LinkLimits returns the limits of the container that maintains host aliases and local ports.
 func LinkLimits() steading.Resources { return *steading.MustResources("100m", "48Mi", "0") }
 
-// A GrantedService is a service's part of the size.
+// A GrantedService holds the CPU and memory that a service was granted from the environment's spec.size.
 type GrantedService struct {
 	// Name of the service.
 	Name string `json:"name"`
@@ -65,8 +65,8 @@ type GrantedService struct {
 	CPU resource.Quantity `json:"cpu"`
 	// Memory limit of its container.
 	Memory resource.Quantity `json:"memory"`
-	// Asked identifies the share and the amounts that the service requested. While they and the size are unchanged, the service keeps its
-	// part, provided that it fits.
+	// Asked identifies the share, CPU and memory that the service requested. While this request and the environment's spec.size are
+	// unchanged, the service keeps its granted limits, provided that they still fit.
 	// +optional
 	Asked string `json:"asked,omitempty"`
 }
@@ -81,7 +81,7 @@ type Stack struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=32
 	Volumes []steading.Volume `json:"volumes,omitempty"`
-	// Shares are the services' parts of the size.
+	// Shares are the CPU and memory that each service was granted from the environment's spec.size.
 	// +optional
 	// +listType=atomic
 	Shares []GrantedService `json:"shares,omitempty"`

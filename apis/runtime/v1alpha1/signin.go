@@ -26,11 +26,11 @@ type SignIn struct {
 // +kubebuilder:validation:XValidation:rule="has(self.provider) != has(self.invitation)",message="set either provider or invitation"
 // +kubebuilder:validation:XValidation:rule="has(self.provider) || !has(self.groups)",message="only a provider gives groups"
 type SignInSpec struct {
-	// User is the name at the API server. It begins with login:.
+	// User is the user name that the API server sees. It has the prefix "login:".
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^login:.+$`
 	User string `json:"user"`
-	// Groups of that user. Each begins with login:. Only those that Tenants name count.
+	// Groups of the user, each with the prefix "login:". Groups that no Tenant lists are ignored.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=512
@@ -44,7 +44,8 @@ type SignInSpec struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=22
 	Invitation string `json:"invitation,omitempty"`
-	// Session is the ID of a session in the Account's status. The token is revoked with that session. Default: with the Account.
+	// Session is the ID of a session in the Account's status. The token is revoked with that session. Default: the token is revoked with
+	// the Account.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	Session string `json:"session,omitempty"`
@@ -53,7 +54,7 @@ type SignInSpec struct {
 	Recipient string `json:"recipient"`
 }
 
-// SignInStatus has a token, a refusal or a failure once the SignIn is answered.
+// SignInStatus holds the provider's response: a token, a refusal or a failure.
 type SignInStatus struct {
 	// Token is a bearer token, encrypted with age. It may impersonate the user and the groups, and do nothing else.
 	// +optional

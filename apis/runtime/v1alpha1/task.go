@@ -50,64 +50,67 @@ type TaskStatus struct {
 type TaskParameters struct {
 	// Identity of the environment.
 	Identity Identity `json:"identity"`
-	// Claim of the environment.
+	// Claim references the Environment.
 	Claim ClaimReference `json:"claim"`
 	// Context whose cluster the environment is on, or "platform".
 	Context string `json:"context"`
 	// Holder is the UID of the export or restore that the Task works for.
 	Holder types.UID `json:"holder"`
-	// Purpose is the holder's kind and name, with a space between them: TenantExport nightly.
+	// Purpose is the kind and name of the export or restore that the Task works for, separated by a space, such as "TenantExport nightly".
 	Purpose string `json:"purpose"`
-	// RenewedUntil is when the Task expires unless its holder renews it. A running step may finish first.
+	// RenewedUntil is when the Task expires, unless the export or restore that it works for renews it. A running step may finish first.
 	RenewedUntil metav1.Time `json:"renewedUntil"`
 	// UnitImage is the image with the binary that steps run. Default: the image that is published with the runtime chart.
 	// +optional
 	UnitImage string `json:"unitImage,omitempty"`
 	// StorePort is the TCP port of the S3 server, which steps may reach from an isolated environment.
 	StorePort int32 `json:"storePort"`
-	// StoreNetworks are the CIDRs in which steps may connect to that port. Default: all.
+	// StoreNetworks are the CIDRs in which steps may connect to storePort. Default: all IP addresses.
 	// +listType=atomic
 	// +optional
 	StoreNetworks []string `json:"storeNetworks,omitempty"`
-	// EarlierStores are the servers of the tenant's earlier destinations, which the steps of a restore may reach too.
+	// EarlierStores are the S3 servers of the tenant's earlier backup destinations. The steps of a restore may also connect to them.
 	// +listType=atomic
 	// +optional
 	EarlierStores []StoreAddress `json:"earlierStores,omitempty"`
 	// DeclaredHooks are the claim's hooks, by the name of their component or container.
 	// +optional
 	DeclaredHooks map[string]steading.ComponentHooks `json:"declaredHooks,omitempty"`
-	// Hooks to run, in this order. Hooks that precede a backup run when the hold begins, and the others run during the hold. Once any hook
-	// was due, the Task runs afterBackup automatically when the hold ends.
+	// Hooks to run, in this order. Hooks that precede a backup run when the hold (the pause of the environment) begins. The other hooks run
+	// during the hold. If any hook has become due, the Task automatically runs afterBackup when the hold ends.
 	// +listType=atomic
 	// +optional
 	Hooks []HookCall `json:"hooks,omitempty"`
-	// Declared are the stores that the claim declares, by component. They replace those of its chart.
+	// Declared maps each component to the stores that the Environment declares for it. They replace the stores that the component's chart
+	// declares.
 	// +optional
 	Declared map[string][]steading.Store `json:"declared,omitempty"`
-	// Expected are the stores of the bundle to restore. If a StatefulSet would create the claim of one of these volumes, the claim is
-	// created in advance.
+	// Expected are the stores (volumes and databases) in the backup bundle to restore. If a StatefulSet would create the
+	// PersistentVolumeClaim of one of these volumes, that PersistentVolumeClaim is created in advance.
 	// +listType=atomic
 	// +optional
 	Expected []StoreReference `json:"expected,omitempty"`
-	// Prepared is true once the steps that precede any pause have succeeded. Only the holder reads it.
+	// Prepared is true once the steps that precede any pause have succeeded. Only the export or restore that holds the Task reads this
+	// field.
 	// +optional
 	Prepared bool `json:"prepared,omitempty"`
-	// RestoreSecrets requests that the Secrets that charts generated be restored, from a Secret in steading-system that is named after the
-	// Task.
+	// RestoreSecrets restores the Secrets that Helm charts generated. They are read from a Secret in steading-system that is named after
+	// the Task.
 	// +optional
 	RestoreSecrets bool `json:"restoreSecrets,omitempty"`
 	// Hold pauses the environment until the Task ends.
 	// +optional
 	Hold *Hold `json:"hold,omitempty"`
-	// Step to run, once the hold is in force.
+	// Step to run. It starts once the hold (the pause of the environment) is in effect.
 	// +optional
 	Step *Step `json:"step,omitempty"`
-	// Beside lists steps that run concurrently with step. They start before the hold, and their orders instruct them to wait for it.
+	// Beside lists steps that run concurrently with spec.forProvider.step. They start before the hold, and are instructed to wait until the
+	// hold is in effect.
 	// +kubebuilder:validation:MaxItems=10
 	// +listType=atomic
 	// +optional
 	Beside []Step `json:"beside,omitempty"`
-	// RestoredFrom is a bundle to record on the home's volume claim.
+	// RestoredFrom names a backup bundle to record on the home's PersistentVolumeClaim, as the source of its data.
 	// +optional
 	RestoredFrom string `json:"restoredFrom,omitempty"`
 }
@@ -116,7 +119,7 @@ type TaskParameters struct {
 type StoreAddress struct {
 	// Port of the server.
 	Port int32 `json:"port"`
-	// Networks are its CIDRs. Default: all.
+	// Networks are the CIDRs of the S3 server. Default: all IP addresses.
 	// +listType=atomic
 	// +optional
 	Networks []string `json:"networks,omitempty"`
@@ -146,7 +149,7 @@ type Freeze string
 const (
 	// FreezeAll requires that every process that may write is frozen.
 	FreezeAll Freeze = "All"
-	// FreezePossible lets processes run that cannot be frozen, such as a container's first.
+	// FreezePossible freezes the processes that can be frozen. Others, such as a container's first process, keep running.
 	FreezePossible Freeze = "Possible"
 )
 
@@ -160,18 +163,18 @@ const (
 	RuntimeStopped Stillness = "Stopped"
 )
 
-// FreezeObservation is the freeze of the runtime or of one service. It is written before the freeze begins.
+// FreezeObservation records the freeze of the runtime's or one service's processes. It is written before the freeze begins.
 type FreezeObservation struct {
-	// Service by its name. Absent for the runtime.
+	// Service is the name of the service. Absent for the runtime.
 	// +optional
 	Service string `json:"service,omitempty"`
 	// Pod whose processes may be frozen. Absent once they are thawed.
 	// +optional
 	Pod string `json:"pod,omitempty"`
-	// RenewedAt is when the timer that thaws them was last set.
+	// RenewedAt is when the timer that thaws the frozen processes was last set.
 	// +optional
 	RenewedAt *metav1.Time `json:"renewedAt,omitempty"`
-	// Milliseconds for which they were frozen.
+	// Milliseconds is how long the processes were frozen.
 	// +optional
 	Milliseconds int64 `json:"milliseconds,omitempty"`
 	// Running names a process that continues to run, as the freeze mode Possible allows.
@@ -184,28 +187,29 @@ type FreezeObservation struct {
 
 // A Step is one run of the mover, the process that copies data, in a pod.
 type Step struct {
-	// ID identifies the step. The mover's instructions, called the order, are in a Secret in steading-system that is named after the ID.
+	// ID identifies the step. The instructions for the process that copies data, called the order, are in a Secret in steading-system that
+	// is named after the ID.
 	// +kubebuilder:validation:Pattern=`^[0-9a-f]{12}$`
 	ID string `json:"id"`
 	// Revision is the number of times that the order was replaced with one that has newly signed URLs. The running pod receives the latest
 	// order.
 	// +optional
 	Revision int32 `json:"revision,omitempty"`
-	// Limit is the maximum duration of a step that begins before the hold. Absent: the limit of the hold.
+	// Limit is the maximum duration of a step that begins before the hold. If it is absent, the limit of the hold applies.
 	// +optional
 	Limit *metav1.Duration `json:"limit,omitempty"`
-	// Store that the pod gets access to. Absent: none.
+	// Store is the volume or database that the step's pod gets access to. Absent if it needs none.
 	// +optional
 	Store *StoreReference `json:"store,omitempty"`
 }
 
-// A StoreReference names a store within an environment.
+// A StoreReference names a store (a volume or a database) within an environment.
 type StoreReference struct {
 	// Component that contains the store, or devops for the runtime.
 	Component string `json:"component"`
 	// Name within the component.
 	Name string `json:"name"`
-	// Kind is the name of the store's recipe, or command.
+	// Kind is the name of the store's recipe, or "command".
 	Kind string `json:"kind"`
 }
 
@@ -240,10 +244,10 @@ type TaskObservation struct {
 	// Beside lists the concurrent steps that are running or have finished.
 	// +optional
 	Beside *BesideObservation `json:"beside,omitempty"`
-	// RestoredFrom is the bundle that the home's volume claim records.
+	// RestoredFrom is the backup bundle that is recorded on the home's PersistentVolumeClaim.
 	// +optional
 	RestoredFrom string `json:"restoredFrom,omitempty"`
-	// Unserved is set if a step cannot start because the server that it needs is not running.
+	// Unserved is set if a step cannot start because the database server that it needs is not running.
 	// +optional
 	Unserved *Unserved `json:"unserved,omitempty"`
 	// SecretsRestored is true once the Secrets that charts generated are restored.
@@ -254,13 +258,13 @@ type TaskObservation struct {
 	Ended *TaskEnd `json:"ended,omitempty"`
 }
 
-// Unserved is a step whose server does not run.
+// Unserved describes a step that cannot start because its database server is not running.
 type Unserved struct {
-	// Step by its ID.
+	// Step is the ID of the step.
 	Step string `json:"step"`
 	// Message describes the problem with the server.
 	Message string `json:"message"`
-	// Damaged is true if the server was started and does not get ready, so its data may be the cause.
+	// Damaged is true if the database server was started but does not become ready, which suggests that its data is damaged.
 	// +optional
 	Damaged bool `json:"damaged,omitempty"`
 }
@@ -304,7 +308,7 @@ type Inventory struct {
 	// URL of the first exposed service.
 	// +optional
 	URL string `json:"url,omitempty"`
-	// Secrets counts the Secrets of components. Their copy is in a Secret of steading-system that is named after the Task.
+	// Secrets is the number of the components' Secrets. They are copied into one Secret in steading-system that is named after the Task.
 	// +optional
 	Secrets int32 `json:"secrets,omitempty"`
 	// HomeCreated is when the home's volume was claimed.
@@ -327,10 +331,10 @@ type FoundStore struct {
 	// Workload is the workload, as kind/name, whose container settings the commands run with. Absent for a volume.
 	// +optional
 	Workload string `json:"workload,omitempty"`
-	// Image of that container.
+	// Image of the container whose settings the commands run with.
 	// +optional
 	Image string `json:"image,omitempty"`
-	// Host is the Service of a store whose workload has to run. Absent: the store is read from its volumes.
+	// Host is the Service of a store whose workload has to be running. If it is absent, the store is read from its volumes.
 	// +optional
 	Host string `json:"host,omitempty"`
 	// Replicas are the hosts of the workload's pods, if it has several and only one of them may take writes.
@@ -340,7 +344,7 @@ type FoundStore struct {
 	// Broken explains why the store's server is not running although it should be.
 	// +optional
 	Broken string `json:"broken,omitempty"`
-	// VolumeClaim of a volume.
+	// VolumeClaim is the name of the PersistentVolumeClaim, if the store is a volume.
 	// +optional
 	VolumeClaim string `json:"volumeClaim,omitempty"`
 	// Users are the workloads that mount the volume, as kind/name.
@@ -353,7 +357,7 @@ type FoundStore struct {
 	// Covered is true for a volume whose data is backed up through a declared store. Only a cold copy includes the volume.
 	// +optional
 	Covered bool `json:"covered,omitempty"`
-	// CoveredBy is the workload of that store, as kind/name.
+	// CoveredBy is the workload, as kind/name, of the declared store through which the volume's data is backed up.
 	// +optional
 	CoveredBy string `json:"coveredBy,omitempty"`
 	// Capacity of the store's volumes in bytes.
@@ -375,10 +379,10 @@ type Omission struct {
 type StepObservation struct {
 	// ID of the step.
 	ID string `json:"id"`
-	// Revision of the order that the step's pod has received.
+	// Revision of the step's instructions (the order) that the step's pod has received.
 	// +optional
 	Revision int32 `json:"revision,omitempty"`
-	// Exited is true once the mover has exited.
+	// Exited is true once the mover, the process that copies data, has exited.
 	// +optional
 	Exited bool `json:"exited,omitempty"`
 	// Silent is true while the mover runs and its output cannot be read.
@@ -397,7 +401,7 @@ type BesideObservation struct {
 	Steps []StepObservation `json:"steps,omitempty"`
 }
 
-// HeldBy returns the kind and the name of the holder.
+// HeldBy returns the kind and the name of the export or restore that the Task works for.
 func (p *TaskParameters) HeldBy() steading.Holder {
 	kind, name, _ := strings.Cut(p.Purpose, " ")
 	return steading.Holder{Kind: kind, Name: name}

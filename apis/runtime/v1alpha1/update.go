@@ -11,7 +11,8 @@ import (
 )
 
 // An Updater watches the registries for an environment that has an update policy, and determines which builds the environment should run.
-// It processes one update at a time. The function deploys the builds in the status, and reports the outcome in the spec.
+// It processes one update at a time. The composition function deploys the builds that the Updater's status lists, and reports the outcome
+// in the Updater's spec.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -40,7 +41,7 @@ type UpdaterSpec struct {
 type UpdaterParameters struct {
 	// Identity of the environment.
 	Identity Identity `json:"identity"`
-	// Claim that the Updater serves.
+	// Claim references the Environment that the Updater belongs to.
 	Claim ClaimReference `json:"claim"`
 	// Targets in the order in which they are updated.
 	// +listType=atomic
@@ -55,36 +56,36 @@ type UpdaterParameters struct {
 	// OnMachine is true if the environment runs on a machine, where backups are not available.
 	// +optional
 	OnMachine bool `json:"onMachine,omitempty"`
-	// ReadyWithinSeconds is the longest timeout among the containers' ready checks, which also validate the updates of other parts. Absent
-	// if there is no check.
+	// ReadyWithinSeconds is the longest timeout among the ready checks of the environment's containers. These checks also validate the
+	// updates of other targets. Absent if there is no check.
 	// +optional
 	ReadyWithinSeconds int32 `json:"readyWithinSeconds,omitempty"`
-	// Report is the outcome of the current step of the attempt in the status. Absent while there is no outcome yet.
+	// Report is the outcome of the current step of status.atProvider.attempt. Absent while there is no outcome yet.
 	// +optional
 	Report *UpdateReport `json:"report,omitempty"`
 }
 
 // An UpdateTarget is the runtime, a service or a component, with its policy.
 type UpdateTarget struct {
-	// Component by name. Absent for the runtime and for a service.
+	// Component is the name of the component. Absent for the runtime and for a service.
 	// +optional
 	Component string `json:"component,omitempty"`
-	// Service by name. Absent for the runtime and for a component.
+	// Service is the name of the service. Absent for the runtime and for a component.
 	// +optional
 	Service string `json:"service,omitempty"`
-	// Claimed is the image or version in the claim. If it changes, updates start over from the new value.
+	// Claimed is the image or version in the Environment's spec. If it changes, updates start over from the new value.
 	Claimed string `json:"claimed"`
 	// From is the build that the claim names.
 	From steading.Build `json:"from"`
-	// Ran is the digest with which a node runs the claim's tag. It is absent once a digest is pinned.
+	// Ran is the digest that the tag in the Environment's spec resolves to on the node that runs it. It is absent once a digest is pinned.
 	// +optional
 	Ran string `json:"ran,omitempty"`
-	// Source is Image for runtime.image and for a service, DefaultImage or Chart.
+	// Source is Image for spec.runtime.image and for a service, DefaultImage for the default runtime image, or Chart for a component.
 	Source UpdateSource `json:"source"`
 	// Repository to query, including its host. Absent until the operator's rules have allowed it.
 	// +optional
 	Repository string `json:"repository,omitempty"`
-	// Settings is a digest of the target's part of the claim. After a change, a build that has failed is tried again.
+	// Settings is a digest of the target's settings in the Environment's spec. When it changes, a build that has failed is tried again.
 	Settings string `json:"settings"`
 	// Policy as specified in the claim.
 	Policy steading.UpdatePolicy `json:"policy"`
@@ -106,7 +107,8 @@ const (
 
 // An UpdateReport describes the environment's health after a step of an update.
 type UpdateReport struct {
-	// Step is the attempt's number and step, so that a late report is not mistaken for a report on the next step.
+	// Step identifies the attempt and the step that the report is about, so that a late report is not mistaken for a report on the next
+	// step.
 	Step string `json:"step"`
 	// Outcome of the step.
 	Outcome UpdateOutcome `json:"outcome"`
@@ -159,7 +161,7 @@ type UpdaterObservation struct {
 	Attempt *UpdateAttempt `json:"attempt,omitempty"`
 }
 
-// Part returns the recorded state of the named target. It returns nil if the claim's image or version has changed since.
+// Part returns the recorded state of the named target. It returns nil if the state was recorded for an image or version other than claimed.
 func (o *UpdaterObservation) Part(name, claimed string) *UpdatedPart {
 	for i := range o.Parts {
 		if p := &o.Parts[i]; p.Name() == name && p.Claimed == claimed {
@@ -169,7 +171,7 @@ func (o *UpdaterObservation) Part(name, claimed string) *UpdatedPart {
 	return nil
 }
 
-// Wanted returns the build that a part should have now.
+// Wanted returns the build that target p should run now: the new build while an attempt is trying it, and otherwise the recorded build.
 func (o *UpdaterObservation) Wanted(p *UpdatedPart) steading.Build {
 	if a := o.Attempt; a != nil && a.Name() == p.Name() && a.Step == StepTrying {
 		return a.To
@@ -193,21 +195,21 @@ type UpdatedPart struct {
 type UpdateFailure struct {
 	// Build that has failed.
 	Build steading.Build `json:"build"`
-	// Settings of the target at that time.
+	// Settings is the digest of the target's settings when the build failed.
 	Settings string `json:"settings"`
 	// Message explains the failure, and what happened to the data.
 	Message string `json:"message"`
-	// RetryAt is the time of the next attempt. It is set if the build did not cause the failure.
+	// RetryAt is the time of the next attempt. It is set only if the failure was not caused by the build.
 	// +optional
 	RetryAt *metav1.Time `json:"retryAt,omitempty"`
 }
 
 // An UpdateAttempt updates one target to a newer build, or rolls it back.
 type UpdateAttempt struct {
-	// Component by name. Absent for the runtime and for a service.
+	// Component is the name of the component. Absent for the runtime and for a service.
 	// +optional
 	Component string `json:"component,omitempty"`
-	// Service by name. Absent for the runtime and for a component.
+	// Service is the name of the service. Absent for the runtime and for a component.
 	// +optional
 	Service string `json:"service,omitempty"`
 	// To is the newer build.
@@ -217,10 +219,10 @@ type UpdateAttempt struct {
 	// Export is the TenantExport with the data from before the update. Absent if there is none.
 	// +optional
 	Export string `json:"export,omitempty"`
-	// StartBy is the end of the window, after which the export must not begin.
+	// StartBy is the end of the update window. The export must not begin after this time.
 	// +optional
 	StartBy *metav1.Time `json:"startBy,omitempty"`
-	// Restore is the TenantRestore that restores that data.
+	// Restore is the TenantRestore that restores the data from before the update.
 	// +optional
 	Restore string `json:"restore,omitempty"`
 	// ServesSince is when the newer build last became ready.
@@ -254,7 +256,7 @@ func (o *UpdaterObservation) StepID() string {
 // +kubebuilder:validation:Enum=Waiting;Exporting;Trying;Stopping;Restoring
 type UpdateStep string
 
-// Steps of an attempt, in order. The last two follow a failure, if there is an export.
+// Steps of an attempt, in order. Stopping and Restoring occur only after a failure, and only if an export was taken.
 const (
 	StepWaiting   UpdateStep = "Waiting"
 	StepExporting UpdateStep = "Exporting"

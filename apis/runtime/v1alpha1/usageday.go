@@ -23,7 +23,7 @@ type UsageDay struct {
 
 // UsageDaySpec is the record of a day.
 type UsageDaySpec struct {
-	// Tenant by name.
+	// Tenant is the name of the tenant.
 	Tenant string `json:"tenant"`
 	// TenantUID is the UID of the Tenant. It is empty for a tenant that was deleted before events included the UID.
 	// +optional
@@ -33,7 +33,8 @@ type UsageDaySpec struct {
 	TenantCreated *metav1.Time `json:"tenantCreated,omitempty"`
 	// Start of the day.
 	Start metav1.Time `json:"start"`
-	// Reservations that occur on this day. Environments refer to them by number, from 1.
+	// Reservations lists the distinct reservations that occur on this day. The entries of environments refer to them by position, starting
+	// at 1.
 	// +optional
 	// +listType=atomic
 	Reservations []Reservation `json:"reservations,omitempty"`
@@ -47,17 +48,19 @@ type UsageDaySpec struct {
 	Pools []PoolDay `json:"pools,omitempty"`
 }
 
-// A PoolDay is one runner pool's part of a day.
+// A PoolDay holds one runner pool's usage on one day.
 type PoolDay struct {
 	// Name of the pool.
 	Name string `json:"name"`
 	// UID of its composite.
 	UID types.UID `json:"uid"`
-	// Seconds that its runners ran in each quarter of an hour, from midnight to the last quarter that has any.
+	// Seconds is the total run time of the pool's runners in each 15-minute interval, from midnight to the last interval in which a runner
+	// ran.
 	// +kubebuilder:validation:MaxItems=96
 	// +listType=atomic
 	Seconds []int64 `json:"seconds"`
-	// Counted names the runners that are included in seconds and whose UsageSample still exists, so that none is counted twice.
+	// Counted names the runners that are already included in seconds and whose UsageSample still exists. It prevents a runner from being
+	// counted twice.
 	// +optional
 	// +listType=atomic
 	Counted []string `json:"counted,omitempty"`
@@ -82,7 +85,7 @@ type Reservation struct {
 	ExtendedResources map[string]int64 `json:"extendedResources,omitempty"`
 }
 
-// An EnvironmentDay is one environment's part of a day.
+// An EnvironmentDay holds one environment's reservations and usage on one day.
 type EnvironmentDay struct {
 	// Name of the environment.
 	Name string `json:"name"`
@@ -91,10 +94,11 @@ type EnvironmentDay struct {
 	// Context on which the environment ran.
 	// +optional
 	Context string `json:"context,omitempty"`
-	// Person is the user to whom the environment belonged at its last event. Absent: none.
+	// Person is the user to whom the environment belonged at its last event. Absent if it belonged to no individual user.
 	// +optional
 	Person string `json:"person,omitempty"`
-	// Held is the number of the environment's reservation at the start of the day. Absent if the environment did not exist then.
+	// Held is the environment's reservation at the start of the day, as a position in spec.reservations, starting at 1. Absent if the
+	// environment did not exist then.
 	// +optional
 	Held int `json:"held,omitempty"`
 	// Changes during the day, in order.
@@ -106,18 +110,19 @@ type EnvironmentDay struct {
 	Used *SampledUse `json:"used,omitempty"`
 }
 
-// A ReservationChange begins another reservation.
+// A ReservationChange records when an environment's reservation changed, and the new reservation.
 type ReservationChange struct {
-	// Second of the day.
+	// Second is the time of the change, in seconds since the start of the day.
 	Second int64 `json:"second"`
-	// Holds is the number of the new reservation. Absent if the environment no longer exists.
+	// Holds is the new reservation, as a position in spec.reservations, starting at 1. Absent if the environment no longer exists.
 	// +optional
 	Holds int `json:"holds,omitempty"`
 }
 
 // SampledUse sums the samples of an environment.
 type SampledUse struct {
-	// Quarters has a bit for each quarter of an hour that began with a sample. Midnight is the lowest bit of the first byte.
+	// Quarters is a bitmap with one bit for each 15-minute interval of the day. A bit is set if the interval has a sample. The lowest bit
+	// of the first byte is the interval that begins at midnight.
 	Quarters []byte `json:"quarters"`
 	// Sum of the samples.
 	Sum Use `json:"sum"`

@@ -46,7 +46,7 @@ type UsageEventSpec struct {
 	// Context on which the environment ran.
 	// +optional
 	Context string `json:"context,omitempty"`
-	// Person is the user to whom the environment belonged. Absent: none.
+	// Person is the user to whom the environment belonged. Absent if it belonged to no individual user.
 	// +optional
 	Person string `json:"person,omitempty"`
 	// Caps are the resource limits that the environment had.

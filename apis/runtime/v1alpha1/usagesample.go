@@ -21,7 +21,7 @@ type UsageSample struct {
 
 // UsageSampleSpec contains the measurements of a sample.
 type UsageSampleSpec struct {
-	// Time of the sample: the start of a quarter of an hour, or of the runner.
+	// Time of the sample. For environments, it is the start of a 15-minute interval. For a runner, it is when the runner started.
 	Time metav1.Time `json:"time"`
 	// Environments for which measurements were available.
 	// +listType=atomic
@@ -33,9 +33,9 @@ type UsageSampleSpec struct {
 
 // RunnerUse is how long one CI runner ran.
 type RunnerUse struct {
-	// Name of its RunnerInstance.
+	// Name of the runner's RunnerInstance.
 	Name string `json:"name"`
-	// Pool by the name of its claim.
+	// Pool is the name of the RunnerPool.
 	Pool string `json:"pool"`
 	// PoolUID is the UID of the pool's composite.
 	PoolUID types.UID `json:"poolUID"`
@@ -47,7 +47,7 @@ type RunnerUse struct {
 
 // EnvironmentUse is the resource usage of one environment.
 type EnvironmentUse struct {
-	// UID of its composite.
+	// UID of the environment's composite.
 	UID types.UID `json:"uid"`
 	Use `json:",inline"`
 }

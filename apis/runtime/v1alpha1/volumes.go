@@ -6,14 +6,15 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// A VolumeRecord lists the volume claims that contain a Release's data. It is stored on the control plane, so it outlives their namespace.
+// A VolumeRecord lists the PersistentVolumeClaims that contain a Release's data. The record is stored on the control plane, so it outlives
+// the environment's namespace.
 type VolumeRecord struct {
-	// Claims, sorted by name.
+	// Claims lists the PersistentVolumeClaims, sorted by name.
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=64
 	Claims []RecordedVolume `json:"claims"`
-	// Loss identifies the volumes that are not intact. Set acceptLoss to this value to accept the loss of their data. Absent if all are
-	// intact.
+	// Loss identifies the volumes that are not intact. Set spec.forProvider.acceptLoss to this value to accept the loss of their data.
+	// Absent if all volumes are intact.
 	// +optional
 	Loss string `json:"loss,omitempty"`
 }
@@ -22,17 +23,17 @@ type VolumeRecord struct {
 type RecordedVolume struct {
 	// Name of the volume claim.
 	Name string `json:"name"`
-	// UID of the volume claim that contains the data. It does not change if another volume claim takes the same name.
+	// UID of the PersistentVolumeClaim that contains the data. It does not change if another PersistentVolumeClaim takes the same name.
 	UID types.UID `json:"uid"`
-	// Fate describes what happened to that volume claim. Absent if it is intact.
+	// Fate describes what happened to the PersistentVolumeClaim with this uid. Absent if it is intact.
 	// +optional
 	Fate VolumeFate `json:"fate,omitempty"`
-	// NotGrown explains why the volume is smaller than its claim requests. Absent if it has the requested size.
+	// NotGrown explains why the volume is smaller than its PersistentVolumeClaim requests. Absent if it has the requested size.
 	// +optional
 	NotGrown *Verdict `json:"notGrown,omitempty"`
 }
 
-// A VolumeFate describes what happened to a volume claim that was deleted without Steading's intent.
+// A VolumeFate describes what happened to a PersistentVolumeClaim that was deleted unexpectedly.
 // +kubebuilder:validation:Enum=Deleting;Gone;Replaced
 type VolumeFate string
 

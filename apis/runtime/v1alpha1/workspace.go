@@ -12,12 +12,13 @@ import (
 
 // A WorkspaceRequest is the part of a claim's runtime and repository that admission evaluates.
 type WorkspaceRequest struct {
-	// Digest of the claim's runtime and repository, which are granted or refused as a whole.
+	// Digest of the Environment's spec.runtime and spec.repository, which admission grants or rejects as a whole.
 	Digest string `json:"digest"`
-	// Image that the claim names. Empty: the default image.
+	// Image is the Environment's spec.runtime.image. Empty for the default image.
 	// +optional
 	Image string `json:"image,omitempty"`
-	// Sized is true if the runtime gets the part of the size that components and docker do not use, instead of the chart's limits.
+	// Sized is true if the runtime's limits are the part of the environment's spec.size that components and the docker sidecar do not use.
+	// If it is false, the chart's limits apply.
 	// +optional
 	Sized bool `json:"sized,omitempty"`
 	// Home is the size that the claim requests for its home.
@@ -26,7 +27,7 @@ type WorkspaceRequest struct {
 	// Feature is the newest runtime chart feature that this claim requires. Default: workspace.
 	// +optional
 	Feature ChartFeature `json:"feature,omitempty"`
-	// Services of the claim. Absent: it has neither services nor volumes.
+	// Services describes the Environment's services and volumes. Absent if it has neither.
 	// +optional
 	Services *ServicesRequest `json:"services,omitempty"`
 }
@@ -42,24 +43,24 @@ type ChartFeature string
 
 // Features of the runtime chart.
 const (
-	// FeatureWorkspace is spec.runtime, spec.repository and stopAfterIdle. The chart has it from 0.2.0 on.
+	// FeatureWorkspace is support for spec.runtime, spec.repository and spec.stopAfterIdle. It was added in chart 0.2.0.
 	FeatureWorkspace ChartFeature = "workspace"
-	// FeatureDockerLike is kept volumes, set-up steps, a ready check, an init, a stop timeout, /dev/shm and repositories over SSH.
-	// The chart has it from 0.3.0 on.
+	// FeatureDockerLike is support for persistent image volumes, setup steps, a ready check, an init process, a stop timeout, /dev/shm and
+	// repositories over SSH. It was added in chart 0.3.0.
 	FeatureDockerLike ChartFeature = "docker-like"
-	// FeatureServices is spec.services and spec.volumes. The chart has it from 0.3.0 on.
+	// FeatureServices is support for spec.services and spec.volumes. It was added in chart 0.3.0.
 	FeatureServices ChartFeature = "services"
-	// FeatureWorkloads is a chart that places the pods that the provider has built, whatever fields their containers have. The chart has it
-	// from 0.4.0 on.
+	// FeatureWorkloads means that the chart deploys the pod specs that provider-runtime has built, so it supports any container field. It
+	// was added in chart 0.4.0.
 	FeatureWorkloads ChartFeature = "workloads"
-	// FeatureComposeLike is the pods and the agent of Steading v0.5.0, which behave more like docker compose's containers. The pods of an
-	// earlier chart are left unchanged, so that an upgrade restarts none. The chart has it from 0.5.0 on.
+	// FeatureComposeLike means that the chart uses the pods and the agent of Steading v0.5.0, which behave more like docker compose's
+	// containers. The pods of an earlier chart are left unchanged, so that an upgrade does not restart them. It was added in chart 0.5.0.
 	FeatureComposeLike ChartFeature = "compose-like"
-	// FeatureLifecycleHooks is an agent that runs postStart and preStop. The chart has it from 0.6.0 on.
+	// FeatureLifecycleHooks means that the agent in the chart's pods runs postStart and preStop. It was added in chart 0.6.0.
 	FeatureLifecycleHooks ChartFeature = "lifecycle-hooks"
-	// FeatureRetries is an agent that limits the retries of a service's command. The chart has it from 0.6.0 on.
+	// FeatureRetries means that the agent in the chart's pods limits the retries of a service's command. It was added in chart 0.6.0.
 	FeatureRetries ChartFeature = "retries"
-	// FeatureUnsetEnv is an agent that removes the variables of a service's unsetEnv. The chart has it from 0.6.0 on.
+	// FeatureUnsetEnv means that the agent in the chart's pods removes the variables in a service's unsetEnv. It was added in chart 0.6.0.
 	FeatureUnsetEnv ChartFeature = "unset-env"
 )
 
@@ -85,12 +86,12 @@ type GrantedWorkspace struct {
 	// Digest of the request. Empty: the claim has neither runtime nor repository.
 	// +optional
 	Digest string `json:"digest,omitempty"`
-	// Share of the size that the runtime has: its container's limits, and its home.
+	// Share is the runtime's part of the environment's spec.size: its container's limits, and the size of its home.
 	Share steading.Resources `json:"share"`
-	// NextShare replaces share at the next stop, since growing at once would restart the runtime.
+	// NextShare is a larger share that takes effect when the environment next stops. Applying it immediately would restart the runtime.
 	// +optional
 	NextShare *steading.Resources `json:"nextShare,omitempty"`
-	// Services are the parts of the size that the claim's services have.
+	// Services are the CPU and memory that each service was granted from the environment's spec.size.
 	// +optional
 	// +listType=atomic
 	Services *[]GrantedService `json:"services,omitempty"` // A pointer keeps the type comparable.
@@ -104,7 +105,7 @@ type Workspace struct {
 	// Repository as specified in the claim.
 	// +optional
 	Repository *steading.Repository `json:"repository,omitempty"`
-	// Share of the size that the runtime has: its container's limits, and its home.
+	// Share is the runtime's part of the environment's spec.size: its container's limits, and the size of its home.
 	Share steading.Resources `json:"share"`
 	// Exposed are the names of the ports that may be reached from outside the namespace.
 	// +optional
@@ -149,7 +150,7 @@ type WorkspaceObservation struct {
 	// KeptAwakeBy lists the kinds of activity that were observed within the last stopAfterIdle.
 	// +optional
 	// +listType=atomic
-	KeptAwakeBy *[]steading.SignOfUse `json:"keptAwakeBy,omitempty"` // A pointer keeps the struct comparable, as it was released.
+	KeptAwakeBy *[]steading.SignOfUse `json:"keptAwakeBy,omitempty"` // A pointer, so that the struct stays comparable as in released versions.
 	// Unmeasured explains why activity cannot be measured. The runtime then counts as in use.
 	// +optional
 	Unmeasured string `json:"unmeasured,omitempty"`
@@ -162,14 +163,14 @@ type WorkspaceObservation struct {
 	// NotKept describes which files are lost at a stop, and how to persist them.
 	// +optional
 	NotKept string `json:"notKept,omitempty"`
-	// FullStarts are the containers that cannot start quickly.
+	// FullStarts lists the containers that have to run their init containers at every start, and therefore cannot start quickly.
 	// +optional
 	// +listType=atomic
 	FullStarts *[]steading.FullStart `json:"fullStarts,omitempty"` // A pointer keeps the type comparable.
 	// Ports reports whether the runtime listens on its ports. Absent if it has none, or if the state is unknown.
 	// +optional
 	Ports *Verdict `json:"ports,omitempty"`
-	// Services is the observed state of the services, without their shares of the size.
+	// Services is the observed state of the services. It omits their granted CPU and memory.
 	// +optional
 	// +listType=atomic
 	Services *[]steading.ServiceStatus `json:"services,omitempty"` // A pointer keeps the type comparable.
@@ -182,7 +183,7 @@ type ScheduleRequest struct {
 	// ExpireAt as specified in the claim.
 	// +optional
 	ExpireAt *metav1.Time `json:"expireAt,omitempty"`
-	// AwakeUntil is the claim's annotation steading.dev/awake-until, unchecked.
+	// AwakeUntil is the value of the Environment's annotation steading.dev/awake-until. It has not been validated.
 	// +optional
 	AwakeUntil string `json:"awakeUntil,omitempty"`
 }

@@ -37,7 +37,7 @@ func Emit(e *observed.Environment, behindLogin bool, out *compose.Output) error 
 	if t.AllowedImagesFor == runtimev1.ImageScopeAllPods {
 		p.AllowedImages = t.AllowedImages
 	}
-	// On its own cluster, a tenant decides who uses the nodes.
+	// Reserve the classes' nodes only on the platform's cluster. On a tenant's own cluster, the tenant decides who uses the nodes.
 	if g.Class == nil && g.Context == steading.PlatformContext {
 		p.Reserved = t.Reserved
 	}
@@ -53,7 +53,7 @@ func Emit(e *observed.Environment, behindLogin bool, out *compose.Output) error 
 }
 
 // network returns the Boundary's network settings, or nil if the environment is not isolated. Isolation needs no grant, so it applies even
-// while the claim is rejected. The state Planned keeps the current settings.
+// while admission rejects the claim. If spec.state is Planned, network returns the Boundary's current settings.
 func network(e *observed.Environment) *steading.Network {
 	if e.Planned() && e.Boundary != nil {
 		return e.Boundary.Spec.ForProvider.Network
@@ -73,7 +73,7 @@ func Condition(e *observed.Environment, out compose.Output) xpv2.Condition {
 	case child.Object == nil:
 		return compose.False(t, steading.ReasonWaitingForPlacement, "")
 	case e.Boundary == nil:
-		// Anticipate the Boundary's first status, which saves an update.
+		// Report the reason that the new Boundary will report first, so that the claim's status needs no extra update.
 		return compose.False(t, xpv2.ReasonCreating, "")
 	default:
 		return compose.NotReady(t, e.Boundary)

@@ -23,7 +23,8 @@ func keptVolumes(e *observed.Environment) (all []steading.KeptVolume) {
 	return all
 }
 
-// listsVolume reports whether a volume claim belongs to an entry of spec.volumes, in either the claim or the deployed Release.
+// listsVolume reports whether the named PersistentVolumeClaim belongs to an entry of spec.volumes, in either the Environment or the
+// deployed Release.
 func listsVolume(e *observed.Environment, claim string) bool {
 	listed := e.Spec.Volumes
 	if e.Release != nil {

@@ -13,8 +13,8 @@ import (
 	"github.com/steading-dev/steading/functions/environment/observed"
 )
 
-// firstWithAddresses is the first runtime chart version that passes the URL variables to containers. Setting them for an earlier chart
-// would cause a useless redeployment.
+// firstWithAddresses is the first runtime chart version that passes the URL variables to containers. Setting the variables for an earlier
+// chart would redeploy the environment without any effect.
 var firstWithAddresses = version.MajorMinor(0, 4)
 
 // Variables returns the environment's URLs and hostnames as variables for a runtime chart, or nil. They are known before the Edge exists,

@@ -13,14 +13,14 @@ import (
 	"github.com/steading-dev/steading/functions/environment/observed"
 )
 
-// Emit adds the Edge together with the Release, if the context can expose services. The Edge is dropped when the claim exposes
-// nothing, and unchanged while the state is Planned.
+// Emit adds the Edge together with the Release, if the context can expose services. It omits the Edge when the claim exposes nothing, so
+// that Crossplane deletes it. While spec.state is Planned, an existing Edge is kept.
 func Emit(e *observed.Environment, x Exposure, out *compose.Output) error {
 	ingress := ingressOf(e)
 	switch {
 	case !x.Asked:
 		return nil
-	case e.Planned() || !e.IsPlaced() || ingress == nil: // The context's exposure may be only briefly missing.
+	case e.Planned() || !e.IsPlaced() || ingress == nil: // Keep the Edge: the exposure may be missing only briefly.
 		return keep(e, x, out)
 	case e.Edge == nil && out.Children[observed.ChildRelease].Object == nil:
 		return nil
@@ -108,7 +108,7 @@ func exposed(e *observed.Environment, x Exposure) xpv2.Condition {
 	}
 }
 
-// gated returns the condition GateReady. A claim that never needed the gate does not get it.
+// gated returns the condition GateReady. It returns no condition for a claim that never needed the gate.
 func gated(e *observed.Environment) []xpv2.Condition {
 	const t = steading.ConditionGateReady
 	switch needed := e.Edge != nil && e.Edge.Spec.ForProvider.Gate != nil; {

@@ -16,7 +16,7 @@ const mcp = "mcp"
 
 // An Exposure describes the services, ports and routes that an environment exposes.
 type Exposure struct {
-	// Asked is true if the claim exposes any service. It is also true in the state Planned if an Edge exists.
+	// Asked is true if the claim exposes any service. It is also true if spec.state is Planned and an Edge exists.
 	Asked bool
 	// Services are the entries of expose.services, with their default resolved.
 	Services []string
@@ -51,8 +51,8 @@ func ExposureOf(e *observed.Environment, w workspace.Workspace) Exposure {
 	return x
 }
 
-// ingressOf returns the exposure settings of the environment's context, or nil. Existing hostnames keep their format, because users have
-// saved links to them.
+// ingressOf returns the exposure settings of the environment's context, or nil. If the Edge already exists in the same zone, the result
+// keeps the Edge's WildcardCertificate setting. That setting determines the format of hostnames, and users have saved links to them.
 func ingressOf(e *observed.Environment) *runtimev1.Exposure {
 	x := e.Admission().Exposure.DeepCopy()
 	if x != nil && e.Edge != nil && e.Edge.Spec.ForProvider.Exposure.Zone == x.Zone {
@@ -64,7 +64,8 @@ func ingressOf(e *observed.Environment) *runtimev1.Exposure {
 // BehindLogin reports whether only the gate may reach the environment.
 func (x Exposure) BehindLogin() bool { return x.Gate.NeedsLogin() }
 
-// servicesOf resolves the default "mcp". If no container serves that name, it resolves to the runtime's first port, or to no service.
+// servicesOf returns the entries of spec.expose.services with the default [mcp] resolved. If no container serves the name mcp, the default
+// resolves to the runtime's first port, or to no service if the runtime has no ports.
 func servicesOf(services []string, containers []steading.Container) []string {
 	hasMCP := func(c steading.Container) bool {
 		defaultImage := c.Image == ""
@@ -105,8 +106,8 @@ func gateOf(policy *steading.ExposePolicy, asked steading.Expose, routes []stead
 	return g
 }
 
-// accessOf returns the access, wake and route settings that the claim requests, and the names of its hosts. In the state Planned, it
-// returns the settings that are currently in effect, to which the tenant's limit still applies.
+// accessOf returns the access, wake and route settings that the claim requests, and the names of its hosts. If spec.state is Planned, it
+// returns the settings that are currently in effect instead. The tenant's limit still applies to those settings.
 func accessOf(e *observed.Environment, services []string) (asked steading.Expose, hosts []string) {
 	if !e.Planned() || e.Boundary == nil && e.Workload == nil {
 		asked, hosts = e.Spec.Expose, steading.Expose{Services: services}.Hosts()

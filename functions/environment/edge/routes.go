@@ -7,7 +7,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// routesOf applies the tenant's defaults and limits to the routes of some hosts. Each host gets a route for /, which comes first.
+// routesOf returns the routes of the given hosts, with the tenant's defaults and limits applied. The first route of each host is the route
+// for /.
 func routesOf(policy *steading.ExposePolicy, asked steading.Expose, hosts []string) (all []steading.Route) {
 	if len(asked.Routes) == 0 {
 		return nil
@@ -33,7 +34,8 @@ func routesOf(policy *steading.ExposePolicy, asked steading.Expose, hosts []stri
 	return all
 }
 
-// resolvePathRoute fills in the access and wake settings of a path's route. A path that may not be public gets the access of its host.
+// resolvePathRoute fills in the access and wake settings of a path's route. If the tenant's policy forbids a public path, the path gets the
+// access of its host.
 func resolvePathRoute(root, r steading.Route, policy *steading.ExposePolicy) steading.Route {
 	access := root.Access
 	if r.Access == steading.AccessPublic && !policy.AccessOf(steading.Expose{Access: r.Access}).NeedsLogin() {

@@ -20,21 +20,23 @@ import (
 // An Export is the backup that a deletion waits for, if any.
 type Export struct {
 	env *observed.Environment
-	// keepFor is empty if no deletion gets a backup.
+	// keepFor is how long the backup is retained. It is empty if deletions are not backed up.
 	keepFor steading.Period
 	// waiting describes the deletion that is waiting for the export, or is nil.
 	waiting *backupv1.FinalExportParameters
-	// done is true in the run that allows the deletion to proceed.
+	// done is true in the run of the composer that finds the export complete, and lets the deletion proceed.
 	done bool
 }
 
-// Emit delays a deletion until its export is done, if the Tenant requires that. Until then, it adds removed components back to the spec, so
-// that they keep their share of the size.
+// Emit adds the FinalExport, and delays a deletion until its export is done, if the Tenant requires that. During the delay, Emit adds
+// removed components back to e.Spec, so that they keep their share of spec.size.
 //
-// While no deletion is waiting, the FinalExport is idle. It must exist in advance, because no function runs once the claim is deleted.
+// While no deletion is waiting, the FinalExport is idle. It must exist in advance, because Crossplane does not run the function once the
+// claim is deleted.
 func Emit(e *observed.Environment, out *compose.Output) (Export, error) {
 	x := Export{env: e, keepFor: keepFor(e)}
-	// Crossplane deletes children one by one, so the Release can outlive the Boundary, whose deletion removes the data.
+	// Check the Boundary as well as the Release. Deleting the Boundary removes the data, and Crossplane deletes children one by one, so the
+	// Release can outlive the Boundary.
 	gone := e.Release == nil || meta.WasDeleted(e.Release) || e.Boundary == nil || meta.WasDeleted(e.Boundary)
 	if gone || x.keepFor == "" || e.Annotations[names.AnnotationSkipFinalExport] == "true" {
 		return Export{env: e}, nil
@@ -70,8 +72,8 @@ func objectOf(e *observed.Environment, p backupv1.FinalExportParameters) *backup
 	}
 }
 
-// keepFor returns the Tenant's retention period. While the Placement does not report the tenant's settings, it returns the FinalExport's
-// current value.
+// keepFor returns how long the Tenant retains final backups. While the Placement does not report the tenant's settings, it returns the
+// value in the existing FinalExport.
 func keepFor(e *observed.Environment) steading.Period {
 	if e.Admission().Tenant == nil && e.FinalExport != nil {
 		return e.FinalExport.Spec.ForProvider.KeepFor

@@ -25,8 +25,8 @@ type Container struct {
 	Power     steading.Power
 }
 
-// Emit adds the Workload as granted. While the claim's runtime is not granted, or is only planned, the Workload keeps its parameters,
-// except that it can still be stopped and its ports unpublished.
+// Emit adds the Workload with the granted settings. While the claim's runtime is not granted, or spec.state is Planned, the Workload keeps
+// its parameters. It can still be stopped, and its ports can still be unpublished.
 func (c Container) Emit(out *compose.Output) error {
 	e := c.Env
 	_, known := c.Workspace.Granted()
@@ -64,8 +64,8 @@ func IsHealthy(e *observed.Environment) bool {
 	return e.Workload != nil && !e.Workload.Failed() && e.Workload.Status.AtProvider.StaleSince == nil
 }
 
-// Resizes reports whether a ready environment is only changing its size, which causes no interruption. Any other change makes the claim
-// unready in its first reconcile, so this function is also false in later reconciles.
+// Resizes reports whether the only pending change of a ready environment is spec.size, which causes no interruption. Any other change makes
+// the claim unready in the first reconcile. Resizes requires a ready claim, so it stays false in the later reconciles of such a change.
 func Resizes(e *observed.Environment, out compose.Output) bool {
 	asked, _ := out.Children[observed.ChildPlacement].Object.(*runtimev1.Placement)
 	desired, _ := out.Children[observed.ChildWorkload].Object.(*enginev1.Workload)
@@ -80,7 +80,8 @@ func Resizes(e *observed.Environment, out compose.Output) bool {
 		equality.Semantic.DeepEqual(unsized(desired), unsized(e.Workload))
 }
 
-// unsized returns a Workload's parameters without those whose change never affects the container's processes.
+// unsized returns a copy of a Workload's parameters without the fields, such as the resource limits, that can change without affecting the
+// container's processes.
 func unsized(w *enginev1.Workload) *enginev1.WorkloadParameters {
 	p := w.Spec.ForProvider.DeepCopy()
 	p.Resources = enginev1.Resources{}

@@ -15,7 +15,7 @@ func ClusterOnly(e *observed.Environment) (fields []string) {
 		return nil
 	}
 	r := cmp.Or(spec.Runtime, &steading.Runtime{})
-	// The list is part of the Placement's spec, so changing the order would trigger a new admission decision.
+	// Do not reorder these fields. The result is part of the Placement's spec, so a different order would trigger a new admission decision.
 	for _, field := range []struct {
 		name string
 		set  bool

@@ -90,7 +90,7 @@ func (c Container) addresses() (all []steading.PortAddress) {
 	}
 	bound := c.Env.Workload.Status.AtProvider.Ports
 	if _, known := c.Workspace.Granted(); len(bound) > 0 && (!known || c.Env.Planned()) {
-		return c.Env.Status.Ports // The claim's ports may differ from the running container's.
+		return c.Env.Status.Ports // Keep the old status: the claim's ports may differ from the container's.
 	}
 	ports, _ := c.published()
 	for _, p := range ports {

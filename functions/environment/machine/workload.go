@@ -46,7 +46,8 @@ func (c Container) parameters() enginev1.WorkloadParameters {
 		p.User = defaultUser
 		p.Capabilities = &enginev1.Capabilities{Drop: []string{"ALL"}}
 	} else {
-		// Many images start a shell or an interpreter, which exits without a terminal, and offer sudo.
+		// Give a custom image a terminal, because many images start a shell or an interpreter that exits without one. Allow privilege
+		// escalation, because many images offer sudo.
 		p.TTY = true
 		p.AllowPrivilegeEscalation = true
 	}

@@ -12,7 +12,7 @@ import (
 
 // TestNoFieldOfTheRuntimeIsDroppedOnAMachine sets each field in turn, including those that are added later.
 func TestNoFieldOfTheRuntimeIsDroppedOnAMachine(t *testing.T) {
-	// Admission decides on these fields, and its grant determines the Workload's values.
+	// These fields are exempt: admission decides on them, and the Workload takes their values from the grant.
 	granted := map[string]bool{"Image": true, "Home.Size": true}
 	effect := func(r steading.Runtime) (carried, asked any) {
 		c := containerOf(steading.EnvironmentSpec{Runtime: &r})

@@ -47,7 +47,7 @@ func (e *Environment) Allows(repository string) bool {
 	return slices.ContainsFunc(e.Tenant().AllowedImages, func(place string) bool { return strings.HasPrefix(repository+"/", place+"/") })
 }
 
-// RepositoryOf returns an image's name with its host, or "".
+// RepositoryOf returns an image's repository, including the registry host. It returns "" if the image reference is invalid.
 func RepositoryOf(image string) string {
 	named, err := reference.ParseNormalizedNamed(image)
 	if err != nil {

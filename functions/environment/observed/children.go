@@ -35,8 +35,8 @@ func (e *Environment) ChildMeta() metav1.ObjectMeta {
 	return compose.ObjectMeta(names.Environment(e.ID.Tenant, e.ID.Environment), e.ID)
 }
 
-// Add emits a child. The child is ready if good is true and the existing object is ready with the desired spec. existing is a typed nil if
-// the child does not exist.
+// Add emits a child with the desired object. The child is ready if the parameter good is true and the existing object is ready with the
+// desired spec. existing is a typed nil if the child does not exist.
 func (e *Environment) Add(out *compose.Output, name string, desired, existing compose.Conditioned, good bool) (err error) {
 	child := compose.Child{Object: desired}
 	if _, exists := e.Input.Children[name]; exists && good {
@@ -46,7 +46,7 @@ func (e *Environment) Add(out *compose.Output, name string, desired, existing co
 	return err
 }
 
-// Keep emits an existing child unchanged. It is used when the desired state is unknown.
+// Keep emits an existing child unchanged. Callers use it when the child's desired state is unknown.
 func (e *Environment) Keep(out *compose.Output, name string, existing compose.Conditioned) error {
 	if _, exists := e.Input.Children[name]; !exists {
 		return nil

@@ -9,7 +9,7 @@ import (
 	"github.com/steading-dev/steading/functions/compose"
 )
 
-// Had reports whether the composite has a condition already. Crossplane never removes one.
+// Had reports whether the composite already has a condition of type t. Crossplane never removes a condition once it is set.
 func (e *Environment) Had(t xpv2.ConditionType) bool { return e.Status.GetCondition(t).Reason != "" }
 
 // ProblemCondition returns a condition that is False while there is a problem, and True afterward. It returns no condition for a claim that never had

@@ -14,8 +14,8 @@ import (
 
 // A failed restore is resolved in one of two ways: it is retried after the claim changes, or a user accepts the data as it is.
 
-// Revise updates the revision of an unfinished Origin after the claim has changed. It waits until the children that deploy the change have
-// reported on it, so that the next attempt does not run against the old deployment.
+// Revise updates the revision of an unfinished Origin after the claim has changed, which retries a failed restore. Revise waits until the
+// children in deploying have reported on the change, so that the next attempt does not run against the old deployment.
 func Revise(e *observed.Environment, out compose.Output, deploying []string) error {
 	desired, ok := out.Children[observed.ChildOrigin].Object.(*backupv1.Origin)
 	if !ok || progress(e).Phase == backupv1.Complete {
@@ -28,11 +28,11 @@ func Revise(e *observed.Environment, out compose.Output, deploying []string) err
 	return err
 }
 
-// revision returns a digest of the settings whose change may fix a failed restore. It includes the restart annotation, for causes outside
-// the claim.
+// revision returns a digest of the settings whose change may fix a failed restore. It includes the restart annotation, so that a user can
+// retry after fixing a cause outside the claim.
 func revision(e *observed.Environment) string {
 	spec := e.Spec
-	from := source(e) // Only its options count; the bundle is fixed.
+	from := source(e) // Use only the options: the backup to restore cannot change.
 	spec.From = &steading.BackupSource{
 		KeySecretRef: from.KeySecretRef, SkipVersionCheck: from.SkipVersionCheck, SkipSafetyCopy: from.SkipSafetyCopy,
 	}
@@ -48,13 +48,14 @@ func failed(e *observed.Environment) bool {
 	return progress(e).Phase == backupv1.Failed && (!canStartAgain(e) || e.Origin.Status.Tried.Revision == revision(e))
 }
 
-// canStartAgain is false for a restore that failed before v0.5.0.
+// canStartAgain reports whether a failed restore can be retried. It is false for a restore that failed before v0.5.0, because its Origin
+// has no recorded revision.
 func canStartAgain(e *observed.Environment) bool {
 	return e.Origin != nil && e.Origin.Status.Tried.Revision != ""
 }
 
-// acceptanceValue returns the annotation value that accepts a failed restore. It is derived from the composite's UID, so no manifest can contain it
-// in advance.
+// acceptanceValue returns the annotation value that accepts a failed restore. The value is derived from the composite's UID, so no manifest
+// can contain it in advance.
 func acceptanceValue(e *observed.Environment) string { return fmt.Sprintf("failed-%.8s", e.ID.UID) }
 
 func accepted(e *observed.Environment) bool {
@@ -64,7 +65,7 @@ func accepted(e *observed.Environment) bool {
 // failure returns a message with the cause of a failed restore and the remedies.
 func failure(e *observed.Environment) string {
 	why := progress(e).Message
-	if e.Labels[names.LabelRehearsal] != "" { // A scratch environment is never repaired.
+	if e.Labels[names.LabelRehearsal] != "" { // Omit the remedies: a rehearsal is never repaired.
 		return why
 	}
 	again := backupv1.RetryAdvice

@@ -20,7 +20,7 @@ func Emit(e *observed.Environment, out *compose.Output) error {
 	}
 	p := backupv1.OriginParameters{Identity: e.ID, Claim: e.Claim, From: source(e), Revision: revision(e)}
 	if e.Origin != nil {
-		p.Revision = e.Origin.Spec.ForProvider.Revision // See [Revise].
+		p.Revision = e.Origin.Spec.ForProvider.Revision // Only [Revise] changes the revision.
 	}
 	desired := &backupv1.Origin{
 		TypeMeta:   observed.TypeMeta(backupv1.GroupVersion, backupv1.OriginKind),
@@ -30,13 +30,13 @@ func Emit(e *observed.Environment, out *compose.Output) error {
 	return e.Add(out, observed.ChildOrigin, desired, e.Origin, true)
 }
 
-// AwaitsBundle reports whether admission has to wait until a bundle is accepted.
+// AwaitsBundle reports whether admission has to wait until the Origin has accepted the backup bundle to restore.
 func AwaitsBundle(e *observed.Environment) bool {
 	return restores(e) && e.Boundary == nil && progress(e).Bundle == ""
 }
 
-// AwaitsData reports whether the environment must stay stopped, because it would otherwise start empty, or with data that its hooks have
-// not processed.
+// AwaitsData reports whether the environment must stay stopped until its restore is complete. It would otherwise start empty, or with data
+// that its afterRestore hooks have not processed.
 func AwaitsData(e *observed.Environment) bool {
 	return restores(e) && progress(e).Phase != backupv1.Complete
 }

@@ -64,7 +64,7 @@ func Admitted(e *observed.Environment) xpv2.Condition {
 	case e.Planned() && g == nil:
 		return compose.False(t, steading.ReasonPlanned, "state is Planned: nothing is admitted, see status.plan")
 	case r != nil:
-		// The condition Placed carries the message.
+		// Leave the message empty, because the condition Placed already carries it.
 		return compose.False(t, steading.ReasonWaitingForPlacement, "")
 	case g == nil, e.Admission().DecidedGeneration < e.Placement.Generation:
 		return compose.False(t, steading.ReasonPendingDecision, "admission has not decided yet")

@@ -23,7 +23,7 @@ func Wanted(e *observed.Environment) steading.Power {
 	return Claimed(e)
 }
 
-// Claimed returns the power state that the claim requests. State Planned keeps the current one.
+// Claimed returns the power state that the claim requests. If spec.state is Planned, it returns the current power state.
 func Claimed(e *observed.Environment) steading.Power {
 	switch {
 	case e.Spec.State == steading.StateStopped:
@@ -38,14 +38,14 @@ func Claimed(e *observed.Environment) steading.Power {
 }
 
 // restarts reports whether the annotation steading.dev/restart currently keeps the environment stopped. A restart is not passed to
-// admission, so the environment keeps its CPU and memory during the restart.
+// admission, so the environment keeps its granted CPU and memory during the restart.
 func restarts(e *observed.Environment) bool {
 	return e.AwaitsRestart() && !e.Planned() && !IsDown(e) && !isRecorded(e)
 }
 
-// RecordRestart copies status.restart to the Releases or the Workload, so that the write that starts them also completes the restart. The
-// status alone is not enough: Crossplane may fail to write it, or may read an older status, and the environment would then be stopped
-// again.
+// RecordRestart copies status.restart to an annotation on the Releases or the Workload. The write that starts them again then also records
+// that the restart is complete. Recording it only in the status is not enough: if Crossplane failed to write the status, or read an older
+// one, the environment would be stopped again.
 func RecordRestart(e *observed.Environment, out *compose.Output) {
 	last := LastRestart(e)
 	if last == "" {
@@ -70,7 +70,8 @@ func isRecorded(e *observed.Environment) bool {
 	return e.Release != nil && has(e.Release.ObjectMeta) || e.Workload != nil && has(e.Workload.ObjectMeta)
 }
 
-// LastRestart returns status.restart.
+// LastRestart returns the new value of status.restart. That is the requested restart once the environment has stopped for it, and the
+// previous value until then.
 func LastRestart(e *observed.Environment) string {
 	if restarts(e) || e.Planned() {
 		return e.Status.Restart
@@ -78,8 +79,8 @@ func LastRestart(e *observed.Environment) string {
 	return e.AskedRestart()
 }
 
-// IsDown reports whether everything that can be stopped has stopped. A component whose change was rejected is not requested to stop, and is
-// ignored.
+// IsDown reports whether the Workload, or every Release that was requested to stop, has stopped. It ignores a component whose change was
+// rejected, because such a component is not requested to stop.
 func IsDown(e *observed.Environment) bool {
 	if w := e.Workload; w != nil {
 		d := e.Admission().Deployed

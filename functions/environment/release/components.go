@@ -47,7 +47,7 @@ func (r Releases) emitComponent(out *compose.Output, c steading.Component) error
 	e, child := r.Env, observed.ChildOf(c.Name)
 	existing, granted := e.Components[c.Name], e.Grant().Component(c.Name)
 	if granted == nil || !requestOf(c).GrantedBy(*granted) || !e.IsPlaced() || e.Grant().Caps == nil {
-		// A change that was not admitted must not affect the running component.
+		// Keep the existing Release: a change that was not admitted must not affect the running component.
 		return r.keep(out, child, existing)
 	}
 	if existing == nil && out.Children[observed.ChildBoundary].Object == nil {
@@ -61,8 +61,8 @@ func (r Releases) emitComponent(out *compose.Output, c steading.Component) error
 	return e.Add(out, child, object(meta, p), existing, serves(existing, p.Chart.Version, p.Power))
 }
 
-// ComponentsDeployed returns the condition ComponentsDeployed, which explains the first unready component. A composite that never had
-// components does not get it.
+// ComponentsDeployed returns the condition ComponentsDeployed, which describes the first unready component. It returns no condition for a
+// composite that never had components.
 func (r Releases) ComponentsDeployed(out compose.Output) []xpv2.Condition {
 	const t = steading.ConditionComponentsDeployed
 	claimed := r.Env.Spec.Components
@@ -93,7 +93,7 @@ func componentNotReady(e *observed.Environment, out compose.Output, c steading.C
 	case out.Children[observed.ChildBoundary].Object == nil:
 		return compose.False(t, steading.ReasonWaitingForBoundary, "")
 	default:
-		// Anticipate the Release's first status, which saves an update.
+		// Report the status that the new Release will report first, so that the claim's status needs no extra update.
 		return compose.False(t, steading.ReasonRollingOut, installing)
 	}
 	n := notDeployed(t, r)

@@ -9,7 +9,7 @@ import (
 	"github.com/steading-dev/steading/functions/environment/origin"
 )
 
-// Pause returns why a backup or a restore has paused the environment, or "". The restore of spec.from does not count.
+// Pause returns why a backup or a restore has paused the environment, or "". It ignores the pause for the initial restore from spec.from.
 func Pause(e *observed.Environment) string {
 	if e.Release == nil || origin.AwaitsData(e) {
 		return ""
@@ -17,7 +17,7 @@ func Pause(e *observed.Environment) string {
 	return e.Release.Status.AtProvider.Paused
 }
 
-// Paused returns the condition Paused. A claim that was never paused does not get it.
+// Paused returns the condition Paused. It returns no condition for a claim that was never paused.
 func Paused(e *observed.Environment) []xpv2.Condition {
 	switch why := Pause(e); {
 	case why != "":

@@ -24,8 +24,8 @@ type Releases struct {
 	Power     steading.Power
 }
 
-// Emit adds the Releases as granted, and keeps existing ones. A Release itself waits for the Boundary; waiting here would cost another
-// reconcile.
+// Emit adds the Releases as granted, and keeps existing ones. It does not wait for the Boundary to become ready, which would cost another
+// reconcile. Each Release waits for the Boundary itself.
 func (r Releases) Emit(out *compose.Output) error {
 	if err := r.emitRuntime(out); err != nil {
 		return err
@@ -51,7 +51,8 @@ func (r Releases) shared(name string, chart runtimev1.Chart) runtimev1.ReleasePa
 	}
 }
 
-// withVolumes stops a Release while any volume of the environment is lost, and passes on the acceptance of the Release's own loss.
+// withVolumes sets p.Power to Stopped while any volume of the environment is lost. It also sets p.AcceptLoss if the user has accepted the
+// loss of this Release's volumes.
 func (r Releases) withVolumes(p *runtimev1.ReleaseParameters, existing *runtimev1.Release) {
 	p.Power = volumes.Power(r.Env, existing, p.Power)
 	p.AcceptLoss = volumes.Accepted(r.Env, existing)
@@ -78,7 +79,7 @@ func (r Releases) keep(out *compose.Output, child string, existing *runtimev1.Re
 	return r.Env.Keep(out, child, kept)
 }
 
-// serves reports whether a Release exists, and has deployed a version in a power state.
+// serves reports whether the Release exists, and has deployed the given version in the given power state.
 func serves(existing *runtimev1.Release, version string, power steading.Power) bool {
 	if existing == nil {
 		return false

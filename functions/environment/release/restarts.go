@@ -21,7 +21,7 @@ func restartsOf(annotations map[string]string, containers []steading.Container) 
 		if value := annotations[names.AnnotationHoldOf(c.Name)]; value != "" {
 			r.Held[c.Name] = fmt.Sprintf("%.64s", value)
 		}
-		// A one-off command needs a pod, also in a service that is stopped.
+		// Do not stop a held service, because its one-off command needs a pod.
 		if annotations[names.AnnotationStopOf(c.Name)] == "true" && r.Held[c.Name] == "" && !c.IsRuntime() {
 			r.Stopped = append(r.Stopped, c.Name)
 		}

@@ -31,7 +31,8 @@ func (r Releases) emitRuntime(out *compose.Output) error {
 		p.Operations = e.Tenant().Operations
 		p.Workspace = granted
 	} else {
-		// The Release keeps its parameters, except for power, idle time and exposure.
+		// The current workspace is not granted, so keep the Release's parameters. Update only the power state, the idle period and the
+		// exposure.
 		p = *e.Release.Spec.ForProvider.DeepCopy()
 		p.Power = r.Power
 		p.StopAfterIdle = ""
@@ -41,8 +42,8 @@ func (r Releases) emitRuntime(out *compose.Output) error {
 	p.Addresses = edge.Variables(e, r.Exposure, p.Chart)
 	if p.Workspace != nil {
 		p.Workspace.Exposed = r.Exposure.Ports
-		// A restart that is requested together with a change waits until the change is admitted. Otherwise the previous command would run
-		// once more.
+		// If a restart is requested together with a change, pass on the restart only after admission has decided on the change. Otherwise
+		// the container would run its previous command once more.
 		if !r.Workspace.Undecided() || e.Refusal() != nil {
 			p.Restarts = restartsOf(e.Annotations, p.Workspace.Containers())
 		}
@@ -75,8 +76,8 @@ func (r Releases) Deployed(out compose.Output) xpv2.Condition {
 	}
 }
 
-// deploying returns the condition Deployed for an unready Release. A Release without a status counts as installing: the provider
-// reports no progress on quick installs.
+// deploying returns the condition Deployed for an unready Release. A Release without a status is reported as installing, because the
+// provider reports no progress for installs that finish quickly.
 func (r Releases) deploying() xpv2.Condition {
 	var has *runtimev1.Deployed
 	if existing := r.Env.Release; existing != nil {
@@ -96,9 +97,9 @@ func (r Releases) Version() string {
 	return r.Workspace.Version()
 }
 
-// awaitsGrant reports whether admission has not yet decided on a change to a deployed workspace. The claim then already shows the status
-// that it will have once the Release receives the change, because admission decides within moments, and a separate state would cost three
-// writes.
+// awaitsGrant reports whether admission has not yet decided on a change to a deployed workspace. During that time, the claim already shows
+// the status that it will have once the Release receives the change. Admission decides within moments, and showing a separate state would
+// cost three writes.
 func (r Releases) awaitsGrant() bool {
 	e := r.Env
 	return r.Workspace.Undecided() && e.Refusal() == nil && !e.Planned() && e.Release != nil && lastReportedDeployed(e.Release)
@@ -134,8 +135,8 @@ func (r Releases) Phase(out compose.Output) steading.EnvironmentPhase {
 	}
 }
 
-// StaleMessage returns a message that explains why the status may be stale, for example because the cluster is unreachable, or "". Plugins up to
-// v0.3.0 match the message's first words.
+// StaleMessage returns a message that explains why the status may be stale, for example because the cluster is unreachable, or "". Do not
+// change the message's first words: kubectl steading up to v0.3.0 matches them.
 func StaleMessage(e *observed.Environment) string {
 	if e.Release == nil {
 		return ""

@@ -14,7 +14,8 @@ import (
 	"github.com/steading-dev/steading/functions/environment/observed"
 )
 
-// Request passes the claim's schedule to admission, because the function has no clock. It returns nil if the claim has none.
+// Request returns the schedule's part of the admission request, or nil if the claim has no schedule. Admission evaluates the schedule,
+// because the composition function has no clock.
 func Request(e *observed.Environment) *runtimev1.ScheduleRequest {
 	spec := e.Spec
 	awake := fmt.Sprintf("%.64s", e.Annotations[names.AnnotationAwakeUntil])
@@ -25,7 +26,7 @@ func Request(e *observed.Environment) *runtimev1.ScheduleRequest {
 }
 
 // StaysReady reports whether an environment with a schedule was ready for its current spec, and is still admitted. Unless something fails,
-// it then stays ready while it stops and starts, because Argo CD would otherwise delay later sync waves.
+// such an environment stays ready while its schedule stops and starts it. Otherwise Argo CD would delay later sync waves.
 func StaysReady(e *observed.Environment) bool {
 	was := e.Status.GetCondition(xpv2.TypeReady)
 	return e.Schedule() != nil && was.Status == "True" && was.ObservedGeneration == e.Generation && e.Refusal() == nil
@@ -57,7 +58,8 @@ func Message(e *observed.Environment) string {
 	}
 }
 
-// Events returns events that announce an expiry, when it is set and again a day before, and that explain why the environment stops.
+// Events returns the events of the schedule. One explains why the environment stops. Another announces an expiry, when the expiry is set
+// and again a day before it.
 func Events(e *observed.Environment) (events []compose.Event) {
 	now, before := e.Schedule(), e.Status.Schedule
 	if now == nil {

@@ -30,7 +30,8 @@ func (t trial) report(step string, out compose.Output) (report *runtimev1.Update
 	if a == nil || a.Step == runtimev1.StepExporting || a.Step == runtimev1.StepRestoring {
 		return report, nil
 	}
-	// A child's status for an earlier spec must not be mistaken for its result for this spec.
+	// Wait until the children have reported on the current spec, so that a status for an earlier spec is not mistaken for this step's
+	// result.
 	answered, err := t.env.HaveReported(out, observed.ChildPlacement, observed.ChildRelease, observed.ChildWorkload, observed.ChildOf(a.Component))
 	if err != nil || !answered {
 		return report, err
@@ -61,7 +62,8 @@ func (t trial) outcome() (runtimev1.UpdateOutcome, string) {
 	if outcome != runtimev1.OutcomeServes || a.Component == "" {
 		return outcome, message
 	}
-	// A runtime that was rolled back for an unrelated reason still serves, and does not indicate a problem with the component.
+	// The component is ready, so also check the runtime. Ignore a runtime that was rolled back for an unrelated reason: it still serves,
+	// and does not indicate a problem with the component.
 	outcome, message = outcomeOf(e.Release)
 	if outcome == runtimev1.OutcomeFailed || outcome == runtimev1.OutcomeRefused {
 		return runtimev1.OutcomeServes, ""
@@ -112,7 +114,7 @@ func outcomeOf(r *runtimev1.Release) (runtimev1.UpdateOutcome, string) {
 		return "", ""
 	}
 	switch o := r.Status.AtProvider; {
-	case o.Paused != "": // The rest of the status is from before the pause.
+	case o.Paused != "": // No outcome yet: the status is from before the pause.
 		return "", ""
 	case o.State == runtimev1.ReleaseDeployed:
 		return runtimev1.OutcomeServes, ""
@@ -127,8 +129,8 @@ func outcomeOf(r *runtimev1.Release) (runtimev1.UpdateOutcome, string) {
 	}
 }
 
-// causeOfRollback returns the failure without the versions and the remedy, which the Updater adds itself. Earlier provider versions
-// recorded only the message.
+// causeOfRollback returns the cause of a rollback without the versions and the remedy, which the Updater adds itself. It falls back to the
+// full message, because earlier provider versions recorded only that.
 func causeOfRollback(o runtimev1.ReleaseObservation) string {
 	if o.Rollback.Reason == "" {
 		return o.Message

@@ -12,8 +12,8 @@ import (
 	"github.com/steading-dev/steading/functions/environment/observed"
 )
 
-// targetsOf returns the parts in the order in which they are updated. Each part follows those that it may need a newer version of: first
-// the components, then the containers in their start order.
+// targetsOf returns the update targets in the order in which they are updated: first the components, then the containers in their start
+// order. Each target is thus updated after its dependencies, of which it may need a newer version.
 func targetsOf(e *observed.Environment, status runtimev1.UpdaterObservation) (all []runtimev1.UpdateTarget) {
 	for _, c := range e.Spec.Components {
 		if c.Update != nil {
@@ -49,7 +49,8 @@ func inStartOrder(containers []steading.Container) (ordered []steading.Container
 	return ordered
 }
 
-// containerTarget returns a container's name, policy and settings, if it has a policy. The runtime's policy is spec.update.
+// containerTarget returns the update target of a container, with its name, policy and settings. followed is false if the container has no
+// update policy. The runtime's policy is spec.update.
 func containerTarget(e *observed.Environment, c steading.Container) (_ runtimev1.UpdateTarget, followed bool) {
 	spec := e.Spec
 	switch {
@@ -98,8 +99,8 @@ func componentTarget(e *observed.Environment, c steading.Component) runtimev1.Up
 	return t
 }
 
-// settingsOf returns a digest of the settings whose change may fix a failed build. Callers omit the update policy, so that a new window
-// does not retry a build that would fail again.
+// settingsOf returns a digest of the settings whose change may fix a failed build. Callers omit the update policy, so that changing the
+// update window does not retry a build that would fail again.
 func settingsOf(settings ...any) string {
 	raw, _ := json.Marshal(settings) //nolint:errchkjson // They were read from JSON.
 	return fmt.Sprintf("%.8x", sha256.Sum256(raw))
@@ -114,8 +115,8 @@ func allowedRepository(e *observed.Environment, image string) string {
 	return ""
 }
 
-// defaultRepository returns the repository from which the default image was chosen. A Release clears its choice while the version changes,
-// so the Updater's last target is the fallback.
+// defaultRepository returns the repository from which the default runtime image was chosen. A Release clears status.atProvider.image while
+// its version changes, so the function falls back to the repository in the Updater's existing target.
 func defaultRepository(e *observed.Environment) string {
 	var chosen *steading.ChosenImage
 	if g := e.Grant(); g.OnMachine() {

@@ -19,8 +19,8 @@ type Updates struct {
 	env     *observed.Environment
 	status  runtimev1.UpdaterObservation
 	targets []runtimev1.UpdateTarget
-	// Unpinned is true until the digest of each image has been resolved in the registry. Deploying the tag first would cause a second
-	// restart.
+	// Unpinned is true until the digest of each image has been resolved in the registry. The images are not deployed until then, because
+	// deploying the tag first and the digest later would restart the containers twice.
 	Unpinned bool
 }
 
@@ -51,8 +51,8 @@ func Apply(e *observed.Environment) *Updates {
 // IsRollingBack reports whether an update has failed, so that the environment must stay stopped until its data is restored.
 func (u *Updates) IsRollingBack() bool { return u.status.Attempt.GoesBack() }
 
-// Emit adds the Updater to an output that already has all other children and the status. An environment that is only planned gets no
-// Updater.
+// Emit adds the Updater to an output that already has all other children and the status. An environment that is only planned (spec.state
+// Planned) gets no Updater.
 func (u *Updates) Emit(w workspace.Workspace, wanted steading.Power, out *compose.Output, st *steading.EnvironmentStatus) error {
 	e := u.env
 	if len(u.targets) == 0 || st.Phase == steading.EnvironmentExpired || e.Updater == nil && !e.IsPlaced() {
@@ -83,8 +83,8 @@ func (u *Updates) Emit(w workspace.Workspace, wanted steading.Power, out *compos
 			ObjectMeta: e.ChildMeta(),
 			Spec:       runtimev1.UpdaterSpec{ForProvider: p},
 		},
-		// Each change of the child would briefly make the claim unready, so the child counts as ready once it has reported Ready for any
-		// generation.
+		// Count the Updater as ready once it has reported Ready for any generation. Otherwise each change of its spec would briefly make
+		// the claim unready.
 		Ready: e.Updater != nil && e.Updater.GetCondition(xpv2.TypeReady).Status == "True",
 	})
 	u.setStatus(out, st)

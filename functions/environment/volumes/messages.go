@@ -88,7 +88,8 @@ func namesOf(e *observed.Environment, volumes []runtimev1.RecordedVolume) (all [
 	return all
 }
 
-// nameOf returns the name of a volume in the claim. A component's volume has the name of its volume claim.
+// nameOf returns the name by which users know a volume: "home", or its name in spec.volumes. For a component's volume, it returns the name
+// of the PersistentVolumeClaim.
 func nameOf(e *observed.Environment, v runtimev1.RecordedVolume) string {
 	if v.Name == names.HomeClaim(e.ID.Tenant) {
 		return "home"

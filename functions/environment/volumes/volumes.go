@@ -18,7 +18,8 @@ import (
 	"github.com/steading-dev/steading/functions/environment/observed"
 )
 
-// Accepted returns a Release's loss if the claim's annotation lists it, and "" otherwise. The Release may be nil.
+// Accepted returns the identifier of a Release's volume loss if the annotation steading.dev/accept-loss lists it, and "" otherwise. The
+// Release may be nil.
 func Accepted(e *observed.Environment, r *runtimev1.Release) string {
 	if r == nil {
 		return ""
@@ -30,16 +31,17 @@ func Accepted(e *observed.Environment, r *runtimev1.Release) string {
 	return ""
 }
 
-// Stops reports whether the environment must stay stopped, because a volume is lost, or the loss of a volume that is being deleted was
-// accepted.
+// Stops reports whether the environment must stay stopped. This is the case if a volume is lost, or if a user has accepted the loss of a
+// volume that is being deleted.
 func Stops(e *observed.Environment) bool {
 	return slices.ContainsFunc(releases(e), func(r *runtimev1.Release) bool {
 		return len(r.Status.AtProvider.Volumes.Lost()) > 0 || Accepted(e, r) != ""
 	})
 }
 
-// Power returns the power state of a Release, which may be nil. Another volume's loss never stops the pods that hold the last copy
-// of a volume that is being deleted.
+// Power returns the power state that Release r should have: Stopped if [Stops] is true, and wanted otherwise. r may be nil. If r has a
+// volume that is being deleted and whose loss is not accepted, Power returns wanted regardless, because the Release's pods hold the last
+// copy of that data.
 func Power(e *observed.Environment, r *runtimev1.Release, wanted steading.Power) steading.Power {
 	holds := r != nil && len(r.Status.AtProvider.Volumes.Deleting()) > 0 && Accepted(e, r) == ""
 	if Stops(e) && !holds {

@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/functions/compose"
 )
 
-// Observation returns the provider's observation of the workspace.
+// Observation returns the state of the workspace as the provider last observed it.
 func (w Workspace) Observation() runtimev1.WorkspaceObservation {
 	e := w.env
 	switch {

@@ -17,12 +17,12 @@ import (
 	"github.com/steading-dev/steading/functions/environment/observed"
 )
 
-// A Workspace is an environment's runtime, repository, services and volumes.
+// A Workspace gives access to an environment's runtime, repository, services and volumes.
 type Workspace struct {
 	env *observed.Environment
 	// digest identifies the runtime, repository, services and volumes. It is empty if the claim has none.
 	digest string
-	// unpinned is true while an image waits for its digest, and must not be deployed.
+	// unpinned is true while the digest of an image has not been resolved yet. The workspace must not be deployed until then.
 	unpinned bool
 }
 
@@ -47,7 +47,8 @@ func digestOf(spec steading.EnvironmentSpec) string {
 // hasStack reports whether the claim has services or volumes.
 func hasStack(spec steading.EnvironmentSpec) bool { return len(spec.Services)+len(spec.Volumes) > 0 }
 
-// Version returns spec.version, or else the image's tag, a prefix of its digest, or "latest". Services alone are named by their digest.
+// Version returns spec.version, or else the image's tag, a prefix of the image's digest, or "latest". For an environment with only
+// services, it returns a prefix of the workspace's digest.
 func (w Workspace) Version() string {
 	spec := w.env.Spec
 	if spec.ServicesAlone() {
@@ -56,7 +57,8 @@ func (w Workspace) Version() string {
 	if spec.Version != "" || spec.Runtime == nil || spec.Runtime.Image == "" {
 		return spec.Version
 	}
-	// reference.Parse rejects some names that a claim accepts, such as very long ones. The last element of each matches.
+	// Match only the last path element of the image, which is valid in every name that a claim accepts. reference.Parse would reject some
+	// of the full names, such as very long ones.
 	parts := reference.ReferenceRegexp.FindStringSubmatch(path.Base(spec.Runtime.Image))
 	if parts == nil {
 		return "latest"
@@ -71,7 +73,8 @@ func (w Workspace) Deploys() bool {
 	return w.env.Spec.Type == steading.TypeRuntime && (w.Version() != "" || g != nil && g.Version != "")
 }
 
-// Granted returns the granted workspace, or nil. The grant holds only a digest, so known is false if the claim has changed since.
+// Granted returns the granted workspace, or nil. The grant holds only a digest of the workspace, so the workspace cannot be reconstructed
+// if the claim has changed since the grant. In that case, known is false.
 func (w Workspace) Granted() (_ *runtimev1.Workspace, known bool) {
 	switch g := w.env.Grant(); {
 	case g == nil, w.unpinned:
@@ -95,7 +98,7 @@ func (w Workspace) Undecided() bool {
 	return asked == nil || asked.Digest != w.digest || w.env.Admission().DecidedGeneration < w.env.Placement.Generation
 }
 
-// claimed returns the claim's workspace, with the parts of the size that a grant gives it.
+// claimed returns the claim's workspace, with the shares of spec.size that g grants to the runtime and the services.
 func (w Workspace) claimed(g *runtimev1.GrantedWorkspace) *runtimev1.Workspace {
 	spec := w.env.Spec
 	claimed := &runtimev1.Workspace{Runtime: spec.Runtime, Repository: spec.Repository, Share: g.Share}
@@ -121,7 +124,8 @@ func (w Workspace) Runtime() steading.Runtime {
 // Containers returns the containers that are deployed, or else the requested ones.
 func (w Workspace) Containers() []steading.Container { return w.current().Containers() }
 
-// current returns the claim's workspace if it is granted or nothing is deployed, and otherwise the Release's. It may be nil.
+// current returns the claim's workspace if it is granted or if nothing is deployed. Otherwise it returns the Release's workspace. The
+// result may be nil.
 func (w Workspace) current() *runtimev1.Workspace {
 	switch granted, known := w.Granted(); {
 	case known:

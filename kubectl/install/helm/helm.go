@@ -52,7 +52,8 @@ type Release struct {
 	Flags []string
 }
 
-// NeedsApply reports whether the release has to be applied, because this version is not deployed with these values.
+// NeedsApply reports whether the release must be installed or upgraded, which is the case unless the same chart version is already deployed
+// with the same values.
 func (r Release) NeedsApply() bool {
 	return !r.Last.Deployed() || r.Last.Version != r.Chart.Version || !jsonpatch.Equal(r.Last.Values, r.Values)
 }
@@ -110,7 +111,8 @@ func (p CLI) run(ctx context.Context, input []byte, args ...string) ([]byte, err
 		return nil, err
 	}
 	cmd := exec.CommandContext(ctx, "helm", args...) //nolint:gosec // The user's own program, with the user's arguments.
-	// Inherited Helm variables could select a different cluster than the plugin's, or a different storage driver for releases.
+	// Override Helm's inherited environment variables, which could select a different cluster than the plugin's, or a different storage
+	// driver for releases.
 	inherited := slices.DeleteFunc(os.Environ(), func(v string) bool { return strings.HasPrefix(v, "HELM_KUBE") })
 	cmd.Env = slices.Concat(inherited, p.Env, []string{"HELM_DRIVER=secret"})
 	var said bytes.Buffer

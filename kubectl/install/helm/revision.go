@@ -23,13 +23,13 @@ import (
 const (
 	statusDeployed = "deployed"
 	statusFailed   = "failed"
-	// entry is the key of a revision's record in its Secret.
+	// entry is the key under which Helm stores the release record in a revision's Secret.
 	entry = "release"
 )
 
 var secrets = corev1.SchemeGroupVersion.WithResource("secrets")
 
-// A Revision is the newest record of a release. It is read from Helm's Secret, so that planning does not need the helm binary.
+// A Revision holds the newest revision of a Helm release. It is read from Helm's Secret, so that planning does not need the helm binary.
 type Revision struct { //nolint:recvcheck // Only read changes it.
 	Name, Namespace string
 	// Status is empty if there is no such release.
@@ -62,7 +62,7 @@ func Last(ctx context.Context, c *client.Client, namespace, name string) (Revisi
 func (r Revision) Deployed() bool { return r.Status == statusDeployed }
 
 func number(s corev1.Secret) int {
-	n, _ := strconv.Atoi(s.Labels["version"]) // Helm always writes a number.
+	n, _ := strconv.Atoi(s.Labels["version"]) // Ignore the error: Helm always writes a number.
 	return n
 }
 

@@ -9,7 +9,8 @@ import (
 	"time"
 )
 
-// Say writes one escaped line, unless w is nil. It returns no error, since there would be nowhere to report one.
+// Say writes one line to w, with control characters escaped. It does nothing if w is nil. It returns no error, because there would be
+// nowhere to report one.
 func Say(w io.Writer, line string) {
 	if w != nil {
 		_, _ = fmt.Fprintln(w, Plain(line))

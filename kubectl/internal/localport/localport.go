@@ -47,7 +47,7 @@ func Forward(ctx context.Context, l net.Listener, carry Carrier, progress io.Wri
 	}
 }
 
-// refusedInPod matches containerd's long report of a closed port.
+// refusedInPod matches containerd's verbose error for a port-forward to a closed port.
 var refusedInPod = regexp.MustCompile(`error forwarding port (\d+) to pod .*connection refused`)
 
 func briefly(err error) string {

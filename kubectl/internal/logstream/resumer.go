@@ -15,8 +15,8 @@ type Resumer struct {
 	// KeepTimes keeps the timestamps in the output.
 	KeepTimes bool
 
-	// last is the timestamp of the newest line, and count is the number of lines with that timestamp. repeats is how many of those lines
-	// the current stream has not repeated yet.
+	// last is the timestamp of the newest printed line, and count is the number of printed lines with that timestamp. A resumed stream
+	// sends those lines again, and repeats is the number of them that remain to be skipped.
 	last           time.Time
 	count, repeats int
 	// resuming is true until the current stream has delivered a new line.
@@ -26,8 +26,8 @@ type Resumer struct {
 	inText, skip bool
 }
 
-// Resume returns the query parameters for the next stream. The API accepts only whole seconds, so that stream starts with lines that were
-// already printed.
+// Resume returns the query parameters for the next log stream. The API accepts sinceTime only in whole seconds, so the new stream may begin
+// with lines that were already printed. Write skips those lines.
 func (s *Resumer) Resume() map[string]string {
 	*s = Resumer{To: s.To, Limits: s.Limits, KeepTimes: s.KeepTimes, last: s.last, count: s.count, repeats: s.count, resuming: true}
 	query := map[string]string{"timestamps": "true"}

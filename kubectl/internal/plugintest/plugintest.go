@@ -17,7 +17,7 @@ func Execute(ctx context.Context, t *testing.T, line string) (string, int) {
 	return ExecuteAt(ctx, t, line, nil)
 }
 
-// A screen collects output, but reports the file descriptor of a terminal.
+// A screen is a writer that collects output, but reports a terminal's file descriptor so that commands treat it as a terminal.
 type screen struct {
 	io.Writer
 	tty *os.File
@@ -47,7 +47,7 @@ func ExecuteAt(ctx context.Context, t *testing.T, line string, tty *os.File) (st
 func InFolderWith(t *testing.T, files map[string]string) {
 	t.Helper()
 	t.Chdir(t.TempDir())
-	settings := t.TempDir() // The environment of a checkout is stored there.
+	settings := t.TempDir() // Isolate the directory where the plugin records a checkout's environment.
 	for _, variable := range []string{"XDG_CONFIG_HOME", "HOME", "AppData"} {
 		t.Setenv(variable, settings)
 	}

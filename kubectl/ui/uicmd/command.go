@@ -77,7 +77,7 @@ func (o options) run(cmd *cobra.Command, c *client.Client) error {
 			return fmt.Errorf("cannot write a start page for the browser: %w: use --no-browser", err)
 		}
 		defer os.Remove(path) //nolint:errcheck // The secret in it ends with this process.
-		// A sandboxed browser cannot read the file, and the opener does not notice.
+		// Always print this hint: a sandboxed browser cannot read the file, and OpenBrowser does not report that failure.
 		_, _ = fmt.Fprintln(cmd.ErrOrStderr(), "If no page opens, paste the address into your browser.")
 		go func() {
 			if err := terminal.OpenBrowser(ctx, path); err != nil {

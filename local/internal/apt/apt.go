@@ -34,7 +34,7 @@ var (
 		{"/usr/bin/unshare", "util-linux"},
 		{"/usr/sbin/ip", "iproute2"},
 	}
-	// Uplink connects a node to the machine's networks.
+	// Uplink is the binary that connects a node to the machine's networks.
 	Uplink = Need{"/usr/bin/slirp4netns", "slirp4netns"}
 	// BusyBox is the shell of the images that a platform builds.
 	BusyBox = Need{"/bin/busybox", "busybox"}
@@ -42,7 +42,7 @@ var (
 	Examples = slices.Concat(Node, []Need{Uplink, BusyBox})
 )
 
-// movable lists the binaries that are looked up in PATH, so their location may vary.
+// movable lists the binaries that are looked up in PATH, and so may be installed in /usr/bin instead.
 var movable = map[string]bool{"/usr/sbin/runc": true, "/usr/sbin/ip": true}
 
 // met reports whether the machine has the binary. Some packages install it in /usr/bin instead, such as the runc of Docker's own packages.

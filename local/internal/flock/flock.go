@@ -35,8 +35,8 @@ func Lock(ctx context.Context, path string, waiting func()) (unlock func(), err 
 // ErrLocked means that another process holds the lock.
 var ErrLocked = errors.New("another process holds it")
 
-// Try takes the lock without waiting. Closing the file releases it. The file is never removed: two processes could then lock
-// different files of the same name.
+// Try takes the lock without waiting. Closing the returned file releases the lock. The lock file is never removed, because two processes
+// could then lock different files of the same name.
 func Try(path string) (*os.File, error) {
 	f, err := os.OpenFile(path, os.O_CREATE|os.O_RDWR, 0o600) //nolint:gosec // The caller chooses the path.
 	if err != nil {

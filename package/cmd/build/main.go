@@ -74,7 +74,7 @@ func (s save) Run(ctx context.Context, c *command) error {
 
 type settings struct{}
 
-// Run prints the settings.
+// Run prints the ClusterProviderConfig that refers to the published artifacts.
 func (settings) Run(c *command) error {
 	text, err := build.Settings(c.options())
 	if err != nil {

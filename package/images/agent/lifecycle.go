@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/agent/setup"
 )
 
-// postStart runs the hooks once the container's command has started. The kubelet restarts the container if it fails.
+// postStart runs the postStart hooks once the container's command has started. If postStart fails, the kubelet restarts the container.
 func postStart(ctx context.Context, self, argument string) error {
 	for setup.Pending("/proc") { // No timeout: each set-up step has one, and this process exits with the container.
 		time.Sleep(100 * time.Millisecond)
@@ -19,9 +19,9 @@ func postStart(ctx context.Context, self, argument string) error {
 	return runHooks(ctx, service.PostStartField, self, argument)
 }
 
-// preStop stops the container's processes even if a hook fails.
+// preStop runs the preStop hooks, and then stops the container's processes, even if a hook has failed.
 func preStop(ctx context.Context, self, argument, seconds string) error {
-	_ = os.WriteFile(stoppingFile, nil, 0o600) // Keeps a command that a hook terminates from counting as completed.
+	_ = os.WriteFile(stoppingFile, nil, 0o600) // A command that a hook terminates must not count as completed.
 	return errors.Join(runHooks(ctx, service.PreStopField, self, argument), stop(ctx, self, seconds))
 }
 
@@ -30,7 +30,7 @@ func runHooks(ctx context.Context, field, self, argument string) error {
 	if err != nil || isIdle() {
 		return err
 	}
-	log := io.Discard // The kubelet discards a hook's own output. The first process's output is accessible only to the same user.
+	log := io.Discard // Log to PID 1's output, if this user may: the kubelet discards a hook's own.
 	if output, err := os.OpenFile("/proc/1/fd/1", os.O_WRONLY|os.O_APPEND, 0); err == nil {
 		defer output.Close() //nolint:errcheck // It is a pipe or a terminal, which buffers nothing.
 		log = output
@@ -42,8 +42,8 @@ func runHooks(ctx context.Context, field, self, argument string) error {
 	return err
 }
 
-// reportFirst writes the termination message, which the kubelet copies into the pod's status. It keeps an earlier message, because the
-// kubelet also runs preStop after postStart has failed.
+// reportFirst writes a failure to the termination message, which the kubelet copies into the pod's status. It does not overwrite an earlier
+// message, because the kubelet also runs preStop after postStart has failed.
 func reportFirst(failure error) {
 	if earlier, _ := os.ReadFile(terminationLog); len(earlier) == 0 {
 		_ = os.WriteFile(terminationLog, []byte(failure.Error()), 0o600) //nolint:gosec // G703: the path is constant.

@@ -72,7 +72,8 @@ func main() {
 	}
 	fmt.Fprintln(os.Stderr, err)
 	if isContainersCommand(os.Args[1:]) {
-		// The kubelet puts this into the pod's status, from where it reaches the claim.
+		// Write the error to the termination message. The kubelet copies it into the pod's status, from where it reaches the Environment's
+		// status.
 		_ = os.WriteFile(terminationLog, []byte(err.Error()), 0o600) //nolint:gosec // The path is fixed.
 	}
 	if !errors.As(err, new(clone.NonFatalError)) {
@@ -80,14 +81,14 @@ func main() {
 	}
 }
 
-// isContainersCommand reports whether the agent is its container's main process, so that the container exits with it. In a pod with a
-// shared PID namespace, an init container's command is not PID 1.
+// isContainersCommand reports whether the agent is its container's main process, so that the container exits with it. Checking for PID 1 is
+// not enough: in a pod with a shared PID namespace, an init container's command has another PID.
 func isContainersCommand(args []string) bool {
 	return os.Getpid() == 1 || len(args) > 0 && slices.Contains([]string{"install", "clone", "prepare", service.PrepareCommand, service.StartCommand}, args[0])
 }
 
-// usersCommands are the subcommands that run as the container's user, even if the container starts as root to look that user up. hang-up
-// keeps running as root, because sessions may belong to any user.
+// usersCommands are the subcommands that switch to the container's user if the container starts as root to look that user up. hang-up is
+// not listed: it stays root, because the sessions that it terminates may belong to any user.
 var usersCommands = []string{"session", "sshd", "sample", userprocs.Command}
 
 func run(ctx context.Context, args []string) error {
@@ -148,7 +149,7 @@ func run(ctx context.Context, args []string) error {
 		return service.HandOver(volumeMount, args[1], args[2:])
 	case len(args) > 2 && args[0] == service.AsCommand:
 		return service.As(args[1], args[2:])
-	case len(args) > 1 && args[0] == service.UnsetCommand: // Main has removed the variables.
+	case len(args) > 1 && args[0] == service.UnsetCommand: // main has already unset the variables.
 		return service.Become(args[1:])
 	case len(args) > 0 && args[0] == filesync.Command:
 		return filesync.Serve(filesync.Mount, os.Stdin, os.Stdout)
@@ -183,7 +184,7 @@ func install(from, to string) error {
 }
 
 func sample(inside activity.InternalTraffic) error {
-	// Only the default image has this variable, and health checks.
+	// STEADING_METRICS_PORT is set only in the default runtime image, which receives health checks on that port.
 	healthPort, _ := strconv.ParseUint(os.Getenv("STEADING_METRICS_PORT"), 10, 16)
 	readyPort, _ := strconv.ParseUint(os.Getenv("STEADING_READY_PORT"), 10, 16)
 	s, err := activity.Take("/proc", os.Getpid(), activity.Ports{Health: healthPort, Ready: readyPort, Inside: inside})

@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/agent/setup"
 )
 
-// runProbe takes PORT PATH, or [--database] -- COMMAND. The path and the command may be empty.
+// runProbe runs the readiness probe. args is PORT PATH, or [--database] -- COMMAND. The path and the command may be empty.
 func runProbe(ctx context.Context, args []string) error {
 	address := net.JoinHostPort(os.Getenv(probe.AddressVariable), args[0])
 	var then probe.Check
@@ -31,7 +31,8 @@ func runProbe(ctx context.Context, args []string) error {
 	default:
 		then = probe.Port(address)
 	}
-	// Every container has /dev/shm. It survives a crash, so the marker's name includes the mount namespace, which changes on restart.
+	// Store the marker file in /dev/shm, which every container has. That directory survives a crash of the container, so the marker's name
+	// includes the mount namespace, which changes on restart.
 	container, _ := os.Readlink("/proc/self/ns/mnt") // On error, the first check after a crash is delayed.
 	marker := "/dev/shm/.steading-ready-" + strings.Trim(container, "mnt:[]")
 	return probe.Probe{Check: afterSetup(then), Marker: marker, Now: time.Now, Sleep: time.Sleep}.Answer(ctx)
@@ -42,8 +43,8 @@ func openPorts() []int32 {
 	return ports.Open
 }
 
-// afterSetup wraps a check so that it fails until the container's command has started, and once that command has failed with no retries
-// left.
+// afterSetup wraps a readiness check. The returned check fails until the container's command has started. It also fails once that command
+// has failed and has no retries left.
 func afterSetup(then probe.Check) probe.Check {
 	return func(ctx context.Context) error {
 		if setup.Pending("/proc") {
@@ -69,7 +70,7 @@ func commandCheck(command []string) probe.Check {
 		}
 		cmd := exec.CommandContext(ctx, command[0], command[1:]...) //nolint:gosec // The claim's own command, in its own container.
 		cmd.Stdout, cmd.Stderr = os.Stdout, os.Stderr
-		// The kubelet kills only the agent when the check takes too long.
+		// Kill the command when the agent dies, because the kubelet kills only the agent when the check times out.
 		cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 		return cmd.Run()
 	}

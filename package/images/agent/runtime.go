@@ -25,7 +25,8 @@ import (
 // volumeMount is where the runtime chart mounts the whole volume for prepare.
 const volumeMount = "/.steading/volume"
 
-// The kubelet truncates long termination messages. VOLUMEs beyond maxMissing are reported by the next pod.
+// Limits on the number of missing VOLUMEs and on the length of the note in a report, because the kubelet truncates long termination
+// messages. VOLUMEs beyond maxMissing are reported by the next pod.
 const (
 	maxMissing  = 8
 	longestNote = 1000
@@ -72,7 +73,7 @@ func writeReport(report volumes.Report) error {
 	report.Missing = report.Missing[:min(len(report.Missing), maxMissing)]
 	report.NotKept = fmt.Sprintf("%.*s", longestNote, report.NotKept)
 	if len(strings.Join(report.Filled, "")) > longestNote {
-		report.Agent, report.Filled = "", nil // A quick start would need the complete list.
+		report.Agent, report.Filled = "", nil // Too long to report, so disable the quick start.
 	}
 	message, err := json.Marshal(report)
 	if err != nil {
@@ -105,9 +106,10 @@ func stop(ctx context.Context, self, seconds string) error {
 	if err != nil {
 		return err
 	}
-	_ = os.WriteFile(stoppingFile, nil, 0o600) // On error, a task still notices the signal that follows.
+	_ = os.WriteFile(stoppingFile, nil, 0o600) // On error, a one-off service still detects the stop by its signal.
 
-	// Use a separate process, because only the container's user can identify its jobs. The note must not delay the stop.
+	// Record the running jobs in a separate process, because only the container's user can identify them. Limit its time, so that it does
+	// not delay the stop.
 	noting, cancel := context.WithTimeout(ctx, time.Second)
 	defer cancel()
 	_ = exec.CommandContext(noting, self, userprocs.Command).Run() //nolint:gosec // The agent's own file.

@@ -17,7 +17,8 @@ var hosts = service.Hosts{Kubelet: "/etc/hosts", Own: service.HostsFile}
 // stopSignals are the signals that images commonly declare as their stop signal.
 var stopSignals = []os.Signal{syscall.SIGTERM, syscall.SIGINT, syscall.SIGQUIT}
 
-// errStopped makes a container exit with an error. With exit code 0, a command that runs once would count as completed.
+// errStopped makes a container that is stopped before its command began exit with an error. With exit code 0, the command of a one-off
+// service would count as completed.
 var errStopped = errors.New("stopped before the command began")
 
 func prepareService(ctx context.Context, argument string) error {
@@ -40,7 +41,8 @@ func prepareService(ctx context.Context, argument string) error {
 	return writeReport(report)
 }
 
-// start does the remaining work of the init containers in a quick start, and then execs the command.
+// start waits for the service's dependencies, and then execs the command. It replaces the init containers in a quick start, in which a pod
+// runs without them because an earlier pod has prepared the volumes.
 func start(ctx context.Context, argument string, command []string) error {
 	plan, err := service.Parse[service.Start](argument)
 	if err != nil {

@@ -22,7 +22,8 @@ const (
 
 const terminationLog = "/dev/termination-log"
 
-// holdGrace gives the plugin time to connect, and to have the pod replaced afterwards.
+// holdGrace is how long a hold lasts while no one-off command is running. It gives the kubectl plugin time to connect, and to have the pod
+// replaced afterwards.
 const holdGrace = time.Minute
 
 func once(ctx context.Context, seconds string, command []string) error {
@@ -40,12 +41,13 @@ func retries() service.Retries {
 	return service.Retries{Folder: service.PodFolder, Limit: os.Getenv(service.RetriesVariable)}
 }
 
-// isIdle reports whether the command has completed or has no retries left, so that the container only keeps its log.
+// isIdle reports whether the container's command has completed or has no retries left. The container then keeps running only so that its
+// log stays available.
 func isIdle() bool { return exists(finishedFile) || retries().Exhausted() }
 
 // exitFailed exits with the code of a command that has failed. If no retries are left, it reports that in the termination message.
 func exitFailed(code int) {
-	if exists(stoppingFile) { // The kubelet has stopped the command, and the termination message may name a hook that has failed.
+	if exists(stoppingFile) { // Stopped by the kubelet: keep a failed hook's termination message.
 		os.Exit(code)
 	}
 	err := retries().RecordFailure()
@@ -58,13 +60,13 @@ func exitFailed(code int) {
 	os.Exit(code)
 }
 
-// finish runs a task in a long-running container. The container exits once after the command has completed, because the provider detects
-// completion only from a termination message.
+// finish runs the command of a one-off service in a long-running container. After the command has completed, the container exits once,
+// because provider-runtime detects completion only from a termination message. The restarted container idles.
 func finish(ctx context.Context, seconds string, command []string) error {
 	if isIdle() {
 		return idle(ctx)
 	}
-	_ = os.Remove(stoppingFile) // It is left over if the kubelet has restarted the container after a failure of postStart.
+	_ = os.Remove(stoppingFile) // Left over if the container was restarted after postStart failed.
 	code, err := runTask(ctx, service.Task{MayLast: true}, seconds, command)
 	if err != nil {
 		return err

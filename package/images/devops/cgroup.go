@@ -13,7 +13,7 @@ type limits struct {
 	MemoryBytes *int64   `json:"memoryBytes,omitempty" jsonschema:"memory in bytes; absent: not limited"`
 }
 
-// readLimits tries cgroup v2, then v1.
+// readLimits reads the CPU and memory limits from cgroup v2 files, and falls back to cgroup v1.
 func readLimits(group fs.FS) limits {
 	var l limits
 	if quota, period, ok := strings.Cut(read(group, "cpu.max"), " "); ok {
@@ -28,7 +28,7 @@ func readLimits(group fs.FS) limits {
 	return l
 }
 
-// readUsage tries cgroup v2, then v1.
+// readUsage reads the CPU time and memory usage from cgroup v2 files, and falls back to cgroup v1.
 func readUsage(group fs.FS) (cpuSeconds *float64, memoryBytes *int64) {
 	for line := range strings.Lines(read(group, "cpu.stat")) {
 		if v, ok := strings.CutPrefix(line, "usage_usec "); ok {
@@ -67,7 +67,7 @@ func cores(quota, period string) *float64 {
 	return &c
 }
 
-// unlimited is the threshold for cgroup v1's "no limit", which is MaxInt64 rounded down to a page.
+// unlimited is the threshold above which a value means "no limit". For that, cgroup v1 reports MaxInt64 rounded down to the page size.
 const unlimited = math.MaxInt64 - 1<<20
 
 func bytesOf(s string) *int64 {

@@ -9,7 +9,8 @@ import (
 	"github.com/prometheus/client_golang/prometheus/collectors"
 )
 
-// methods get their own label value in metrics. All others share one, because clients can invent any number.
+// methods lists the MCP methods that get their own label value in metrics. All other methods share one value, because clients can send any
+// number of method names.
 var methods = map[string]bool{
 	"initialize": true, "ping": true, "server/discover": true, "notifications/initialized": true,
 	"tools/list": true, "tools/call": true, "resources/list": true, "resources/read": true, "resources/templates/list": true,

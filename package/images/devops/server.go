@@ -85,8 +85,8 @@ func (s *server) close() error {
 	return errors.Join(errs...)
 }
 
-// serve runs until ctx ends or a server fails, and then finishes the requests in flight. It has no drain delay, because there is
-// no other replica.
+// serve serves until ctx is done or an HTTP server fails, and then finishes the requests in flight. It does not delay the shutdown to drain
+// traffic, because there is no other replica.
 func (s *server) serve(ctx context.Context) error {
 	ended := make(chan error, len(s.listeners))
 	for srv, l := range s.listeners {
@@ -103,7 +103,7 @@ func (s *server) serve(ctx context.Context) error {
 	return errors.Join(failed, s.shutdown()) //nolint:contextcheck // The caller's context is over; what is in flight gets one of its own.
 }
 
-// shutdown stops the metrics server last, so that it answers readiness probes until the end.
+// shutdown shuts down both HTTP servers. It stops the metrics server last, so that readiness probes get a response until the end.
 func (s *server) shutdown() error {
 	ctx, cancel := context.WithTimeout(context.Background(), grace)
 	defer cancel()

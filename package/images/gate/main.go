@@ -39,7 +39,7 @@ type command struct {
 	Listen     string `default:":${port}" help:"Address for visitors. It speaks HTTP/1.1 and HTTP/2, without TLS."`
 	Health     string `default:":${healthPort}" help:"Address of /healthz, /readyz and /metrics."`
 	Kubeconfig string `type:"existingfile" help:"Kubeconfig to use. Default: the pod's ServiceAccount."`
-	// Drain's default is shorter than a pod's default grace period.
+	// Drain defaults to less than a pod's default termination grace period.
 	Drain time.Duration `default:"25s" help:"How long open requests may take after the signal to end."`
 
 	Proxy proxyCommand `cmd:"" help:"Serve the routes of this cluster."`
@@ -76,7 +76,7 @@ func main() {
 	k := kong.Parse(c, kong.Name("gate"), kong.Description("Puts a login and waking in front of exposed services."), kong.Vars{
 		"port": strconv.Itoa(route.Port), "healthPort": strconv.Itoa(route.HealthPort), "hold": proxy.DefaultHold.String(),
 	})
-	// Requests allocate a lot but retain little, so collect garbage less often. The memory limit is below the pod's.
+	// Requests allocate a lot but retain little, so collect garbage less often. Set Go's memory limit below the pod's memory limit.
 	debug.SetGCPercent(300)
 	debug.SetMemoryLimit(192 << 20)
 	slog.SetDefault(slog.New(slog.NewJSONHandler(os.Stderr, nil)))

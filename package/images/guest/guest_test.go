@@ -25,7 +25,8 @@ import (
 	"github.com/steading-dev/steading/test/fakes/forgejo"
 )
 
-// A guest is a CD-ROM as the provider writes it, together with a Forgejo server on which its runner is registered.
+// A guest holds the CD-ROM content that the provider writes for a virtual machine, and a Forgejo server on which the machine's runner is
+// registered.
 type guest struct {
 	t       *testing.T
 	forgejo *forgejo.Server
@@ -52,7 +53,7 @@ func newGuest(t *testing.T, secure bool) *guest {
 	return g
 }
 
-// insert writes the CD-ROM for a runner with these labels. If handle is set, the runner is for that one attempt of a job.
+// insert writes the CD-ROM for a runner with these labels. If handle is set, the runner takes only the job attempt that handle identifies.
 func (g *guest) insert(handle string, labels ...string) {
 	g.t.Helper()
 	mg := &v1alpha1.RunnerInstance{}

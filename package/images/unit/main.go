@@ -1,4 +1,5 @@
-// Command unit dumps or restores one store of an environment. It runs in the image of the store's component.
+// Command unit backs up or restores one data store of an environment, such as a volume or a database. It runs in the image of the component
+// that holds the data.
 package main
 
 import (

@@ -35,8 +35,8 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: A BackupSchedule starts a tenant's exports when they are due,
-          and deletes the bundles that have expired.
+        description: A BackupSchedule starts a tenant's scheduled exports when they
+          are due, and deletes the backup bundles that have expired.
         properties:
           apiVersion:
             description: |-
@@ -62,7 +62,8 @@ spec:
                 description: ForProvider is the desired state.
                 properties:
                   claim:
-                    description: Claim that the BackupSchedule serves.
+                    description: Claim references the Tenant that the BackupSchedule
+                      belongs to.
                     properties:
                       name:
                         description: Name of the claim.
@@ -78,11 +79,11 @@ spec:
                     description: Identity of the tenant.
                     properties:
                       environment:
-                        description: Environment by name. Empty for objects that belong
-                          to the tenant as a whole.
+                        description: Environment is the name of the environment. Empty
+                          for objects that belong to the tenant as a whole.
                         type: string
                       tenant:
-                        description: Tenant by name.
+                        description: Tenant is the name of the tenant.
                         type: string
                       uid:
                         description: UID of the composite.
@@ -99,8 +100,8 @@ spec:
                           daily: 7
                           weekly: 4
                         description: |-
-                          Keep specifies which scheduled bundles of each environment are retained. The newest is always retained. Default: 7 daily and 4
-                          weekly. Lowering it deletes bundles immediately.
+                          Keep specifies which scheduled backups of each environment are retained. The newest is always retained. Default: 7 daily and 4
+                          weekly. Lowering the numbers deletes backups immediately.
                         properties:
                           daily:
                             description: Daily retains the newest backup of each day,
@@ -140,8 +141,8 @@ spec:
                         type: object
                       keepDeleted:
                         description: |-
-                          KeepDeleted backs an environment up before it is deleted, before it expires, and before one of its components is removed. That
-                          backup stays for this long, such as 30d. Default: no such backup.
+                          KeepDeleted enables a backup before an environment is deleted, before it expires, and before one of its components is removed. The
+                          value is how long that backup is retained, such as 30d. Default: no such backup is taken.
                         maxLength: 32
                         type: string
                         x-kubernetes-validations:
@@ -173,18 +174,19 @@ spec:
                         x-kubernetes-list-type: set
                       recipientsOnly:
                         description: |-
-                          RecipientsOnly encrypts the data of new bundles to recipients alone. The platform then verifies them by digest only, rehearses
-                          none, and needs an owner's key to restore one. Default false.
+                          RecipientsOnly encrypts the data of new backups only to the keys in spec.backup.recipients, and not to the platform's keys. The
+                          platform then verifies these backups only by their digests, runs no test restores of them, and needs an owner's key to restore them.
+                          Default false.
                         type: boolean
                       rehearse:
                         description: |-
-                          Rehearse is the cron schedule of test restores. Each time, the newest bundle of one environment is restored into a scratch
-                          environment, which needs room in the quota. The restore must finish within the window. Default: never.
+                          Rehearse is the cron schedule of test restores. Each test restores the newest backup of one environment into a temporary environment,
+                          which needs room in the tenant's quota. The restore must finish within spec.backup.window. Default: never.
                         maxLength: 128
                         type: string
                       schedule:
-                        description: 'Schedule as a cron expression: "0 3 * * *".
-                          Default: only environments with a schedule of their own
+                        description: 'Schedule as a cron expression, such as "0 3
+                          * * *". Default: only environments that set their own spec.backup.schedule
                           are backed up.'
                         maxLength: 128
                         type: string
@@ -196,8 +198,8 @@ spec:
                       window:
                         default: 4h
                         description: |-
-                          Window is how long after its scheduled time an export may start. After that, it counts as missed, so that no environment is paused
-                          during the day. Default 4h.
+                          Window is how long after its scheduled time an export may start. An export that has not started by then counts as missed, so that a
+                          delayed nightly backup does not pause an environment during the day. Default 4h.
                         maxLength: 32
                         type: string
                         x-kubernetes-validations:
@@ -279,12 +281,14 @@ spec:
                 description: AtProvider is the observed state.
                 properties:
                   endedScratch:
-                    description: EndedScratch names the environment of the last rehearsal,
-                      until that environment is gone.
+                    description: |-
+                      EndedScratch names the temporary environment of the last finished rehearsal (a test restore), until that environment has been
+                      deleted.
                     type: string
                   lastSuccess:
-                    description: LastSuccess is the start time of the oldest bundle
-                      among the newest bundles of each environment.
+                    description: |-
+                      LastSuccess is the start time of the least recent of the environments' newest backups. Only each environment's newest backup is
+                      considered.
                     format: date-time
                     type: string
                   next:
@@ -315,18 +319,18 @@ spec:
                     - startedAt
                     type: object
                   scratch:
-                    description: Scratch is the temporary environment of the running
-                      rehearsal.
+                    description: Scratch is the temporary environment into which the
+                      running rehearsal (a test restore) restores a backup.
                     properties:
                       name:
-                        description: Name of the claim.
+                        description: Name of the temporary Environment.
                         type: string
                       of:
-                        description: Of is the name of the environment whose bundle
+                        description: Of is the name of the environment whose backup
                           is restored.
                         type: string
                       spec:
-                        description: Spec of the claim, as JSON.
+                        description: Spec of the temporary Environment, as JSON.
                         type: string
                       startedAt:
                         description: StartedAt is when the rehearsal began.
@@ -343,7 +347,8 @@ spec:
                       bundles, such as 1.2Gi.
                     type: string
                   verified:
-                    description: Verified is when that bundle was read back and verified.
+                    description: Verified is when the backup that lastSuccess refers
+                      to was read back and verified.
                     format: date-time
                     type: string
                 type: object

@@ -34,8 +34,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          A BundleRequest requests a listing of a bundle's files, or the whole bundle as one file. kubectl steading creates it in the tenant's
-          namespace. The provider answers it once, and deletes it an hour later.
+          A BundleRequest requests a listing of the files in a backup bundle, or the whole bundle as one file. kubectl steading creates the request
+          in the tenant's namespace. provider-backup responds once, and deletes the request an hour later.
         properties:
           apiVersion:
             description: |-
@@ -59,8 +59,8 @@ spec:
             properties:
               component:
                 description: |-
-                  Component whose data is selected; devops selects the runtime with all services. Default: all components, or the runtime if path is
-                  set.
+                  Component names the component whose data is selected. The value devops selects the runtime and all services. Default: all components,
+                  or the runtime if path is set.
                 maxLength: 30
                 type: string
               encryption:
@@ -68,8 +68,8 @@ spec:
                 properties:
                   lockedIdentity:
                     description: |-
-                      LockedIdentity is the private key of a recipient, as an armored age file that is encrypted with a passphrase. It is stored with the
-                      bundle.
+                      LockedIdentity is the private key of one of the recipients, as an armored age file that is encrypted with a passphrase. It is stored
+                      with the backup.
                     maxLength: 2048
                     pattern: ^-----BEGIN AGE ENCRYPTED FILE-----
                     type: string
@@ -87,19 +87,20 @@ spec:
                 - recipients
                 type: object
               from:
-                description: From names the bundle.
+                description: From selects the backup bundle to read.
                 properties:
                   environment:
-                    description: 'Environment that was exported. Default: the name
-                      of the environment that is being restored.'
+                    description: 'Environment names the environment that was exported.
+                      Default: the name of the environment that is being restored.'
                     maxLength: 63
                     type: string
                     x-kubernetes-validations:
                     - message: write the name of an Environment
                       rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
                   export:
-                    description: 'Export that wrote the bundle. Its TenantExport need
-                      not exist any more. Default: the newest good backup of the environment.'
+                    description: |-
+                      Export names the TenantExport that created the backup. The TenantExport object does not have to exist anymore. Default: the newest
+                      backup of the environment that is complete and has no defect.
                     maxLength: 100
                     type: string
                     x-kubernetes-validations:
@@ -107,8 +108,8 @@ spec:
                       rule: self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')
                   keySecretRef:
                     description: |-
-                      KeySecretRef names a Secret in the tenant's namespace whose key identity contains the age private key for a bundle that the platform
-                      cannot decrypt. The Secret may be deleted after the restore. Default: the platform's keys.
+                      KeySecretRef names a Secret in the tenant's namespace that contains an age private key under the key "identity". It is needed for a
+                      backup that the platform cannot decrypt. The Secret may be deleted after the restore. Default: the platform's keys.
                     properties:
                       name:
                         description: Name of the Secret.
@@ -120,13 +121,14 @@ spec:
                     - name
                     type: object
                   requester:
-                    description: 'Requester must be set by members, who can restore
-                      only the bundles that they have access to. Default: none, as
-                      for an owner.'
+                    description: |-
+                      Requester identifies the user who requests the restore. Members of the tenant must set it, and can restore only the backups that they
+                      have access to. Default: none, which is how an owner requests a restore.
                     properties:
                       groups:
-                        description: 'Groups of that user. Default: none, and anything
-                          that is shared through a group is not accessible.'
+                        description: 'Groups lists the requester''s groups. Default:
+                          none, and the requester cannot access anything that is shared
+                          through a group.'
                         items:
                           maxLength: 512
                           type: string
@@ -143,18 +145,19 @@ spec:
                     type: object
                   restoreExternalBuckets:
                     description: |-
-                      RestoreExternalBuckets also replaces the objects of stores with the recipe s3 and an endpoint, within their prefixes. Default false:
-                      those buckets stay as they are.
+                      RestoreExternalBuckets also restores external S3 buckets, which are the stores that have the recipe s3 and the option endpoint. The
+                      objects under each store's prefix are replaced. Default false: external buckets are left unchanged.
                     type: boolean
                   restorePersonalSecrets:
                     description: |-
-                      RestorePersonalSecrets also recreates deleted personal Secrets and ConfigMaps of users other than the environment's person. It has no
-                      effect for a member. Default false: a clone that needs such an object is rejected.
+                      RestorePersonalSecrets also recreates deleted personal Secrets and ConfigMaps that belong to users other than the environment's
+                      spec.person. It has no effect if a member requests the restore. Default false: a restore into a new environment that needs such an
+                      object is rejected.
                     type: boolean
                   skipSafetyCopy:
-                    description: SkipSafetyCopy replaces data without saving it first,
-                      so the restore cannot be undone. It needs no room in the bucket.
-                      Default false.
+                    description: |-
+                      SkipSafetyCopy replaces the data without backing it up first, so the restore cannot be undone. The restore then needs no free space
+                      in the bucket. Default false.
                     type: boolean
                   skipVersionCheck:
                     description: |-
@@ -163,8 +166,8 @@ spec:
                     type: boolean
                   tenant:
                     description: |-
-                      Tenant that owned the exported environment. To allow another tenant's bundles, an operator sets steading.dev/adopt-from on this
-                      Tenant. Default: this tenant.
+                      Tenant names the tenant that owned the exported environment. To allow restores from another tenant's backups, an operator sets the
+                      annotation steading.dev/adopt-from on the restoring Tenant. Default: the restoring tenant.
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -173,29 +176,29 @@ spec:
                 type: object
               path:
                 description: |-
-                  Path of one file or folder. In the runtime, it is absolute or relative to the home. In a component, it is relative to the volume's
-                  root.
+                  Path selects one file or folder. In the runtime, it is absolute or relative to the home. In a component, it is relative to the
+                  volume's root.
                 maxLength: 4096
                 type: string
               recipient:
-                description: Recipient is the age public key to which the answer is
-                  encrypted.
+                description: Recipient is the age public key to which status.answer
+                  is encrypted.
                 maxLength: 62
                 type: string
               recursive:
-                description: 'Recursive lists all files below the path. Default false:
-                  only its direct entries are listed.'
+                description: 'Recursive lists all files below spec.path. Default false:
+                  only the direct entries of spec.path are listed.'
                 type: boolean
               type:
-                description: Type is List for the files at a path, or File for the
-                  whole bundle.
+                description: Type is List to list the files at spec.path, or File
+                  to download the whole backup bundle as one file.
                 enum:
                 - List
                 - File
                 type: string
               volume:
-                description: 'Volume of that component that contains the path. Default:
-                  the component''s only volume.'
+                description: 'Volume names the volume of the selected component that
+                  contains path. Default: the component''s only volume.'
                 maxLength: 253
                 type: string
             required:
@@ -214,8 +217,8 @@ spec:
             description: BundleRequestStatus is the progress and the result of a BundleRequest.
             properties:
               answer:
-                description: 'Answer is JSON, encrypted with age: the names of files,
-                  or a URL.'
+                description: Answer contains the file listing or the download URL,
+                  as JSON that is encrypted with age to spec.recipient.
                 format: byte
                 type: string
               completedAt:

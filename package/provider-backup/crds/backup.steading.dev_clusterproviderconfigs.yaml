@@ -52,12 +52,13 @@ spec:
             type: object
           spec:
             description: |-
-              ProviderConfigSpec specifies where bundles are stored and which keys can decrypt them. Backups require the ClusterProviderConfig named
-              default.
+              ProviderConfigSpec specifies where backup bundles are stored and which keys can decrypt them. Backups require the ClusterProviderConfig
+              named default.
             properties:
               destination:
-                description: Destination is the bucket. After a change, the bundles
-                  in the old bucket are no longer found.
+                description: Destination is the bucket in which backup bundles are
+                  stored. If it is changed, the bundles in the old bucket are no longer
+                  found.
                 properties:
                   bucket:
                     description: Bucket is the name of an existing bucket.
@@ -81,15 +82,16 @@ spec:
                     - name
                     type: object
                   endpoint:
-                    description: 'Endpoint is the server''s URL: https://s3.eu-central-1.amazonaws.com.'
+                    description: Endpoint is the URL of the S3 server, such as https://s3.eu-central-1.amazonaws.com.
                     maxLength: 2048
                     type: string
                     x-kubernetes-validations:
                     - message: write a URL without path or password, such as https://s3.example.com
                       rule: self.matches('^https?://[^/@ ]+/?$')
                   lock:
-                    description: 'Lock protects each new file of a bundle from deletion.
-                      The bucket needs Object Lock. Default: no lock is set.'
+                    description: 'Lock protects each new file of a backup from deletion.
+                      The bucket must have S3 Object Lock enabled. Default: no lock
+                      is set.'
                     properties:
                       mode:
                         default: Governance
@@ -113,16 +115,16 @@ spec:
                     - period
                     type: object
                   maxParts:
-                    description: 'MaxParts is how many parts the server allows in
-                      one upload. Default: 10000, or 1000 at Scaleway.'
+                    description: 'MaxParts is how many parts the S3 server allows
+                      in one multipart upload. Default: 10000, or 1000 at Scaleway.'
                     format: int32
                     maximum: 10000
                     minimum: 100
                     type: integer
                   podIdentity:
                     description: |-
-                      PodIdentity takes the credential from the identity of provider-backup's pod instead: a web identity (IRSA), or EKS Pod Identity.
-                      Default false.
+                      PodIdentity uses the cloud identity of provider-backup's pod instead of credentialsSecretRef: a web identity (IRSA), or EKS Pod
+                      Identity. Default false.
                     type: boolean
                   prefix:
                     description: 'Prefix is a folder in the bucket. Default: its root.'
@@ -131,8 +133,9 @@ spec:
                     description: Region of the bucket.
                     type: string
                   unitEndpoint:
-                    description: 'UnitEndpoint is the URL at which pods of environments
-                      reach the server. Default: endpoint.'
+                    description: 'UnitEndpoint is the URL at which the pods that copy
+                      data in environments reach the S3 server. Default: the value
+                      of endpoint.'
                     maxLength: 2048
                     type: string
                     x-kubernetes-validations:
@@ -140,8 +143,8 @@ spec:
                       rule: self.matches('^https?://[^/@ ]+/?$')
                   unitNetworks:
                     description: |-
-                      UnitNetworks are the CIDRs of the server. In an isolated environment, the pod that copies data can connect only to these. Default: it
-                      can connect to the server's port at any IP address.
+                      UnitNetworks are the CIDRs of the S3 server. In an isolated environment, the pod that copies data can connect only to these CIDRs.
+                      Default: the pod can connect to the server's port at any IP address.
                     items:
                       format: cidr
                       type: string
@@ -163,8 +166,8 @@ spec:
               fullEvery:
                 default: 7d
                 description: |-
-                  FullEvery is the age at which an export replaces a volume's full copy with a new one. Until then, bundles contain only the changes
-                  since that copy. With 1s, every bundle is a full copy. Default 7d.
+                  FullEvery is the age at which an export replaces a volume's full copy with a new one. Until then, backups contain only the changes
+                  since that copy. With 1s, every backup is a full copy. Default 7d.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
@@ -173,8 +176,8 @@ spec:
                   rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
               keysSecretRef:
                 description: |-
-                  KeysSecretRef names the Secret in steading-system with the entries identity, signing-key and, optionally, trusted-keys.
-                  The command "kubectl steading bundles keys" writes it. Keep a copy outside the cluster.
+                  KeysSecretRef names the Secret in steading-system with the entries identity, signing-key and, optionally, trusted-keys. The command
+                  "kubectl steading bundles keys" writes this Secret. Keep a copy of it outside the cluster.
                 properties:
                   name:
                     description: Name of the Secret.
@@ -195,8 +198,8 @@ spec:
                 type: integer
               maxPause:
                 default: 10m
-                description: MaxPause is how long an export may pause a running environment
-                  before it fails. Default 10m.
+                description: MaxPause is how long an export may pause a running environment.
+                  An export that takes longer fails. Default 10m.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
@@ -206,8 +209,8 @@ spec:
               maxRestore:
                 default: 6h
                 description: |-
-                  MaxRestore is how long a restore may keep an environment down before it fails. It also limits the export of a stopped
-                  environment. Default 6h.
+                  MaxRestore is how long a restore may keep an environment down. A restore that takes longer fails. The same limit applies to the
+                  export of a stopped environment. Default 6h.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
@@ -296,15 +299,15 @@ spec:
                 type: object
               tenants:
                 description: |-
-                  Tenants lists the tenants that have their own destinations. Their existing bundles in destination are still found there. Default:
-                  none.
+                  Tenants lists the tenants that have their own buckets. Bundles of these tenants that already exist in spec.destination are still
+                  found there. Default: none.
                 items:
                   description: TenantDestinations are the buckets of one tenant.
                   properties:
                     destinations:
                       description: |-
-                        Destinations are the buckets that contain the tenant's bundles. New bundles go to the first. Bundles in the others can still be
-                        restored from there, and expire there.
+                        Destinations are the buckets that contain the tenant's backup bundles. New bundles are written to the first bucket in the list.
+                        Bundles in the other buckets can still be restored, and are deleted when they expire.
                       items:
                         description: A Destination is a bucket of an S3 server.
                         properties:
@@ -331,7 +334,8 @@ spec:
                             - name
                             type: object
                           endpoint:
-                            description: 'Endpoint is the server''s URL: https://s3.eu-central-1.amazonaws.com.'
+                            description: Endpoint is the URL of the S3 server, such
+                              as https://s3.eu-central-1.amazonaws.com.
                             maxLength: 2048
                             type: string
                             x-kubernetes-validations:
@@ -339,9 +343,9 @@ spec:
                                 as https://s3.example.com
                               rule: self.matches('^https?://[^/@ ]+/?$')
                           lock:
-                            description: 'Lock protects each new file of a bundle
-                              from deletion. The bucket needs Object Lock. Default:
-                              no lock is set.'
+                            description: 'Lock protects each new file of a backup
+                              from deletion. The bucket must have S3 Object Lock enabled.
+                              Default: no lock is set.'
                             properties:
                               mode:
                                 default: Governance
@@ -366,16 +370,17 @@ spec:
                             - period
                             type: object
                           maxParts:
-                            description: 'MaxParts is how many parts the server allows
-                              in one upload. Default: 10000, or 1000 at Scaleway.'
+                            description: 'MaxParts is how many parts the S3 server
+                              allows in one multipart upload. Default: 10000, or 1000
+                              at Scaleway.'
                             format: int32
                             maximum: 10000
                             minimum: 100
                             type: integer
                           podIdentity:
                             description: |-
-                              PodIdentity takes the credential from the identity of provider-backup's pod instead: a web identity (IRSA), or EKS Pod Identity.
-                              Default false.
+                              PodIdentity uses the cloud identity of provider-backup's pod instead of credentialsSecretRef: a web identity (IRSA), or EKS Pod
+                              Identity. Default false.
                             type: boolean
                           prefix:
                             description: 'Prefix is a folder in the bucket. Default:
@@ -385,8 +390,9 @@ spec:
                             description: Region of the bucket.
                             type: string
                           unitEndpoint:
-                            description: 'UnitEndpoint is the URL at which pods of
-                              environments reach the server. Default: endpoint.'
+                            description: 'UnitEndpoint is the URL at which the pods
+                              that copy data in environments reach the S3 server.
+                              Default: the value of endpoint.'
                             maxLength: 2048
                             type: string
                             x-kubernetes-validations:
@@ -395,8 +401,8 @@ spec:
                               rule: self.matches('^https?://[^/@ ]+/?$')
                           unitNetworks:
                             description: |-
-                              UnitNetworks are the CIDRs of the server. In an isolated environment, the pod that copies data can connect only to these. Default: it
-                              can connect to the server's port at any IP address.
+                              UnitNetworks are the CIDRs of the S3 server. In an isolated environment, the pod that copies data can connect only to these CIDRs.
+                              Default: the pod can connect to the server's port at any IP address.
                             items:
                               format: cidr
                               type: string
@@ -435,8 +441,8 @@ spec:
                 x-kubernetes-list-type: map
               unitImage:
                 description: |-
-                  UnitImage is the image with the binary that copies data in environments. Default: the image "unit" of the runtime chart's registry
-                  and version.
+                  UnitImage is the image with the binary that copies backup data in environments. Default: the image named "unit" in the runtime
+                  chart's registry, at the chart's version.
                 type: string
             required:
             - destination
@@ -492,7 +498,8 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               recoveryKit:
-                description: RecoveryKit is absent unless spec.recoveryKit is set.
+                description: RecoveryKit describes the newest recovery kit. Absent
+                  unless spec.recoveryKit is set.
                 properties:
                   failure:
                     description: Failure explains why the last attempt failed. Absent
@@ -507,8 +514,9 @@ spec:
                       to the destination's prefix.
                     type: string
                   next:
-                    description: Next is when the next kit is due. It stays in the
-                      past until that kit is written.
+                    description: Next is when the next recovery kit is due. If the
+                      kit is overdue, the time stays in the past until the kit is
+                      written.
                     format: date-time
                     type: string
                   recipients:

@@ -37,8 +37,8 @@ spec:
       openAPIV3Schema:
         description: |-
           A FinalExport backs up an environment before its data is deleted. The removal of a component and the expiry of an environment wait until
-          the FinalExport is ready. When the claim is deleted, the FinalExport creates a last backup, and the data is kept until the FinalExport is
-          gone.
+          the FinalExport is ready. When the Environment is deleted, the FinalExport creates a last backup, and the environment's data is kept
+          until the FinalExport no longer exists.
         properties:
           apiVersion:
             description: |-
@@ -64,7 +64,8 @@ spec:
                 description: ForProvider is the desired state.
                 properties:
                   claim:
-                    description: Claim that the FinalExport serves.
+                    description: Claim references the Environment that the FinalExport
+                      belongs to.
                     properties:
                       name:
                         description: Name of the claim.
@@ -77,22 +78,24 @@ spec:
                     - namespace
                     type: object
                   components:
-                    description: Components that were removed from the claim.
+                    description: Components lists the components that were removed
+                      from the Environment.
                     items:
                       description: A Component is a Helm chart that is deployed alongside
                         the runtime.
                       properties:
                         chart:
                           description: |-
-                            Chart is the chart's name, without repository and version. The repositories that the operator allows are searched in
-                            order; the first that has this version is used. Another name replaces the deployed chart.
+                            Chart is the chart's name, without repository and version. The repositories that the operator allows are searched in order, and the
+                            first one that contains the requested version is used. Changing the name replaces the deployed chart.
                           maxLength: 255
                           minLength: 1
                           pattern: ^[a-z0-9]+(([._]|__|-+)[a-z0-9]+)*(/[a-z0-9]+(([._]|__|-+)[a-z0-9]+)*)*$
                           type: string
                         hooks:
-                          description: 'Hooks are commands that run in one of its
-                            containers around backups and restores. Default: none.'
+                          description: 'Hooks are commands that run in one of the
+                            component''s containers before and after backups, and
+                            after restores. Default: none.'
                           properties:
                             afterBackup:
                               description: |-
@@ -108,7 +111,8 @@ spec:
                             afterRestore:
                               description: |-
                                 AfterRestore runs once after a restore or clone, before the URLs become available. Variables such as STEADING_OLD_URL and
-                                STEADING_NEW_URL describe the source and the target. If it fails, the restore fails, and a clone does not start. Default: none.
+                                STEADING_NEW_URL describe the source and the target environment. If the command fails, the restore fails, and a cloned environment
+                                does not start. Default: none.
                               items:
                                 maxLength: 4096
                                 type: string
@@ -128,14 +132,15 @@ spec:
                               type: array
                               x-kubernetes-list-type: atomic
                             container:
-                              description: 'Container in one of its pods. Default:
-                                the first.'
+                              description: 'Container names the container of the workload''s
+                                pod in which the hooks run. Default: the first container.'
                               maxLength: 253
                               type: string
                             needs:
                               description: |-
-                                Needs names additional components and services that must be running for the hooks after a restore. The servers of stores and the
-                                services in dependsOn always run. A name that is not in the claim is rejected. Default: none.
+                                Needs names additional components and services that must be running when the hooks run after a restore. The database servers of
+                                stores and the services in dependsOn always run, and need not be listed. A name that the Environment does not define is rejected.
+                                Default: none.
                               items:
                                 maxLength: 63
                                 type: string
@@ -151,9 +156,9 @@ spec:
                               minimum: 1
                               type: integer
                             workload:
-                              description: 'Workload is the Deployment or StatefulSet;
-                                {release} stands for the Helm release. Default: the
-                                component''s only one.'
+                              description: |-
+                                Workload names the Deployment or StatefulSet in which the hooks run. The placeholder {release} is replaced with the name of the Helm
+                                release. Default: the component's only workload.
                               maxLength: 253
                               type: string
                           type: object
@@ -197,8 +202,9 @@ spec:
                                 type: array
                                 x-kubernetes-list-type: atomic
                               container:
-                                description: 'Container whose image, variables and
-                                  user the commands get. Default: the first.'
+                                description: 'Container names the container whose
+                                  image, variables and user the commands run with.
+                                  Default: the first container of the pod.'
                                 maxLength: 253
                                 type: string
                               down:
@@ -227,9 +233,9 @@ spec:
                                 maxProperties: 16
                                 type: object
                               recipe:
-                                description: 'Recipe that ships with Steading, such
-                                  as postgres or mariadb. Default: none, and dump
-                                  and restore are needed.'
+                                description: 'Recipe names a built-in backup method,
+                                  such as postgres or mariadb. Default: none, and
+                                  the fields dump and restore are required.'
                                 maxLength: 253
                                 type: string
                               restore:
@@ -242,14 +248,15 @@ spec:
                                 type: array
                                 x-kubernetes-list-type: atomic
                               service:
-                                description: 'Service at which the commands reach
-                                  the workload. Default: one that selects its pods.'
+                                description: |-
+                                  Service names the Kubernetes Service through which the commands reach the workload. Default: a Service that selects the workload's
+                                  pods.
                                 maxLength: 253
                                 type: string
                               volumes:
-                                description: 'Volumes of the pod whose data this store
-                                  covers, so that they are not copied separately.
-                                  Default: all.'
+                                description: |-
+                                  Volumes names the pod's volumes whose data this store covers, so that they are not copied separately. Default: all of the pod's
+                                  volumes.
                                 items:
                                   maxLength: 4096
                                   type: string
@@ -257,9 +264,9 @@ spec:
                                 type: array
                                 x-kubernetes-list-type: atomic
                               workload:
-                                description: 'Workload is the Deployment or StatefulSet;
-                                  {release} stands for the Helm release. Default:
-                                  the component''s only one.'
+                                description: |-
+                                  Workload names the Deployment or StatefulSet that holds the data. The placeholder {release} is replaced with the name of the Helm
+                                  release. Default: the component's only workload.
                                 maxLength: 253
                                 type: string
                             required:
@@ -270,15 +277,15 @@ spec:
                           x-kubernetes-list-type: atomic
                         update:
                           description: |-
-                            Update automatically updates the component to newer versions of its chart, and rolls back a version that fails. The claim is not
-                            modified; status.updates shows what runs. Removing update, or naming another version, deploys the version in the claim, even if it is
-                            older. Default: no updates.
+                            Update automatically updates the component to newer versions of its chart, and rolls back a version that fails. Updates do not modify
+                            the spec; status.updates shows the version that is running. Removing the field, or naming another version, deploys the version in the
+                            spec, even if that version is older. Default: no updates.
                           properties:
                             range:
                               description: |-
                                 Range of the versions that may be installed, such as 1.4.x, ^1.4 or ">=1.4 <3". An image's tag keeps its format: 16.2-alpine is
-                                updated to 16.3-alpine. For runtime.image or a service, a new image under the same tag is also an update. Default: only new images
-                                under the same tag.
+                                updated to 16.3-alpine. For spec.runtime.image or a service, a new image under the same tag is also an update. Default: only new
+                                images under the same tag.
                               maxLength: 128
                               type: string
                               x-kubernetes-validations:
@@ -297,9 +304,9 @@ spec:
                               - OnRequest
                               type: string
                             window:
-                              description: 'Window in which an update may begin. A
-                                stopped environment is not started for it. Default:
-                                none.'
+                              description: 'Window is the recurring time window in
+                                which an update may begin. A stopped environment is
+                                not started for an update. Default: none.'
                               properties:
                                 durationSeconds:
                                   description: DurationSeconds of the window, from
@@ -338,17 +345,17 @@ spec:
                               == 'InWindow')
                         values:
                           description: |-
-                            Values for the chart. They override those of valuesFrom. They are not secret: put secrets into a Secret that
-                            valuesFrom names. At most 32 KiB. Default: the chart's own. A change has to be admitted again, and redeploys the
-                            component.
+                            Values are Helm values for the chart, at most 32 KiB. They override those of valuesFrom. They are not secret: put secrets into a
+                            Secret that valuesFrom names. Default: the chart's own values. A change has to be admitted again, and redeploys the component.
                           nullable: true
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         valuesFrom:
                           description: |-
-                            ValuesFrom are Secrets or ConfigMaps in the tenant's namespace that contain values for the chart. Later ones override earlier ones,
-                            and values overrides them all. Their total size is limited to 1 MiB. Default: none. When one of them changes, the component is
-                            redeployed. Admission does not read them, so if they increase the chart's resource needs, leave room for that in spec.size.
+                            ValuesFrom are Secrets or ConfigMaps in the tenant's namespace that contain values for the chart. Later entries override earlier
+                            ones, and the field values overrides them all. Their total size is limited to 1 MiB. Default: none. When one of these objects
+                            changes, the component is redeployed. Admission does not read them, so if they increase the chart's resource needs, leave room for
+                            that in spec.size.
                           items:
                             description: ValuesFrom names a key that holds chart values
                               as YAML.
@@ -401,11 +408,11 @@ spec:
                     description: Identity of the environment.
                     properties:
                       environment:
-                        description: Environment by name. Empty for objects that belong
-                          to the tenant as a whole.
+                        description: Environment is the name of the environment. Empty
+                          for objects that belong to the tenant as a whole.
                         type: string
                       tenant:
-                        description: Tenant by name.
+                        description: Tenant is the name of the tenant.
                         type: string
                       uid:
                         description: UID of the composite.
@@ -415,7 +422,7 @@ spec:
                     - uid
                     type: object
                   keepFor:
-                    description: KeepFor is how long the bundle is retained.
+                    description: KeepFor is how long the backup is retained.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:

@@ -35,8 +35,9 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: An Origin restores a bundle into a new environment. It is Pending
-          until the bundle has been checked, and ready once the data is restored.
+        description: |-
+          An Origin restores a backup bundle into a new environment. The Origin is Pending until the bundle has been checked, and becomes ready
+          once the data is restored.
         properties:
           apiVersion:
             description: |-
@@ -62,7 +63,8 @@ spec:
                 description: ForProvider is the desired state.
                 properties:
                   claim:
-                    description: Claim that the Origin serves.
+                    description: Claim references the Environment that the Origin
+                      belongs to.
                     properties:
                       name:
                         description: Name of the claim.
@@ -75,20 +77,20 @@ spec:
                     - namespace
                     type: object
                   from:
-                    description: From names the bundle.
+                    description: From selects the backup bundle to restore.
                     properties:
                       environment:
-                        description: 'Environment that was exported. Default: the
-                          name of the environment that is being restored.'
+                        description: 'Environment names the environment that was exported.
+                          Default: the name of the environment that is being restored.'
                         maxLength: 63
                         type: string
                         x-kubernetes-validations:
                         - message: write the name of an Environment
                           rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
                       export:
-                        description: 'Export that wrote the bundle. Its TenantExport
-                          need not exist any more. Default: the newest good backup
-                          of the environment.'
+                        description: |-
+                          Export names the TenantExport that created the backup. The TenantExport object does not have to exist anymore. Default: the newest
+                          backup of the environment that is complete and has no defect.
                         maxLength: 100
                         type: string
                         x-kubernetes-validations:
@@ -96,8 +98,8 @@ spec:
                           rule: self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')
                       keySecretRef:
                         description: |-
-                          KeySecretRef names a Secret in the tenant's namespace whose key identity contains the age private key for a bundle that the platform
-                          cannot decrypt. The Secret may be deleted after the restore. Default: the platform's keys.
+                          KeySecretRef names a Secret in the tenant's namespace that contains an age private key under the key "identity". It is needed for a
+                          backup that the platform cannot decrypt. The Secret may be deleted after the restore. Default: the platform's keys.
                         properties:
                           name:
                             description: Name of the Secret.
@@ -109,13 +111,14 @@ spec:
                         - name
                         type: object
                       requester:
-                        description: 'Requester must be set by members, who can restore
-                          only the bundles that they have access to. Default: none,
-                          as for an owner.'
+                        description: |-
+                          Requester identifies the user who requests the restore. Members of the tenant must set it, and can restore only the backups that they
+                          have access to. Default: none, which is how an owner requests a restore.
                         properties:
                           groups:
-                            description: 'Groups of that user. Default: none, and
-                              anything that is shared through a group is not accessible.'
+                            description: 'Groups lists the requester''s groups. Default:
+                              none, and the requester cannot access anything that
+                              is shared through a group.'
                             items:
                               maxLength: 512
                               type: string
@@ -132,17 +135,18 @@ spec:
                         type: object
                       restoreExternalBuckets:
                         description: |-
-                          RestoreExternalBuckets also replaces the objects of stores with the recipe s3 and an endpoint, within their prefixes. Default false:
-                          those buckets stay as they are.
+                          RestoreExternalBuckets also restores external S3 buckets, which are the stores that have the recipe s3 and the option endpoint. The
+                          objects under each store's prefix are replaced. Default false: external buckets are left unchanged.
                         type: boolean
                       restorePersonalSecrets:
                         description: |-
-                          RestorePersonalSecrets also recreates deleted personal Secrets and ConfigMaps of users other than the environment's person. It has no
-                          effect for a member. Default false: a clone that needs such an object is rejected.
+                          RestorePersonalSecrets also recreates deleted personal Secrets and ConfigMaps that belong to users other than the environment's
+                          spec.person. It has no effect if a member requests the restore. Default false: a restore into a new environment that needs such an
+                          object is rejected.
                         type: boolean
                       skipSafetyCopy:
-                        description: SkipSafetyCopy replaces data without saving it
-                          first, so the restore cannot be undone. It needs no room
+                        description: |-
+                          SkipSafetyCopy replaces the data without backing it up first, so the restore cannot be undone. The restore then needs no free space
                           in the bucket. Default false.
                         type: boolean
                       skipVersionCheck:
@@ -152,8 +156,8 @@ spec:
                         type: boolean
                       tenant:
                         description: |-
-                          Tenant that owned the exported environment. To allow another tenant's bundles, an operator sets steading.dev/adopt-from on this
-                          Tenant. Default: this tenant.
+                          Tenant names the tenant that owned the exported environment. To allow restores from another tenant's backups, an operator sets the
+                          annotation steading.dev/adopt-from on the restoring Tenant. Default: the restoring tenant.
                         maxLength: 20
                         type: string
                         x-kubernetes-validations:
@@ -164,11 +168,11 @@ spec:
                     description: Identity of the environment.
                     properties:
                       environment:
-                        description: Environment by name. Empty for objects that belong
-                          to the tenant as a whole.
+                        description: Environment is the name of the environment. Empty
+                          for objects that belong to the tenant as a whole.
                         type: string
                       tenant:
-                        description: Tenant by name.
+                        description: Tenant is the name of the tenant.
                         type: string
                       uid:
                         description: UID of the composite.
@@ -178,8 +182,8 @@ spec:
                     - uid
                     type: object
                   revision:
-                    description: Revision changes when the claim's workloads change.
-                      A failed restore is then retried.
+                    description: Revision changes when the Environment's workloads
+                      change. A new value causes a failed restore to be retried.
                     type: string
                 required:
                 - claim
@@ -252,19 +256,20 @@ spec:
                 properties:
                   attempts:
                     description: Attempts is the number of attempts so far. Each new
-                      attempt copies every store again.
+                      attempt copies every volume and database again.
                     format: int32
                     type: integer
                   bundle:
-                    description: Bundle is the bundle's folder in the bucket.
+                    description: Bundle is the folder in the bucket that contains
+                      the backup.
                     type: string
                   completedAt:
-                    description: CompletedAt is when the work finished.
+                    description: CompletedAt is when the export or restore finished.
                     format: date-time
                     type: string
                   differences:
-                    description: Differences between the environment that is restored
-                      and the environment that was exported.
+                    description: Differences lists the mismatches between the exported
+                      environment and the environment that is being restored.
                     items:
                       description: A Difference is a mismatch between the exported
                         and the restored environment that did not prevent the restore.
@@ -337,18 +342,20 @@ spec:
                     description: Reason for the phase.
                     type: string
                   startedAt:
-                    description: StartedAt is when the work began.
+                    description: StartedAt is when the export or restore began.
                     format: date-time
                     type: string
                   stores:
                     description: Stores are the volumes and databases, in the order
                       in which they are copied.
                     items:
-                      description: StoreProgress is the progress of one store.
+                      description: StoreProgress holds the transfer progress of one
+                        store, which is a volume or a database.
                       properties:
                         ahead:
-                          description: Ahead is the full copy that was taken before
-                            the pause. Its size is zero if none was needed.
+                          description: Ahead is the full copy of the volume that was
+                            taken before the environment was paused. Its size is zero
+                            if no full copy was needed.
                           properties:
                             dataSize:
                               description: DataSize is the file's size in bytes, before
@@ -365,13 +372,14 @@ spec:
                               type: integer
                           type: object
                         amended:
-                          description: Amended is true if changes that occurred while
-                            the archive was being written were appended to it.
+                          description: Amended is true if files changed while the
+                            archive was being written, and those changes were appended
+                            to the archive.
                           type: boolean
                         base:
-                          description: Base is the earlier bundle that contains the
-                            full copy of this volume. This bundle contains only the
-                            changes since then.
+                          description: |-
+                            Base is the earlier backup bundle that contains the full copy of this volume. The current bundle contains only the changes since that
+                            copy.
                           type: string
                         component:
                           description: Component that contains the store, or devops
@@ -379,7 +387,7 @@ spec:
                           type: string
                         damage:
                           description: |-
-                            Damage explains why the store's server could not accept the restore. Its volumes are then emptied, and the server starts again
+                            Damage explains why the database server could not accept the restore. The server's volumes are then emptied, and the server restarts
                             without data.
                           type: string
                         dataSize:
@@ -388,8 +396,8 @@ spec:
                           format: int64
                           type: integer
                         emptied:
-                          description: Emptied is true once the volumes have been
-                            emptied.
+                          description: Emptied is true once the server's volumes have
+                            been emptied for the reason given in damage.
                           type: boolean
                         index:
                           description: Index is the file that later exports use to
@@ -411,7 +419,7 @@ spec:
                           type: object
                         kind:
                           description: Kind is the name of the store's recipe, or
-                            command.
+                            "command".
                           type: string
                         name:
                           description: Name within the component.
@@ -424,8 +432,9 @@ spec:
                           format: int64
                           type: integer
                         state:
-                          description: State is Waiting, Copying, Copied, or Checked
-                            once a restored store has responded.
+                          description: State is Waiting, Copying, Copied or Checked.
+                            Checked means that the store has responded after it was
+                            restored.
                           enum:
                           - Waiting
                           - Copying
@@ -439,8 +448,8 @@ spec:
                           type: integer
                         withHome:
                           description: |-
-                            WithHome is true for a volume that is copied together with the home and in the same way: first while it is in use, and then its
-                            latest changes during the pause.
+                            WithHome is true for a volume that is copied together with the home volume, in the same two steps. The volume is first copied while
+                            it is in use. Its latest changes are then copied while the environment is paused.
                           type: boolean
                       required:
                       - component
@@ -451,7 +460,8 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   task:
-                    description: Task is the UID of the Task of this attempt.
+                    description: Task is the UID of the Task object that performs
+                      the current attempt.
                     type: string
                 type: object
               conditions:
@@ -519,19 +529,20 @@ spec:
                 properties:
                   attempts:
                     description: Attempts is the number of attempts so far. Each new
-                      attempt copies every store again.
+                      attempt copies every volume and database again.
                     format: int32
                     type: integer
                   bundle:
-                    description: Bundle is the bundle's folder in the bucket.
+                    description: Bundle is the folder in the bucket that contains
+                      the backup.
                     type: string
                   claim:
                     description: |-
-                      Claim is the Environment at the time of the export, with spec.from added, as YAML that can be applied. Absent once the claims of one
-                      export exceed 512 KiB.
+                      Claim is the manifest of the Environment at the time of the export, with spec.from added, as YAML that can be applied. It is omitted
+                      once the manifests in one TenantExport exceed 512 KiB in total.
                     type: string
                   completedAt:
-                    description: CompletedAt is when the work finished.
+                    description: CompletedAt is when the export or restore finished.
                     format: date-time
                     type: string
                   dataAt:
@@ -541,24 +552,25 @@ spec:
                     type: string
                   defect:
                     description: |-
-                      Defect explains why the backup is defective. The phase is then Failed, unless all data is present and a database was broken. It is
-                      absent for an export that produced no bundle.
+                      Defect explains why the backup is defective. A defective backup has the phase Failed, except when all data is present and the defect
+                      is a broken database. Absent if the export produced no bundle.
                     properties:
                       message:
                         description: Message is a human-readable explanation.
                         type: string
                       reason:
                         description: |-
-                          Reason is the reason of the omission if a store is missing from the backup, such as ServerBroken. It is BundleNotFound,
-                          BundleIncomplete or BundleDamaged if the backup's files in the bucket are missing or have changed.
+                          Reason is the machine-readable cause. If a volume or database is missing from the backup, it is the reason for that omission, such as
+                          ServerBroken. If the backup's files in the bucket are missing or have changed, it is BundleNotFound, BundleIncomplete or
+                          BundleDamaged.
                         type: string
                     required:
                     - message
                     - reason
                     type: object
                   differences:
-                    description: Differences between the environment that is restored
-                      and the environment that was exported.
+                    description: Differences lists the mismatches between the exported
+                      environment and the environment that is being restored.
                     items:
                       description: A Difference is a mismatch between the exported
                         and the restored environment that did not prevent the restore.
@@ -583,8 +595,8 @@ spec:
                     properties:
                       lockedIdentity:
                         description: |-
-                          LockedIdentity is the private key of a recipient, as an armored age file that is encrypted with a passphrase. It is stored with the
-                          bundle.
+                          LockedIdentity is the private key of one of the recipients, as an armored age file that is encrypted with a passphrase. It is stored
+                          with the backup.
                         maxLength: 2048
                         pattern: ^-----BEGIN AGE ENCRYPTED FILE-----
                         type: string
@@ -674,29 +686,32 @@ spec:
                       restarted instead of frozen. Absent if none was restarted.
                     type: string
                   safetyOf:
-                    description: SafetyOf names the TenantRestore that created this
-                      bundle before it replaced the data.
+                    description: SafetyOf is set for a safety copy. It names the TenantRestore
+                      that took this backup before replacing the environment's data.
                     type: string
                   scheduled:
-                    description: Scheduled is true if retention applies to the bundle.
+                    description: Scheduled is true if the retention policy for scheduled
+                      backups applies to the bundle.
                     type: boolean
                   size:
                     description: Size of the bundle in bytes.
                     format: int64
                     type: integer
                   startedAt:
-                    description: StartedAt is when the work began.
+                    description: StartedAt is when the export or restore began.
                     format: date-time
                     type: string
                   stores:
                     description: Stores are the volumes and databases, in the order
                       in which they are copied.
                     items:
-                      description: StoreProgress is the progress of one store.
+                      description: StoreProgress holds the transfer progress of one
+                        store, which is a volume or a database.
                       properties:
                         ahead:
-                          description: Ahead is the full copy that was taken before
-                            the pause. Its size is zero if none was needed.
+                          description: Ahead is the full copy of the volume that was
+                            taken before the environment was paused. Its size is zero
+                            if no full copy was needed.
                           properties:
                             dataSize:
                               description: DataSize is the file's size in bytes, before
@@ -713,13 +728,14 @@ spec:
                               type: integer
                           type: object
                         amended:
-                          description: Amended is true if changes that occurred while
-                            the archive was being written were appended to it.
+                          description: Amended is true if files changed while the
+                            archive was being written, and those changes were appended
+                            to the archive.
                           type: boolean
                         base:
-                          description: Base is the earlier bundle that contains the
-                            full copy of this volume. This bundle contains only the
-                            changes since then.
+                          description: |-
+                            Base is the earlier backup bundle that contains the full copy of this volume. The current bundle contains only the changes since that
+                            copy.
                           type: string
                         component:
                           description: Component that contains the store, or devops
@@ -727,7 +743,7 @@ spec:
                           type: string
                         damage:
                           description: |-
-                            Damage explains why the store's server could not accept the restore. Its volumes are then emptied, and the server starts again
+                            Damage explains why the database server could not accept the restore. The server's volumes are then emptied, and the server restarts
                             without data.
                           type: string
                         dataSize:
@@ -736,8 +752,8 @@ spec:
                           format: int64
                           type: integer
                         emptied:
-                          description: Emptied is true once the volumes have been
-                            emptied.
+                          description: Emptied is true once the server's volumes have
+                            been emptied for the reason given in damage.
                           type: boolean
                         index:
                           description: Index is the file that later exports use to
@@ -759,7 +775,7 @@ spec:
                           type: object
                         kind:
                           description: Kind is the name of the store's recipe, or
-                            command.
+                            "command".
                           type: string
                         name:
                           description: Name within the component.
@@ -772,8 +788,9 @@ spec:
                           format: int64
                           type: integer
                         state:
-                          description: State is Waiting, Copying, Copied, or Checked
-                            once a restored store has responded.
+                          description: State is Waiting, Copying, Copied or Checked.
+                            Checked means that the store has responded after it was
+                            restored.
                           enum:
                           - Waiting
                           - Copying
@@ -787,8 +804,8 @@ spec:
                           type: integer
                         withHome:
                           description: |-
-                            WithHome is true for a volume that is copied together with the home and in the same way: first while it is in use, and then its
-                            latest changes during the pause.
+                            WithHome is true for a volume that is copied together with the home volume, in the same two steps. The volume is first copied while
+                            it is in use. Its latest changes are then copied while the environment is paused.
                           type: boolean
                       required:
                       - component
@@ -799,18 +816,21 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   task:
-                    description: Task is the UID of the Task of this attempt.
+                    description: Task is the UID of the Task object that performs
+                      the current attempt.
                     type: string
                   uid:
-                    description: UID of its claim.
+                    description: UID of the Environment.
                     type: string
                   verifiedAt:
-                    description: VerifiedAt is when the whole bundle was read back.
+                    description: VerifiedAt is when the whole backup was read back
+                      from the bucket and verified.
                     format: date-time
                     type: string
                   wholeSize:
                     description: WholeSize is the estimated size in bytes that the
-                      bundle would have if it did not refer to other bundles.
+                      backup would have as a full copy, without references to earlier
+                      backups.
                     format: int64
                     type: integer
                 required:
@@ -818,23 +838,24 @@ spec:
                 type: object
               safetyExport:
                 description: |-
-                  SafetyExport names the export that contains the objects of external buckets from before the restore. It is set once that export has
-                  been verified.
+                  SafetyExport names the export that backs up the contents of the environment's external buckets before the restore. The field is set
+                  once that export has been verified.
                 type: string
               tried:
-                description: Tried records the state of the claim at the last attempt.
+                description: Tried records the state of the Environment at the last
+                  restore attempt.
                 properties:
                   hooks:
                     description: |-
-                      Hooks names the components and containers that had an afterRestore hook. A later attempt does not run if any of these hooks is
-                      missing.
+                      Hooks names the components and containers that had an afterRestore hook at the last attempt. The restore is not retried if any of
+                      these hooks has since been removed.
                     items:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
                   revision:
-                    description: Revision is the revision in the Origin's spec at
-                      that attempt.
+                    description: Revision is the value of spec.forProvider.revision
+                      at the last restore attempt.
                     type: string
                 type: object
             type: object

@@ -63,13 +63,13 @@ spec:
             description: TenantExportSpec specifies what to back up.
             properties:
               encryption:
-                description: 'Encryption encrypts the bundles so that the platform
+                description: 'Encryption encrypts the backups so that the platform
                   cannot decrypt their data. Default: as set in the Tenant''s spec.backup.'
                 properties:
                   lockedIdentity:
                     description: |-
-                      LockedIdentity is the private key of a recipient, as an armored age file that is encrypted with a passphrase. It is stored with the
-                      bundle.
+                      LockedIdentity is the private key of one of the recipients, as an armored age file that is encrypted with a passphrase. It is stored
+                      with the backup.
                     maxLength: 2048
                     pattern: ^-----BEGIN AGE ENCRYPTED FILE-----
                     type: string
@@ -105,12 +105,14 @@ spec:
                     as 90m or 14d; for no limit, leave the field out
                   rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
               requester:
-                description: 'Requester must be set by members. Environments in which
-                  that member may not work are skipped. Default: none, as for an owner.'
+                description: |-
+                  Requester identifies the user who requests the export. Members of the tenant must set it, and environments in which the member may
+                  not work are skipped. Default: none, which is how an owner requests an export.
                 properties:
                   groups:
-                    description: 'Groups of that user. Default: none, and anything
-                      that is shared through a group is not accessible.'
+                    description: 'Groups lists the requester''s groups. Default: none,
+                      and the requester cannot access anything that is shared through
+                      a group.'
                     items:
                       maxLength: 512
                       type: string
@@ -128,8 +130,8 @@ spec:
               trigger:
                 default: Request
                 description: |-
-                  Trigger is Request for an export that a user creates. Only the platform sets Schedule, Deletion, or Found, which marks bundles in the
-                  bucket that had no TenantExport.
+                  Trigger is the reason for the export. An export that a user creates has Request. Only the platform sets Schedule, Deletion and Found.
+                  Found marks backup bundles that were discovered in the bucket without a TenantExport.
                 enum:
                 - Request
                 - Schedule
@@ -190,25 +192,27 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               environments:
-                description: Environments, each with its bundle.
+                description: Environments lists the progress and the backup bundle
+                  of each exported environment.
                 items:
                   description: EnvironmentExport is the export of one environment.
                   properties:
                     attempts:
                       description: Attempts is the number of attempts so far. Each
-                        new attempt copies every store again.
+                        new attempt copies every volume and database again.
                       format: int32
                       type: integer
                     bundle:
-                      description: Bundle is the bundle's folder in the bucket.
+                      description: Bundle is the folder in the bucket that contains
+                        the backup.
                       type: string
                     claim:
                       description: |-
-                        Claim is the Environment at the time of the export, with spec.from added, as YAML that can be applied. Absent once the claims of one
-                        export exceed 512 KiB.
+                        Claim is the manifest of the Environment at the time of the export, with spec.from added, as YAML that can be applied. It is omitted
+                        once the manifests in one TenantExport exceed 512 KiB in total.
                       type: string
                     completedAt:
-                      description: CompletedAt is when the work finished.
+                      description: CompletedAt is when the export or restore finished.
                       format: date-time
                       type: string
                     dataAt:
@@ -218,24 +222,25 @@ spec:
                       type: string
                     defect:
                       description: |-
-                        Defect explains why the backup is defective. The phase is then Failed, unless all data is present and a database was broken. It is
-                        absent for an export that produced no bundle.
+                        Defect explains why the backup is defective. A defective backup has the phase Failed, except when all data is present and the defect
+                        is a broken database. Absent if the export produced no bundle.
                       properties:
                         message:
                           description: Message is a human-readable explanation.
                           type: string
                         reason:
                           description: |-
-                            Reason is the reason of the omission if a store is missing from the backup, such as ServerBroken. It is BundleNotFound,
-                            BundleIncomplete or BundleDamaged if the backup's files in the bucket are missing or have changed.
+                            Reason is the machine-readable cause. If a volume or database is missing from the backup, it is the reason for that omission, such as
+                            ServerBroken. If the backup's files in the bucket are missing or have changed, it is BundleNotFound, BundleIncomplete or
+                            BundleDamaged.
                           type: string
                       required:
                       - message
                       - reason
                       type: object
                     differences:
-                      description: Differences between the environment that is restored
-                        and the environment that was exported.
+                      description: Differences lists the mismatches between the exported
+                        environment and the environment that is being restored.
                       items:
                         description: A Difference is a mismatch between the exported
                           and the restored environment that did not prevent the restore.
@@ -260,8 +265,8 @@ spec:
                       properties:
                         lockedIdentity:
                           description: |-
-                            LockedIdentity is the private key of a recipient, as an armored age file that is encrypted with a passphrase. It is stored with the
-                            bundle.
+                            LockedIdentity is the private key of one of the recipients, as an armored age file that is encrypted with a passphrase. It is stored
+                            with the backup.
                           maxLength: 2048
                           pattern: ^-----BEGIN AGE ENCRYPTED FILE-----
                           type: string
@@ -352,29 +357,33 @@ spec:
                         were restarted instead of frozen. Absent if none was restarted.
                       type: string
                     safetyOf:
-                      description: SafetyOf names the TenantRestore that created this
-                        bundle before it replaced the data.
+                      description: SafetyOf is set for a safety copy. It names the
+                        TenantRestore that took this backup before replacing the environment's
+                        data.
                       type: string
                     scheduled:
-                      description: Scheduled is true if retention applies to the bundle.
+                      description: Scheduled is true if the retention policy for scheduled
+                        backups applies to the bundle.
                       type: boolean
                     size:
                       description: Size of the bundle in bytes.
                       format: int64
                       type: integer
                     startedAt:
-                      description: StartedAt is when the work began.
+                      description: StartedAt is when the export or restore began.
                       format: date-time
                       type: string
                     stores:
                       description: Stores are the volumes and databases, in the order
                         in which they are copied.
                       items:
-                        description: StoreProgress is the progress of one store.
+                        description: StoreProgress holds the transfer progress of
+                          one store, which is a volume or a database.
                         properties:
                           ahead:
-                            description: Ahead is the full copy that was taken before
-                              the pause. Its size is zero if none was needed.
+                            description: Ahead is the full copy of the volume that
+                              was taken before the environment was paused. Its size
+                              is zero if no full copy was needed.
                             properties:
                               dataSize:
                                 description: DataSize is the file's size in bytes,
@@ -391,14 +400,14 @@ spec:
                                 type: integer
                             type: object
                           amended:
-                            description: Amended is true if changes that occurred
-                              while the archive was being written were appended to
-                              it.
+                            description: Amended is true if files changed while the
+                              archive was being written, and those changes were appended
+                              to the archive.
                             type: boolean
                           base:
-                            description: Base is the earlier bundle that contains
-                              the full copy of this volume. This bundle contains only
-                              the changes since then.
+                            description: |-
+                              Base is the earlier backup bundle that contains the full copy of this volume. The current bundle contains only the changes since that
+                              copy.
                             type: string
                           component:
                             description: Component that contains the store, or devops
@@ -406,7 +415,7 @@ spec:
                             type: string
                           damage:
                             description: |-
-                              Damage explains why the store's server could not accept the restore. Its volumes are then emptied, and the server starts again
+                              Damage explains why the database server could not accept the restore. The server's volumes are then emptied, and the server restarts
                               without data.
                             type: string
                           dataSize:
@@ -415,8 +424,8 @@ spec:
                             format: int64
                             type: integer
                           emptied:
-                            description: Emptied is true once the volumes have been
-                              emptied.
+                            description: Emptied is true once the server's volumes
+                              have been emptied for the reason given in damage.
                             type: boolean
                           index:
                             description: Index is the file that later exports use
@@ -438,7 +447,7 @@ spec:
                             type: object
                           kind:
                             description: Kind is the name of the store's recipe, or
-                              command.
+                              "command".
                             type: string
                           name:
                             description: Name within the component.
@@ -452,8 +461,9 @@ spec:
                             format: int64
                             type: integer
                           state:
-                            description: State is Waiting, Copying, Copied, or Checked
-                              once a restored store has responded.
+                            description: State is Waiting, Copying, Copied or Checked.
+                              Checked means that the store has responded after it
+                              was restored.
                             enum:
                             - Waiting
                             - Copying
@@ -467,8 +477,8 @@ spec:
                             type: integer
                           withHome:
                             description: |-
-                              WithHome is true for a volume that is copied together with the home and in the same way: first while it is in use, and then its
-                              latest changes during the pause.
+                              WithHome is true for a volume that is copied together with the home volume, in the same two steps. The volume is first copied while
+                              it is in use. Its latest changes are then copied while the environment is paused.
                             type: boolean
                         required:
                         - component
@@ -479,18 +489,21 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     task:
-                      description: Task is the UID of the Task of this attempt.
+                      description: Task is the UID of the Task object that performs
+                        the current attempt.
                       type: string
                     uid:
-                      description: UID of its claim.
+                      description: UID of the Environment.
                       type: string
                     verifiedAt:
-                      description: VerifiedAt is when the whole bundle was read back.
+                      description: VerifiedAt is when the whole backup was read back
+                        from the bucket and verified.
                       format: date-time
                       type: string
                     wholeSize:
                       description: WholeSize is the estimated size in bytes that the
-                        bundle would have if it did not refer to other bundles.
+                        backup would have as a full copy, without references to earlier
+                        backups.
                       format: int64
                       type: integer
                   required:

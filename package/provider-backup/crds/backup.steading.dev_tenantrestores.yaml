@@ -61,12 +61,13 @@ spec:
             properties:
               all:
                 description: 'All restores all of the tenant''s environments, one
-                  after the other. Default: only the one named in environment.'
+                  after the other. Default: only the environment in spec.environment
+                  is restored.'
                 properties:
                   createdBy:
                     description: |-
-                      CreatedBy is a cutoff time, usually the current time. Environments that were created later are skipped, which prevents a manifest in
-                      git from running again on a rebuilt platform.
+                      CreatedBy is a cutoff time, usually the current time. Environments that were created later are skipped. A TenantRestore that is
+                      stored in git therefore does not run again on a rebuilt platform, whose environments are all newer.
                     format: date-time
                     type: string
                 required:
@@ -74,34 +75,36 @@ spec:
                 type: object
               component:
                 description: |-
-                  Component whose data is selected; devops selects the runtime with all services. Default: all components, or the runtime if path is
-                  set.
+                  Component names the component whose data is selected. The value devops selects the runtime and all services. Default: all components,
+                  or the runtime if path is set.
                 maxLength: 30
                 type: string
               environment:
-                description: Environment whose data is replaced. It is required unless
-                  all is set.
+                description: Environment names the environment whose data is replaced.
+                  It is required unless spec.all is set.
                 maxLength: 63
                 minLength: 1
                 type: string
               environmentUID:
-                description: EnvironmentUID is the metadata.uid of that Environment.
-                  It prevents a manifest in git from running again on a rebuilt platform.
+                description: |-
+                  EnvironmentUID is the metadata.uid of the Environment in spec.environment. A rebuilt platform assigns new UIDs, so a TenantRestore
+                  that is stored in git does not run again there.
                 type: string
               from:
-                description: From names the bundle.
+                description: From selects the backup bundle to restore.
                 properties:
                   environment:
-                    description: 'Environment that was exported. Default: the name
-                      of the environment that is being restored.'
+                    description: 'Environment names the environment that was exported.
+                      Default: the name of the environment that is being restored.'
                     maxLength: 63
                     type: string
                     x-kubernetes-validations:
                     - message: write the name of an Environment
                       rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
                   export:
-                    description: 'Export that wrote the bundle. Its TenantExport need
-                      not exist any more. Default: the newest good backup of the environment.'
+                    description: |-
+                      Export names the TenantExport that created the backup. The TenantExport object does not have to exist anymore. Default: the newest
+                      backup of the environment that is complete and has no defect.
                     maxLength: 100
                     type: string
                     x-kubernetes-validations:
@@ -109,8 +112,8 @@ spec:
                       rule: self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')
                   keySecretRef:
                     description: |-
-                      KeySecretRef names a Secret in the tenant's namespace whose key identity contains the age private key for a bundle that the platform
-                      cannot decrypt. The Secret may be deleted after the restore. Default: the platform's keys.
+                      KeySecretRef names a Secret in the tenant's namespace that contains an age private key under the key "identity". It is needed for a
+                      backup that the platform cannot decrypt. The Secret may be deleted after the restore. Default: the platform's keys.
                     properties:
                       name:
                         description: Name of the Secret.
@@ -122,13 +125,14 @@ spec:
                     - name
                     type: object
                   requester:
-                    description: 'Requester must be set by members, who can restore
-                      only the bundles that they have access to. Default: none, as
-                      for an owner.'
+                    description: |-
+                      Requester identifies the user who requests the restore. Members of the tenant must set it, and can restore only the backups that they
+                      have access to. Default: none, which is how an owner requests a restore.
                     properties:
                       groups:
-                        description: 'Groups of that user. Default: none, and anything
-                          that is shared through a group is not accessible.'
+                        description: 'Groups lists the requester''s groups. Default:
+                          none, and the requester cannot access anything that is shared
+                          through a group.'
                         items:
                           maxLength: 512
                           type: string
@@ -145,18 +149,19 @@ spec:
                     type: object
                   restoreExternalBuckets:
                     description: |-
-                      RestoreExternalBuckets also replaces the objects of stores with the recipe s3 and an endpoint, within their prefixes. Default false:
-                      those buckets stay as they are.
+                      RestoreExternalBuckets also restores external S3 buckets, which are the stores that have the recipe s3 and the option endpoint. The
+                      objects under each store's prefix are replaced. Default false: external buckets are left unchanged.
                     type: boolean
                   restorePersonalSecrets:
                     description: |-
-                      RestorePersonalSecrets also recreates deleted personal Secrets and ConfigMaps of users other than the environment's person. It has no
-                      effect for a member. Default false: a clone that needs such an object is rejected.
+                      RestorePersonalSecrets also recreates deleted personal Secrets and ConfigMaps that belong to users other than the environment's
+                      spec.person. It has no effect if a member requests the restore. Default false: a restore into a new environment that needs such an
+                      object is rejected.
                     type: boolean
                   skipSafetyCopy:
-                    description: SkipSafetyCopy replaces data without saving it first,
-                      so the restore cannot be undone. It needs no room in the bucket.
-                      Default false.
+                    description: |-
+                      SkipSafetyCopy replaces the data without backing it up first, so the restore cannot be undone. The restore then needs no free space
+                      in the bucket. Default false.
                     type: boolean
                   skipVersionCheck:
                     description: |-
@@ -165,8 +170,8 @@ spec:
                     type: boolean
                   tenant:
                     description: |-
-                      Tenant that owned the exported environment. To allow another tenant's bundles, an operator sets steading.dev/adopt-from on this
-                      Tenant. Default: this tenant.
+                      Tenant names the tenant that owned the exported environment. To allow restores from another tenant's backups, an operator sets the
+                      annotation steading.dev/adopt-from on the restoring Tenant. Default: the restoring tenant.
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -175,24 +180,25 @@ spec:
                 type: object
               overwrite:
                 description: |-
-                  Overwrite replaces the existing files at the path. Default false: the version from the backup is placed next to them. No safety copy
-                  is taken if path is set.
+                  Overwrite replaces the existing files at spec.path. Default false: the version from the backup is placed next to the existing files.
+                  No safety copy is taken if spec.path is set.
                 type: boolean
               path:
                 description: |-
-                  Path of one file or folder. In the runtime, it is absolute or relative to the home. In a component, it is relative to the volume's
-                  root.
+                  Path selects one file or folder. In the runtime, it is absolute or relative to the home. In a component, it is relative to the
+                  volume's root.
                 maxLength: 4096
                 type: string
               service:
-                description: 'Service whose dumps and writable volumes are replaced,
-                  as the claim in the bundle declares them. Default: all data.'
+                description: |-
+                  Service restricts the restore to the database dumps and writable volumes of one service, as declared by the Environment that is
+                  stored in the backup. Default: all data is restored.
                 maxLength: 63
                 minLength: 1
                 type: string
               volume:
-                description: 'Volume of that component that contains the path. Default:
-                  the component''s only volume.'
+                description: 'Volume names the volume of the selected component that
+                  contains path. Default: the component''s only volume.'
                 maxLength: 253
                 type: string
             required:
@@ -218,14 +224,15 @@ spec:
             properties:
               attempts:
                 description: Attempts is the number of attempts so far. Each new attempt
-                  copies every store again.
+                  copies every volume and database again.
                 format: int32
                 type: integer
               bundle:
-                description: Bundle is the bundle's folder in the bucket.
+                description: Bundle is the folder in the bucket that contains the
+                  backup.
                 type: string
               completedAt:
-                description: CompletedAt is when the work finished.
+                description: CompletedAt is when the export or restore finished.
                 format: date-time
                 type: string
               conditions:
@@ -275,8 +282,8 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               differences:
-                description: Differences between the environment that is restored
-                  and the environment that was exported.
+                description: Differences lists the mismatches between the exported
+                  environment and the environment that is being restored.
                 items:
                   description: A Difference is a mismatch between the exported and
                     the restored environment that did not prevent the restore.
@@ -296,26 +303,27 @@ spec:
               environments:
                 description: |-
                   Environments is the progress of each environment if spec.all is set. Omitted environments have the phase Skipped, and are also listed
-                  in notIncluded.
+                  in status.notIncluded.
                 items:
                   description: EnvironmentRestore is the progress of one environment
                     in a restore of all environments.
                   properties:
                     attempts:
                       description: Attempts is the number of attempts so far. Each
-                        new attempt copies every store again.
+                        new attempt copies every volume and database again.
                       format: int32
                       type: integer
                     bundle:
-                      description: Bundle is the bundle's folder in the bucket.
+                      description: Bundle is the folder in the bucket that contains
+                        the backup.
                       type: string
                     completedAt:
-                      description: CompletedAt is when the work finished.
+                      description: CompletedAt is when the export or restore finished.
                       format: date-time
                       type: string
                     differences:
-                      description: Differences between the environment that is restored
-                        and the environment that was exported.
+                      description: Differences lists the mismatches between the exported
+                        environment and the environment that is being restored.
                       items:
                         description: A Difference is a mismatch between the exported
                           and the restored environment that did not prevent the restore.
@@ -396,18 +404,20 @@ spec:
                         environment's data from before the restore.
                       type: string
                     startedAt:
-                      description: StartedAt is when the work began.
+                      description: StartedAt is when the export or restore began.
                       format: date-time
                       type: string
                     stores:
                       description: Stores are the volumes and databases, in the order
                         in which they are copied.
                       items:
-                        description: StoreProgress is the progress of one store.
+                        description: StoreProgress holds the transfer progress of
+                          one store, which is a volume or a database.
                         properties:
                           ahead:
-                            description: Ahead is the full copy that was taken before
-                              the pause. Its size is zero if none was needed.
+                            description: Ahead is the full copy of the volume that
+                              was taken before the environment was paused. Its size
+                              is zero if no full copy was needed.
                             properties:
                               dataSize:
                                 description: DataSize is the file's size in bytes,
@@ -424,14 +434,14 @@ spec:
                                 type: integer
                             type: object
                           amended:
-                            description: Amended is true if changes that occurred
-                              while the archive was being written were appended to
-                              it.
+                            description: Amended is true if files changed while the
+                              archive was being written, and those changes were appended
+                              to the archive.
                             type: boolean
                           base:
-                            description: Base is the earlier bundle that contains
-                              the full copy of this volume. This bundle contains only
-                              the changes since then.
+                            description: |-
+                              Base is the earlier backup bundle that contains the full copy of this volume. The current bundle contains only the changes since that
+                              copy.
                             type: string
                           component:
                             description: Component that contains the store, or devops
@@ -439,7 +449,7 @@ spec:
                             type: string
                           damage:
                             description: |-
-                              Damage explains why the store's server could not accept the restore. Its volumes are then emptied, and the server starts again
+                              Damage explains why the database server could not accept the restore. The server's volumes are then emptied, and the server restarts
                               without data.
                             type: string
                           dataSize:
@@ -448,8 +458,8 @@ spec:
                             format: int64
                             type: integer
                           emptied:
-                            description: Emptied is true once the volumes have been
-                              emptied.
+                            description: Emptied is true once the server's volumes
+                              have been emptied for the reason given in damage.
                             type: boolean
                           index:
                             description: Index is the file that later exports use
@@ -471,7 +481,7 @@ spec:
                             type: object
                           kind:
                             description: Kind is the name of the store's recipe, or
-                              command.
+                              "command".
                             type: string
                           name:
                             description: Name within the component.
@@ -485,8 +495,9 @@ spec:
                             format: int64
                             type: integer
                           state:
-                            description: State is Waiting, Copying, Copied, or Checked
-                              once a restored store has responded.
+                            description: State is Waiting, Copying, Copied or Checked.
+                              Checked means that the store has responded after it
+                              was restored.
                             enum:
                             - Waiting
                             - Copying
@@ -500,8 +511,8 @@ spec:
                             type: integer
                           withHome:
                             description: |-
-                              WithHome is true for a volume that is copied together with the home and in the same way: first while it is in use, and then its
-                              latest changes during the pause.
+                              WithHome is true for a volume that is copied together with the home volume, in the same two steps. The volume is first copied while
+                              it is in use. Its latest changes are then copied while the environment is paused.
                             type: boolean
                         required:
                         - component
@@ -512,10 +523,11 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     task:
-                      description: Task is the UID of the Task of this attempt.
+                      description: Task is the UID of the Task object that performs
+                        the current attempt.
                       type: string
                     uid:
-                      description: UID of its claim.
+                      description: UID of the Environment.
                       type: string
                   required:
                   - name
@@ -580,19 +592,20 @@ spec:
                 properties:
                   attempts:
                     description: Attempts is the number of attempts so far. Each new
-                      attempt copies every store again.
+                      attempt copies every volume and database again.
                     format: int32
                     type: integer
                   bundle:
-                    description: Bundle is the bundle's folder in the bucket.
+                    description: Bundle is the folder in the bucket that contains
+                      the backup.
                     type: string
                   claim:
                     description: |-
-                      Claim is the Environment at the time of the export, with spec.from added, as YAML that can be applied. Absent once the claims of one
-                      export exceed 512 KiB.
+                      Claim is the manifest of the Environment at the time of the export, with spec.from added, as YAML that can be applied. It is omitted
+                      once the manifests in one TenantExport exceed 512 KiB in total.
                     type: string
                   completedAt:
-                    description: CompletedAt is when the work finished.
+                    description: CompletedAt is when the export or restore finished.
                     format: date-time
                     type: string
                   dataAt:
@@ -602,24 +615,25 @@ spec:
                     type: string
                   defect:
                     description: |-
-                      Defect explains why the backup is defective. The phase is then Failed, unless all data is present and a database was broken. It is
-                      absent for an export that produced no bundle.
+                      Defect explains why the backup is defective. A defective backup has the phase Failed, except when all data is present and the defect
+                      is a broken database. Absent if the export produced no bundle.
                     properties:
                       message:
                         description: Message is a human-readable explanation.
                         type: string
                       reason:
                         description: |-
-                          Reason is the reason of the omission if a store is missing from the backup, such as ServerBroken. It is BundleNotFound,
-                          BundleIncomplete or BundleDamaged if the backup's files in the bucket are missing or have changed.
+                          Reason is the machine-readable cause. If a volume or database is missing from the backup, it is the reason for that omission, such as
+                          ServerBroken. If the backup's files in the bucket are missing or have changed, it is BundleNotFound, BundleIncomplete or
+                          BundleDamaged.
                         type: string
                     required:
                     - message
                     - reason
                     type: object
                   differences:
-                    description: Differences between the environment that is restored
-                      and the environment that was exported.
+                    description: Differences lists the mismatches between the exported
+                      environment and the environment that is being restored.
                     items:
                       description: A Difference is a mismatch between the exported
                         and the restored environment that did not prevent the restore.
@@ -644,8 +658,8 @@ spec:
                     properties:
                       lockedIdentity:
                         description: |-
-                          LockedIdentity is the private key of a recipient, as an armored age file that is encrypted with a passphrase. It is stored with the
-                          bundle.
+                          LockedIdentity is the private key of one of the recipients, as an armored age file that is encrypted with a passphrase. It is stored
+                          with the backup.
                         maxLength: 2048
                         pattern: ^-----BEGIN AGE ENCRYPTED FILE-----
                         type: string
@@ -735,29 +749,32 @@ spec:
                       restarted instead of frozen. Absent if none was restarted.
                     type: string
                   safetyOf:
-                    description: SafetyOf names the TenantRestore that created this
-                      bundle before it replaced the data.
+                    description: SafetyOf is set for a safety copy. It names the TenantRestore
+                      that took this backup before replacing the environment's data.
                     type: string
                   scheduled:
-                    description: Scheduled is true if retention applies to the bundle.
+                    description: Scheduled is true if the retention policy for scheduled
+                      backups applies to the bundle.
                     type: boolean
                   size:
                     description: Size of the bundle in bytes.
                     format: int64
                     type: integer
                   startedAt:
-                    description: StartedAt is when the work began.
+                    description: StartedAt is when the export or restore began.
                     format: date-time
                     type: string
                   stores:
                     description: Stores are the volumes and databases, in the order
                       in which they are copied.
                     items:
-                      description: StoreProgress is the progress of one store.
+                      description: StoreProgress holds the transfer progress of one
+                        store, which is a volume or a database.
                       properties:
                         ahead:
-                          description: Ahead is the full copy that was taken before
-                            the pause. Its size is zero if none was needed.
+                          description: Ahead is the full copy of the volume that was
+                            taken before the environment was paused. Its size is zero
+                            if no full copy was needed.
                           properties:
                             dataSize:
                               description: DataSize is the file's size in bytes, before
@@ -774,13 +791,14 @@ spec:
                               type: integer
                           type: object
                         amended:
-                          description: Amended is true if changes that occurred while
-                            the archive was being written were appended to it.
+                          description: Amended is true if files changed while the
+                            archive was being written, and those changes were appended
+                            to the archive.
                           type: boolean
                         base:
-                          description: Base is the earlier bundle that contains the
-                            full copy of this volume. This bundle contains only the
-                            changes since then.
+                          description: |-
+                            Base is the earlier backup bundle that contains the full copy of this volume. The current bundle contains only the changes since that
+                            copy.
                           type: string
                         component:
                           description: Component that contains the store, or devops
@@ -788,7 +806,7 @@ spec:
                           type: string
                         damage:
                           description: |-
-                            Damage explains why the store's server could not accept the restore. Its volumes are then emptied, and the server starts again
+                            Damage explains why the database server could not accept the restore. The server's volumes are then emptied, and the server restarts
                             without data.
                           type: string
                         dataSize:
@@ -797,8 +815,8 @@ spec:
                           format: int64
                           type: integer
                         emptied:
-                          description: Emptied is true once the volumes have been
-                            emptied.
+                          description: Emptied is true once the server's volumes have
+                            been emptied for the reason given in damage.
                           type: boolean
                         index:
                           description: Index is the file that later exports use to
@@ -820,7 +838,7 @@ spec:
                           type: object
                         kind:
                           description: Kind is the name of the store's recipe, or
-                            command.
+                            "command".
                           type: string
                         name:
                           description: Name within the component.
@@ -833,8 +851,9 @@ spec:
                           format: int64
                           type: integer
                         state:
-                          description: State is Waiting, Copying, Copied, or Checked
-                            once a restored store has responded.
+                          description: State is Waiting, Copying, Copied or Checked.
+                            Checked means that the store has responded after it was
+                            restored.
                           enum:
                           - Waiting
                           - Copying
@@ -848,8 +867,8 @@ spec:
                           type: integer
                         withHome:
                           description: |-
-                            WithHome is true for a volume that is copied together with the home and in the same way: first while it is in use, and then its
-                            latest changes during the pause.
+                            WithHome is true for a volume that is copied together with the home volume, in the same two steps. The volume is first copied while
+                            it is in use. Its latest changes are then copied while the environment is paused.
                           type: boolean
                       required:
                       - component
@@ -860,18 +879,21 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   task:
-                    description: Task is the UID of the Task of this attempt.
+                    description: Task is the UID of the Task object that performs
+                      the current attempt.
                     type: string
                   uid:
-                    description: UID of its claim.
+                    description: UID of the Environment.
                     type: string
                   verifiedAt:
-                    description: VerifiedAt is when the whole bundle was read back.
+                    description: VerifiedAt is when the whole backup was read back
+                      from the bucket and verified.
                     format: date-time
                     type: string
                   wholeSize:
                     description: WholeSize is the estimated size in bytes that the
-                      bundle would have if it did not refer to other bundles.
+                      backup would have as a full copy, without references to earlier
+                      backups.
                     format: int64
                     type: integer
                 required:
@@ -882,18 +904,20 @@ spec:
                   from before the restore. It is set once that export has been verified.
                 type: string
               startedAt:
-                description: StartedAt is when the work began.
+                description: StartedAt is when the export or restore began.
                 format: date-time
                 type: string
               stores:
                 description: Stores are the volumes and databases, in the order in
                   which they are copied.
                 items:
-                  description: StoreProgress is the progress of one store.
+                  description: StoreProgress holds the transfer progress of one store,
+                    which is a volume or a database.
                   properties:
                     ahead:
-                      description: Ahead is the full copy that was taken before the
-                        pause. Its size is zero if none was needed.
+                      description: Ahead is the full copy of the volume that was taken
+                        before the environment was paused. Its size is zero if no
+                        full copy was needed.
                       properties:
                         dataSize:
                           description: DataSize is the file's size in bytes, before
@@ -909,13 +933,14 @@ spec:
                           type: integer
                       type: object
                     amended:
-                      description: Amended is true if changes that occurred while
-                        the archive was being written were appended to it.
+                      description: Amended is true if files changed while the archive
+                        was being written, and those changes were appended to the
+                        archive.
                       type: boolean
                     base:
-                      description: Base is the earlier bundle that contains the full
-                        copy of this volume. This bundle contains only the changes
-                        since then.
+                      description: |-
+                        Base is the earlier backup bundle that contains the full copy of this volume. The current bundle contains only the changes since that
+                        copy.
                       type: string
                     component:
                       description: Component that contains the store, or devops for
@@ -923,7 +948,7 @@ spec:
                       type: string
                     damage:
                       description: |-
-                        Damage explains why the store's server could not accept the restore. Its volumes are then emptied, and the server starts again
+                        Damage explains why the database server could not accept the restore. The server's volumes are then emptied, and the server restarts
                         without data.
                       type: string
                     dataSize:
@@ -932,7 +957,8 @@ spec:
                       format: int64
                       type: integer
                     emptied:
-                      description: Emptied is true once the volumes have been emptied.
+                      description: Emptied is true once the server's volumes have
+                        been emptied for the reason given in damage.
                       type: boolean
                     index:
                       description: Index is the file that later exports use to detect
@@ -952,7 +978,7 @@ spec:
                           type: integer
                       type: object
                     kind:
-                      description: Kind is the name of the store's recipe, or command.
+                      description: Kind is the name of the store's recipe, or "command".
                       type: string
                     name:
                       description: Name within the component.
@@ -965,8 +991,8 @@ spec:
                       format: int64
                       type: integer
                     state:
-                      description: State is Waiting, Copying, Copied, or Checked once
-                        a restored store has responded.
+                      description: State is Waiting, Copying, Copied or Checked. Checked
+                        means that the store has responded after it was restored.
                       enum:
                       - Waiting
                       - Copying
@@ -980,8 +1006,8 @@ spec:
                       type: integer
                     withHome:
                       description: |-
-                        WithHome is true for a volume that is copied together with the home and in the same way: first while it is in use, and then its
-                        latest changes during the pause.
+                        WithHome is true for a volume that is copied together with the home volume, in the same two steps. The volume is first copied while
+                        it is in use. Its latest changes are then copied while the environment is paused.
                       type: boolean
                   required:
                   - component
@@ -992,7 +1018,8 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               task:
-                description: Task is the UID of the Task of this attempt.
+                description: Task is the UID of the Task object that performs the
+                  current attempt.
                 type: string
             type: object
         required:

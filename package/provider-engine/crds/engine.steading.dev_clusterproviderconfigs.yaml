@@ -56,14 +56,15 @@ spec:
             properties:
               allowedEndpoints:
                 description: |-
-                  AllowedEndpoints are CIDRs in which nodes may have loopback, link-local or control plane IP addresses. Such addresses are otherwise
-                  rejected.
+                  AllowedEndpoints are CIDRs in which nodes may have loopback, link-local or control plane IP addresses. Outside these CIDRs, such
+                  addresses are rejected.
                 items:
                   type: string
                 type: array
                 x-kubernetes-list-type: set
               build:
-                description: Build is needed for ImageBuilds.
+                description: Build specifies where images are built and pushed. ImageBuilds
+                  require it.
                 properties:
                   group:
                     description: Group names the EngineGroup whose nodes build Dockerfiles.
@@ -77,8 +78,8 @@ spec:
                 - repository
                 type: object
               docker:
-                description: Docker applies to containers that are created from now
-                  on.
+                description: Docker contains the defaults for docker nodes. A change
+                  applies only to containers that are created afterwards.
                 properties:
                   localDNS:
                     description: LocalDNS sets a node's IP address as the DNS resolver
@@ -91,29 +92,32 @@ spec:
                   logOptions:
                     additionalProperties:
                       type: string
-                    description: LogOptions of that driver.
+                    description: LogOptions are the options of logDriver.
                     type: object
                 type: object
               plaintextEndpoints:
-                description: PlaintextEndpoints are CIDRs in which an operator's tcp
-                  or virt-grpc node without credentials is reached without TLS.
+                description: |-
+                  PlaintextEndpoints are CIDRs in which the provider connects to nodes without TLS. This applies only to an operator's nodes that have
+                  a tcp:// or virt-grpc:// endpoint and no credentials.
                 items:
                   type: string
                 type: array
                 x-kubernetes-list-type: set
               process:
-                description: Process applies to process nodes.
+                description: Process contains the defaults for nodes with a process://
+                  endpoint.
                 properties:
                   plainHTTPRegistries:
                     description: PlainHTTPRegistries are the hosts of registries that
-                      serve no TLS.
+                      are accessed without TLS.
                     items:
                       type: string
                     type: array
                     x-kubernetes-list-type: set
                   root:
-                    description: Root is the folder of workloads and images. Set it
-                      before the first workload. Default /var/lib/steading.
+                    description: |-
+                      Root is the folder on the node that stores workloads and images. Set it before the first workload is created. Default
+                      /var/lib/steading.
                     pattern: ^(/[A-Za-z0-9_][A-Za-z0-9_.-]*)+$
                     type: string
                   user:
@@ -128,7 +132,7 @@ spec:
                 type: string
               stopTimeoutSeconds:
                 description: |-
-                  StopTimeoutSeconds is how long a workload may take to exit before it is killed, unless it sets a time itself.
+                  StopTimeoutSeconds is how long a workload may take to exit before it is killed, unless the Workload sets its own stopTimeoutSeconds.
                   Default 10.
                 format: int32
                 maximum: 45

@@ -44,8 +44,9 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: An EngineGroup places Workloads on the EngineNodes that name
-          it. Its deletion waits for those Workloads.
+        description: |-
+          An EngineGroup places Workloads on the EngineNodes that list it in spec.forProvider.groups. Deleting the group waits until those
+          Workloads no longer exist.
         properties:
           apiVersion:
             description: |-
@@ -96,9 +97,9 @@ spec:
                     minimum: 1
                     type: integer
                   openTo:
-                    description: OpenTo lets one tenant's runners use the group's
-                      firewalled nodes. Removing it does not affect workloads that
-                      are already placed.
+                    description: |-
+                      OpenTo lets one tenant's CI runners use the group's firewalled nodes. Removing the field does not affect workloads that are already
+                      placed.
                     properties:
                       namespaces:
                         description: Namespaces are the jobNamespaces of the tenant's
@@ -109,7 +110,7 @@ spec:
                         type: array
                         x-kubernetes-list-type: set
                       tenant:
-                        description: Tenant by name.
+                        description: Tenant is the name of the tenant.
                         minLength: 1
                         type: string
                     required:
@@ -118,8 +119,8 @@ spec:
                     type: object
                   pruneImagesAfterSeconds:
                     description: |-
-                      PruneImagesAfterSeconds removes an image from the nodes when no container has used it for this many seconds, unless it is listed in
-                      images. Default: never.
+                      PruneImagesAfterSeconds removes an image from the nodes when no container has used it for this many seconds. Images in
+                      spec.forProvider.images are exempt. Default: never.
                     format: int32
                     minimum: 1
                     type: integer
@@ -189,7 +190,8 @@ spec:
                 description: AtProvider is the observed state.
                 properties:
                   capacity:
-                    description: Capacity of those nodes, with the percentages applied.
+                    description: Capacity is the total CPU and memory of the nodes
+                      that accept workloads, scaled by cpuPercent and memoryPercent.
                     properties:
                       cpu:
                         anyOf:
@@ -214,7 +216,8 @@ spec:
                     format: int32
                     type: integer
                   usage:
-                    description: Usage of those nodes.
+                    description: Usage is the total of the resources granted to workloads
+                      on the nodes that accept workloads.
                     properties:
                       cpu:
                         anyOf:

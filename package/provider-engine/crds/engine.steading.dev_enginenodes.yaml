@@ -51,7 +51,7 @@ spec:
     schema:
       openAPIV3Schema:
         description: An EngineNode is a machine without Kubernetes that runs Workloads.
-          Its deletion waits for them.
+          Deleting the node waits until its Workloads no longer exist.
         properties:
           apiVersion:
             description: |-
@@ -100,10 +100,11 @@ spec:
                     - Gone
                     type: string
                   context:
-                    description: Context is set on a tenant's own machine.
+                    description: Context identifies the Context that the node was
+                      created for. It is set only for a tenant's own machine.
                     properties:
                       claim:
-                        description: Claim is the Context.
+                        description: Claim references the Context.
                         properties:
                           name:
                             description: Name of the claim.
@@ -116,7 +117,8 @@ spec:
                         - namespace
                         type: object
                       credentials:
-                        description: Credentials are read in the claim's namespace.
+                        description: Credentials references the machine's credentials,
+                          which are read from the Context's namespace.
                         properties:
                           age:
                             description: |-
@@ -126,8 +128,9 @@ spec:
                             minLength: 1
                             type: string
                           externalSecret:
-                            description: ExternalSecret fetches the same keys from
-                              a secret store of the tenant, through External Secrets.
+                            description: |-
+                              ExternalSecret fetches the credential from one of the tenant's secret stores, through External Secrets. The credential has the same
+                              keys as the Secret of secretRef.
                             properties:
                               key:
                                 description: 'Key in the store. Its properties must
@@ -191,11 +194,11 @@ spec:
                           composite.
                         properties:
                           environment:
-                            description: Environment by name. Empty for objects that
-                              belong to the tenant as a whole.
+                            description: Environment is the name of the environment.
+                              Empty for objects that belong to the tenant as a whole.
                             type: string
                           tenant:
-                            description: Tenant by name.
+                            description: Tenant is the name of the tenant.
                             type: string
                           uid:
                             description: UID of the composite.
@@ -217,8 +220,8 @@ spec:
                     type: object
                   credentialsSecretRef:
                     description: |-
-                      CredentialsSecretRef names a Secret in the same namespace: ca.crt, tls.crt and tls.key for tcp, ssh-privatekey for process,
-                      ca.crt for virt-grpc. A change applies at once.
+                      CredentialsSecretRef names a Secret in the same namespace. The keys depend on the endpoint: ca.crt, tls.crt and tls.key for tcp://,
+                      ssh-privatekey for process://, and ca.crt for virt-grpc://. A change applies immediately.
                     properties:
                       name:
                         description: Name of the secret.
@@ -244,21 +247,21 @@ spec:
                         behind: create another EngineNode'
                       rule: self == oldSelf
                   firewalled:
-                    description: Firewalled declares that workloads can reach neither
-                      the host nor a metadata service. Only such a node accepts tenants'
-                      runners.
+                    description: |-
+                      Firewalled declares that a firewall prevents workloads from reaching the host and any metadata service. Only a firewalled node
+                      accepts tenants' CI runners.
                     type: boolean
                   groups:
-                    description: Groups names the EngineGroups that place workloads
-                      here.
+                    description: Groups names the EngineGroups that may place workloads
+                      on this node.
                     items:
                       type: string
                     maxItems: 32
                     type: array
                     x-kubernetes-list-type: set
                   hostKeys:
-                    description: HostKeys are the SSH host keys that a process node
-                      may present, each as "type base64".
+                    description: HostKeys are the SSH host keys that a node with a
+                      process:// endpoint may present, each as "type base64".
                     items:
                       maxLength: 4096
                       type: string
@@ -349,8 +352,8 @@ spec:
                     format: int64
                     type: integer
                   environments:
-                    description: Environments on a Context's machine. Admission writes
-                      it.
+                    description: Environments describes the environments that are
+                      placed on a Context's machine. Written by admission.
                     properties:
                       free:
                         description: Free is the number of environments that can still
@@ -376,7 +379,8 @@ spec:
                   resources:
                     additionalProperties:
                       type: string
-                    description: Resources are the documents that a yavirt node reports.
+                    description: Resources contains the resource descriptions that
+                      a yavirt node reports.
                     type: object
                   staleSince:
                     description: StaleSince is when the node stopped responding.
@@ -390,10 +394,12 @@ spec:
                     pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                     x-kubernetes-int-or-string: true
                   type:
-                    description: 'Type of its engine: docker, process, virt or mock.'
+                    description: 'Type of the node''s engine: docker, process, virt
+                      or mock.'
                     type: string
                   usage:
-                    description: Usage sums the limits of its workloads.
+                    description: Usage is the sum of the resource limits of the node's
+                      workloads.
                     properties:
                       cpu:
                         anyOf:
@@ -420,7 +426,7 @@ spec:
                     - workloads
                     type: object
                   version:
-                    description: Version of its engine.
+                    description: Version of the node's engine.
                     type: string
                 type: object
               conditions:

@@ -83,16 +83,19 @@ spec:
                     type: string
                   timeoutSeconds:
                     default: 600
-                    description: TimeoutSeconds is how long the command may run. Then
-                      it is killed, with the processes that it has started.
+                    description: TimeoutSeconds is how long the command may run. After
+                      that, the command and the processes that it has started are
+                      killed.
                     format: int32
                     minimum: 1
                     type: integer
                   user:
-                    description: 'User to run as. Default: the workload''s.'
+                    description: 'User to run the command as. Default: the workload''s
+                      user.'
                     type: string
                   workingDir:
-                    description: 'WorkingDir to run in. Default: the workload''s.'
+                    description: 'WorkingDir is the directory to run the command in.
+                      Default: the workload''s working directory.'
                     type: string
                   workload:
                     description: Workload names a Workload in the same namespace.
@@ -187,7 +190,8 @@ spec:
                       or returned. Anyone who can read this object can see it.
                     type: string
                   startedAt:
-                    description: StartedAt is recorded before anything is done.
+                    description: StartedAt is when the operation started. It is recorded
+                      before the operation has any effect.
                     format: date-time
                     type: string
                 type: object

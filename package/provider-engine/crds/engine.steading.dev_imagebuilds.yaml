@@ -70,8 +70,9 @@ spec:
                     description: Args are the values of the Dockerfile's ARGs.
                     type: object
                   dockerfile:
-                    description: Dockerfile is built on a node of the provider config's
-                      build.group.
+                    description: Dockerfile is the text of the Dockerfile. It is built
+                      on a node of the EngineGroup in spec.build.group of the provider
+                      config.
                     minLength: 1
                     type: string
                   files:
@@ -81,7 +82,8 @@ spec:
                       path.
                     type: object
                   name:
-                    description: Name of the image, below the provider config's build.repository.
+                    description: Name of the image. It is appended to spec.build.repository
+                      of the provider config.
                     pattern: ^[a-z0-9]+([._/-][a-z0-9]+)*$
                     type: string
                   tags:
@@ -103,8 +105,8 @@ spec:
                     minimum: 1
                     type: integer
                   workload:
-                    description: Workload in the same namespace, whose files become
-                      the image.
+                    description: Workload names a Workload in the same namespace whose
+                      files become the image.
                     minLength: 1
                     type: string
                 required:
@@ -183,7 +185,7 @@ spec:
                 description: AtProvider is the observed state.
                 properties:
                   digest:
-                    description: Digest of those images.
+                    description: Digest of the pushed images.
                     type: string
                   finishedAt:
                     description: FinishedAt is when the outcome was known.
@@ -203,7 +205,8 @@ spec:
                       or returned. Anyone who can read this object can see it.
                     type: string
                   startedAt:
-                    description: StartedAt is recorded before anything is done.
+                    description: StartedAt is when the operation started. It is recorded
+                      before the operation has any effect.
                     format: date-time
                     type: string
                 type: object

@@ -68,14 +68,16 @@ spec:
                 description: ForProvider is the desired state.
                 properties:
                   operation:
-                    description: Operation as the node names it, such as vm-get-vnc-port.
+                    description: Operation is the name of the yavirt operation, such
+                      as vm-get-vnc-port.
                     minLength: 1
                     type: string
                   params:
-                    description: Params are passed on as they are.
+                    description: Params are the operation's parameters. They are passed
+                      to the node unchanged.
                     type: string
                   workload:
-                    description: Workload in the same namespace.
+                    description: Workload names a Workload in the same namespace.
                     minLength: 1
                     type: string
                 required:
@@ -159,7 +161,8 @@ spec:
                       or returned. Anyone who can read this object can see it.
                     type: string
                   startedAt:
-                    description: StartedAt is recorded before anything is done.
+                    description: StartedAt is when the operation started. It is recorded
+                      before the operation has any effect.
                     format: date-time
                     type: string
                 type: object

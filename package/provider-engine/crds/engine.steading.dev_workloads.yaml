@@ -69,8 +69,8 @@ spec:
                 properties:
                   acceptLoss:
                     description: |-
-                      AcceptLoss lets the workload continue with empty volumes after its node has lost them. The condition Ready shows the value to set,
-                      which differs for each loss.
+                      AcceptLoss lets the workload continue with empty volumes after its node has lost the data. The message of the condition Ready shows
+                      the value to set, which differs for each loss.
                     maxLength: 64
                     type: string
                   allowPrivilegeEscalation:
@@ -84,8 +84,8 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   capabilities:
-                    description: Capabilities modify the default set, which is docker's
-                      without NET_RAW.
+                    description: Capabilities modify the default set of Linux capabilities,
+                      which is docker's default set without NET_RAW.
                     properties:
                       add:
                         description: Add lists the capabilities to add after drop
@@ -180,7 +180,8 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   environment:
-                    description: Environment is set on the workload of an Environment.
+                    description: Environment identifies the Environment that the workload
+                      runs. It is set only on Workloads that were created for an Environment.
                     properties:
                       caps:
                         description: Caps are the resource limits that the environment
@@ -216,7 +217,7 @@ spec:
                         - storage
                         type: object
                       claim:
-                        description: Claim is the Environment.
+                        description: Claim references the Environment.
                         properties:
                           name:
                             description: Name of the claim.
@@ -232,11 +233,11 @@ spec:
                         description: Identity of the environment.
                         properties:
                           environment:
-                            description: Environment by name. Empty for objects that
-                              belong to the tenant as a whole.
+                            description: Environment is the name of the environment.
+                              Empty for objects that belong to the tenant as a whole.
                             type: string
                           tenant:
-                            description: Tenant by name.
+                            description: Tenant is the name of the tenant.
                             type: string
                           uid:
                             description: UID of the composite.
@@ -258,8 +259,9 @@ spec:
                               pattern: ^[a-z]([-a-z0-9]*[a-z0-9])?$
                               type: string
                             port:
-                              description: Port is the TCP port's number. The Service
-                                exposes it under this number, and also as port 80.
+                              description: Port is the TCP port number. The port's
+                                Kubernetes Service exposes it under this number, and
+                                also as port 80.
                               format: int32
                               maximum: 65535
                               minimum: 1
@@ -348,9 +350,9 @@ spec:
                               type: integer
                             when:
                               description: |-
-                                When is EachStart, Once or UnlessKept. Once is for a step whose results are in the home or a volume: it runs until it has
-                                succeeded, and again when its command changes. UnlessKept runs once for each command, image and user, unless the step writes
-                                outside the home and the volumes: it then runs at each start. Default: EachStart.
+                                When is EachStart, Once or UnlessKept. Use Once for a step whose results are stored in the home or a volume: the step runs until it
+                                has succeeded, and again when its command changes. With UnlessKept, the step runs once for each combination of command, image and
+                                user. However, an UnlessKept step that writes outside the home and the volumes runs at each start. Default: EachStart.
                               enum:
                               - EachStart
                               - Once
@@ -375,8 +377,9 @@ spec:
                     description: Files are written before the container first starts,
                       and belong to its user.
                     items:
-                      description: A File is put into a container. Without a source
-                        it is empty.
+                      description: A File describes a file to create in a container.
+                        The file is empty unless content, secretKeyRef or fromImage
+                        is set.
                       properties:
                         content:
                           description: Content is the text of the file.
@@ -391,7 +394,7 @@ spec:
                               minLength: 1
                               type: string
                             path:
-                              description: Path in that image.
+                              description: Path of the file in the image.
                               maxLength: 1024
                               pattern: ^/.
                               type: string
@@ -458,12 +461,14 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       periodSeconds:
-                        description: PeriodSeconds between two runs. Default 5.
+                        description: PeriodSeconds is the interval between two runs
+                          of the command. Default 5.
                         format: int32
                         minimum: 1
                         type: integer
                       timeoutSeconds:
-                        description: TimeoutSeconds of one run. Default 10.
+                        description: TimeoutSeconds is how long one run of the command
+                          may take. Default 10.
                         format: int32
                         minimum: 1
                         type: integer
@@ -496,8 +501,8 @@ spec:
                             A rate that is absent is not limited.
                           properties:
                             device:
-                              description: Device is the machine's path of a whole
-                                disk, such as /dev/nvme0n1.
+                              description: Device is the path of a whole disk on the
+                                machine, such as /dev/nvme0n1.
                               maxLength: 255
                               pattern: ^/dev/[^\s]+$
                               type: string
@@ -565,7 +570,8 @@ spec:
                         - message: memoryReservation must be at least 8Mi
                           rule: '!quantity(string(self)).isLessThan(quantity(''8Mi''))'
                       mounts:
-                        description: Mounts of the host's paths.
+                        description: Mounts lists the host's paths to mount into the
+                          container.
                         items:
                           description: A Mount is a bind mount.
                           properties:
@@ -588,32 +594,36 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       network:
-                        description: Network shares the host's network.
+                        description: Network runs the container in the host's network.
                         type: boolean
                       networks:
                         description: Networks names docker networks to join in addition
-                          to the workload's own. A change applies without a restart.
+                          to the workload's own network. A change applies without
+                          a restart.
                         items:
                           type: string
                         type: array
                         x-kubernetes-list-type: set
                       privileged:
-                        description: Privileged gives all capabilities and devices.
+                        description: Privileged gives the container all Linux capabilities
+                          and access to all devices.
                         type: boolean
                       raw:
-                        description: Raw runs on the filesystem of a process node,
-                          in the folder of the unpacked image.
+                        description: |-
+                          Raw runs the workload directly on the host's filesystem, in the folder of the unpacked image. It applies to nodes with a process://
+                          endpoint.
                         type: boolean
                     type: object
                   image:
-                    description: Image to run. It is pulled unless the node has it.
+                    description: Image to run. It is pulled unless it is already present
+                      on the node.
                     maxLength: 512
                     minLength: 1
                     type: string
                   init:
                     description: |-
-                      Init runs the command under an init process, as docker run --init does. Default: false, but true for an environment that has a
-                      command, or whose image starts only a shell, an interpreter or sleep.
+                      Init runs the command under an init process, as docker run --init does. Default: false. For an environment, the default is true if
+                      the environment sets a command, or if its image starts only a shell, an interpreter or sleep.
                     type: boolean
                   maxTasks:
                     description: MaxTasks limits processes and threads. Default 4096.
@@ -627,8 +637,9 @@ spec:
                     minLength: 1
                     type: string
                   publish:
-                    description: 'Publish lists TCP ports of the container. Each gets
-                      a port on the node''s address and keeps it: see status.atProvider.ports.'
+                    description: |-
+                      Publish lists the TCP ports of the container to publish. Each is assigned a port on the node's IP address, which does not change
+                      afterwards. See status.atProvider.ports.
                     items:
                       format: int32
                       maximum: 65535
@@ -699,9 +710,9 @@ spec:
                     - Suspended
                     type: string
                   stopTimeoutSeconds:
-                    description: 'StopTimeoutSeconds is how long the workload''s processes
-                      may take to exit before they are killed. Default: the provider
-                      config''s.'
+                    description: |-
+                      StopTimeoutSeconds is how long the workload's processes may take to exit before they are killed. Default: spec.stopTimeoutSeconds of
+                      the provider config.
                     format: int32
                     maximum: 600
                     minimum: 1
@@ -711,8 +722,9 @@ spec:
                       which keeps a shell running.
                     type: boolean
                   user:
-                    description: 'User is user or user:group, by number or by a name
-                      in the image. Default: the image''s.'
+                    description: 'User to run as, in the form user or user:group.
+                      Each part is a number, or a name that the image defines. Default:
+                      the image''s user.'
                     pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$
                     type: string
                   volumes:
@@ -720,11 +732,12 @@ spec:
                       Volumes persist when the container is replaced, and are owned by its user. If any volume is listed, each VOLUME of the image also
                       persists. Volumes are deleted with the Workload.
                     items:
-                      description: A Volume is a folder on the node. It is initialized
-                        with the image's files at its path. Its size is not limited.
+                      description: |-
+                        A Volume is a folder on the node that is mounted into the container. It is initialized with the files that the image contains at the
+                        mount path. Its size is not limited.
                       properties:
                         name:
-                          description: Name identifies it within the Workload.
+                          description: Name identifies the volume within the Workload.
                           pattern: ^[a-z0-9][a-z0-9-]{0,62}$
                           type: string
                         path:
@@ -742,7 +755,8 @@ spec:
                     - name
                     x-kubernetes-list-type: map
                   workingDir:
-                    description: 'WorkingDir of the process. Default: the image''s.'
+                    description: 'WorkingDir is the working directory of the container''s
+                      command. Default: the image''s working directory.'
                     pattern: ^/
                     type: string
                 required:
@@ -828,8 +842,8 @@ spec:
                   last responded.
                 properties:
                   adoptedUID:
-                    description: AdoptedUID is the UID of the earlier Workload whose
-                      container and volumes an environment has adopted.
+                    description: AdoptedUID is the UID of an earlier Workload whose
+                      container and volumes this environment's Workload has adopted.
                     type: string
                   exitCode:
                     description: ExitCode of a workload that has Exited. It is -1
@@ -837,8 +851,8 @@ spec:
                     format: int32
                     type: integer
                   granted:
-                    description: Granted are the resources that the workload counts
-                      for on that node.
+                    description: Granted are the resources that are counted for the
+                      workload in its node's usage.
                     properties:
                       cpu:
                         anyOf:
@@ -880,8 +894,8 @@ spec:
                         type: string
                     type: object
                   lost:
-                    description: Lost describes which of those volumes are missing
-                      from the node, and how to proceed.
+                    description: Lost describes which of the volumes in status.atProvider.volumes
+                      are missing from the node, and how to proceed.
                     type: string
                   node:
                     description: Node on which the workload is placed.
@@ -896,8 +910,8 @@ spec:
                     type: boolean
                   pinnedImage:
                     description: |-
-                      PinnedImage is an environment's image with the digest that its node first resolved. Later containers use that digest, until the spec
-                      names another image.
+                      PinnedImage is an environment's image, with the digest that the node first resolved for it. Later containers use the same digest
+                      until spec.forProvider.image changes.
                     type: string
                   ports:
                     description: Ports are the container's published ports while it
@@ -946,8 +960,8 @@ spec:
                     format: date-time
                     type: string
                   startedAt:
-                    description: StartedAt is when it last started, by the node's
-                      clock.
+                    description: StartedAt is when the container last started, according
+                      to the node's clock.
                     format: date-time
                     type: string
                   state:
@@ -955,12 +969,14 @@ spec:
                       or Exited.
                     type: string
                   volumes:
-                    description: Volumes that the container had when it last ran.
+                    description: Volumes lists the volumes that the container mounted
+                      when it last ran.
                     properties:
                       paths:
                         additionalProperties:
                           type: string
-                        description: Paths in the container, by the volume's name.
+                        description: Paths maps each volume's name to its path in
+                          the container.
                         type: object
                       run:
                         description: Run identifies the last run of the container

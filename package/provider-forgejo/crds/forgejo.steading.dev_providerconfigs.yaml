@@ -32,8 +32,8 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: A ProviderConfig configures provider-forgejo for managed resources
-          of its namespace that name it.
+        description: A ProviderConfig configures provider-forgejo for the managed
+          resources in its namespace that reference it.
         properties:
           apiVersion:
             description: |-
@@ -73,8 +73,8 @@ spec:
                 type: string
               outbound:
                 description: |-
-                  Outbound configures a company's CA and proxy for runners that are pods. Default: neither. A change applies to new runners, and
-                  retires idle ones.
+                  Outbound configures a company's CA and proxy for runners that are pods. Default: no additional CA and no proxy. A change applies to
+                  new runners, and retires idle ones.
                 properties:
                   caBundle:
                     description: 'CABundle contains the certificates to trust in addition
@@ -107,9 +107,9 @@ spec:
                 type: object
               runnerImage:
                 description: |-
-                  RunnerImage is the image with the binary /bin/forgejo-runner, for Forgejo pools that do not specify one. Specify it by digest,
-                  because the image behind a tag may change unnoticed, and the binary receives the credential of every runner. Default: none, and such
-                  pools report RunnerImageMissing. A change applies to new runners, and retires idle ones.
+                  RunnerImage is the image with the binary /bin/forgejo-runner, for Forgejo pools that do not specify an image. Specify it by digest:
+                  the binary receives the credential of every runner, and the image behind a tag may change unnoticed. Default: none, and pools without
+                  their own image report RunnerImageMissing. A change applies to new runners, and retires idle ones.
                 maxLength: 512
                 type: string
             type: object

@@ -53,10 +53,10 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          A RunnerInstance is the record of one runner, which runs one job. It contains the runner's configuration, registration and result. Its
-          external resource is the registration with Forgejo. A Job or VirtualMachine runs the runner, with its own credential. Once the runner has
-          exited, its registration and credential are deleted, and the record and the Job or VirtualMachine are kept as history. Deleting the
-          record kills the runner.
+          A RunnerInstance represents one runner, which runs one CI job. It contains the runner's configuration, registration and result. Its
+          external resource is the registration with Forgejo. A Kubernetes Job or a VirtualMachine runs the runner, with its own credential. Once
+          the runner has exited, its registration and credential are deleted. The RunnerInstance and the Job or VirtualMachine are kept as history.
+          Deleting the RunnerInstance kills the runner.
         properties:
           apiVersion:
             description: |-
@@ -83,8 +83,8 @@ spec:
                   created with.
                 properties:
                   claim:
-                    description: Claim of the pool. The token's Secret is read from
-                      the claim's namespace.
+                    description: Claim references the RunnerPool. The Secret with
+                      the server's token is read from the RunnerPool's namespace.
                     properties:
                       name:
                         description: Name of the claim.
@@ -110,12 +110,14 @@ spec:
                         - Targeted
                         type: string
                       class:
-                        description: 'Class of that pod, which the job namespace''s
-                          label steading.dev/class names. Absent: none.'
+                        description: Class of the runner's pod, as named by the label
+                          steading.dev/class on the job namespace. Absent if the pod
+                          has no class.
                         properties:
                           addedTolerations:
-                            description: AddedTolerations are those of the RuntimeClass,
-                              each as key=value:effect. An asterisk stands for any.
+                            description: AddedTolerations are the tolerations that
+                              the RuntimeClass adds to each pod, each as key=value:effect.
+                              An asterisk is a wildcard.
                             items:
                               type: string
                             type: array
@@ -125,15 +127,15 @@ spec:
                               format: int64
                               type: integer
                             description: |-
-                              ExtendedResources that each environment gets, as whole numbers, such as {nvidia.com/gpu: 1}. The runtime gets the amount that
-                              components do not use. They count toward spec.quota.extendedResources of the Tenant. Default: none.
+                              ExtendedResources that each environment of the class gets, as whole numbers, such as {nvidia.com/gpu: 1}. The runtime gets the amount
+                              that components do not use. The resources count toward spec.quota.extendedResources of the Tenant. Default: none.
                             maxProperties: 8
                             type: object
                           minVolumeSize:
                             description: |-
-                              MinVolumeSize is the smallest volume that the storage can provision, such as 4Gi for Hyperdisk. A smaller home or entry of
-                              spec.volumes gets this size, which counts toward spec.size.storage. An environment keeps the value that it was created with. Default:
-                              none.
+                              MinVolumeSize is the smallest volume that the storage can provision, such as 4Gi for Hyperdisk. A home or an entry of spec.volumes
+                              that requests less is rounded up to this size, which counts toward spec.size.storage. An environment keeps the value that it was
+                              created with. Default: none.
                             maxLength: 12
                             pattern: ^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$
                             type: string
@@ -155,16 +157,16 @@ spec:
                             anyOf:
                             - type: integer
                             - type: string
-                            description: OverheadCPU counts in the quota for each
-                              pod.
+                            description: OverheadCPU is the RuntimeClass's CPU overhead.
+                              It counts toward the quota once for each pod.
                             pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                             x-kubernetes-int-or-string: true
                           overheadMemory:
                             anyOf:
                             - type: integer
                             - type: string
-                            description: OverheadMemory counts in the quota for each
-                              pod.
+                            description: OverheadMemory is the RuntimeClass's memory
+                              overhead. It counts toward the quota once for each pod.
                             pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                             x-kubernetes-int-or-string: true
                           podAnnotations:
@@ -177,8 +179,8 @@ spec:
                             type: object
                           runtimeClassName:
                             description: |-
-                              RuntimeClassName names the RuntimeClass of every pod, such as gvisor. Its overhead counts in the environment's size. Default: the
-                              node's own runtime.
+                              RuntimeClassName names the RuntimeClass of every pod, such as gvisor. The RuntimeClass's overhead counts toward the environment's
+                              spec.size. Default: the node's default container runtime.
                             maxLength: 253
                             pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
                             type: string
@@ -187,7 +189,7 @@ spec:
                               format: int64
                               type: integer
                             description: RuntimeResources is the part of extendedResources
-                              that the runtime's container has.
+                              that is assigned to the runtime's container.
                             type: object
                           storageClassName:
                             description: |-
@@ -243,20 +245,21 @@ spec:
                         - name
                         type: object
                       engine:
-                        description: Engine on which the runner runs. Its runnerImage
-                          is the effective image.
+                        description: Engine contains the settings of a runner that
+                          runs on a machine without Kubernetes. Its runnerImage is
+                          the effective image.
                         properties:
                           env:
                             description: 'Env is added to the image''s variables.
                               Do not put secrets here. Default: none.'
                             items:
-                              description: A Variable of a runtime's or a runner's
-                                processes.
+                              description: A Variable is an environment variable of
+                                a runtime or a CI runner.
                               properties:
                                 from:
                                   description: |-
-                                    From is the key that contains the value. It is allowed only in spec.runtime. A change of the data restarts the runtime once it is no
-                                    longer in use.
+                                    From selects the Secret or ConfigMap key that contains the value. It is allowed only in spec.runtime. A change of the data restarts
+                                    the runtime once the runtime is no longer in use.
                                   properties:
                                     key:
                                       description: Key in the object.
@@ -312,9 +315,9 @@ spec:
                                 forge
                               rule: self.all(v, !has(v.from))
                           group:
-                            description: Group is the EngineGroup whose nodes run
-                              the jobs. An operator must list the pool's jobNamespace
-                              in the group's openTo.
+                            description: |-
+                              Group is the EngineGroup whose nodes run the jobs. An operator must list the pool's spec.jobNamespace in spec.forProvider.openTo of
+                              the EngineGroup.
                             maxLength: 253
                             pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
                             type: string
@@ -329,8 +332,9 @@ spec:
                                 without docker://, https:// or spaces
                               rule: '!self.matches(''://|[[:space:]]'')'
                           pullSecretRef:
-                            description: 'PullSecretRef names a Secret of type kubernetes.io/dockerconfigjson
-                              in the jobNamespace, for both images. Default: none.'
+                            description: |-
+                              PullSecretRef names a Secret of type kubernetes.io/dockerconfigjson in spec.jobNamespace. It is used to pull both image and
+                              runnerImage. Default: none.
                             properties:
                               name:
                                 description: Name of the Secret.
@@ -389,8 +393,8 @@ spec:
                         - resources
                         type: object
                       forgejo:
-                        description: Forgejo is the server that the runner registers
-                          with, unless gitea is set.
+                        description: Forgejo is the Forgejo server that the runner
+                          registers with. Absent if gitea is set.
                         properties:
                           caBundle:
                             description: |-
@@ -422,8 +426,8 @@ spec:
                                   rule: self.matches('^[0-9a-zA-Z]([-._]?[0-9a-zA-Z])*$')
                               repository:
                                 description: |-
-                                  Repository serves the jobs of one repository, named as owner/name. It needs the token of its owner, or of an owner of
-                                  its organization, with scope write:repository.
+                                  Repository serves the jobs of one repository, named as owner/name. The token must belong to the repository's owner, or to an owner of
+                                  its organization, and needs the scope write:repository.
                                 maxLength: 141
                                 type: string
                                 x-kubernetes-validations:
@@ -433,7 +437,8 @@ spec:
                                     && !self.endsWith('.git')
                               user:
                                 description: User serves the jobs of all repositories
-                                  of the user whose token it is. It needs scope write:user.
+                                  of the user who owns the token. The token needs
+                                  the scope write:user.
                                 type: object
                             type: object
                             x-kubernetes-validations:
@@ -487,8 +492,8 @@ spec:
                         - url
                         type: object
                       gitea:
-                        description: Gitea is the server that the runner registers
-                          with, unless forgejo is set.
+                        description: Gitea is the Gitea server that the runner registers
+                          with. Absent if forgejo is set.
                         properties:
                           caBundle:
                             description: |-
@@ -520,8 +525,8 @@ spec:
                                   rule: self.matches('^[0-9a-zA-Z]([-._]?[0-9a-zA-Z])*$')
                               repository:
                                 description: |-
-                                  Repository serves the jobs of one repository, named as owner/name. It needs the token of its owner, or of an owner of
-                                  its organization, with scope write:repository.
+                                  Repository serves the jobs of one repository, named as owner/name. The token must belong to the repository's owner, or to an owner of
+                                  its organization, and needs the scope write:repository.
                                 maxLength: 141
                                 type: string
                                 x-kubernetes-validations:
@@ -531,7 +536,8 @@ spec:
                                     && !self.endsWith('.git')
                               user:
                                 description: User serves the jobs of all repositories
-                                  of the user whose token it is. It needs scope write:user.
+                                  of the user who owns the token. The token needs
+                                  the scope write:user.
                                 type: object
                             type: object
                             x-kubernetes-validations:
@@ -585,14 +591,16 @@ spec:
                         - url
                         type: object
                       images:
-                        description: Images that the jobs of some labels run in.
+                        description: Images specifies, by label, the images that CI
+                          jobs run in.
                         items:
                           description: A LabelImage runs the jobs of a label in a
                             container.
                           properties:
                             image:
-                              description: Image that the steps run in, unless the
-                                job names its own under container.
+                              description: Image that the job's steps run in, unless
+                                the workflow specifies an image in the job's container
+                                key.
                               maxLength: 512
                               minLength: 1
                               type: string
@@ -630,8 +638,8 @@ spec:
                         type: array
                         x-kubernetes-list-type: set
                       outbound:
-                        description: Outbound is the operator's CA and proxy for that
-                          pod.
+                        description: Outbound contains the operator's CA and proxy
+                          settings for the runner's pod.
                         properties:
                           caBundle:
                             description: 'CABundle contains the certificates to trust
@@ -663,15 +671,15 @@ spec:
                             type: string
                         type: object
                       pod:
-                        description: Pod in which the runner runs. Its runnerImage
-                          is the effective image, from either the claim or the operator's
-                          settings.
+                        description: |-
+                          Pod contains the settings of the pod in which the runner runs. Its runnerImage is the effective image, from either the RunnerPool or
+                          the operator's settings.
                         properties:
                           cache:
                             description: |-
                               Cache gives the pool a server for actions/cache, in the job namespace. Every job of the pool, including a pull request's job, can
-                              read and write the entries of all the pool's repositories. Default: none, and each cache is deleted with its job. A change replaces
-                              existing runners. A runner with a job finishes it first.
+                              read and write the cache entries of all the pool's repositories. Default: none, and each job's cache is deleted with the job. A
+                              change replaces existing runners. A runner with a job finishes it first.
                             properties:
                               size:
                                 anyOf:
@@ -822,19 +830,19 @@ spec:
                     - message: a runner keeps the config that it was made with
                       rule: self == oldSelf
                   drain:
-                    description: Drain retires the runner, unless it has a job. The
-                      pool sets it.
+                    description: Drain retires the runner, unless it is running a
+                      job. The pool's Runner sets this field.
                     type: boolean
                   identity:
                     description: Identity of the tenant, with the UID of the pool's
                       composite.
                     properties:
                       environment:
-                        description: Environment by name. Empty for objects that belong
-                          to the tenant as a whole.
+                        description: Environment is the name of the environment. Empty
+                          for objects that belong to the tenant as a whole.
                         type: string
                       tenant:
-                        description: Tenant by name.
+                        description: Tenant is the name of the tenant.
                         type: string
                       uid:
                         description: UID of the composite.
@@ -848,8 +856,8 @@ spec:
                       rule: self == oldSelf
                   job:
                     description: |-
-                      Job is the queued job that the runner was created for. Absent for spare runners. Unless the config's assignment is Targeted, the
-                      runner may take a different job.
+                      Job is the queued CI job that the runner was created for. Absent for spare runners. Unless config.assignment is Targeted, the runner
+                      may take a different job.
                     properties:
                       handle:
                         description: Handle of the attempt, unique on the server.
@@ -865,7 +873,7 @@ spec:
                         maxLength: 255
                         type: string
                       ownerID:
-                        description: OwnerID of the repository's owner.
+                        description: OwnerID is the ID of the owner of the job's repository.
                         format: int64
                         type: integer
                       repositoryID:
@@ -974,8 +982,8 @@ spec:
                     format: date-time
                     type: string
                   child:
-                    description: Child is the object that runs the runner. Absent
-                      until it is created.
+                    description: Child is the Job, VirtualMachine or Workload that
+                      runs the runner. Absent until it is created.
                     properties:
                       instanceUID:
                         description: |-
@@ -1037,8 +1045,8 @@ spec:
                     type: string
                   registration:
                     description: |-
-                      Registration with the server. Absent until there is one. It is kept for information after it was deleted on the
-                      server.
+                      Registration is the runner's registration with the Forgejo or Gitea server. Absent until the runner is registered. The field is kept
+                      for information after the registration is deleted on the server.
                     properties:
                       id:
                         description: ID on the server.
@@ -1046,8 +1054,8 @@ spec:
                         type: integer
                       ownerID:
                         description: |-
-                          OwnerID is the ID on the server of the user whose jobs the runner serves, if the pool's scope is a user. Only that
-                          user's tokens can see the runner. Absent in other scopes.
+                          OwnerID is set if the pool's scope is a user. It is the server's ID of the user whose jobs the runner serves. Only that user's tokens
+                          can see the runner.
                         format: int64
                         type: integer
                       uuid:
@@ -1060,8 +1068,8 @@ spec:
                     type: object
                   released:
                     description: |-
-                      Released is true once a finished runner is cleaned up: it is not registered, has no credential, and its child is not running. Until
-                      then, the runner counts as live.
+                      Released is true once a finished runner is cleaned up: it is not registered, has no credential, and its Job, VirtualMachine or
+                      Workload is not running. Until then, the runner counts as live.
                     type: boolean
                   startTime:
                     description: StartTime is when the child's pod or machine was

@@ -56,8 +56,8 @@ spec:
               be changed.
             properties:
               environment:
-                description: Environment by name. It is required unless workload is
-                  set.
+                description: Environment is the name of the Environment to access.
+                  It is required unless spec.workload is set.
                 maxLength: 63
                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                 type: string
@@ -72,7 +72,8 @@ spec:
                     pattern: ^sha256:[0-9a-f]{64}$
                     type: string
                   name:
-                    description: Name of the image among the builder's, such as shop-web.
+                    description: Name identifies the image among the builder's images,
+                      such as shop-web.
                     maxLength: 100
                     pattern: ^[a-z0-9]+(-[a-z0-9]+)*$
                     type: string
@@ -93,8 +94,9 @@ spec:
                     maxLength: 63
                     type: string
                   container:
-                    description: 'Container in the pod. Default: the main container,
-                      or the init container that it waits for.'
+                    description: |-
+                      Container is the name of a container in the pod. Default: the main container, or the init container that the main container is
+                      waiting for.
                     maxLength: 63
                     type: string
                   previous:
@@ -122,7 +124,7 @@ spec:
                     type: string
                   tailLines:
                     description: 'TailLines is the number of lines from the end of
-                      the log. Default: as many as the answer holds.'
+                      the log. Default: as many lines as fit in the response.'
                     format: int64
                     minimum: 0
                     type: integer
@@ -141,12 +143,14 @@ spec:
                 maxLength: 62
                 type: string
               requester:
-                description: Requester must be set by members and viewers, who get
-                  only the access that the environment allows them.
+                description: |-
+                  Requester identifies the user who requests access. Members and viewers must set it, and get only the access that the Environment
+                  grants them.
                 properties:
                   groups:
-                    description: 'Groups of that user. Default: none, and anything
-                      that is shared through a group is not accessible.'
+                    description: 'Groups lists the requester''s groups. Default: none,
+                      and the requester cannot access anything that is shared through
+                      a group.'
                     items:
                       maxLength: 512
                       type: string
@@ -163,8 +167,8 @@ spec:
                 type: object
               session:
                 description: |-
-                  Session is the ID of a session in the requesting user's Account. A ticket is revoked with that session. Default: it is revoked with
-                  the Account.
+                  Session is the ID of a session in the requesting user's Account. A ticket is revoked with that session. Default: the ticket is
+                  revoked with the Account.
                 maxLength: 32
                 type: string
               ticket:
@@ -180,15 +184,15 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   seconds:
-                    description: Seconds for which the token, or the browser's session,
-                      lasts. At most a day.
+                    description: Seconds is the lifetime of the token, or of the browser's
+                      session. The maximum is one day.
                     format: int32
                     maximum: 86400
                     minimum: 1
                     type: integer
                   service:
-                    description: Service requests a link to the host of this exposed
-                      service. If it is not set, the response is a token.
+                    description: Service requests a sign-in link for the host of this
+                      exposed service. If it is not set, the response is a token.
                     maxLength: 63
                     type: string
                   user:
@@ -202,8 +206,9 @@ spec:
                 type: object
               type:
                 description: |-
-                  Type is Token for a token for the environment's namespace, Relay for a connection through a provider, Ticket for signing in to the
-                  environment's URLs, Image for a builder's access to the registry, or Logs for the tail of a container's log.
+                  Type is the kind of access. Token requests a token for the environment's namespace. Relay requests a connection through a provider.
+                  Ticket requests a sign-in to the environment's URLs. Image requests a builder's access to the registry. Logs requests the tail of a
+                  container's log.
                 enum:
                 - Token
                 - Relay
@@ -212,8 +217,8 @@ spec:
                 - Logs
                 type: string
               workload:
-                description: Workload by name, for an operator's request of type Relay
-                  in steading-system.
+                description: Workload is the name of the Workload to access. It is
+                  for an operator's request of type Relay in steading-system.
                 maxLength: 253
                 minLength: 1
                 type: string
@@ -239,8 +244,8 @@ spec:
               rule: 'self.type == ''Logs'' ? has(self.log) && has(self.recipient)
                 : !has(self.log)'
           status:
-            description: AccessRequestStatus has exactly one field once the request
-              is answered.
+            description: AccessRequestStatus holds the provider's response. Exactly
+              one field is set once the provider has responded.
             properties:
               image:
                 description: Image answers a request of type Image.
@@ -280,14 +285,16 @@ spec:
                 description: Refusal explains why access was denied, and what to do.
                 type: string
               relay:
-                description: Relay answers a request of type Relay. It is an API group
-                  that is served while the request exists.
+                description: |-
+                  Relay is the response to a request of type Relay. It names the API group that serves the connection for as long as the AccessRequest
+                  exists.
                 type: string
               token:
                 description: Token answers a request of type Token or Ticket.
                 properties:
                   caBundle:
-                    description: CABundle verifies that server, in PEM.
+                    description: CABundle contains the PEM certificates that verify
+                      the Context's API server.
                     type: string
                   ciphertext:
                     description: Ciphertext is the bearer token, encrypted with age.

@@ -66,7 +66,8 @@ spec:
                       be used once.'
                     type: boolean
                   digest:
-                    description: Digest of the code. The code itself is stored nowhere.
+                    description: Digest of the invitation code. The code itself is
+                      not stored.
                     maxLength: 22
                     minLength: 22
                     type: string
@@ -96,7 +97,8 @@ spec:
                 - subject
                 type: object
               user:
-                description: User is the name at the API server. It begins with login:.
+                description: User is the user name that the API server sees. It has
+                  the prefix "login:".
                 maxLength: 253
                 pattern: ^login:.+$
                 type: string
@@ -127,7 +129,7 @@ spec:
               epoch:
                 description: |-
                   Epoch is a random value that is set at the first sign-in, and replaced when all sessions are revoked. While it is empty, the Account
-                  also accepts the sessions, cookies and tokens that v0.5.0 issued.
+                  also accepts the sessions, cookies and tokens that Steading v0.5.0 issued.
                 maxLength: 32
                 type: string
               groups:
@@ -140,8 +142,8 @@ spec:
                 x-kubernetes-list-type: atomic
               serviceAccounts:
                 description: |-
-                  ServiceAccounts in steading-accounts may act as the user, each for one session and one list of groups. A ServiceAccount is deleted
-                  with its session, or after a day without use.
+                  ServiceAccounts lists the ServiceAccounts in steading-accounts that may impersonate the user. Each belongs to one session and one
+                  list of groups. A ServiceAccount is deleted with its session, or after a day without use.
                 items:
                   description: An AccountUse is a ServiceAccount of an Account.
                   properties:
@@ -149,9 +151,9 @@ spec:
                       description: Name of the ServiceAccount.
                       type: string
                     origin:
-                      description: Origin is the ID of the session, or of the Account's
-                        epoch, that its tokens depend on. It is empty if v0.5.0 created
-                        it.
+                      description: |-
+                        Origin is the ID of the session, or of the Account's epoch, that the ServiceAccount's tokens depend on. It is empty if v0.5.0 created
+                        the ServiceAccount.
                       type: string
                     usedAt:
                       description: UsedAt is when a token was last issued for the
@@ -200,8 +202,9 @@ spec:
                       description: Migrated is true for a session that v0.5.0 issued.
                       type: boolean
                     parent:
-                      description: Parent is the ID of the session that created a
-                        link. The link is valid only while that session is.
+                      description: |-
+                        Parent is set for a sign-in link. It is the ID of the session that created the link. The link is valid only while that session is
+                        valid.
                       maxLength: 32
                       type: string
                     revokedAt:

@@ -73,14 +73,14 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   behindLogin:
-                    description: BehindLogin is true if only the gate may connect
-                      to the namespace's pods. Admission then rejects other ways of
-                      exposing them.
+                    description: |-
+                      BehindLogin is true if only the gate (the auth proxy) may connect to the namespace's pods. Admission then rejects other ways of
+                      exposing the pods.
                     type: boolean
                   builder:
-                    description: Builder is true if a builder's pod may run, which
-                      has neither seccomp nor AppArmor. The Pod Security level depends
-                      on it too.
+                    description: |-
+                      Builder is true if a builder's pod may run. That pod runs without seccomp and AppArmor, so the namespace's Pod Security level depends
+                      on this field.
                     type: boolean
                   caps:
                     description: Caps are the resource limits of the namespace.
@@ -115,7 +115,8 @@ spec:
                     - storage
                     type: object
                   claim:
-                    description: Claim that the Boundary serves.
+                    description: Claim references the Environment that the Boundary
+                      belongs to.
                     properties:
                       name:
                         description: Name of the claim.
@@ -128,12 +129,13 @@ spec:
                     - namespace
                     type: object
                   class:
-                    description: 'Class that every pod and volume must conform to.
-                      Absent: none.'
+                    description: Class that every pod and volume in the namespace
+                      must conform to. Absent if the environment has no class.
                     properties:
                       addedTolerations:
-                        description: AddedTolerations are those of the RuntimeClass,
-                          each as key=value:effect. An asterisk stands for any.
+                        description: AddedTolerations are the tolerations that the
+                          RuntimeClass adds to each pod, each as key=value:effect.
+                          An asterisk is a wildcard.
                         items:
                           type: string
                         type: array
@@ -143,15 +145,15 @@ spec:
                           format: int64
                           type: integer
                         description: |-
-                          ExtendedResources that each environment gets, as whole numbers, such as {nvidia.com/gpu: 1}. The runtime gets the amount that
-                          components do not use. They count toward spec.quota.extendedResources of the Tenant. Default: none.
+                          ExtendedResources that each environment of the class gets, as whole numbers, such as {nvidia.com/gpu: 1}. The runtime gets the amount
+                          that components do not use. The resources count toward spec.quota.extendedResources of the Tenant. Default: none.
                         maxProperties: 8
                         type: object
                       minVolumeSize:
                         description: |-
-                          MinVolumeSize is the smallest volume that the storage can provision, such as 4Gi for Hyperdisk. A smaller home or entry of
-                          spec.volumes gets this size, which counts toward spec.size.storage. An environment keeps the value that it was created with. Default:
-                          none.
+                          MinVolumeSize is the smallest volume that the storage can provision, such as 4Gi for Hyperdisk. A home or an entry of spec.volumes
+                          that requests less is rounded up to this size, which counts toward spec.size.storage. An environment keeps the value that it was
+                          created with. Default: none.
                         maxLength: 12
                         pattern: ^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$
                         type: string
@@ -173,14 +175,16 @@ spec:
                         anyOf:
                         - type: integer
                         - type: string
-                        description: OverheadCPU counts in the quota for each pod.
+                        description: OverheadCPU is the RuntimeClass's CPU overhead.
+                          It counts toward the quota once for each pod.
                         pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                         x-kubernetes-int-or-string: true
                       overheadMemory:
                         anyOf:
                         - type: integer
                         - type: string
-                        description: OverheadMemory counts in the quota for each pod.
+                        description: OverheadMemory is the RuntimeClass's memory overhead.
+                          It counts toward the quota once for each pod.
                         pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                         x-kubernetes-int-or-string: true
                       podAnnotations:
@@ -193,8 +197,8 @@ spec:
                         type: object
                       runtimeClassName:
                         description: |-
-                          RuntimeClassName names the RuntimeClass of every pod, such as gvisor. Its overhead counts in the environment's size. Default: the
-                          node's own runtime.
+                          RuntimeClassName names the RuntimeClass of every pod, such as gvisor. The RuntimeClass's overhead counts toward the environment's
+                          spec.size. Default: the node's default container runtime.
                         maxLength: 253
                         pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
                         type: string
@@ -203,7 +207,7 @@ spec:
                           format: int64
                           type: integer
                         description: RuntimeResources is the part of extendedResources
-                          that the runtime's container has.
+                          that is assigned to the runtime's container.
                         type: object
                       storageClassName:
                         description: |-
@@ -270,11 +274,11 @@ spec:
                     description: Identity of the environment.
                     properties:
                       environment:
-                        description: Environment by name. Empty for objects that belong
-                          to the tenant as a whole.
+                        description: Environment is the name of the environment. Empty
+                          for objects that belong to the tenant as a whole.
                         type: string
                       tenant:
-                        description: Tenant by name.
+                        description: Tenant is the name of the tenant.
                         type: string
                       uid:
                         description: UID of the composite.
@@ -342,7 +346,8 @@ spec:
                         set isolated: true, or remove allow'
                       rule: '!has(self.allow) || has(self.isolated) && self.isolated'
                   owners:
-                    description: Owners that may read, see logs, exec and port-forward.
+                    description: Owners are the subjects that may read objects and
+                      logs, exec and port-forward in the namespace.
                     items:
                       description: A Subject of RBAC that has a role in a tenant.
                       properties:
@@ -412,23 +417,25 @@ spec:
                   reserved:
                     description: |-
                       Reserved lists the taints, RuntimeClasses and resources that the namespace's workloads may not use. Absent if nothing is reserved, or
-                      if the class applies instead.
+                      if the namespace has a class.
                     properties:
                       extendedResources:
-                        description: ExtendedResources that a class has.
+                        description: ExtendedResources lists the extended resources
+                          that any class provides.
                         items:
                           type: string
                         type: array
                         x-kubernetes-list-type: atomic
                       runtimeClasses:
-                        description: RuntimeClasses that a class names.
+                        description: RuntimeClasses lists the RuntimeClasses that
+                          any class uses.
                         items:
                           type: string
                         type: array
                         x-kubernetes-list-type: atomic
                       taints:
-                        description: Taints that a class tolerates, each as key=value:effect.
-                          An asterisk stands for any.
+                        description: Taints lists the taints that any class tolerates,
+                          each as key=value:effect. An asterisk is a wildcard.
                         items:
                           type: string
                         type: array
@@ -554,8 +561,8 @@ spec:
                     description: Namespace that was created.
                     type: string
                   quota:
-                    description: Quota is the quota status that the cluster reported
-                      once it enforced the caps. Absent until then.
+                    description: Quota is the status of the namespace's ResourceQuota
+                      once the cluster enforces the caps. Absent until then.
                     properties:
                       generation:
                         description: Generation of the Boundary whose caps are enforced.
@@ -563,8 +570,8 @@ spec:
                         type: integer
                       inUse:
                         description: |-
-                          InUse is the usage of each resource that exceeds its cap, as after a cap was lowered, and zero for the others. Absent:
-                          no resource exceeds its cap.
+                          InUse is the usage of each resource that exceeds its cap, which can happen after a cap is lowered. Resources within their caps are
+                          shown as zero. Absent if no resource exceeds its cap.
                         properties:
                           cpu:
                             anyOf:
@@ -682,9 +689,9 @@ spec:
                   last reconcile.
                 properties:
                   accounts:
-                    description: Accounts identifies the Accounts of those users,
-                      each with its epoch. If one is deleted or replaced, all connections
-                      are closed.
+                    description: |-
+                      Accounts identifies the Accounts of the users who have access, each with its epoch. If one of these Accounts is deleted or replaced,
+                      all connections to the environment are closed.
                     items:
                       type: string
                     type: array
@@ -722,8 +729,9 @@ spec:
                         x-kubernetes-list-type: atomic
                     type: object
                   workers:
-                    description: Workers are the environment's person, and the users
-                      and groups with whom it is shared for work.
+                    description: Workers are the user in the Environment's spec.person,
+                      and the users and groups in its spec.sharedWith that have the
+                      permission Work.
                     properties:
                       groups:
                         description: Groups by name.
@@ -745,8 +753,9 @@ spec:
                   caps. Absent if none were observed.
                 properties:
                   containers:
-                    description: Containers by name. Absent until the quota has had
-                      room for a pod with them.
+                    description: Containers lists the names of the injected containers.
+                      Absent until the quota has had room for a pod that includes
+                      them.
                     items:
                       type: string
                     type: array
@@ -755,14 +764,16 @@ spec:
                     anyOf:
                     - type: integer
                     - type: string
-                    description: CPU that they add to a pod's limits.
+                    description: CPU is the amount that the injected containers add
+                      to a pod's CPU limit.
                     pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                     x-kubernetes-int-or-string: true
                   memory:
                     anyOf:
                     - type: integer
                     - type: string
-                    description: Memory that they add to a pod's limits.
+                    description: Memory is the amount that the injected containers
+                      add to a pod's memory limit.
                     pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                     x-kubernetes-int-or-string: true
                 required:

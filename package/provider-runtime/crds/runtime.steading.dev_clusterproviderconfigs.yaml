@@ -59,8 +59,9 @@ spec:
             properties:
               agentImage:
                 description: |-
-                  AgentImage is the agent image that the runtime chart copies into pods, without tag, such as registry.internal/copies/agent. Set it
-                  for a mirror. Default: the image in the registry that the chart was built for. A change applies at an environment's next deployment.
+                  AgentImage is the image of Steading's agent, which the runtime chart copies into pods. Write it without a tag, such as
+                  registry.internal/copies/agent. Set it to use a registry mirror. Default: the image in the registry that the chart was built for. A
+                  change applies at an environment's next deployment.
                 type: string
               allowedImages:
                 description: |-
@@ -74,8 +75,9 @@ spec:
                 x-kubernetes-list-type: set
               allowedImagesFor:
                 description: |-
-                  AllowedImagesFor is Runtime or AllPods. With Runtime, charts may run any image, and status.unlistedImages of an Environment lists the
-                  images that allowedImages does not cover. With AllPods, new pods with such an image are rejected. Default Runtime.
+                  AllowedImagesFor specifies the pods to which allowedImages applies: Runtime or AllPods. With Runtime, the charts of components may
+                  run any image, and status.unlistedImages of an Environment lists the images that allowedImages does not cover. With AllPods, new pods
+                  are rejected if allowedImages does not cover their images. Default Runtime.
                 enum:
                 - Runtime
                 - AllPods
@@ -90,13 +92,13 @@ spec:
                 x-kubernetes-list-type: set
               builderImage:
                 description: |-
-                  BuilderImage is the rootless BuildKit that builders run, with its tag. Set it for a mirror. A change restarts the builders that
-                  run. Default docker.io/moby/buildkit:v0.35.1-rootless.
+                  BuilderImage is the rootless BuildKit image that builders run, with its tag. Set it to use a registry mirror. A change restarts
+                  running builders. Default docker.io/moby/buildkit:v0.35.1-rootless.
                 type: string
               canonicalImage:
                 description: |-
-                  CanonicalImage is the platform's own runtime image, without tag: ghcr.io/steading-dev/devops. It runs where a tenant
-                  has none of its own.
+                  CanonicalImage is the platform's default runtime image, without a tag, such as ghcr.io/steading-dev/devops. It is used for tenants
+                  that have no runtime image of their own.
                 minLength: 1
                 type: string
               certificates:
@@ -106,8 +108,9 @@ spec:
                 properties:
                   challenge:
                     description: |-
-                      Challenge is how the issuer checks a name. With DNS01 each environment gets a wildcard certificate. With HTTP01 its certificate
-                      lists its hosts, and is issued again for a new host. Only hosts on the platform's own cluster can answer HTTP01. Default DNS01.
+                      Challenge is the ACME challenge with which the issuer validates a hostname: DNS01 or HTTP01. With DNS01, each environment gets a
+                      wildcard certificate. With HTTP01, the certificate lists the environment's hostnames, and is reissued when one is added. HTTP01 works
+                      only for environments on the platform's own cluster. Default DNS01.
                     enum:
                     - DNS01
                     - HTTP01
@@ -135,8 +138,8 @@ spec:
                 type: object
               classes:
                 description: |-
-                  Classes that Tenants may allow. A change to a class applies to an environment when it next stops. Removing a class stops no
-                  environment. Default: none.
+                  Classes defines the classes that Tenants may allow. A class selects an environment's nodes, storage and sandbox. A change to a class
+                  applies to an environment when the environment next stops. Removing a class stops no environment. Default: none.
                 items:
                   description: A Class specifies the nodes, the storage and the sandbox
                     that an environment uses. It applies to every pod of the environment.
@@ -151,20 +154,21 @@ spec:
                         format: int64
                         type: integer
                       description: |-
-                        ExtendedResources that each environment gets, as whole numbers, such as {nvidia.com/gpu: 1}. The runtime gets the amount that
-                        components do not use. They count toward spec.quota.extendedResources of the Tenant. Default: none.
+                        ExtendedResources that each environment of the class gets, as whole numbers, such as {nvidia.com/gpu: 1}. The runtime gets the amount
+                        that components do not use. The resources count toward spec.quota.extendedResources of the Tenant. Default: none.
                       maxProperties: 8
                       type: object
                     minVolumeSize:
                       description: |-
-                        MinVolumeSize is the smallest volume that the storage can provision, such as 4Gi for Hyperdisk. A smaller home or entry of
-                        spec.volumes gets this size, which counts toward spec.size.storage. An environment keeps the value that it was created with. Default:
-                        none.
+                        MinVolumeSize is the smallest volume that the storage can provision, such as 4Gi for Hyperdisk. A home or an entry of spec.volumes
+                        that requests less is rounded up to this size, which counts toward spec.size.storage. An environment keeps the value that it was
+                        created with. Default: none.
                       maxLength: 12
                       pattern: ^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$
                       type: string
                     name:
-                      description: Name that Tenants allow and Environments choose.
+                      description: Name of the class. Tenants allow a class, and Environments
+                        choose one, by this name.
                       maxLength: 63
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                       type: string
@@ -189,8 +193,8 @@ spec:
                       type: object
                     runtimeClassName:
                       description: |-
-                        RuntimeClassName names the RuntimeClass of every pod, such as gvisor. Its overhead counts in the environment's size. Default: the
-                        node's own runtime.
+                        RuntimeClassName names the RuntimeClass of every pod, such as gvisor. The RuntimeClass's overhead counts toward the environment's
+                        spec.size. Default: the node's default container runtime.
                       maxLength: 253
                       pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
                       type: string
@@ -276,8 +280,8 @@ spec:
                 x-kubernetes-list-type: map
               components:
                 description: |-
-                  Components are the repositories with charts of components, in the order in which they are searched. Default: none, and
-                  environments can have no components. Removing a repository stops nothing that was deployed from it.
+                  Components lists the repositories that contain the Helm charts of components, in the order in which they are searched. Default: none,
+                  and environments cannot have components. Removing a repository does not stop components that were deployed from it.
                 items:
                   description: A ComponentRepository is a path in an OCI registry
                     whose charts all tenants may use.
@@ -303,12 +307,14 @@ spec:
                 type: string
               gate:
                 description: |-
-                  Gate enables the auth proxy that expose.access and expose.wake need; {} is enough. The proxy is installed on a cluster when the first
-                  environment there needs it. Default: none, and URLs that require sign-in stay unavailable.
+                  Gate enables the auth proxy that spec.expose.access and spec.expose.wake of an Environment require. Set it to {} to use the default
+                  settings. The proxy is installed on a cluster when the first environment there needs it. Default: none, and URLs that require sign-in
+                  stay unavailable.
                 properties:
                   image:
                     description: 'Image of the gate, with its tag. Default: the image
-                      gate of the runtime chart''s registry and version.'
+                      named "gate" in the runtime chart''s registry, at the chart''s
+                      version.'
                     type: string
                   loginURL:
                     description: |-
@@ -385,7 +391,7 @@ spec:
               outbound:
                 description: |-
                   Outbound configures a company's CA and proxy for the runtime, the services, the repository clone and backups. On a tenant's own
-                  cluster, only the CA applies. A change applies at an environment's next start or change. Default: neither.
+                  cluster, only the CA applies. A change applies at an environment's next start or change. Default: no additional CA and no proxy.
                 properties:
                   caBundle:
                     description: 'CABundle contains the certificates to trust in addition
@@ -459,7 +465,7 @@ spec:
                           className:
                             description: |-
                               ClassName is the IngressClass of each environment's Ingress, such as nginx or traefik. The cluster needs a controller for that class.
-                              Default: none; set either this or gatewayRef. A change also applies to services that are already exposed.
+                              Default: none; set either className or gatewayRef. A change also applies to services that are already exposed.
                             maxLength: 253
                             minLength: 1
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
@@ -509,8 +515,8 @@ spec:
                             type: boolean
                           wildcardRecord:
                             description: |-
-                              WildcardRecord declares that *.<zone> already resolves to the addresses. Steading then creates no DNS records, and does not need
-                              external-dns. Default false. A change to true removes the records that Steading has created.
+                              WildcardRecord declares that a DNS record for *.<zone> already points to the ingress addresses. Steading then creates no DNS records,
+                              and does not need external-dns. Default false. A change to true removes the records that Steading has created.
                             type: boolean
                         required:
                         - addresses
@@ -527,18 +533,19 @@ spec:
                     type: object
                   maxEnvironments:
                     description: |-
-                      MaxEnvironments is how many environments each tenant may have on the platform's own cluster. Default: only the
-                      tenant's own limit.
+                      MaxEnvironments is how many environments each tenant may have on the platform's own cluster. Default: only spec.quota.maxEnvironments
+                      of the Tenant applies.
                     format: int32
                     minimum: 0
                     type: integer
                 type: object
               platformTenant:
                 description: |-
-                  PlatformTenant is the name under which the platform's operators publish the image of their own tenant (the one with operations:
-                  true), if it differs from that tenant's name: <registry prefix>/<platformTenant>-devops. If the canonical image runs because the
-                  tenant's own image does not exist, but an image exists under this name, status.image of the tenant's environments reports that. It
-                  has no other effect. Default: none. A change applies with an environment's next version.
+                  PlatformTenant is the name under which the operators publish the runtime image of their own tenant (the Tenant with spec.operations:
+                  true), as <registry prefix>/<platformTenant>-devops. Set it if it differs from that Tenant's name.
+
+                  It only affects status.image of that tenant's environments. When canonicalImage runs because the tenant has no image under its own
+                  name, status.image reports if an image exists under this name. Default: none. A change applies with an environment's next version.
                 pattern: ^[a-z0-9]{1,20}$
                 type: string
               pullSecretRef:
@@ -581,7 +588,7 @@ spec:
                 description: |-
                   Requests sets the resource requests of the runtime and the services as a fraction of their limits, so that the scheduler and
                   autoscalers account for what they may use. A change applies at an environment's next start or change. Default: the runtime requests a
-                  quarter, but at most 250m CPU and 1Gi, and a service at most 25m and 128Mi.
+                  quarter of its limits, but at most 250m CPU and 1Gi of memory. A service requests at most 25m CPU and 128Mi of memory.
                 properties:
                   cpuPercent:
                     description: CPUPercent is the CPU request as a percentage of
@@ -592,8 +599,8 @@ spec:
                     type: integer
                   memoryPercent:
                     description: |-
-                      MemoryPercent is the memory request as a percentage of the limit, such as 50. With 100, no container that stays within its limit is
-                      evicted before others.
+                      MemoryPercent is the memory request as a percentage of the limit, such as 50. With 100, a container that stays within its limit never
+                      exceeds its request, so it is not evicted before other containers.
                     format: int32
                     maximum: 100
                     minimum: 0
@@ -601,9 +608,9 @@ spec:
                 type: object
               runtimeChart:
                 description: |-
-                  RuntimeChart is the chart that environments are deployed from. A change applies to an environment when its version, size, runtime or
-                  repository next changes. An environment with spec.runtime, spec.repository or stopAfterIdle also gets a newer chart at its next
-                  start.
+                  RuntimeChart is the Helm chart that environments are deployed from. A change applies to an environment at the next change of its
+                  spec.version, spec.size, spec.runtime or spec.repository. An environment with spec.runtime, spec.repository or spec.stopAfterIdle
+                  also gets a newer chart at its next start.
                 properties:
                   repository:
                     description: 'Repository without scheme and tag: ghcr.io/steading-dev/charts/runtime.'
@@ -621,8 +628,8 @@ spec:
                 type: object
               schedulingPatience:
                 description: |-
-                  SchedulingPatience is how long a pod may wait for a node, which an autoscaler may be adding, before its deployment
-                  fails. Default 20m.
+                  SchedulingPatience is how long a pod may wait to be scheduled before its deployment fails. This gives an autoscaler time to add a
+                  node. Default 20m.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:

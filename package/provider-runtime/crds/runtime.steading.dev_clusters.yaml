@@ -72,8 +72,9 @@ spec:
                     format: byte
                     type: string
                   claim:
-                    description: Claim that the Cluster serves. Its Secrets are read
-                      from the claim's namespace.
+                    description: Claim references the Context that the Cluster belongs
+                      to. The Secrets with the credentials are read from the Context's
+                      namespace.
                     properties:
                       name:
                         description: Name of the claim.
@@ -86,7 +87,7 @@ spec:
                     - namespace
                     type: object
                   context:
-                    description: Context by name.
+                    description: Context is the name of the Context.
                     type: string
                   credentials:
                     description: Credentials for the API server.
@@ -99,8 +100,9 @@ spec:
                         minLength: 1
                         type: string
                       externalSecret:
-                        description: ExternalSecret fetches the same keys from a secret
-                          store of the tenant, through External Secrets.
+                        description: |-
+                          ExternalSecret fetches the credential from one of the tenant's secret stores, through External Secrets. The credential has the same
+                          keys as the Secret of secretRef.
                         properties:
                           key:
                             description: 'Key in the store. Its properties must match
@@ -163,11 +165,11 @@ spec:
                       composite.
                     properties:
                       environment:
-                        description: Environment by name. Empty for objects that belong
-                          to the tenant as a whole.
+                        description: Environment is the name of the environment. Empty
+                          for objects that belong to the tenant as a whole.
                         type: string
                       tenant:
-                        description: Tenant by name.
+                        description: Tenant is the name of the tenant.
                         type: string
                       uid:
                         description: UID of the composite.
@@ -211,7 +213,7 @@ spec:
                       className:
                         description: |-
                           ClassName is the IngressClass of each environment's Ingress, such as nginx or traefik. The cluster needs a controller for that class.
-                          Default: none; set either this or gatewayRef. A change also applies to services that are already exposed.
+                          Default: none; set either className or gatewayRef. A change also applies to services that are already exposed.
                         maxLength: 253
                         minLength: 1
                         pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
@@ -261,8 +263,8 @@ spec:
                         type: boolean
                       wildcardRecord:
                         description: |-
-                          WildcardRecord declares that *.<zone> already resolves to the addresses. Steading then creates no DNS records, and does not need
-                          external-dns. Default false. A change to true removes the records that Steading has created.
+                          WildcardRecord declares that a DNS record for *.<zone> already points to the ingress addresses. Steading then creates no DNS records,
+                          and does not need external-dns. Default false. A change to true removes the records that Steading has created.
                         type: boolean
                     required:
                     - addresses

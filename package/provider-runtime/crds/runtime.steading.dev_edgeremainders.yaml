@@ -60,7 +60,8 @@ spec:
             description: Spec identifies the location of the remaining objects.
             properties:
               claim:
-                description: Claim that the Edge served.
+                description: Claim references the Environment that the deleted Edge
+                  belonged to.
                 properties:
                   name:
                     description: Name of the claim.
@@ -83,11 +84,11 @@ spec:
                   are deleted.
                 properties:
                   environment:
-                    description: Environment by name. Empty for objects that belong
-                      to the tenant as a whole.
+                    description: Environment is the name of the environment. Empty
+                      for objects that belong to the tenant as a whole.
                     type: string
                   tenant:
-                    description: Tenant by name.
+                    description: Tenant is the name of the tenant.
                     type: string
                   uid:
                     description: UID of the composite.

@@ -67,7 +67,8 @@ spec:
                       the environment's namespace.
                     type: string
                   claim:
-                    description: Claim that the Edge serves.
+                    description: Claim references the Environment that the Edge belongs
+                      to.
                     properties:
                       name:
                         description: Name of the claim.
@@ -83,7 +84,8 @@ spec:
                     description: Context whose cluster the environment is on, or "platform".
                     type: string
                   exposure:
-                    description: Exposure of the context.
+                    description: Exposure contains the DNS zone and the ingress settings
+                      of the environment's context.
                     properties:
                       ingress:
                         description: Ingress through which the services are reached.
@@ -120,7 +122,7 @@ spec:
                           className:
                             description: |-
                               ClassName is the IngressClass of each environment's Ingress, such as nginx or traefik. The cluster needs a controller for that class.
-                              Default: none; set either this or gatewayRef. A change also applies to services that are already exposed.
+                              Default: none; set either className or gatewayRef. A change also applies to services that are already exposed.
                             maxLength: 253
                             minLength: 1
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
@@ -170,8 +172,8 @@ spec:
                             type: boolean
                           wildcardRecord:
                             description: |-
-                              WildcardRecord declares that *.<zone> already resolves to the addresses. Steading then creates no DNS records, and does not need
-                              external-dns. Default false. A change to true removes the records that Steading has created.
+                              WildcardRecord declares that a DNS record for *.<zone> already points to the ingress addresses. Steading then creates no DNS records,
+                              and does not need external-dns. Default false. A change to true removes the records that Steading has created.
                             type: boolean
                         required:
                         - addresses
@@ -192,8 +194,8 @@ spec:
                       services.
                     properties:
                       access:
-                        description: Access specifies who may open the URLs. No route
-                          has a narrower access.
+                        description: Access specifies who may open the URLs. It is
+                          at least as narrow as the access of every route.
                         enum:
                         - Owners
                         - Team
@@ -206,7 +208,7 @@ spec:
                         type: boolean
                       wakeOutsideHours:
                         description: WakeOutsideHours is true if a request also starts
-                          an environment that is outside its hours.
+                          an environment outside its scheduled hours.
                         type: boolean
                     required:
                     - access
@@ -215,11 +217,11 @@ spec:
                     description: Identity of the environment.
                     properties:
                       environment:
-                        description: Environment by name. Empty for objects that belong
-                          to the tenant as a whole.
+                        description: Environment is the name of the environment. Empty
+                          for objects that belong to the tenant as a whole.
                         type: string
                       tenant:
-                        description: Tenant by name.
+                        description: Tenant is the name of the tenant.
                         type: string
                       uid:
                         description: UID of the composite.
@@ -244,10 +246,10 @@ spec:
                         may:
                           default: Open
                           description: |-
-                            May is Open, Copy, Work or Logs. Open: the colleague can sign in to the environment's URLs. Copy: members can also read the backups
-                            that are taken from then on. Work: members can also enter and change the environment, and can therefore read the Secrets that it
-                            references. Logs: members can read the logs of its containers, and get no other permission, not even Open. Default Open. A change
-                            applies to new connections.
+                            May is the permission that the user or group gets: Open, Copy, Work or Logs. Open allows signing in to the environment's URLs. Copy
+                            also allows members to read the backups that are taken from then on. Work also allows members to enter and change the environment,
+                            and therefore to read the Secrets that it references. Logs allows members to read the containers' logs and nothing else; it does not
+                            include Open. Default Open. A change applies to new connections.
                           enum:
                           - Open
                           - Copy
@@ -271,17 +273,17 @@ spec:
                     type: string
                   routes:
                     description: |-
-                      Routes are the claim's routes, with the tenant's defaults and limits applied. Each route has access and wake set, and each host has a
-                      route for /. If it is absent, the settings in gate apply to all hosts.
+                      Routes are the Environment's routes, with the tenant's defaults and limits applied. Each route has the fields access and wake set,
+                      and each host has a route for /. If routes is absent, the settings in spec.forProvider.gate apply to all hosts.
                     items:
                       description: A Route overrides the service or the access of
                         one host of an environment, or of a path on that host.
                       properties:
                         access:
                           description: |-
-                            Access overrides expose.access for a whole host. For a path, it can only be Public, such as for a webhook. A Tenant that forbids
-                            public URLs also forbids public paths; status.addresses shows the effective access. Default: the host's access, or else
-                            expose.access.
+                            Access overrides spec.expose.access for a whole host. For a path other than /, the only allowed value is Public, such as for a
+                            webhook. A Tenant that forbids public URLs also forbids public paths; status.addresses shows the effective access. Default: the
+                            host's access, or else spec.expose.access.
                           enum:
                           - Owners
                           - Team
@@ -311,8 +313,8 @@ spec:
                           type: string
                         wake:
                           description: |-
-                            Wake lets a request start the environment after it was stopped as idle. Default: false if the route sets the access Public, and
-                            otherwise the value of the host or of expose.wake.
+                            Wake lets a request start the environment after it was stopped as idle. Default: false if the route sets access to Public. Otherwise
+                            the host's setting applies, or else spec.expose.wake.
                           type: boolean
                       required:
                       - host
@@ -332,10 +334,11 @@ spec:
                           type: string
                         port:
                           description: 'Port of the Service, by number or name. Default:
-                            80, or else the one called http.'
+                            port 80, or else the port named http.'
                           type: string
                         service:
-                          description: Service in the environment's namespace.
+                          description: Service is the name of the Kubernetes Service
+                            in the environment's namespace.
                           type: string
                       required:
                       - host
@@ -475,12 +478,13 @@ spec:
                     description: LastVisit is the last request that the gate has reported.
                     properties:
                       mark:
-                        description: Mark is the value that the gate wrote. It differs
-                          for each report.
+                        description: Mark is the value that the gate wrote to report
+                          the request. It differs for each report.
                         type: string
                       seenAt:
-                        description: SeenAt is when the provider saw the mark. The
-                          gate's clock may differ.
+                        description: SeenAt is when provider-runtime observed the
+                          mark. It uses the provider's clock, because the gate's clock
+                          may differ.
                         format: date-time
                         type: string
                     required:

@@ -67,7 +67,8 @@ spec:
                   claim.
                 properties:
                   claim:
-                    description: Claim that the Home serves.
+                    description: Claim references the Tenant that the Home belongs
+                      to.
                     properties:
                       name:
                         description: Name of the claim.
@@ -83,11 +84,11 @@ spec:
                     description: Identity of the tenant.
                     properties:
                       environment:
-                        description: Environment by name. Empty for objects that belong
-                          to the tenant as a whole.
+                        description: Environment is the name of the environment. Empty
+                          for objects that belong to the tenant as a whole.
                         type: string
                       tenant:
-                        description: Tenant by name.
+                        description: Tenant is the name of the tenant.
                         type: string
                       uid:
                         description: UID of the composite.
@@ -104,16 +105,16 @@ spec:
                     properties:
                       backup:
                         description: |-
-                          Backup backs up the tenant's environments on a schedule. Default: none, and exports run only on request. Removing it deletes no
-                          bundle.
+                          Backup backs up the tenant's environments on a schedule. Default: none, and exports run only on request. Removing the field deletes
+                          no existing backups.
                         properties:
                           keep:
                             default:
                               daily: 7
                               weekly: 4
                             description: |-
-                              Keep specifies which scheduled bundles of each environment are retained. The newest is always retained. Default: 7 daily and 4
-                              weekly. Lowering it deletes bundles immediately.
+                              Keep specifies which scheduled backups of each environment are retained. The newest is always retained. Default: 7 daily and 4
+                              weekly. Lowering the numbers deletes backups immediately.
                             properties:
                               daily:
                                 description: Daily retains the newest backup of each
@@ -153,8 +154,8 @@ spec:
                             type: object
                           keepDeleted:
                             description: |-
-                              KeepDeleted backs an environment up before it is deleted, before it expires, and before one of its components is removed. That
-                              backup stays for this long, such as 30d. Default: no such backup.
+                              KeepDeleted enables a backup before an environment is deleted, before it expires, and before one of its components is removed. The
+                              value is how long that backup is retained, such as 30d. Default: no such backup is taken.
                             maxLength: 32
                             type: string
                             x-kubernetes-validations:
@@ -190,19 +191,20 @@ spec:
                             x-kubernetes-list-type: set
                           recipientsOnly:
                             description: |-
-                              RecipientsOnly encrypts the data of new bundles to recipients alone. The platform then verifies them by digest only, rehearses
-                              none, and needs an owner's key to restore one. Default false.
+                              RecipientsOnly encrypts the data of new backups only to the keys in spec.backup.recipients, and not to the platform's keys. The
+                              platform then verifies these backups only by their digests, runs no test restores of them, and needs an owner's key to restore them.
+                              Default false.
                             type: boolean
                           rehearse:
                             description: |-
-                              Rehearse is the cron schedule of test restores. Each time, the newest bundle of one environment is restored into a scratch
-                              environment, which needs room in the quota. The restore must finish within the window. Default: never.
+                              Rehearse is the cron schedule of test restores. Each test restores the newest backup of one environment into a temporary environment,
+                              which needs room in the tenant's quota. The restore must finish within spec.backup.window. Default: never.
                             maxLength: 128
                             type: string
                           schedule:
-                            description: 'Schedule as a cron expression: "0 3 * *
-                              *". Default: only environments with a schedule of their
-                              own are backed up.'
+                            description: 'Schedule as a cron expression, such as "0
+                              3 * * *". Default: only environments that set their
+                              own spec.backup.schedule are backed up.'
                             maxLength: 128
                             type: string
                           timeZone:
@@ -213,8 +215,8 @@ spec:
                           window:
                             default: 4h
                             description: |-
-                              Window is how long after its scheduled time an export may start. After that, it counts as missed, so that no environment is paused
-                              during the day. Default 4h.
+                              Window is how long after its scheduled time an export may start. An export that has not started by then counts as missed, so that a
+                              delayed nightly backup does not pause an environment during the day. Default 4h.
                             maxLength: 32
                             type: string
                             x-kubernetes-validations:
@@ -229,14 +231,14 @@ spec:
                             > 0'
                       builds:
                         description: |-
-                          Builds lets kubectl steading up build images in the cluster; {} is enough. Builders run without root, but also without seccomp and
-                          AppArmor. Default: none, and each developer's local docker builds the images. After it is removed, no image is pushed and no builder
-                          is added.
+                          Builds lets kubectl steading up build images in the cluster. Set it to {} to use the default settings. Builders run without root, but
+                          also without seccomp and AppArmor. Default: none, and each developer's local docker builds the images. After the field is removed, no
+                          image is pushed and no builder is added.
                         properties:
                           class:
                             description: |-
-                              Class selects the nodes on which builders run. spec.classes must allow it. A change applies when a builder next stops. Default: the
-                              tenant's default class, or none.
+                              Class selects the nodes on which builders run. spec.classes must allow the class. A change applies when a builder next stops.
+                              Default: the tenant's default class, or none.
                             maxLength: 63
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                             type: string
@@ -256,8 +258,8 @@ spec:
                             type: object
                           size:
                             description: |-
-                              Size of each builder. Its storage holds the cache. A change restarts the builders that run, and shrinks no cache. Default: 2 CPU,
-                              4Gi memory and 20Gi storage, but no more than quota.perEnvironment.
+                              Size is the CPU, memory and storage of each builder. The storage holds the build cache. A change restarts running builders, but never
+                              shrinks an existing cache. Default: 2 CPU, 4Gi memory and 20Gi storage, but no more than spec.quota.perEnvironment.
                             properties:
                               cpu:
                                 anyOf:
@@ -315,7 +317,7 @@ spec:
                           allowed:
                             description: |-
                               Allowed are the classes that spec.class of an Environment may name. Removing a class stops no environment, but an environment that
-                              names it can no longer change its version or size.
+                              names the removed class can no longer change its spec.version or spec.size.
                             items:
                               maxLength: 63
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
@@ -350,8 +352,8 @@ spec:
                         default: Denied
                         description: |-
                           Docker specifies whether environments may have the privileged docker sidecar: Denied or Allowed. A privileged container can take over
-                          its node. Default Denied. A change to Denied stops no running sidecar, but its environment cannot change its version or size until it
-                          disables the sidecar.
+                          its node. Default Denied. A change to Denied stops no running sidecar, but an environment with the sidecar cannot change its
+                          spec.version or spec.size until it disables the sidecar.
                         enum:
                         - Denied
                         - Allowed
@@ -367,8 +369,9 @@ spec:
                             properties:
                               expireAfter:
                                 description: |-
-                                  ExpireAfter deletes the environment's namespace and data at this age, such as 14d, but at least a day after status.schedule.expiresAt
-                                  has announced the deletion. The claim remains, with the phase Expired. Default: the tenant's default, or else never.
+                                  ExpireAfter deletes the environment's namespace and data when the environment reaches this age, such as 14d. The deletion happens at
+                                  least a day after status.schedule.expiresAt first announces it. The Environment object remains, with the phase Expired. Default: the
+                                  tenant's default, or else never.
                                 maxLength: 32
                                 type: string
                                 x-kubernetes-validations:
@@ -378,8 +381,8 @@ spec:
                                   rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                               hours:
                                 description: |-
-                                  Hours in which the environment runs. Outside them it is stopped, unless its annotation steading.dev/awake-until has a
-                                  time in the future. Default: the tenant's, or else always.
+                                  Hours lists the time windows in which the environment runs. Outside these windows it is stopped, unless its annotation
+                                  steading.dev/awake-until is set to a time in the future. Default: the tenant's default, or else the environment always runs.
                                 items:
                                   description: A Window is a recurring span of time.
                                   properties:
@@ -415,8 +418,8 @@ spec:
                               stopAfterIdle:
                                 description: |-
                                   StopAfterIdle stops the environment after this long without a shell, a connection or other activity, such as 2h. The environment
-                                  starts again at the beginning of its next hours, after a change to its workloads, or through the annotation steading.dev/awake-until.
-                                  Default: the tenant's default, or else never.
+                                  starts again at the beginning of its next window in hours, after a change to its workloads, or when the annotation
+                                  steading.dev/awake-until is set. Default: the tenant's default, or else never.
                                 maxLength: 32
                                 type: string
                                 x-kubernetes-validations:
@@ -432,7 +435,7 @@ spec:
                             properties:
                               access:
                                 description: Access applies to environments that do
-                                  not set expose.access. Default Public.
+                                  not set spec.expose.access. Default Public.
                                 enum:
                                 - Owners
                                 - Team
@@ -441,17 +444,17 @@ spec:
                                 type: string
                               wake:
                                 description: Wake applies to environments that do
-                                  not set expose.wake. Default false.
+                                  not set spec.expose.wake. Default false.
                                 type: boolean
                               wakeOutsideHours:
                                 description: |-
-                                  WakeOutsideHours lets a request also start an environment outside its hours. The environment then runs until it has received no
-                                  request for its stopAfterIdle, or for an hour if that is not set. Default false.
+                                  WakeOutsideHours lets a request also start an environment outside its spec.hours. The environment stops again when it has received no
+                                  request for spec.stopAfterIdle, or for an hour if that field is not set. Default false.
                                 type: boolean
                               widestAccess:
-                                description: WidestAccess is the widest access allowed,
-                                  and replaces any wider setting. SignedIn forbids
-                                  public URLs. Default Public.
+                                description: |-
+                                  WidestAccess is the widest access that an environment may have. It replaces any wider setting. From narrowest to widest, the values
+                                  are Owners, Team, SignedIn and Public, so SignedIn forbids public URLs. Default Public.
                                 enum:
                                 - Owners
                                 - Team
@@ -471,9 +474,9 @@ spec:
                                 field out
                               rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                           maxIdle:
-                            description: 'MaxIdle is the upper limit of stopAfterIdle.
-                              It replaces a value that is longer or absent. Default:
-                              no limit.'
+                            description: |-
+                              MaxIdle is the upper limit of spec.stopAfterIdle of an Environment. It applies to environments that set a longer value, or none.
+                              Default: no limit.
                             maxLength: 32
                             type: string
                             x-kubernetes-validations:
@@ -542,9 +545,9 @@ spec:
                         type: array
                       operations:
                         description: |-
-                          Operations marks the tenant of the platform's own operators. It only affects status.image of the tenant's environments: if the
-                          canonical image runs because the tenant's own image does not exist, the status also reports whether an image exists under the name in
-                          platformTenant of the ClusterProviderConfig. Default false. A change applies with an environment's next version.
+                          Operations marks the tenant of the platform's own operators. It only affects status.image of the tenant's environments. When the
+                          platform's default image runs because the tenant has no image of its own, status.image also reports whether an image exists under the
+                          name in spec.platformTenant of the ClusterProviderConfig. Default false. A change applies with an environment's next version.
                         type: boolean
                       owners:
                         description: |-
@@ -959,8 +962,8 @@ spec:
                           description: Context is the name of a Context, or "platform".
                           type: string
                         names:
-                          description: 'Names of its Linux nodes'' architectures:
-                            amd64, arm64.'
+                          description: Names lists the CPU architectures of the context's
+                            Linux nodes, such as amd64 and arm64.
                           items:
                             type: string
                           type: array
@@ -1006,9 +1009,9 @@ spec:
                         format: int32
                         type: integer
                       running:
-                        description: Running is the number of environments that have
-                          a grant and are not stopped, including those that are only
-                          records.
+                        description: |-
+                          Running is the number of environments that have a grant and are not stopped, including those that are only records and are not
+                          deployed.
                         format: int32
                         type: integer
                       stopped:
@@ -1039,8 +1042,8 @@ spec:
                     description: Namespace that was created.
                     type: string
                   recentUsageEvents:
-                    description: RecentUsageEvents are the last twenty, newest first.
-                      Written by admission.
+                    description: RecentUsageEvents are the tenant's last twenty usage
+                      events, newest first. Written by admission.
                     items:
                       description: UsageRecord is a usage event as it appears in a
                         Tenant's status.
@@ -1088,15 +1091,17 @@ spec:
                             anyOf:
                             - type: integer
                             - type: string
-                            description: Limit is the tenant's total.
+                            description: Limit is the tenant's total quota for the
+                              resource.
                             pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                             x-kubernetes-int-or-string: true
                           projected:
                             anyOf:
                             - type: integer
                             - type: string
-                            description: Projected is the sum of the granted sizes,
-                              those being deleted included.
+                            description: Projected is the sum of the granted sizes
+                              of all environments, including those that are being
+                              deleted.
                             pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                             x-kubernetes-int-or-string: true
                         required:
@@ -1123,7 +1128,8 @@ spec:
                               anyOf:
                               - type: integer
                               - type: string
-                              description: Limit is the tenant's total.
+                              description: Limit is the tenant's total quota for the
+                                resource.
                               pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                               x-kubernetes-int-or-string: true
                             name:
@@ -1133,8 +1139,9 @@ spec:
                               anyOf:
                               - type: integer
                               - type: string
-                              description: Projected is the sum of the granted sizes,
-                                those being deleted included.
+                              description: Projected is the sum of the granted sizes
+                                of all environments, including those that are being
+                                deleted.
                               pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                               x-kubernetes-int-or-string: true
                           required:
@@ -1160,15 +1167,17 @@ spec:
                             anyOf:
                             - type: integer
                             - type: string
-                            description: Limit is the tenant's total.
+                            description: Limit is the tenant's total quota for the
+                              resource.
                             pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                             x-kubernetes-int-or-string: true
                           projected:
                             anyOf:
                             - type: integer
                             - type: string
-                            description: Projected is the sum of the granted sizes,
-                              those being deleted included.
+                            description: Projected is the sum of the granted sizes
+                              of all environments, including those that are being
+                              deleted.
                             pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                             x-kubernetes-int-or-string: true
                         required:
@@ -1191,15 +1200,17 @@ spec:
                             anyOf:
                             - type: integer
                             - type: string
-                            description: Limit is the tenant's total.
+                            description: Limit is the tenant's total quota for the
+                              resource.
                             pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                             x-kubernetes-int-or-string: true
                           projected:
                             anyOf:
                             - type: integer
                             - type: string
-                            description: Projected is the sum of the granted sizes,
-                              those being deleted included.
+                            description: Projected is the sum of the granted sizes
+                              of all environments, including those that are being
+                              deleted.
                             pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                             x-kubernetes-int-or-string: true
                         required:

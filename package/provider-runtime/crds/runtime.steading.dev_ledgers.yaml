@@ -25,8 +25,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          A Ledger records a tenant's grants, with one entry for each Placement. It has the tenant's name. Admission writes the Ledger first, with
-          the resourceVersion that it read, so that one of two concurrent writers gets a conflict and decides again.
+          A Ledger records a tenant's grants, with one entry for each Placement. It has the same name as the tenant. Admission writes each decision
+          to the Ledger first, using the resourceVersion that it read. If two writers race, one gets a conflict and evaluates its request again.
         properties:
           apiVersion:
             description: |-
@@ -51,8 +51,8 @@ spec:
                           description: Image of BuildKit.
                           type: string
                         insecureRegistries:
-                          description: InsecureRegistries are the hosts from which
-                            base images come by plain HTTP.
+                          description: InsecureRegistries are the registry hosts from
+                            which base images are pulled over plain HTTP.
                           items:
                             type: string
                           type: array
@@ -61,7 +61,8 @@ spec:
                       - image
                       type: object
                     caps:
-                      description: Caps are the granted size. Absent for records.
+                      description: Caps are the granted resource limits. Absent for
+                        an environment that is only a record, and is not deployed.
                       properties:
                         cpu:
                           anyOf:
@@ -110,12 +111,13 @@ spec:
                       - version
                       type: object
                     class:
-                      description: 'Class that was granted. Absent: the environment
-                        has none.'
+                      description: Class that was granted. Absent if the environment
+                        has no class.
                       properties:
                         addedTolerations:
-                          description: AddedTolerations are those of the RuntimeClass,
-                            each as key=value:effect. An asterisk stands for any.
+                          description: AddedTolerations are the tolerations that the
+                            RuntimeClass adds to each pod, each as key=value:effect.
+                            An asterisk is a wildcard.
                           items:
                             type: string
                           type: array
@@ -125,15 +127,15 @@ spec:
                             format: int64
                             type: integer
                           description: |-
-                            ExtendedResources that each environment gets, as whole numbers, such as {nvidia.com/gpu: 1}. The runtime gets the amount that
-                            components do not use. They count toward spec.quota.extendedResources of the Tenant. Default: none.
+                            ExtendedResources that each environment of the class gets, as whole numbers, such as {nvidia.com/gpu: 1}. The runtime gets the amount
+                            that components do not use. The resources count toward spec.quota.extendedResources of the Tenant. Default: none.
                           maxProperties: 8
                           type: object
                         minVolumeSize:
                           description: |-
-                            MinVolumeSize is the smallest volume that the storage can provision, such as 4Gi for Hyperdisk. A smaller home or entry of
-                            spec.volumes gets this size, which counts toward spec.size.storage. An environment keeps the value that it was created with. Default:
-                            none.
+                            MinVolumeSize is the smallest volume that the storage can provision, such as 4Gi for Hyperdisk. A home or an entry of spec.volumes
+                            that requests less is rounded up to this size, which counts toward spec.size.storage. An environment keeps the value that it was
+                            created with. Default: none.
                           maxLength: 12
                           pattern: ^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$
                           type: string
@@ -155,15 +157,16 @@ spec:
                           anyOf:
                           - type: integer
                           - type: string
-                          description: OverheadCPU counts in the quota for each pod.
+                          description: OverheadCPU is the RuntimeClass's CPU overhead.
+                            It counts toward the quota once for each pod.
                           pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                           x-kubernetes-int-or-string: true
                         overheadMemory:
                           anyOf:
                           - type: integer
                           - type: string
-                          description: OverheadMemory counts in the quota for each
-                            pod.
+                          description: OverheadMemory is the RuntimeClass's memory
+                            overhead. It counts toward the quota once for each pod.
                           pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                           x-kubernetes-int-or-string: true
                         podAnnotations:
@@ -176,8 +179,8 @@ spec:
                           type: object
                         runtimeClassName:
                           description: |-
-                            RuntimeClassName names the RuntimeClass of every pod, such as gvisor. Its overhead counts in the environment's size. Default: the
-                            node's own runtime.
+                            RuntimeClassName names the RuntimeClass of every pod, such as gvisor. The RuntimeClass's overhead counts toward the environment's
+                            spec.size. Default: the node's default container runtime.
                           maxLength: 253
                           pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
                           type: string
@@ -186,7 +189,7 @@ spec:
                             format: int64
                             type: integer
                           description: RuntimeResources is the part of extendedResources
-                            that the runtime's container has.
+                            that is assigned to the runtime's container.
                           type: object
                         storageClassName:
                           description: |-
@@ -279,9 +282,9 @@ spec:
                             description: Name of the component.
                             type: string
                           values:
-                            description: Values is a digest of the claim's values
-                              that were admitted. Other values have to be admitted
-                              again.
+                            description: Values is a digest of the Helm values that
+                              were admitted. If the values change, the component has
+                              to be admitted again.
                             type: string
                         required:
                         - chart
@@ -294,8 +297,8 @@ spec:
                       - name
                       x-kubernetes-list-type: map
                     context:
-                      description: Context to run on, or "platform". Empty for records,
-                        which run nowhere.
+                      description: Context to run on, or "platform". Empty for an
+                        environment that is only a record, and is not deployed.
                       type: string
                     docker:
                       description: Docker is true if the docker sidecar was granted.
@@ -350,8 +353,9 @@ spec:
                             neither runtime nor repository.'
                           type: string
                         nextShare:
-                          description: NextShare replaces share at the next stop,
-                            since growing at once would restart the runtime.
+                          description: NextShare is a larger share that takes effect
+                            when the environment next stops. Applying it immediately
+                            would restart the runtime.
                           properties:
                             cpu:
                               anyOf:
@@ -383,16 +387,16 @@ spec:
                           - storage
                           type: object
                         services:
-                          description: Services are the parts of the size that the
-                            claim's services have.
+                          description: Services are the CPU and memory that each service
+                            was granted from the environment's spec.size.
                           items:
-                            description: A GrantedService is a service's part of the
-                              size.
+                            description: A GrantedService holds the CPU and memory
+                              that a service was granted from the environment's spec.size.
                             properties:
                               asked:
                                 description: |-
-                                  Asked identifies the share and the amounts that the service requested. While they and the size are unchanged, the service keeps its
-                                  part, provided that it fits.
+                                  Asked identifies the share, CPU and memory that the service requested. While this request and the environment's spec.size are
+                                  unchanged, the service keeps its granted limits, provided that they still fit.
                                 type: string
                               cpu:
                                 anyOf:
@@ -419,8 +423,9 @@ spec:
                           type: array
                           x-kubernetes-list-type: atomic
                         share:
-                          description: 'Share of the size that the runtime has: its
-                            container''s limits, and its home.'
+                          description: 'Share is the runtime''s part of the environment''s
+                            spec.size: its container''s limits, and the size of its
+                            home.'
                           properties:
                             cpu:
                               anyOf:
@@ -456,7 +461,7 @@ spec:
                       type: object
                   type: object
                 placement:
-                  description: Placement by name.
+                  description: Placement is the name of the Placement.
                   type: string
                 request:
                   description: Request for which the grant was issued. A Placement
@@ -472,21 +477,22 @@ spec:
                       type: string
                     clusterOnly:
                       description: |-
-                        ClusterOnly names other settings of the claim that a machine does not support. It is empty if the environment cannot be placed on a
-                        machine anyway.
+                        ClusterOnly names additional settings of the Environment that a machine does not support. It is empty if the environment cannot be
+                        placed on a machine anyway.
                       items:
                         type: string
                       type: array
                       x-kubernetes-list-type: atomic
                     components:
-                      description: Components to deploy alongside the runtime. They
-                        are omitted in a Ledger, where the grant shows what was requested.
+                      description: Components to deploy alongside the runtime. A Ledger
+                        entry omits this field, because its grant already lists the
+                        components.
                       items:
                         description: A ComponentRequest is the part of a component's
                           spec that admission decides on.
                         properties:
                           chart:
-                            description: Chart by name.
+                            description: Chart is the name of the Helm chart.
                             type: string
                           moreValues:
                             description: |-
@@ -497,8 +503,8 @@ spec:
                             description: Name of the component.
                             type: string
                           values:
-                            description: Values given in the claim. What the chart
-                              needs may depend on them.
+                            description: Values are the Helm values set in the Environment.
+                              The resources that the chart needs may depend on them.
                             type: object
                             x-kubernetes-preserve-unknown-fields: true
                           version:
@@ -521,21 +527,22 @@ spec:
                       description: Docker requests the docker sidecar.
                       type: boolean
                     dryRun:
-                      description: DryRun decides without granting. The decision is
-                        in status.atProvider.plan.
+                      description: DryRun evaluates the request without granting it.
+                        The result is in status.atProvider.plan.
                       type: boolean
                     person:
-                      description: 'Person is the user against whose limit the environment
-                        counts. Absent: none.'
+                      description: Person is the user whose personal limit the environment
+                        counts toward. Absent if it counts toward no user's limit.
                       type: string
                     planFor:
                       description: 'PlanFor names the environment of the same tenant
-                        that a dry run decides for. Default: this one.'
+                        for which a dry run is evaluated. Default: the Placement''s
+                        own environment.'
                       type: string
                     schedule:
                       description: |-
-                        Schedule of the claim. It is left out in a Ledger.
-                        It is validated on the claim only: the rules would be too costly for each entry of a Ledger.
+                        Schedule is the Environment's schedule. A Ledger entry omits this field. It is validated only on the Environment, because the
+                        validation rules would be too costly to run for each entry of a Ledger.
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     size:
@@ -573,8 +580,8 @@ spec:
                       type: object
                     stopped:
                       description: |-
-                        Stopped is true if the claim requests a stop. A stopped environment counts in full against the quota, unless the tenant's policy is
-                        GiveBack.
+                        Stopped is true if the Environment requests a stop. A stopped environment counts in full against the quota, unless the Tenant's
+                        spec.environments.whileStopped is GiveBack.
                       type: boolean
                     type:
                       description: Type of the environment.
@@ -584,17 +591,18 @@ spec:
                       - local-agent
                       type: string
                     version:
-                      description: 'Version of the runtime. Empty: the environment
-                        is a record, which is counted but not deployed.'
+                      description: 'Version of the runtime. If it is empty, the environment
+                        is only a record: it is counted, but not deployed.'
                       type: string
                     workspace:
-                      description: Workspace is the requested workspace. Absent if
-                        the claim has neither runtime nor repository. It is omitted
-                        in a Ledger.
+                      description: |-
+                        Workspace contains the requested runtime and repository. Absent if the Environment has neither spec.runtime nor spec.repository. A
+                        Ledger entry omits this field.
                       properties:
                         digest:
-                          description: Digest of the claim's runtime and repository,
-                            which are granted or refused as a whole.
+                          description: Digest of the Environment's spec.runtime and
+                            spec.repository, which admission grants or rejects as
+                            a whole.
                           type: string
                         feature:
                           description: 'Feature is the newest runtime chart feature
@@ -609,12 +617,12 @@ spec:
                           pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                           x-kubernetes-int-or-string: true
                         image:
-                          description: 'Image that the claim names. Empty: the default
-                            image.'
+                          description: Image is the Environment's spec.runtime.image.
+                            Empty for the default image.
                           type: string
                         services:
-                          description: 'Services of the claim. Absent: it has neither
-                            services nor volumes.'
+                          description: Services describes the Environment's services
+                            and volumes. Absent if it has neither.
                           properties:
                             alone:
                               description: Alone is true if the environment has no
@@ -644,7 +652,8 @@ spec:
                                     - type: integer
                                     - type: string
                                     description: CPU that the service requests. If
-                                      it is absent, the share determines the amount.
+                                      it is absent, the field share determines the
+                                      amount.
                                     pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                                     x-kubernetes-int-or-string: true
                                   extendedResources:
@@ -656,8 +665,8 @@ spec:
                                     type: object
                                   image:
                                     description: Image that the service runs. It is
-                                      empty for the pod of a synced volume, which
-                                      runs the platform's agent.
+                                      empty for the pod that receives the files of
+                                      a synced volume, which runs Steading's agent.
                                     type: string
                                   linked:
                                     description: Linked is true if the service's pod
@@ -669,7 +678,8 @@ spec:
                                     - type: integer
                                     - type: string
                                     description: Memory that the service requests.
-                                      If it is absent, the share determines the amount.
+                                      If it is absent, the field share determines
+                                      the amount.
                                     pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                                     x-kubernetes-int-or-string: true
                                   name:
@@ -677,7 +687,8 @@ spec:
                                     type: string
                                   share:
                                     description: Share is the service's weight when
-                                      the size is divided.
+                                      the environment's spec.size is divided among
+                                      its containers.
                                     enum:
                                     - Small
                                     - Medium
@@ -698,8 +709,9 @@ spec:
                               pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                               x-kubernetes-int-or-string: true
                             volumeSizes:
-                              description: VolumeSizes are the individual sizes that
-                                add up to storage. A class may raise each of them.
+                              description: VolumeSizes are the sizes of the individual
+                                volumes, which add up to storage. The minVolumeSize
+                                of a class may raise each size.
                               items:
                                 description: |-
                                   Bytes is an amount with a unit, such as 256Mi or 2Gi. It is a string, because the validation rules that bound a quantity are too
@@ -713,9 +725,9 @@ spec:
                           - storage
                           type: object
                         sized:
-                          description: Sized is true if the runtime gets the part
-                            of the size that components and docker do not use, instead
-                            of the chart's limits.
+                          description: |-
+                            Sized is true if the runtime's limits are the part of the environment's spec.size that components and the docker sidecar do not use.
+                            If it is false, the chart's limits apply.
                           type: boolean
                       required:
                       - digest
@@ -725,8 +737,8 @@ spec:
                   type: object
                 reserved:
                   description: |-
-                    Reserved is counted in the tenant's total instead of the grant's caps after the caps are lowered, until the cluster reports that the
-                    usage fits the new caps. If it is absent, the caps are counted.
+                    Reserved is set after the grant's caps are lowered. It counts toward the tenant's total in place of the caps, until the cluster
+                    reports that the usage fits the new caps. If it is absent, the caps are counted.
                   properties:
                     cpu:
                       anyOf:

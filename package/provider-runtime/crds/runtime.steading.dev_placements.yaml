@@ -67,10 +67,12 @@ spec:
             description: PlacementSpec is the desired state of a Placement.
             properties:
               forProvider:
-                description: ForProvider is the request of the environment's claim.
+                description: ForProvider is the request that is derived from the Environment's
+                  spec.
                 properties:
                   claim:
-                    description: Claim that the Placement serves.
+                    description: Claim references the Environment that the Placement
+                      belongs to.
                     properties:
                       name:
                         description: Name of the claim.
@@ -86,11 +88,11 @@ spec:
                     description: Identity of the environment.
                     properties:
                       environment:
-                        description: Environment by name. Empty for objects that belong
-                          to the tenant as a whole.
+                        description: Environment is the name of the environment. Empty
+                          for objects that belong to the tenant as a whole.
                         type: string
                       tenant:
-                        description: Tenant by name.
+                        description: Tenant is the name of the tenant.
                         type: string
                       uid:
                         description: UID of the composite.
@@ -112,22 +114,22 @@ spec:
                         type: string
                       clusterOnly:
                         description: |-
-                          ClusterOnly names other settings of the claim that a machine does not support. It is empty if the environment cannot be placed on a
-                          machine anyway.
+                          ClusterOnly names additional settings of the Environment that a machine does not support. It is empty if the environment cannot be
+                          placed on a machine anyway.
                         items:
                           type: string
                         type: array
                         x-kubernetes-list-type: atomic
                       components:
-                        description: Components to deploy alongside the runtime. They
-                          are omitted in a Ledger, where the grant shows what was
-                          requested.
+                        description: Components to deploy alongside the runtime. A
+                          Ledger entry omits this field, because its grant already
+                          lists the components.
                         items:
                           description: A ComponentRequest is the part of a component's
                             spec that admission decides on.
                           properties:
                             chart:
-                              description: Chart by name.
+                              description: Chart is the name of the Helm chart.
                               type: string
                             moreValues:
                               description: |-
@@ -138,8 +140,8 @@ spec:
                               description: Name of the component.
                               type: string
                             values:
-                              description: Values given in the claim. What the chart
-                                needs may depend on them.
+                              description: Values are the Helm values set in the Environment.
+                                The resources that the chart needs may depend on them.
                               type: object
                               x-kubernetes-preserve-unknown-fields: true
                             version:
@@ -162,21 +164,22 @@ spec:
                         description: Docker requests the docker sidecar.
                         type: boolean
                       dryRun:
-                        description: DryRun decides without granting. The decision
-                          is in status.atProvider.plan.
+                        description: DryRun evaluates the request without granting
+                          it. The result is in status.atProvider.plan.
                         type: boolean
                       person:
-                        description: 'Person is the user against whose limit the environment
-                          counts. Absent: none.'
+                        description: Person is the user whose personal limit the environment
+                          counts toward. Absent if it counts toward no user's limit.
                         type: string
                       planFor:
                         description: 'PlanFor names the environment of the same tenant
-                          that a dry run decides for. Default: this one.'
+                          for which a dry run is evaluated. Default: the Placement''s
+                          own environment.'
                         type: string
                       schedule:
                         description: |-
-                          Schedule of the claim. It is left out in a Ledger.
-                          It is validated on the claim only: the rules would be too costly for each entry of a Ledger.
+                          Schedule is the Environment's schedule. A Ledger entry omits this field. It is validated only on the Environment, because the
+                          validation rules would be too costly to run for each entry of a Ledger.
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
                       size:
@@ -214,8 +217,8 @@ spec:
                         type: object
                       stopped:
                         description: |-
-                          Stopped is true if the claim requests a stop. A stopped environment counts in full against the quota, unless the tenant's policy is
-                          GiveBack.
+                          Stopped is true if the Environment requests a stop. A stopped environment counts in full against the quota, unless the Tenant's
+                          spec.environments.whileStopped is GiveBack.
                         type: boolean
                       type:
                         description: Type of the environment.
@@ -225,17 +228,18 @@ spec:
                         - local-agent
                         type: string
                       version:
-                        description: 'Version of the runtime. Empty: the environment
-                          is a record, which is counted but not deployed.'
+                        description: 'Version of the runtime. If it is empty, the
+                          environment is only a record: it is counted, but not deployed.'
                         type: string
                       workspace:
-                        description: Workspace is the requested workspace. Absent
-                          if the claim has neither runtime nor repository. It is omitted
-                          in a Ledger.
+                        description: |-
+                          Workspace contains the requested runtime and repository. Absent if the Environment has neither spec.runtime nor spec.repository. A
+                          Ledger entry omits this field.
                         properties:
                           digest:
-                            description: Digest of the claim's runtime and repository,
-                              which are granted or refused as a whole.
+                            description: Digest of the Environment's spec.runtime
+                              and spec.repository, which admission grants or rejects
+                              as a whole.
                             type: string
                           feature:
                             description: 'Feature is the newest runtime chart feature
@@ -250,12 +254,12 @@ spec:
                             pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                             x-kubernetes-int-or-string: true
                           image:
-                            description: 'Image that the claim names. Empty: the default
-                              image.'
+                            description: Image is the Environment's spec.runtime.image.
+                              Empty for the default image.
                             type: string
                           services:
-                            description: 'Services of the claim. Absent: it has neither
-                              services nor volumes.'
+                            description: Services describes the Environment's services
+                              and volumes. Absent if it has neither.
                             properties:
                               alone:
                                 description: Alone is true if the environment has
@@ -285,8 +289,8 @@ spec:
                                       - type: integer
                                       - type: string
                                       description: CPU that the service requests.
-                                        If it is absent, the share determines the
-                                        amount.
+                                        If it is absent, the field share determines
+                                        the amount.
                                       pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                                       x-kubernetes-int-or-string: true
                                     extendedResources:
@@ -298,8 +302,9 @@ spec:
                                       type: object
                                     image:
                                       description: Image that the service runs. It
-                                        is empty for the pod of a synced volume, which
-                                        runs the platform's agent.
+                                        is empty for the pod that receives the files
+                                        of a synced volume, which runs Steading's
+                                        agent.
                                       type: string
                                     linked:
                                       description: Linked is true if the service's
@@ -311,8 +316,8 @@ spec:
                                       - type: integer
                                       - type: string
                                       description: Memory that the service requests.
-                                        If it is absent, the share determines the
-                                        amount.
+                                        If it is absent, the field share determines
+                                        the amount.
                                       pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                                       x-kubernetes-int-or-string: true
                                     name:
@@ -320,7 +325,8 @@ spec:
                                       type: string
                                     share:
                                       description: Share is the service's weight when
-                                        the size is divided.
+                                        the environment's spec.size is divided among
+                                        its containers.
                                       enum:
                                       - Small
                                       - Medium
@@ -341,9 +347,9 @@ spec:
                                 pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                                 x-kubernetes-int-or-string: true
                               volumeSizes:
-                                description: VolumeSizes are the individual sizes
-                                  that add up to storage. A class may raise each of
-                                  them.
+                                description: VolumeSizes are the sizes of the individual
+                                  volumes, which add up to storage. The minVolumeSize
+                                  of a class may raise each size.
                                 items:
                                   description: |-
                                     Bytes is an amount with a unit, such as 256Mi or 2Gi. It is a string, because the validation rules that bound a quantity are too
@@ -357,9 +363,9 @@ spec:
                             - storage
                             type: object
                           sized:
-                            description: Sized is true if the runtime gets the part
-                              of the size that components and docker do not use, instead
-                              of the chart's limits.
+                            description: |-
+                              Sized is true if the runtime's limits are the part of the environment's spec.size that components and the docker sidecar do not use.
+                              If it is false, the chart's limits apply.
                             type: boolean
                         required:
                         - digest
@@ -437,12 +443,12 @@ spec:
                 description: AtProvider is admission's decision.
                 properties:
                   certificates:
-                    description: Certificates is true if the platform issues certificates
-                      for that exposure.
+                    description: Certificates is true if the platform issues TLS certificates
+                      for the hostnames on the granted context.
                     type: boolean
                   decidedGeneration:
-                    description: DecidedGeneration is the generation of the Placement
-                      that the last decision was about.
+                    description: DecidedGeneration is the metadata.generation of the
+                      Placement that admission last evaluated.
                     format: int64
                     type: integer
                   deployed:
@@ -489,13 +495,13 @@ spec:
                         additionalProperties:
                           format: int64
                           type: integer
-                        description: ExtendedResources that the environment had by
-                          its class.
+                        description: ExtendedResources that the environment's class
+                          provided in this deployment.
                         type: object
                       made:
                         description: |-
-                          Made is when that revision was created. It distinguishes revisions if the namespace was deleted and the release reinstalled, because
-                          revision numbers then restart at 1.
+                          Made is when the Helm revision was created. It distinguishes revisions with the same number, because revision numbers restart at 1 if
+                          the namespace is deleted and the release is reinstalled.
                         format: date-time
                         type: string
                       power:
@@ -519,8 +525,9 @@ spec:
                     - version
                     type: object
                   exposure:
-                    description: Exposure of the granted context. Absent when it has
-                      no ingress or no zone.
+                    description: Exposure contains the DNS zone and the ingress settings
+                      of the granted context. Absent if the context has no ingress
+                      or no zone.
                     properties:
                       ingress:
                         description: Ingress through which the services are reached.
@@ -557,7 +564,7 @@ spec:
                           className:
                             description: |-
                               ClassName is the IngressClass of each environment's Ingress, such as nginx or traefik. The cluster needs a controller for that class.
-                              Default: none; set either this or gatewayRef. A change also applies to services that are already exposed.
+                              Default: none; set either className or gatewayRef. A change also applies to services that are already exposed.
                             maxLength: 253
                             minLength: 1
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
@@ -607,8 +614,8 @@ spec:
                             type: boolean
                           wildcardRecord:
                             description: |-
-                              WildcardRecord declares that *.<zone> already resolves to the addresses. Steading then creates no DNS records, and does not need
-                              external-dns. Default false. A change to true removes the records that Steading has created.
+                              WildcardRecord declares that a DNS record for *.<zone> already points to the ingress addresses. Steading then creates no DNS records,
+                              and does not need external-dns. Default false. A change to true removes the records that Steading has created.
                             type: boolean
                         required:
                         - addresses
@@ -640,8 +647,8 @@ spec:
                             description: Image of BuildKit.
                             type: string
                           insecureRegistries:
-                            description: InsecureRegistries are the hosts from which
-                              base images come by plain HTTP.
+                            description: InsecureRegistries are the registry hosts
+                              from which base images are pulled over plain HTTP.
                             items:
                               type: string
                             type: array
@@ -650,7 +657,8 @@ spec:
                         - image
                         type: object
                       caps:
-                        description: Caps are the granted size. Absent for records.
+                        description: Caps are the granted resource limits. Absent
+                          for an environment that is only a record, and is not deployed.
                         properties:
                           cpu:
                             anyOf:
@@ -699,12 +707,13 @@ spec:
                         - version
                         type: object
                       class:
-                        description: 'Class that was granted. Absent: the environment
-                          has none.'
+                        description: Class that was granted. Absent if the environment
+                          has no class.
                         properties:
                           addedTolerations:
-                            description: AddedTolerations are those of the RuntimeClass,
-                              each as key=value:effect. An asterisk stands for any.
+                            description: AddedTolerations are the tolerations that
+                              the RuntimeClass adds to each pod, each as key=value:effect.
+                              An asterisk is a wildcard.
                             items:
                               type: string
                             type: array
@@ -714,15 +723,15 @@ spec:
                               format: int64
                               type: integer
                             description: |-
-                              ExtendedResources that each environment gets, as whole numbers, such as {nvidia.com/gpu: 1}. The runtime gets the amount that
-                              components do not use. They count toward spec.quota.extendedResources of the Tenant. Default: none.
+                              ExtendedResources that each environment of the class gets, as whole numbers, such as {nvidia.com/gpu: 1}. The runtime gets the amount
+                              that components do not use. The resources count toward spec.quota.extendedResources of the Tenant. Default: none.
                             maxProperties: 8
                             type: object
                           minVolumeSize:
                             description: |-
-                              MinVolumeSize is the smallest volume that the storage can provision, such as 4Gi for Hyperdisk. A smaller home or entry of
-                              spec.volumes gets this size, which counts toward spec.size.storage. An environment keeps the value that it was created with. Default:
-                              none.
+                              MinVolumeSize is the smallest volume that the storage can provision, such as 4Gi for Hyperdisk. A home or an entry of spec.volumes
+                              that requests less is rounded up to this size, which counts toward spec.size.storage. An environment keeps the value that it was
+                              created with. Default: none.
                             maxLength: 12
                             pattern: ^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$
                             type: string
@@ -744,16 +753,16 @@ spec:
                             anyOf:
                             - type: integer
                             - type: string
-                            description: OverheadCPU counts in the quota for each
-                              pod.
+                            description: OverheadCPU is the RuntimeClass's CPU overhead.
+                              It counts toward the quota once for each pod.
                             pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                             x-kubernetes-int-or-string: true
                           overheadMemory:
                             anyOf:
                             - type: integer
                             - type: string
-                            description: OverheadMemory counts in the quota for each
-                              pod.
+                            description: OverheadMemory is the RuntimeClass's memory
+                              overhead. It counts toward the quota once for each pod.
                             pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                             x-kubernetes-int-or-string: true
                           podAnnotations:
@@ -766,8 +775,8 @@ spec:
                             type: object
                           runtimeClassName:
                             description: |-
-                              RuntimeClassName names the RuntimeClass of every pod, such as gvisor. Its overhead counts in the environment's size. Default: the
-                              node's own runtime.
+                              RuntimeClassName names the RuntimeClass of every pod, such as gvisor. The RuntimeClass's overhead counts toward the environment's
+                              spec.size. Default: the node's default container runtime.
                             maxLength: 253
                             pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
                             type: string
@@ -776,7 +785,7 @@ spec:
                               format: int64
                               type: integer
                             description: RuntimeResources is the part of extendedResources
-                              that the runtime's container has.
+                              that is assigned to the runtime's container.
                             type: object
                           storageClassName:
                             description: |-
@@ -871,9 +880,9 @@ spec:
                               description: Name of the component.
                               type: string
                             values:
-                              description: Values is a digest of the claim's values
-                                that were admitted. Other values have to be admitted
-                                again.
+                              description: Values is a digest of the Helm values that
+                                were admitted. If the values change, the component
+                                has to be admitted again.
                               type: string
                           required:
                           - chart
@@ -886,8 +895,8 @@ spec:
                         - name
                         x-kubernetes-list-type: map
                       context:
-                        description: Context to run on, or "platform". Empty for records,
-                          which run nowhere.
+                        description: Context to run on, or "platform". Empty for an
+                          environment that is only a record, and is not deployed.
                         type: string
                       docker:
                         description: Docker is true if the docker sidecar was granted.
@@ -942,8 +951,9 @@ spec:
                               has neither runtime nor repository.'
                             type: string
                           nextShare:
-                            description: NextShare replaces share at the next stop,
-                              since growing at once would restart the runtime.
+                            description: NextShare is a larger share that takes effect
+                              when the environment next stops. Applying it immediately
+                              would restart the runtime.
                             properties:
                               cpu:
                                 anyOf:
@@ -975,16 +985,17 @@ spec:
                             - storage
                             type: object
                           services:
-                            description: Services are the parts of the size that the
-                              claim's services have.
+                            description: Services are the CPU and memory that each
+                              service was granted from the environment's spec.size.
                             items:
-                              description: A GrantedService is a service's part of
-                                the size.
+                              description: A GrantedService holds the CPU and memory
+                                that a service was granted from the environment's
+                                spec.size.
                               properties:
                                 asked:
                                   description: |-
-                                    Asked identifies the share and the amounts that the service requested. While they and the size are unchanged, the service keeps its
-                                    part, provided that it fits.
+                                    Asked identifies the share, CPU and memory that the service requested. While this request and the environment's spec.size are
+                                    unchanged, the service keeps its granted limits, provided that they still fit.
                                   type: string
                                 cpu:
                                   anyOf:
@@ -1011,8 +1022,9 @@ spec:
                             type: array
                             x-kubernetes-list-type: atomic
                           share:
-                            description: 'Share of the size that the runtime has:
-                              its container''s limits, and its home.'
+                            description: 'Share is the runtime''s part of the environment''s
+                              spec.size: its container''s limits, and the size of
+                              its home.'
                             properties:
                               cpu:
                                 anyOf:
@@ -1119,8 +1131,9 @@ spec:
                           and how to start it.
                         type: string
                       problem:
-                        description: Problem describes which part of the schedule
-                          is invalid. Hours and idleness then do not stop the environment.
+                        description: |-
+                          Problem describes which part of the schedule is invalid. While there is a problem, neither spec.hours nor spec.stopAfterIdle stops
+                          the environment.
                         type: string
                       since:
                         description: Since is when the state began.
@@ -1179,7 +1192,7 @@ spec:
                         properties:
                           access:
                             description: Access applies to environments that do not
-                              set expose.access. Default Public.
+                              set spec.expose.access. Default Public.
                             enum:
                             - Owners
                             - Team
@@ -1188,17 +1201,17 @@ spec:
                             type: string
                           wake:
                             description: Wake applies to environments that do not
-                              set expose.wake. Default false.
+                              set spec.expose.wake. Default false.
                             type: boolean
                           wakeOutsideHours:
                             description: |-
-                              WakeOutsideHours lets a request also start an environment outside its hours. The environment then runs until it has received no
-                              request for its stopAfterIdle, or for an hour if that is not set. Default false.
+                              WakeOutsideHours lets a request also start an environment outside its spec.hours. The environment stops again when it has received no
+                              request for spec.stopAfterIdle, or for an hour if that field is not set. Default false.
                             type: boolean
                           widestAccess:
-                            description: WidestAccess is the widest access allowed,
-                              and replaces any wider setting. SignedIn forbids public
-                              URLs. Default Public.
+                            description: |-
+                              WidestAccess is the widest access that an environment may have. It replaces any wider setting. From narrowest to widest, the values
+                              are Owners, Team, SignedIn and Public, so SignedIn forbids public URLs. Default Public.
                             enum:
                             - Owners
                             - Team
@@ -1217,7 +1230,7 @@ spec:
                             d, such as 90m or 14d; for no limit, leave the field out
                           rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                       operations:
-                        description: Operations marks the platform's own tenant.
+                        description: Operations is true for the platform's own tenant.
                         type: boolean
                       owners:
                         description: Owners of the tenant.
@@ -1307,20 +1320,22 @@ spec:
                           is reserved.
                         properties:
                           extendedResources:
-                            description: ExtendedResources that a class has.
+                            description: ExtendedResources lists the extended resources
+                              that any class provides.
                             items:
                               type: string
                             type: array
                             x-kubernetes-list-type: atomic
                           runtimeClasses:
-                            description: RuntimeClasses that a class names.
+                            description: RuntimeClasses lists the RuntimeClasses that
+                              any class uses.
                             items:
                               type: string
                             type: array
                             x-kubernetes-list-type: atomic
                           taints:
-                            description: Taints that a class tolerates, each as key=value:effect.
-                              An asterisk stands for any.
+                            description: Taints lists the taints that any class tolerates,
+                              each as key=value:effect. An asterisk is a wildcard.
                             items:
                               type: string
                             type: array

@@ -42,8 +42,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          A Release is the runtime of an environment, or one of its components, deployed with Helm into its namespace by the
-          namespace's own deployer account.
+          A Release is a Helm release of an environment's runtime or of one of its components. It is deployed into the environment's namespace with
+          that namespace's deployer ServiceAccount.
         properties:
           apiVersion:
             description: |-
@@ -69,9 +69,9 @@ spec:
                 description: ForProvider specifies what to deploy.
                 properties:
                   acceptLoss:
-                    description: AcceptLoss accepts the loss of the data of lost volumes,
-                      if it equals status.atProvider.volumes.loss. A change redeploys
-                      nothing.
+                    description: |-
+                      AcceptLoss confirms that the data of lost volumes may be given up. It takes effect only if it equals status.atProvider.volumes.loss.
+                      Changing this field redeploys nothing.
                     maxLength: 64
                     type: string
                   addresses:
@@ -138,7 +138,8 @@ spec:
                     - version
                     type: object
                   claim:
-                    description: Claim that the Release serves.
+                    description: Claim references the Environment that the Release
+                      belongs to.
                     properties:
                       name:
                         description: Name of the claim.
@@ -151,11 +152,13 @@ spec:
                     - namespace
                     type: object
                   class:
-                    description: 'Class that its pods and volumes get. Absent: none.'
+                    description: Class that applies to the Release's pods and volumes.
+                      Absent if the environment has no class.
                     properties:
                       addedTolerations:
-                        description: AddedTolerations are those of the RuntimeClass,
-                          each as key=value:effect. An asterisk stands for any.
+                        description: AddedTolerations are the tolerations that the
+                          RuntimeClass adds to each pod, each as key=value:effect.
+                          An asterisk is a wildcard.
                         items:
                           type: string
                         type: array
@@ -165,15 +168,15 @@ spec:
                           format: int64
                           type: integer
                         description: |-
-                          ExtendedResources that each environment gets, as whole numbers, such as {nvidia.com/gpu: 1}. The runtime gets the amount that
-                          components do not use. They count toward spec.quota.extendedResources of the Tenant. Default: none.
+                          ExtendedResources that each environment of the class gets, as whole numbers, such as {nvidia.com/gpu: 1}. The runtime gets the amount
+                          that components do not use. The resources count toward spec.quota.extendedResources of the Tenant. Default: none.
                         maxProperties: 8
                         type: object
                       minVolumeSize:
                         description: |-
-                          MinVolumeSize is the smallest volume that the storage can provision, such as 4Gi for Hyperdisk. A smaller home or entry of
-                          spec.volumes gets this size, which counts toward spec.size.storage. An environment keeps the value that it was created with. Default:
-                          none.
+                          MinVolumeSize is the smallest volume that the storage can provision, such as 4Gi for Hyperdisk. A home or an entry of spec.volumes
+                          that requests less is rounded up to this size, which counts toward spec.size.storage. An environment keeps the value that it was
+                          created with. Default: none.
                         maxLength: 12
                         pattern: ^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$
                         type: string
@@ -195,14 +198,16 @@ spec:
                         anyOf:
                         - type: integer
                         - type: string
-                        description: OverheadCPU counts in the quota for each pod.
+                        description: OverheadCPU is the RuntimeClass's CPU overhead.
+                          It counts toward the quota once for each pod.
                         pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                         x-kubernetes-int-or-string: true
                       overheadMemory:
                         anyOf:
                         - type: integer
                         - type: string
-                        description: OverheadMemory counts in the quota for each pod.
+                        description: OverheadMemory is the RuntimeClass's memory overhead.
+                          It counts toward the quota once for each pod.
                         pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                         x-kubernetes-int-or-string: true
                       podAnnotations:
@@ -215,8 +220,8 @@ spec:
                         type: object
                       runtimeClassName:
                         description: |-
-                          RuntimeClassName names the RuntimeClass of every pod, such as gvisor. Its overhead counts in the environment's size. Default: the
-                          node's own runtime.
+                          RuntimeClassName names the RuntimeClass of every pod, such as gvisor. The RuntimeClass's overhead counts toward the environment's
+                          spec.size. Default: the node's default container runtime.
                         maxLength: 253
                         pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
                         type: string
@@ -225,7 +230,7 @@ spec:
                           format: int64
                           type: integer
                         description: RuntimeResources is the part of extendedResources
-                          that the runtime's container has.
+                          that is assigned to the runtime's container.
                         type: object
                       storageClassName:
                         description: |-
@@ -345,11 +350,11 @@ spec:
                     description: Identity of the environment.
                     properties:
                       environment:
-                        description: Environment by name. Empty for objects that belong
-                          to the tenant as a whole.
+                        description: Environment is the name of the environment. Empty
+                          for objects that belong to the tenant as a whole.
                         type: string
                       tenant:
-                        description: Tenant by name.
+                        description: Tenant is the name of the tenant.
                         type: string
                       uid:
                         description: UID of the composite.
@@ -362,7 +367,7 @@ spec:
                     description: Namespace to deploy into.
                     type: string
                   operations:
-                    description: Operations marks the platform's own tenant.
+                    description: Operations is true for the platform's own tenant.
                     type: boolean
                   power:
                     description: Power is Running, or Stopped for zero replicas.
@@ -408,34 +413,36 @@ spec:
                       or <tenant>-<component>.'
                     type: string
                   restarts:
-                    description: Restarts are the restarts, holds and stops of single
-                      containers that the claim's annotations request. They are never
-                      rolled back.
+                    description: |-
+                      Restarts contains the requests, taken from the Environment's annotations, to restart, hold or stop individual containers. These
+                      requests are never rolled back.
                     properties:
                       asked:
                         additionalProperties:
                           type: string
-                        description: Asked contains, for each container, a value that
+                        description: Asked maps each container's name to a value that
                           changes with each requested restart.
                         type: object
                       held:
                         additionalProperties:
                           type: string
-                        description: Held contains, for each container, the time at
-                          which a user requested that its command wait for a one-off
-                          command.
+                        description: |-
+                          Held maps a container's name to the time at which a user requested a hold. A held container does not start its own command, and waits
+                          for a one-off command instead.
                         type: object
                       stopped:
                         description: Stopped lists the services that have no pod while
-                          the others run. They keep their shares of the size.
+                          the other services run. They keep their shares of the environment's
+                          spec.size.
                         items:
                           type: string
                         type: array
                         x-kubernetes-list-type: atomic
                     type: object
                   rollbackNotBefore:
-                    description: RollbackNotBefore delays the rollback of a failing
-                      change. A change redeploys nothing.
+                    description: RollbackNotBefore is the earliest time at which a
+                      failing change is rolled back. Changing this field redeploys
+                      nothing.
                     format: date-time
                     type: string
                   stopAfterIdle:
@@ -448,8 +455,9 @@ spec:
                         such as 90m or 14d; for no limit, leave the field out
                       rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                   values:
-                    description: Values override those that are derived from the fields
-                      above, or those of the component's valuesFrom.
+                    description: |-
+                      Values are Helm values. For the runtime, they override the values that are derived from the other fields. For a component, they
+                      override the values from component.valuesFrom.
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
                   version:
@@ -468,8 +476,8 @@ spec:
                             description: Image of BuildKit.
                             type: string
                           insecureRegistries:
-                            description: InsecureRegistries are the hosts from which
-                              base images come by plain HTTP.
+                            description: InsecureRegistries are the registry hosts
+                              from which base images are pulled over plain HTTP.
                             items:
                               type: string
                             type: array
@@ -489,15 +497,16 @@ spec:
                         properties:
                           ref:
                             description: |-
-                              Ref is a branch, a tag, a commit, or a full name such as refs/pull/7/head. A new one is checked out if the working tree is
-                              clean. Default: the repository's default branch.
+                              Ref is a branch, a tag, a commit, or a full ref name such as refs/pull/7/head. After a change, the new ref is checked out if the
+                              working tree is clean. Default: the repository's default branch.
                             maxLength: 255
                             pattern: ^[A-Za-z0-9_][A-Za-z0-9_./+@#=-]*$
                             type: string
                           secretRef:
                             description: |-
-                              SecretRef names a Secret in the tenant's namespace with the keys that the server needs: password (which may be a token), username and
-                              ca.crt, or ssh-privatekey, known_hosts and passphrase for SSH. Every process in the runtime can read them. Default: none.
+                              SecretRef names a Secret in the tenant's namespace with the credentials for the git server. For HTTPS, its keys are password (which
+                              may be a token), username and ca.crt. For SSH, they are ssh-privatekey, known_hosts and passphrase. Set the keys that the server
+                              needs. Every process in the runtime can read them. Default: none.
                             properties:
                               name:
                                 description: Name of the Secret.
@@ -549,7 +558,7 @@ spec:
                             x-kubernetes-list-type: set
                           args:
                             description: 'Args are the command''s arguments. Default:
-                              the image''s, or none if command is set.'
+                              the image''s arguments, or none if command is set.'
                             items:
                               maxLength: 4096
                               type: string
@@ -558,8 +567,9 @@ spec:
                             x-kubernetes-list-type: atomic
                           command:
                             description: |-
-                              Command replaces the image's entrypoint. Here, in args and in ready.command, $(NAME) is replaced with the variable NAME if that
-                              variable sets from in env. Everything else is passed as written. Default: the image's.
+                              Command replaces the image's entrypoint. In command, args and ready.command, $(NAME) is replaced with the variable NAME if its entry
+                              in env takes the value from a Secret or ConfigMap (with the field from). Everything else is passed as written. Default: the image's
+                              entrypoint.
                             items:
                               maxLength: 4096
                               type: string
@@ -575,12 +585,12 @@ spec:
                               properties:
                                 restart:
                                   description: |-
-                                    Restart replaces this container's pod whenever the service's pod is replaced. A new pod has a new IP address, and servers such as
-                                    nginx resolve a hostname only once. Default false.
+                                    Restart replaces this container's pod whenever the dependency's pod is replaced. Use it for servers such as nginx that resolve a
+                                    hostname only once, because the dependency's new pod has a new IP address. Default false.
                                   type: boolean
                                 service:
-                                  description: Service by its name. The runtime is
-                                    called devops.
+                                  description: Service is the name of the service
+                                    to wait for. Use devops for the runtime.
                                   maxLength: 30
                                   type: string
                                 until:
@@ -604,13 +614,13 @@ spec:
                             description: 'Env are the runtime''s environment variables.
                               They override those of envFrom. Default: none.'
                             items:
-                              description: A Variable of a runtime's or a runner's
-                                processes.
+                              description: A Variable is an environment variable of
+                                a runtime or a CI runner.
                               properties:
                                 from:
                                   description: |-
-                                    From is the key that contains the value. It is allowed only in spec.runtime. A change of the data restarts the runtime once it is no
-                                    longer in use.
+                                    From selects the Secret or ConfigMap key that contains the value. It is allowed only in spec.runtime. A change of the data restarts
+                                    the runtime once the runtime is no longer in use.
                                   properties:
                                     key:
                                       description: Key in the object.
@@ -727,8 +737,8 @@ spec:
                                     Default false.
                                   type: boolean
                                 from:
-                                  description: From is the key that holds the content,
-                                    which may be binary.
+                                  description: From selects the Secret or ConfigMap
+                                    key that contains the content, which may be binary.
                                   properties:
                                     key:
                                       description: Key in the object.
@@ -774,8 +784,8 @@ spec:
                             properties:
                               keepUserHome:
                                 description: |-
-                                  KeepUserHome also stores the home directory of the runtime's user, such as /root, on the volume if path is a different folder. Its
-                                  unmodified files are also updated with a new image. Default false.
+                                  KeepUserHome also stores the home directory of the runtime's user, such as /root, on the volume when the volume is mounted at a
+                                  different path. Unmodified files in that directory are updated when the image changes. Default false.
                                 type: boolean
                               path:
                                 description: |-
@@ -803,8 +813,9 @@ spec:
                                   rule: string(self).matches('^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$')
                             type: object
                           hooks:
-                            description: 'Hooks are commands that run in its container
-                              around backups and restores. Default: none.'
+                            description: 'Hooks are commands that run in the runtime''s
+                              container before and after backups, and after restores.
+                              Default: none.'
                             properties:
                               afterBackup:
                                 description: |-
@@ -820,7 +831,8 @@ spec:
                               afterRestore:
                                 description: |-
                                   AfterRestore runs once after a restore or clone, before the URLs become available. Variables such as STEADING_OLD_URL and
-                                  STEADING_NEW_URL describe the source and the target. If it fails, the restore fails, and a clone does not start. Default: none.
+                                  STEADING_NEW_URL describe the source and the target environment. If the command fails, the restore fails, and a cloned environment
+                                  does not start. Default: none.
                                 items:
                                   maxLength: 4096
                                   type: string
@@ -841,8 +853,9 @@ spec:
                                 x-kubernetes-list-type: atomic
                               needs:
                                 description: |-
-                                  Needs names additional components and services that must be running for the hooks after a restore. The servers of stores and the
-                                  services in dependsOn always run. A name that is not in the claim is rejected. Default: none.
+                                  Needs names additional components and services that must be running when the hooks run after a restore. The database servers of
+                                  stores and the services in dependsOn always run, and need not be listed. A name that the Environment does not define is rejected.
+                                  Default: none.
                                 items:
                                   maxLength: 63
                                   type: string
@@ -864,9 +877,9 @@ spec:
                               rule: '!has(self.beforeBackup) || has(self.afterBackup)'
                           hostname:
                             description: |-
-                              Hostname is the container's own hostname. For other containers to reach it by that name, also list it in aliases. Default: a
-                              service's name, or devops for a runtime with an image. The default runtime uses its pod's name, as does any runtime with a runtime
-                              chart before 0.5.0.
+                              Hostname is the container's own hostname. For other containers to reach it by that name, also list the name in aliases. Default: the
+                              service's name for a service, or devops for a runtime that sets spec.runtime.image. A runtime with the default image uses its pod's
+                              name, as does any runtime with a runtime chart before 0.5.0.
                             maxLength: 63
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                             type: string
@@ -882,9 +895,9 @@ spec:
                               rule: self.matches('^([a-z0-9]+([.-]+[a-z0-9]+)*:[0-9]+/)?[a-z0-9]+(([._]|__|-+|/)[a-z0-9]+)*(:[A-Za-z0-9_][A-Za-z0-9_.-]{0,127})?(@sha256:[0-9a-f]{64})?$')
                           init:
                             description: |-
-                              Init specifies whether an init process is the container's first process, as with docker run --init. An init reaps orphaned processes,
-                              and lets a stop terminate commands that ignore signals when they are the first process. Set it to false for a command that must be
-                              the first process. Default: true if command is set, or if the image is known to start only a shell, an interpreter or sleep.
+                              Init runs an init process as the container's first process, as docker run --init does. The init process reaps orphaned processes. It
+                              also lets a stop terminate commands that ignore signals when they run as the first process. Set init to false for a command that must
+                              be the first process. Default: true if command is set, or if the image is known to start only a shell, an interpreter or sleep.
                             type: boolean
                           localhost:
                             description: 'Localhost names services whose ports are
@@ -897,16 +910,18 @@ spec:
                             type: array
                             x-kubernetes-list-type: set
                           mounts:
-                            description: 'Mounts lists the volumes and the folders
-                              of the clone that this container mounts. Default: none.'
+                            description: 'Mounts lists the volumes, and the folders
+                              of the cloned spec.repository, that this container mounts.
+                              Default: none.'
                             items:
-                              description: A Mount puts a volume, a part of the clone,
-                                or a folder in memory at a path.
+                              description: A Mount mounts a volume, a part of the
+                                cloned repository, or an in-memory folder at a path
+                                in a container.
                               properties:
                                 followsImage:
                                   description: |-
-                                    FollowsImage adds the image's files at path to a subPath of a synced volume. Unmodified files are replaced or removed when the image
-                                    changes them. Default false.
+                                    FollowsImage copies the files that the image contains at the mount path into the mounted folder, which must be a subPath of a synced
+                                    volume. Copied files that have not been modified are replaced or removed when the image changes them. Default false.
                                   type: boolean
                                 path:
                                   description: Path in the container.
@@ -919,14 +934,14 @@ spec:
                                   type: boolean
                                 revision:
                                   description: |-
-                                    Revision of the mounted files. Another value restarts the container, and runs a service with once again. kubectl steading up sets
-                                    it for a synced volume. Default: none.
+                                    Revision identifies the version of the mounted files. Changing it restarts the container, and runs a service with once: true again.
+                                    kubectl steading up sets it for a synced volume. Default: none.
                                   maxLength: 32
                                   type: string
                                 source:
-                                  description: Source is a folder or file of the clone
+                                  description: Source is a folder or file in the clone
                                     of spec.repository, such as backend, or "." for
-                                    all of it.
+                                    the whole clone.
                                   maxLength: 255
                                   minLength: 1
                                   type: string
@@ -940,9 +955,9 @@ spec:
                                     memory, like docker's tmpfs.
                                   type: boolean
                                 volume:
-                                  description: Volume of spec.volumes. Several services
-                                    may mount it. While it is empty, it is filled
-                                    with the files that the image has at path.
+                                  description: |-
+                                    Volume names an entry of spec.volumes. Several services may mount the same volume. An empty volume is filled with the files that the
+                                    image contains at the mount path.
                                   maxLength: 40
                                   type: string
                               required:
@@ -975,9 +990,9 @@ spec:
                                   pattern: ^[a-z]([-a-z0-9]*[a-z0-9])?$
                                   type: string
                                 port:
-                                  description: Port is the TCP port's number. The
-                                    Service exposes it under this number, and also
-                                    as port 80.
+                                  description: Port is the TCP port number. The port's
+                                    Kubernetes Service exposes it under this number,
+                                    and also as port 80.
                                   format: int32
                                   maximum: 65535
                                   minimum: 1
@@ -993,17 +1008,17 @@ spec:
                             x-kubernetes-list-type: map
                           postStart:
                             description: |-
-                              PostStart are commands that run in order in the container, each time its own command has started. The container is ready only
-                              after them. If one fails, or they take more than ten minutes, the container is restarted. Default: none.
+                              PostStart are commands that run in order in the container, each time the container's own command has started. The container is ready
+                              only after they have succeeded. If one fails, or they take more than ten minutes, the container is restarted. Default: none.
                             items:
                               description: A LifecycleHook is a command that runs
                                 in a container in addition to the container's own
                                 command.
                               properties:
                                 command:
-                                  description: Command with its arguments. Here and
-                                    in env, $(NAME) is replaced with the container's
-                                    variable NAME if that variable sets from.
+                                  description: |-
+                                    Command with its arguments. In command and env, $(NAME) is replaced with the container's variable NAME if that variable takes its
+                                    value from a Secret or ConfigMap (with the field from).
                                   items:
                                     maxLength: 4096
                                     type: string
@@ -1030,7 +1045,8 @@ spec:
                                   type: string
                                 workingDir:
                                   description: 'WorkingDir is the absolute path in
-                                    which the command starts. Default: the container''s.'
+                                    which the command starts. Default: the container''s
+                                    working directory.'
                                   maxLength: 255
                                   pattern: ^/
                                   type: string
@@ -1042,17 +1058,18 @@ spec:
                             x-kubernetes-list-type: atomic
                           preStop:
                             description: |-
-                              PreStop are commands that run in order in the container before it is stopped or replaced. Together they may take
-                              stopTimeoutSeconds, and the pod's grace period is doubled for them. A failure does not prevent the stop. Default: none.
+                              PreStop are commands that run in order in the container before it is stopped or replaced. Together they may take up to
+                              stopTimeoutSeconds, and the pod's grace period is doubled to allow for that. A failing command does not prevent the stop. Default:
+                              none.
                             items:
                               description: A LifecycleHook is a command that runs
                                 in a container in addition to the container's own
                                 command.
                               properties:
                                 command:
-                                  description: Command with its arguments. Here and
-                                    in env, $(NAME) is replaced with the container's
-                                    variable NAME if that variable sets from.
+                                  description: |-
+                                    Command with its arguments. In command and env, $(NAME) is replaced with the container's variable NAME if that variable takes its
+                                    value from a Secret or ConfigMap (with the field from).
                                   items:
                                     maxLength: 4096
                                     type: string
@@ -1079,7 +1096,8 @@ spec:
                                   type: string
                                 workingDir:
                                   description: 'WorkingDir is the absolute path in
-                                    which the command starts. Default: the container''s.'
+                                    which the command starts. Default: the container''s
+                                    working directory.'
                                   maxLength: 255
                                   pattern: ^/
                                   type: string
@@ -1137,9 +1155,9 @@ spec:
                               rule: '!has(self.command) || !has(self.port) && !has(self.path)'
                           setup:
                             description: |-
-                              Setup lists commands that run in order before the runtime's own command, in its container and as its user. They start in the clone,
-                              or else in the working directory, and their output goes to the log. If one fails, the container exits and is restarted. The runtime
-                              is ready only after they have succeeded. Default: none.
+                              Setup lists commands that run in order before the runtime's own command, in its container and as its user. They start in the folder
+                              of the cloned repository, or else in the working directory. Their output goes to the container's log. If one fails, the container
+                              exits and is restarted. The runtime is ready only after all of them have succeeded. Default: none.
                             items:
                               description: A SetupStep is a command that prepares
                                 the runtime or a service.
@@ -1170,9 +1188,9 @@ spec:
                                   type: integer
                                 when:
                                   description: |-
-                                    When is EachStart, Once or UnlessKept. Once is for a step whose results are in the home or a volume: it runs until it has
-                                    succeeded, and again when its command changes. UnlessKept runs once for each command, image and user, unless the step writes
-                                    outside the home and the volumes: it then runs at each start. Default: EachStart.
+                                    When is EachStart, Once or UnlessKept. Use Once for a step whose results are stored in the home or a volume: the step runs until it
+                                    has succeeded, and again when its command changes. With UnlessKept, the step runs once for each combination of command, image and
+                                    user. However, an UnlessKept step that writes outside the home and the volumes runs at each start. Default: EachStart.
                                   enum:
                                   - EachStart
                                   - Once
@@ -1210,8 +1228,8 @@ spec:
                             type: integer
                           stores:
                             description: |-
-                              Stores specify how to back up a database that runs in the runtime, like a service's stores. Its data must be on a volume in mounts.
-                              Default: the volumes are copied as they are.
+                              Stores specify how to back up a database that runs in the runtime, in the same way as the stores of an entry of spec.services. The
+                              database's data must be on a volume that is listed in mounts. Default: the volumes are copied as they are.
                             items:
                               description: 'A Store specifies how to back up a component''s
                                 data: with a recipe, or with a pair of commands in
@@ -1227,8 +1245,9 @@ spec:
                                   type: array
                                   x-kubernetes-list-type: atomic
                                 container:
-                                  description: 'Container whose image, variables and
-                                    user the commands get. Default: the first.'
+                                  description: 'Container names the container whose
+                                    image, variables and user the commands run with.
+                                    Default: the first container of the pod.'
                                   maxLength: 253
                                   type: string
                                 down:
@@ -1257,9 +1276,9 @@ spec:
                                   maxProperties: 16
                                   type: object
                                 recipe:
-                                  description: 'Recipe that ships with Steading, such
-                                    as postgres or mariadb. Default: none, and dump
-                                    and restore are needed.'
+                                  description: 'Recipe names a built-in backup method,
+                                    such as postgres or mariadb. Default: none, and
+                                    the fields dump and restore are required.'
                                   maxLength: 253
                                   type: string
                                 restore:
@@ -1272,14 +1291,15 @@ spec:
                                   type: array
                                   x-kubernetes-list-type: atomic
                                 service:
-                                  description: 'Service at which the commands reach
-                                    the workload. Default: one that selects its pods.'
+                                  description: |-
+                                    Service names the Kubernetes Service through which the commands reach the workload. Default: a Service that selects the workload's
+                                    pods.
                                   maxLength: 253
                                   type: string
                                 volumes:
-                                  description: 'Volumes of the pod whose data this
-                                    store covers, so that they are not copied separately.
-                                    Default: all.'
+                                  description: |-
+                                    Volumes names the pod's volumes whose data this store covers, so that they are not copied separately. Default: all of the pod's
+                                    volumes.
                                   items:
                                     maxLength: 4096
                                     type: string
@@ -1287,9 +1307,9 @@ spec:
                                   type: array
                                   x-kubernetes-list-type: atomic
                                 workload:
-                                  description: 'Workload is the Deployment or StatefulSet;
-                                    {release} stands for the Helm release. Default:
-                                    the component''s only one.'
+                                  description: |-
+                                    Workload names the Deployment or StatefulSet that holds the data. The placeholder {release} is replaced with the name of the Helm
+                                    release. Default: the component's only workload.
                                   maxLength: 253
                                   type: string
                               required:
@@ -1300,13 +1320,15 @@ spec:
                             x-kubernetes-list-type: atomic
                           user:
                             description: 'User that runs the command, in docker''s
-                              format: 1000, 1000:1000 or node. Default: the image''s.'
+                              format: 1000, 1000:1000 or node. Default: the image''s
+                              user.'
                             maxLength: 65
                             pattern: ^([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*)(:([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*))?$
                             type: string
                           workingDir:
                             description: 'WorkingDir is the absolute path in which
-                              the command and shells start. Default: the image''s.'
+                              the command and shells start. Default: the image''s
+                              working directory.'
                             maxLength: 255
                             pattern: ^/
                             type: string
@@ -1330,8 +1352,9 @@ spec:
                             or remove user
                           rule: '!has(self.user) || has(self.image)'
                       share:
-                        description: 'Share of the size that the runtime has: its
-                          container''s limits, and its home.'
+                        description: 'Share is the runtime''s part of the environment''s
+                          spec.size: its container''s limits, and the size of its
+                          home.'
                         properties:
                           cpu:
                             anyOf:
@@ -1491,13 +1514,13 @@ spec:
                         additionalProperties:
                           format: int64
                           type: integer
-                        description: ExtendedResources that the environment had by
-                          its class.
+                        description: ExtendedResources that the environment's class
+                          provided in this deployment.
                         type: object
                       made:
                         description: |-
-                          Made is when that revision was created. It distinguishes revisions if the namespace was deleted and the release reinstalled, because
-                          revision numbers then restart at 1.
+                          Made is when the Helm revision was created. It distinguishes revisions with the same number, because revision numbers restart at 1 if
+                          the namespace is deleted and the release is reinstalled.
                         format: date-time
                         type: string
                       power:
@@ -1524,7 +1547,7 @@ spec:
                     additionalProperties:
                       type: string
                     description: Digests maps each image to the digest that its tag
-                      resolved to when it was first observed.
+                      resolved to when the image was first observed.
                     type: object
                   failedRequest:
                     description: FailedRequest is a digest of the request that failed
@@ -1571,21 +1594,23 @@ spec:
                       the pause.
                     type: string
                   pausedBy:
-                    description: PausedBy is the holder of that Task.
+                    description: PausedBy is the backup or restore whose Task pauses
+                      the environment.
                     properties:
                       kind:
                         description: Kind is TenantExport, TenantRestore or Origin.
                         type: string
                       name:
-                        description: Name of that object.
+                        description: Name of the TenantExport, TenantRestore or Origin.
                         type: string
                     required:
                     - kind
                     - name
                     type: object
                   ran:
-                    description: Ran is the deployment that last ran, while the release
-                      is stopped. A failed start is rolled back to it.
+                    description: |-
+                      Ran is set while the release is stopped, and is the last deployment that was running. A failed start is rolled back to that
+                      deployment.
                     properties:
                       caps:
                         description: Caps are the resource limits of the deployment.
@@ -1626,13 +1651,13 @@ spec:
                         additionalProperties:
                           format: int64
                           type: integer
-                        description: ExtendedResources that the environment had by
-                          its class.
+                        description: ExtendedResources that the environment's class
+                          provided in this deployment.
                         type: object
                       made:
                         description: |-
-                          Made is when that revision was created. It distinguishes revisions if the namespace was deleted and the release reinstalled, because
-                          revision numbers then restart at 1.
+                          Made is when the Helm revision was created. It distinguishes revisions with the same number, because revision numbers restart at 1 if
+                          the namespace is deleted and the release is reinstalled.
                         format: date-time
                         type: string
                       power:
@@ -1660,8 +1685,9 @@ spec:
                       reasons of the Deployed condition.'
                     type: string
                   repositories:
-                    description: Repositories of the images that the last deployment
-                      names, ready or not, such as docker.io/library/postgres.
+                    description: |-
+                      Repositories lists the repositories of the images in the last deployment, such as docker.io/library/postgres, whether or not that
+                      deployment became ready.
                     items:
                       type: string
                     type: array
@@ -1695,18 +1721,19 @@ spec:
                     - Deleting
                     type: string
                   volumes:
-                    description: Volumes that contain the Release's data. While any
-                      of them is not intact, the only change that the Release deploys
-                      is a stop.
+                    description: |-
+                      Volumes records the volumes that contain the Release's data. While any of them is lost or being deleted, the only change that the
+                      Release deploys is a stop.
                     properties:
                       claims:
-                        description: Claims, sorted by name.
+                        description: Claims lists the PersistentVolumeClaims, sorted
+                          by name.
                         items:
                           description: A RecordedVolume is one volume claim.
                           properties:
                             fate:
-                              description: Fate describes what happened to that volume
-                                claim. Absent if it is intact.
+                              description: Fate describes what happened to the PersistentVolumeClaim
+                                with this uid. Absent if it is intact.
                               enum:
                               - Deleting
                               - Gone
@@ -1717,8 +1744,8 @@ spec:
                               type: string
                             notGrown:
                               description: NotGrown explains why the volume is smaller
-                                than its claim requests. Absent if it has the requested
-                                size.
+                                than its PersistentVolumeClaim requests. Absent if
+                                it has the requested size.
                               properties:
                                 message:
                                   description: Message is a human-readable explanation.
@@ -1732,9 +1759,9 @@ spec:
                                   type: string
                               type: object
                             uid:
-                              description: UID of the volume claim that contains the
-                                data. It does not change if another volume claim takes
-                                the same name.
+                              description: UID of the PersistentVolumeClaim that contains
+                                the data. It does not change if another PersistentVolumeClaim
+                                takes the same name.
                               type: string
                           required:
                           - name
@@ -1745,8 +1772,8 @@ spec:
                         x-kubernetes-list-type: atomic
                       loss:
                         description: |-
-                          Loss identifies the volumes that are not intact. Set acceptLoss to this value to accept the loss of their data. Absent if all are
-                          intact.
+                          Loss identifies the volumes that are not intact. Set spec.forProvider.acceptLoss to this value to accept the loss of their data.
+                          Absent if all volumes are intact.
                         type: string
                     required:
                     - claims
@@ -1756,8 +1783,9 @@ spec:
                       if there is one.
                     properties:
                       fullStarts:
-                        description: FullStarts are the containers that cannot start
-                          quickly.
+                        description: FullStarts lists the containers that have to
+                          run their init containers at every start, and therefore
+                          cannot start quickly.
                         items:
                           description: A FullStart names a container that runs its
                             init containers at every start, which takes a few seconds.
@@ -1826,8 +1854,8 @@ spec:
                             type: string
                         type: object
                       services:
-                        description: Services is the observed state of the services,
-                          without their shares of the size.
+                        description: Services is the observed state of the services.
+                          It omits their granted CPU and memory.
                         items:
                           description: ServiceStatus is the observed state of a service.
                           properties:
@@ -1835,16 +1863,18 @@ spec:
                               anyOf:
                               - type: integer
                               - type: string
-                              description: CPU is the service's part of the size.
-                                Absent until the service is admitted.
+                              description: CPU is the CPU limit that the service was
+                                granted from spec.size. Absent until the service is
+                                admitted.
                               pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                               x-kubernetes-int-or-string: true
                             memory:
                               anyOf:
                               - type: integer
                               - type: string
-                              description: Memory is the service's part of the size.
-                                Absent until the service is admitted.
+                              description: Memory is the memory limit that the service
+                                was granted from spec.size. Absent until the service
+                                is admitted.
                               pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                               x-kubernetes-int-or-string: true
                             message:

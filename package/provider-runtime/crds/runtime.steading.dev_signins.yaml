@@ -53,8 +53,8 @@ spec:
               be changed.
             properties:
               groups:
-                description: Groups of that user. Each begins with login:. Only those
-                  that Tenants name count.
+                description: Groups of the user, each with the prefix "login:". Groups
+                  that no Tenant lists are ignored.
                 items:
                   maxLength: 253
                   pattern: ^login:.+$
@@ -89,12 +89,14 @@ spec:
                 maxLength: 62
                 type: string
               session:
-                description: 'Session is the ID of a session in the Account''s status.
-                  The token is revoked with that session. Default: with the Account.'
+                description: |-
+                  Session is the ID of a session in the Account's status. The token is revoked with that session. Default: the token is revoked with
+                  the Account.
                 maxLength: 32
                 type: string
               user:
-                description: User is the name at the API server. It begins with login:.
+                description: User is the user name that the API server sees. It has
+                  the prefix "login:".
                 maxLength: 253
                 pattern: ^login:.+$
                 type: string
@@ -110,8 +112,8 @@ spec:
             - message: only a provider gives groups
               rule: has(self.provider) || !has(self.groups)
           status:
-            description: SignInStatus has a token, a refusal or a failure once the
-              SignIn is answered.
+            description: 'SignInStatus holds the provider''s response: a token, a
+              refusal or a failure.'
             properties:
               expiresAt:
                 description: ExpiresAt is when the token expires.

@@ -63,22 +63,23 @@ spec:
                 description: ForProvider is the desired state.
                 properties:
                   beside:
-                    description: Beside lists steps that run concurrently with step.
-                      They start before the hold, and their orders instruct them to
-                      wait for it.
+                    description: |-
+                      Beside lists steps that run concurrently with spec.forProvider.step. They start before the hold, and are instructed to wait until the
+                      hold is in effect.
                     items:
                       description: A Step is one run of the mover, the process that
                         copies data, in a pod.
                       properties:
                         id:
-                          description: ID identifies the step. The mover's instructions,
-                            called the order, are in a Secret in steading-system that
+                          description: |-
+                            ID identifies the step. The instructions for the process that copies data, called the order, are in a Secret in steading-system that
                             is named after the ID.
                           pattern: ^[0-9a-f]{12}$
                           type: string
                         limit:
-                          description: 'Limit is the maximum duration of a step that
-                            begins before the hold. Absent: the limit of the hold.'
+                          description: Limit is the maximum duration of a step that
+                            begins before the hold. If it is absent, the limit of
+                            the hold applies.
                           type: string
                         revision:
                           description: |-
@@ -87,8 +88,8 @@ spec:
                           format: int32
                           type: integer
                         store:
-                          description: 'Store that the pod gets access to. Absent:
-                            none.'
+                          description: Store is the volume or database that the step's
+                            pod gets access to. Absent if it needs none.
                           properties:
                             component:
                               description: Component that contains the store, or devops
@@ -96,7 +97,7 @@ spec:
                               type: string
                             kind:
                               description: Kind is the name of the store's recipe,
-                                or command.
+                                or "command".
                               type: string
                             name:
                               description: Name within the component.
@@ -113,7 +114,7 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   claim:
-                    description: Claim of the environment.
+                    description: Claim references the Environment.
                     properties:
                       name:
                         description: Name of the claim.
@@ -145,8 +146,9 @@ spec:
                             type: array
                             x-kubernetes-list-type: atomic
                           container:
-                            description: 'Container whose image, variables and user
-                              the commands get. Default: the first.'
+                            description: 'Container names the container whose image,
+                              variables and user the commands run with. Default: the
+                              first container of the pod.'
                             maxLength: 253
                             type: string
                           down:
@@ -175,9 +177,9 @@ spec:
                             maxProperties: 16
                             type: object
                           recipe:
-                            description: 'Recipe that ships with Steading, such as
-                              postgres or mariadb. Default: none, and dump and restore
-                              are needed.'
+                            description: 'Recipe names a built-in backup method, such
+                              as postgres or mariadb. Default: none, and the fields
+                              dump and restore are required.'
                             maxLength: 253
                             type: string
                           restore:
@@ -190,14 +192,15 @@ spec:
                             type: array
                             x-kubernetes-list-type: atomic
                           service:
-                            description: 'Service at which the commands reach the
-                              workload. Default: one that selects its pods.'
+                            description: |-
+                              Service names the Kubernetes Service through which the commands reach the workload. Default: a Service that selects the workload's
+                              pods.
                             maxLength: 253
                             type: string
                           volumes:
-                            description: 'Volumes of the pod whose data this store
-                              covers, so that they are not copied separately. Default:
-                              all.'
+                            description: |-
+                              Volumes names the pod's volumes whose data this store covers, so that they are not copied separately. Default: all of the pod's
+                              volumes.
                             items:
                               maxLength: 4096
                               type: string
@@ -205,17 +208,18 @@ spec:
                             type: array
                             x-kubernetes-list-type: atomic
                           workload:
-                            description: 'Workload is the Deployment or StatefulSet;
-                              {release} stands for the Helm release. Default: the
-                              component''s only one.'
+                            description: |-
+                              Workload names the Deployment or StatefulSet that holds the data. The placeholder {release} is replaced with the name of the Helm
+                              release. Default: the component's only workload.
                             maxLength: 253
                             type: string
                         required:
                         - name
                         type: object
                       type: array
-                    description: Declared are the stores that the claim declares,
-                      by component. They replace those of its chart.
+                    description: |-
+                      Declared maps each component to the stores that the Environment declares for it. They replace the stores that the component's chart
+                      declares.
                     type: object
                   declaredHooks:
                     additionalProperties:
@@ -236,7 +240,8 @@ spec:
                         afterRestore:
                           description: |-
                             AfterRestore runs once after a restore or clone, before the URLs become available. Variables such as STEADING_OLD_URL and
-                            STEADING_NEW_URL describe the source and the target. If it fails, the restore fails, and a clone does not start. Default: none.
+                            STEADING_NEW_URL describe the source and the target environment. If the command fails, the restore fails, and a cloned environment
+                            does not start. Default: none.
                           items:
                             maxLength: 4096
                             type: string
@@ -256,14 +261,15 @@ spec:
                           type: array
                           x-kubernetes-list-type: atomic
                         container:
-                          description: 'Container in one of its pods. Default: the
-                            first.'
+                          description: 'Container names the container of the workload''s
+                            pod in which the hooks run. Default: the first container.'
                           maxLength: 253
                           type: string
                         needs:
                           description: |-
-                            Needs names additional components and services that must be running for the hooks after a restore. The servers of stores and the
-                            services in dependsOn always run. A name that is not in the claim is rejected. Default: none.
+                            Needs names additional components and services that must be running when the hooks run after a restore. The database servers of
+                            stores and the services in dependsOn always run, and need not be listed. A name that the Environment does not define is rejected.
+                            Default: none.
                           items:
                             maxLength: 63
                             type: string
@@ -279,9 +285,9 @@ spec:
                           minimum: 1
                           type: integer
                         workload:
-                          description: 'Workload is the Deployment or StatefulSet;
-                            {release} stands for the Helm release. Default: the component''s
-                            only one.'
+                          description: |-
+                            Workload names the Deployment or StatefulSet in which the hooks run. The placeholder {release} is replaced with the name of the Helm
+                            release. Default: the component's only workload.
                           maxLength: 253
                           type: string
                       type: object
@@ -293,14 +299,16 @@ spec:
                       of their component or container.
                     type: object
                   earlierStores:
-                    description: EarlierStores are the servers of the tenant's earlier
-                      destinations, which the steps of a restore may reach too.
+                    description: EarlierStores are the S3 servers of the tenant's
+                      earlier backup destinations. The steps of a restore may also
+                      connect to them.
                     items:
                       description: A StoreAddress is where steps may reach an S3 server
                         from an isolated environment.
                       properties:
                         networks:
-                          description: 'Networks are its CIDRs. Default: all.'
+                          description: 'Networks are the CIDRs of the S3 server. Default:
+                            all IP addresses.'
                           items:
                             type: string
                           type: array
@@ -316,10 +324,11 @@ spec:
                     x-kubernetes-list-type: atomic
                   expected:
                     description: |-
-                      Expected are the stores of the bundle to restore. If a StatefulSet would create the claim of one of these volumes, the claim is
-                      created in advance.
+                      Expected are the stores (volumes and databases) in the backup bundle to restore. If a StatefulSet would create the
+                      PersistentVolumeClaim of one of these volumes, that PersistentVolumeClaim is created in advance.
                     items:
-                      description: A StoreReference names a store within an environment.
+                      description: A StoreReference names a store (a volume or a database)
+                        within an environment.
                       properties:
                         component:
                           description: Component that contains the store, or devops
@@ -327,7 +336,7 @@ spec:
                           type: string
                         kind:
                           description: Kind is the name of the store's recipe, or
-                            command.
+                            "command".
                           type: string
                         name:
                           description: Name within the component.
@@ -373,8 +382,8 @@ spec:
                     type: string
                   hooks:
                     description: |-
-                      Hooks to run, in this order. Hooks that precede a backup run when the hold begins, and the others run during the hold. Once any hook
-                      was due, the Task runs afterBackup automatically when the hold ends.
+                      Hooks to run, in this order. Hooks that precede a backup run when the hold (the pause of the environment) begins. The other hooks run
+                      during the hold. If any hook has become due, the Task automatically runs afterBackup when the hold ends.
                     items:
                       description: A HookCall requests one run of a hook.
                       properties:
@@ -405,11 +414,11 @@ spec:
                     description: Identity of the environment.
                     properties:
                       environment:
-                        description: Environment by name. Empty for objects that belong
-                          to the tenant as a whole.
+                        description: Environment is the name of the environment. Empty
+                          for objects that belong to the tenant as a whole.
                         type: string
                       tenant:
-                        description: Tenant by name.
+                        description: Tenant is the name of the tenant.
                         type: string
                       uid:
                         description: UID of the composite.
@@ -419,39 +428,44 @@ spec:
                     - uid
                     type: object
                   prepared:
-                    description: Prepared is true once the steps that precede any
-                      pause have succeeded. Only the holder reads it.
+                    description: |-
+                      Prepared is true once the steps that precede any pause have succeeded. Only the export or restore that holds the Task reads this
+                      field.
                     type: boolean
                   purpose:
-                    description: 'Purpose is the holder''s kind and name, with a space
-                      between them: TenantExport nightly.'
+                    description: Purpose is the kind and name of the export or restore
+                      that the Task works for, separated by a space, such as "TenantExport
+                      nightly".
                     type: string
                   renewedUntil:
-                    description: RenewedUntil is when the Task expires unless its
-                      holder renews it. A running step may finish first.
+                    description: RenewedUntil is when the Task expires, unless the
+                      export or restore that it works for renews it. A running step
+                      may finish first.
                     format: date-time
                     type: string
                   restoreSecrets:
                     description: |-
-                      RestoreSecrets requests that the Secrets that charts generated be restored, from a Secret in steading-system that is named after the
-                      Task.
+                      RestoreSecrets restores the Secrets that Helm charts generated. They are read from a Secret in steading-system that is named after
+                      the Task.
                     type: boolean
                   restoredFrom:
-                    description: RestoredFrom is a bundle to record on the home's
-                      volume claim.
+                    description: RestoredFrom names a backup bundle to record on the
+                      home's PersistentVolumeClaim, as the source of its data.
                     type: string
                   step:
-                    description: Step to run, once the hold is in force.
+                    description: Step to run. It starts once the hold (the pause of
+                      the environment) is in effect.
                     properties:
                       id:
-                        description: ID identifies the step. The mover's instructions,
-                          called the order, are in a Secret in steading-system that
+                        description: |-
+                          ID identifies the step. The instructions for the process that copies data, called the order, are in a Secret in steading-system that
                           is named after the ID.
                         pattern: ^[0-9a-f]{12}$
                         type: string
                       limit:
-                        description: 'Limit is the maximum duration of a step that
-                          begins before the hold. Absent: the limit of the hold.'
+                        description: Limit is the maximum duration of a step that
+                          begins before the hold. If it is absent, the limit of the
+                          hold applies.
                         type: string
                       revision:
                         description: |-
@@ -460,7 +474,8 @@ spec:
                         format: int32
                         type: integer
                       store:
-                        description: 'Store that the pod gets access to. Absent: none.'
+                        description: Store is the volume or database that the step's
+                          pod gets access to. Absent if it needs none.
                         properties:
                           component:
                             description: Component that contains the store, or devops
@@ -468,7 +483,7 @@ spec:
                             type: string
                           kind:
                             description: Kind is the name of the store's recipe, or
-                              command.
+                              "command".
                             type: string
                           name:
                             description: Name within the component.
@@ -483,7 +498,7 @@ spec:
                     type: object
                   storeNetworks:
                     description: 'StoreNetworks are the CIDRs in which steps may connect
-                      to that port. Default: all.'
+                      to storePort. Default: all IP addresses.'
                     items:
                       type: string
                     type: array
@@ -580,7 +595,8 @@ spec:
                           description: StepObservation is the progress of a step.
                           properties:
                             exited:
-                              description: Exited is true once the mover has exited.
+                              description: Exited is true once the mover, the process
+                                that copies data, has exited.
                               type: boolean
                             id:
                               description: ID of the step.
@@ -590,8 +606,8 @@ spec:
                                 output.
                               type: string
                             revision:
-                              description: Revision of the order that the step's pod
-                                has received.
+                              description: Revision of the step's instructions (the
+                                order) that the step's pod has received.
                               format: int32
                               type: integer
                             silent:
@@ -627,7 +643,7 @@ spec:
                     description: Freeze of the runtime, if the hold requested one.
                     properties:
                       milliseconds:
-                        description: Milliseconds for which they were frozen.
+                        description: Milliseconds is how long the processes were frozen.
                         format: int64
                         type: integer
                       pod:
@@ -639,8 +655,8 @@ spec:
                           to zero instead of frozen.
                         type: string
                       renewedAt:
-                        description: RenewedAt is when the timer that thaws them was
-                          last set.
+                        description: RenewedAt is when the timer that thaws the frozen
+                          processes was last set.
                         format: date-time
                         type: string
                       running:
@@ -648,7 +664,8 @@ spec:
                           as the freeze mode Possible allows.
                         type: string
                       service:
-                        description: Service by its name. Absent for the runtime.
+                        description: Service is the name of the service. Absent for
+                          the runtime.
                         type: string
                     type: object
                   hooks:
@@ -675,8 +692,9 @@ spec:
                           description: Pod of the last attempt.
                           type: string
                         podUID:
-                          description: PodUID distinguishes that pod from a later
-                            pod of the same name.
+                          description: PodUID is the UID of the pod of the last attempt.
+                            It distinguishes that pod from a later pod of the same
+                            name.
                           type: string
                         since:
                           description: Since is when the hook was first due.
@@ -733,9 +751,9 @@ spec:
                               description: Problem explains why the hooks cannot run.
                               type: string
                             workload:
-                              description: Workload is the workload, as kind/name,
-                                in one of whose pods the hooks run. Absent if there
-                                is a problem.
+                              description: Workload identifies the workload, as kind/name,
+                                whose pod runs the hooks. Absent if the field problem
+                                is set.
                               type: string
                           required:
                           - of
@@ -766,9 +784,9 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       secrets:
-                        description: Secrets counts the Secrets of components. Their
-                          copy is in a Secret of steading-system that is named after
-                          the Task.
+                        description: Secrets is the number of the components' Secrets.
+                          They are copied into one Secret in steading-system that
+                          is named after the Task.
                         format: int32
                         type: integer
                       stores:
@@ -801,8 +819,9 @@ spec:
                                 copy includes the volume.
                               type: boolean
                             coveredBy:
-                              description: CoveredBy is the workload of that store,
-                                as kind/name.
+                              description: CoveredBy is the workload, as kind/name,
+                                of the declared store through which the volume's data
+                                is backed up.
                               type: string
                             declaration:
                               description: Declaration of the store.
@@ -817,8 +836,9 @@ spec:
                                   type: array
                                   x-kubernetes-list-type: atomic
                                 container:
-                                  description: 'Container whose image, variables and
-                                    user the commands get. Default: the first.'
+                                  description: 'Container names the container whose
+                                    image, variables and user the commands run with.
+                                    Default: the first container of the pod.'
                                   maxLength: 253
                                   type: string
                                 down:
@@ -847,9 +867,9 @@ spec:
                                   maxProperties: 16
                                   type: object
                                 recipe:
-                                  description: 'Recipe that ships with Steading, such
-                                    as postgres or mariadb. Default: none, and dump
-                                    and restore are needed.'
+                                  description: 'Recipe names a built-in backup method,
+                                    such as postgres or mariadb. Default: none, and
+                                    the fields dump and restore are required.'
                                   maxLength: 253
                                   type: string
                                 restore:
@@ -862,14 +882,15 @@ spec:
                                   type: array
                                   x-kubernetes-list-type: atomic
                                 service:
-                                  description: 'Service at which the commands reach
-                                    the workload. Default: one that selects its pods.'
+                                  description: |-
+                                    Service names the Kubernetes Service through which the commands reach the workload. Default: a Service that selects the workload's
+                                    pods.
                                   maxLength: 253
                                   type: string
                                 volumes:
-                                  description: 'Volumes of the pod whose data this
-                                    store covers, so that they are not copied separately.
-                                    Default: all.'
+                                  description: |-
+                                    Volumes names the pod's volumes whose data this store covers, so that they are not copied separately. Default: all of the pod's
+                                    volumes.
                                   items:
                                     maxLength: 4096
                                     type: string
@@ -877,24 +898,26 @@ spec:
                                   type: array
                                   x-kubernetes-list-type: atomic
                                 workload:
-                                  description: 'Workload is the Deployment or StatefulSet;
-                                    {release} stands for the Helm release. Default:
-                                    the component''s only one.'
+                                  description: |-
+                                    Workload names the Deployment or StatefulSet that holds the data. The placeholder {release} is replaced with the name of the Helm
+                                    release. Default: the component's only workload.
                                   maxLength: 253
                                   type: string
                               required:
                               - name
                               type: object
                             host:
-                              description: 'Host is the Service of a store whose workload
-                                has to run. Absent: the store is read from its volumes.'
+                              description: Host is the Service of a store whose workload
+                                has to be running. If it is absent, the store is read
+                                from its volumes.
                               type: string
                             image:
-                              description: Image of that container.
+                              description: Image of the container whose settings the
+                                commands run with.
                               type: string
                             kind:
                               description: Kind is the name of the store's recipe,
-                                or command.
+                                or "command".
                               type: string
                             name:
                               description: Name within the component.
@@ -919,7 +942,8 @@ spec:
                               type: array
                               x-kubernetes-list-type: atomic
                             volumeClaim:
-                              description: VolumeClaim of a volume.
+                              description: VolumeClaim is the name of the PersistentVolumeClaim,
+                                if the store is a volume.
                               type: string
                             workload:
                               description: Workload is the workload, as kind/name,
@@ -944,8 +968,8 @@ spec:
                     format: date-time
                     type: string
                   restoredFrom:
-                    description: RestoredFrom is the bundle that the home's volume
-                      claim records.
+                    description: RestoredFrom is the backup bundle that is recorded
+                      on the home's PersistentVolumeClaim.
                     type: string
                   secretsRestored:
                     description: SecretsRestored is true once the Secrets that charts
@@ -955,11 +979,13 @@ spec:
                     description: ServiceFreezes are the freezes of the services that
                       could write data.
                     items:
-                      description: FreezeObservation is the freeze of the runtime
-                        or of one service. It is written before the freeze begins.
+                      description: FreezeObservation records the freeze of the runtime's
+                        or one service's processes. It is written before the freeze
+                        begins.
                       properties:
                         milliseconds:
-                          description: Milliseconds for which they were frozen.
+                          description: Milliseconds is how long the processes were
+                            frozen.
                           format: int64
                           type: integer
                         pod:
@@ -971,8 +997,8 @@ spec:
                             scaled to zero instead of frozen.
                           type: string
                         renewedAt:
-                          description: RenewedAt is when the timer that thaws them
-                            was last set.
+                          description: RenewedAt is when the timer that thaws the
+                            frozen processes was last set.
                           format: date-time
                           type: string
                         running:
@@ -980,7 +1006,8 @@ spec:
                             as the freeze mode Possible allows.
                           type: string
                         service:
-                          description: Service by its name. Absent for the runtime.
+                          description: Service is the name of the service. Absent
+                            for the runtime.
                           type: string
                       type: object
                     type: array
@@ -989,7 +1016,8 @@ spec:
                     description: Step that runs, or ran last.
                     properties:
                       exited:
-                        description: Exited is true once the mover has exited.
+                        description: Exited is true once the mover, the process that
+                          copies data, has exited.
                         type: boolean
                       id:
                         description: ID of the step.
@@ -998,8 +1026,8 @@ spec:
                         description: Report is the last line of the mover's output.
                         type: string
                       revision:
-                        description: Revision of the order that the step's pod has
-                          received.
+                        description: Revision of the step's instructions (the order)
+                          that the step's pod has received.
                         format: int32
                         type: integer
                       silent:
@@ -1018,17 +1046,18 @@ spec:
                     type: string
                   unserved:
                     description: Unserved is set if a step cannot start because the
-                      server that it needs is not running.
+                      database server that it needs is not running.
                     properties:
                       damaged:
-                        description: Damaged is true if the server was started and
-                          does not get ready, so its data may be the cause.
+                        description: Damaged is true if the database server was started
+                          but does not become ready, which suggests that its data
+                          is damaged.
                         type: boolean
                       message:
                         description: Message describes the problem with the server.
                         type: string
                       step:
-                        description: Step by its ID.
+                        description: Step is the ID of the step.
                         type: string
                     required:
                     - message

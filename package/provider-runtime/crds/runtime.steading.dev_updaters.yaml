@@ -37,7 +37,8 @@ spec:
       openAPIV3Schema:
         description: |-
           An Updater watches the registries for an environment that has an update policy, and determines which builds the environment should run.
-          It processes one update at a time. The function deploys the builds in the status, and reports the outcome in the spec.
+          It processes one update at a time. The composition function deploys the builds that the Updater's status lists, and reports the outcome
+          in the Updater's spec.
         properties:
           apiVersion:
             description: |-
@@ -63,7 +64,8 @@ spec:
                 description: ForProvider specifies the targets to keep up to date.
                 properties:
                   claim:
-                    description: Claim that the Updater serves.
+                    description: Claim references the Environment that the Updater
+                      belongs to.
                     properties:
                       name:
                         description: Name of the claim.
@@ -79,11 +81,11 @@ spec:
                     description: Identity of the environment.
                     properties:
                       environment:
-                        description: Environment by name. Empty for objects that belong
-                          to the tenant as a whole.
+                        description: Environment is the name of the environment. Empty
+                          for objects that belong to the tenant as a whole.
                         type: string
                       tenant:
-                        description: Tenant by name.
+                        description: Tenant is the name of the tenant.
                         type: string
                       uid:
                         description: UID of the composite.
@@ -110,13 +112,13 @@ spec:
                     type: object
                   readyWithinSeconds:
                     description: |-
-                      ReadyWithinSeconds is the longest timeout among the containers' ready checks, which also validate the updates of other parts. Absent
-                      if there is no check.
+                      ReadyWithinSeconds is the longest timeout among the ready checks of the environment's containers. These checks also validate the
+                      updates of other targets. Absent if there is no check.
                     format: int32
                     type: integer
                   report:
-                    description: Report is the outcome of the current step of the
-                      attempt in the status. Absent while there is no outcome yet.
+                    description: Report is the outcome of the current step of status.atProvider.attempt.
+                      Absent while there is no outcome yet.
                     properties:
                       message:
                         description: Message describes the problem.
@@ -131,8 +133,9 @@ spec:
                         - Refused
                         type: string
                       step:
-                        description: Step is the attempt's number and step, so that
-                          a late report is not mistaken for a report on the next step.
+                        description: |-
+                          Step identifies the attempt and the step that the report is about, so that a late report is not mistaken for a report on the next
+                          step.
                         type: string
                     required:
                     - outcome
@@ -148,12 +151,12 @@ spec:
                         component, with its policy.
                       properties:
                         claimed:
-                          description: Claimed is the image or version in the claim.
-                            If it changes, updates start over from the new value.
+                          description: Claimed is the image or version in the Environment's
+                            spec. If it changes, updates start over from the new value.
                           type: string
                         component:
-                          description: Component by name. Absent for the runtime and
-                            for a service.
+                          description: Component is the name of the component. Absent
+                            for the runtime and for a service.
                           type: string
                         from:
                           description: From is the build that the claim names.
@@ -175,8 +178,8 @@ spec:
                             range:
                               description: |-
                                 Range of the versions that may be installed, such as 1.4.x, ^1.4 or ">=1.4 <3". An image's tag keeps its format: 16.2-alpine is
-                                updated to 16.3-alpine. For runtime.image or a service, a new image under the same tag is also an update. Default: only new images
-                                under the same tag.
+                                updated to 16.3-alpine. For spec.runtime.image or a service, a new image under the same tag is also an update. Default: only new
+                                images under the same tag.
                               maxLength: 128
                               type: string
                               x-kubernetes-validations:
@@ -195,9 +198,9 @@ spec:
                               - OnRequest
                               type: string
                             window:
-                              description: 'Window in which an update may begin. A
-                                stopped environment is not started for it. Default:
-                                none.'
+                              description: 'Window is the recurring time window in
+                                which an update may begin. A stopped environment is
+                                not started for an update. Default: none.'
                               properties:
                                 durationSeconds:
                                   description: DurationSeconds of the window, from
@@ -232,25 +235,27 @@ spec:
                             rule: has(self.window) == (has(self.when) && self.when
                               == 'InWindow')
                         ran:
-                          description: Ran is the digest with which a node runs the
-                            claim's tag. It is absent once a digest is pinned.
+                          description: Ran is the digest that the tag in the Environment's
+                            spec resolves to on the node that runs it. It is absent
+                            once a digest is pinned.
                           type: string
                         repository:
                           description: Repository to query, including its host. Absent
                             until the operator's rules have allowed it.
                           type: string
                         service:
-                          description: Service by name. Absent for the runtime and
-                            for a component.
+                          description: Service is the name of the service. Absent
+                            for the runtime and for a component.
                           type: string
                         settings:
-                          description: Settings is a digest of the target's part of
-                            the claim. After a change, a build that has failed is
-                            tried again.
+                          description: Settings is a digest of the target's settings
+                            in the Environment's spec. When it changes, a build that
+                            has failed is tried again.
                           type: string
                         source:
-                          description: Source is Image for runtime.image and for a
-                            service, DefaultImage or Chart.
+                          description: Source is Image for spec.runtime.image and
+                            for a service, DefaultImage for the default runtime image,
+                            or Chart for a component.
                           enum:
                           - Image
                           - DefaultImage
@@ -340,8 +345,8 @@ spec:
                     description: Attempt is the update under way.
                     properties:
                       component:
-                        description: Component by name. Absent for the runtime and
-                          for a service.
+                        description: Component is the name of the component. Absent
+                          for the runtime and for a service.
                         type: string
                       export:
                         description: Export is the TenantExport with the data from
@@ -352,8 +357,8 @@ spec:
                         format: date-time
                         type: string
                       restore:
-                        description: Restore is the TenantRestore that restores that
-                          data.
+                        description: Restore is the TenantRestore that restores the
+                          data from before the update.
                         type: string
                       servesSince:
                         description: ServesSince is when the newer build last became
@@ -361,12 +366,12 @@ spec:
                         format: date-time
                         type: string
                       service:
-                        description: Service by name. Absent for the runtime and for
-                          a component.
+                        description: Service is the name of the service. Absent for
+                          the runtime and for a component.
                         type: string
                       startBy:
-                        description: StartBy is the end of the window, after which
-                          the export must not begin.
+                        description: StartBy is the end of the update window. The
+                          export must not begin after this time.
                         format: date-time
                         type: string
                       step:
@@ -425,11 +430,11 @@ spec:
                           type: object
                         claimed:
                           description: Claimed is the image or the version in the
-                            claim from which the updates began.
+                            spec, from which the updates began.
                           type: string
                         component:
-                          description: Component by name. Absent for the runtime and
-                            for a service.
+                          description: Component is the name of the component. Absent
+                            for the runtime and for a service.
                           type: string
                         digest:
                           description: Digest of the manifest. Absent while it is
@@ -458,11 +463,13 @@ spec:
                               type: string
                             retryAt:
                               description: RetryAt is the time of the next attempt.
-                                It is set if the build did not cause the failure.
+                                It is set only if the failure was not caused by the
+                                build.
                               format: date-time
                               type: string
                             settings:
-                              description: Settings of the target at that time.
+                              description: Settings is the digest of the target's
+                                settings when the build failed.
                               type: string
                           required:
                           - build
@@ -478,8 +485,8 @@ spec:
                             update has finished.
                           type: boolean
                         service:
-                          description: Service by name. Absent for the runtime and
-                            for a component.
+                          description: Service is the name of the service. Absent
+                            for the runtime and for a component.
                           type: string
                         state:
                           description: State is Current, Available, Updating, Failed,

@@ -52,19 +52,23 @@ spec:
               environments:
                 description: Environments that existed on this day.
                 items:
-                  description: An EnvironmentDay is one environment's part of a day.
+                  description: An EnvironmentDay holds one environment's reservations
+                    and usage on one day.
                   properties:
                     changes:
                       description: Changes during the day, in order.
                       items:
-                        description: A ReservationChange begins another reservation.
+                        description: A ReservationChange records when an environment's
+                          reservation changed, and the new reservation.
                         properties:
                           holds:
-                            description: Holds is the number of the new reservation.
-                              Absent if the environment no longer exists.
+                            description: Holds is the new reservation, as a position
+                              in spec.reservations, starting at 1. Absent if the environment
+                              no longer exists.
                             type: integer
                           second:
-                            description: Second of the day.
+                            description: Second is the time of the change, in seconds
+                              since the start of the day.
                             format: int64
                             type: integer
                         required:
@@ -76,16 +80,17 @@ spec:
                       description: Context on which the environment ran.
                       type: string
                     held:
-                      description: Held is the number of the environment's reservation
-                        at the start of the day. Absent if the environment did not
-                        exist then.
+                      description: |-
+                        Held is the environment's reservation at the start of the day, as a position in spec.reservations, starting at 1. Absent if the
+                        environment did not exist then.
                       type: integer
                     name:
                       description: Name of the environment.
                       type: string
                     person:
-                      description: 'Person is the user to whom the environment belonged
-                        at its last event. Absent: none.'
+                      description: Person is the user to whom the environment belonged
+                        at its last event. Absent if it belonged to no individual
+                        user.
                       type: string
                     uid:
                       description: UID of its composite.
@@ -114,9 +119,9 @@ spec:
                           - milliCPU
                           type: object
                         quarters:
-                          description: Quarters has a bit for each quarter of an hour
-                            that began with a sample. Midnight is the lowest bit of
-                            the first byte.
+                          description: |-
+                            Quarters is a bitmap with one bit for each 15-minute interval of the day. A bit is set if the interval has a sample. The lowest bit
+                            of the first byte is the interval that begins at midnight.
                           format: byte
                           type: string
                         sum:
@@ -151,11 +156,11 @@ spec:
               pools:
                 description: Pools whose runners ran on this day.
                 items:
-                  description: A PoolDay is one runner pool's part of a day.
+                  description: A PoolDay holds one runner pool's usage on one day.
                   properties:
                     counted:
-                      description: Counted names the runners that are included in
-                        seconds and whose UsageSample still exists, so that none is
+                      description: |-
+                        Counted names the runners that are already included in seconds and whose UsageSample still exists. It prevents a runner from being
                         counted twice.
                       items:
                         type: string
@@ -165,8 +170,9 @@ spec:
                       description: Name of the pool.
                       type: string
                     seconds:
-                      description: Seconds that its runners ran in each quarter of
-                        an hour, from midnight to the last quarter that has any.
+                      description: |-
+                        Seconds is the total run time of the pool's runners in each 15-minute interval, from midnight to the last interval in which a runner
+                        ran.
                       items:
                         format: int64
                         type: integer
@@ -184,8 +190,9 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               reservations:
-                description: Reservations that occur on this day. Environments refer
-                  to them by number, from 1.
+                description: |-
+                  Reservations lists the distinct reservations that occur on this day. The entries of environments refer to them by position, starting
+                  at 1.
                 items:
                   description: A Reservation is the set of resources that an environment
                     reserves during a period.
@@ -219,7 +226,7 @@ spec:
                 format: date-time
                 type: string
               tenant:
-                description: Tenant by name.
+                description: Tenant is the name of the tenant.
                 type: string
               tenantCreated:
                 description: TenantCreated is when the Tenant was created, if that

@@ -109,11 +109,11 @@ spec:
                 description: Identity of the environment.
                 properties:
                   environment:
-                    description: Environment by name. Empty for objects that belong
-                      to the tenant as a whole.
+                    description: Environment is the name of the environment. Empty
+                      for objects that belong to the tenant as a whole.
                     type: string
                   tenant:
-                    description: Tenant by name.
+                    description: Tenant is the name of the tenant.
                     type: string
                   uid:
                     description: UID of the composite.
@@ -123,8 +123,8 @@ spec:
                 - uid
                 type: object
               person:
-                description: 'Person is the user to whom the environment belonged.
-                  Absent: none.'
+                description: Person is the user to whom the environment belonged.
+                  Absent if it belonged to no individual user.
                 type: string
               tenantUID:
                 description: TenantUID is the UID of the Tenant. An event without

@@ -58,7 +58,7 @@ spec:
                       minimum: 0
                       type: integer
                     uid:
-                      description: UID of its composite.
+                      description: UID of the environment's composite.
                       type: string
                   required:
                   - memory
@@ -72,10 +72,10 @@ spec:
                   sample of environments.
                 properties:
                   name:
-                    description: Name of its RunnerInstance.
+                    description: Name of the runner's RunnerInstance.
                     type: string
                   pool:
-                    description: Pool by the name of its claim.
+                    description: Pool is the name of the RunnerPool.
                     type: string
                   poolUID:
                     description: PoolUID is the UID of the pool's composite.
@@ -94,8 +94,8 @@ spec:
                 - seconds
                 type: object
               time:
-                description: 'Time of the sample: the start of a quarter of an hour,
-                  or of the runner.'
+                description: Time of the sample. For environments, it is the start
+                  of a 15-minute interval. For a runner, it is when the runner started.
                 format: date-time
                 type: string
             required:

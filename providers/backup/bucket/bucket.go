@@ -28,9 +28,9 @@ const maxSkew = 5 * time.Minute
 
 // Config holds the location and credential of a bucket.
 type Config struct {
-	// Endpoint is a URL without a path. UnitEndpoint is the same server as pods reach it, if that differs.
+	// Endpoint is the S3 server's URL, without a path. UnitEndpoint is the URL that backup pods use for the same server, if it differs.
 	Endpoint, UnitEndpoint string
-	// Region defaults to that in an endpoint of AWS, or else to us-east-1.
+	// Region defaults to the region in Endpoint if that is an AWS endpoint, and to us-east-1 otherwise.
 	Region string
 	// Prefix is the folder in the bucket that all keys are relative to.
 	Bucket, Prefix                             string
@@ -48,7 +48,7 @@ type Config struct {
 	Dial func(ctx context.Context, network, address string) (net.Conn, error)
 }
 
-// A Bucket may be used by several goroutines. Its errors hold no credential and no request ID.
+// A Bucket is a client for one S3 bucket. It is safe for concurrent use. Its errors contain no credential and no request ID.
 type Bucket struct {
 	core          minio.Core
 	presigner     *minio.Client
@@ -139,7 +139,7 @@ func (b *Bucket) Check(ctx context.Context) error {
 	return cmp.Or(err, b.tryMissing(ctx), b.checkLock(ctx))
 }
 
-// Get returns fs.ErrNotExist for a key that is not there, but not for a missing bucket.
+// Get opens an object for reading. It returns fs.ErrNotExist if the key does not exist, but not if the bucket itself is missing.
 func (b *Bucket) Get(ctx context.Context, key string) (io.ReadCloser, error) {
 	body, _, _, err := b.core.GetObject(ctx, b.name, b.prefix+key, minio.GetObjectOptions{})
 	return body, b.wrapError(err, "read", key)
@@ -153,7 +153,7 @@ func (b *Bucket) Put(ctx context.Context, key string, r io.Reader, size int64) e
 	return b.wrapError(err, "write", key)
 }
 
-// List returns the keys at any depth below a folder, or all for "".
+// List returns the keys at any depth below the folder dir. If dir is empty, it returns all keys.
 func (b *Bucket) List(ctx context.Context, dir string) ([]string, error) {
 	var keys []string
 	for object := range b.core.ListObjectsIter(ctx, b.name, minio.ListObjectsOptions{Prefix: b.folder(dir), Recursive: true}) {
@@ -165,7 +165,7 @@ func (b *Bucket) List(ctx context.Context, dir string) ([]string, error) {
 	return keys, ctx.Err() // The iterator reports no error when ctx is canceled.
 }
 
-// Delete succeeds for a key that is not there.
+// Delete deletes an object. It also succeeds if the key does not exist.
 func (b *Bucket) Delete(ctx context.Context, key string) error {
 	err := b.wrapError(b.core.RemoveObject(ctx, b.name, b.prefix+key, minio.RemoveObjectOptions{}), "delete", key)
 	if errors.Is(err, fs.ErrNotExist) {

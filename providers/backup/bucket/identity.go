@@ -31,7 +31,7 @@ var errNoIdentity = errors.New("podIdentity is set, and there is no identity: gi
 // calls.
 type identity struct {
 	region string
-	// store is the transport that trusts the store's CA, and public the one that trusts the system's.
+	// store is the transport that trusts the S3 server's CA. public is the transport that trusts the system's CAs.
 	store, public http.RoundTripper
 
 	current credentials.Value
@@ -57,7 +57,7 @@ func (i *identity) Retrieve() (credentials.Value, error) {
 	return i.current, nil
 }
 
-// RetrieveWithCredContext is Retrieve.
+// RetrieveWithCredContext calls Retrieve, and ignores the context.
 func (i *identity) RetrieveWithCredContext(*credentials.CredContext) (credentials.Value, error) {
 	return i.Retrieve()
 }

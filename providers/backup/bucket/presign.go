@@ -22,7 +22,7 @@ const (
 	minPartSize = 8 << 20
 )
 
-// partsAt returns how many parts a server allows in one upload.
+// partsAt returns the maximum number of parts in one upload for the S3 server at endpoint.
 func partsAt(endpoint string) int64 {
 	if u, err := url.Parse(endpoint); err == nil && strings.HasSuffix(u.Hostname(), ".scw.cloud") {
 		return 1000
@@ -45,8 +45,8 @@ func (b *Bucket) PresignParts(ctx context.Context, key, uploadID string, maxByte
 	return b.presignParts(ctx, key, uploadID, partSize, parts, ttl)
 }
 
-// BeginTrial starts an upload with one small part, which a unit uses to test its access to the bucket. [Bucket.AbortUploads] aborts the
-// upload.
+// BeginTrial starts an upload with one small part, which a backup pod uses to test its access to the bucket. [Bucket.AbortUploads] aborts
+// the upload.
 func (b *Bucket) BeginTrial(ctx context.Context, dir string, ttl time.Duration) (*wire.Upload, error) {
 	key := dir + "/" + trialKey
 	id, err := b.Begin(ctx, key)

@@ -42,8 +42,8 @@ func (b *Bucket) Renew(ctx context.Context, o wire.Order, ttl time.Duration) err
 	return nil
 }
 
-// AbortUploads aborts the incomplete uploads of an order. MinIO cannot list uploads by folder, so [Bucket.AbortAbandoned] would not find
-// them on MinIO.
+// AbortUploads aborts the incomplete uploads of a backup pod's order. MinIO cannot list uploads by folder, so [Bucket.AbortAbandoned] would
+// not find them on MinIO.
 func (b *Bucket) AbortUploads(ctx context.Context, o wire.Order) (failed error) {
 	uploads, _ := o.Links()
 	for _, u := range uploads {

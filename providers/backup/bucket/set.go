@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/wire"
 )
 
-// A Set is the buckets of one tenant, read as one. New objects go to the first.
+// A Set holds the buckets of one tenant, and reads from them as if they were one bucket. New objects are written to the first bucket.
 type Set []*Bucket
 
 // Get reads an object from the first bucket that has it.
@@ -62,7 +62,7 @@ func (s Set) Delete(ctx context.Context, key string) error {
 	return nil
 }
 
-// Holder returns the first bucket that has an object, or else the last.
+// Holder returns the first bucket that contains the key. If none does, it returns the last bucket of the set.
 func (s Set) Holder(ctx context.Context, key string) (*Bucket, error) {
 	for _, b := range s[:len(s)-1] {
 		if has, err := b.has(ctx, key); has || err != nil {

@@ -34,8 +34,8 @@ type trial struct {
 	md5 bool
 }
 
-// needsMD5 uploads a test part in the same way as a unit, and reports whether the S3 server requires a checksum for it. A test upload needs
-// no permission to read the bucket's settings, and also detects missing permissions.
+// needsMD5 uploads a test part in the same way as a backup pod, and reports whether the S3 server requires a checksum for it. A test upload
+// needs no permission to read the bucket's settings, and also detects missing permissions.
 func (b *Bucket) needsMD5(ctx context.Context) (bool, error) {
 	b.trial.mu.Lock()
 	defer b.trial.mu.Unlock()
@@ -58,7 +58,7 @@ func (b *Bucket) tryParts(ctx context.Context, id string) (withMD5 bool, _ error
 	err := b.putPart(ctx, id, false)
 	if minio.ToErrorResponse(err).StatusCode == http.StatusBadRequest {
 		withMD5, err = true, b.putPart(ctx, id, true)
-		// A unit has no credential to sign the checksum with.
+		// Reject a bucket that requires a signed checksum: a backup pod has no credential to sign the checksum with.
 		if minio.ToErrorResponse(err).StatusCode == http.StatusForbidden {
 			return false, fmt.Errorf("bucket %s takes parts only with a signed checksum, as AWS does under a default retention: "+
 				"remove the bucket's default retention, and set destination.lock, which locks each file as well", b.name)
@@ -94,7 +94,7 @@ func (b *Bucket) putPart(ctx context.Context, id string, withMD5 bool) error {
 		return nil
 	}
 	answer := minio.ErrorResponse{StatusCode: response.StatusCode, Code: response.Status}
-	_ = xml.NewDecoder(io.LimitReader(response.Body, 64<<10)).Decode(&answer) // A proxy's response has no error code.
+	_ = xml.NewDecoder(io.LimitReader(response.Body, 64<<10)).Decode(&answer) // Ignore the error: a proxy's response has no S3 error code.
 	return answer
 }
 

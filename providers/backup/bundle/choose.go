@@ -8,7 +8,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// ErrSkip is returned by an [Opener] to skip a bundle that is not meant for the caller.
+// ErrSkip is returned by an [Opener] to skip a backup bundle that the caller may not access.
 var ErrSkip = errors.New("the bundle is somebody else's")
 
 // An Opener opens a bundle by its ID.

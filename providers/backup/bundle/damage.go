@@ -10,7 +10,7 @@ import (
 // visible in every later [Listing].
 const damagedSuffix = ".damaged"
 
-// A damagedError names the file at which [Bundle.Verify] has failed.
+// A damagedError holds the key of the file that failed [Bundle.Verify].
 type damagedError struct {
 	key string
 	error

@@ -52,7 +52,8 @@ func (p *pinnedReader) Read(b []byte) (int, error) {
 	return n, err
 }
 
-// explain prefers the file's own error, which age's error may hide.
+// explain converts a decryption error into the error to return. An error from reading or checking the file takes precedence, because age's
+// error may hide it.
 func (p *pinnedReader) explain(err error) error {
 	if p.err != nil {
 		return p.err

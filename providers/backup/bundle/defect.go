@@ -14,7 +14,7 @@ const (
 	LacksData = "the bundle lacks its data"
 )
 
-// A Defect describes a store that is missing from a bundle but should have been included.
+// A Defect describes a data store, such as a volume or database, that is missing from a bundle but should have been included.
 type Defect struct {
 	Omission
 	// Partial is true if the store's data is missing. Otherwise the bundle has the files of a broken database in place of its dump.

@@ -14,11 +14,11 @@ import (
 	"filippo.io/age"
 )
 
-// The entries of a Secret with keys.
+// Names of the entries in the Secret that holds the backup keys.
 const (
 	// IdentityEntry holds age identities, one per line. The first is the current identity, and the others open older bundles.
 	IdentityEntry = "identity"
-	// SigningKeyEntry has an Ed25519 key as PKCS #8 in PEM.
+	// SigningKeyEntry holds an Ed25519 key as PKCS #8 in PEM.
 	SigningKeyEntry = "signing-key"
 	// TrustedKeysEntry holds additional public keys whose signatures are trusted, in base64, one per line. It is optional.
 	TrustedKeysEntry = "trusted-keys"
@@ -26,7 +26,7 @@ const (
 
 const maxRecipients = 20
 
-// Keys open and sign bundles.
+// Keys holds the keys that decrypt, sign and verify backup bundles.
 type Keys struct {
 	Identities []age.Identity
 	// Signer is nil for read-only use. Its own signatures are always trusted.
@@ -34,7 +34,7 @@ type Keys struct {
 	Trusted []ed25519.PublicKey
 }
 
-// GenerateKeys returns the entries of a new Secret.
+// GenerateKeys generates an age identity and a signing key, and returns them as the entries of a Secret.
 func GenerateKeys() (map[string][]byte, error) {
 	identity, err := age.GenerateX25519Identity()
 	if err != nil {

@@ -72,7 +72,7 @@ func (m Manifest) layers() (all []Artifact) {
 	return all
 }
 
-// files are the artifacts, their bases, and the indexes of both.
+// files returns the manifest's artifacts, their bases, and the indexes of those artifacts and bases.
 func (m Manifest) files() (all []*Artifact) {
 	for i := range m.Artifacts {
 		for a := &m.Artifacts[i]; a != nil; a = a.Base {
@@ -88,7 +88,7 @@ func (m Manifest) ownFiles() []*Artifact {
 	return slices.DeleteFunc(m.files(), func(a *Artifact) bool { return a.Bundle != "" })
 }
 
-// detached returns a copy whose artifacts can be changed.
+// detached returns a copy of the manifest whose artifacts can be modified without affecting m.
 func (m Manifest) detached() Manifest {
 	m.Artifacts = slices.Clone(m.Artifacts)
 	for i := range m.Artifacts {

@@ -18,7 +18,7 @@ import (
 // SchemaVersion is the newest format version. A bundle uses it only if a reader of format 1 would restore one of its volumes incorrectly.
 const SchemaVersion = 2
 
-// SignalFile signals to a unit that the environment is paused. It is deleted after the unit has exited.
+// SignalFile is the name of the object that signals to a backup pod that the environment is paused. It is deleted after the pod has exited.
 const SignalFile = "pause-signal"
 
 const (
@@ -49,7 +49,7 @@ type Info struct {
 	Recipients     []string  `json:"recipients"`
 	// Private is true if the platform is not among the Recipients. The platform can then decrypt only the manifest.
 	Private bool `json:"private,omitempty"`
-	// Needs are the other bundles that hold bases of this one.
+	// Needs lists the IDs of the other bundles that contain the full copies on which this bundle's incremental files are based.
 	Needs []string `json:"needs,omitempty"`
 }
 
@@ -85,13 +85,13 @@ type Program struct {
 	// Chart or Image is the base name, without repository and version. The default runtime has neither.
 	Chart string `json:"chart,omitempty"`
 	Image string `json:"image,omitempty"`
-	// Version is the chart's, or the image's tag. It is empty if it is not known.
+	// Version is the chart's version or the image's tag. It is empty if it is unknown.
 	Version string `json:"version,omitempty"`
 }
 
-// An Artifact is the data of one store, in one age file.
+// An Artifact describes one age file, which contains the data of one data store, such as a volume or database.
 type Artifact struct {
-	// Kind is a recipe, "command" or "secrets".
+	// Kind is the name of a backup recipe, "command" or "secrets".
 	Kind      string `json:"kind"`
 	Component string `json:"component,omitempty"`
 	Name      string `json:"name"`
@@ -102,7 +102,7 @@ type Artifact struct {
 	Image        string `json:"image,omitempty"`
 	// Capacity is the size that the store's volumes had, in bytes.
 	Capacity int64 `json:"capacity,omitempty"`
-	// Size is that of the age file in bytes, and DataSize that of the data before compression.
+	// Size is the size of the age file in bytes. DataSize is the size of the data before compression.
 	Size     int64 `json:"size"`
 	DataSize int64 `json:"dataSize"`
 	// SHA256 is the age file's digest in hexadecimal, and HeaderSHA256 that of its header.
@@ -145,7 +145,7 @@ func Key(id, path string) string { return id + "/" + path }
 // Path returns the path of a store's artifact. component is empty for data that belongs to the environment itself.
 func Path(kind, component, name string) string {
 	if component != "" {
-		name = component + "_" + name // No name in Kubernetes has an underscore.
+		name = component + "_" + name // Unambiguous: Kubernetes names contain no underscore.
 	}
 	t := stores.TraitsOf(kind)
 	if kind == "secrets" { // Secrets are an artifact, but not a store.

@@ -11,7 +11,7 @@ import (
 	"filippo.io/age"
 )
 
-// A Bundle has a manifest with a trusted signature.
+// A Bundle is an opened backup whose manifest has a trusted signature.
 type Bundle struct {
 	Manifest
 	source Source
@@ -116,7 +116,7 @@ func (b *Bundle) header(ctx context.Context, a Artifact) (header, fileKey []byte
 	return header, fileKey, err
 }
 
-// ReadArtifact returns what [PutArtifact] has stored.
+// ReadArtifact returns the decrypted content of an artifact that was stored with [PutArtifact].
 func (b *Bundle) ReadArtifact(ctx context.Context, a Artifact) ([]byte, error) {
 	if a.Size > maxDocument {
 		return nil, refuse(BundleInvalid, "%s has %d bytes, the limit is %d", a.Path, a.Size, maxDocument)

@@ -48,7 +48,8 @@ func manifestRecipients(m Manifest, keys *Keys) []string {
 	return all
 }
 
-// headerToPin returns the header of a new file. The keys have to open it, unless the bundle is private.
+// headerToPin returns the age header of a new file, so that its digest can be recorded in the manifest. Unless the bundle is private, keys
+// must be able to decrypt the header.
 func headerToPin(ctx context.Context, s Source, keys *Keys, m Manifest, a Artifact) ([]byte, error) {
 	key := m.KeyOf(a)
 	if !m.Private {

@@ -37,7 +37,7 @@ func Seal(ctx context.Context, s Storage, keys *Keys, m Manifest) error {
 	return writeManifest(ctx, s, keys, m)
 }
 
-// writeManifest writes all files but the artifacts, the manifest last.
+// writeManifest writes all files of a bundle except the artifacts. It writes the manifest last.
 func writeManifest(ctx context.Context, s Sink, keys *Keys, m Manifest) error {
 	plain, err := json.Marshal(m)
 	if err != nil {

@@ -15,9 +15,9 @@ import (
 
 // A Source reads the files of bundles.
 type Source interface {
-	// Get returns fs.ErrNotExist for a key that is not there.
+	// Get opens an object for reading. It returns fs.ErrNotExist if the key does not exist.
 	Get(ctx context.Context, key string) (io.ReadCloser, error)
-	// List returns the keys at any depth below a folder, or all for "".
+	// List returns the keys at any depth below the folder dir. If dir is empty, it returns all keys.
 	List(ctx context.Context, dir string) ([]string, error)
 }
 
@@ -26,11 +26,11 @@ type Sink interface {
 	Put(ctx context.Context, key string, r io.Reader, size int64) error
 }
 
-// Storage is a bucket.
+// Storage reads, writes and deletes the files in a bucket.
 type Storage interface {
 	Source
 	Sink
-	// Delete succeeds for a key that is not there.
+	// Delete deletes an object. It also succeeds if the key does not exist.
 	Delete(ctx context.Context, key string) error
 }
 

@@ -36,20 +36,21 @@ type Catalogs struct {
 	// connections holds the bucket connections by tenant.
 	connections map[string][]connection
 
-	// rights grants the provider temporary permission to read an owner's key. The reading mutex is held during that time.
+	// rights grants the provider temporary permission to read the Secret with an owner's private key. The mutex named reading is held while
+	// the permission is granted.
 	rights  tenantrefs.Permissions
 	reading sync.Mutex
 }
 
 // A Catalog is one tenant's view of the bucket.
 type Catalog struct {
-	// Config has the tenant's own Destination, if it has one.
+	// Config is the provider's configuration. Its Destination is the tenant's own destination, if the tenant has one.
 	Config v1alpha1.ProviderConfigSpec
 	// Bucket receives new bundles. Buckets contains Bucket, and the buckets that may hold earlier bundles.
 	Bucket  *bucket.Bucket
 	Buckets bucket.Set
 	Keys    *bundle.Keys
-	// Tenant is the catalog's tenant. Its Settings are zero without spec.backup.
+	// Tenant identifies the catalog's tenant. Settings is the Tenant's spec.backup, or zero if that is not set.
 	Tenant   runtimev1.Identity
 	Settings steading.TenantBackup
 	// TenantSpec goes into new bundles, so that the Tenant can be created again.
@@ -63,7 +64,7 @@ type Catalog struct {
 
 	client   client.Reader
 	catalogs *Catalogs
-	// adopted is the UID of another tenant whose bundles the operator has given to this one.
+	// adopted is the UID of another tenant whose bundles the operator has allowed this tenant to use.
 	adopted string
 	// earlier holds the destinations of Buckets[1:].
 	earlier []v1alpha1.Destination
@@ -188,10 +189,10 @@ func (c *Catalog) Check(ctx context.Context) error {
 	return c.Bucket.Check(ctx)
 }
 
-// Port returns the port at which units reach the bucket.
+// Port returns the port that backup pods use to connect to the bucket.
 func (c *Catalog) Port() int32 { return portOf(c.Config.Destination) }
 
-// EarlierStores returns the ports and networks at which units reach the earlier buckets.
+// EarlierStores returns the ports and networks that backup pods use to connect to the buckets with earlier backups.
 func (c *Catalog) EarlierStores() (all []runtimev1.StoreAddress) {
 	for _, d := range c.earlier {
 		all = append(all, runtimev1.StoreAddress{Port: portOf(d), Networks: d.UnitNetworks})

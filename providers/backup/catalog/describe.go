@@ -19,9 +19,9 @@ const SecretsKind = "secrets"
 
 // Names of the artifacts of [SecretsKind].
 const (
-	// ClaimSecrets has the Secrets and ConfigMaps that the claim names.
+	// ClaimSecrets is the artifact with the Secrets and ConfigMaps that the Environment claim refers to.
 	ClaimSecrets = "claim"
-	// ChartSecrets has the Secrets that charts have rendered.
+	// ChartSecrets is the artifact with the Secrets that Helm charts have rendered.
 	ChartSecrets = "charts"
 )
 
@@ -40,7 +40,7 @@ func AsOf(m bundle.Manifest) time.Time {
 
 // Describe fills in the status of an export from the manifest of a sealed bundle.
 func Describe(m bundle.Manifest, e *v1alpha1.EnvironmentExport) {
-	claim, _ := yaml.JSONToYAML(m.Claim) // The claim was already parsed as JSON with its manifest.
+	claim, _ := yaml.JSONToYAML(m.Claim) // Cannot fail: the claim was parsed with its manifest.
 	e.Name, e.UID, e.Scheduled, e.Size, e.Claim = m.Environment, types.UID(m.EnvironmentUID), m.Scheduled, m.Size(), string(claim)
 	e.Bundle, e.StartedAt = m.ID, new(metav1.NewTime(m.CreatedAt))
 	SetResult(m, e)
@@ -86,7 +86,7 @@ func Reject(e *v1alpha1.EnvironmentExport, reason, message string) {
 	e.Phase, e.Reason, e.Message = v1alpha1.Failed, e.Defect.Reason, message
 }
 
-// claimFrom returns a bundle's claim with another spec.from.export.
+// claimFrom returns the JSON of a bundle's Environment claim with spec.from.export set to export.
 func claimFrom(claim []byte, export string) ([]byte, error) {
 	if len(claim) == 0 {
 		return claim, nil

@@ -18,9 +18,9 @@ func (c *Catalog) DownloadOf(q *v1alpha1.BundleRequest) string {
 	return path.Join(names.Downloads(c.Tenant.Tenant), string(q.UID)+".tar")
 }
 
-// SweepDownloads deletes the tenant's files whose request is gone.
+// SweepDownloads deletes the tenant's download files whose BundleRequest no longer exists.
 func (c *Catalog) SweepDownloads(ctx context.Context) error {
-	// The bucket is listed first: a request exists before its file.
+	// List the bucket before the BundleRequests. A request is created before its file, so a new file is never mistaken for an orphan.
 	keys, err := c.Bucket.List(ctx, names.Downloads(c.Tenant.Tenant))
 	requests := &v1alpha1.BundleRequestList{}
 	if err := cmp.Or(err, c.client.List(ctx, requests, client.InNamespace(names.TenantNamespace(c.Tenant.Tenant)))); err != nil {

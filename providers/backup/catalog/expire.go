@@ -59,7 +59,7 @@ func (s syncer) remove(ctx context.Context, c *Catalog, export *v1alpha1.TenantE
 		if read, err := s.beingRestored(ctx, e.Bundle); read || err != nil {
 			return err
 		}
-		_, err := c.Bundle(ctx, e.Bundle) // Only what provably belongs to this tenant is deleted.
+		_, err := c.Bundle(ctx, e.Bundle) // Open the bundle to verify that it belongs to this tenant.
 		if err == nil {
 			err = bundle.Remove(ctx, c.Buckets, e.Bundle)
 		}

@@ -63,7 +63,8 @@ func (c *Catalog) Choose(ctx context.Context, from steading.BackupSource) (_ *bu
 	}
 }
 
-// mayRead reports whether any bundle in a tenant's folder can be this tenant's.
+// mayRead reports whether the catalog's tenant may own bundles in the named tenant's folder: either it is its own folder, or it has adopted
+// another tenant's bundles.
 func (c *Catalog) mayRead(tenant string) bool { return tenant == c.Tenant.Tenant || c.adopted != "" }
 
 // A search finds the bundle of one source, and records why it skipped other bundles.
@@ -151,7 +152,7 @@ func (c *Catalog) Environments(ctx context.Context, from steading.BackupSource) 
 		if !e.Complete || slices.Contains(all, environment) {
 			continue
 		}
-		// An earlier tenant may have had the same name.
+		// Open the bundle to check its owner: it may belong to an earlier tenant with the same name.
 		switch _, err := c.Bundle(ctx, e.ID); {
 		case err == nil:
 			all = append(all, environment)

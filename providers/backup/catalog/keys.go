@@ -26,7 +26,8 @@ import (
 // ErrNoKey indicates that the Secret with an owner's key cannot be used.
 var ErrNoKey = errors.New("cannot use from.keySecretRef")
 
-// OwnKeys returns the only keys that new bundles are encrypted to, or nil if the platform's is among them.
+// OwnKeys returns the tenant's own keys if new bundles are encrypted only to them. It returns nil if new bundles are also encrypted to the
+// platform's key.
 func (c *Catalog) OwnKeys() *v1alpha1.Encryption {
 	if c.Encryption == nil && c.Settings.RecipientsOnly {
 		return &v1alpha1.Encryption{Recipients: c.Settings.Recipients}
@@ -47,7 +48,7 @@ func (c *Catalog) unlock(ctx context.Context, b *bundle.Bundle) (*bundle.Bundle,
 		return nil, err
 	}
 	identities, err := age.ParseIdentities(bytes.NewReader(secret.Data[names.IdentityKey]))
-	if err != nil { // The error text would quote the Secret.
+	if err != nil { // Do not wrap err: it would quote the Secret.
 		return nil, fmt.Errorf("%w: entry %s of Secret %s has no age private key", ErrNoKey, names.IdentityKey, c.Key.Name)
 	}
 	return b.With(identities), nil
@@ -58,7 +59,7 @@ func (cs *Catalogs) readSecret(ctx context.Context, tenant runtimev1.Identity, n
 	cs.reading.Lock()
 	defer cs.reading.Unlock()
 	key, secret := client.ObjectKey{Namespace: names.TenantNamespace(tenant.Tenant), Name: name}, &corev1.Secret{}
-	// This name cannot collide with an environment's, because those contain no dot.
+	// The binding for "owner.key" cannot collide with an environment's binding, because environment names contain no dot.
 	right := tenantrefs.Binding(names.ProviderBackup, key.Namespace, names.BackupSecrets("owner.key"), names.BackupSecretsRole, tenant)
 	err := cs.rights.Grant(ctx, right, tenant, framework.TenantClaim(runtimev1.ClaimReference{Namespace: names.SystemNamespace, Name: tenant.Tenant}))
 	if err == nil {

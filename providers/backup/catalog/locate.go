@@ -23,9 +23,9 @@ import (
 )
 
 const (
-	// maxSearched is how many bundles are read in search of a path.
+	// maxSearched is the maximum number of bundles that are searched for a path.
 	maxSearched = 10
-	// maxEntries bounds the names that are held in memory.
+	// maxEntries is the maximum number of file names that a listing holds in memory.
 	maxEntries = 100_000
 )
 

@@ -17,7 +17,7 @@ import (
 // ErrAnotherPerson indicates that a bundle belongs to the tenant, but the member who would receive its data may not access it.
 var ErrAnotherPerson = errors.New("the backup is somebody else's")
 
-// reasonNotShared is the reason of an omission that depends on the requester.
+// reasonNotShared is the reason recorded for an artifact that is withheld from the requester.
 const reasonNotShared = "NotShared"
 
 // PeopleOf returns the users named by the claim in a signed manifest. A bundle that names no user belongs to the tenant's owners.

@@ -88,7 +88,8 @@ func (s syncer) Reconcile(ctx context.Context, req reconcile.Request) (reconcile
 }
 
 func (s syncer) sync(ctx context.Context, c *Catalog) error {
-	// List the bucket first: an export records its bundle's name before it writes any file.
+	// List the bucket before the TenantExports. An export records its bundle's name before it writes any file, so a new bundle is never
+	// mistaken for one without an export.
 	entries, err := bundle.List(ctx, c.Buckets, c.Tenant.Tenant)
 	exports := &v1alpha1.TenantExportList{}
 	if err := cmp.Or(err, s.Client.List(ctx, exports, client.InNamespace(names.TenantNamespace(c.Tenant.Tenant)))); err != nil {
@@ -137,7 +138,7 @@ func (s syncer) adopt(ctx context.Context, c *Catalog, id string) error {
 		return errors.Wrapf(err, "cannot create a TenantExport for bundle %s", id)
 	}
 	e := v1alpha1.EnvironmentExport{}
-	// Another export may have taken the bundle's original name.
+	// Point the claim's spec.from.export at the new TenantExport, because another export may have taken the original name.
 	if b.Claim, err = claimFrom(b.Claim, export.Name); err != nil {
 		return errors.Wrapf(err, "cannot read the claim of bundle %s", id)
 	}

@@ -31,7 +31,7 @@ func Command(config func() (*rest.Config, error)) *cobra.Command {
   # Prepare for the loss of the control plane, and rebuild it
   kubectl steading bundles kit kit.age --recipient age1...
   kubectl steading bundles recover --kit kit.age -i kit.key`,
-		// Without these, a mistyped command would print the help and succeed.
+		// Without Args and RunE, a mistyped subcommand would print the help and succeed.
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			return fmt.Errorf("name a command: see %s --help", cmd.CommandPath())
@@ -46,7 +46,7 @@ func Command(config func() (*rest.Config, error)) *cobra.Command {
 	flags.StringVar(&c.KitFile, "kit", "", "Take the bucket and the keys from this kit, not from the platform")
 	flags.StringVarP(&c.Identity, "identity", "i", "", "File with the age identity that opens the kit")
 	flags.StringVar(&c.Endpoint, "endpoint", "", "Where this machine reaches the S3 server, if not where the provider does")
-	// The plugin's help hides inherited flags, so each command gets these as its own.
+	// The kubectl plugin's help hides inherited flags, so register the persistent flags on each subcommand too.
 	for _, cmd := range parent.Commands() {
 		flags.VisitAll(func(f *pflag.Flag) { cmd.Flags().VarP(f.Value, f.Name, f.Shorthand, f.Usage) })
 	}

@@ -41,7 +41,7 @@ func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.FinalExport
 	case skips(claim), claim.Annotations[names.AnnotationAbandon] == string(mg.Spec.ForProvider.Identity.UID):
 		return framework.Missing, e.claims.Deleting(ctx, claimOf(mg))
 	}
-	e.RequeueAfter(time.Minute) // This is a fallback: each change of the export enqueues the FinalExport.
+	e.RequeueAfter(time.Minute) // Poll only as a fallback: a change of the export enqueues the FinalExport.
 	v, err := e.follow(ctx, mg)
 	switch {
 	case err != nil:
@@ -51,7 +51,7 @@ func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.FinalExport
 		return framework.Missing, e.claims.Deleting(ctx, claimOf(mg))
 	case v.reason == steading.ReasonExportFailed:
 		return framework.Current, e.blocked(ctx, mg, v.message)
-	case e.due: // Delete may fail, and then has its own message.
+	case e.due: // Set no message: Delete runs next, and reports its own failure.
 		return framework.Current, nil
 	default:
 		framework.MarkDeletionUnblocked(mg)

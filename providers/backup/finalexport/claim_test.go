@@ -28,7 +28,7 @@ func (w *world) claim() *steading.Environment {
 	return e
 }
 
-// idleWorld has a FinalExport that has waited for a month, with nothing to do.
+// idleWorld returns a fixture whose FinalExport has been idle for a month.
 func idleWorld(t *testing.T, line *lossy.Line) *world {
 	t.Helper()
 	w := newWorld(t, line)

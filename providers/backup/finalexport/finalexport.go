@@ -24,7 +24,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
-// Bounds of the time between a failure and the next export, which may pause the environment again.
+// firstRetry and lastRetry are the minimum and maximum delay between a failed export and the next attempt, which may pause the environment
+// again.
 const firstRetry, lastRetry = time.Minute, 2 * time.Hour
 
 // retryAfterVolumeLoss is the retry delay when a volume is lost. That needs a manual fix, and each attempt leaves a full bundle of the other volumes.
@@ -130,7 +131,7 @@ func (e *external) follow(ctx context.Context, mg *v1alpha1.FinalExport) (export
 	slices.SortFunc(exports, func(a, b v1alpha1.TenantExport) int { return cmp.Compare(b.Name, a.Name) })
 	if len(exports) > 1 {
 		e.replaced = slices.DeleteFunc(exports[1:], func(x v1alpha1.TenantExport) bool {
-			return x.Status.Phase != v1alpha1.Failed || progressOf(&x).Sealed() // An incomplete bundle is better than none.
+			return x.Status.Phase != v1alpha1.Failed || progressOf(&x).Sealed() // Keep a sealed bundle, even if data is missing from it.
 		})
 	}
 	e.due = len(exports) == 0 || len(e.replaced) > 0

@@ -60,7 +60,7 @@ func (a *aheadReader) Read(b []byte) (int, error) {
 	return n, nil
 }
 
-// failure returns the source's error, once Read has reached it.
+// failure returns the error from the source reader, once Read has reached that error. It returns nil for io.EOF.
 func (a *aheadReader) failure() error {
 	if a.current.err == io.EOF { //nolint:errorlint // A wrapped io.EOF is a broken connection.
 		return nil

@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/recipe"
 )
 
-// askTimeout is short, because the server that an [Ask] order queries was ready a moment ago.
+// askTimeout is the timeout of an [Ask] order. It is short, because the database server that the order queries was ready a moment ago.
 const askTimeout = 30 * time.Second
 
 // reach tests access to the bucket in the same way as the later steps use it.
@@ -32,7 +32,7 @@ func (u *Mover) reach(ctx context.Context, transport http.RoundTripper) error {
 	return cmp.Or(err, parts.Close())
 }
 
-// login waits for the store's server, and checks the action's preconditions.
+// login logs in to the data store's server, retrying until the server is ready, and checks the preconditions of the order's action.
 func (u *Mover) login(ctx context.Context, r recipe.Recipe, patience time.Duration) error {
 	if u.Order.Action == Ask {
 		patience = min(patience, askTimeout)
@@ -53,7 +53,8 @@ func (u *Mover) login(ctx context.Context, r recipe.Recipe, patience time.Durati
 	return nil
 }
 
-// fit lets the recipe inspect the beginning of the artifact, to check that it can be restored. It needs no server.
+// fit lets the recipe inspect the beginning of the artifact, to check that the artifact can be restored. It does not need a running
+// database server.
 func (u *Mover) fit(ctx context.Context, r recipe.Recipe, b bucket) error {
 	inspector, ok := r.(recipe.Inspector)
 	if !ok {

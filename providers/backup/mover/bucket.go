@@ -103,7 +103,7 @@ func (b bucket) do(ctx context.Context, method, url string, header http.Header, 
 			return false, nil
 		}
 		answer := responseError{status: response.StatusCode}
-		_ = xml.NewDecoder(io.LimitReader(response.Body, 64<<10)).Decode(&answer) // A proxy's response has no error code.
+		_ = xml.NewDecoder(io.LimitReader(response.Body, 64<<10)).Decode(&answer) // Ignore the error: a proxy's response has no S3 error code.
 		_ = response.Body.Close()
 		return answer.transient(), failedError{StoreRefused, answer}
 	})

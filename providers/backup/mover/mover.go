@@ -72,7 +72,7 @@ func (u *Mover) run(ctx context.Context) error {
 	b := bucket{&renewingTransport{next: transport, reread: u.Reread}, cmp.Or(u.Patience, 2*time.Minute)}
 	target := recipe.Target{Store: o.Store, Host: o.Host, Replicas: o.Replicas, Dir: o.Dir, Env: u.Env, Fixed: u.markFixed}
 	if o.Action == Check && o.Store.Recipe == stores.Volume && len(o.Store.Check) > 0 {
-		return target.Check(ctx) // It runs in the component's image, with the volumes at their usual paths.
+		return target.Check(ctx) // The check runs in the component's image, with its usual mounts.
 	}
 	r, err := recipe.For(target)
 	if err != nil {
@@ -81,7 +81,7 @@ func (u *Mover) run(ctx context.Context) error {
 	if o.Action == Fit {
 		return u.fit(ctx, r, b)
 	}
-	if o.Turn != nil { // Wait before logging in, since the connection might not last that long.
+	if o.Turn != nil { // Wait before the login, or its connection might time out.
 		if _, err := u.await(ctx, b, o.Turn.URL, Waiting, Others); err != nil {
 			return err
 		}
@@ -180,7 +180,7 @@ func (u *Mover) restore(ctx context.Context, r recipe.Recipe, b bucket) error {
 	}
 	u.changed.Store(true)
 	if err = r.Restore(ctx, data); err == nil {
-		_, err = io.Copy(io.Discard, data) // The digest is checked at the file's end.
+		_, err = io.Copy(io.Discard, data) // Read to the end, where the digest is checked.
 	}
 	return cmp.Or(data.Close(), err)
 }
@@ -191,7 +191,7 @@ type artifact struct {
 	close func() error
 }
 
-// Close returns the file's own error, if the reader has reached it.
+// Close stops the background work. If the reader has reached a download, decryption or decompression error, Close returns it.
 func (a artifact) Close() error { return a.close() }
 
 func (u *Mover) open(ctx context.Context, b bucket, d *Download) (io.ReadCloser, error) {

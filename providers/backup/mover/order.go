@@ -1,7 +1,8 @@
-// Package mover streams one store of an environment to the bucket, or back.
+// Package mover streams one data store of an environment, such as a volume or database, to the bucket, or back.
 //
-// It runs in a backup pod (a unit), which the environment's owners can inspect. An [Order] therefore holds only the data for one artifact:
-// public recipients and URLs for a dump, or a URL and a file key for a restore. The unit prints each [Report] as one line.
+// The mover runs in a backup pod (also called a unit), which the environment's owners can inspect. An [Order] therefore holds only the data
+// for one artifact: public recipients and URLs for a dump, or a URL and a file key for a restore. The mover prints each [Report] as one
+// line.
 package mover
 
 import (
@@ -17,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
-// An Action is what a unit does.
+// An Action is the operation that a backup pod performs.
 type Action string
 
 const (
@@ -31,7 +32,7 @@ const (
 	Reach Action = "Reach"
 	// Ask checks whether the store's server can be dumped.
 	Ask Action = "Ask"
-	// Fit checks whether the component's image can restore the Download.
+	// Fit checks whether the component's image can restore the artifact in Order.Download.
 	Fit Action = "Fit"
 	// Empty removes all files of a volume.
 	Empty Action = "Empty"
@@ -39,17 +40,17 @@ const (
 
 const maxOrder = 8 << 20
 
-// An Order describes the work of a unit. It must be treated as a secret.
+// An Order describes the work of a backup pod. It must be treated as a secret.
 type Order struct {
 	Action Action       `json:"action"`
 	Store  stores.Store `json:"store"`
-	// Host is the component's server, with or without a port.
+	// Host is the host of the component's server, with or without a port.
 	Host string `json:"host,omitempty"`
 	// Replicas are the server's pods, if one of them has to be chosen.
 	Replicas []string `json:"replicas,omitempty"`
 	// Dir is where the store's volume is mounted.
 	Dir string `json:"dir,omitempty"`
-	// CA has the bucket's certificate authorities in PEM, if it has its own.
+	// CA holds the bucket's certificate authorities in PEM, if the bucket does not use the system's.
 	CA []byte `json:"ca,omitempty"`
 	// Key is the artifact's key in the bucket.
 	Key        string    `json:"key,omitempty"`
@@ -76,16 +77,18 @@ type Only struct {
 
 // Passes configures the dump of a volume that may be in use, or that has an earlier copy.
 type Passes struct {
-	// Since is the index of a full copy. The artifact is an incremental copy against it, if that is worthwhile or Insist is set.
+	// Since is the index of an earlier full copy. The artifact becomes an incremental copy against that full copy if that is worthwhile, or
+	// if Insist is set.
 	Since  *Download `json:"since,omitempty"`
 	Insist bool      `json:"insist,omitempty"`
 	// Index is the upload for the index, if the artifact is a full copy. IndexKey is the index's key in the bucket.
 	Index    *Upload `json:"index,omitempty"`
 	IndexKey string  `json:"indexKey,omitempty"`
-	// Ahead only copies the volume while it is in use, as the base of a later dump. Nothing is uploaded if Since is a suitable base.
+	// Ahead limits the dump to copying the volume while it is in use, to create the base of a later dump. Nothing is uploaded if the full
+	// copy of Since is already a suitable base.
 	Ahead bool `json:"ahead,omitempty"`
-	// Signal is the URL of an object that contains [Frozen] or [Stopped] once the environment is paused. The unit copies the volume while
-	// it is in use, and then waits for the signal. If neither Ahead nor Signal is set, the volume is at rest.
+	// Signal is the URL of an object that contains [Frozen] or [Stopped] once the environment is paused. The backup pod copies the volume
+	// while it is in use, and then waits for the signal. If neither Ahead nor Signal is set, the volume is assumed not to be in use.
 	Signal string `json:"signal,omitempty"`
 }
 
@@ -93,7 +96,8 @@ type Passes struct {
 const (
 	Frozen  = "Frozen"
 	Stopped = "Stopped"
-	// Others follows Frozen or Stopped once the home's point in time is fixed. The other dumps may then begin.
+	// Others replaces Frozen or Stopped once the point in time of the home volume's dump is fixed. The dumps of the other data stores may
+	// then begin.
 	Others = "Others"
 )
 
@@ -106,8 +110,8 @@ type Download struct {
 	FileKey []byte `json:"fileKey,omitempty"`
 	Size    int64  `json:"size,omitempty"`
 	SHA256  string `json:"sha256,omitempty"`
-	// Amended marks an archive of several passes. A unit that cannot restore such an archive rejects this unknown field before it changes
-	// anything.
+	// Amended marks an archive that was written in several passes. An older mover that cannot restore such an archive rejects this field as
+	// unknown before it changes anything.
 	Amended bool `json:"amended,omitempty"`
 }
 

@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/bundle"
 )
 
-// The reasons why a unit fails.
+// Reasons why a backup pod fails.
 const (
 	StoreUnreachable = "StoreUnreachable"
 	StoreRefused     = "StoreRefused"
@@ -28,11 +28,11 @@ var reasons = []string{"", StoreUnreachable, StoreRefused, TooLarge, LoginFailed
 // maxMessage keeps a report within the 4096 bytes of a termination message, however JSON escapes it.
 const maxMessage = 600
 
-// A Report describes a unit's progress. If neither Done nor Reason is set, the unit is still running.
+// A Report describes a backup pod's progress. If neither Done nor Reason is set, the pod is still running.
 type Report struct {
-	// Done is true if the unit has succeeded.
+	// Done is true if the backup pod has succeeded.
 	Done bool `json:"done"`
-	// DataSize counts bytes before compression, and Size those of the age file.
+	// DataSize is the number of bytes before compression. Size is the number of bytes of the age file.
 	DataSize int64 `json:"dataSize"`
 	Size     int64 `json:"size"`
 	// SHA256 is the digest of a dump's age file.
@@ -41,7 +41,7 @@ type Report struct {
 	Message string `json:"message,omitempty"`
 	// Changed is true if a restore has begun, so the old data may be gone.
 	Changed bool `json:"changed,omitempty"`
-	// Damaged is true if the server's own data caused the failure, so a retry with empty volumes may succeed.
+	// Damaged is true if the database server's existing data caused the failure, so a retry with empty volumes may succeed.
 	Damaged bool `json:"damaged,omitempty"`
 	// Stage is the dump's progress with respect to the pause.
 	Stage Stage `json:"stage,omitempty"`
@@ -69,16 +69,17 @@ const (
 
 // A VolumeReport describes the archive that was created from a volume.
 type VolumeReport struct {
-	// Difference is true if the archive needs the full copy that the order named, and Amended if it has several passes.
+	// Difference is true if the archive is incremental, and needs the full copy that the order named. Amended is true if the archive was
+	// written in several passes.
 	Difference bool `json:"difference,omitempty"`
 	Amended    bool `json:"amended,omitempty"`
 	// WholeDataSize is about the size of a full copy in one pass, before compression.
 	WholeDataSize int64 `json:"wholeDataSize,omitempty"`
-	// Index is zero if none was uploaded.
+	// Index describes the uploaded index file. It is zero if no index was uploaded.
 	Index File `json:"index,omitzero"`
 }
 
-// A File is an age file that a unit has uploaded.
+// A File describes an age file that a backup pod has uploaded.
 type File struct {
 	DataSize int64  `json:"dataSize"`
 	Size     int64  `json:"size"`
@@ -89,7 +90,8 @@ func (v VolumeReport) valid() bool {
 	return min(v.WholeDataSize, v.Index.DataSize, v.Index.Size) >= 0 && len(v.Index.SHA256) <= 64
 }
 
-// ParseReport reads the last line of a unit's output. The environment's owners can forge it, so its values are bounded.
+// ParseReport parses the last line of a backup pod's output. The environment's owners can forge that output, so ParseReport enforces limits
+// on the values.
 func ParseReport(output []byte) (Report, error) {
 	output = bytes.TrimSpace(output)
 	var r Report

@@ -13,7 +13,8 @@ import (
 )
 
 const (
-	// Larger parts are buffered in temporary files. They are already encrypted at that point.
+	// maxPartInMemory is the largest part that is buffered in memory. Larger parts, which are already encrypted, are buffered in temporary
+	// files.
 	maxPartInMemory = 8 << 20
 	// bufferCount is the number of buffers, and therefore of parts in flight at a time.
 	bufferCount = wire.Concurrency
@@ -47,7 +48,7 @@ func (u *uploader) Write(b []byte) (int, error) {
 	return written, u.err
 }
 
-// Close sends the last part and waits for all.
+// Close sends the last part, and waits until all parts have been uploaded.
 func (u *uploader) Close() error {
 	if u.err == nil && u.filled > 0 {
 		u.send()

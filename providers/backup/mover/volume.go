@@ -148,12 +148,12 @@ func whileFrozen(ctx context.Context, p *volume.Packer, w io.Writer) (bool, erro
 	return false, nil
 }
 
-// await polls the signal until it has one of the wanted values, and returns that value. Until then, the unit reports stage. The step's
-// deadline limits the wait.
+// await polls the signal object until it contains one of the wanted values, and returns that value. Until then, the backup pod reports the
+// given stage. The step's deadline limits the wait.
 func (u *Mover) await(ctx context.Context, b bucket, signal string, stage Stage, wanted ...string) (string, error) {
 	b.patience = 0
 	for {
-		// The S3 server returns 403 or 404 while the object is missing.
+		// Ignore errors and poll again: the S3 server returns 403 or 404 until the signal object exists.
 		if response, err := b.do(ctx, http.MethodGet, signal, http.Header{}, nil); err == nil {
 			said, _ := io.ReadAll(io.LimitReader(response.Body, 64))
 			if _ = response.Body.Close(); slices.Contains(wanted, string(said)) {

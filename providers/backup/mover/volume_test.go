@@ -37,7 +37,8 @@ func volumeOrder(dir string) mover.Order {
 	return mover.Order{Dir: dir, Store: stores.Store{Name: "home", Recipe: stores.Volume}}
 }
 
-// dumpLive creates a bundle of a volume in use. It calls at for each stage, and sends the unit the signal that at returns.
+// dumpLive creates a bundle of a volume that is in use. It calls the function at for each stage, and sends the returned signal to the
+// mover.
 func dumpLive(t *testing.T, d *bundles.Destination, dir string, last *bundle.Bundle, at func(mover.Stage) string) *bundle.Bundle {
 	t.Helper()
 	url, say, err := d.Signal(t.Context())
@@ -191,7 +192,7 @@ func TestABundleOfTheLastReleaseIsRestored(t *testing.T) {
 	if got, want := sh(t, restored(t, d, b), listing), string(must(fs.ReadFile(files, "listing"))); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
-	// A bundle that uses no new feature must stay readable by that release.
+	// A bundle that uses no new feature must keep format 1, so that release c53b7c0 can still read it.
 	if plain := must(d.Dump(t.Context(), bundles.InProcess(), volumeOrder(t.TempDir()))); plain.SchemaVersion != 1 {
 		t.Errorf("a full copy at rest has format %d", plain.SchemaVersion)
 	}

@@ -13,7 +13,7 @@ import (
 // because time passes. The zero value retains all backups.
 type Keep struct{ Last, Daily, Weekly, Monthly, Yearly int }
 
-// A Backup is a complete bundle.
+// A Backup describes a complete backup bundle for retention decisions.
 type Backup struct {
 	ID   string
 	Time time.Time

@@ -17,7 +17,7 @@ import (
 	"time"
 )
 
-// An object is JSON whose fields pass through unread.
+// An object is a JSON object whose unknown fields are passed through unchanged.
 type object = map[string]any
 
 // An api is a client of a component's HTTP server. It uses TLS if the store has the option ca.
@@ -40,7 +40,8 @@ func newAPI(t Target) (*api, error) {
 	return a, err
 }
 
-// tlsConfig returns nil unless the store has the option ca.
+// tlsConfig returns a TLS config that trusts the certificates in the file named by the data store's "ca" option. It returns nil if the
+// option is not set.
 func (t Target) tlsConfig() (config *tls.Config, _ error) {
 	if file := t.Store.Options["ca"]; file != "" {
 		config = &tls.Config{RootCAs: x509.NewCertPool(), MinVersion: tls.VersionTLS12}
@@ -78,7 +79,8 @@ func (a *api) stream(ctx context.Context, request, contentType string, body io.R
 		return err
 	}
 	if body != nil {
-		// The transport may keep reading the body after an early response, which is unsafe for the caller's reader.
+		// Pass the body through a pipe. The transport may keep reading after an early response, and must not use the caller's reader after
+		// stream returns.
 		piped, w := io.Pipe()
 		copied := make(chan error)
 		go func() {

@@ -16,7 +16,7 @@ var notConnected = regexp.MustCompile(`^\S+: (` + strings.Join([]string{
 	`\S+ Got error: 200[235]: .* when trying to connect`,
 }, "|") + ")")
 
-// reconnectPauses are short, since the environment may be frozen meanwhile.
+// reconnectPauses are the delays between connection attempts. They are short, because the environment may be frozen during the dump.
 var reconnectPauses = []time.Duration{100 * time.Millisecond, 400 * time.Millisecond, time.Second}
 
 // runClient runs a database client, and retries if it cannot connect. A dump opens about a dozen connections, and one lost DNS response

@@ -77,7 +77,7 @@ func (k keycloak) Login(ctx context.Context) error {
 	}
 }
 
-// call logs in again when the token has expired. Tokens last a minute.
+// call sends a request to the admin API. If the token has expired, it logs in again and retries. Tokens last a minute.
 func (k keycloak) call(ctx context.Context, request string, in, out any) error {
 	if err := k.server.call(ctx, request, in, out); statusOf(err) != http.StatusUnauthorized {
 		return err
@@ -194,7 +194,8 @@ func (k keycloak) Restore(ctx context.Context, r io.Reader) error {
 	if err := add(object{"clients": realm["clients"], "roles": realm["roles"], "groups": realm["groups"], "identityProviders": realm["identityProviders"]}); err != nil {
 		return err
 	}
-	// The realm's own users are the service accounts. Importing a client does not bring its account's roles.
+	// realm["users"] holds the clients' service accounts. Import them separately, because importing a client does not import the roles of
+	// its service account.
 	if err := add(object{"users": realm["users"]}); err != nil {
 		return err
 	}

@@ -12,7 +12,8 @@ import (
 	"strings"
 )
 
-// mariaDB dumps a whole server: users.sql with accounts, roles and grants, and databases.sql from one transaction.
+// mariaDB is the recipe that dumps a whole MariaDB server. The dump has two sections: users.sql with the accounts, roles and grants, and
+// databases.sql, which is read in one transaction.
 type mariaDB struct {
 	target     Target
 	connection []string
@@ -108,10 +109,11 @@ func (m mariaDB) Dump(ctx context.Context, w io.Writer) error {
 }
 
 var (
-	// grantedPassword matches a password in a GRANT, which would overwrite the password of a user in kept. The other users get their
-	// passwords from CREATE USER.
+	// grantedPassword matches a password in a GRANT statement. A restore removes it, because it would overwrite the password of a user in
+	// mariaDB.kept. All other users get their passwords from CREATE USER.
 	grantedPassword = regexp.MustCompile("(?m)^(GRANT .*`) IDENTIFIED (BY PASSWORD '[^']*'|VIA \\w+( USING '[^']*')?( OR \\w+( USING '[^']*')?)*)")
-	// rootProxy matches a privilege that the installation grants to the local root, and that the remote root may not grant.
+	// rootProxy matches the PROXY grant that the installation gives to the local root user. A restore removes it, because the remote root
+	// user may not grant it.
 	rootProxy = regexp.MustCompile("(?m)^GRANT PROXY ON (''|``)@\\S+ TO ['`](root|mysql)['`]@.*$")
 )
 
@@ -127,7 +129,7 @@ func (m mariaDB) Restore(ctx context.Context, r io.Reader) error {
 	if err := m.empty(ctx, dropAccount); err != nil {
 		return damagedError{fmt.Errorf("cannot drop the old databases and users: %w", err)}
 	}
-	// Grants need their tables, and views need the grants of their definers.
+	// Restore the tables, then the users and grants, then the views. Grants need their tables, and views need the grants of their definers.
 	tables := newBeforeViews(dump)
 	if err := m.load(ctx, tables); err != nil {
 		return fmt.Errorf("the old databases are dropped, and the new ones are incomplete: %w", err)
@@ -160,7 +162,7 @@ func (m mariaDB) empty(ctx context.Context, drop string) error {
 	if err != nil {
 		return err
 	}
-	for _, name := range names { // Databases first: MySQL does not drop the definer of a view or routine.
+	for _, name := range names { // Drop databases first: MySQL cannot drop a user who defines a view or routine.
 		drops = slices.Insert(drops, 0, "DROP DATABASE `"+strings.ReplaceAll(name, "`", "``")+"`")
 	}
 	_, err = m.sql(ctx, "SET sql_mode = '', foreign_key_checks = 0, lock_wait_timeout = 120;\n"+strings.Join(drops, ";\n"))

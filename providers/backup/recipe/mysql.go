@@ -10,8 +10,9 @@ import (
 	"strings"
 )
 
-// mySQL dumps a whole server: users.sql with accounts and roles, databases.sql from one transaction, and grants.sql. It shares the client
-// code with MariaDB, and differs in how accounts are stored.
+// mySQL is the recipe that dumps a whole MySQL server. The dump has three sections: users.sql with the accounts and roles, databases.sql,
+// which is read in one transaction, and grants.sql. It shares the client code with the MariaDB recipe, and differs in how accounts are
+// stored.
 type mySQL struct{ mariaDB }
 
 func newMySQL(t Target) mySQL {
@@ -115,7 +116,8 @@ func (m mySQL) Restore(ctx context.Context, r io.Reader) error {
 	if err := m.empty(ctx, "CONCAT('DROP USER ', "+account+")"); err != nil {
 		return damagedError{fmt.Errorf("cannot drop the old databases and users: %w", err)}
 	}
-	// Routines need their definers, grants need their tables, and views need the grants of their definers.
+	// Restore the users, then the tables, then the grants, then the views. Routines need their definers, grants need their tables, and
+	// views need the grants of their definers.
 	if _, err := m.sql(ctx, plainQuotes+users); err != nil {
 		return fmt.Errorf("the old databases are dropped, and the users cannot be restored: %w", err)
 	}
@@ -135,8 +137,8 @@ func (m mySQL) Restore(ctx context.Context, r io.Reader) error {
 // staleGrant matches the errors for an unknown column, table or routine.
 var staleGrant = regexp.MustCompile(`ERROR (1054|1146|1305)\b`)
 
-// grant runs the grants, and skips those on objects that no longer exist. The server retains such grants after a DROP, but cannot recreate
-// them. MySQL has no handlers outside routines, so after such an error the statements are sent one by one.
+// grant runs the GRANT statements, and skips those on objects that no longer exist. The server retains such grants after a DROP, but cannot
+// recreate them. MySQL has no error handlers outside routines, so if the script fails on such a grant, its statements are sent one by one.
 func (m mySQL) grant(ctx context.Context, grants string) error {
 	_, err := m.sql(ctx, plainQuotes+grants)
 	if err == nil || !staleGrant.MatchString(err.Error()) {

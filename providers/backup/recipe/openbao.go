@@ -14,7 +14,7 @@ import (
 	"github.com/klauspost/compress/gzip"
 )
 
-// openBao takes the raft snapshot of OpenBao or Vault. Only the server's own unseal keys open it.
+// openBao is the recipe that takes a raft snapshot of OpenBao or Vault. The snapshot can only be opened with that server's own unseal keys.
 type openBao struct {
 	*api
 	seal struct {
@@ -61,7 +61,8 @@ func (o *openBao) useLeader(ctx context.Context) {
 	if err != nil || active.Scheme != own.Scheme || active.Host == "" {
 		return
 	}
-	// A single server may advertise a URL that only the server itself can reach, or that its certificate does not cover.
+	// Switch to the leader's URL only if it works. A single server may advertise a URL that only the server itself can reach, or that its
+	// certificate does not cover.
 	there := &api{base: active.Scheme + "://" + active.Host, transport: o.transport}
 	if there.call(ctx, "GET /v1/sys/leader", nil, &leader) == nil && leader.Self {
 		o.base = there.base
@@ -95,7 +96,8 @@ func (o *openBao) MayRestore(ctx context.Context) error {
 	}
 }
 
-// Check accepts a sealed server, because after a restore it waits for its old unseal keys.
+// Check verifies that the server is initialized. It accepts a sealed server, because a restored server stays sealed until it is given its
+// old unseal keys.
 func (o *openBao) Check(context.Context) error {
 	if !o.seal.Initialized {
 		return errors.New("the server is not initialized")
@@ -118,8 +120,8 @@ func explainBao(err error) error {
 
 func (o *openBao) Dump(ctx context.Context, w io.Writer) error {
 	return explainBao(o.stream(ctx, "GET /v1/sys/storage/raft/snapshot", "", nil, func(r io.Reader) error {
-		// A server that fails halfway has already returned status 200. The sealed checksums come last, so they show that the snapshot is
-		// complete.
+		// Verify that the snapshot contains SHA256SUMS.sealed, which is written last. The HTTP status is not enough: a server that fails
+		// halfway has already returned 200.
 		snapshot, err := gzip.NewReader(io.TeeReader(r, w))
 		if err != nil {
 			return fmt.Errorf("the answer is no snapshot: %w", err)
@@ -142,7 +144,8 @@ func (o *openBao) Restore(ctx context.Context, r io.Reader) error {
 			return fmt.Errorf("cannot initialize the new server: %w", err)
 		}
 	}
-	// The server responds before it has applied a snapshot. The snapshot is applied once this marker has disappeared.
+	// Write a marker before sending the snapshot, because the server responds before it has applied a snapshot. The marker disappears once
+	// the snapshot has been applied.
 	note := fmt.Sprint("/v1/cubbyhole/steading-restore-", time.Now().UnixNano())
 	if err := o.call(ctx, "POST "+note, object{"begun": true}, nil); err != nil {
 		return explainBao(err)

@@ -17,7 +17,8 @@ import (
 // fgaBatch is OpenFGA's default limit for a page and for a write.
 const fgaBatch = 100
 
-// openFGA dumps every store of a server: stores.json, and for each N.models.json and N.tuples.ndjson.
+// openFGA is the recipe that dumps every OpenFGA store of a server. The dump contains stores.json, and N.models.json and N.tuples.ndjson
+// for the store with index N.
 type openFGA struct{ *api }
 
 type fgaStore struct {
@@ -105,7 +106,8 @@ func (f openFGA) dumpTuples(ctx context.Context, store string, w io.Writer) (err
 	}
 }
 
-// Restore reuses a store with the same ID, or else with the same name, because the API does not allow choosing an ID.
+// Restore loads each OpenFGA store of the dump. It reuses an existing store with the same ID, or else one with the same name, because the
+// API does not allow choosing the ID of a new store.
 func (f openFGA) Restore(ctx context.Context, r io.Reader) error {
 	dump := readSections(r)
 	var wanted []fgaStore

@@ -17,19 +17,21 @@ import (
 // scratchDatabase is the database that a restore connects to while it replaces all others. It is left behind if the restore is interrupted.
 const scratchDatabase = "steading_restore"
 
-// postgres dumps a whole server: INDEX with the databases' names, roles.sql, and N.pgc in pg_dump's custom format for each.
+// postgres is the recipe that dumps a whole PostgreSQL server. The dump contains INDEX with the names of the databases, roles.sql, and
+// N.pgc in pg_dump's custom format for the database with index N.
 type postgres struct {
 	target Target
 	// database names a database that Login could connect to.
 	database string
-	// chartUser is the chart's role. Like the login role, it keeps its password in a restore.
+	// chartUser is the role that the Helm chart configures. A restore changes neither its password nor that of the role that the recipe
+	// logs in as.
 	chartUser string
 	// skipped holds the first error of each database whose restore continued after errors.
 	skipped []string
 }
 
-// restoreOptions ensure that a dump loads on a server that could hold the original data. A parallel index build needs a large /dev/shm, and
-// a synchronous replica is stopped during the restore.
+// restoreOptions ensure that a dump loads on a server that could hold the original data. Parallel index builds are disabled, because they
+// need a large /dev/shm. Commits do not wait for a synchronous replica, because replicas are stopped during the restore.
 const restoreOptions = " -c max_parallel_maintenance_workers=0 -c synchronous_commit=local"
 
 func newPostgres(t Target) *postgres {
@@ -50,7 +52,8 @@ func newPostgres(t Target) *postgres {
 	)}
 }
 
-// in selects the database through an environment variable. As an argument, a name with = in it would be read as a connection string.
+// in returns the target with PGDATABASE set to database. The name is not passed as an argument, because a name that contains = would be
+// read as a connection string.
 func (p *postgres) in(database string) Target { return p.target.with("PGDATABASE=" + database) }
 
 func (p *postgres) sql(ctx context.Context, database, script string) ([]string, error) {
@@ -68,7 +71,7 @@ func (p *postgres) Login(ctx context.Context) error {
 			return nil
 		case err == nil:
 			return fmt.Errorf("role %q is no superuser, and cannot read all databases and roles", p.target.getenv("PGUSER"))
-		case strings.Contains(err.Error(), "database system is"): // The recovery may never finish.
+		case strings.Contains(err.Error(), "database system is"): // Also report damage: the server's recovery may never finish.
 			return damagedError{fmt.Errorf("%w: %w", ErrNotReady, err)}
 		case postgresNotReady.MatchString(err.Error()):
 			return fmt.Errorf("%w: %w", ErrNotReady, err)
@@ -122,7 +125,8 @@ func (p *postgres) Dump(ctx context.Context, w io.Writer) error {
 	return archive.Close()
 }
 
-// The scratch database converts no text, so that names keep their bytes whatever their database's encoding is.
+// createScratch creates the scratch database if it does not exist. Its encoding is SQL_ASCII, which converts no text, so names keep their
+// bytes regardless of the encoding of their database.
 const createScratch = `
 SELECT format('CREATE DATABASE %I TEMPLATE template0 ENCODING SQL_ASCII LC_COLLATE "C" LC_CTYPE "C" %s', :'scratch',
 	CASE WHEN current_setting('server_version_num')::int >= 150000 THEN 'LOCALE_PROVIDER libc' END)
@@ -181,7 +185,7 @@ func (p *postgres) Restore(ctx context.Context, r io.Reader) error {
 	return err
 }
 
-// empty drops all databases but the scratch one, and returns the roles that stay.
+// empty drops all databases except the scratch database, drops the roles that can be dropped, and returns the remaining roles.
 func (p *postgres) empty(ctx context.Context) ([]string, error) {
 	if _, err := p.sql(ctx, p.database, createScratch); err != nil {
 		return nil, err
@@ -228,17 +232,18 @@ func (p *postgres) keepLogShort(ctx context.Context) (stop func()) {
 			case <-ctx.Done():
 				return
 			case <-time.After(time.Second):
-				_, _ = p.sql(ctx, scratchDatabase, checkpoint) // The load itself reports server failures.
+				_, _ = p.sql(ctx, scratchDatabase, checkpoint) // Ignore errors: the load itself reports server failures.
 			}
 		}
 	})
 	return func() { cancel(); watching.Wait() }
 }
 
-// Note names the statements that were skipped.
+// Note returns a description of the statements that failed and were skipped during the restore.
 func (p *postgres) Note() string { return strings.Join(p.skipped, "; ") }
 
-// dropSubscriptions leaves the replication slots on the publishers, which may be unreachable.
+// dropSubscriptions drops the subscriptions of the current database. It leaves their replication slots on the publishers, which may be
+// unreachable.
 const dropSubscriptions = `
 SELECT format('ALTER SUBSCRIPTION %I DISABLE', subname), format('ALTER SUBSCRIPTION %I SET (slot_name = NONE)', subname),
 	format('DROP SUBSCRIPTION %I', subname)
@@ -262,8 +267,8 @@ func (p *postgres) unsubscribe(ctx context.Context) error {
 // locksOut matches the role attributes that could invalidate the credentials in the chart's Secret.
 var locksOut = regexp.MustCompile(`\b(NOSUPERUSER|NOLOGIN|(PASSWORD|VALID UNTIL) '[^']*')`)
 
-// keepingLogins edits pg_dumpall's script for roles that already exist: they are not created, and get all attributes except those that
-// match locksOut.
+// keepingLogins edits pg_dumpall's script for the existing roles, whose quoted names are given. It removes their CREATE ROLE statements,
+// and the attributes that match locksOut from their ALTER ROLE statements.
 func keepingLogins(script string, quoted []string) string {
 	for _, role := range quoted {
 		if before, rest, found := strings.Cut(script, "\nCREATE ROLE "+role+";\nALTER ROLE "+role+" WITH "); found {

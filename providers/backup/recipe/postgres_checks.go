@@ -53,7 +53,7 @@ func (p *postgres) Fits(ctx context.Context, r io.Reader) error {
 	if err := p.target.run(ctx, nil, &own, "pg_restore", "--version"); err != nil {
 		return err
 	}
-	// No schema has an empty name, so only the header is printed.
+	// --schema= selects the schema with an empty name. No such schema exists, so pg_restore prints only the dump's header.
 	err := p.target.run(ctx, dump, &contents, "pg_restore", "--list", "--schema=")
 	have, need := major(toolVersion, own.String()), major(dumpedFrom, contents.String())
 	switch {
@@ -73,7 +73,7 @@ func major(pattern *regexp.Regexp, text string) (version int) {
 	return version
 }
 
-// oldGrantor matches a membership as versions up to 15 dump it. Later ones write WITH INHERIT.
+// oldGrantor matches a role membership in the form that PostgreSQL 15 and earlier dump it. Later versions write WITH INHERIT.
 var oldGrantor = regexp.MustCompile(`(?m)^(GRANT (?:\w+|"[^\n]*") TO (?:\w+|"[^\n]*")(?: WITH ADMIN OPTION)?) GRANTED BY [^\n]*;$`)
 
 // withoutOldGrantors rewrites memberships dumped before version 16, so that the login role is their grantor. Since version 16, a grantor

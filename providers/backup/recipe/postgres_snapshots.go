@@ -11,8 +11,8 @@ import (
 // maxAtOnce is the number of databases that are dumped concurrently. Each needs a connection and a process.
 const maxAtOnce = 8
 
-// eachDump passes the dump of each database to use, in order. The dumps start early and block on their pipes. pg_dump writes its first byte
-// once it has its snapshot and locks, so the point in time is fixed once the last dump has written a byte.
+// eachDump calls use with the dump of each database, in order. The pg_dump processes start early and block on their pipes. pg_dump writes
+// its first byte once it has its snapshot and locks, so the backup's point in time is fixed once the last process has written a byte.
 func (p *postgres) eachDump(ctx context.Context, names []string, use func(i int, dump io.Reader) error) error {
 	ctx, cancel := context.WithCancel(ctx)
 	var running sync.WaitGroup

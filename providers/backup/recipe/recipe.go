@@ -31,7 +31,8 @@ type damagedError struct{ error }
 
 func (e damagedError) Unwrap() []error { return []error{e.error, ErrDamaged} }
 
-// A Recipe handles one kind of store. It writes no data to temporary files, and no password into an argument or an error.
+// A Recipe dumps and restores one kind of data store. It writes no data to temporary files, and puts no password into a command argument or
+// an error.
 type Recipe interface {
 	// Login must be called before any other method. It changes nothing.
 	Login(ctx context.Context) error
@@ -50,13 +51,13 @@ type RestoreChecker interface {
 
 // A DumpChecker is a recipe that can detect servers whose dump would fail, or could not be restored.
 type DumpChecker interface {
-	// MayDump returns an error for such a server. It is called after Login, and changes nothing.
+	// MayDump returns an error if the server's dump would fail, or could not be restored. It is called after Login, and changes nothing.
 	MayDump(ctx context.Context) error
 }
 
 // An Inspector can detect from the beginning of a dump, without a server, that the dump cannot be restored.
 type Inspector interface {
-	// Fits returns [ErrUnfit] for such a dump.
+	// Fits returns [ErrUnfit] if the beginning of the dump in r shows that the dump cannot be restored.
 	Fits(ctx context.Context, r io.Reader) error
 }
 
@@ -65,12 +66,12 @@ type Noter interface {
 	Note() string
 }
 
-// A Target is a store and how to reach it.
+// A Target holds the declaration of a data store, and the settings for accessing it.
 type Target struct {
 	Store stores.Store
-	// Host is the server, with or without a port. Dir is where the volume is mounted.
+	// Host is the server's host, with or without a port. Dir is where the volume is mounted.
 	Host, Dir string
-	// Replicas are the hosts of the server's pods, if Host spreads connections over several.
+	// Replicas lists the hosts of the server's pods, if Host distributes connections over several pods.
 	Replicas []string
 	// Env holds the environment variables of the component's container.
 	Env []string
@@ -118,7 +119,8 @@ func (t Target) getenv(name string) string {
 	return ""
 }
 
-// setting returns the first of the variables that is set. As in the official images, NAME_FILE may name a file with the value.
+// setting returns the value of the first named environment variable that is set. As in the official images, NAME_FILE may name a file with
+// the value.
 func (t Target) setting(names ...string) string {
 	for _, name := range names {
 		if value := t.getenv(name); value != "" {
@@ -131,8 +133,8 @@ func (t Target) setting(names ...string) string {
 	return ""
 }
 
-// address returns the server's host and port. The port comes from the first that is set of the store's option, the Service, the container,
-// and the recipe's default.
+// address returns the server's host and port. The port is the first of these that is set: the data store's "port" option, the Service's
+// port in t.Host, containerPort, and the recipe's default port.
 func (t Target) address(containerPort string) (host, port string) {
 	host, port, err := net.SplitHostPort(t.Host)
 	if err != nil {
@@ -141,13 +143,13 @@ func (t Target) address(containerPort string) (host, port string) {
 	return host, cmp.Or(t.Store.Options["port"], port, containerPort, strconv.Itoa(int(stores.TraitsOf(t.Store.Recipe).Port)))
 }
 
-// with returns the target with further variables, which override its own.
+// with returns a copy of the target with additional environment variables, which override existing ones.
 func (t Target) with(env ...string) Target {
 	t.Env = slices.Concat(t.Env, env)
 	return t
 }
 
-// without returns the target without some variables.
+// without returns a copy of the target without the named environment variables.
 func (t Target) without(names ...string) Target {
 	t.Env = slices.DeleteFunc(slices.Clone(t.Env), func(entry string) bool {
 		name, _, _ := strings.Cut(entry, "=")

@@ -7,7 +7,7 @@ import (
 
 var secretName = regexp.MustCompile(`(?i)PASS|_PWD|SECRET|TOKEN|KEY|AUTH|URL|URI|DSN`)
 
-// redact removes the values of variables that look like secrets.
+// redact returns text with "[redacted]" in place of the values of environment variables whose names suggest a secret.
 func (t Target) redact(text string) string {
 	for _, entry := range t.Env {
 		name, _, _ := strings.Cut(entry, "=")

@@ -23,9 +23,9 @@ const (
 	trialKey = "steading:restore"
 )
 
-// redis dumps a Redis or Valkey server as the commands that recreate its data: SELECT, RESTORE and FUNCTION RESTORE. A snapshot is
-// unsuitable, because a server loads one only at startup. The recipe implements the protocol itself, so that values of any size are
-// streamed.
+// redis is the recipe that dumps a Redis or Valkey server as the commands that recreate its data: SELECT, RESTORE and FUNCTION RESTORE. A
+// snapshot is unsuitable, because a server loads one only at startup. The recipe implements the protocol itself, so that values of any size
+// are streamed.
 type redis struct {
 	target Target
 	tls    *tls.Config
@@ -59,7 +59,7 @@ func (r redis) connect(ctx context.Context) (*redisConn, error) {
 	stop := context.AfterFunc(ctx, func() { _ = conn.Close() })
 	c := &redisConn{respReader{bufio.NewReaderSize(conn, 64<<10)}, bufio.NewWriterSize(conn, 64<<10), func() { stop(); _ = conn.Close() }}
 	if password := r.target.setting("REDIS_PASSWORD", "VALKEY_PASSWORD", "REDISCLI_AUTH"); password != "" {
-		// The official image ignores these variables, so its server may have no password.
+		// Tolerate "ERR AUTH": the official image ignores these variables, so its server may have no password.
 		if _, err := c.call("AUTH", password); err != nil && !refusedWith(err, "ERR AUTH") {
 			c.close()
 			return nil, fmt.Errorf("the chart's password is not the database's: set one to the other: %w", err)
@@ -68,7 +68,7 @@ func (r redis) connect(ctx context.Context) (*redisConn, error) {
 	return c, nil
 }
 
-// with runs use on a connection of its own.
+// with opens a connection, calls use with it, and closes it.
 func (r redis) with(ctx context.Context, use func(*redisConn) error) error {
 	c, err := r.connect(ctx)
 	if err != nil {
@@ -114,8 +114,8 @@ func (r redis) Login(ctx context.Context) error {
 	})
 }
 
-// MayDump rejects a server with search indexes, which are not stored in keys. A server without persistence is dumped anyway: its files
-// would not even contain the keys, and its clients recreate the indexes after each start.
+// MayDump rejects a server with search indexes, because they are not stored in keys and would be missing from the dump. A server without
+// persistence is accepted anyway: its volume would not even contain the keys, and its clients recreate the indexes after each start.
 func (r redis) MayDump(ctx context.Context) error {
 	return r.with(ctx, func(c *redisConn) error {
 		indexes, err := c.list("FT._LIST")
@@ -163,7 +163,7 @@ func (r redis) Check(ctx context.Context) error {
 
 var keyspace = regexp.MustCompile(`(?m)^db(\d+):`)
 
-// eachBatch visits all keys in batches. A batch's database is selected during the visit.
+// eachBatch calls visit for batches of keys until all keys are covered. During each call, the connection has the batch's database selected.
 func (c *redisConn) eachBatch(visit func(database string, keys []string) error) error {
 	info, err := c.call("INFO", "keyspace")
 	if err != nil {
@@ -317,7 +317,8 @@ func (c *redisConn) empty() error {
 	})
 }
 
-// load sends the dump's commands while it reads their replies, up to an echo that marks the end.
+// load sends the dump's commands, and reads their replies concurrently. It finishes with an ECHO command, whose reply marks the end of the
+// replies.
 func (c *redisConn) load(dump respReader) error {
 	end, answered := rand.Text(), make(chan error, 1)
 	go func() {

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// answering starts a fake server with a reply for each command line. All other commands are unknown to it.
+// answering starts a fake Redis server that responds to each command line in replies. It rejects all other commands as unknown.
 func answering(t *testing.T, replies map[string]string) string {
 	t.Helper()
 	listener, err := net.Listen("tcp", "127.0.0.1:0")

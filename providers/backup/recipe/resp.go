@@ -35,7 +35,7 @@ func unlessRefused(err error) error {
 	return err
 }
 
-// writeStrings writes bulk strings. A buffered writer keeps its first error for Flush.
+// writeStrings writes bulk strings. It ignores write errors, because bufio.Writer returns the first one from Flush.
 func writeStrings(w *bufio.Writer, all ...string) {
 	for _, s := range all {
 		_, _ = fmt.Fprintf(w, "$%d\r\n%s\r\n", len(s), s)
@@ -115,7 +115,7 @@ func (r respReader) texts() (all []string, _ error) {
 	return all, err
 }
 
-// copyBulk copies a bulk string whose head was read.
+// copyBulk copies a bulk string of n bytes whose header line has already been read.
 func (r respReader) copyBulk(w *bufio.Writer, n int64) error {
 	_, _ = fmt.Fprintf(w, "$%d\r\n", n)
 	_, err := io.CopyN(w, r, min(n, math.MaxInt64-2)+2)

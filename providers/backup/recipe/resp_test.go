@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// FuzzCopyCommand expects that a copy of commands is copied unchanged.
+// FuzzCopyCommand checks that copying the output of copyCommand again leaves it unchanged.
 func FuzzCopyCommand(f *testing.F) {
 	for _, seed := range []string{"*2\r\n$6\r\nSELECT\r\n$1\r\n0\r\n", "*1\r\n$-1\r\n", "*1\r\n$9223372036854775807\r\n", "-ERR\r\n", "\n", "*1\r\n"} {
 		f.Add([]byte(seed))

@@ -40,7 +40,7 @@ func (t Target) run(ctx context.Context, in io.Reader, out io.Writer, command ..
 // An exitError is a failure of the command itself.
 type exitError struct {
 	error
-	// last is the last line of its stderr, which may quote data.
+	// last is the last line of the command's stderr, which may quote data.
 	last string
 }
 

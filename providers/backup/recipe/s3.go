@@ -55,7 +55,8 @@ func newS3(t Target) (Recipe, error) {
 	return buckets{store, cmp.Or(noID, noSecret)}, err
 }
 
-// credential returns the value of the variable that an option names, or else of the first usual one that is set.
+// credential returns the value of the environment variable that the data store's option names. If the option is not set, it returns the
+// value of the first variable in usual that is set.
 func (t Target) credential(option string, usual []string) (string, error) {
 	if name := t.Store.Options[option]; name != "" {
 		usual = []string{name}

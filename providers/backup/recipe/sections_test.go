@@ -32,7 +32,7 @@ func FuzzSections(f *testing.F) {
 	})
 }
 
-// FuzzBeforeViews expects the two halves of a script to add up to it.
+// FuzzBeforeViews checks that the part of a script before the views and the part with the views together contain the whole script.
 func FuzzBeforeViews(f *testing.F) {
 	const heading = "-- Current Database: `a`\n"
 	f.Add("SET x;\n" + heading + "tables\n" + heading + "views")

@@ -11,7 +11,7 @@ import (
 // views. The views therefore begin at the second occurrence of the first database's heading.
 type beforeViews struct {
 	script *bufio.Reader
-	// preamble sets up the session. It is all that precedes the first heading.
+	// preamble is the part of the script before the first database heading, which sets up the session. heading is that first heading.
 	preamble, heading []byte
 	pending           []byte
 	midLine           bool
@@ -55,5 +55,5 @@ func (v *beforeViews) readLine() {
 	}
 }
 
-// views returns the rest, as a script for a new session.
+// views returns the rest of the script, preceded by the preamble, so that it can run in a new session.
 func (v *beforeViews) views() io.Reader { return io.MultiReader(bytes.NewReader(v.preamble), v.script) }

@@ -16,8 +16,8 @@ import (
 
 var accountKind = kindOf("runtime", v1alpha1.AccountKind)
 
-// collectAccounts adds the Accounts without their sessions and invitations. After a recovery they reserve their names, but no old
-// credential works with them, because it may have been revoked since the kit was written.
+// collectAccounts adds the Accounts to the kit, without their sessions and invitations. After a recovery, the Accounts reserve their user
+// names. No old credential works with them, because the credential may have been revoked since the kit was written.
 func (k *Kit) collectAccounts(ctx context.Context, c Cluster) error {
 	list, err := c.in(accountKind, "").List(ctx, metav1.ListOptions{})
 	if kerrors.IsNotFound(err) {
@@ -69,8 +69,8 @@ func (r Recovery) createAccounts(ctx context.Context, k *Kit) (failures []error)
 	return failures
 }
 
-// isLoginKey reports whether an object is a key of the login service. provider-runtime creates new keys, and an old key may have
-// been replaced because it was stolen.
+// isLoginKey reports whether an object is a Secret with a key of the login service. Such keys are not recovered: provider-runtime creates
+// new ones, and an old key may have been replaced because it was stolen.
 func isLoginKey(o *unstructured.Unstructured) bool {
 	return o.GroupVersionKind() == secretKind && o.GetNamespace() == names.SystemNamespace &&
 		(o.GetName() == names.TicketKey || o.GetName() == names.SessionKey)

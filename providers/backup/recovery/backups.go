@@ -16,7 +16,7 @@ type Backups struct {
 	files []string
 }
 
-// Backups lists a tenant's bundles, or all for "".
+// Backups lists the bundles of a tenant, or of all tenants if tenant is empty.
 func (d *Destination) Backups(ctx context.Context, tenant string) (*Backups, error) {
 	buckets, err := d.Holding(tenant)
 	if err != nil {

@@ -11,11 +11,11 @@ import (
 )
 
 // A Cluster is a client for a platform's API server. It avoids controller-runtime and the providers' Go types, because this package is part
-// of the kubectl plugin, and they would slow down its startup.
+// of the kubectl plugin, and those dependencies would slow down the plugin's startup.
 type Cluster struct{ dynamic.Interface }
 
-// resourceOf returns the resource of a kind. It relies on every kind in a kit forming its plural with "s". Kubernetes' own guess would be
-// "usagedaies".
+// resourceOf returns the API resource of a kind. It relies on every kind in a kit forming its plural with "s". Kubernetes' own guess is not
+// used, because it turns UsageDay into "usagedaies".
 func resourceOf(kind schema.GroupVersionKind) schema.GroupVersionResource {
 	return kind.GroupVersion().WithResource(strings.ToLower(kind.Kind) + "s")
 }

@@ -39,7 +39,7 @@ const (
 	eventKind = "UsageEvent"
 )
 
-// The kinds in a kit, grouped by scope. Each comes before the kinds that refer to it.
+// The kinds in a kit, grouped by scope. Each kind comes before the kinds that refer to it.
 var (
 	clusterKinds = []schema.GroupVersionKind{
 		kindOf("backup", configKind), kindOf("engine", configKind),
@@ -88,7 +88,7 @@ func Collect(ctx context.Context, c Cluster, access Access) (*Kit, error) {
 	return k, nil
 }
 
-// collect adds all objects of a namespace, or none.
+// collect adds the objects of a namespace to the kit. On an error, it adds none of them.
 func (k *Kit) collect(ctx context.Context, c Cluster, namespace string) error {
 	var items []*unstructured.Unstructured
 	for _, kind := range kindsIn(namespace) {
@@ -113,10 +113,11 @@ func (k *Kit) collect(ctx context.Context, c Cluster, namespace string) error {
 	return nil
 }
 
-// derived reports whether a controller recreates the object, like the Environment of a rehearsal.
+// derived reports whether a controller recreates the object, so that a kit can omit it. The Environment of a rehearsal is an example.
 func derived(o *unstructured.Unstructured) bool {
-	// A context's stored credential is included, because it may be the only one that still works. Objects that other operators own are
-	// included too, such as the Secret of an ExternalSecret, which may hold the keys of the bundles.
+	// An object counts as owned, and is omitted, only if its owner is a Steading object other than a Cluster. A Context's stored
+	// credential, which a Cluster owns, stays in the kit, because it may be the only credential that still works. Objects that other
+	// Kubernetes operators own stay too, such as the Secret of an ExternalSecret, which may hold the backup keys.
 	owned := slices.ContainsFunc(o.GetOwnerReferences(), func(owner metav1.OwnerReference) bool {
 		return strings.Contains(owner.APIVersion, "steading.dev/") && owner.Kind != "Cluster"
 	})
@@ -140,8 +141,8 @@ func prepare(ctx context.Context, c Cluster, o *unstructured.Unstructured) error
 		annotations[names.AnnotationAdoptFrom] = uid
 	}
 	o.SetAnnotations(annotations)
-	// Pin the context, or admission might choose another and leave the data behind. Data on the platform's own cluster is lost
-	// anyway.
+	// Pin spec.contextRef to the current context. Otherwise admission might choose another context and leave the data behind. The
+	// platform's own cluster is not pinned, because the data on it is lost anyway.
 	if placed := text(o, "status", "context", "name"); placed != "" && placed != steading.PlatformContext {
 		if err := unstructured.SetNestedField(o.Object, placed, "spec", "contextRef", "name"); err != nil {
 			return err
@@ -176,8 +177,8 @@ func compositeUID(ctx context.Context, c Cluster, o *unstructured.Unstructured) 
 	return string(composite.GetUID()), nil
 }
 
-// keepAwaitingRestore sets spec.from again on a clone that has not finished its restore. Only the status prevents such a clone from starting, and a
-// kit does not include the status.
+// keepAwaitingRestore sets spec.from again on a cloned Environment that has not finished its restore. Only the status prevents such an
+// Environment from starting, and a kit does not include the status.
 func keepAwaitingRestore(o *unstructured.Unstructured) error {
 	spec, _ := o.Object["spec"].(map[string]any)
 	if o.GetKind() != steading.EnvironmentKind || spec == nil || spec["from"] != nil {

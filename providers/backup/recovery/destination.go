@@ -22,12 +22,12 @@ import (
 // ErrNoDestination indicates that backups are not configured on a platform.
 var ErrNoDestination = errors.New("backups are not set up: there is no ClusterProviderConfig default of backup.steading.dev")
 
-// A Getter is a [Cluster] or a [Kit].
+// A Getter reads Kubernetes objects. [Cluster] and [Kit] implement it.
 type Getter interface {
 	Get(ctx context.Context, kind schema.GroupVersionKind, namespace, name string) (*unstructured.Unstructured, error)
 }
 
-// A Destination is a platform's bucket with its keys.
+// A Destination holds a platform's backup bucket and backup keys.
 type Destination struct {
 	Bucket *bucket.Bucket
 	Keys   *bundle.Keys
@@ -68,7 +68,8 @@ func (d *Destination) CheckKitRecipients(recipients []string) error {
 	return nil
 }
 
-// OpenDestination reads the provider's config. An endpoint, if given, replaces that of the platform's destination.
+// OpenDestination reads provider-backup's config and its Secrets, and returns the platform's Destination. If endpoint is not empty, it
+// replaces the configured S3 endpoint.
 func OpenDestination(ctx context.Context, from Getter, endpoint string) (*Destination, error) {
 	read := func(kind schema.GroupVersionKind, namespace, name string, into any) error {
 		o, err := from.Get(ctx, kind, namespace, name)

@@ -23,13 +23,13 @@ type Import struct {
 	Client Cluster
 	// Own is the destination of the platform that receives the tenant.
 	Own *Destination
-	// Foreign is the destination of another platform, and Kit is that platform's kit. If they are set, the bundles are copied. Both are nil
-	// if Own contains the bundles.
+	// Foreign is the destination of another platform, and Kit is that platform's kit. If they are set, the bundles are copied from Foreign
+	// to Own. Foreign and Kit are nil if Own already contains the bundles.
 	Foreign *Destination
 	Kit     *Kit
 	// Tenant is the tenant's name in the backups, and As is its name after the import.
 	Tenant, As string
-	// Environments to import. Default: all that have a backup.
+	// Environments lists the environments to import. The default is all environments that have a backup.
 	Environments []string
 	// DryRun only prints what would be done.
 	DryRun bool
@@ -39,7 +39,8 @@ type Import struct {
 	Say func(string)
 }
 
-// Run continues after an environment that fails, and returns all errors. It does not wait for the restores.
+// Run imports the tenant and its environments. It continues after an environment fails, and returns all errors. It does not wait for the
+// restores to finish.
 func (i Import) Run(ctx context.Context) error {
 	backups, err := i.backups(ctx)
 	if err != nil {
@@ -72,7 +73,8 @@ func (i Import) Run(ctx context.Context) error {
 	return failures
 }
 
-// backups returns the tenant's bundles. It opens another platform's bundles with keys that sign their copies as this platform.
+// backups returns the tenant's bundles. Bundles of another platform are opened with that platform's identities and this platform's signing
+// key, so that their copies are signed by this platform.
 func (i Import) backups(ctx context.Context) (*Backups, error) {
 	if i.Foreign == nil {
 		return i.Own.Backups(ctx, i.Tenant)
@@ -135,7 +137,7 @@ func (i Import) choose(ctx context.Context, backups *Backups, environments []str
 	return chosen, failures
 }
 
-// restore creates the claim that a bundle has saved.
+// restore creates the Environment claim that is saved in a bundle, with spec.from set so that its data is restored.
 func (i Import) restore(ctx context.Context, b *bundle.Bundle) error {
 	claim := &unstructured.Unstructured{}
 	if err := json.Unmarshal(b.Claim, claim); err != nil {

@@ -55,7 +55,7 @@ const namespaces = `
 - {apiVersion: v1, kind: Namespace, metadata: {name: tenant-acme}}
 - {apiVersion: v1, kind: Namespace, metadata: {name: tenant-globex}}`
 
-// newImport imports acme into a platform that has these objects too.
+// newImport returns an Import of tenant acme into a platform that also contains the given objects.
 func newImport(own *Destination, objects string) Import {
 	return Import{Client: cluster(namespaces + objects), Own: own, Tenant: "acme", As: "acme", Patience: time.Minute}
 }
@@ -73,7 +73,7 @@ func (i Import) wantSaid(t *testing.T, want ...string) {
 	}
 }
 
-// wantStored expects these parts in the JSON of the Tenant, followed by that of its environment dev.
+// wantStored expects the given parts in the concatenated JSON of the Tenant and its Environment dev.
 func (i Import) wantStored(t *testing.T, parts ...string) {
 	t.Helper()
 	tenant := must(i.Client.Get(t.Context(), tenantKind, names.SystemNamespace, i.As))

@@ -23,7 +23,7 @@ const (
 	maxKit     = 1 << 30
 )
 
-// A Kit is a list of objects, in the order in which they are created.
+// A Kit holds the objects of a recovery kit, in the order in which they are created.
 type Kit struct {
 	Version int                          `json:"kitVersion"`
 	Items   []*unstructured.Unstructured `json:"items"`
@@ -55,7 +55,7 @@ func Read(r io.Reader, identities []age.Identity) (*Kit, error) {
 		return nil, fmt.Errorf("cannot decrypt the kit: %w", err)
 	}
 	k := &Kit{}
-	if json.Unmarshal(text, k) != nil || k.Version != kitVersion { // The parser's error would quote Secrets.
+	if json.Unmarshal(text, k) != nil || k.Version != kitVersion { // Do not wrap the parser's error: it would quote Secrets.
 		return nil, fmt.Errorf("the file is no kit of version %d", kitVersion)
 	}
 	for i, item := range k.Items {

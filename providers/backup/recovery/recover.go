@@ -30,7 +30,7 @@ type Recovery struct {
 	Say func(string)
 }
 
-// Run continues after a failure, and returns all errors. It does not wait for environments.
+// Run creates the kit's objects. It continues after a failure, and returns all errors. It does not wait for environments to become ready.
 func (r Recovery) Run(ctx context.Context, k *Kit) error {
 	failures := r.createAccounts(ctx, k)
 	ready := map[string]bool{"": true, names.SystemNamespace: true}
@@ -43,7 +43,7 @@ func (r Recovery) Run(ctx context.Context, k *Kit) error {
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
-		if !ready[namespace] || isLoginKey(item) { // Kits of v0.5.0 have the ticket key.
+		if !ready[namespace] || isLoginKey(item) { // Skip the ticket key, which kits of v0.5.0 contain.
 			continue
 		}
 		switch outcome, err := r.create(ctx, item.DeepCopy()); {
@@ -134,7 +134,7 @@ func (r Recovery) source(ctx context.Context, claim *unstructured.Unstructured) 
 	case newest == nil:
 		return nil, "", nil
 	}
-	// Restoring part of the data is better than starting empty.
+	// No bundle is complete, so name an incomplete one explicitly. Restoring part of the data is better than starting empty.
 	export := cmp.Or(good, newest).Export
 	from["export"] = export
 	return from, "what backup " + export + " has, although that is not whole", nil

@@ -16,15 +16,15 @@ import (
 
 // A targetTenant is the Tenant that an [Import] restores into. It can read its own bundles, and those of one predecessor.
 type targetTenant struct {
-	// claim is nil, and uid empty, if the Tenant has yet to be created.
+	// claim is the Tenant object. If the Tenant does not exist yet, claim is nil and uid is empty.
 	claim            *unstructured.Unstructured
 	uid, predecessor string
 }
 
 func (h targetTenant) admit(b *bundle.Bundle) error { return b.BelongsTo(h.uid, h.predecessor) }
 
-// readTarget reads the target Tenant. Its predecessor is the one that the Tenant's annotation names, or else the tenant of the newest bundle
-// that is not its own.
+// readTarget reads the target Tenant and determines its predecessor. The predecessor is the tenant UID in the Tenant's adoption annotation.
+// Without the annotation, it is the tenant UID of the newest bundle that does not belong to the target Tenant.
 func (i Import) readTarget(ctx context.Context, backups *Backups, newestFirst []string) (h targetTenant, err error) {
 	switch claim, err := i.Client.Get(ctx, tenantKind, names.SystemNamespace, i.As); {
 	case kerrors.IsNotFound(err):
@@ -43,7 +43,7 @@ func (i Import) readTarget(ctx context.Context, backups *Backups, newestFirst []
 		if h.predecessor != "" {
 			break
 		}
-		// A rejected bundle is reported later, when bundles are chosen.
+		// Skip a rejected bundle here. The rejection is reported later, when bundles are chosen.
 		switch b, err := bundle.Open(ctx, backups, backups.keys, id); {
 		case err != nil && bundle.ReasonOf(err) == "":
 			return h, err
@@ -93,7 +93,7 @@ func (i Import) adopt(ctx context.Context, h targetTenant, create bool) error {
 	return err
 }
 
-// savedTenant returns the Tenant of the kit, or else that of the newest bundle that has one.
+// savedTenant returns the Tenant to create. Its spec comes from the kit, or else from the newest bundle that contains a Tenant spec.
 func (i Import) savedTenant(ctx context.Context, newestFirst []*bundle.Bundle) (*unstructured.Unstructured, error) {
 	claim := &unstructured.Unstructured{Object: map[string]any{}}
 	claim.SetGroupVersionKind(tenantKind)

@@ -33,7 +33,7 @@ func temporaryAccess(rights tenantrefs.Permissions) recovery.Access {
 		switch {
 		case kerrors.IsNotFound(err), kerrors.HasStatusCause(err, corev1.NamespaceTerminatingCause), kerrors.IsForbidden(err) && !framework.IsReady(home):
 			return nil
-		case err == nil: // Retry, because each API server observes the new binding independently.
+		case err == nil: // Retry on Forbidden: each API server observes the new binding independently.
 			err = clientretry.OnError(wait.Backoff{Steps: 20, Duration: 50 * time.Millisecond}, kerrors.IsForbidden, read)
 		}
 		return errors.Wrapf(cmp.Or(err, rights.Revoke(ctx, right)), "cannot save tenant %s", tenant)

@@ -56,7 +56,7 @@ type saver struct {
 	collect  func(context.Context) (*recovery.Kit, error)
 }
 
-// Reconcile writes a kit if one is due, and reports on the newest.
+// Reconcile writes a recovery kit if one is due, and reports the newest kit in the config's status.
 func (s saver) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	if req.Name != names.DefaultProviderConfig {
 		return reconcile.Result{}, nil

@@ -73,7 +73,7 @@ func (w *world) configure(k *v1alpha1.RecoveryKit) {
 	must(0, w.api.Update(w.Context(), w.config))
 }
 
-// collect returns the config and its Secrets.
+// collect returns a kit that contains the provider's config and its Secrets.
 func (w *world) collect(ctx context.Context) (*recovery.Kit, error) {
 	k, secrets := &recovery.Kit{Version: 1}, &corev1.SecretList{}
 	add := func(o client.Object) {
@@ -89,7 +89,7 @@ func (w *world) collect(ctx context.Context) (*recovery.Kit, error) {
 	return k, err
 }
 
-// after advances the clock and reconciles. Each reconcile simulates a new process.
+// after advances the clock and reconciles. Each reconcile simulates a restart of the provider.
 func (w *world) after(d time.Duration) (*v1alpha1.RecoveryKitStatus, time.Duration) {
 	w.api.Clock.Step(d)
 	s := saver{client: w.api, catalogs: &catalog.Catalogs{Client: w.api}, clock: w.api.Clock, collect: w.collect}
@@ -99,7 +99,7 @@ func (w *world) after(d time.Duration) (*v1alpha1.RecoveryKitStatus, time.Durati
 	return w.config.Status.RecoveryKit, result.RequeueAfter
 }
 
-// want expects the kits that were written at these offsets from the start.
+// want expects exactly the kits that were written at these offsets from the clock's start time.
 func (w *world) want(times ...time.Duration) {
 	w.Helper()
 	var want []string

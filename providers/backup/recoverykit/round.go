@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/recovery"
 )
 
-// A round is one reconcile of a config that enables recovery kits.
+// A round holds the state of one reconcile of a config that enables recovery kits.
 type round struct {
 	saver
 	config *v1alpha1.ClusterProviderConfig
@@ -82,7 +82,8 @@ func (r round) describe(written []time.Time, schedule *policy.Schedule) {
 	}
 	switch {
 	case r.inherited():
-		// A rebuilt platform is empty until its recovery has run. A kit of the empty platform must not become the newest kit.
+		// Delay the first kit by recoveryTime. A rebuilt platform is empty until its recovery has run, and a kit of the empty platform must
+		// not become the newest kit.
 		s.Next = new(metav1.NewTime(schedule.Next(r.config.CreationTimestamp.Add(recoveryTime))))
 	case s.LastSuccess != nil && slices.Equal(s.Recipients, r.config.Spec.RecoveryKit.Recipients):
 		s.Next = new(metav1.NewTime(schedule.Next(s.LastSuccess.Time)))
@@ -104,7 +105,7 @@ func (r round) write(ctx context.Context, b *bucket.Bucket) error {
 	if err != nil {
 		return err
 	}
-	// A kit is useless without the keys of the bundles.
+	// Verify that the kit contains the backup config and keys. A kit is useless without them.
 	d, err := recovery.OpenDestination(ctx, k, "")
 	if err != nil {
 		return err

@@ -104,7 +104,7 @@ func (j *job) writeFile(ctx context.Context, c *catalog.Catalog) (answer.Answer,
 		w.CloseWithError(err)
 	}()
 	stored := c.Bucket.PutStream(ctx, key, r, size)
-	_ = r.CloseWithError(stored) // It always returns nil.
+	_ = r.CloseWithError(stored) // CloseWithError always returns nil.
 	if err := cmp.Or(<-copied, stored); err != nil {
 		return answer.Answer{}, err
 	}
@@ -115,7 +115,7 @@ func (j *job) writeFile(ctx context.Context, c *catalog.Catalog) (answer.Answer,
 	return a, err
 }
 
-// Write counts the bytes of the file.
+// Write counts the bytes of the download file, and discards them.
 func (j *job) Write(b []byte) (int, error) {
 	j.written.Add(int64(len(b)))
 	return len(b), nil

@@ -34,7 +34,7 @@ const (
 	maxJobs = 4
 	// maxAnswers bounds the listings that one tenant's requests hold, in memory and in etcd.
 	maxAnswers = 20
-	// A job is polled for its result after firstPoll, and then at growing intervals up to lastPoll.
+	// firstPoll is the delay before a job's result is first polled. The interval then grows up to lastPoll.
 	firstPoll, lastPoll = 50 * time.Millisecond, 3 * time.Second
 )
 
@@ -53,7 +53,8 @@ type reconciler struct {
 	jobs map[types.NamespacedName]*job
 }
 
-// A job works on one request. It stays until the request is gone, so that a stale cache does not start it again.
+// A job holds the background work for one BundleRequest. It is retained until the request is deleted, so that a stale cache does not start
+// the work again.
 type job struct {
 	request *v1alpha1.BundleRequest
 	began   time.Time
@@ -94,8 +95,8 @@ func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	return errors.SilentlyRequeueOnConflict(reconcile.Result{RequeueAfter: again}, client.IgnoreNotFound(r.client.Status().Update(ctx, q)))
 }
 
-// forgetOther cancels the job of a request that no longer exists, and deletes its file. The catalog's hourly sweep deletes any files that
-// are missed here.
+// forgetOther cancels the job for key, and deletes its download file, if the job's request no longer exists. present is the UID of the
+// request that now has this key, if any. The catalog's hourly sweep deletes any files that are missed here.
 func (r *reconciler) forgetOther(ctx context.Context, key types.NamespacedName, present types.UID) error {
 	r.mu.Lock()
 	j := r.jobs[key]
@@ -116,7 +117,7 @@ func (r *reconciler) forgetOther(ctx context.Context, key types.NamespacedName, 
 	return c.SweepDownloads(ctx)
 }
 
-// jobFor returns the request's job, and starts it if the limits allow. It returns nil while they do not.
+// jobFor returns the request's job, and starts the job if the concurrency limits allow it. It returns nil while the request has to wait.
 func (r *reconciler) jobFor(ctx context.Context, q *v1alpha1.BundleRequest) *job {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -128,7 +129,7 @@ func (r *reconciler) jobFor(ctx context.Context, q *v1alpha1.BundleRequest) *job
 			return j
 		case j.done.Load() && (j.request.Spec.Type == v1alpha1.RequestList || j.err != nil):
 			listed += sameTenant(of, key)
-		case j.done.Load(): // A file takes room in the bucket for as long as its request exists.
+		case j.done.Load(): // A finished download still counts: its file stays in the bucket.
 			own += sameTenant(of, key)
 		default:
 			all, own = all+1, own+sameTenant(of, key)

@@ -69,7 +69,7 @@ func (w *world) ask(name string, spec v1alpha1.BundleRequestSpec) *v1alpha1.Bund
 	return q
 }
 
-// settle reconciles a request until no job works on it, and reports whether it still exists.
+// settle reconciles a request until its job has finished, and reports whether the request still exists.
 func (w *world) settle(q *v1alpha1.BundleRequest) bool {
 	w.Helper()
 	key := client.ObjectKeyFromObject(q)

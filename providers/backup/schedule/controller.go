@@ -62,7 +62,7 @@ type external struct {
 	plan     plan
 }
 
-// Observe computes the plan, and reports it in the status.
+// Observe computes which backups are due or expired, and reports the state of the tenant's backups in the status.
 func (e *external) Observe(ctx context.Context, mg *v1alpha1.BackupSchedule) (framework.State, error) {
 	tenant, p := mg.Spec.ForProvider.Identity.Tenant, &e.plan
 	if meta.WasDeleted(mg) {
@@ -73,7 +73,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.BackupSchedule) (fr
 	if err := cmp.Or(e.client.List(ctx, claims, in), e.client.List(ctx, exports, in)); err != nil {
 		return framework.Unknown, err
 	}
-	claims.Items = slices.DeleteFunc(claims.Items, func(c steading.Environment) bool { return c.Spec.Builder != nil }) // Builders hold only caches.
+	claims.Items = slices.DeleteFunc(claims.Items, func(c steading.Environment) bool { return c.Spec.Builder != nil }) // Skip builders: they hold only caches.
 	p.settings, p.since, p.now = mg.Spec.ForProvider.Settings, mg.CreationTimestamp.Time, e.o.Clock.Now()
 	e.exports = exports.Items
 	again := e.o.Poll.Ready
@@ -135,7 +135,7 @@ func (p *plan) report(mg *v1alpha1.BackupSchedule) {
 	}
 }
 
-// Apply creates the exports that are due, and deletes what has expired.
+// Apply creates the exports that are due, and deletes the expired exports and their bundles.
 func (e *external) Apply(ctx context.Context, mg *v1alpha1.BackupSchedule) (err error) {
 	for name, at := range e.plan.due {
 		err = errors.Join(err, client.IgnoreAlreadyExists(e.client.Create(ctx, &v1alpha1.TenantExport{
@@ -152,8 +152,8 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.BackupSchedule) (err 
 	return errors.Wrap(e.expire(ctx), "cannot delete an expired bundle")
 }
 
-// expire deletes the expired exports. It checks the bucket and evaluates retention again first, so that a TenantExport whose files are gone
-// does not displace a good one.
+// expire deletes the expired exports. It first checks the bucket and evaluates retention again, so that a TenantExport whose files are gone
+// does not cause a good backup to expire.
 func (e *external) expire(ctx context.Context) error {
 	if len(e.expiring) == 0 {
 		return nil
@@ -170,14 +170,14 @@ func (e *external) expire(ctx context.Context) error {
 	return nil
 }
 
-// remove deletes a record. It deletes the bundle too, if that provably belongs to this tenant.
+// remove deletes a record's TenantExport. It also deletes the bundle, after verifying that the bundle belongs to this tenant.
 func (e *external) remove(ctx context.Context, r record) error {
 	if r.hasFiles() {
 		_, err := e.catalog.Bundle(ctx, r.Bundle)
 		if err == nil {
 			err = bundle.Remove(ctx, e.catalog.Buckets, r.Bundle)
 		}
-		if bundle.ReasonOf(err) == bundle.BundleNeeded { // The bundle that needs it has no TenantExport yet.
+		if bundle.ReasonOf(err) == bundle.BundleNeeded { // Retain it: a bundle without a TenantExport depends on it.
 			return nil
 		}
 		if err != nil && bundle.ReasonOf(err) == "" {

@@ -24,7 +24,7 @@ import (
 	"github.com/steading-dev/steading/test/fakes/s3memory"
 )
 
-// A world has a tenant whose environment is exported at 3:00 in Kolkata, and which keeps two bundles.
+// A world is a test fixture with a tenant that retains two bundles, and whose environment is exported at 3:00 Kolkata time.
 type world struct {
 	*testing.T
 	api        *apiserver.Server

@@ -20,8 +20,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
-// SetupWarnings adds the controller that records an event on each environment whose own schedule is ignored. Its requests name
-// tenants, also those without a BackupSchedule.
+// SetupWarnings adds the controller that records an event on each Environment whose spec.backup.schedule is ignored. It reconciles by
+// tenant name, including tenants without a BackupSchedule.
 func SetupWarnings(mgr manager.Manager, o framework.Options) error {
 	c := mgr.GetClient()
 	warn := func(ctx context.Context, req reconcile.Request) (result reconcile.Result, _ error) {
@@ -33,7 +33,7 @@ func SetupWarnings(mgr manager.Manager, o framework.Options) error {
 			if why := whyIgnored(e, tenant.Spec.Backup); why != nil {
 				claim := framework.EnvironmentClaim(runtimev1.ClaimReference{Namespace: e.Namespace, Name: e.Name})
 				o.Claims.Event(ctx, claim, event.Warning(event.Reason(steading.ReasonScheduleRefused), why))
-				result.RequeueAfter = o.Poll.Ready // Events expire.
+				result.RequeueAfter = o.Poll.Ready // Record the event again later, because events expire.
 			}
 		}
 		return result, nil

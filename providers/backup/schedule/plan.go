@@ -26,7 +26,7 @@ import (
 // keptFailures is how many failed scheduled exports are kept for each environment, for debugging.
 const keptFailures = 3
 
-// A record is one environment's part in a TenantExport.
+// A record holds one environment's entry in the status of a TenantExport, and that TenantExport.
 type record struct {
 	v1alpha1.EnvironmentExport
 	export *v1alpha1.TenantExport
@@ -67,10 +67,10 @@ type problem struct {
 // A plan holds the work that a tenant's schedule needs now, and the state of its backups.
 type plan struct {
 	settings steading.TenantBackup
-	// since is when the tenant got its schedule.
+	// since is when the tenant's BackupSchedule was created. now is the current time.
 	since, now time.Time
 
-	// due are the environments to export, with their scheduled times.
+	// due maps each environment that must be exported to its scheduled time.
 	due      map[string]time.Time
 	next     time.Time
 	problems []problem
@@ -153,7 +153,7 @@ func (p *plan) follow(c steading.Environment, s *policy.Schedule, records []reco
 	}
 	scheduled := newest(func(r record) bool { return r.Scheduled })
 	if scheduled != nil && scheduled.Reason == failure.NotOnKubernetes && c.Status.Namespace == "" {
-		return // An export has reported that the environment is on a machine. Further exports would fail too.
+		return // Stop: the environment is on a machine, so further exports would fail too.
 	}
 	due, busy := dueAfter(scheduled), scheduled != nil && !scheduled.Phase.Final()
 	if !due.At.IsZero() && !busy {
@@ -193,7 +193,7 @@ func (r record) defect() *runtimev1.Omission {
 	return nil
 }
 
-// flaw names what is wrong with a bundle, or is empty.
+// flaw returns the reason of the bundle's defect, failed dump or failed hook. It returns "" if there is none.
 func (r record) flaw() string {
 	if r.Defect != nil {
 		return string(r.Defect.Reason)
@@ -201,9 +201,9 @@ func (r record) flaw() string {
 	return ptr.Deref(r.defect(), runtimev1.Omission{}).Reason
 }
 
-// expired returns the records that retention deletes, and the environments whose bundles have shrunk. Cold copies and dumps differ greatly
-// in size, so they are retained separately. Bundles with each kind of flaw are also retained separately, so that they do not displace
-// better bundles.
+// expired returns the records that retention deletes, and the environments whose bundles have shrunk. Retention is applied separately to
+// bundles with database dumps and to bundles with only volume copies, because they differ greatly in size. It is also applied separately
+// for each kind of flaw, so that flawed bundles do not displace better ones.
 func expired(settings steading.TenantBackup, records []record) (gone []record, shrunk []string) {
 	zone, err := time.LoadLocation(settings.TimeZone)
 	if err != nil || settings.Keep == nil {

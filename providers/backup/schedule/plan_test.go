@@ -18,10 +18,10 @@ import (
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
-// at is an hour of a day in January 2027, in UTC.
+// at returns the given hour of a day in January 2027, in UTC.
 func at(day, hour int) time.Time { return time.Date(2027, 1, day, hour, 0, 0, 0, time.UTC) }
 
-// nightly is the scheduled export of dev on a day, with changes.
+// nightly returns the scheduled export of environment dev on the given day, with edits applied.
 func nightly(day int, edits ...func(*v1alpha1.EnvironmentExport)) v1alpha1.TenantExport {
 	name, begun := strconv.Itoa(day), new(metav1.NewTime(at(day, 2)))
 	e := v1alpha1.EnvironmentExport{

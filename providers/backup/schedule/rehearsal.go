@@ -17,8 +17,8 @@ import (
 	"github.com/steading-dev/steading/providers/backup/policy"
 )
 
-// rehearse starts a rehearsal that is due, or evaluates the running one. The Tenant's function composes the scratch environment for as long
-// as the status contains its spec.
+// rehearse starts a restore rehearsal that is due, or evaluates the running one. The Tenant's composition function creates the scratch
+// environment for as long as the BackupSchedule's status contains its spec.
 func (p *plan) rehearse(seen *v1alpha1.BackupScheduleObservation, claims []steading.Environment) {
 	if !slices.ContainsFunc(claims, func(c steading.Environment) bool { return c.Name == seen.EndedScratch }) {
 		seen.EndedScratch = ""
@@ -33,13 +33,13 @@ func (p *plan) rehearse(seen *v1alpha1.BackupScheduleObservation, claims []stead
 		return
 	}
 	last := ptr.Deref(seen.Rehearsal, steading.Rehearsal{StartedAt: metav1.NewTime(p.since)})
-	open := slices.DeleteFunc(slices.Clone(p.newest), func(r record) bool { return r.Encryption != nil }) // The platform cannot decrypt those bundles.
+	open := slices.DeleteFunc(slices.Clone(p.newest), func(r record) bool { return r.Encryption != nil }) // The platform cannot decrypt bundles with an owner's keys.
 	switch due := s.Due(last.StartedAt.Time, p.now, 0); {
 	case seen.Scratch != nil:
 		p.evaluateRehearsal(seen, claims)
 	case due.At.IsZero():
 	case len(open) > 0 && seen.EndedScratch == "":
-		// The environments take turns, by name.
+		// Rotate through the environments: pick the next one in name order after the last rehearsed.
 		p.beginRehearsal(seen, open[max(0, slices.IndexFunc(open, func(r record) bool { return r.Name > last.Environment }))])
 	}
 	p.nextRehearsal = s.Due(p.now, p.now, 0).Next
@@ -49,21 +49,21 @@ func (p *plan) rehearse(seen *v1alpha1.BackupScheduleObservation, claims []stead
 	}
 }
 
-// beginRehearsal requests a stopped copy of the environment. The copy is isolated, so that its stores' commands cannot reach a server that
-// the original uses.
+// beginRehearsal requests a stopped copy of the environment. The copy's network is isolated, so that the commands of its data stores cannot
+// reach a server that the original uses.
 func (p *plan) beginRehearsal(seen *v1alpha1.BackupScheduleObservation, of record) {
 	var claim steading.Environment
 	err := yaml.Unmarshal([]byte(of.Claim), &claim)
 	was := claim.Spec
 	if len(was.Services) == 0 {
-		was.Repository = nil // Only service mounts need it: a stopped environment clones nothing.
+		was.Repository = nil // Only service mounts need it: a stopped environment runs no git clone.
 	}
 	spec, encoding := json.Marshal(steading.EnvironmentSpec{
 		Type: was.Type, Version: was.Version, Runtime: was.Runtime, Components: was.Components, Size: was.Size, ContextRef: was.ContextRef, From: was.From,
 		Services: was.Services, Volumes: was.Volumes, Repository: was.Repository,
 		State: steading.StateStopped, Network: &steading.Network{Isolated: true}, Expose: steading.Expose{Enabled: new(false)},
 	})
-	// The name is unpredictable, so Crossplane cannot take over one of the tenant's claims.
+	// Use a random name, so that Crossplane cannot take over one of the tenant's own Environments that has the same name.
 	seen.Scratch = &v1alpha1.Scratch{Name: names.Scratch(rand.Text()), Spec: string(spec), Of: of.Name, StartedAt: metav1.NewTime(p.now)}
 	if cmp.Or(err, encoding) != nil || was.From == nil {
 		endRehearsal(seen, false, "TenantExport "+of.export.Name+" does not have its claim")

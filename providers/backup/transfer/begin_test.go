@@ -64,7 +64,7 @@ func TestHalfARestoreIsNotAdopted(t *testing.T) {
 	}
 }
 
-// TestJobsKeepTheirIDs checks the IDs by which a transfer that an earlier release started finds its running pods.
+// TestJobsKeepTheirIDs checks that job IDs are stable. A transfer that an earlier release started uses them to find its running pods.
 func TestJobsKeepTheirIDs(t *testing.T) {
 	w := newWorld(t, &lossy.Line{})
 	w.stalledExport()

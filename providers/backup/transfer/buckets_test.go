@@ -43,7 +43,7 @@ func exportedWithBucket(t *testing.T) map[string][]byte {
 	w := newWorld(t, &lossy.Line{})
 	w.useBucket("dev", "one")
 	w.want(w.export("first").Progress, v1alpha1.Complete)
-	// The fake runtime expects a hold for each dump, and this has one pause.
+	// The export pauses the environment once. The fake runtime expects each dump to run during a hold.
 	w.wantOnce("Reach", "Ask postgres db/rows", "Ask s3 app/uploads", "Dump volume devops/home", "Dump postgres db/rows", "Dump s3 app/uploads")
 	return w.bucket.Objects()
 }
@@ -94,7 +94,7 @@ func TestACopyNeverWorksOnTheBucketOfItsSource(t *testing.T) {
 			if tc.name != "dev" {
 				w.claim, w.release = w.addEnvironment(tc.name)
 			}
-			// Anyone can set the label, so only the schedule's status counts.
+			// Anyone can set the rehearsal label, so it must have no effect. Only the BackupSchedule's status identifies a rehearsal.
 			change(w, w.claim, func(e *steading.Environment) { e.Labels = map[string]string{names.LabelRehearsal: "dev"} })
 			if tc.rehearsal {
 				w.rehearse(tc.name)

@@ -1,8 +1,8 @@
-// Package transfer moves an environment's data into a bundle, or out of one.
+// Package transfer copies an environment's data into a backup bundle, or restores it from one.
 //
-// Each transfer works through a Task, which provider-runtime executes. A reconcile runs one step and writes the result to the status before
-// the next step runs, so the process may crash at any point. An attempt lasts as long as its Task: stores that were copied under an earlier
-// Task do not count, since the environment has run in between.
+// Each transfer works through a Task object, which provider-runtime executes. A reconcile runs one step and writes the result to the status
+// before the next step runs, so the provider may crash at any point. An attempt lasts as long as its Task. Data stores that were copied
+// under an earlier Task are copied again, because the environment has run in between.
 //
 // Packages export, restore and clone each implement one controller. They get the next step from package decide, and run it with package
 // dump or overwrite. Package dump writes a bundle. Package overwrite creates a safety copy with dump, and then restores a bundle with
@@ -10,10 +10,10 @@
 //
 // # Backing up a running environment
 //
-// The pods that copy the home volume, the services' volumes and up to three other stores start before the environment is paused, so that
-// the pause does not include their startup. Each pod logs its stage, and waits for an object in the bucket that signals its turn. The
-// volumes are copied first, because copying the home volume may still require a stop. agent/freeze suspends the processes in each pod, and
-// a pod where that fails is stopped. After any other failure, the next attempt stops the workloads and copies everything.
+// The pods that copy the home volume, the services' volumes and up to three other data stores start before the environment is paused, so
+// that the pause does not include their startup. Each pod logs its stage, and waits for a signal object in the bucket before it continues.
+// The volumes are copied first, because copying the home volume may still require a stop. Package agent/freeze suspends the processes in
+// each pod, and a pod where that fails is stopped. After any other failure, the next attempt stops the workloads and copies everything.
 //
 // A restore fills the home volume and the services' volumes in parallel, with one pod each.
 //
@@ -21,11 +21,11 @@
 //
 // This provider requests hooks through the Task, and provider-runtime runs them with exec. The hook afterBackup is part of releasing a
 // hold, so it runs even while this provider is down. The Task's status names a hook's pod before the command starts. If the command's exit
-// was not observed, it may still be running, so its pod is stopped first.
+// was not observed, the command may still be running, so its pod is stopped first.
 //
 // # Choosing a backup
 //
-// bundle.Choose is the only rule for the newest usable backup, and reads only the bucket. Package integrity writes the same results to the
-// TenantExports, which the plugin shows. A backup that cannot restore all data has the phase Failed, because older plugins wait forever on
-// an unknown phase.
+// Only bundle.Choose determines the newest usable backup, and it reads only the bucket. Package integrity writes the same results to the
+// TenantExports, which the kubectl plugin shows. A backup that cannot restore all data has the phase Failed instead of a phase of its own,
+// because older plugins wait forever on an unknown phase.
 package transfer

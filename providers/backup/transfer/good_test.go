@@ -19,7 +19,7 @@ import (
 	"github.com/steading-dev/steading/test/faults/lossy"
 )
 
-// exportLater writes a text an hour later, and backs it up under the same name.
+// exportLater advances the clock by an hour, writes text, and creates a backup that is named after the text.
 func (w *world) exportLater(text string) v1alpha1.EnvironmentExport {
 	w.Helper()
 	w.api.Clock.Step(time.Hour)
@@ -27,7 +27,7 @@ func (w *world) exportLater(text string) v1alpha1.EnvironmentExport {
 	return w.export(text)
 }
 
-// reviewed returns an export after the provider has compared all of them with the bucket.
+// reviewed compares all exports with the bucket, as the provider does, and returns the named export.
 func (w *world) reviewed(name string) v1alpha1.EnvironmentExport {
 	w.Helper()
 	_, err := integrity.Reconciler(w.provider.Catalogs)(w.Context(), reconcile.Request{NamespacedName: client.ObjectKey{Namespace: names.SystemNamespace, Name: "acme"}})

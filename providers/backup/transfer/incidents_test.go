@@ -28,17 +28,17 @@ import (
 // empty is the content of a new volume.
 const empty = "nothing"
 
-// volumeClaims of the fake runtime's components.
+// volumeClaims maps the fake runtime's components to their PersistentVolumeClaims.
 var volumeClaims = map[string]string{names.RuntimeContainer: names.HomeClaim("acme"), "db": "data"}
 
-// A life is an environment that goes through a series of incidents, with the state that its user expects.
+// A life is a test fixture for an environment that goes through a series of incidents. It tracks the state that the user expects.
 type life struct {
 	*world
 	random *rand.Rand
 	step   string
 
 	disks disks.Namespace
-	// record is the claim's record of its volumes, and accepted is the annotation that accepts their loss.
+	// record is the Environment's record of its volumes. accepted is the value of the annotation that accepts their loss.
 	record   *runtimev1.VolumeRecord
 	accepted string
 
@@ -57,7 +57,8 @@ type knownBackup struct {
 	partial, damaged bool
 }
 
-// incidents are shuffled, so that each seed covers all of them.
+// incidents lists the events that can happen to the environment. The test shuffles the list instead of sampling it, so that each seed
+// covers all of them.
 var incidents = []struct {
 	name  string
 	times int
@@ -217,7 +218,8 @@ func (l *life) restoreTo(from string, b *knownBackup) {
 	l.expected = maps.Clone(b.expected)
 }
 
-// deleteAndClone deletes the claim, and recreates it from the newest good backup. Any loss is accepted first, since it would block this.
+// deleteAndClone deletes the Environment, and recreates it from the newest good backup. It first accepts any volume loss, which would
+// otherwise block these steps.
 func (l *life) deleteAndClone() {
 	if l.lost() {
 		l.acceptLoss()
@@ -263,7 +265,7 @@ func (l *life) deleteWithLastBackup() {
 	}
 }
 
-// recreate gives the name to a new claim, with a new composite and new volumes.
+// recreate creates a new Environment with the same name, a new composite and new volumes.
 func (l *life) recreate() {
 	component := &runtimev1.Release{ObjectMeta: inSystem(l.release.Name + "-db")}
 	for _, old := range []client.Object{l.claim, l.release, component} {
@@ -298,7 +300,7 @@ func (l *life) loseVolumeOf(component string) {
 	l.runtime.mark = ""
 }
 
-// loseBundle removes all files of a backup from the bucket, or only its home.
+// loseBundle removes from the bucket either all files of a backup, or only the file with its home volume.
 func (l *life) loseBundle() {
 	all := slices.DeleteFunc(slices.Clone(l.backups), func(b *knownBackup) bool { return b.partial })
 	if len(all) > 0 {
@@ -308,7 +310,7 @@ func (l *life) loseBundle() {
 	}
 }
 
-// acceptLoss leaves the annotation on the claim, where it must not accept a later loss.
+// acceptLoss accepts the current loss of a volume. The annotation stays on the Environment, and must not also accept a later loss.
 func (l *life) acceptLoss() {
 	if l.lost() {
 		l.accepted = l.record.Loss

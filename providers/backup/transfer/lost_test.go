@@ -107,8 +107,8 @@ func (w *world) wantLeft(bundles int, objects ...string) {
 	if all := w.bundles(); len(all) != bundles || slices.ContainsFunc(all, func(e bundle.Entry) bool { return !e.Complete }) {
 		w.Errorf("the bucket has %v, want %d bundles", all, bundles)
 	}
-	// If the response that starts an upload is lost, the upload's ID is unknown. Such uploads are left to the catalog's sweep, which covers
-	// age files.
+	// Tolerate leftover uploads of age files after a lost request. If the response that starts an upload is lost, the provider does not
+	// have the upload's ID, and leaves the upload to the catalog's sweep.
 	for _, key := range w.bucket.Uploads() {
 		if w.line.Clean() || !strings.HasSuffix(key, ".age") {
 			w.Errorf("the upload of %s is left", key)

@@ -31,7 +31,7 @@ func (w *world) giveTo(person string, sharedWith ...steading.Colleague) {
 	change(w, w.claim, func(e *steading.Environment) { e.Spec.People = steading.People{Person: person, SharedWith: sharedWith} })
 }
 
-// takeName replaces the claim with a new one of the same name.
+// takeName replaces the Environment with a new one that has the same name and belongs to person.
 func (w *world) takeName(person string, sharedWith ...steading.Colleague) {
 	w.Helper()
 	w.must(w.api.Delete(w.Context(), w.claim))
@@ -194,7 +194,8 @@ func TestPermissionToCopyDoesNotDiscloseTheClaimsSecrets(t *testing.T) {
 	}
 }
 
-// A member's own personal Secret is the only one that a restore creates for them, so it shows what the restore has read.
+// The test checks whether the member's own personal Secret is restored. That is the only Secret that a restore creates for a member, so it
+// shows whether the restore could read the backup's Secrets.
 func TestARestoreGetsNoSecretFromABackupThatWasSharedForCopies(t *testing.T) {
 	for may, want := range map[steading.Permission]bool{steading.MayWork: true, steading.MayCopy: false} {
 		w := newWorld(t, &lossy.Line{})

@@ -23,7 +23,7 @@ func (w *world) failedClone(revision string) *v1alpha1.Origin {
 	return origin
 }
 
-// revise simulates a change of an Origin's claim, and reconciles the Origin until it finishes.
+// revise simulates a change to the Environment of an Origin, and reconciles the Origin until it finishes.
 func (w *world) revise(origin *v1alpha1.Origin, revision string) {
 	w.Helper()
 	change(w, origin, func(o *v1alpha1.Origin) { o.Spec.ForProvider.Revision = revision })

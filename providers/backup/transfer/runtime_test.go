@@ -31,12 +31,12 @@ import (
 	"github.com/steading-dev/steading/test/fakes/destination"
 )
 
-// A fakeRuntime simulates provider-runtime and the units for an environment with a home and a database.
+// A fakeRuntime simulates provider-runtime and the backup pods for an environment with a home volume and a database.
 type fakeRuntime struct {
 	// data holds the name of each component's single file, and key is the entry of the database's Secret.
 	data map[string]string
 	key  string
-	// mark is what the home's volume claim records.
+	// mark is the restore marker that is recorded on the home's PersistentVolumeClaim.
 	mark string
 	// ran lists the finished steps, such as "Dump volume devops/home".
 	ran    []string
@@ -48,7 +48,7 @@ type fakeRuntime struct {
 	// further lists additional stores, and url is the environment's URL.
 	further []runtimev1.FoundStore
 	url     string
-	// omitted is what the inventory names as not included.
+	// omitted holds the omissions that the inventory reports in NotIncluded.
 	omitted []runtimev1.Omission
 	// hookFails names a hook that fails.
 	hookFails string
@@ -81,7 +81,7 @@ func inventory(running bool) *runtimev1.Inventory {
 	}}}
 }
 
-// task returns nil if there is none.
+// task returns the environment's Task object, or nil if there is none.
 func (w *world) task() *runtimev1.Task {
 	w.Helper()
 	tasks := &runtimev1.TaskList{}
@@ -135,7 +135,7 @@ func (w *world) actAsRuntime() {
 	}
 }
 
-// omit sets the inventory's omissions. The replacement of a lost volume counts as a store only for a restore, which fills it.
+// omit sets the inventory's omissions. The replacement of a lost volume is listed as a data store only for a restore, which fills it.
 func (r *fakeRuntime) omit(in *runtimev1.Inventory, want runtimev1.TaskParameters) {
 	in.NotIncluded = r.omitted
 	in.Stores = slices.DeleteFunc(in.Stores, func(s runtimev1.FoundStore) bool {
@@ -189,7 +189,7 @@ func (w *world) hold(hold *runtimev1.Hold, seen *runtimev1.TaskObservation) {
 	}
 }
 
-// runUnit completes a step, unless it has to wait.
+// runUnit simulates the backup pod of a step, and completes the step unless the pod has to wait.
 func (w *world) runUnit(task *runtimev1.Task, s *runtimev1.Step) {
 	w.Helper()
 	unit := task.Status.AtProvider.StepOf(s.ID)
@@ -271,7 +271,7 @@ func (w *world) unpack(file io.Reader) string {
 	archive, err := gzip.NewReader(file)
 	w.must(err)
 	members := tar.NewReader(archive)
-	_, err = members.Next() // The top folder.
+	_, err = members.Next() // Skip the top folder.
 	w.must(err)
 	member, err := members.Next()
 	w.must(err)

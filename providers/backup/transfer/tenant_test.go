@@ -21,7 +21,7 @@ import (
 	"github.com/steading-dev/steading/test/faults/lossy"
 )
 
-// addEnvironment deploys another environment like dev. The fake runtime has one set of data for all.
+// addEnvironment deploys another environment like dev. All environments share the fake runtime's single set of data.
 func (w *world) addEnvironment(name string) (*steading.Environment, *runtimev1.Release) {
 	w.Helper()
 	claim, release := &steading.Environment{ObjectMeta: inTenant(name), Spec: *w.claim.Spec.DeepCopy()}, w.release.DeepCopy()

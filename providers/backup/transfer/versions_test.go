@@ -19,7 +19,7 @@ func (w *world) deploy(version string) {
 	})
 }
 
-// restoreFrom runs a restore whose source sets more fields than the export.
+// restoreFrom is like restore, but takes a complete BackupSource instead of only an export name.
 func (w *world) restoreFrom(name string, from steading.BackupSource) v1alpha1.TenantRestoreStatus {
 	w.Helper()
 	restore := w.newRestore(name, from.Export)
@@ -44,7 +44,7 @@ func TestNewerDataIsRefusedBeforeAnythingChanges(t *testing.T) {
 		t.Errorf("the condition is %+v", c)
 	}
 
-	// A safety copy is never rejected.
+	// A safety copy is never rejected because of its versions.
 	w.deploy("0.1.0")
 	w.want(w.restore("back", forced.SafetyExport).Progress, v1alpha1.Complete)
 	w.wantData("two")

@@ -48,7 +48,7 @@ type world struct {
 
 	claim   *steading.Environment
 	release *runtimev1.Release
-	// values is a Secret that the claim names.
+	// values is a Secret that the Environment refers to.
 	values *corev1.Secret
 }
 
@@ -90,7 +90,7 @@ func exported(t *testing.T, line *lossy.Line, objects map[string][]byte) *world 
 	return w
 }
 
-// firstExport returns the objects for [exported].
+// firstExport returns the bucket objects of the export "first", for use with [exported].
 func firstExport(t *testing.T) map[string][]byte {
 	t.Helper()
 	w := newWorld(t, &lossy.Line{})
@@ -187,7 +187,7 @@ func (w *world) restore(name, export string) v1alpha1.TenantRestoreStatus {
 	return restore.Status
 }
 
-// newOrigin turns the environment into a stopped, empty clone of the export "first".
+// newOrigin turns the environment into a stopped, empty clone of the export "first", and returns its Origin.
 func (w *world) newOrigin() *v1alpha1.Origin {
 	w.Helper()
 	w.stop()

@@ -14,7 +14,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// A busyArchive changes its volume between any two writes, including in the middle of files and folders.
+// A busyArchive is a writer for an archive that modifies the volume between any two writes, including in the middle of files and folders.
 type busyArchive struct {
 	*bytes.Buffer
 	root   *os.Root
@@ -58,7 +58,7 @@ func (a *busyArchive) change() {
 		_ = r.Symlink("nowhere"+other, name)
 	case 5:
 		_ = r.Chmod(name, 0o700|fs.FileMode(a.random.IntN(0o100)))
-	case 6: // In place, and with the old time.
+	case 6: // Change the file in place, and restore its old mtime.
 		if file, err := r.OpenFile(name, os.O_WRONLY, 0); err == nil {
 			info, _ := file.Stat()
 			_, _ = file.WriteAt([]byte{byte(a.random.IntN(256))}, int64(a.random.IntN(2)*20_000))
@@ -69,7 +69,8 @@ func (a *busyArchive) change() {
 	}
 }
 
-// linkedListing numbers inodes, to show which names share one. Hard links of symlinks are copied as symlinks of their own.
+// linkedListing is a shell command that lists a folder, and numbers the inodes to show which names are hard links to the same file. It
+// numbers only regular files, because hard links to symlinks are copied as separate symlinks.
 const linkedListing = `find . -mindepth 1 -printf '%p %y %m %T@ %l\n' | sort; find . -type f -exec cksum {} + | sort
 find . -type f -printf '%p %i\n' | sort | awk '{ if (!($2 in n)) n[$2] = NR; print $1, n[$2] }'`
 

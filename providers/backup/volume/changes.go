@@ -17,15 +17,16 @@ func Tracks(dir string) bool {
 }
 
 const (
-	// grain exceeds the resolution of the clock that timestamps files.
+	// grain is a delay that exceeds the resolution of the clock that timestamps files.
 	grain = 20 * time.Millisecond
-	// liveGrain also covers a write that has updated ctime and is still in progress.
+	// liveGrain replaces grain for a volume that is in use. It also covers a write that has updated ctime and is still in progress.
 	liveGrain = time.Second
 )
 
-// settled reports whether the next change of an entry will give it another ctime.
+// settled reports whether an entry's ctime is more than grain away from now, so that the entry's next change will give it a different
+// ctime.
 func settled(stat *unix.Stat_t, grain time.Duration) bool {
-	if stat.Ctim.Nsec == 0 { // Small inodes count whole seconds.
+	if stat.Ctim.Nsec == 0 { // File systems with small inodes store ctime in whole seconds.
 		grain += time.Second
 	}
 	return time.Since(time.Unix(stat.Ctim.Unix())).Abs() > grain

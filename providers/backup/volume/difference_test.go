@@ -143,7 +143,7 @@ func TestTheTopFolderStaysPreparedForTheKubelet(t *testing.T) {
 	}
 }
 
-// inNamespaces runs the test again as root of a user namespace with one user, and with mounts of its own.
+// inNamespaces runs the test again in a new mount namespace, as root of a user namespace that maps only one user.
 func inNamespaces(t *testing.T) bool {
 	t.Helper()
 	if os.Getenv("IN_NAMESPACES") != "" {
@@ -179,7 +179,7 @@ func TestADifferenceFitsWhereItsVolumeDid(t *testing.T) {
 	}
 }
 
-// The namespace rejects other owners, as EFS does.
+// The user namespace rejects a change to any other owner, as EFS does.
 func TestAVolumeThatRefusesOwners(t *testing.T) {
 	if !inNamespaces(t) {
 		return

@@ -14,7 +14,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// A mark is the digest of an entry's path, inode, size and times. Processes can set mtime, but every change updates ctime.
+// A mark is the digest of an entry's path, inode, size and times. It includes ctime, because processes can set mtime, but every change
+// updates ctime.
 type mark [2]uint64
 
 const markSize = 16

@@ -15,7 +15,7 @@ import (
 
 // An Entry is a file, folder, symlink or pipe of a volume.
 type Entry struct {
-	// Path is relative to the volume's root, which has no entry itself.
+	// Path is relative to the volume's root. The root itself is never listed as an Entry.
 	Path    string
 	Mode    fs.FileMode
 	Size    int64
@@ -27,8 +27,8 @@ type Entry struct {
 type node struct {
 	Entry
 	children map[string]*node
-	// members holds the numbers of the member that creates this entry, and of the members that it is a hard link to. Members are numbered
-	// from the start of the first layer.
+	// members holds the sequence numbers of the archive member that creates this entry, and of the members that the entry is a hard link
+	// to. Members are numbered from the start of the first layer.
 	members []int
 }
 
@@ -50,8 +50,8 @@ func List(ctx context.Context, layers ...Layer) ([]Entry, error) {
 
 func everything(string) bool { return true }
 
-// ListSome is like [List], but only for the wanted paths, which must include their parent folders. A hard link to any other file has no
-// size.
+// ListSome is like [List], but lists only the paths for which wanted returns true. wanted must also accept their parent folders. A hard
+// link to a file that is not wanted is listed with size zero.
 func ListSome(ctx context.Context, wanted func(name string) bool, layers ...Layer) (all []Entry, _ error) {
 	top, err := readTree(ctx, wanted, layers)
 	if err != nil {

@@ -42,7 +42,7 @@ func (m *member) record(key, value string) {
 
 // appendHeader adds the member's records and its header to b.
 func (m *member) appendHeader(b []byte) []byte {
-	m = new(*m) // The records below belong to this header alone.
+	m = new(*m) // Copy m, so that the records added below affect only this header.
 	s := m.stat
 	m.record("mtime", paxTime(s.Mtim))
 	if len(m.name) > longestName {
@@ -131,7 +131,7 @@ func extentsOf(fd int, size int64) (all []extent) {
 		if err != nil || noEnd != nil || start < at || end <= start || len(all) == maxExtents {
 			return append(all, extent{at, size})
 		}
-		// GNU tar reads each extent but the last in whole blocks.
+		// Align the extent to tar blocks: GNU tar reads each extent except the last in whole blocks.
 		all = append(all, extent{start &^ (tarBlock - 1), min(end+int64(len(padding(end))), size)})
 	}
 	return all
@@ -159,7 +159,7 @@ func (m *member) recordXattrs(fd int, buffer []byte) error {
 	names, err := portableXattrs(fd, buffer)
 	for _, name := range names {
 		n, err := unix.Fgetxattr(fd, name, buffer)
-		if errors.Is(err, unix.ENODATA) { // It was removed meanwhile.
+		if errors.Is(err, unix.ENODATA) { // Skip an attribute that was removed after it was listed.
 			continue
 		}
 		if err != nil {
@@ -170,7 +170,8 @@ func (m *member) recordXattrs(fd int, buffer []byte) error {
 	return err
 }
 
-// portableXattrs returns the names of user attributes and ACLs. Other attributes, such as SELinux labels, belong to the node.
+// portableXattrs returns the names of a file's user attributes and ACLs. It omits other extended attributes, such as SELinux labels,
+// because they are specific to the Kubernetes node.
 func portableXattrs(fd int, buffer []byte) (names []string, _ error) {
 	n, err := unix.Flistxattr(fd, nil)
 	if n == 0 || errors.Is(err, unix.ENOTSUP) {

@@ -15,7 +15,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// largeFile is the size above which a file is not worth copying while it is being written.
+// largeFile is the size above which a live pass skips a file that is still being written.
 const largeFile = 1 << 20
 
 // errReplaced indicates that an entry has been replaced since its folder was listed.
@@ -27,10 +27,11 @@ type inode struct {
 	changed        unix.Timespec
 }
 
-// A link is the first name of an inode in a pass.
+// A link records the first path at which a pass encountered an inode.
 type link struct {
 	name string
-	// written is false if an earlier pass contains the file. sure is true if its next change will be detected.
+	// written is true if this pass wrote the file, and false if an earlier pass contains it. sure is true if the file's next change will be
+	// detected.
 	written, sure bool
 }
 
@@ -41,7 +42,8 @@ type folder struct {
 	written bool
 }
 
-// A walk visits a folder and then its contents, depth first. If out is nil, it only compares.
+// A walk visits a folder and then its contents, depth first. If out is nil, it only compares the entries with the index known, and writes
+// nothing.
 type walk struct {
 	*Packer
 	cancelled func() error
@@ -49,8 +51,8 @@ type walk struct {
 	salt      string
 	out       io.Writer
 	mode      Mode
-	// listed writes changed folders with their lists of names. insist writes the top folder even if it is unchanged. hasty stops at the
-	// first change.
+	// If listed is true, changed folders are written with their lists of names. If insist is true, the top folder is written even if it is
+	// unchanged. If hasty is true, the walk stops at the first change.
 	listed, insist, hasty bool
 
 	open           []*folder
@@ -147,8 +149,8 @@ func (w *walk) folder(fd int, name string) error {
 	return nil
 }
 
-// list returns a folder's names in the format of a listed folder. They must be sorted, or GNU tar would not find them and would delete
-// their files. Sockets and devices are skipped, since they hold no data.
+// list returns a folder's entry names in the format of a typeListedDir member. The names must be sorted, or GNU tar would not find them and
+// would delete their files. Sockets and devices are skipped, since they hold no data.
 func (w *walk) list(fd int, name string) (list []string, _ error) {
 	err := eachEntry(fd, func(entry fs.DirEntry) error {
 		switch {
@@ -175,8 +177,8 @@ func (w *walk) excluded(dir, base string) bool {
 	})
 }
 
-// failed wraps the error for an entry, but skips an entry that was deleted or replaced during the walk. Its folder has changed too, so the
-// next pass lists the folder again.
+// failed wraps the error for an entry. It returns no error for an entry that was deleted or replaced during the walk, because the entry's
+// folder has then changed too, and the next pass lists that folder again.
 func (w *walk) failed(name string, err error) error {
 	switch {
 	case err == nil, errors.Is(err, errChanged):
@@ -297,14 +299,14 @@ func (w *walk) file(parent int, base, name string) error {
 	return err
 }
 
-// protect reports whether a later write to the file will update its ctime.
+// protect flushes the file's dirty pages, and reports whether a later write to the file will update its ctime.
 func (w *walk) protect(fd int) bool {
 	if !w.tracks {
 		return false
 	}
 	began := time.Now()
 	err := protect(fd)
-	// Many new files are flushed faster together.
+	// Once flushing single files has taken more than two seconds in total, sync the whole file system. That is faster for many new files.
 	if took := time.Since(began); took > 100*time.Microsecond {
 		if w.protecting += took; w.protecting > 2*time.Second && w.mode != Frozen {
 			w.protecting, _ = 0, unix.Syncfs(fd)
@@ -317,7 +319,7 @@ func (w *walk) protect(fd int) bool {
 // written.
 func (w *walk) writeFile(fd int, entry member) (whole bool, _ error) {
 	extents := []extent{{0, entry.size}}
-	if w.tracks { // Other file systems, such as some ZFS versions, have reported new data as a hole.
+	if w.tracks { // Untracked file systems, such as some ZFS versions, report new data as holes.
 		extents = extentsOf(fd, entry.size)
 	}
 	var sparseMap []byte

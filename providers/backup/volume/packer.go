@@ -21,7 +21,8 @@ const (
 	Frozen
 )
 
-// A Packer writes one archive of a volume. Passes that are not [AtRest], and an index, need a volume that [Tracks] its changes.
+// A Packer writes one archive of a volume. Passes in a mode other than [AtRest], and the index, require a volume for which [Tracks] is
+// true.
 type Packer struct {
 	dir     string
 	exclude []string
@@ -58,7 +59,7 @@ func (p *Packer) Pass(ctx context.Context, out io.Writer, mode Mode) (changed in
 	w := p.walk(ctx, p.known)
 	w.out, w.mode, w.listed, w.buffer = out, mode, p.known != nil, make([]byte, copySize)
 	w.marks = make([]mark, 0, len(w.known.marks))
-	// An archive has at least its top folder.
+	// Always write the top folder in the first pass, because every archive must contain it.
 	w.insist = p.passes == 0
 	if err := w.run(); err != nil {
 		return 0, err

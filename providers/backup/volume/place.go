@@ -16,9 +16,9 @@ import (
 // staging is the folder at a volume's root in which a path is unpacked. Each file is then moved into place atomically by a rename.
 const staging = ".steading-restore"
 
-// RestorePath restores one file or folder while the volume is in use. If the path exists, the backed-up version is restored next to it, and
-// the suffix of its name is returned. With overwrite, the path is replaced instead; files that are not in the archive stay in their
-// folders.
+// RestorePath restores one file or folder while the volume is in use. If the path exists, the backed-up version is restored next to it
+// under a name with a suffix, and that suffix is returned. With overwrite, the path is replaced instead, and files that are not in the
+// archive stay in their folders.
 func RestorePath(ctx context.Context, dir, name string, overwrite bool, layers ...Layer) (suffix string, _ Result, err error) {
 	name = path.Join(".", path.Clean("/"+name))
 	root, err := os.OpenRoot(dir)
@@ -107,7 +107,7 @@ func replaceEntries(root *os.Root, folder string) error {
 	}
 	all, err := staged.Readdirnames(0)
 	for _, name := range all {
-		if name = path.Join(folder, name); err == nil && name != staging { // A backup may contain the staging folder of an earlier restore.
+		if name = path.Join(folder, name); err == nil && name != staging { // Skip a staging folder that the backup contains from an earlier restore.
 			err = replace(root, name)
 		}
 	}

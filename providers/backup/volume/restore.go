@@ -42,7 +42,8 @@ func Restore(ctx context.Context, dir string, layers ...Layer) (Result, error) {
 type restoration struct {
 	dir    string
 	layers []Layer
-	// lasting selects members by their number, unless it is nil. Folders are always applied, since they list what to remove.
+	// lasting holds the sequence numbers of the members to restore, or is nil to restore all. Folder members are always applied, because
+	// they list the entries that remain.
 	lasting map[int]bool
 	emptied bool
 }
@@ -72,9 +73,9 @@ func (r *restoration) run(ctx context.Context) (Result, error) {
 	return u.Result, err
 }
 
-// setTop sets the owner and mode of the top folder. The kubelet treats a top folder without the pod's fsGroup and the setgid bit as a new
-// volume, and opens every file to that group. A top folder that has the bit therefore keeps it, and one that cannot be changed is left as
-// it is.
+// setTop sets the owner and mode of the volume's top folder. The kubelet treats a top folder without the pod's fsGroup and the setgid bit
+// as a new volume, and opens every file to that group. setTop therefore changes nothing if it would clear the setgid bit. It also succeeds
+// if the file system rejects the change.
 func (u *unpacker) setTop() error {
 	top, now := u.open[0], unix.Stat_t{}
 	if err := unix.Fstat(top.fd, &now); err != nil || now.Mode&unix.S_ISGID != 0 && top.member.Mode&unix.S_ISGID == 0 {
@@ -94,7 +95,7 @@ func (u *unpacker) setTop() error {
 func MayRestore(dir string) error {
 	const advice = "; an NFS server has to export it with no_root_squash"
 	probe, err := os.CreateTemp(dir, ".steading-probe")
-	if errors.Is(err, unix.ENOSPC) || errors.Is(err, unix.EDQUOT) { // The restore frees up space.
+	if errors.Is(err, unix.ENOSPC) || errors.Is(err, unix.EDQUOT) { // A full volume is fine: the restore frees up space.
 		return nil
 	}
 	if err != nil {

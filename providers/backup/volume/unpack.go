@@ -20,12 +20,12 @@ type openFolder struct {
 	member *tar.Header
 }
 
-// An unpacker applies the members that a packer wrote. It never opens a folder through a symlink, or an existing file, so no write can be
-// redirected.
+// An unpacker applies the archive members that a [Packer] wrote. It never follows a symlink to open a folder, and never opens an existing
+// file, so no write can be redirected.
 type unpacker struct {
 	Result
 	root *os.Root
-	// open begins with the top folder.
+	// open is the stack of open folders, with the top folder first.
 	open []openFolder
 	// wanted selects entries, and missing collects the hard link targets that wanted has excluded.
 	wanted  func(name string) bool
@@ -52,7 +52,7 @@ func (u *unpacker) close() {
 	_ = u.root.Close()
 }
 
-// leaveFor finishes the open folders below this one.
+// leaveFor sets the attributes of the open folders below dir, and closes them.
 func (u *unpacker) leaveFor(dir string) error {
 	for len(u.open) > 1 && u.open[len(u.open)-1].name != dir {
 		f := u.open[len(u.open)-1]
@@ -105,7 +105,7 @@ func (u *unpacker) purge(list io.Reader) error {
 	return removeFrom(u.open[len(u.open)-1].fd, func(name string) bool { return !names[name] && (len(u.open) > 1 || !isForeign(name)) })
 }
 
-// create fails with EEXIST, before it reads any content, if another entry is in the way.
+// create creates the entry for an archive member. If another entry has the same name, it fails with EEXIST before it reads any content.
 func (u *unpacker) create(parent int, name string, member *tar.Header, content io.Reader) (err error) {
 	base := path.Base(name)
 	switch member.Typeflag {
@@ -175,7 +175,7 @@ func (u *unpacker) fill(parent int, base string, flags int, member *tar.Header, 
 	return errors.Join(err, unix.Close(fd))
 }
 
-// copySparse leaves a hole for each block of zeros, so that a sparse file fits where it fitted before.
+// copySparse writes content to a file, and leaves a hole for each block of zeros, so that a sparse file needs no more space than before.
 func (u *unpacker) copySparse(fd int, content io.Reader, size int64) error {
 	var written int64
 	for offset := int64(0); offset < size; offset += copySize {
@@ -204,8 +204,8 @@ func (u *unpacker) copySparse(fd int, content io.Reader, size int64) error {
 	return unix.Ftruncate(fd, size)
 }
 
-// owned reports whether a change of owner succeeded. A rejection is not an error, because EFS and many NFS servers give every file the same
-// owner.
+// owned takes the result of a chown, and reports whether the change of owner succeeded. A rejection is counted in OwnersLost instead of
+// being returned, because EFS and many NFS servers give every file the same owner.
 func (u *unpacker) owned(err error) (bool, error) {
 	if refused(err) {
 		u.OwnersLost++

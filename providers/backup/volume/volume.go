@@ -26,7 +26,7 @@ const (
 	copySize      = 256 << 10
 )
 
-// isForeign reports whether a name at the top of a volume is no part of its data, and is neither copied nor replaced.
+// isForeign reports whether a name in a volume's top folder is not part of the volume's data. Such an entry is neither copied nor replaced.
 func isForeign(name string) bool { return name == "lost+found" || name == volumes.AgentFolder }
 
 // A Layer opens an archive. A volume consists of a full archive, and optionally an incremental archive with the later changes.
@@ -89,7 +89,7 @@ func isDir(member *tar.Header) bool {
 	return member.Typeflag == tar.TypeDir || member.Typeflag == typeListedDir
 }
 
-// remaining parses the names in a listed folder.
+// remaining parses the list of names in a typeListedDir member.
 func remaining(content io.Reader) (map[string]bool, error) {
 	const longestList = 512 << 20
 	list, err := io.ReadAll(io.LimitReader(content, longestList))
@@ -155,7 +155,7 @@ func removeAll(parent int, name string) error {
 func openWritable(parent int, name string) (int, error) {
 	var stat unix.Stat_t
 	if err := unix.Fstatat(parent, name, &stat, unix.AT_SYMLINK_NOFOLLOW); err == nil && kindOf(&stat) == unix.S_IFDIR && stat.Mode&0o700 != 0o700 {
-		_ = unix.Fchmodat(parent, name, 0o700, 0) // The next call fails if it matters.
+		_ = unix.Fchmodat(parent, name, 0o700, 0) // Ignore the error: openDir fails if the mode matters.
 	}
 	return openDir(parent, name)
 }
@@ -170,7 +170,7 @@ func eachEntry(dir int, visit func(fs.DirEntry) error) error {
 	if err != nil {
 		return err
 	}
-	// The name must be a usable path, since some file systems need another system call to determine an entry's type.
+	// Name the file by a usable path. On some file systems, ReadDir needs another system call with that path to determine an entry's type.
 	file := os.NewFile(uintptr(fd), fmt.Sprint("/proc/self/fd/", fd))
 	defer func() { _ = file.Close() }()
 	for {

@@ -124,7 +124,7 @@ func FuzzUnpack(f *testing.F) {
 		var dump bytes.Buffer
 		w, dir := tar.NewWriter(&dump), t.TempDir()
 		for word := range strings.FieldsSeq("5:./: " + members) {
-			// Even if the code has a bug, no path may escape the test's folder.
+			// Skip names that could escape the test's folder if the code under test had a bug.
 			if parts := strings.Split(word, ":"); len(parts) == 3 && !strings.Contains(word, ":/") && strings.Count(members, "..") < 2 {
 				_ = w.WriteHeader(&tar.Header{Typeflag: word[0], Name: parts[1], Linkname: parts[2], Mode: 0o777})
 			}

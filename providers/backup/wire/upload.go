@@ -3,7 +3,7 @@ package wire
 // Concurrency is the number of concurrent requests of one transfer.
 const Concurrency = 4
 
-// An Upload receives one artifact in parts of equal size.
+// An Upload holds the presigned URLs for uploading one artifact in parts of equal size.
 type Upload struct {
 	// The URL of part i is URL + "&" + Parts[i].
 	URL      string   `json:"url"`

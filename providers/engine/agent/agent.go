@@ -1,4 +1,5 @@
-// Package agent copies the shim into containers, and runs it there as the agent. Package shimcmd implements its commands.
+// Package agent copies the shim binary into containers on machines, and runs it there in the role of the in-container agent. Package
+// shimcmd implements its commands.
 package agent
 
 import (
@@ -25,7 +26,7 @@ const maxOutput = 64 << 10
 // ErrAbsent means that provider-engine has no agent for a node.
 var ErrAbsent = errors.New("provider-engine has no agent for this kind of machine")
 
-// A Container is a workload that can have an agent.
+// A Container identifies a workload into which the agent can be installed.
 type Container struct {
 	Engine engine.Engine
 	ID     string
@@ -85,8 +86,8 @@ func WithSetup(command []string, plan string) []string {
 	return slices.Concat([]string{shimcmd.Path, setup.Command, plan}, command)
 }
 
-// Stop terminates the processes that the stop signal would not reach, as far as the user is permitted to. It reports whether the stop
-// signal can terminate the rest. The container may exit during the call.
+// Stop terminates the container's processes that the engine's stop signal would not reach, as far as user is permitted to. It reports
+// whether the stop signal can terminate the remaining processes. The container may exit during the call.
 func (c Container) Stop(ctx context.Context, user string, timeout time.Duration) (signalWorks bool, _ error) {
 	if err := c.Install(ctx); err != nil {
 		return true, err
@@ -104,7 +105,8 @@ func (c Container) Kill(ctx context.Context, user, name, value string) error {
 	return err
 }
 
-// Inspect queries the agent. Because it is called often, it installs or updates the agent only if the query fails.
+// Inspect runs the agent's inspect command in the container. Because it is called often, it installs or updates the agent only if that
+// command fails.
 func (c Container) Inspect(ctx context.Context, q shimcmd.InspectRequest) (f shimcmd.InspectResult, _ error) {
 	question, err := json.Marshal(q)
 	if err != nil {

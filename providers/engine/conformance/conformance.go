@@ -28,7 +28,7 @@ const (
 	Input    Feature = "input of the main process"
 	Volumes  Feature = "volumes"
 	Env      Feature = "variables"
-	// LiveRates means that IO limits change without a new container.
+	// LiveRates means that the engine can change IO limits without creating a new container.
 	LiveRates Feature = "a change of IO limits"
 )
 
@@ -50,10 +50,10 @@ type Subject struct {
 	// Repository is where the engine may push, with Logins.
 	Repository string
 	Logins     engine.Logins
-	// Address to publish ports on, and Dial to reach them. Nil dials directly.
+	// Address is the IP address to publish ports on. Dial connects to those ports. If Dial is nil, they are dialed directly.
 	Address netip.Addr
 	Dial    func(ctx context.Context, network, address string) (net.Conn, error)
-	// Network is one that workloads can join with a fixed address.
+	// Network is the name of a network that workloads can join with a fixed IP address.
 	Network string
 	// Disk is the path of a whole disk of the node.
 	Disk  string

@@ -33,7 +33,7 @@ func lifecycle(ctx context.Context, t *trial) {
 	}
 	t.fails("creating it again", errOf(e.Create(ctx, w.ref, spec, t.limits(1))), engine.ErrConflict)
 	namesake := engine.Ref{Namespace: w.ref.Namespace, Name: w.ref.Name, UID: string(uuid.NewUUID())}
-	if _, err := e.Inspect(ctx, namesake); !errors.Is(err, engine.ErrNotFound) { // Names need not be unique on a node.
+	if _, err := e.Inspect(ctx, namesake); !errors.Is(err, engine.ErrNotFound) { // Not found is fine too: names need not be unique on a node.
 		t.fails("a namesake", err, engine.ErrNotOurs)
 	}
 	t.must(e.Remove(ctx, namesake, engine.RemoveOptions{Force: true}))

@@ -9,7 +9,8 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-// shares reads the CPU weight, the memory reservation and a disk's rates back from the workload's own cgroup.
+// shares checks that the CPU weight, the memory reservation and a disk's rate limits are applied, by reading them from the workload's own
+// cgroup.
 func shares(ctx context.Context, t *trial) {
 	limits := t.limits(1)
 	limits.CPUWeight, limits.MemoryReservation = 50, 32<<20
@@ -18,7 +19,8 @@ func shares(ctx context.Context, t *trial) {
 	t.must(err)
 	t.must(t.Engine.Start(ctx, w.id))
 	hold := func(when, want string) {
-		// If the kernel ignores reservations, only Inspect can show that the engine has set one.
+		// If the kernel ignores memory reservations, the guest prints "ignored". Accept that here, because only Inspect can then show that
+		// the engine has set the reservation.
 		equal(t, "the cgroup "+when, strings.Replace(t.run(ctx, w, "shares"), "ignored", strings.Fields(want)[1], 1), want)
 		equal(t, "Inspect "+when, fmt.Sprint(t.inspect(ctx, w).Limits), fmt.Sprint(limits))
 	}

@@ -19,7 +19,7 @@ import (
 // hostile is text that a shell, systemd or a template would alter unless it is escaped correctly.
 const hostile = "a b=$(c) ${HOME} %n 'd' \"é\" \\ ; `e`\n--f"
 
-// A trial is one case on one subject.
+// A trial is one run of a conformance case against one engine.
 type trial struct {
 	*testing.T
 	Subject
@@ -55,7 +55,8 @@ func errOf[T any](_ T, err error) error { return err }
 
 func (t *trial) has(f Feature) bool { return !slices.Contains(t.Lacks, f) }
 
-// offers checks the error of a feature's first use, and reports whether the case should continue.
+// offers checks the error from the first use of a feature: it must be nil if the engine has the feature, and ErrNotImplemented otherwise.
+// It reports whether the engine has the feature, so that the case can continue.
 func (t *trial) offers(f Feature, err error) bool {
 	t.Helper()
 	if !t.has(f) {

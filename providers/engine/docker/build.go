@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine/imagename"
 )
 
-// Build uses docker's classic builder, with fresh base images and no cache.
+// Build builds an image with docker's classic builder. It always pulls the base images, and uses no cache.
 func (e *Engine) Build(ctx context.Context, b engine.Build, log io.Writer) error {
 	if err := imagename.Check(b.Names); err != nil {
 		return err
@@ -32,7 +32,7 @@ func (e *Engine) Build(ctx context.Context, b engine.Build, log io.Writer) error
 	for name, value := range b.Args {
 		o.BuildArgs[name] = &value
 	}
-	for key := range b.Logins { // The builder supports neither paths nor wildcards.
+	for key := range b.Logins { // Reduce keys to hosts: the builder supports no paths or wildcards.
 		host := pullsecret.HostOf(key)
 		login := b.Logins.For(host, "")[0]
 		if host == pullsecret.DockerHub {
@@ -83,7 +83,7 @@ func (e *Engine) Commit(ctx context.Context, id string, names []string) error {
 	if base.Config != nil {
 		config.Env = base.Config.Env
 	}
-	for _, v := range c.Config.Env { // Docker copies each variable that is not overridden.
+	for _, v := range c.Config.Env { // Blank the other variables, or Docker copies them into the image.
 		name, _, _ := strings.Cut(v, "=")
 		if !slices.ContainsFunc(config.Env, func(v string) bool { return strings.HasPrefix(v, name+"=") }) {
 			config.Env = append(config.Env, name+"=")

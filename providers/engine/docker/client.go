@@ -11,11 +11,12 @@ import (
 	moby "github.com/moby/moby/client"
 )
 
-// hijacking marks the context of a call that hijacks its connection. The client ignores the context after that.
+// hijacking is the context key that marks a call that hijacks its connection. The Docker client ignores the context after the hijack, so
+// the dialer closes such a connection when the context is done.
 type hijacking struct{}
 
-// newClient returns a client whose dialer performs the TLS handshake. If the client had a TLS config, it would dial by itself for exec and
-// attach, bypassing the address policy.
+// newClient returns a Docker client whose dialer performs the TLS handshake. If the client had its own TLS config, it would bypass the
+// dialer for exec and attach, and with it the policy on allowed IP addresses.
 func newClient(o Options, received moby.ResponseHook) (*moby.Client, error) {
 	network, address, _ := strings.Cut(o.Endpoint, "://")
 	dial := o.Dialer.DialContext
@@ -30,7 +31,7 @@ func newClient(o Options, received moby.ResponseHook) (*moby.Client, error) {
 		}
 		return conn, err
 	}
-	// WithHost comes first, or it would replace the dialer and use the environment's proxy.
+	// WithHost must come before WithHTTPClient. Otherwise it would replace the dialer, and use the proxy from the environment variables.
 	return moby.New(moby.WithHost(o.Endpoint), moby.WithScheme("http"), moby.WithResponseHook(received), moby.WithHTTPClient(&http.Client{
 		Transport: transport, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}))

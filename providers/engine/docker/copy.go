@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-// CopyTo sends the file as a single-entry archive, which the daemon unpacks within the container's root.
+// CopyTo writes a file into a container. It sends the file as a single-entry archive, which the daemon unpacks within the container's root.
 func (e *Engine) CopyTo(ctx context.Context, id string, f engine.File, content io.Reader) error {
 	r, w := io.Pipe()
 	defer r.Close() //nolint:errcheck // Closing unblocks the writer if the daemon refuses the archive.

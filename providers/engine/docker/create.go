@@ -45,7 +45,7 @@ func (e *Engine) Create(ctx context.Context, ref engine.Ref, spec engine.Spec, l
 	return got.ID, failure(ctx, err, "create the container")
 }
 
-// Check creates and removes a container without a network, since docker has no dry run.
+// Check validates a spec by creating and removing a container without a network, because docker has no dry run.
 func (e *Engine) Check(ctx context.Context, scratch engine.Ref, spec engine.Spec, limits engine.Limits, _ []engine.File) error {
 	if err := cmp.Or(checkSpec(spec), e.Remove(ctx, scratch, engine.RemoveOptions{})); err != nil {
 		return err
@@ -111,8 +111,8 @@ func hostConfigOf(ref engine.Ref, spec engine.Spec) *container.HostConfig {
 	return h
 }
 
-// logConfig keeps an unreachable log server from blocking containers. Drivers that write files stay blocking, so they lose no
-// lines.
+// logConfig returns a container's log configuration. Drivers that send to a log server are non-blocking, so that an unreachable server does
+// not block containers. Drivers that write files stay blocking, so that they lose no lines.
 func (e *Engine) logConfig(ref engine.Ref) container.LogConfig {
 	c := container.LogConfig{Type: cmp.Or(e.options.LogDriver, "local"), Config: map[string]string{}}
 	if !slices.Contains([]string{"local", "json-file", "none"}, c.Type) {

@@ -28,7 +28,7 @@ type Options struct {
 	TLS *tls.Config
 	// Untrusted is set for a tenant's daemon, whose responses get tighter size limits.
 	Untrusted bool
-	// LogDriver of new containers, local by default, and its options.
+	// LogDriver is the log driver of new containers, and defaults to "local". LogOptions are its options.
 	LogDriver  string
 	LogOptions map[string]string
 }
@@ -37,7 +37,7 @@ type Options struct {
 type Engine struct {
 	api     *moby.Client
 	options Options
-	// podman is true if the last response came from Podman, which serves Docker's API but does not have its log driver.
+	// podman is true if the last response came from Podman, which serves Docker's API but does not have Docker's "local" log driver.
 	podman atomic.Bool
 }
 
@@ -89,7 +89,8 @@ func (e *Engine) Watch(ctx context.Context, started func(), changed func(engine.
 	if _, err := e.api.Ping(ctx, moby.PingOptions{NegotiateAPIVersion: true}); err != nil {
 		return failure(ctx, err, "reach docker")
 	}
-	// The daemon responds before it subscribes. The option Since replays its stored events, which covers that gap.
+	// Set Since, so that the daemon replays its stored events. The daemon responds before it subscribes to new events, so events in between
+	// would otherwise be lost.
 	stream := e.api.Events(ctx, moby.EventsListOptions{Since: "1", Filters: moby.Filters{}.Add("type", "container").
 		Add("label", names.LabelWorkloadUID).Add("event", "start", "die", "stop", "destroy", "update", "pause", "unpause", "health_status")})
 	started()

@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-// A typedError has Docker's message, and matches one of package engine's errors.
+// A typedError wraps an error from Docker so that it also matches one of the errors of package engine. It has the Docker error's message.
 type typedError struct{ cause, kind error }
 
 func (e typedError) Error() string   { return e.cause.Error() }
@@ -21,7 +21,7 @@ func (e typedError) Unwrap() []error { return []error{e.cause, e.kind} }
 // failure wraps Docker's error with the failed action and the matching error of package engine. It returns nil for nil.
 func failure(ctx context.Context, err error, what string) error {
 	if request, ok := errors.AsType[*url.Error](err); ok {
-		err = request.Err // Drop the URL: it shows http, because the dialer does the TLS.
+		err = request.Err // Drop the URL, which shows http even when the dialer uses TLS.
 	}
 	switch {
 	case err == nil:

@@ -27,7 +27,7 @@ func (e *Engine) Exec(ctx context.Context, id string, c engine.Command, s engine
 	conn, err := e.api.ExecAttach(context.WithValue(ctx, hijacking{}, true), exec.ID, moby.ExecAttachOptions{TTY: c.TTY})
 	if err == nil {
 		err = relay(ctx, conn.HijackedResponse, c.TTY, s, func(size moby.ContainerResizeOptions) {
-			_, _ = e.api.ExecResize(ctx, exec.ID, moby.ExecResizeOptions(size)) // It fails once the command has exited.
+			_, _ = e.api.ExecResize(ctx, exec.ID, moby.ExecResizeOptions(size)) // Ignore the error: the command may have exited.
 		})
 	}
 	if err != nil {

@@ -15,7 +15,7 @@ import (
 
 // Image inspects an image.
 func (e *Engine) Image(ctx context.Context, name string) (engine.Image, error) {
-	if _, err := imagename.Parse(name); err != nil { // The client puts the name into a URL path unescaped.
+	if _, err := imagename.Parse(name); err != nil { // Validate: the client puts the name into a URL path unescaped.
 		return engine.Image{}, err
 	}
 	got, err := e.api.ImageInspect(ctx, name)
@@ -100,7 +100,7 @@ func authFor(name string, logins engine.Logins) (string, error) {
 
 // RemoveImage removes an image that no container uses.
 func (e *Engine) RemoveImage(ctx context.Context, name string) error {
-	if _, err := imagename.Parse(name); err != nil { // An ID parses as a name with a tag.
+	if _, err := imagename.Parse(name); err != nil { // An image ID passes too: it parses as a name with a tag.
 		return err
 	}
 	_, err := e.api.ImageRemove(ctx, name, moby.ImageRemoveOptions{PruneChildren: true})

@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-// Inspect returns a workload. A network or volume without its container is [engine.Incomplete].
+// Inspect returns a workload's state. If the workload's network or volumes exist without its container, the state is [engine.Incomplete].
 func (e *Engine) Inspect(ctx context.Context, ref engine.Ref) (engine.Workload, error) {
 	c, err := e.find(ctx, ref)
 	if err == nil {
@@ -28,7 +28,8 @@ func (e *Engine) Inspect(ctx context.Context, ref engine.Ref) (engine.Workload, 
 	return e.remains(ctx, ref, err)
 }
 
-// remains returns the leftover volumes and networks of a workload without a container, or the error absence if there are none.
+// remains returns an Incomplete workload if a workload without a container still has volumes or networks. Otherwise it returns the error
+// given as absence.
 func (e *Engine) remains(ctx context.Context, ref engine.Ref, absence error) (engine.Workload, error) {
 	left := engine.Workload{State: engine.Incomplete, Volumes: map[string]string{}}
 	volumes, err := e.volumes(ctx, ref)

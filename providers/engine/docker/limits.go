@@ -23,15 +23,16 @@ const cpuPeriod = 100_000
 const (
 	// defaultShares is Docker's CPU shares value for the default CPU weight.
 	defaultShares = 1024
-	// noReservation is the smallest memory reservation that Docker accepts. It represents none, because Docker cannot unset a reservation.
+	// noReservation is the smallest memory reservation that Docker accepts. It is used in place of "no reservation", because Docker cannot
+	// unset a reservation.
 	noReservation = 6 << 20
 )
 
 // openFiles is the limit on open files. The process engine uses the same value.
 const openFiles = 65535
 
-// ulimits returns the ulimits that raise the default of 1,024 open files, which Docker applies since version 29 (API 1.52). Older daemons
-// pass on their own limit, which is either higher or cannot be raised.
+// ulimits returns the ulimits that raise the limit on open files, which Docker sets to 1,024 by default since version 29 (API 1.52). It
+// returns nil for older daemons. They pass on their own limit, which is either higher or cannot be raised.
 func (e *Engine) ulimits(ctx context.Context) ([]*container.Ulimit, error) {
 	daemon, err := e.api.Ping(ctx, moby.PingOptions{})
 	if err != nil || versions.LessThan(daemon.APIVersion, "1.52") {
@@ -53,7 +54,7 @@ func (e *Engine) SetLimits(ctx context.Context, id string, limits engine.Limits)
 	if err != nil || maps.Equal(ratesOf(c.HostConfig.Resources), limits.IO) {
 		return failure(ctx, err, "change the container's limits")
 	}
-	// Most daemons report success but ignore the rates: moby/moby#52650.
+	// Read the IO limits back, because most daemons report success but ignore them: moby/moby#52650.
 	if c, err = e.inspect(ctx, id); err == nil && !maps.Equal(ratesOf(c.HostConfig.Resources), limits.IO) {
 		err = fmt.Errorf("%w: this docker sets IO limits only on a new container: set host.io back, or replace the container by changing a variable",
 			engine.ErrNotImplemented)
@@ -61,8 +62,8 @@ func (e *Engine) SetLimits(ctx context.Context, id string, limits engine.Limits)
 	return err
 }
 
-// update returns the resources for a container update. It sets explicit defaults for values to unset, because Docker treats zero as
-// "unchanged".
+// update returns the resources for a container update. Docker treats zero as "unchanged", so a value that has to be unset is replaced with
+// its explicit default.
 func update(have container.Resources, want engine.Limits) container.Resources {
 	r := resourcesOf(want)
 	if have.CPUShares != 0 {
@@ -122,7 +123,7 @@ func ratesOf(r container.Resources) map[string]engine.Rates {
 	return all
 }
 
-// throttles pairs each of docker's lists with its rate.
+// throttles maps each of Docker's lists of throttled devices in r to the corresponding field of rates.
 func throttles(r *container.Resources, rates *engine.Rates) map[*[]*blkiodev.ThrottleDevice]*int64 {
 	return map[*[]*blkiodev.ThrottleDevice]*int64{
 		&r.BlkioDeviceReadIOps: &rates.ReadIOPS, &r.BlkioDeviceWriteIOps: &rates.WriteIOPS,

@@ -17,10 +17,12 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-// bridgePrefix lets the host's firewall match the interfaces of workloads. An interface's name has at most 15 bytes.
+// bridgePrefix is the prefix of the names of workloads' bridge interfaces, so that the host's firewall can match them. It is short because
+// an interface name has at most 15 bytes.
 const bridgePrefix = "stead-"
 
-// networks returns a workload's networks. Before Docker 25 names are not unique, so a repeated request can leave two.
+// networks returns a workload's networks. There can be two, because before Docker 25 network names are not unique, and a repeated request
+// creates a duplicate.
 func (e *Engine) networks(ctx context.Context, ref engine.Ref) ([]network.Summary, error) {
 	got, err := e.api.NetworkList(ctx, moby.NetworkListOptions{Filters: ownedBy(ref)})
 	return got.Items, failure(ctx, err, "list networks")
@@ -38,7 +40,7 @@ func (e *Engine) createNetwork(ctx context.Context, ref engine.Ref) error {
 	return failure(ctx, err, "create the container's network")
 }
 
-// offline reports whether a container is not attached to its own network. Docker 29 detaches one whose ports it could not bind, and
+// offline reports whether a container is detached from its own network. Docker 29 detaches a container whose ports it could not bind, and
 // starts it without a network the next time (moby issue 51758).
 func offline(c container.InspectResponse) bool {
 	own := names.ContainerNetwork(refOf(c.Config.Labels).UID)
@@ -61,7 +63,7 @@ func (e *Engine) reconnect(ctx context.Context, id string) error {
 	if err != nil {
 		return err
 	}
-	attached := c.NetworkSettings.Networks[own] // It has no ID before the first start.
+	attached := c.NetworkSettings.Networks[own] // Its NetworkID is empty before the first start.
 	isAttached := func(n network.Summary) bool { return attached.NetworkID == "" || attached.NetworkID == n.ID }
 	if attached != nil && slices.ContainsFunc(have, isAttached) {
 		return nil

@@ -21,8 +21,8 @@ const (
 func (o Options) bound(r *http.Response) {
 	switch asked := r.Request.URL.Path; {
 	case slices.Contains([]string{"archive", "build", "logs"}, path.Base(asked)):
-	// These are streamed.
-	case strings.HasSuffix(asked, "/images/create"), path.Base(asked) == "push": // Progress messages continue for the whole operation.
+	// These responses are streamed instead of decoded in memory, so they need no limit.
+	case strings.HasSuffix(asked, "/images/create"), path.Base(asked) == "push": // Limit each progress message, not the whole stream.
 		r.Body = &jsonBound{ReadCloser: r.Body, each: true}
 	case o.Untrusted:
 		r.Body = &jsonBound{ReadCloser: r.Body}
@@ -31,7 +31,8 @@ func (o Options) bound(r *http.Response) {
 	}
 }
 
-// A jsonBound is a reader that fails once the JSON has too many bytes, or too many commas outside strings.
+// A jsonBound is a reader that fails once the JSON has too many bytes or too many values. It estimates the number of values by counting the
+// commas outside strings.
 type jsonBound struct {
 	io.ReadCloser
 	// each applies the limits to each top-level value of a stream, instead of to the whole stream.

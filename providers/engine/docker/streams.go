@@ -66,7 +66,7 @@ func relay(ctx context.Context, conn moby.HijackedResponse, tty bool, s engine.S
 	if s.Stdin != nil {
 		go func() {
 			_, _ = io.Copy(conn.Conn, s.Stdin) // The process need not read all input.
-			if !tty {                          // With a terminal, Docker would close the output too.
+			if !tty {                          // Keep a terminal's input open: Docker would close the output too.
 				_ = conn.CloseWrite()
 			}
 		}()
@@ -87,8 +87,8 @@ func relay(ctx context.Context, conn moby.HijackedResponse, tty bool, s engine.S
 	return cmp.Or(split(conn.Reader, tty, s.Stdout, s.Stderr), ctx.Err())
 }
 
-// split demultiplexes Docker's output stream. It replaces Docker's stdcopy, which allocates whatever size a frame claims, and treats a
-// stream that is truncated within a frame as complete.
+// split demultiplexes Docker's output stream into stdout and stderr. It is used instead of Docker's stdcopy, which allocates whatever size
+// a frame header states, and which treats a stream that is truncated within a frame as complete.
 func split(from io.Reader, tty bool, stdout, stderr io.Writer) error {
 	stdout, stderr = cmp.Or(stdout, io.Discard), cmp.Or(stderr, io.Discard)
 	if tty {

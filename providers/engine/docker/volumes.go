@@ -16,12 +16,13 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-// mustExist is an option that Docker's volume driver does not support. Docker ignores it for an existing volume, and fails to create a
-// volume with it. Checking for the volume beforehand would be racy, because a prune may run at any moment.
+// mustExist is a volume option that makes a mount fail unless the volume already exists. Docker's volume driver does not support the
+// option, so Docker fails to create a volume with it, but ignores it for an existing volume. Checking for the volume beforehand would be
+// racy, because a prune may run at any moment.
 const mustExist = "steading-must-exist"
 
-// volumeMounts mounts a workload's volumes, and one for each VOLUME of its image. Docker would mount an anonymous volume there, which
-// is lost with the container.
+// volumeMounts returns the mounts for a workload's volumes, plus a named volume for each VOLUME of its image. Otherwise Docker would mount
+// an anonymous volume there, which is lost with the container.
 func (e *Engine) volumeMounts(ctx context.Context, ref engine.Ref, spec engine.Spec) ([]mount.Mount, error) {
 	if len(spec.Volumes) == 0 {
 		return nil, nil
@@ -63,7 +64,7 @@ func (e *Engine) listVolumes(ctx context.Context, ref engine.Ref) ([]volume.Volu
 	return slices.DeleteFunc(got.Items, foreign), failure(ctx, err, "list volumes")
 }
 
-// volumes returns the docker volumes that hold a workload's data, by the workload's names for them.
+// volumes returns the docker volumes that hold a workload's data, keyed by the volume names in the workload's spec.
 func (e *Engine) volumes(ctx context.Context, ref engine.Ref) (map[string]volume.Volume, error) {
 	listed, err := e.listVolumes(ctx, ref)
 	all := map[string]volume.Volume{}
@@ -83,8 +84,9 @@ func (e *Engine) volumes(ctx context.Context, ref engine.Ref) (map[string]volume
 	return all, err
 }
 
-// volumesOf returns the paths of a container's volumes by name, and the anonymous volumes among them. A container has anonymous volumes if
-// it was created before the engine persisted every VOLUME, or if it replaces such a container.
+// volumesOf returns two maps that are keyed by volume name: the mount paths of a container's volumes, and Docker's names of the anonymous
+// volumes among them. A container has anonymous volumes if it was created before the engine persisted every VOLUME, or if it replaces such
+// a container.
 func volumesOf(c container.InspectResponse) (paths, anonymous map[string]string) {
 	paths, anonymous = map[string]string{}, map[string]string{}
 	for _, m := range c.Mounts {
@@ -104,8 +106,9 @@ func volumesOf(c container.InspectResponse) (paths, anonymous map[string]string)
 	return paths, anonymous
 }
 
-// keepAnonymous records a container's anonymous volumes for the next container, and reports whether there are any. Docker can neither
-// rename nor relabel a volume, so each gets an empty placeholder volume whose label points to it.
+// keepAnonymous records a container's anonymous volumes, so that the next container can mount them, and reports whether there are any.
+// Docker can neither rename nor relabel a volume. Each anonymous volume therefore gets an empty placeholder volume with a label that names
+// it.
 func (e *Engine) keepAnonymous(ctx context.Context, ref engine.Ref, c container.InspectResponse) (bool, error) {
 	_, anonymous := volumesOf(c)
 	for name, source := range anonymous {

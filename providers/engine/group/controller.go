@@ -41,7 +41,7 @@ type external struct {
 	ledger *ledger.Ledger
 	images *images
 
-	workloads framework.Standing // the Workloads that block the deletion
+	workloads framework.Standing // the Workloads that block the group's deletion
 }
 
 func (e *external) Observe(ctx context.Context, g *v1alpha1.EngineGroup) (framework.State, error) {

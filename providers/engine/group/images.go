@@ -25,7 +25,8 @@ type images struct {
 	engines *node.Engines
 	pulls   *pull.Pulls
 	now     func() time.Time
-	// unused records, for each image of a node, when it was first seen unused. A restart of the provider only delays pruning.
+	// unused records, for each image of a node, when it was first seen unused. It is held only in memory, so a restart of the provider
+	// delays pruning.
 	unused *utilcache.Expiring
 }
 

@@ -16,8 +16,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
-// batchDelay is how long changes of nodes and workloads are batched. Each write of a group's status causes a scan of all Workloads for those
-// that are waiting for capacity.
+// batchDelay is how long changes of nodes and workloads are collected before their group is reconciled. Batching matters because each write
+// of a group's status causes a scan of all Workloads, to find those that are waiting for capacity.
 const batchDelay = time.Second
 
 type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]

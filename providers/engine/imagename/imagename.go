@@ -19,7 +19,7 @@ func Parse(name string) (reference.Named, error) {
 	return named, nil
 }
 
-// Check checks the names of a new image.
+// Check returns an error unless names contains at least one name, and all are valid image names.
 func Check(names []string) error {
 	if len(names) == 0 {
 		return fmt.Errorf("%w: the image needs a name", engine.ErrInvalid)

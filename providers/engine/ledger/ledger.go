@@ -1,5 +1,6 @@
-// Package ledger tracks the CPU and memory that workloads reserve on their nodes, and places workloads. Each Workload's status is
-// the durable record. The ledger is updated first, so concurrent reconciles never grant the same capacity twice.
+// Package ledger tracks the CPU and memory that workloads reserve on their nodes, and places workloads. The ledger is held in memory, and
+// each Workload's status is the durable record. The ledger is updated before the status, so concurrent reconciles never grant the same
+// capacity twice.
 package ledger
 
 import (
@@ -58,7 +59,7 @@ type Ledger struct {
 	changed func(node string)
 }
 
-// New returns an empty ledger. Changed is called when a node's usage changes, and must not block.
+// New returns an empty ledger. The changed callback is called when a node's usage changes, and must not block.
 func New(changed func(node string)) *Ledger {
 	return &Ledger{entries: map[client.ObjectKey]entry{}, byNode: map[string]map[client.ObjectKey]Amount{}, changed: changed}
 }
@@ -110,8 +111,8 @@ func (l *Ledger) set(workload client.ObjectKey, now entry) {
 	l.changed(now.node)
 }
 
-// Place reserves need on the node that would be least full afterwards, and returns its name. If no node has room, it changes
-// nothing and returns "". A workload's existing reservation always fits, even on an overfull node.
+// Place reserves the amount need for a workload on the node that would be least full afterwards, and returns the node's name. If no node
+// has enough capacity, it changes nothing and returns "". A workload's existing reservation always fits, even on an overcommitted node.
 func (l *Ledger) Place(workload client.ObjectKey, need Amount, capacities map[string]Amount) (best string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

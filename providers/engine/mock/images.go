@@ -85,12 +85,12 @@ func (e *Engine) RemoveImage(ctx context.Context, name string) error {
 // Prune does nothing, because every image has a name.
 func (*Engine) Prune(ctx context.Context) error { return ctx.Err() }
 
-// Build records the names.
+// Build records an image for each of b.Names, and builds nothing.
 func (e *Engine) Build(ctx context.Context, b engine.Build, _ io.Writer) error {
 	return e.add(ctx, b.Names...)
 }
 
-// Commit records the names.
+// Commit records an image for each of the names, and copies no files.
 func (e *Engine) Commit(ctx context.Context, id string, names []string) error {
 	if err := e.with(ctx, id, func(*workload) error { return nil }); err != nil {
 		return err

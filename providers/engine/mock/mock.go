@@ -43,7 +43,7 @@ func (*Engine) Node(ctx context.Context) (engine.Node, error) {
 // Ping always succeeds.
 func (*Engine) Ping(ctx context.Context) error { return ctx.Err() }
 
-// Watch reports changes. Changed must not call the engine.
+// Watch reports changes of workloads. The changed callback must not call the engine.
 func (e *Engine) Watch(ctx context.Context, started func(), changed func(engine.Ref)) error {
 	e.mu.Lock()
 	e.watchers[&changed] = true

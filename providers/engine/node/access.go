@@ -22,7 +22,7 @@ import (
 // errCredential marks a Secret that is missing or unusable.
 var errCredential = errors.New("cannot use the credentials")
 
-// access holds all the inputs of a connection to a node.
+// access holds the endpoint, credentials and settings that are needed to connect to a node.
 type access struct {
 	endpoint *url.URL
 	hostKeys []string
@@ -30,7 +30,7 @@ type access struct {
 	secret map[string][]byte
 	config v1alpha1.ProviderConfigSpec
 	policy addressfilter.Policy
-	// ofTenant is set for the node of a Context.
+	// ofTenant is true for a tenant's machine, whose EngineNode belongs to a Context.
 	ofTenant bool
 }
 

@@ -23,7 +23,8 @@ import (
 
 var errGone = errors.New("an operator has declared the machine gone: delete its remaining Workloads, and then the node")
 
-// report sets the Reachable and Ready conditions. Workloads check Reachable, because they still need a node whose Ready reason is Deleting.
+// report sets a node's Reachable and Ready conditions from the connection error. Workloads check Reachable instead of Ready, because they
+// still have to use a node that is being deleted, whose Ready reason is Deleting.
 func report(n *v1alpha1.EngineNode, err error) {
 	c := xpv2.Available().WithObservedGeneration(n.Generation)
 	if err != nil {
@@ -76,7 +77,7 @@ func explain(err error, endpoint string) (xpv2.ConditionReason, string) {
 	case errors.Is(err, errGone), !strings.HasPrefix(endpoint, "tcp://"):
 		return steading.ReasonTargetUnreachable, ""
 	default:
-		// With TLS 1.3, a rejected client certificate may look like any other closed connection.
+		// Also point to the client certificate: with TLS 1.3, a rejected certificate may look like any other closed connection.
 		return steading.ReasonTargetUnreachable, "check that the daemon runs, and accepts the Secret's tls.crt: "
 	}
 }

@@ -22,7 +22,8 @@ const (
 	responseTimeout = 30 * time.Second
 )
 
-// A connection holds a node's engine and its last error. Callers get that error at once instead of each waiting for a timeout.
+// A connection holds a node's engine and its last connection error. While the node is unreachable, callers get that error immediately,
+// instead of each waiting for a timeout.
 type connection struct {
 	engine  engine.Engine
 	digest  [sha256.Size]byte
@@ -37,7 +38,8 @@ func (c *connection) get() (engine.Engine, error) {
 	return c.engine, nil
 }
 
-// follow watches the node until ctx is done. It calls turned when a watch starts, and when the node fails with a different error.
+// follow watches the node until ctx is done, and restarts the watch when it ends. It calls turned when a watch starts, and when the
+// connection error changes.
 func (c *connection) follow(ctx context.Context, turned func(), changed func(engine.Ref)) {
 	defer c.engine.Close() //nolint:errcheck // No caller is left to report the error to.
 	for pause := time.Second; ; pause = min(2*pause, pingInterval) {

@@ -16,13 +16,13 @@ import (
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
-// tenantNode handles one reconcile of a node that a Context composes. In addition to the logic for any node, it manages the claim's
-// credential and status.
+// tenantNode handles one reconcile of an EngineNode that belongs to a Context. In addition to the logic for any node, it manages the
+// Context's credential and status.
 type tenantNode struct {
 	*external
 	credentials
 
-	kept *corev1.Secret // nil until a credential has worked
+	kept *corev1.Secret // the last working credential, or nil if none has worked yet
 }
 
 func claimOf(n *v1alpha1.EngineNode) framework.Claim {
@@ -46,7 +46,7 @@ func (e *tenantNode) Observe(ctx context.Context, n *v1alpha1.EngineNode) (_ fra
 			return e.remains(ctx, n)
 		}
 	}
-	// A node that is being deleted accepts a new credential too, because removing its workloads may need it.
+	// Renew the credential even if the node is being deleted, because removing its workloads may need the new credential.
 	refused := e.renew(ctx, n)
 	if refused != nil {
 		e.RequeueAfter(pingInterval)
@@ -62,7 +62,7 @@ func (e *tenantNode) Observe(ctx context.Context, n *v1alpha1.EngineNode) (_ fra
 	return framework.Unknown, fmt.Errorf("what the claim says now does not work, so the last good credential stays in use: %s%w", advice, refused)
 }
 
-// remains reports whether any object that belongs to a deleted node still exists on the control plane.
+// remains returns Current if the stored credential or the RoleBinding of a deleted node still exists, and Missing otherwise.
 func (e *tenantNode) remains(ctx context.Context, n *v1alpha1.EngineNode) (framework.State, error) {
 	right, found, err := ensure.Find(ctx, e.uncached, readerBindingOf(n))
 	if e.kept != nil || found && right.GetDeletionTimestamp() == nil && framework.Ours(right, contextOf(n).Identity, "") == nil {
@@ -83,14 +83,14 @@ func (e *tenantNode) Delete(ctx context.Context, n *v1alpha1.EngineNode) error {
 	return e.claims.Deleting(ctx, claimOf(n))
 }
 
-// waitForEnvironments lists the machine's remaining environments on the claim. The deletion is reported as blocked while any of them still
-// has to be deleted by a user.
+// waitForEnvironments lists the machine's remaining environments in the Context's status. It reports the deletion as blocked if a user
+// still has to delete any of them.
 func (e *tenantNode) waitForEnvironments(ctx context.Context, n *v1alpha1.EngineNode) error {
 	var all, staying framework.Standing
 	for _, name := range e.workloads {
 		w := &v1alpha1.Workload{}
 		if err := e.engines.client.Get(ctx, client.ObjectKey{Namespace: n.Namespace, Name: name}, w); err != nil {
-			return client.IgnoreNotFound(err) // The next reconcile follows with the backoff.
+			return client.IgnoreNotFound(err) // On NotFound, the next reconcile follows after the backoff.
 		}
 		name = cmp.Or(w.Labels[names.LabelEnvironment], "an operator's Workload "+name)
 		if all = append(all, name); !meta.WasDeleted(w) {

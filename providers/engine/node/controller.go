@@ -38,7 +38,7 @@ func Setup(mgr manager.Manager, o framework.Options) (*Engines, error) {
 	if err := mgr.Add(secrets); err != nil {
 		return nil, errors.Wrap(err, "cannot watch Secrets")
 	}
-	// Management policies may skip Delete, so close the connection when the object is removed.
+	// Close the connection when the EngineNode is removed, instead of in Delete, which management policies may skip.
 	forget := func(ctx context.Context, n client.Object) []reconcile.Request {
 		engines.forget(n.GetName())
 		secrets.Of(ctx, n.GetName())
@@ -134,7 +134,7 @@ func describe(ctx context.Context, c *connection, n *v1alpha1.EngineNode) error 
 	o := &n.Status.AtProvider
 	o.Type, o.Version, o.CPUs, o.Resources = fmt.Sprintf("%.32s", seen.Type), fmt.Sprintf("%.128s", seen.Version), seen.CPUs, seen.Resources
 	o.Architecture = fmt.Sprintf("%.32s", seen.Architecture)
-	if n.Spec.ForProvider.Context != nil { // Data from a tenant's machine is untrusted.
+	if n.Spec.ForProvider.Context != nil { // Drop them: data from a tenant's machine is untrusted.
 		o.Resources = nil
 	}
 	o.Memory, o.Storage = resource.NewQuantity(seen.Memory, resource.BinarySI), nil

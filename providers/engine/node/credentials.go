@@ -27,7 +27,8 @@ const (
 	// storedCredentialType is the type of the Secrets that store the last working credential. It is the only type of Secret that this provider may
 	// write.
 	storedCredentialType corev1.SecretType = "steading.dev/machine-credential"
-	// tryTimeout leaves a reconcile enough time to fall back to the last good credential.
+	// tryTimeout is the timeout for testing a new credential. It leaves the reconcile enough time to fall back to the last working
+	// credential.
 	tryTimeout = 20 * time.Second
 )
 
@@ -66,7 +67,7 @@ func readerBindingOf(n *v1alpha1.EngineNode) *rbacv1.RoleBinding {
 	return tenantrefs.Binding(names.ProviderEngine, c.Claim.Namespace, names.MachineReader(c.Claim.Name), names.MachineReaderRole, c.Identity)
 }
 
-// renew stores the claim's credential if it is new and the machine accepts it.
+// renew reads the Context's credential, and stores it if it has changed and the machine accepts it.
 func (e *tenantNode) renew(ctx context.Context, n *v1alpha1.EngineNode) error {
 	c := contextOf(n)
 	of, refused := e.readCredential(ctx, n)
@@ -75,17 +76,19 @@ func (e *tenantNode) renew(ctx context.Context, n *v1alpha1.EngineNode) error {
 			return e.keeper.Keep(ctx, c, e.kept, of)
 		}
 	}
-	// Stamp an adopted credential Secret with this Context's identity, and recreate one that was deleted.
+	// Rewrite the stored credential Secret in two cases: if it was adopted and does not have this Context's identity yet, and if it was
+	// deleted.
 	if e.kept != nil && (!framework.Stamped(e.kept, c.Identity) || meta.WasDeleted(e.kept) && !meta.WasDeleted(n)) {
 		return cmp.Or(e.keeper.Keep(ctx, c, e.kept, credential.Offer{Data: e.kept.Data, Version: e.kept.Annotations[credential.AnnotationSource]}), refused)
 	}
 	return refused
 }
 
-// readCredential reads and watches the claim's credential. The result has only the keys that the endpoint needs.
+// readCredential reads the Context's credential, and watches its source for changes. The result has only the keys that the endpoint needs.
 func (e *tenantNode) readCredential(ctx context.Context, n *v1alpha1.EngineNode) (of credential.Offer, _ error) {
 	c := contextOf(n)
-	// Ciphertext needs no RoleBinding, but reading the variables of environments does.
+	// Always create the RoleBinding. An encrypted credential in the Context can be read without it, but the variables of the tenant's
+	// environments cannot.
 	if err := e.rights.Grant(ctx, readerBindingOf(n), c.Identity, claimOf(n)); err != nil {
 		return of, err
 	}

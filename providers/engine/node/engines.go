@@ -22,8 +22,8 @@ import (
 const (
 	// recount is how long changes of a node's usage are batched into one status write.
 	recount = time.Second
-	// recountSpacing is the extra delay for each other node with a pending recount. A burst spreads over all nodes, and would otherwise
-	// cost a write for each workload.
+	// recountSpacing is the extra delay of a node's status write for each other node whose write is pending. A burst of new workloads is
+	// spread over all nodes, so without this delay it would cause one status write for each workload.
 	recountSpacing = 250 * time.Millisecond
 )
 
@@ -129,12 +129,13 @@ func workloadsOn(ctx context.Context, r client.Reader, name string) (on []string
 	return on, errors.Wrap(err, "cannot list Workloads")
 }
 
-// NameOf returns the name of a workload's node. It is empty until a group has placed the workload.
+// NameOf returns the name of a workload's node. For a workload that names a group instead of a node, it is empty until the workload has
+// been placed.
 func NameOf(w *v1alpha1.Workload) string {
 	return cmp.Or(w.Spec.ForProvider.Node, w.Status.AtProvider.Node)
 }
 
-// Open opens a new engine for a node, which the caller must close. Unlike [Engines.Of], it works on every replica.
+// Open opens a new engine for a node, which the caller must close. Unlike [Engines.Of], it works on every replica of the provider.
 func (e *Engines) Open(ctx context.Context, n *v1alpha1.EngineNode) (engine.Engine, error) {
 	a, err := e.accessTo(ctx, n)
 	if err != nil {

@@ -14,7 +14,8 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-// scrapeTimeout is half of Prometheus' default. Workloads that have not responded by then are omitted.
+// scrapeTimeout limits how long a scrape waits for the usage of workloads. It is half of Prometheus' default scrape timeout. Workloads that
+// have not responded by then are omitted.
 const scrapeTimeout = 5 * time.Second
 
 var (
@@ -34,19 +35,20 @@ type usageCollector struct {
 	nodes map[string]*nodeUse
 }
 
-// nodeUse sums the usage of a node's workloads. A series per workload would add a series for every runner job.
+// nodeUse holds the summed usage of a node's workloads. Metrics are reported per node, because metrics per workload would add a time series
+// for every CI job.
 type nodeUse struct {
 	mu          sync.Mutex
 	cpu, memory float64
-	// The CPU seconds of each workload at the previous scrape and at the current one.
+	// before and now map each workload's ID to its CPU seconds at the previous scrape and at the current scrape.
 	before, now map[string]float64
 }
 
 // next begins a scrape.
 func (u *nodeUse) next() { u.before, u.now, u.memory = u.now, map[string]float64{}, 0 }
 
-// add adds only the CPU time that a workload has used since the previous scrape, so that the sum does not decrease when a workload is
-// removed.
+// add adds a workload's usage to the sums. It adds only the CPU time that the workload has used since the previous scrape, so that the CPU
+// sum does not decrease when a workload is removed.
 func (u *nodeUse) add(id string, cpu, memory float64) {
 	u.mu.Lock()
 	defer u.mu.Unlock()

@@ -115,13 +115,14 @@ func (a access) mutualTLS() (*tls.Config, error) {
 	return config, nil
 }
 
-// plaintextDialer connects only to addresses where the operator allows connections without TLS.
+// plaintextDialer returns a dialer that connects only to the IP addresses in spec.plaintextEndpoints, where the operator allows connections
+// without TLS.
 func (a access) plaintextDialer() (*net.Dialer, error) {
 	allowed, err := addressfilter.ParseAllowed("spec.plaintextEndpoints", a.config.PlaintextEndpoints)
 	dialer := a.policy.Dialer(dialTimeout)
 	check := dialer.Control
 	dialer.Control = func(network, to string, c syscall.RawConn) error {
-		at, _ := netip.ParseAddrPort(to) // No prefix contains the zero address.
+		at, _ := netip.ParseAddrPort(to) // On error, the zero address matches no prefix.
 		if !slices.ContainsFunc(allowed, func(p netip.Prefix) bool { return p.Contains(at.Addr()) }) {
 			return fmt.Errorf("%w: set credentialsSecretRef, or list %s in spec.plaintextEndpoints of the provider config", errCredential, at.Addr())
 		}

@@ -8,16 +8,18 @@ import (
 	"syscall"
 )
 
-// internalNetworks are private, although [netip.Addr.IsPrivate] reports false for them. Clusters use them for pods and services.
+// internalNetworks are treated as private, although [netip.Addr.IsPrivate] reports false for them, because clusters use them for pods and
+// Services.
 var internalNetworks = []netip.Prefix{
 	netip.MustParsePrefix("100.64.0.0/10"), netip.MustParsePrefix("198.18.0.0/15"), netip.MustParsePrefix("240.0.0.0/4"),
 	netip.MustParsePrefix("64:ff9b:1::/48"),
 }
 
-// nat64 addresses end in an IPv4 address.
+// nat64 is the NAT64 prefix. The last four bytes of its addresses are an IPv4 address.
 var nat64 = netip.MustParsePrefix("64:ff9b::/96")
 
-// registryDialer returns a dialer for registries. It prevents a tenant from copying images from the provider's private network to the
+// registryDialer returns the dialer with which the provider pulls images for a node. For a tenant's machine, it rejects private IP
+// addresses unless spec.allowedEndpoints lists them. Otherwise a tenant could copy images from the provider's private network to the
 // tenant's own machine.
 func (a access) registryDialer() *net.Dialer {
 	dialer := a.policy.Dialer(dialTimeout)

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// Only the dialer's check is called: nothing connects.
+// The test calls only the dialer's Control function, and opens no connection.
 func TestATenantsNodeGetsNoImageFromAPrivateAddress(t *testing.T) {
 	a := access{ofTenant: true}
 	a.policy.Allowed = []netip.Prefix{netip.MustParsePrefix("10.1.0.0/16")}

@@ -23,7 +23,7 @@ import (
 // cpuWindow is the interval between the two readings of a CPU counter. Kubernetes' metrics-server uses the same interval.
 const cpuWindow = 15 * time.Second
 
-// SetupSampler adds the sampler of the environments on machines to the manager.
+// SetupSampler adds a runnable to the manager that samples the resource usage of the environments on machines.
 func (e *Engines) SetupSampler(mgr manager.Manager, o framework.Options) error {
 	return mgr.Add(usagesample.Sampler{Client: mgr.GetClient(), Clock: o.Clock, Log: o.Log, Measure: func(ctx context.Context) ([]usagesample.Figure, error) {
 		return e.measure(ctx, o.Clock)
@@ -70,7 +70,7 @@ func (e *Engines) meterOf(node string) engine.Meter {
 	if c == nil {
 		return nil
 	}
-	on, _ := c.get() // The node's condition has the error.
+	on, _ := c.get() // Ignore the error: the node's condition reports it.
 	meter, _ := on.(engine.Meter)
 	return meter
 }

@@ -19,11 +19,12 @@ func (e *Engine) Attach(ctx context.Context, id string, s engine.Streams) error 
 	return e.exchange(ctx, wire.Request{Op: wire.Attach, ID: id}, input(s, true), nil, s.Stdout, s.Stderr)
 }
 
-// Exec runs a command in the workload's unit. If the command cannot be executed, the reason is written to stderr and the exit code is 126.
+// Exec runs a command in the workload's systemd unit. If the command cannot be executed, the reason is written to stderr and the exit code
+// is 126.
 func (e *Engine) Exec(ctx context.Context, id string, c engine.Command, s engine.Streams) (code int, err error) {
 	command := wire.Command{Args: c.Args, Env: c.Env, User: c.User, WorkingDir: c.WorkingDir, TTY: c.TTY}
 	if c.Record != nil {
-		// Connect first, so that an unreachable node does not use up a command's only run.
+		// Connect before calling c.Record. A recorded command is not run again, so it must not be recorded while the node is unreachable.
 		if _, err := e.connection(ctx); err != nil {
 			return 0, err
 		}
@@ -83,7 +84,7 @@ func (e *Engine) CopyFrom(ctx context.Context, id, path string) (f engine.File, 
 	return f, content, err
 }
 
-// Usage reads the counters of the workload's slice.
+// Usage reads the CPU and memory counters of the workload's systemd slice.
 func (e *Engine) Usage(ctx context.Context, id string) (engine.Usage, error) {
 	return get[engine.Usage](ctx, e, wire.Request{Op: wire.Usage, ID: id})
 }

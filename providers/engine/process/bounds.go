@@ -20,12 +20,13 @@ const (
 	maxWindow   = 32 << 20
 )
 
-// smallManifests is a transport that limits the size of manifests and indexes. The library would decode up to 100 MiB.
+// smallManifests is a transport that limits the size of image manifests and indexes. Without it, go-containerregistry would decode up to
+// 100 MiB.
 type smallManifests struct{ next http.RoundTripper }
 
 func (t smallManifests) RoundTrip(r *http.Request) (*http.Response, error) {
 	first := r
-	for first.Response != nil { // A redirect may lead to any path.
+	for first.Response != nil { // Find the original request: a redirect may lead to any path.
 		first = first.Response.Request
 	}
 	answer, err := t.next.RoundTrip(r)
@@ -44,7 +45,8 @@ func (t smallManifests) RoundTrip(r *http.Request) (*http.Response, error) {
 	return answer, nil
 }
 
-// decompress unpacks a layer. The library would allocate a zstd window of up to 512 MiB.
+// decompress returns a reader for the uncompressed content of a layer. It is used instead of go-containerregistry's decompression, which
+// would allocate a zstd window of up to 512 MiB.
 func decompress(blob io.Reader) (io.ReadCloser, error) {
 	r := bufio.NewReader(blob)
 	switch magic, err := r.Peek(4); {

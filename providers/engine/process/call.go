@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine/process/internal/wire"
 )
 
-// A call is a request whose response is being read.
+// A call is a request to the shim whose response is being read.
 type call struct {
 	wire.Stream
 
@@ -20,12 +20,12 @@ type call struct {
 // An upload sends the data that follows a request. If it returns an error, the call fails.
 type upload func(context.Context, *wire.Stream) error
 
-// do makes a call that has no result.
+// do sends a request that has no result to the shim, and waits for it to complete.
 func (e *Engine) do(ctx context.Context, r wire.Request) error {
 	return e.exchange(ctx, r, nil, nil, nil, nil)
 }
 
-// get makes a call that has no streams.
+// get sends a request without input or output streams to the shim, and returns its result.
 func get[T any](ctx context.Context, e *Engine, r wire.Request) (result T, err error) {
 	err = e.exchange(ctx, r, nil, &result, nil, nil)
 	return result, err
@@ -40,7 +40,7 @@ func (e *Engine) exchange(ctx context.Context, r wire.Request, send upload, resu
 	return c.Await(result, stdout, stderr)
 }
 
-// download makes a call whose response is a header and a file.
+// download sends a request whose response is a JSON header, followed by a file. It decodes the header, and returns a reader for the file.
 func (e *Engine) download(ctx context.Context, r wire.Request, header any) (io.ReadCloser, error) {
 	c, err := e.open(ctx, r, nil)
 	if err != nil {
@@ -102,7 +102,7 @@ func requestBody(ctx context.Context, r wire.Request, send upload, fail context.
 		if err == nil && send != nil {
 			err = send(ctx, stream)
 		}
-		// The pipe is closed if the shim responds early, and that response contains the reason.
+		// Ignore ErrClosedPipe. It means that the shim has responded early, and that response contains the reason.
 		if err != nil && !errors.Is(err, io.ErrClosedPipe) {
 			fail(err)
 		}

@@ -20,8 +20,8 @@ const (
 	connectTimeout = 5 * time.Minute
 )
 
-// An attempt is a connection attempt. It is shared by all calls, and continues if a call is canceled. Its results are set once done is
-// closed.
+// An attempt holds one connection attempt and its result. All calls to the node share it, and it continues if one of them is canceled.
+// shim, architecture and err are set once done is closed.
 type attempt struct {
 	done   chan struct{}
 	hangUp context.CancelFunc
@@ -92,7 +92,7 @@ func (e *Engine) connect(ctx context.Context, a *attempt) error {
 	context.AfterFunc(ctx, func() { _ = tcp.Close() })
 	_ = tcp.SetDeadline(time.Now().Add(loginTimeout))
 	c, channels, requests, err := ssh.NewClientConn(tcp, address, e.login)
-	if err != nil && strings.Contains(err.Error(), "unable to authenticate") { // The library has no error type for this.
+	if err != nil && strings.Contains(err.Error(), "unable to authenticate") { // x/crypto/ssh has no error type for this.
 		return fmt.Errorf("%w: add the public key to the authorized_keys of user %s", ErrLogin, e.login.User)
 	}
 	if err != nil {

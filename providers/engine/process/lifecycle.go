@@ -24,7 +24,7 @@ func (e *Engine) Check(ctx context.Context, _ engine.Ref, spec engine.Spec, limi
 	return e.do(ctx, wire.Request{Op: wire.Check, Spec: spec, Limits: limits, Files: files})
 }
 
-// Inspect returns a workload. After a reboot it is stopped.
+// Inspect returns a workload's state. After a reboot of the machine, the workload is stopped.
 func (e *Engine) Inspect(ctx context.Context, ref engine.Ref) (engine.Workload, error) {
 	return get[engine.Workload](ctx, e, wire.Request{Op: wire.Inspect, Ref: ref})
 }
@@ -44,7 +44,8 @@ func (e *Engine) Stop(ctx context.Context, id string, grace time.Duration) error
 	return e.do(ctx, wire.Request{Op: wire.Stop, ID: id, Grace: grace})
 }
 
-// SetRestart applies only to the current run. The next Start enables restarts again.
+// SetRestart sets whether the workload is restarted when it exits. The setting applies only to the current run: the next Start enables
+// restarts again.
 func (e *Engine) SetRestart(ctx context.Context, id string, restart bool) error {
 	return e.do(ctx, wire.Request{Op: wire.SetRestart, ID: id, Restart: restart})
 }

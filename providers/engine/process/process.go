@@ -50,7 +50,7 @@ type Options struct {
 	Shims string
 }
 
-// An Engine runs workloads on one machine. It connects when a call needs it, and never repeats a call.
+// An Engine runs workloads on one machine. It connects on demand, and never retries a call.
 type Engine struct {
 	options    Options
 	login      *ssh.ClientConfig

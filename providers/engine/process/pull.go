@@ -22,7 +22,7 @@ type imageConfig struct {
 	RootFS       v1.RootFS   `json:"rootfs"`
 }
 
-// Pull streams an OCI image or a bundle to the node, unless the node already has its digest.
+// Pull streams an OCI image or a root filesystem bundle ([BundleType]) to the node, unless the node already has its digest.
 func (e *Engine) Pull(ctx context.Context, image string, logins engine.Logins) error {
 	return registryError(ctx, "pull", image, e.pull(ctx, image, logins))
 }
@@ -66,7 +66,7 @@ func (e *Engine) pull(ctx context.Context, name string, logins engine.Logins) er
 }
 
 func readConfig(image v1.Image, config v1.Descriptor, architecture string) (wire.Config, error) {
-	if !config.MediaType.IsConfig() { // A bundle need not have a configuration.
+	if !config.MediaType.IsConfig() { // A root filesystem bundle may have no configuration.
 		return wire.Config{}, nil
 	}
 	if config.Size < 0 || config.Size > maxConfig {
@@ -86,7 +86,8 @@ func readConfig(image v1.Image, config v1.Descriptor, architecture string) (wire
 	return c.Config, nil
 }
 
-// sendLayer sends a layer as a tar archive. A digest mismatch fails the last read, so the node never receives the End frame.
+// sendLayer sends a layer to the node as a tar archive. If the layer does not match its digest, the last read fails. The End frame is then
+// never sent, so the node does not accept the layer.
 func sendLayer(stream *wire.Stream, image v1.Image, d v1.Descriptor) error {
 	if !strings.Contains(string(d.MediaType), "tar") {
 		return fmt.Errorf("a layer of type %q is not a tar archive", d.MediaType)

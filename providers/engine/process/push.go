@@ -17,10 +17,11 @@ import (
 	"github.com/steading-dev/steading/providers/engine/process/internal/wire"
 )
 
-// BundleType is the type of a bundle and of its one layer, a tar archive of a root filesystem. It is eru's format.
+// BundleType is the media type of a root filesystem bundle, and of its only layer, a tar archive of the root filesystem. The format comes
+// from the eru project.
 const BundleType = "application/vnd.eru.process.bundle.v1+tar"
 
-// Push uploads an image as a bundle.
+// Push uploads an image as a root filesystem bundle ([BundleType]).
 func (e *Engine) Push(ctx context.Context, image string, logins engine.Logins) error {
 	return registryError(ctx, "push", image, e.push(ctx, image, logins))
 }
@@ -63,7 +64,7 @@ func (e *Engine) push(ctx context.Context, name string, logins engine.Logins) er
 	return e.do(ctx, wire.Request{Op: wire.Tag, Image: wire.Image{Image: pushed}})
 }
 
-// export returns the two blobs of a bundle.
+// export returns the two blobs of an image's root filesystem bundle: its configuration and its files.
 func (e *Engine) export(ctx context.Context, image wire.Image) (config, files v1.Layer, err error) {
 	conn, err := e.connection(ctx)
 	if err != nil {

@@ -22,7 +22,8 @@ func newRegistryTransport(dial Dialer) *http.Transport {
 	return &http.Transport{DialContext: dial, TLSHandshakeTimeout: 30 * time.Second, IdleConnTimeout: time.Minute, ForceAttemptHTTP2: true}
 }
 
-// tlsOnly is a transport that rejects plain HTTP, which the library would fall back to for every private IP address.
+// tlsOnly is a transport that rejects plain HTTP, except to the hosts in except. Without it, go-containerregistry would fall back to plain
+// HTTP for every private IP address.
 type tlsOnly struct {
 	next   http.RoundTripper
 	except []string
@@ -70,8 +71,8 @@ func (e *Engine) RemoteDigest(ctx context.Context, image string, logins engine.L
 	return found.Digest.String(), nil
 }
 
-// registryError wraps an error from a registry. It omits the response body, because a tenant could name any server that the provider can
-// reach.
+// registryError wraps an error from a registry. It omits the response body. Otherwise a tenant could read responses from any server that
+// the provider can reach, by naming it as a registry.
 func registryError(ctx context.Context, verb, image string, err error) error {
 	switch refusal, refused := errors.AsType[*transport.Error](err); {
 	case err == nil:

@@ -62,7 +62,8 @@ func (e *Engine) startShim(client *ssh.Client) (conn net.Conn, architecture stri
 	return conn, architecture, unsupportedIfExited(err, "to write and execute files in "+e.options.Root)
 }
 
-// unsupportedIfExited distinguishes a failed command from a broken connection.
+// unsupportedIfExited wraps the error of a failed remote command in [engine.ErrUnsupported], with the requirement that the machine does not
+// meet. It returns other errors, such as a broken connection, unchanged.
 func unsupportedIfExited(err error, need string) error {
 	if exit := new(ssh.ExitError); errors.As(err, &exit) {
 		return fmt.Errorf("%w: it needs %s: %w", engine.ErrUnsupported, need, err)

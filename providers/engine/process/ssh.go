@@ -35,8 +35,8 @@ func newLogin(o Options) (*ssh.ClientConfig, error) {
 	return &ssh.ClientConfig{
 		User: cmp.Or(o.Endpoint.User.Username(), o.User, "root"),
 		Auth: []ssh.AuthMethod{ssh.PublicKeys(signer)},
-		// A host with several keys presents the first type requested (golang/go#29286), so pinned types come first. The other types let the
-		// error name the host's key.
+		// List the pinned key types first, because a host with several keys presents the first type that is requested (golang/go#29286).
+		// The other types are added so that, if the host has no key of a pinned type, the error can show the key that it does have.
 		HostKeyAlgorithms: append(algorithms, ssh.KeyAlgoED25519, ssh.KeyAlgoECDSA256, ssh.KeyAlgoRSASHA512),
 		HostKeyCallback: func(_ string, _ net.Addr, key ssh.PublicKey) error {
 			if slices.Contains(pinned, keyText(key)) {

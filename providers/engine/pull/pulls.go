@@ -38,7 +38,7 @@ type Pulls struct {
 	slots   slots
 }
 
-// New returns Pulls that enqueue an object when its pull finishes, and when a failed pull may be retried.
+// New returns a Pulls that calls enqueue for an object when the object's pull finishes, and again when a failed pull may be retried.
 func New(enqueue func(client.ObjectKey)) *Pulls { return &Pulls{enqueue: enqueue} }
 
 // Ensure returns nil if the node has the image. Otherwise it returns [ErrInProgress], or the error of the last pull.
@@ -67,7 +67,7 @@ func (p *Pulls) fetch(ctx context.Context, on engine.Images, r Request, logins e
 	defer cancel()
 	err := withEachLogin(ctx, on, r.Image, logins)
 	if err == nil {
-		_, err = on.Image(ctx, r.Image) // Prevents a busy loop if the node falsely reports success.
+		_, err = on.Image(ctx, r.Image) // Verify, to avoid a busy loop if the node falsely reports success.
 	}
 	for key := range p.slots.release(r.Node) {
 		p.enqueue(key)

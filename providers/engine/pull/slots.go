@@ -9,15 +9,15 @@ import (
 // maxPulls limits the concurrent pulls on one node.
 const maxPulls = 4
 
-// slots limits the concurrent pulls of each node. An object that gets no slot retries later instead of being queued, so that no pull starts
-// for an image that is no longer needed.
+// slots limits the concurrent pulls of each node. A pull that gets no slot is not queued. Its object is reconciled again when a slot is
+// freed, so that no pull starts for an image that is no longer needed.
 type slots struct {
 	mu      sync.Mutex
 	taken   map[string]int
 	waiting map[string]map[client.ObjectKey]bool
 }
 
-// take reports whether a pull may begin.
+// take takes a slot on the request's node, and reports whether one was free. If not, it records the object as waiting.
 func (s *slots) take(r Request) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()

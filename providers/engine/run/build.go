@@ -82,7 +82,7 @@ func (b build) run(ctx context.Context, obj *v1alpha1.ImageBuild, output io.Writ
 	}
 	defer func() {
 		for _, name := range b.names {
-			_ = b.on.engine.RemoveImage(ctx, name) // A workload may use it already.
+			_ = b.on.engine.RemoveImage(ctx, name) // Ignore the error: a workload may already use the image.
 		}
 	}()
 	seen := &obj.Status.AtProvider

@@ -32,20 +32,21 @@ const (
 
 var errInterrupted = errors.New("the provider restarted meanwhile, so the outcome is unknown: create another one to repeat it")
 
-// A job does the work, and records the results in the status of its own copy of the object.
+// A job performs the action of an Execution, ImageBuild or RawOperation. It records the results in the status of its own copy of the
+// object.
 type job[T any] func(ctx context.Context, obj T, output io.Writer) error
 
-// A kind holds the behavior that is specific to one kind of run.
+// A kind holds the functions that are specific to Execution, ImageBuild or RawOperation.
 type kind[T xpresource.ModernManaged] struct {
 	record  func(T) *v1alpha1.Run
 	timeout func(T) int32 // seconds
 	// prepare returns the job, or an error that describes what the run is waiting for.
 	prepare func(context.Context, T) (job[T], error)
-	// resume replaces a job that was interrupted. It may be nil.
+	// resume runs in place of a job that a restart of the provider has interrupted. It may be nil.
 	resume job[T]
 	// abort terminates anything that a job left running when it timed out. It may be nil.
 	abort func(context.Context, T) error
-	// adopt copies a job's results.
+	// adopt copies the results from the job's copy of the object to the reconciled object.
 	adopt func(to, from T)
 }
 
@@ -65,7 +66,7 @@ func (k kind[T]) setup(mgr manager.Manager, o framework.Options) error {
 	}.Setup(mgr, o)
 }
 
-// A launched is a job that has been started. obj and err may be read once done is true.
+// A launched holds the state of a job that has been started. obj and err may be read once done is true.
 type launched[T any] struct {
 	cancel context.CancelFunc
 	done   atomic.Bool
@@ -94,7 +95,7 @@ func (e *external[T]) Observe(ctx context.Context, obj T) (_ framework.State, er
 		return framework.Missing, nil
 	case r.FinishedAt != nil:
 		e.jobs.Delete(obj.GetUID())
-		e.RequeueAfter(24 * time.Hour) // Otherwise a failed run would be polled as not ready.
+		e.RequeueAfter(24 * time.Hour) // Requeue late, or a failed run would be polled as not ready.
 	case known && l.done.Load():
 		e.kind.adopt(obj, l.obj)
 		e.finish(obj, l.err)

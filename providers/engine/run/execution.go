@@ -50,7 +50,7 @@ func (t targets) prepareExecution(ctx context.Context, x *v1alpha1.Execution) (j
 		}
 		command.Record = func(id string) error {
 			x.Status.AtProvider.ID = id
-			// The UID keeps the patch from applying to a later Execution of the same name.
+			// Include the UID, so that the patch cannot apply to a later Execution with the same name.
 			patch := fmt.Appendf(nil, `{"metadata":{"uid":%q},"status":{"atProvider":{"id":%q}}}`, x.UID, id)
 			return t.client.Status().Patch(ctx, x.DeepCopy(), client.RawPatch(types.MergePatchType, patch))
 		}
@@ -66,7 +66,8 @@ func (t targets) prepareExecution(ctx context.Context, x *v1alpha1.Execution) (j
 	}, nil
 }
 
-// killable reports whether the agent can run in the workload.
+// killable reports whether commands in the workload can be killed. That requires the agent, which cannot run in a virtual machine or a raw
+// workload.
 func (in target) killable() bool {
 	host := in.workload.Spec.ForProvider.Host
 	return in.node.Status.AtProvider.Type != "virt" && (host == nil || !host.Raw)
@@ -87,8 +88,8 @@ func (t targets) resumeExecution(ctx context.Context, x *v1alpha1.Execution, _ i
 	return t.awaitExit(ctx, x, errInterrupted)
 }
 
-// awaitExit polls the node for the exit code of an interrupted command, until the timeout. Further output is lost. If the node has no
-// record of the command, awaitExit returns interruption.
+// awaitExit polls the node for the exit code of a command whose Exec call was interrupted, until ctx times out. The command's further
+// output is lost. If the node has no record of the command, awaitExit returns the error given as interruption.
 func (t targets) awaitExit(ctx context.Context, x *v1alpha1.Execution, interruption error) error {
 	if x.Status.AtProvider.ID == "" {
 		return interruption

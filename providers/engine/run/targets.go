@@ -22,7 +22,7 @@ type targets struct {
 	ledger *ledger.Ledger
 }
 
-// A target is a workload that has a container.
+// A target holds a Workload, its node and engine, and the ID of its container.
 type target struct {
 	workload v1alpha1.Workload
 	node     v1alpha1.EngineNode

@@ -40,7 +40,7 @@ type server struct {
 	installs singleflight.Group
 }
 
-// A container is a workload on its machine.
+// A container holds a workload's state, and the engine of the machine that it runs on.
 type container struct {
 	engine.Workload
 	ref    engine.Ref
@@ -54,8 +54,8 @@ type (
 	handler func(http.ResponseWriter, *http.Request, container) error
 )
 
-// inContainer returns a handler that finds the container and calls serve. It opens a new engine for each request, because only the leader
-// keeps its engines current, and streams must not delay the leader's calls.
+// inContainer returns a handler that finds the container and calls serve. It opens a new engine for each request, for two reasons. Only the
+// leader replica keeps its cached engines up to date. And long-lived streams must not delay the calls of the leader's reconciles.
 func (s *server) inContainer(find finder, serve handler) func(w http.ResponseWriter, r *http.Request, tenant, name string) error {
 	return func(w http.ResponseWriter, r *http.Request, tenant, name string) error {
 		ctx, cancel := context.WithTimeout(r.Context(), inspectTimeout)
@@ -95,8 +95,8 @@ func (s *server) ofEnvironment(ctx context.Context, tenant, name string) (*v1alp
 	return w, nil
 }
 
-// ofOperators returns an operator's Workload that is placed on a node. It never returns NotFound, which callers interpret as an
-// unregistered relay.
+// ofOperators returns an operator's Workload that is placed on a node. For a missing Workload it returns BadRequest, because clients
+// interpret NotFound to mean that the relay API is not registered.
 func (s *server) ofOperators(ctx context.Context, _, name string) (*v1alpha1.Workload, error) {
 	w := &v1alpha1.Workload{}
 	if err := s.client.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: name}, w); client.IgnoreNotFound(err) != nil {

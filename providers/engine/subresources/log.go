@@ -13,8 +13,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/relay"
 )
 
-// serveLog serves a container's log over a stream, which unlike a plain response body can end with an error. It merges stdout and stderr,
-// as a pod's log does.
+// serveLog serves a container's log. It uses a relay stream, which unlike a plain response body can end with an error. It merges stdout and
+// stderr, as a pod's log does.
 func serveLog(w http.ResponseWriter, r *http.Request, c container) error {
 	o, err := logOptions(r.URL.Query(), time.Now())
 	if err != nil {
@@ -41,7 +41,7 @@ func logOptions(query url.Values, now time.Time) (engine.LogOptions, error) {
 		if o.Tail, err = strconv.Atoi(query.Get("tailLines")); err != nil || o.Tail < 0 {
 			return o, kerrors.NewBadRequest("tailLines must be 0 or more")
 		}
-		if o.Tail == 0 { // An engine treats a Tail of 0 as all lines.
+		if o.Tail == 0 { // Use Since instead: an engine treats a Tail of 0 as all lines.
 			o.Since = now
 		}
 	}

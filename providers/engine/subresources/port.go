@@ -45,7 +45,8 @@ func (s *server) servePort(w http.ResponseWriter, r *http.Request, c container) 
 	return nil
 }
 
-// connect forwards the streams to a port. It does not touch them until the forwarder has reported success, so that the call can be retried.
+// connect forwards the streams to a port in the container. It does not read or write the streams until the agent's forward command has
+// reported success, so that a failed call can be retried.
 func (c container) connect(ctx context.Context, port string, s relay.Streams) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -73,8 +74,8 @@ func (c container) connect(ctx context.Context, port string, s relay.Streams) er
 	return err
 }
 
-// install installs the agent in a container. Concurrent calls share one installation that ignores cancellation, because browsers and
-// editors open several connections at once, and may drop the first.
+// install installs the agent in a container. Concurrent calls share one installation, because browsers and editors open several connections
+// at once. The installation ignores cancellation, because they may drop the connection that started it.
 func (s *server) install(ctx context.Context, c container) error {
 	_, err, _ := s.installs.Do(c.ref.UID, func() (any, error) {
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), installTimeout)

@@ -21,7 +21,8 @@ import (
 )
 
 const (
-	// maxFile limits copies. They are buffered in memory, because yavirtd reports no sizes and keeps partial files.
+	// maxFile is the size limit, in bytes, of a file that is copied to or from a guest. Such files are buffered in memory, because yavirtd
+	// reports no file sizes and keeps partially written files.
 	maxFile   = 16 << 20
 	chunkSize = 64 << 10
 )
@@ -100,7 +101,7 @@ func (e *Engine) CopyTo(ctx context.Context, id string, f engine.File, content i
 	if err != nil {
 		return e.failed(ctx, "write "+f.Path, err)
 	}
-	for more := true; more; { // An empty file needs a message too. The response reports why a send failed.
+	for more := true; more; { // Send at least once, for an empty file. CloseAndRecv reports send errors.
 		chunk := rest.Next(chunkSize)
 		more = stream.Send(&yavirt.GuestFile{Id: id, Path: path.Join("/", f.Path), Content: chunk, Size: int64(len(chunk))}) == nil && rest.Len() > 0
 	}

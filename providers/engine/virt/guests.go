@@ -39,7 +39,7 @@ func stateOf(g *yavirt.Guest) engine.State {
 	switch g.GetStatus() {
 	case "pending", "destroying", "destroyed":
 		return engine.Incomplete
-	case "creating", "starting", "stopped", "capturing", "captured": // A guest that failed to boot stays starting.
+	case "creating", "starting", "stopped", "capturing", "captured": // "starting" also covers a guest that failed to boot.
 		return engine.Stopped
 	case "paused", "resuming":
 		return engine.Suspended
@@ -48,7 +48,8 @@ func stateOf(g *yavirt.Guest) engine.State {
 	}
 }
 
-// guestsOf returns a workload's guests. There is a second guest only if a Create was abandoned but still succeeded. That guest comes last.
+// guestsOf returns a workload's guests. There is a second guest only if a Create call was abandoned but still succeeded. Guests that never
+// ran, such as that one, come last.
 func (e *Engine) guestsOf(ctx context.Context, ref engine.Ref) ([]*yavirt.Guest, error) {
 	candidates, err := e.guests(ctx, func(owner engine.Ref) bool { return owner == ref })
 	var used, unused []*yavirt.Guest
@@ -64,7 +65,8 @@ func (e *Engine) guestsOf(ctx context.Context, ref engine.Ref) ([]*yavirt.Guest,
 	return append(used, unused...), err
 }
 
-// guests returns the guests whose owner is wanted or not cached yet. yavirtd cannot filter, so the caller must check the owners.
+// guests returns the guests whose cached owner satisfies wanted, and the guests whose owner is not cached yet. yavirtd cannot filter
+// guests, so the caller must check the owner of each result.
 func (e *Engine) guests(ctx context.Context, wanted func(engine.Ref) bool) ([]*yavirt.Guest, error) {
 	list, err := e.api.GetGuestIDList(ctx, &yavirt.Nothing{})
 	if err != nil {
@@ -109,8 +111,8 @@ func (e *Engine) owner(id string) (engine.Ref, bool) {
 	return ref, known
 }
 
-// forgetAllBut drops the cached owners of guests that are not in ids. It does so only once there are many, because the event for a removed
-// guest still needs its owner.
+// forgetAllBut drops the cached owners of guests that are not in ids. It waits until there are more than 1000 such entries, because
+// handling the event for a removed guest still requires the guest's owner.
 func (e *Engine) forgetAllBut(ids []string) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -127,7 +129,8 @@ func (e *Engine) Watch(ctx context.Context, started func(), changed func(engine.
 	if err != nil {
 		return e.failed(ctx, "watch the guests", err)
 	}
-	// yavirtd does not confirm a watch. A ping on the same connection is the best evidence that it has started.
+	// Ping before reporting the watch as started. yavirtd does not confirm a watch, and a ping on the same connection is the best evidence
+	// that it has started.
 	if err := e.Ping(ctx); err != nil {
 		return err
 	}

@@ -14,7 +14,8 @@ import (
 
 var imageName = regexp.MustCompile(`^(\w[\w.-]*/)?\w[\w.-]*(:\w[\w.-]*)?$`)
 
-// fullName completes the name of an image in yavirtd's hub. It is also the image's ID.
+// fullName validates the name of an image in yavirtd's image hub, and adds the tag "latest" if there is none. The result is also the
+// image's ID.
 func fullName(name string) (string, error) {
 	switch {
 	case !imageName.MatchString(name):

@@ -43,7 +43,8 @@ func (*Engine) Check(_ context.Context, _ engine.Ref, spec engine.Spec, limits e
 	return err
 }
 
-// checkSpec rejects every setting except the image, including fields that are added to Spec later.
+// checkSpec returns an error if any field of spec other than Image, Revision and Group is set. It uses reflection, so that it also rejects
+// fields that are added to Spec later.
 func checkSpec(spec engine.Spec) error {
 	for field, value := range reflect.ValueOf(spec).Fields() {
 		empty := value.IsZero() || (value.Kind() == reflect.Map || value.Kind() == reflect.Slice) && value.Len() == 0

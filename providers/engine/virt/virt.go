@@ -36,7 +36,7 @@ type Engine struct {
 	mu sync.Mutex
 	// owners caches the owners of the guests that were seen, by ID. A guest that Steading did not create has the zero Ref.
 	owners map[string]engine.Ref
-	// unreachable is the error of the last failed connection attempt. gRPC would keep only its text.
+	// unreachable is the error of the last failed connection attempt. It is stored here because gRPC passes on only the error's text.
 	unreachable error
 }
 

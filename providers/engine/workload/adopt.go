@@ -11,11 +11,12 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-// wellFormedUID matches valid UIDs. Data from a tenant's machine is untrusted.
+// wellFormedUID matches valid UIDs. A UID that a node reports is checked against it, because data from a tenant's machine is untrusted.
 var wellFormedUID = regexp.MustCompile(`^[0-9a-f-]{36}$`)
 
-// find inspects a workload. An environment without a container adopts the container of an earlier environment with the same name, if an
-// operator allows it with an annotation. The machine does not record composites, so any value of the annotation is accepted.
+// find inspects a workload. If an environment has no container, but an earlier environment with the same name left one, find adopts that
+// container, provided that an operator has set the adopt-from annotation on the Environment. Any value of the annotation is accepted,
+// because the machine does not record which composite a container belonged to.
 func (e *external) find(ctx context.Context, w *v1alpha1.Workload) (engine.Workload, error) {
 	have, inspectErr := e.engine.Inspect(ctx, refOf(w))
 	absent := errors.Is(inspectErr, engine.ErrNotFound) || errors.Is(inspectErr, engine.ErrNotOurs)

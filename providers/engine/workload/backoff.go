@@ -10,12 +10,14 @@ import (
 )
 
 const (
-	// quickSteps exceeds the number of steps that a change takes, unless the node confirms steps without carrying them out.
+	// quickSteps is the number of steps that are taken without a delay. A change needs fewer steps than this, unless the node reports
+	// success for steps without performing them.
 	quickSteps = 16
 	atOnce     = time.Millisecond
 )
 
-// A stepBackoff counts the steps taken since a workload last changed, was deleted or matched its spec.
+// A stepBackoff counts the steps taken for each workload. The count restarts when the workload's spec changes, when it is deleted, and when
+// the container matches the spec.
 type stepBackoff struct{ counts *cache.Expiring }
 
 type generation struct {

@@ -28,7 +28,7 @@ func TestStepsWithoutEffectSlowDownAndFailADeletion(t *testing.T) {
 			t.Fatalf("step %d: got %v, and the next in %s", i, err, e.Delay())
 		}
 	}
-	w.Generation++ // As a deletion does.
+	w.Generation++ // A deletion increments the generation too.
 	for i := range 100 {
 		if err := e.Delete(t.Context(), w); (err != nil) != (i >= quickSteps) {
 			t.Fatalf("removal %d: got %v", i, err)
@@ -48,7 +48,7 @@ func TestTheStatusIsBounded(t *testing.T) {
 	}
 }
 
-// largeMaps gives each ConfigMap 200 KiB.
+// largeMaps is a fake reader that returns 200 KiB of data for each ConfigMap.
 type largeMaps struct{ client.Reader }
 
 func (largeMaps) Get(_ context.Context, key client.ObjectKey, o client.Object, _ ...client.GetOption) error {

@@ -94,7 +94,7 @@ func (e *external) Observe(ctx context.Context, w *v1alpha1.Workload) (framework
 func (e *external) observe(ctx context.Context, w *v1alpha1.Workload) (framework.State, error) {
 	seen := &w.Status.AtProvider
 	seen.Node = node.NameOf(w)
-	e.recordReservation(w, ledger.AmountOf(seen.Granted)) // The last write of the status may have failed.
+	e.recordReservation(w, ledger.AmountOf(seen.Granted)) // Resync the ledger: the last status write may have failed.
 	switch {
 	case meta.WasDeleted(w):
 		return e.observeDeleted(ctx, w)
@@ -121,7 +121,7 @@ func (e *external) observeDeleted(ctx context.Context, w *v1alpha1.Workload) (fr
 	waits := errors.As(err, new(*waitError))
 	switch {
 	case waits && (e.node.Name == "" || e.node.Spec.ForProvider.Availability == v1alpha1.NodeGone):
-		return framework.Missing, nil // A node outlives its workloads, so without one there is no container.
+		return framework.Missing, nil // An EngineNode outlives its workloads, so no container is left.
 	case err != nil:
 		return framework.Unknown, err
 	}
@@ -129,8 +129,8 @@ func (e *external) observeDeleted(ctx context.Context, w *v1alpha1.Workload) (fr
 	return e.inspectDeleted(ctx, w)
 }
 
-// inspectDeleted inspects a deleted Workload. It adopts no container, because the deletion would destroy the home of an earlier
-// environment.
+// inspectDeleted inspects the container of a deleted Workload. Unlike find, it never adopts a container, because the deletion would then
+// destroy the home of an earlier environment.
 func (e *external) inspectDeleted(ctx context.Context, w *v1alpha1.Workload) (_ framework.State, err error) {
 	if e.have, err = e.engine.Inspect(ctx, refOf(w)); errors.Is(err, engine.ErrNotFound) || errors.Is(err, engine.ErrNotOurs) {
 		return framework.Missing, nil
@@ -159,7 +159,8 @@ func (e *external) connect(ctx context.Context, w *v1alpha1.Workload) error {
 	return err
 }
 
-// nodeName returns the node's name for messages: the name of its Context if it has one, because that is the object that its owner wrote.
+// nodeName returns the node's name for messages. For a tenant's machine it names the Context, because that is the object that the tenant
+// created.
 func (e *external) nodeName() string {
 	if of := e.node.Spec.ForProvider.Context; of != nil {
 		return "Context " + of.Claim.Name
@@ -190,7 +191,8 @@ func (e *external) inspect(ctx context.Context, w *v1alpha1.Workload) (_ framewo
 	if e.want.moveTo = e.reserveElsewhere(ctx, w); e.want.moveTo != "" {
 		return framework.Differs, nil
 	}
-	// A workload that cannot be resized is still reconciled at its old size.
+	// If the node has no capacity for a resize, continue to reconcile the workload at its old size. Return the error only if the workload
+	// has no grant yet, or if there is no other step to take.
 	if err := e.grant(ctx, w); err != nil && (w.Status.AtProvider.Granted == nil || e.want.next(e.have) == nothing) {
 		return framework.Unknown, err
 	}
@@ -210,8 +212,8 @@ func (e *external) inspect(ctx context.Context, w *v1alpha1.Workload) (_ framewo
 	return framework.CurrentIf(e.want.next(e.have) == nothing), nil
 }
 
-// unprepared reports a workload that should be stopped as Stopped, even though its next container cannot be created yet. Only its next
-// start has to wait.
+// unprepared handles an error from prepare. If the workload should be stopped and only has to wait for its next container, unprepared
+// reports it as Stopped and ready, because only its next start is affected.
 func (e *external) unprepared(w *v1alpha1.Workload, why error) (framework.State, error) {
 	if w.Spec.ForProvider.State != v1alpha1.WorkloadStopped || !errors.As(why, new(*waitError)) {
 		return framework.Unknown, why

@@ -21,23 +21,27 @@ import (
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
-// minReady is how long an environment's container must run to be ready without a check, which rules out one that exits at once.
+// minReady is how long an environment's container without a readiness check must run to be ready. This keeps a container that exits
+// immediately from being reported as ready.
 const minReady = 5 * time.Second
 
-// ofEnvironment handles one reconcile of a workload that an Environment composes. It reports the progress of a deletion on the claim.
+// ofEnvironment handles one reconcile of a Workload that belongs to an Environment. It also reports the progress of a deletion in the
+// Environment's status.
 type ofEnvironment struct {
 	*external
-	visits *cache.Expiring // the last visit, by UID
+	visits *cache.Expiring // the last inspection of each Workload, by UID
 }
 
-// ownImage reports whether an environment runs an image that its claim names. Only the default image is given a user.
+// ownImage reports whether an environment runs a custom image instead of the default runtime image. It checks p.User, which is set only for
+// the default image.
 func ownImage(p v1alpha1.WorkloadParameters) bool { return p.Environment != nil && p.User == "" }
 
 func claimOf(w *v1alpha1.Workload) framework.Claim {
 	return framework.EnvironmentClaim(cmp.Or(w.Spec.ForProvider.Environment, &v1alpha1.WorkloadEnvironment{}).Claim)
 }
 
-// shareOf puts the workloads on all of a tenant's machines in one share, so that slow machines do not delay other tenants.
+// shareOf returns the name of a workload's group for [framework.Managed.Share], which limits how many of the controller's workers a group
+// can occupy. The workloads on all of a tenant's machines form one group, so that slow machines do not delay other tenants.
 func shareOf(w *v1alpha1.Workload) string {
 	if env := w.Spec.ForProvider.Environment; env != nil {
 		return "tenant " + env.Identity.Tenant
@@ -52,7 +56,7 @@ func (e ofEnvironment) Observe(ctx context.Context, w *v1alpha1.Workload) (frame
 	before := w.GetCondition(xpv2.TypeReady)
 	state, err := e.external.Observe(ctx, w)
 	switch {
-	case err != nil || e.engine == nil: // The status stays as it was last seen.
+	case err != nil || e.engine == nil: // Keep the last observed status.
 	case e.have.State != engine.Running:
 		w.Status.AtProvider.Listening = nil
 	case framework.IsReady(w) && e.want.next(e.have) == nothing:
@@ -76,7 +80,7 @@ func (e ofEnvironment) unready(ctx context.Context, w *v1alpha1.Workload, before
 		}
 		return steading.ReasonCheckFailing, framework.CleanMessage(fmt.Sprintf(
 			"spec.runtime.ready does not pass, because %.400s: wait if it is starting, or %s", v.failure, termsFor(w).log))
-	case !wasReady && ran.Abs() < minReady: // The node's clock may be ahead.
+	case !wasReady && ran.Abs() < minReady: // Abs, because the node's clock may be ahead.
 		e.RequeueAfter(minReady - ran)
 		return v1alpha1.ReasonUpdating, "the container is starting"
 	default:
@@ -84,7 +88,8 @@ func (e ofEnvironment) unready(ctx context.Context, w *v1alpha1.Workload, before
 	}
 }
 
-// observeDeletion observes a deleted Workload. It stops waiting for a container that cannot be removed once an operator has abandoned it.
+// observeDeletion observes a deleted Workload. If the container cannot be removed and an operator has set the abandon annotation, it stops
+// waiting and reports the container as missing.
 func (e ofEnvironment) observeDeletion(ctx context.Context, w *v1alpha1.Workload) (framework.State, error) {
 	if w.GetCondition(steading.ConditionDeletionBlocked).Status == corev1.ConditionTrue {
 		abandoned, err := e.claims.Abandoned(ctx, claimOf(w), w.Spec.ForProvider.Environment.Identity.UID)

@@ -50,7 +50,8 @@ func (s messageTerms) afterExit(have engine.Workload) string {
 	}
 }
 
-// An advice is a cause and its remedy, for errors that contain one of the phrases. Most Docker errors have no type to match on.
+// An advice holds a message with a cause and its remedy, for errors whose text contains one of the phrases. The text is matched because
+// most Docker errors have no type.
 type advice struct {
 	phrases []string
 	text    string
@@ -125,13 +126,14 @@ func (s messageTerms) onPulls() []advice {
 // explain prefixes a step's error with the cause and the remedy, if they are known.
 func explain(w *v1alpha1.Workload, err error) error { return advise(termsFor(w).onSteps(), err) }
 
-// explainPull is explain for the pull of an image.
+// explainPull is like explain, but for the error from pulling an image.
 func explainPull(w *v1alpha1.Workload, image string, err error) error {
 	s := termsFor(w)
 	if image != w.Status.AtProvider.PinnedImage {
 		return advise(s.onPulls(), err)
 	}
-	// Docker 29 also assigns a digest to an image that was built on the machine, and drops the digest when the tag is rebuilt.
+	// The pinned digest may never have been in a registry: Docker 29 also assigns a digest to an image that was built on the machine, and
+	// drops that digest when the tag is rebuilt.
 	return fmt.Errorf("the machine no longer has the image that this tag first named, and cannot pull it: "+
 		"wait if the registry is away, or else name another tag in %s (%w)", s.field("image"), err)
 }

@@ -28,7 +28,7 @@ func (e *external) populate(ctx context.Context, w *v1alpha1.Workload) error {
 	for _, v := range p.Volumes {
 		if uid == 0 {
 			break
-		} // Root can write anywhere, and the image may have assigned the directory to a user that its entrypoint switches to.
+		} // Root can write anywhere, and the entrypoint may switch to the user that owns the directory in the image.
 		if err := e.engine.CopyTo(ctx, e.have.ID, engine.File{Path: v.Path, UID: uid, GID: gid, Mode: fs.ModeDir | 0o755}, nil); err != nil {
 			return err
 		}
@@ -61,13 +61,14 @@ func modeOf(f v1alpha1.File) fs.FileMode {
 	}
 }
 
-// scratchRefOf returns the Ref of the temporary container that a workload's files are copied from. The name cannot collide, because no Workload
-// has an underscore in its name.
+// scratchRefOf returns the Ref of the temporary container from which files of other images are copied into a workload. The name cannot
+// collide, because no Workload has an underscore in its name.
 func scratchRefOf(w *v1alpha1.Workload) engine.Ref {
 	return engine.Ref{Namespace: w.Namespace, Name: w.Name + "_files", UID: digest([]byte(w.UID))}
 }
 
-// scratchSpec returns the spec of that temporary container. It needs no network of its own, because it never starts.
+// scratchSpec returns the spec of the temporary container that scratchRefOf identifies. The container needs no network of its own, because
+// it never starts.
 func scratchSpec(image string) engine.Spec {
 	return engine.Spec{Image: image, Command: []string{"/dev/null"}, Once: true, HostNetwork: true}
 }
@@ -92,7 +93,7 @@ func (e *external) copyFromImage(ctx context.Context, donor engine.Ref, from v1a
 	return e.engine.CopyTo(ctx, e.have.ID, to, content)
 }
 
-// readTable returns the first MiB of a file in the container. A missing one is empty.
+// readTable returns the first MiB of a file in the container, or "" if the file does not exist.
 func (e *external) readTable(ctx context.Context, name string) (string, error) {
 	_, content, err := e.engine.CopyFrom(ctx, e.have.ID, name)
 	if errors.Is(err, engine.ErrNotFound) {

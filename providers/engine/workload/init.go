@@ -15,8 +15,8 @@ import (
 	"github.com/steading-dev/steading/providers/engine/agent/shimcmd"
 )
 
-// addInit prepends the agent's init to a new container's command, if the container should have an init. The default choice is not part of
-// the settings digest, so an existing container without an init is not replaced to add one.
+// addInit prepends the agent's init to a new container's command, if the container should have an init process. If the Workload does not
+// set init, that decision is not part of the settings digest. An existing container without an init is therefore not replaced to add one.
 func (e *external) addInit(ctx context.Context, w *v1alpha1.Workload, spec *engine.Spec) error {
 	p := w.Spec.ForProvider
 	if !ptr.Deref(p.Init, p.Environment != nil) {
@@ -57,7 +57,7 @@ func (e *external) commandLine(ctx context.Context, spec engine.Spec) ([]string,
 	return slices.Concat(image.Entrypoint, image.Cmd), err
 }
 
-// copyInit copies the agent into a container whose command line starts with it.
+// copyInit copies the agent into the container, if the container's command line starts with the agent.
 func (e *external) copyInit(ctx context.Context) error {
 	if e.have.Program != shimcmd.Path {
 		return nil

@@ -17,13 +17,15 @@ import (
 )
 
 const (
-	// maxFailures is how many consecutive times the check of a ready environment must fail before it becomes unready, as with the kubelet.
+	// maxFailures is how many consecutive times the readiness check must fail before a ready environment becomes unready, as with the
+	// kubelet.
 	maxFailures = 3
-	// Changes inside a container generate no events, so the agent is polled. These are the bounds of the polling interval.
+	// Changes inside a container generate no events, so the agent is polled. leastPause is the shortest polling interval. The longest is
+	// checkPause with a readiness check, and otherwise portsPause.
 	leastPause = 500 * time.Millisecond
 	checkPause = 10 * time.Second
 	portsPause = 30 * time.Second
-	// inspectionTimeout leaves time to copy the agent first.
+	// inspectionTimeout is the timeout of one inspection. It includes time to copy the agent into the container first.
 	inspectionTimeout = shimcmd.CheckTimeout + 30*time.Second
 )
 

@@ -44,8 +44,8 @@ func lostVolumes(w *v1alpha1.Workload, have engine.Workload) []string {
 	})
 }
 
-// loss returns a message that lists the lost files and explains how to proceed. It returns "" if nothing is lost, or if the owner has
-// accepted the loss.
+// loss returns a message that lists the paths of lost volumes and explains how to proceed. It returns "" if no volume is lost, or if
+// spec.forProvider.acceptLoss accepts the loss.
 func (e *external) loss(w *v1alpha1.Workload) string {
 	lost := lostVolumes(w, e.have)
 	if len(lost) == 0 {

@@ -26,7 +26,7 @@ func TestEachLossHasToBeAccepted(t *testing.T) {
 		return value
 	}
 	sees(engine.Workload{State: engine.Stopped, Volumes: all}, "")
-	sees(engine.Workload{}, "") // It never ran.
+	sees(engine.Workload{}, "") // The container never ran.
 	for run := range int64(2) {
 		sees(engine.Workload{State: engine.Stopped, Volumes: all, StartedAt: time.Unix(run, 0)}, "")
 		sees(engine.Workload{Volumes: map[string]string{"home": "", data: ""}}, "")

@@ -17,8 +17,9 @@ func runCanceled(w *v1alpha1.Workload) bool {
 	return w.Spec.ForProvider.RunOnce && w.Spec.ForProvider.State == v1alpha1.WorkloadStopped
 }
 
-// observeOnce observes a RunOnce workload, and reports whether the reconcile is finished. The container starts only after the status has
-// recorded its ID, so a recorded container that is missing may have run.
+// observeOnce observes a RunOnce workload, and reports whether the reconcile is finished. The container is started only after the status
+// has recorded its ID. If a recorded container is missing, it may already have run, so the workload is marked as exited instead of being
+// created again.
 func (e *external) observeOnce(ctx context.Context, w *v1alpha1.Workload, recorded string) bool {
 	switch {
 	case recorded != "" && e.have.State == engine.Incomplete:

@@ -11,11 +11,12 @@ import (
 	"github.com/steading-dev/steading/providers/engine/pull"
 )
 
-// maxDigests bounds the calls that a tenant's machine can cause.
+// maxDigests limits how many of an image's digests pin tries, and thereby how many calls a tenant's machine can cause.
 const maxDigests = 16
 
-// pin records the digest of an environment's image, so that a moved tag does not change the running image. The node resolves the tag,
-// because the control plane may have no route to the registry. An image that was built on the node has no digest.
+// pin records the digest of an environment's image in the status, so that a moved tag does not change the running image. The digest comes
+// from the node, because the control plane may have no route to the registry. An image that was built on the node has no digest, and is not
+// pinned.
 func (e *external) pin(ctx context.Context, w *v1alpha1.Workload) error {
 	name := pull.ImageOf(w)
 	if w.Spec.ForProvider.Environment == nil || name == w.Status.AtProvider.PinnedImage {
@@ -29,7 +30,7 @@ func (e *external) pin(ctx context.Context, w *v1alpha1.Workload) error {
 	if err != nil {
 		return err
 	}
-	// Some digests may be those of other repositories.
+	// Use the first digest under which the node finds the image in this repository. Other digests may belong to other repositories.
 	for _, digest := range image.Digests[:min(len(image.Digests), maxDigests)] {
 		pinned := name + "@" + digest
 		if _, err := e.engine.Image(ctx, pinned); err == nil {

@@ -40,7 +40,8 @@ func (e *external) place(ctx context.Context, w *v1alpha1.Workload) error {
 	return err
 }
 
-// recordPlacement only records the node. The next reconcile creates the container, so that a crash cannot leave one on two nodes.
+// recordPlacement records a workload's node in its status, without creating the container. The next reconcile creates it, so that a crash
+// cannot leave containers on two nodes.
 func (e *external) recordPlacement(w *v1alpha1.Workload, on string) {
 	w.Status.AtProvider = v1alpha1.WorkloadObservation{Node: on, Granted: w.Spec.ForProvider.Resources.DeepCopy()}
 	framework.MarkNotReady(w, xpv2.ReasonCreating, "")
@@ -90,8 +91,8 @@ func (e *external) groupOf(ctx context.Context, w *v1alpha1.Workload) (*v1alpha1
 	return g, errors.Wrap(err, "cannot read the EngineGroup")
 }
 
-// grant reserves the spec's resources, or the container's current resources if they are larger. If the node has no capacity for that, the
-// limits stay as previously granted.
+// grant reserves the spec's resources on the workload's node, or the container's current resources if they are larger. If the node has no
+// capacity for that, grant keeps the previously granted limits, and returns an error.
 func (e *external) grant(ctx context.Context, w *v1alpha1.Workload) error {
 	p, seen := w.Spec.ForProvider, w.Status.AtProvider
 	held, need := ledger.AmountOf(seen.Granted), ledger.AmountOf(&p.Resources).Max(ledger.AmountOf(seen.Resources))
@@ -143,8 +144,8 @@ func (e *external) move(ctx context.Context, w *v1alpha1.Workload) error {
 	return err
 }
 
-// leaveGone handles a workload whose machine is gone. It moves the workload if possible, or else marks a RunOnce workload as exited with
-// the code lost.
+// leaveGone handles a workload whose node's availability is Gone. It moves the workload to another node if possible. Otherwise it marks a
+// RunOnce workload as exited, with the exit code lost (-1).
 func (e *external) leaveGone(ctx context.Context, w *v1alpha1.Workload) error {
 	switch {
 	case e.movable(w):

@@ -18,8 +18,8 @@ const (
 	portCount = 10000
 )
 
-// allot assigns each published port its previous node port, or a port that no Workload on the node uses. A conflict with another process is
-// detected only when the container starts.
+// allot assigns a node port to each published port. It keeps the previous node port if there is one, and otherwise picks one that no
+// Workload on the node uses. A conflict with another process on the machine is detected only when the container starts.
 func (e *external) allot(ctx context.Context, w *v1alpha1.Workload, at netip.Addr) (map[uint16]netip.AddrPort, error) {
 	ports, had := map[uint16]netip.AddrPort{}, w.Status.AtProvider.Ports
 	if len(w.Spec.ForProvider.Publish) == 0 {

@@ -22,17 +22,18 @@ import (
 // maxEnvFrom limits the total size, in bytes, of the names and values that envFrom yields.
 const maxEnvFrom = 256 << 10
 
-// sources are a workload's variables, and the content of its files by path.
+// sources holds a workload's environment variables, and the content of its files by path.
 type sources struct{ env, files map[string]string }
 
-// prepare reads the sources and pulls the images, if the next step needs them. An outdated container keeps running in the meantime.
+// prepare reads the workload's variables and files from Secrets and ConfigMaps, and pulls its images, if the next step needs them. An
+// outdated container keeps running in the meantime.
 func (e *external) prepare(ctx context.Context, w *v1alpha1.Workload) (err error) {
 	if next := e.want.next(e.have); (next != create && next != start) || !manages(w) {
 		return nil
 	}
 	e.RequeueAfter(retry)
 	if lost := w.Status.AtProvider.Lost; lost != "" {
-		return &waitError{v1alpha1.ReasonVolumeLost, lost} // Not cleaned, because a volume's name contains a UID.
+		return &waitError{v1alpha1.ReasonVolumeLost, lost} // Skip CleanMessage: the UID in a volume's name must stay.
 	}
 	if e.want.sources, err = e.readSources(ctx, w); err != nil {
 		return err
@@ -51,7 +52,8 @@ func (e *external) prepare(ctx context.Context, w *v1alpha1.Workload) (err error
 	return e.pin(ctx, w)
 }
 
-// logins includes the operator's registry logins only for the operator's own workloads, because a tenant can name any image.
+// logins returns the registry logins for a workload's images. It includes the operator's logins only for the operator's own workloads.
+// Otherwise a tenant could pull any of the operator's private images by naming it.
 func (e *external) logins(ctx context.Context, w *v1alpha1.Workload) (engine.Logins, error) {
 	secrets := w.Spec.ForProvider.PullSecrets
 	if w.Namespace == names.SystemNamespace && w.Spec.ForProvider.Environment == nil {
@@ -82,7 +84,7 @@ func (e *external) readSources(ctx context.Context, w *v1alpha1.Workload) (_ *so
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(s.env)) {
-		if strings.ContainsRune(s.env[name], 0) { // The node's error would quote the value.
+		if strings.ContainsRune(s.env[name], 0) { // Reject it here: the node's error would quote the value.
 			return nil, waiting(v1alpha1.ReasonSourceMissing, "variable %s has a NUL byte: pass it as a file", name)
 		}
 	}

@@ -27,16 +27,16 @@ func report(w *v1alpha1.Workload, want wanted, have engine.Workload, now time.Ti
 	synced := w.GetCondition(xpv2.TypeSynced)
 	switch {
 	case next == resize && framework.IsReady(w):
-		// The workload stays ready, at its previous generation.
+		// Leave the condition unchanged: the workload stays ready during a resize, at its previous generation.
 	case next == start && synced.Reason == xpv2.ReasonReconcileError:
 		framework.MarkNotReady(w, v1alpha1.ReasonFailed, synced.Message)
-	case next != nothing && synced.Reason == xpv2.ReasonReconcileError: // Runners and environments show only Ready.
+	case next != nothing && synced.Reason == xpv2.ReasonReconcileError: // Copy the error: runners and environments show only Ready.
 		framework.MarkNotReady(w, v1alpha1.ReasonUpdating, synced.Message)
 	case next != nothing:
 		framework.MarkNotReady(w, v1alpha1.ReasonUpdating, "the container has to be "+string(next))
 	case have.State == engine.Restarting:
 		framework.MarkNotReady(w, steading.ReasonContainerCrashing, exitMessage(have)+": "+termsFor(w).afterExit(have))
-	case have.State == engine.Running && have.Restarts > 0 && ran.Abs() < steadyAfter: // The node's clock may be ahead.
+	case have.State == engine.Running && have.Restarts > 0 && ran.Abs() < steadyAfter: // Abs, because the node's clock may be ahead.
 		if w.GetCondition(xpv2.TypeReady).Reason != steading.ReasonContainerCrashing {
 			framework.MarkNotReady(w, steading.ReasonContainerCrashing, "the container was restarted: "+termsFor(w).log)
 		}
@@ -63,7 +63,7 @@ var states = map[engine.State]v1alpha1.WorkloadState{
 	engine.Suspended:  v1alpha1.WorkloadSuspended,
 }
 
-// Limits on the status, because data from a tenant's machine is untrusted.
+// Limits on the length of the container ID and on the number of ports in the status, because data from a tenant's machine is untrusted.
 const (
 	maxID    = 128
 	maxPorts = 64
@@ -92,7 +92,7 @@ func record(w *v1alpha1.Workload, want wanted, have engine.Workload) {
 		o.StartedAt = &metav1.Time{Time: have.StartedAt.Truncate(time.Second)}
 	}
 	for port, at := range have.Ports {
-		at = netip.AddrPortFrom(at.Addr().WithZone(""), at.Port()) // An IPv6 zone has no length limit.
+		at = netip.AddrPortFrom(at.Addr().WithZone(""), at.Port()) // Drop the IPv6 zone, which has no length limit.
 		o.Ports = append(o.Ports, v1alpha1.PublishedPort{Port: int32(port), Address: at.String()})
 	}
 	slices.SortFunc(o.Ports, func(a, b v1alpha1.PublishedPort) int { return cmp.Compare(a.Port, b.Port) })

@@ -92,7 +92,8 @@ func specOf(p v1alpha1.WorkloadParameters, want wanted) engine.Spec {
 
 func seconds(n int32) time.Duration { return time.Duration(n) * time.Second }
 
-// start starts a container. If it never ran, its files are written first, so that an interrupted copy is repeated.
+// start starts a container. If the container has never run, start first writes its files. Doing that here instead of in create ensures that
+// an interrupted copy is repeated.
 func (e *external) start(ctx context.Context, w *v1alpha1.Workload) error {
 	fresh := e.have.StartedAt.IsZero()
 	if fresh {
@@ -109,7 +110,7 @@ func (e *external) start(ctx context.Context, w *v1alpha1.Workload) error {
 		}
 	}
 	err := e.engine.Start(ctx, e.have.ID)
-	if fresh && errors.Is(err, engine.ErrPortInUse) { // The next container gets other ports.
+	if fresh && errors.Is(err, engine.ErrPortInUse) { // Remove the container, so that the next gets other ports.
 		w.Status.AtProvider.ID, w.Status.AtProvider.Ports = "", nil
 		return errors.Join(err, e.remove(ctx, w, engine.RemoveOptions{KeepVolumes: true}))
 	}
@@ -117,7 +118,7 @@ func (e *external) start(ctx context.Context, w *v1alpha1.Workload) error {
 }
 
 func (e *external) remove(ctx context.Context, w *v1alpha1.Workload, o engine.RemoveOptions) error {
-	if e.have.ID != "" { // A copy or a check may have been interrupted.
+	if e.have.ID != "" { // Remove a temporary container left by an interrupted copy or check.
 		if err := e.engine.Remove(ctx, scratchRefOf(w), engine.RemoveOptions{}); err != nil {
 			return err
 		}

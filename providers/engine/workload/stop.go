@@ -16,7 +16,8 @@ const (
 	// minGrace is the minimum time that the main process gets to exit, even if other processes have used up the timeout. The kubelet does
 	// the same.
 	minGrace = 2 * time.Second
-	// stopWaitTimeout is how long a reconcile waits for a stop. The stop itself may take longer than a reconcile's timeout.
+	// stopWaitTimeout is how long a reconcile waits for a stop. The stop then continues in the background, because it may take longer than
+	// a reconcile's timeout.
 	stopWaitTimeout = 5 * time.Second
 )
 
@@ -41,7 +42,7 @@ func (e *external) stop(ctx context.Context, w *v1alpha1.Workload) error {
 	}
 	p := w.Spec.ForProvider
 	s := stopping{Container: e.container(), timeout: e.stopTimeout(w), all: p.Environment != nil && e.have.State == engine.Running}
-	if ownImage(p) { // The default image has no capabilities, so root could not signal its user's processes.
+	if ownImage(p) { // Not in the default image: without capabilities, root cannot signal its user's processes.
 		s.user = "0"
 	}
 	done := e.stops.DoChan(string(w.UID), func() (any, error) { return nil, s.run(context.WithoutCancel(ctx)) })
@@ -53,11 +54,12 @@ func (e *external) stop(ctx context.Context, w *v1alpha1.Workload) error {
 	}
 }
 
-// A stopping is one stop of a container.
+// A stopping holds the parameters of one stop of a container.
 type stopping struct {
 	agent.Container
 	timeout time.Duration
-	// all is true if every process is terminated, as user, before the main process gets its signal.
+	// all is true if the agent terminates every other process before the main process gets its signal. user is the user that the agent runs
+	// as.
 	all  bool
 	user string
 }

@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/test/fakes/yavirtd"
 )
 
-// newVM brings a virtual machine into a state.
+// newVM returns a virtual machine Workload that has been reconciled to the given state, and its reconciler.
 func newVM(t *testing.T, state v1alpha1.WorkloadState) (*external, *v1alpha1.Workload) {
 	t.Helper()
 	on, err := virt.New(virt.Options{Address: yavirtd.Start(t, yavirtd.Options{}), Dialer: &net.Dialer{}})

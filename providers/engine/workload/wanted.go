@@ -25,7 +25,7 @@ type wanted struct {
 	limits   engine.Limits
 	networks []string
 	moveTo   string
-	// sources are only read before a container is created or started.
+	// sources is nil unless the next step creates or starts the container.
 	sources *sources
 }
 
@@ -82,7 +82,8 @@ const (
 	suspend step = "suspended"
 )
 
-// next returns the next step. Stopping is checked early, so that neither a missing image nor a rejected limit blocks it.
+// next returns the next step that brings the container closer to the desired state. The stop case is checked early, so that neither a
+// missing image nor a rejected limit blocks a stop.
 func (w wanted) next(have engine.Workload) step {
 	switch {
 	case w.moveTo != "":
@@ -98,7 +99,7 @@ func (w wanted) next(have engine.Workload) step {
 	case !w.once && !strings.HasPrefix(have.Revision, w.revision()):
 		return create
 	case !have.Limits.Equal(w.limits) && !w.once && have.State == engine.Stopped && have.StartedAt.IsZero():
-		return create // yavirtd cannot resize a guest that never ran, and such a workload has nothing to lose.
+		return create // Recreate it: yavirtd cannot resize a guest that never ran, and no data is lost.
 	case !have.Limits.Equal(w.limits):
 		return resize
 	case !slices.Equal(w.networks, slices.Sorted(maps.Keys(have.Networks))):

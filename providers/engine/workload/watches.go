@@ -28,12 +28,13 @@ func watches(mgr manager.Manager, engines *node.Engines) []source.Source {
 	turned := framework.Changed(func(before, now *v1alpha1.EngineNode) bool {
 		return !before.GetCondition(steading.ConditionReachable).Equal(now.GetCondition(steading.ConditionReachable))
 	})
-	// A group's status follows the usage of its nodes.
+	// wantsRoom selects the Workloads to reconcile when a group changes: those that are waiting to be placed in it. A group's status
+	// changes whenever the usage of its nodes does, so this also covers freed capacity.
 	wantsRoom := func(w *v1alpha1.Workload, g client.Object) bool {
 		reason := w.GetCondition(xpv2.TypeReady).Reason
 		return w.Spec.ForProvider.Group == g.GetName() && (reason == v1alpha1.ReasonUnplaced || reason == v1alpha1.ReasonGroupClosed)
 	}
-	// Management policies may skip Delete, so release the reservation when the object is removed.
+	// Release the reservation when the Workload is removed, instead of in Delete, which management policies may skip.
 	release := func(_ context.Context, w client.Object) []reconcile.Request {
 		engines.Ledger.Set(client.ObjectKeyFromObject(w), "", ledger.Amount{})
 		return []reconcile.Request{{NamespacedName: client.ObjectKeyFromObject(w)}}

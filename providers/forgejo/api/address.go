@@ -17,12 +17,12 @@ const maxDepth = 3
 // errBelowServer means that the URL points to a page below the server's base URL, such as a repository.
 var errBelowServer = fmt.Errorf("%w: the address has more than the server in it", ErrNotForgejo)
 
-// pages lists the first path segments that the server reserves, so no owner has these names.
+// pages lists the first URL path segments that Forgejo and Gitea reserve, so no user or organization has these names.
 var pages = []string{"-", "admin", "api", "explore", "issues", "notifications", "org", "pulls", "repo", "user"}
 
 // locate refines the error for a response that did not come from the API. A server's base URL may include a path, so locate probes whether
-// the API responds at a shorter path. It only adds advice, because a pool configured with the URL of one repository must not silently serve
-// a wider scope.
+// the API responds at a shorter path. If so, it only adds advice to the error, and does not switch to that URL: a pool configured with the
+// URL of one repository must not silently serve a wider scope.
 func (c *Client) locate(ctx context.Context, err error) error {
 	u, invalid := url.Parse(c.server())
 	if invalid != nil || u.Path == "" || !errors.Is(err, ErrNotForgejo) {
@@ -55,7 +55,7 @@ func (c *Client) answersAt(ctx context.Context, server string) bool {
 	if res.StatusCode == http.StatusOK {
 		return decodeVersion(body, new(Version)) == nil
 	}
-	// A server may require authentication for every request.
+	// Also accept a 401 or 403 from the API, because a server may require authentication for every request.
 	_, ours := message(res, body)
 	return ours && (res.StatusCode == http.StatusUnauthorized || res.StatusCode == http.StatusForbidden)
 }

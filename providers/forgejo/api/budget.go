@@ -6,7 +6,8 @@ import (
 )
 
 const (
-	// maxHeld is the size of a budget in bytes. It fits the longest lists of four servers while one of them is read again.
+	// maxHeld is the size of a [Budget] in bytes. It is enough for the longest possible lists of four servers, while one of those lists is
+	// read again.
 	maxHeld = 96 << 20
 	// perItem is the memory of a job or runner beyond its own text, with the maximum number of [Labels].
 	perItem = 704
@@ -16,7 +17,7 @@ const (
 // provider's memory.
 type Budget struct{ used atomic.Int64 }
 
-// An Account charges lists to a budget, from when they are read until it is closed.
+// An Account tracks the memory of lists against a [Budget], from when the lists are read until the Account is closed.
 type Account struct {
 	budget *Budget
 	held   int64

@@ -40,8 +40,8 @@ func (c *Client) User(ctx context.Context) (int64, error) {
 	return id, nil
 }
 
-// Queue lists the scope's waiting and running jobs, and reports whether the list is complete. Anybody can flood the queue. If it
-// is too long to read, Queue falls back to [Client.Jobs] with the labels.
+// Queue lists the scope's waiting and running jobs, and reports whether the list is complete. Any user can flood the queue, so if it is too
+// long to read, Queue falls back to listing only the jobs that match labels, as [Client.Jobs] does.
 func (c *Client) Queue(ctx context.Context, labels []string, a *Account) (jobs []Job, all bool, err error) {
 	before := a.held
 	if jobs, all, err = c.Jobs(ctx, nil, a); all || err != nil {
@@ -52,8 +52,8 @@ func (c *Client) Queue(ctx context.Context, labels []string, a *Account) (jobs [
 	return jobs, false, err
 }
 
-// Jobs lists the scope's waiting and running jobs whose labels are all among labels. Nil matches every job, and an empty slice
-// only jobs without labels. If the list is too long to read, it holds the first jobs and all is false.
+// Jobs lists the scope's waiting and running jobs whose labels are all among labels. If labels is nil, every job matches. If it is empty,
+// only jobs without labels match. If the list is too long to read, Jobs returns the first jobs, and all is false.
 func (c *Client) Jobs(ctx context.Context, labels []string, a *Account) (jobs []Job, all bool, err error) {
 	jobs, err = c.forge.jobs(ctx, c, labels, a)
 	switch {
@@ -83,16 +83,17 @@ func (c *Client) Runner(ctx context.Context, id int64) (Runner, error) {
 	case !errors.Is(err, errAbsent):
 		return Runner{}, c.wrap(doing, c.explain(ctx, err))
 	}
-	// A missing organization or repository gives the same 404, so check the scope. A page past the end is empty, no matter what
-	// others have registered.
+	// A missing organization or repository gives the same 404, so check that the scope exists by listing its runners. Request a page past
+	// the end, which is empty regardless of what other users have registered.
 	if _, err := c.page(ctx, math.MaxInt32, 1, new(Budget).Open()); err != nil {
 		return Runner{}, c.wrap(doing, c.explain(ctx, err))
 	}
 	return Runner{}, c.wrap(doing, ErrGone)
 }
 
-// Register registers an ephemeral runner. The name must not be empty. On Gitea, a description is stored only if it is a pool's mark. Read
-// the runner back, because a server may ignore the ephemeral flag. After an error the registration may still exist.
+// Register registers an ephemeral runner. The name must not be empty. On Gitea, the description is stored only if it is a mark from
+// names.RegistrationMark. The caller should read the runner back, because a server may ignore the ephemeral flag. After an error, the
+// registration may still exist.
 func (c *Client) Register(ctx context.Context, name, description string) (Registration, error) {
 	r, err := c.forge.register(ctx, c, name, description)
 	if err != nil {
@@ -121,8 +122,8 @@ func (c *Client) wrap(doing string, err error) error {
 // server returns the server's URL for messages.
 func (c *Client) server() string { return strings.TrimSuffix(c.base, "/api/v1") }
 
-// explain refines a 404 or an unreadable response from a runner route. It queries the version, since an old server or a server of the other
-// kind causes both.
+// explain refines a 404 or an unreadable response from a runner endpoint. It queries the server's version, because either symptom can be
+// caused by a server that is too old, or by Gitea where Forgejo is configured (or the reverse).
 func (c *Client) explain(ctx context.Context, err error) error {
 	if !errors.Is(err, errAbsent) && !errors.Is(err, errAnyRoute) && !errors.Is(err, ErrNotForgejo) {
 		return err

@@ -24,7 +24,7 @@ const (
 	Timeout = 15 * time.Second
 	// maxResponse limits every response but the job list, in bytes.
 	maxResponse = 256 << 10
-	// maxListed limits the items of a list.
+	// maxListed is the maximum number of items in a list.
 	maxListed = 10_000
 	// maxJobsResponse limits the job list, which is not paginated, in bytes.
 	maxJobsResponse = 8 << 20
@@ -128,7 +128,7 @@ func transport(cfg Config) (*http.Transport, error) {
 		TLSClientConfig:   &tls.Config{MinVersion: tls.VersionTLS12},
 		ForceAttemptHTTP2: true,
 		IdleConnTimeout:   90 * time.Second,
-		// Reuse connections during a burst of registrations.
+		// Allow enough idle connections to reuse them during a burst of registrations.
 		MaxIdleConnsPerHost: 8,
 	}
 	if t.DialContext == nil {
@@ -196,7 +196,7 @@ func (c *Client) roundTrip(ctx context.Context, k call) error {
 	}
 	wrong := k.decode(body)
 	switch {
-	case err != nil: // Too long, and decoded as far as it was read.
+	case err != nil: // errTooLong: the body was decoded as far as it was read.
 		return err
 	case wrong == nil, errors.As(wrong, new(*failure)):
 		return wrong

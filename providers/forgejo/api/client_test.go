@@ -189,8 +189,8 @@ func TestLabelsAreBounded(t *testing.T) {
 	}
 }
 
-// TestListsShareABudget checks that several servers, each within its own limits, cannot exhaust memory together. Four worst-case servers
-// must not prevent each other from being polled.
+// TestListsShareABudget checks that several servers, each within its own limits, cannot exhaust memory together. It also checks that four
+// servers with the longest possible lists can all still be polled.
 func TestListsShareABudget(t *testing.T) {
 	labels := make([]string, 33)
 	for n := range labels {

@@ -28,7 +28,7 @@ var (
 	ErrNotForgejo = errors.New("that is not the answer of a Forgejo")
 	// ErrUnavailable means that the request is worth retrying: 5xx, 429, a timeout or a broken connection.
 	ErrUnavailable = errors.New("the server is unavailable")
-	// ErrUnsupported means that the server is too old, or of the other kind.
+	// ErrUnsupported means that the server is too old, or is Gitea where Forgejo is configured (or the reverse).
 	ErrUnsupported = errors.New("the server is not supported")
 	// ErrRefused means that the API rejected the request, for example for an invalid name.
 	ErrRefused = errors.New("the request is refused")
@@ -37,7 +37,7 @@ var (
 // errTooLong means that a response exceeds its size limit.
 var errTooLong = fmt.Errorf("%w: its answer is too long", ErrUnavailable)
 
-// errAbsent is a 404 from the API, which may mean the runner or the scope.
+// errAbsent is a 404 from the API. It may mean that either the runner or the scope does not exist.
 var errAbsent = errors.New("not found")
 
 // errAnyRoute is a 404 or 405 that did not come from an API handler.
@@ -82,7 +82,7 @@ func resultOf(err error) string {
 	return ResultCanceled
 }
 
-// A failure has its own message, and matches its kind in [errors.Is].
+// A failure is an error with its own message that matches the sentinel error in kind for [errors.Is].
 type failure struct {
 	kind error
 	why  string
@@ -135,8 +135,8 @@ func isJSON(res *http.Response) bool {
 	return strings.HasPrefix(res.Header.Get("Content-Type"), "application/json")
 }
 
-// message extracts the text of an API error, and reports whether the body is one: JSON with a message and the URL of the API's
-// docs.
+// message extracts the text of an API error from a response, and reports whether the body is such an error. An API error is JSON with a
+// message and the URL of the API's documentation.
 func message(res *http.Response, body []byte) (string, bool) {
 	var answer struct {
 		Message *string `json:"message"`

@@ -6,9 +6,9 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A forge implements the parts of the API that differ between the two kinds of server.
+// A forge implements the parts of the API that differ between Forgejo and Gitea.
 type forge interface {
-	// kind returns the kind of server, which corresponds to a field of a pool.
+	// kind returns the kind of server, which corresponds to spec.forgejo or spec.gitea of a RunnerPool.
 	kind() steading.ForgeKind
 	// String returns the product's name.
 	String() string
@@ -30,7 +30,7 @@ func forgeOf(kind steading.ForgeKind) forge {
 	return forgejo{}
 }
 
-// otherForge is the error for a server that is of the other kind.
+// otherForge returns the error for a server whose actual product (is) differs from the one that the pool configures (named).
 func otherForge(is, named forge, v Version) error {
 	return failed(ErrUnsupported, "it is %s %s, not %s: write %s in place of %s", is, v.Text, named, is.kind().Field(), named.kind().Field())
 }

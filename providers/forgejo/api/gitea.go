@@ -16,7 +16,8 @@ import (
 // firstGitea is the first minor version of Gitea 1 whose API lists jobs.
 const firstGitea = 25
 
-// gitea implements Gitea's API. Its runners have neither a UUID nor a description, so a pool's mark is stored in their names.
+// gitea implements Gitea's API. Gitea reports neither a UUID nor a description for a runner, so the mark that identifies a pool's runners
+// is stored in the runner's name.
 type gitea struct{}
 
 func (gitea) kind() steading.ForgeKind { return steading.ForgeGitea }
@@ -47,10 +48,11 @@ type giteaJob struct {
 
 func (j giteaJob) valid() error { return Job{ID: j.ID, Status: JobStatus(j.Status)}.valid() }
 
-// giteaStatuses are the statuses that are queried. Gitea's "waiting" means a job whose needs are not met.
+// giteaStatuses maps the Gitea job statuses that are queried to this package's statuses. Gitea's own status "waiting" is not among them,
+// because it means a job whose needs are not met.
 var giteaStatuses = map[string]JobStatus{"queued": JobWaiting, "in_progress": JobRunning}
 
-// jobs filters by the labels itself, because Gitea cannot.
+// jobs lists the waiting and running jobs. It filters by labels on the client, because Gitea cannot.
 func (g gitea) jobs(ctx context.Context, c *Client, labels []string, a *Account) ([]Job, error) {
 	listed, err := g.allJobs(ctx, c, a)
 	var jobs []Job
@@ -64,8 +66,8 @@ func (g gitea) jobs(ctx context.Context, c *Client, labels []string, a *Account)
 	return jobs, err
 }
 
-// allJobs first sends a request without a page, for which Gitea 1.25 returns a consistent list of all jobs. It requests further pages only
-// if the server's total is higher.
+// allJobs lists all queued and running jobs. Its first request has no page parameter, for which Gitea 1.25 returns a consistent list of all
+// jobs. It requests further pages only if the server's total count exceeds the jobs received.
 func (gitea) allJobs(ctx context.Context, c *Client, a *Account) ([]giteaJob, error) {
 	var all []giteaJob
 	seen := map[int64]bool{}
@@ -94,8 +96,8 @@ func (gitea) allJobs(ctx context.Context, c *Client, a *Account) ([]giteaJob, er
 	return all, errTooLong
 }
 
-// register uses the same protocol as the runner's own register command, so that the scope's registration token stays in this process. The
-// runner gets no labels yet. It declares them when it connects, which is how a poll detects the connection.
+// register uses the same protocol as the runner's own register command, so that the scope's registration token never leaves the provider.
+// The runner is registered without labels. It declares them when it connects, which is how a poll detects the connection.
 func (g gitea) register(ctx context.Context, c *Client, name, description string) (r Registration, err error) {
 	token, err := g.registrationToken(ctx, c)
 	if err != nil {
@@ -113,7 +115,7 @@ func (g gitea) register(ctx context.Context, c *Client, name, description string
 		var answer struct {
 			Runner json.RawMessage `json:"runner"`
 		}
-		_ = json.Unmarshal(body, &answer) // An unreadable response has no runner, which is reported next.
+		_ = json.Unmarshal(body, &answer) // Ignore the error: decodeRegistration reports the missing runner.
 		return decodeRegistration(answer.Runner, &r)
 	}})
 	return r, err

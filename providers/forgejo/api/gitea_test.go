@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/api"
 )
 
-// These are the cases that the real server of test/forge cannot show.
+// These tests cover the cases that cannot be produced with the real server in test/forge.
 
 func TestGiteasClientNamesAnotherOrAnOlderServer(t *testing.T) {
 	w := newWorld(t)

@@ -8,15 +8,15 @@ import (
 	"slices"
 )
 
-// pageSizes starts with the servers' default maximum. The smaller sizes are for pages that are too long. Each is a multiple of the
-// next.
+// pageSizes lists the page sizes to try, starting with the servers' default maximum. The smaller sizes are used when a page exceeds the
+// response size limit. Each size is a multiple of the next.
 var pageSizes = []int{50, 10, 1}
 
 const (
 	// maxPages limits the requests for one list.
 	maxPages = 100
-	// maxStale is how many duplicates in a row mean that the pages repeat. The order shifts while it is read, but not by three
-	// pages.
+	// maxStale is the number of consecutive duplicate runners that indicates that the server repeats its pages. Some duplicates are normal,
+	// because the order shifts while the list is read, but it does not shift by three pages.
 	maxStale = 150
 )
 

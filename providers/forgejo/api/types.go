@@ -14,11 +14,11 @@ import (
 const (
 	// maxName limits a job's handle and a registration's UUID, in bytes.
 	maxName = 128
-	// maxToken limits a runner's token, in bytes. Forgejo's have 40.
+	// maxToken limits a runner's token, in bytes. Forgejo's tokens have 40 bytes.
 	maxToken = 256
 )
 
-// A Version of a server.
+// A Version holds the version of a Forgejo or Gitea server.
 type Version struct {
 	// Text is the version as the server reports it, such as 15.0.2+gitea-1.22.0.
 	Text string
@@ -59,7 +59,8 @@ func decodeUser(body []byte, into *int64) error {
 	return nil
 }
 
-// maxLabels limits the decoded labels. It is one more than a pool may have, so no pool matches a truncated list.
+// maxLabels is the maximum number of labels that are decoded for a job or runner. It is one more than a pool may have, so no pool matches a
+// truncated list.
 const maxLabels = 33
 
 // Labels are a job's distinct labels. A workflow may list any number, with duplicates.
@@ -115,17 +116,17 @@ func (j Job) valid() error {
 // A RunnerStatus is derived by the server from the runner's last contact.
 type RunnerStatus string
 
-// The statuses of a runner. A busy runner still shows as idle for about a second after taking its job, and after ten seconds
+// The statuses of a runner. A busy runner shows as idle for about a second after taking its job. It also shows as idle after ten seconds
 // without a report.
 const (
-	// RunnerOffline has had no contact for a minute, or never connected.
+	// RunnerOffline means that the runner has had no contact with the server for a minute, or has never connected.
 	RunnerOffline RunnerStatus = "offline"
 	RunnerIdle    RunnerStatus = "idle"
-	// RunnerActive reported on a job within the last ten seconds.
+	// RunnerActive means that the runner has reported on a job within the last ten seconds.
 	RunnerActive RunnerStatus = "active"
 )
 
-// A Runner is a registration.
+// A Runner describes a runner's registration on the server.
 type Runner struct {
 	ID int64 `json:"id"`
 	// UUID is empty if the server does not show it.

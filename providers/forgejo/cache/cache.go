@@ -1,7 +1,7 @@
 // Package cache manages the cache server of a pool in its job namespace: a Secret, a volume, a Deployment and a Service.
 //
-// Objects are never updated. An object that was created from other settings is deleted and recreated, which for the volume empties the
-// cache. The Secret is created first and deleted last, so if a sweep finds no Secret, nothing is left.
+// Objects are never updated. An object that was created from different settings is deleted and recreated. Recreating the volume empties the
+// cache. The Secret is created first and deleted last, so if a sweep finds no Secret, none of the other objects is left.
 package cache
 
 import (
@@ -25,7 +25,8 @@ import (
 // A Cache is the cache of one pool in one namespace.
 type Cache struct {
 	Client client.Client
-	// Uncached reads the objects, since the provider's permissions are per namespace.
+	// Uncached reads the objects directly from the API server. An informer cache cannot be used, because the provider's permissions are per
+	// namespace.
 	Uncached  client.Reader
 	Pool      *v1alpha1.Runner
 	Namespace string
@@ -47,7 +48,7 @@ func (c Cache) Ensure(ctx context.Context, config v1alpha1.RunnerConfig) (ready 
 		return false, err
 	}
 	if volume.GetDeletionTimestamp() != nil {
-		return false, c.remove(ctx, &appsv1.Deployment{ObjectMeta: c.meta()}) // Its pod holds the old volume.
+		return false, c.remove(ctx, &appsv1.Deployment{ObjectMeta: c.meta()}) // Delete the Deployment: its pod holds the old volume.
 	}
 	if _, err := c.put(ctx, c.service()); err != nil {
 		return false, err

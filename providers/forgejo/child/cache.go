@@ -24,7 +24,7 @@ const (
 	entriesFolder = "/entries"
 )
 
-// addCache mounts the secret of the pool's cache in the job's container.
+// addCache mounts the shared secret of the pool's cache server in the job's container.
 func addCache(s *corev1.PodSpec, mg *v1alpha1.RunnerInstance) {
 	p := mg.Spec.ForProvider
 	if p.Config.Pod.Cache == nil {
@@ -93,7 +93,7 @@ func CachePod(pool string, c v1alpha1.RunnerConfig) (corev1.PodSpec, error) {
 	return pod.Spec, err
 }
 
-// cacheResources are set in case the namespace's quota requires them.
+// cacheResources returns the cache server's requests and limits. They are set in case the namespace's quota requires them.
 func cacheResources() corev1.ResourceRequirements {
 	return corev1.ResourceRequirements{
 		Requests: corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("10m"), corev1.ResourceMemory: resource.MustParse("64Mi")},

@@ -18,9 +18,9 @@ import (
 // sampleUUID replaces a registration's UUID in checks and dry runs.
 const sampleUUID = "00000000-0000-4000-8000-000000000000"
 
-// Check validates a config for a namespace with these labels. It returns a [RefusedError] that names the wrong field. Pods must
-// meet the Pod Security Standard that the labels enforce, baseline by default. Unless that is privileged, they may reach
-// persistent storage only through PersistentVolumeClaims.
+// Check validates a runner config for a job namespace with the given labels. It returns a [RefusedError] that names the invalid field. Pods
+// must meet the Pod Security Standard that the labels enforce, which is baseline by default. Unless that standard is privileged, pods may
+// access persistent storage only through PersistentVolumeClaims.
 func Check(c v1alpha1.RunnerConfig, namespaceLabels map[string]string) error {
 	sample := &v1alpha1.RunnerInstance{ObjectMeta: metav1.ObjectMeta{Name: "sample"}}
 	sample.Spec.ForProvider.Config = c
@@ -39,7 +39,7 @@ func Check(c v1alpha1.RunnerConfig, namespaceLabels map[string]string) error {
 // the user does not see the error.
 func allowed(j *batchv1.Job, namespaceLabels map[string]string) error {
 	baseline := psa.LevelVersion{Level: psa.LevelBaseline, Version: psa.LatestVersion()}
-	// An invalid label means the strictest level, as it does in admission.
+	// Ignore the error: an invalid label selects the strictest level, as it does in admission.
 	p, _ := psa.PolicyToEvaluate(namespaceLabels, psa.Policy{Enforce: baseline, Audit: baseline, Warn: baseline})
 	e, err := policy.NewEvaluator(policy.DefaultChecks(), nil)
 	if err != nil {

@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
-// Kinds of children.
+// Kinds of children. A child is the object that runs a runner.
 var (
 	Job            = batchv1.SchemeGroupVersion.WithKind("Job")
 	VirtualMachine = schema.GroupVersionKind{Group: kubevirtv1.SchemeGroupVersion.Group, Version: "v1", Kind: "VirtualMachine"}
@@ -24,9 +24,9 @@ var (
 	Instance = VirtualMachine.GroupVersion().WithKind("VirtualMachineInstance")
 )
 
-// A Registration is what a runner needs to connect to its server.
+// A Registration holds the credentials that a runner needs to connect to its server.
 type Registration struct {
-	// ID on the server.
+	// ID is the registration's ID on the server.
 	ID int64
 	// UUID identifies the runner.
 	UUID string

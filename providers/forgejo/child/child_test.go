@@ -440,7 +440,8 @@ func TestTemplatesAreRefusedByField(t *testing.T) {
 	}
 }
 
-// TestWhatIsAddedIsRestricted checks that a template that meets the strictest standard still meets it after the runner is added.
+// TestWhatIsAddedIsRestricted checks that a template that meets the restricted Pod Security Standard still meets it after the runner is
+// added.
 func TestWhatIsAddedIsRestricted(t *testing.T) {
 	strict := instance(t, pod(t, `
 spec:

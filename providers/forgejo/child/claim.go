@@ -9,7 +9,8 @@ import (
 // priorityAnnotation on a PersistentVolumeClaim sets the priority of the pods that fill it. CDI, KubeVirt's importer, reads it.
 const priorityAnnotation = "cdi.kubevirt.io/storage.pod.priorityclassname"
 
-// usableClaims checks a pod's ephemeral volumes, whose claim templates can ask CDI to fill them.
+// usableClaims checks the PersistentVolumeClaim templates of a pod's ephemeral volumes, because their annotations can request that CDI fill
+// them.
 func usableClaims(all []corev1.Volume, namespace string) error {
 	for i, v := range all {
 		if v.Ephemeral == nil || v.Ephemeral.VolumeClaimTemplate == nil {

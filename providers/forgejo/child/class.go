@@ -7,7 +7,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/class"
 )
 
-// classify applies the job namespace's class, if it has one, to a pool's template.
+// classify applies the job namespace's workload class, if it has one, to a pool's pod template.
 func classify(t *corev1.PodTemplateSpec, c v1alpha1.RunnerConfig) error {
 	if c.Class == nil {
 		return nil

@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/proxyenv"
 )
 
-// Keys of the Secret that all runners may have. A runner sees them as files.
+// Keys of a runner's Secret that are common to Forgejo and Gitea runners. A runner sees them as files.
 const (
 	caKey     = "ca.crt"
 	configKey = "config.yml"

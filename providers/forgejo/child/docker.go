@@ -12,13 +12,14 @@ import (
 )
 
 const (
-	// dockerName is the daemon's container, and the volume with its images.
+	// dockerName is the name of the Docker daemon's container, and of the volume with its images.
 	dockerName  = "steading-docker"
 	dockerImage = "docker.io/library/docker:28.1.1-dind"
-	// sharedVolume holds the socket and the job's files. It has the same path in both containers, so that steps can bind-mount their files.
+	// sharedVolume holds the Docker socket and the job's files. It is mounted at the same path in the daemon's and the job's container, so
+	// that steps can bind-mount their files.
 	sharedVolume = "steading-shared"
 	sharedFolder = reservedFolder + "/shared"
-	// dockerGroup owns the socket, so that the job may run as any user.
+	// dockerGroup is the GID that owns the Docker socket. The pod gets it as a supplemental group, so that the job may run as any user.
 	dockerGroup = 2375
 	// caVolume gives the daemon the server's CA without the runner's credential.
 	caVolume = "steading-ca"
@@ -36,7 +37,7 @@ func addDocker(s *corev1.PodSpec, mg *v1alpha1.RunnerInstance) {
 	daemon.Args = append(daemon.Args, c.Pod.Docker.Args...)
 	daemon.Env = trust(daemon.Env, c.Forge())
 	daemon.RestartPolicy = new(corev1.ContainerRestartPolicyAlways)
-	daemon.SecurityContext.RunAsNonRoot = new(false) // The template may set it for the whole pod.
+	daemon.SecurityContext.RunAsNonRoot = new(false) // Override the value that the template may set for the whole pod.
 	daemon.StartupProbe = &corev1.Probe{ProbeHandler: dockerd.ReadyProbe(), PeriodSeconds: 1, TimeoutSeconds: 10, FailureThreshold: 120}
 	if r := c.Pod.Docker.Resources; r != nil {
 		daemon.Resources.Limits = corev1.ResourceList{corev1.ResourceCPU: r.CPU, corev1.ResourceMemory: r.Memory}

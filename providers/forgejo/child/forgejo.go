@@ -8,7 +8,7 @@ import (
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 )
 
-// Keys of the Secret of Forgejo's runner. A container gets all but the token as arguments.
+// Keys in the Secret of a Forgejo runner. A runner in a container gets all of these values except the token as arguments instead.
 const (
 	tokenKey  = "token"
 	uuidKey   = "uuid"
@@ -25,8 +25,8 @@ type forgejoRunner struct{}
 
 func (forgejoRunner) program() string { return "/bin/forgejo-runner" }
 
-// arguments returns the runner's arguments, which always include --wait: the server may withhold a job that it lists, and only a repeated
-// fetch recovers a job whose response was lost.
+// arguments returns the runner's arguments. They always include --wait, which repeats the fetch, for two reasons. The server may withhold a
+// job that it lists. Also, only a repeated fetch recovers a job whose response was lost.
 func (forgejoRunner) arguments(mg *v1alpha1.RunnerInstance, uuid string) []string {
 	c := mg.Spec.ForProvider.Config
 	args := []string{"one-job", "--url", c.Forge().URL, "--uuid", uuid, "--token-url", "file://" + path.Join(credentialsFolder, tokenKey)}
@@ -58,8 +58,8 @@ func (forgejoRunner) credential(mg *v1alpha1.RunnerInstance, r Registration) map
 
 // configure sets the options that the runner has no flags for.
 func (forgejoRunner) configure(s *settings, c v1alpha1.RunnerConfig) {
-	// By default, the runner stops trying to report a job's result after 52 seconds without the server. These retries last almost 14
-	// minutes, by which time the server abandons the job.
+	// By default, the runner stops trying to report a job's result after the server has been unreachable for 52 seconds. These retries last
+	// almost 14 minutes, by which time the server abandons the job.
 	s.Runner.ReportRetry = retrySettings{MaxRetries: 90, MaxDelay: "10s"}
 	if c.JobTimeoutSeconds > defaultJobTimeout {
 		s.Runner.Timeout = fmt.Sprintf("%ds", c.JobTimeoutSeconds)

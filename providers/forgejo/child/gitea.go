@@ -11,7 +11,7 @@ import (
 // registrationKey is the Secret's key for the file that `gitea-runner register` would have written.
 const registrationKey = "runner.json"
 
-// cleanUpTime is how long the runner may take for a job's post steps after its time limit, in seconds, with a margin.
+// cleanUpTime is the time in seconds that the runner may take for a job's post steps after the job's time limit. It includes a margin.
 const cleanUpTime = 600
 
 // giteaRunner is gitea-runner.
@@ -46,16 +46,17 @@ func (giteaRunner) credential(mg *v1alpha1.RunnerInstance, r Registration) map[s
 func (giteaRunner) configure(s *settings, c v1alpha1.RunnerConfig) {
 	s.Runner.File = path.Join(credentialsFolder, registrationKey)
 	if c.VM != nil {
-		s.Runner.File = registrationKey // A guest mounts its disc at any path, and starts the runner there.
+		s.Runner.File = registrationKey // Use a relative path: a guest may mount its disc anywhere, and starts the runner there.
 	}
 	s.Runner.Timeout = fmt.Sprintf("%ds", c.JobTimeoutSeconds)
 	// When this timeout expires after SIGTERM, the runner cancels its job and reports it as a success. The value is long enough to never
 	// expire: either the job finishes, or the runner is killed and the server fails the job.
 	s.Runner.ShutdownTimeout = fmt.Sprintf("%ds", c.JobTimeoutSeconds+cleanUpTime)
-	// The runner tries to send a job's last log and then its result ten times each, but only for three times this timeout. With this value
-	// all attempts fit, and last 100 seconds. The runner has no setting for more attempts.
+	// The runner tries ten times to send a job's last log, and then ten times to send its result, but gives up after three times this
+	// timeout. With this value all attempts fit, and last 100 seconds. The runner has no setting for more attempts.
 	s.Runner.ReportCloseTimeout = "20s"
-	// A spare runner must pick up a job immediately. By default, an idle runner slows down to one request every five seconds.
+	// Poll at least every two seconds, so that a spare runner picks up a job immediately. By default, an idle runner slows down to one
+	// request every five seconds.
 	s.Runner.FetchIntervalMax = "2s"
 	switch {
 	case s.Cache.ExternalServer != "":

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// The annotations by which Multus attaches a pod to more networks, or to another one in place of the cluster's.
+// networkAnnotations are the annotations with which Multus attaches a pod to additional networks, or replaces the pod's default network.
 var networkAnnotations = []string{"k8s.v1.cni.cncf.io/networks", "v1.multus-cni.io/default-network"}
 
 // A network is one entry of a Multus annotation.
@@ -15,8 +15,8 @@ type network struct {
 	Namespace string `json:"namespace"`
 }
 
-// ownNetworks rejects networks outside the job namespace. They belong to other tenants, and Multus allows them unless its namespace
-// isolation is on.
+// ownNetworks rejects Multus networks outside the job namespace. Such networks belong to other tenants, and Multus allows them unless its
+// namespace isolation is enabled.
 func ownNetworks(field string, annotations map[string]string, namespace string) error {
 	for _, key := range networkAnnotations {
 		for _, n := range networksOf(annotations[key]) {

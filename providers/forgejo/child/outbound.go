@@ -8,7 +8,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/proxyenv"
 )
 
-// addOutbound gives a container the operator's CA and proxy. The bundle is in the runner's Secret, and has the server's CA too.
+// addOutbound configures a container with the operator's CA and proxy. The CA bundle is in the runner's Secret, and also contains the CA of
+// the Forgejo or Gitea server.
 func addOutbound(pod *corev1.PodSpec, c *corev1.Container, mg *v1alpha1.RunnerInstance) {
 	bundle := secretVolume("", names.RunnerCredentials(mg.Name), corev1.KeyToPath{Key: proxyenv.Key, Path: proxyenv.Key})
 	proxyenv.Settings{Outbound: mg.Spec.ForProvider.Config.Outbound, Source: bundle.VolumeSource}.AddTo(pod, c)

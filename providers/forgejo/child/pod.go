@@ -21,7 +21,7 @@ const (
 	programVolume = "steading-runner"
 	// credentialsVolume holds the token's file.
 	credentialsVolume = "steading-credentials" //nolint:gosec // It is the name of a volume.
-	// reservedFolder is where both are mounted.
+	// reservedFolder is the parent of the mount paths of programVolume and credentialsVolume.
 	reservedFolder    = "/steading"
 	programFolder     = reservedFolder + "/bin"
 	credentialsFolder = reservedFolder + "/credentials"
@@ -59,7 +59,8 @@ func job(mg *v1alpha1.RunnerInstance, uuid string) (*batchv1.Job, error) {
 			Completions:  ptr.To[int32](1),
 			Parallelism:  ptr.To[int32](1),
 			BackoffLimit: ptr.To[int32](0),
-			// A backstop for when the provider is down. A runner may wait one timeout for a job, and run it for another.
+			// The deadline applies even if the provider is down. It is twice the job timeout, because a runner may wait that long for a
+			// job, and then run the job for as long again.
 			ActiveDeadlineSeconds: ptr.To(2 * int64(c.JobTimeoutSeconds)),
 			Template:              *t,
 		},
@@ -71,7 +72,7 @@ func merge(t *corev1.PodTemplateSpec, mg *v1alpha1.RunnerInstance, uuid string) 
 	c := mg.Spec.ForProvider.Config
 	t.Labels = union(t.Labels, Labels(mg))
 	if mg.Spec.ForProvider.Job != nil {
-		Protect(&t.ObjectMeta) // The runner gets its job before a poll can show that.
+		Protect(&t.ObjectMeta) // A targeted runner gets its job before a poll shows that.
 	}
 	setDefaults(&t.Spec)
 	main := container(&t.Spec, c.Pod.JobContainer)
@@ -109,8 +110,8 @@ func setDefaults(s *corev1.PodSpec) {
 	if s.ServiceAccountName == "" && s.DeprecatedServiceAccount == "" {
 		s.ServiceAccountName = names.RunnerAccount
 	}
-	// The runner does not reap orphans, so the pod's pause process must be PID 1. This is not the default for a template with sidecars:
-	// they could read the credential in /proc, and some must be PID 1 themselves.
+	// Share the process namespace, so that the pod's pause process is PID 1 and reaps orphans, which the runner does not. This default is
+	// not applied to a template with sidecars: they could read the credential in /proc, and some must be PID 1 themselves.
 	if s.ShareProcessNamespace == nil && !s.HostPID && !hasSidecars(s) {
 		s.ShareProcessNamespace = ptr.To(true)
 	}
@@ -120,8 +121,8 @@ func hasSidecars(s *corev1.PodSpec) bool {
 	return len(s.Containers) > 1 || slices.ContainsFunc(s.InitContainers, func(c corev1.Container) bool { return c.RestartPolicy != nil })
 }
 
-// copier builds the init container that copies the runner's binary, so that jobs can use any image. It has the job container's
-// resources in case a quota requires them. That costs nothing, since the two never run together.
+// copier builds the init container that copies the runner's binary, so that jobs can use any image. It has the same resources as the job's
+// container, in case a quota requires them. That reserves nothing extra, because the two containers never run at the same time.
 func copier(c v1alpha1.RunnerConfig, s corev1.PodSpec, main corev1.Container) corev1.Container {
 	security := restricted()
 	if s.SecurityContext == nil || ptr.Deref(s.SecurityContext.RunAsUser, 0) == 0 {
@@ -137,7 +138,7 @@ func copier(c v1alpha1.RunnerConfig, s corev1.PodSpec, main corev1.Container) co
 	}
 }
 
-// restricted returns a security context that meets the Pod Security Standard of that name.
+// restricted returns a security context that meets the restricted Pod Security Standard.
 func restricted() *corev1.SecurityContext {
 	return &corev1.SecurityContext{
 		AllowPrivilegeEscalation: ptr.To(false),
@@ -157,8 +158,8 @@ func Handle(mg *v1alpha1.RunnerInstance) string {
 	return p.Job.Handle
 }
 
-// secretVolume returns a volume with the given files of a Secret, or with all files. They are world-readable, since the job may run as any
-// user, but only the containers that need them mount them.
+// secretVolume returns a volume with the given files of a Secret, or with all files if none are given. The files are world-readable,
+// because the job may run as any user. Only the containers that need the files mount the volume.
 func secretVolume(name, secret string, files ...corev1.KeyToPath) corev1.Volume {
 	source := &corev1.SecretVolumeSource{SecretName: secret, Items: files, DefaultMode: ptr.To[int32](0o444)}
 	return corev1.Volume{Name: name, VolumeSource: corev1.VolumeSource{Secret: source}}

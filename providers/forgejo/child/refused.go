@@ -10,7 +10,7 @@ import (
 
 // A RefusedError indicates that a pool's template cannot be used.
 type RefusedError struct {
-	// Field is the path of the claim's field, such as spec.pod.template.spec.restartPolicy.
+	// Field is the path of the invalid field in the RunnerPool, such as spec.pod.template.spec.restartPolicy.
 	Field string
 	// Why gives the cause and the remedy.
 	Why string
@@ -26,7 +26,7 @@ func refused(field, format string, args ...any) error {
 	return &RefusedError{Field: field, Why: fmt.Sprintf(format, args...)}
 }
 
-// Paths of the templates in a claim.
+// Paths of the templates in a RunnerPool.
 const (
 	podField    = "spec.pod.template"
 	vmField     = "spec.vm.template"

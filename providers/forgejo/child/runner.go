@@ -10,9 +10,9 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A runner describes the binary that runs the jobs of one kind of server.
+// A runner describes the runner binary for one kind of server, Forgejo or Gitea.
 type runner interface {
-	// program returns the binary's path in the runner image. Its copy keeps the base name.
+	// program returns the binary's path in the runner image. The copy in the job's container has the same base name.
 	program() string
 	// arguments returns the arguments that run one job, with the runner's files in credentialsFolder.
 	arguments(mg *v1alpha1.RunnerInstance, uuid string) []string
@@ -22,7 +22,7 @@ type runner interface {
 	credential(mg *v1alpha1.RunnerInstance, r Registration) map[string][]byte
 	// configure adds the settings that are specific to this binary.
 	configure(s *settings, c v1alpha1.RunnerConfig)
-	// shareCache returns the settings by which a runner and a cache server find their secret in a file.
+	// shareCache returns the settings with which a runner or a cache server reads the cache's shared secret from file.
 	shareCache(file string) cacheSettings
 }
 
@@ -38,7 +38,8 @@ func programCopy(c v1alpha1.RunnerConfig) string {
 	return path.Join(programFolder, path.Base(runnerOf(c).program()))
 }
 
-// settings is the part of a runner's config file that pools set. Both binaries derive from the same code base, and share most keys.
+// settings is the part of a runner's config file that pools set. The Forgejo and Gitea runners derive from the same code base, and share
+// most keys.
 type settings struct {
 	Runner    runnerSettings     `json:"runner,omitzero"`
 	Cache     cacheSettings      `json:"cache,omitzero"`
@@ -51,7 +52,7 @@ type runnerSettings struct {
 	Timeout          string `json:"timeout,omitempty"`
 	ShutdownTimeout  string `json:"shutdown_timeout,omitempty"`
 	FetchIntervalMax string `json:"fetch_interval_max,omitempty"`
-	// ReportRetry is Forgejo's key, and ReportCloseTimeout Gitea's.
+	// ReportRetry applies to Forgejo's runner, and ReportCloseTimeout to Gitea's.
 	ReportRetry        retrySettings `json:"report_retry,omitzero"`
 	ReportCloseTimeout string        `json:"report_close_timeout,omitempty"`
 }
@@ -65,7 +66,7 @@ type cacheSettings struct {
 	Enabled        *bool  `json:"enabled,omitempty"`
 	Host           string `json:"host,omitempty"`
 	ExternalServer string `json:"external_server,omitempty"`
-	// SecretURL is Forgejo's key, and ExternalSecretFile Gitea's.
+	// SecretURL applies to Forgejo's runner, and ExternalSecretFile to Gitea's.
 	SecretURL          string `json:"secret_url,omitempty"`
 	ExternalSecretFile string `json:"external_secret_file,omitempty"`
 }

@@ -35,16 +35,16 @@ type State struct {
 	Phase Phase
 	// UID of the child.
 	UID types.UID
-	// InstanceUID is the UID of its virtual machine's instance, once that has run.
+	// InstanceUID is the UID of the child's VirtualMachineInstance, once that instance has run.
 	InstanceUID types.UID
 	// ExitedZero means that the runner exited cleanly, as it does after reporting a job.
 	ExitedZero bool
 	// Quiet means that nothing in the child runs or will start by itself.
 	Quiet bool
-	// Finished means that the virtual machine shut down by itself and its instance still exists. Halting it would delete the instance and
-	// its log.
+	// Finished means that the virtual machine shut down by itself and its VirtualMachineInstance still exists. Halting the machine would
+	// delete the instance and its log.
 	Finished bool
-	// Settling means that the pods have terminated, but the Job's status does not show it yet. The Job becomes quiet by itself.
+	// Settling means that the pods have terminated, but the Job's status does not show it yet. Quiet will become true without any action.
 	Settling bool
 	// Podless means that the Job has not created a pod yet.
 	Podless bool
@@ -82,7 +82,7 @@ func OfJob(j *batchv1.Job, all []corev1.Pod, container string) State {
 	case j.Spec.Suspend != nil && *j.Spec.Suspend:
 		s.Phase, s.Message = Ended, "its Job is suspended"
 	default:
-		// A Job without pods is not quiet: it is about to create one.
+		// A Job that has not finished is never Quiet. If it has no pods, it is about to create one.
 		s.Settling, s.Quiet, s.Podless = s.Quiet && s.Phase == Ended, false, len(all) == 0
 	}
 	switch {
@@ -175,8 +175,8 @@ func waitsFor(p *corev1.Pod) string {
 	return ""
 }
 
-// OfMachine derives the state from a VirtualMachine and its instance, which may be nil. ran is the UID of the first instance that
-// was seen running, if any.
+// OfMachine derives the state from a VirtualMachine and its VirtualMachineInstance, which may be nil. ran is the UID of the first instance
+// that was seen running, if any.
 func OfMachine(vm *kubevirtv1.VirtualMachine, vmi *kubevirtv1.VirtualMachineInstance, ran types.UID) State {
 	s := State{Phase: Starting, UID: vm.UID}
 	off := staysOff(vm)
@@ -189,7 +189,8 @@ func OfMachine(vm *kubevirtv1.VirtualMachine, vmi *kubevirtv1.VirtualMachineInst
 		return s
 	}
 	if ran != "" && vmi.UID != ran {
-		// KubeVirt creates a new instance when one is deleted, but the first runner has already used the credential.
+		// Treat a different instance as ended. KubeVirt creates a new instance when one is deleted, but the first instance has already used
+		// the credential.
 		s.Phase, s.Message = Ended, "the instance of its virtual machine was deleted, and started again"
 		return s
 	}
@@ -203,7 +204,7 @@ func OfMachine(vm *kubevirtv1.VirtualMachine, vmi *kubevirtv1.VirtualMachineInst
 	case kubevirtv1.Succeeded:
 		s.Phase, s.ExitedZero, s.Message = Ended, true, "its guest shut down"
 		if vmi.DeletionTimestamp != nil {
-			// KubeVirt also reports Succeeded for a guest that was destroyed without a grace period.
+			// Do not count this as a clean exit: KubeVirt also reports Succeeded for a guest that was destroyed without a grace period.
 			s.ExitedZero, s.Message = false, "its virtual machine was stopped"
 		}
 	case kubevirtv1.Failed:
@@ -216,7 +217,8 @@ func OfMachine(vm *kubevirtv1.VirtualMachine, vmi *kubevirtv1.VirtualMachineInst
 	return s
 }
 
-// staysOff reports whether a deleted instance stays deleted. With the run strategy Once, KubeVirt would replace it.
+// staysOff reports whether KubeVirt would not replace the machine's instance if it were deleted. With the run strategy Once, KubeVirt does
+// replace it.
 func staysOff(vm *kubevirtv1.VirtualMachine) bool {
 	strategy := ptr.Deref(vm.Spec.RunStrategy, kubevirtv1.RunStrategyOnce)
 	return vm.DeletionTimestamp != nil || strategy == kubevirtv1.RunStrategyHalted || strategy == kubevirtv1.RunStrategyManual
@@ -264,7 +266,7 @@ func machineWaitsFor(vm *kubevirtv1.VirtualMachine) string {
 	return ""
 }
 
-// noInstance is KubeVirt's reason for a machine without an instance. It does not give the cause.
+// noInstance is KubeVirt's condition reason for a VirtualMachine without an instance. It does not explain why the instance is missing.
 const noInstance = "VMINotExists"
 
 // entered returns when an instance entered one of the phases, by its node's clock, or zero.

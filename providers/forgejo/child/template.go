@@ -127,7 +127,8 @@ func reservedVolume(name string) bool {
 	return slices.Contains([]string{programVolume, credentialsVolume, cacheVolume, dockerName, sharedVolume, caVolume}, name)
 }
 
-// checkMetadata rejects Steading's labels, which could forge ownership, and finalizers and owner references, which interfere with deletion.
+// checkMetadata rejects Steading's own labels in a template, because they could forge ownership. It also rejects finalizers and owner
+// references, which interfere with deletion.
 func checkMetadata(field string, m metav1.ObjectMeta) error {
 	for k := range m.Labels {
 		if k == names.LabelManagedBy || strings.HasPrefix(k, names.LabelPrefix) {

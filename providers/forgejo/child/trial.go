@@ -16,9 +16,9 @@ type Trial struct {
 	Client client.Client
 }
 
-// Try reports whether the API server accepts a runner's VirtualMachine or Workload. Jobs always pass, because [Check] covers them. It
-// returns a [RefusedError] for an invalid template, and another error if the provider does not have permission. For an inconclusive
-// failure, such as an exhausted quota, it returns false and nil.
+// Try reports whether the API server accepts a runner's VirtualMachine or Workload in a dry run. Jobs always pass, because [Check] covers
+// them. Try returns a [RefusedError] for an invalid template, and another error if the provider does not have permission. For an
+// inconclusive failure, such as an exhausted quota, it returns false and nil.
 func (t Trial) Try(ctx context.Context, mg *v1alpha1.RunnerInstance) (taken bool, err error) {
 	field := vmField
 	switch KindOf(mg.Spec.ForProvider.Config) {

@@ -28,11 +28,12 @@ func trust(env []corev1.EnvVar, server steading.Forge) []corev1.EnvVar {
 	if variable(env, "NODE_EXTRA_CA_CERTS") == nil {
 		env = append(env, corev1.EnvVar{Name: "NODE_EXTRA_CA_CERTS", Value: file})
 	}
-	// The bundle replaces git's CAs, so it is set for this server alone.
+	// http.sslCAInfo replaces git's CAs, so set it only for this server's URL.
 	return configureGit(env, "http."+server.URL+".sslCAInfo", file)
 }
 
-// configureGit appends a setting to those that git reads from its environment. It leaves env alone if their number is unknown.
+// configureGit appends a setting to those that git reads from GIT_CONFIG_* environment variables. It returns env unchanged if
+// GIT_CONFIG_COUNT is not a literal number.
 func configureGit(env []corev1.EnvVar, key, value string) []corev1.EnvVar {
 	const name = "GIT_CONFIG_COUNT"
 	if variable(env, name) == nil {

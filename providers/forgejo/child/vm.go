@@ -17,7 +17,8 @@ import (
 // longestVolumeLabel is the maximum length of a CD-ROM's volume label, in bytes.
 const longestVolumeLabel = 32
 
-// A machine holds a template twice: typed for reading, and unstructured to keep the fields of a newer KubeVirt.
+// A machine holds a VirtualMachine template in two forms. The typed form is for reading. The unstructured form is for editing, and
+// preserves fields from a newer KubeVirt version.
 type machine struct {
 	kubevirtv1.VirtualMachine
 	all map[string]any

@@ -41,8 +41,8 @@ import (
 // root is the path of the module's root.
 const root = "../../../"
 
-// A bench is a control plane with the provider as it is installed, a Forgejo server, and a node that runs runners. Only the queue is
-// polled.
+// A bench is a test fixture: a control plane with the provider as it is installed, a Forgejo server, and a node that runs runners. Only the
+// queue is polled.
 type bench struct {
 	client.Client
 	plane   *local.Plane
@@ -303,7 +303,7 @@ func (b *bench) settings(t *testing.T, change func(*steading.RunnerPoolSpec)) {
 	must(t, b.Patch(t.Context(), r, client.MergeFrom(before)))
 }
 
-// spare returns a runner that waits for a job, other than the one named by but.
+// spare returns a runner that is waiting for a job and whose name differs from the argument but.
 func (b *bench) spare(t *testing.T, but string) v1alpha1.RunnerInstance {
 	t.Helper()
 	var found v1alpha1.RunnerInstance

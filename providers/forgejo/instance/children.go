@@ -21,7 +21,8 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/child"
 )
 
-// children reads, stops and deletes runners' objects in the job namespaces.
+// children reads, stops and deletes the objects that run runners (Jobs, VirtualMachines and Workloads) and their Secrets in the job
+// namespaces.
 type children struct {
 	client client.Client
 	// cached reads Jobs, Pods and Runners. uncached is for reads that must be fresh, and for optional kinds.
@@ -50,7 +51,7 @@ func (c children) state(ctx context.Context, mg *v1alpha1.RunnerInstance) (child
 		return child.State{}, errors.Wrapf(err, "cannot read what the runner runs in, %s", child.Key(mg))
 	}
 	if made := mg.Status.AtProvider.Child; made != nil && s.Phase != child.Missing && s.UID != made.UID {
-		// Somebody recreated the child under the same name.
+		// The child was recreated under the same name, so the runner's own child is gone.
 		return child.Gone(), nil
 	}
 	return s, nil
@@ -94,7 +95,8 @@ func (c children) pods(ctx context.Context, mg *v1alpha1.RunnerInstance, j *batc
 	return slices.DeleteFunc(l.Items, func(p corev1.Pod) bool { return !metav1.IsControlledBy(&p, j) }), nil
 }
 
-// refusal returns why a Job cannot create its pod, such as a quota, or "". Only the Job's events have the reason.
+// refusal returns the reason why a Job cannot create its pod, such as a quota, or "". It reads the Job's events, which are the only source
+// of that reason.
 func (c children) refusal(ctx context.Context, mg *v1alpha1.RunnerInstance) string {
 	l := &corev1.EventList{}
 	err := c.uncached.List(ctx, l, client.InNamespace(mg.Spec.ForProvider.Config.JobNamespace), client.MatchingFields{"involvedObject.name": mg.Name})
@@ -109,7 +111,8 @@ func (c children) refusal(ctx context.Context, mg *v1alpha1.RunnerInstance) stri
 	return ""
 }
 
-// machine reads a VirtualMachine and its instance from the API server, which may not serve the kinds.
+// machine returns the state of a runner's VirtualMachine and its instance. It reads them uncached, because the API server may not serve
+// these kinds.
 func (c children) machine(ctx context.Context, mg *v1alpha1.RunnerInstance) (child.State, error) {
 	vm := &kubevirtv1.VirtualMachine{}
 	err := c.uncached.Get(ctx, child.Key(mg), vm)
@@ -134,7 +137,7 @@ func (c children) machine(ctx context.Context, mg *v1alpha1.RunnerInstance) (chi
 	return child.OfMachine(vm, vmi, ran), nil
 }
 
-// workload reads a Workload from the API server, which may not serve the kind.
+// workload returns the state of a runner's Workload. It reads the Workload uncached, because the API server may not serve that kind.
 func (c children) workload(ctx context.Context, mg *v1alpha1.RunnerInstance) (child.State, error) {
 	w := &enginev1.Workload{}
 	switch err := c.uncached.Get(ctx, child.Key(mg), w); {
@@ -163,8 +166,8 @@ func empty(mg *v1alpha1.RunnerInstance) client.Object {
 	}
 }
 
-// stop stops the child but keeps the object. It suspends a Job (which deletes its pods), stops a Workload, or halts a machine. A finished
-// machine is only prevented from restarting.
+// stop stops the child but does not delete the object. It suspends a Job (which deletes its pods), stops a Workload, or halts a virtual
+// machine. A virtual machine that has finished is only prevented from restarting.
 func (c children) stop(ctx context.Context, mg *v1alpha1.RunnerInstance, s child.State) error {
 	o, spec := empty(mg), `{"suspend":true}`
 	switch o.(type) {
@@ -180,7 +183,7 @@ func (c children) stop(ctx context.Context, mg *v1alpha1.RunnerInstance, s child
 	patch := `{"metadata":{"uid":"` + string(s.UID) + `"},"spec":` + spec + `}`
 	err := c.client.Patch(ctx, o, client.RawPatch(types.MergePatchType, []byte(patch)))
 	if absent(err) || kerrors.IsConflict(err) {
-		// A conflict means another UID, so the object is not the runner's.
+		// Ignore a conflict: the object has a different UID, so it is not the runner's.
 		return nil
 	}
 	return errors.Wrapf(err, "cannot stop what the runner ran in, %s", child.Key(mg))
@@ -193,7 +196,7 @@ func (c children) delete(ctx context.Context, mg *v1alpha1.RunnerInstance) error
 	}
 	err := c.client.Delete(ctx, empty(mg), opts...)
 	if absent(err) || kerrors.IsConflict(err) {
-		// A conflict means another UID, so the object is not the runner's.
+		// Ignore a conflict: the object has a different UID, so it is not the runner's.
 		return nil
 	}
 	return errors.Wrapf(err, "cannot delete what the runner runs in, %s", child.Key(mg))
@@ -214,7 +217,7 @@ func (c children) credentials(ctx context.Context, mg *v1alpha1.RunnerInstance) 
 	return s, nil
 }
 
-// deleteCredentials deletes the runner's Secret. A known UID saves reading it first.
+// deleteCredentials deletes the runner's Secret. If known is the Secret's UID, the Secret is not read first.
 func (c children) deleteCredentials(ctx context.Context, mg *v1alpha1.RunnerInstance, known types.UID) error {
 	key := child.CredentialsKey(mg)
 	s := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name, UID: known}}

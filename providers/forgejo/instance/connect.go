@@ -29,8 +29,8 @@ func (c *connector) Connect(_ context.Context, mg *v1alpha1.RunnerInstance) (fra
 	return &external{connector: c, memory: c.memories.of(mg.UID)}, nil
 }
 
-// session returns a session with the runner's server. It prefers the pool's current token and CA while the pool polls the same
-// server and scope, because the runner's original ones may have been revoked.
+// session returns a session with the runner's server. It prefers the pool's current token and CA, because the ones that the runner was
+// created with may have been revoked. That applies only while the pool successfully polls the same server and scope.
 func (c *connector) session(ctx context.Context, mg *v1alpha1.RunnerInstance) (Server, error) {
 	p := mg.Spec.ForProvider
 	way := p.Config.Forge()

@@ -8,8 +8,8 @@ import (
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 )
 
-// dies runs a scenario repeatedly, and crashes the process after the first mutating call, then after the second, and so on. Each crash
-// point is run twice: once before the next call, and once with the last call's response lost.
+// dies runs a scenario repeatedly, and crashes the provider after the first mutating call, then after the second, and so on. Each crash
+// point is run twice: once with the crash before the next call, and once with the last call's response lost.
 func dies(t *testing.T, begin, tell, end func(*world)) {
 	t.Helper()
 	for _, lost := range []bool{false, true} {

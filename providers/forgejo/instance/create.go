@@ -22,7 +22,8 @@ import (
 // bindingTimeout is how long Forbidden is retried in the job namespace, since a new RoleBinding takes a moment to work.
 const bindingTimeout = 30 * time.Second
 
-// soon is the requeue delay after creation, usually enough for the caches. The next reconcile records the child.
+// soon is the requeue delay after creating a runner, which is usually enough for the caches to catch up. The next reconcile records the
+// child in the status.
 const soon = 20 * time.Millisecond
 
 // create runs one creation attempt, and records its start and end times. The start time shows that a registration may exist, in case the
@@ -32,7 +33,7 @@ func (e *external) create(ctx context.Context, mg *v1alpha1.RunnerInstance) erro
 		return errors.Wrap(err, "cannot record that the runner is being made")
 	}
 	if err := e.attempt(ctx, mg); err != nil {
-		_ = e.noteTime(ctx, mg, xpmeta.SetExternalCreateFailed) // The attempt's error matters more.
+		_ = e.noteTime(ctx, mg, xpmeta.SetExternalCreateFailed) // Ignore this error, and return the attempt's.
 		return err
 	}
 	return errors.Wrap(e.noteTime(ctx, mg, xpmeta.SetExternalCreateSucceeded), "cannot record that the runner was made")
@@ -61,12 +62,13 @@ func (e *external) attempt(ctx context.Context, mg *v1alpha1.RunnerInstance) err
 	return nil
 }
 
-// noteTime stores the current time in an annotation. The write fails if mg is stale, so no runner is created twice.
+// noteTime stores the current time in an annotation of the RunnerInstance. The update fails if mg is stale, which prevents a runner from
+// being created twice.
 func (e *external) noteTime(ctx context.Context, mg *v1alpha1.RunnerInstance, annotate func(metav1.Object, time.Time)) error {
 	status := mg.Status.DeepCopy()
 	annotate(mg, e.o.Clock.Now())
 	err := e.children.client.Update(ctx, mg)
-	mg.Status = *status // Update replaced it with the stored status.
+	mg.Status = *status // Restore the status, which Update replaced with the stored one.
 	return err
 }
 
@@ -86,7 +88,7 @@ func (e *external) register(ctx context.Context, s Server, mg *v1alpha1.RunnerIn
 	r, err := s.Register(ctx, mg.Name, markOf(mg))
 	switch {
 	case errors.Is(err, api.ErrForbidden), errors.Is(err, api.ErrRefused):
-		// Polls would not reveal this: they succeed with a read-only token.
+		// Fail the runner to report the problem. Polls would not reveal it, because they succeed with a read-only token.
 		return e.fail(ctx, mg, err)
 	case err != nil:
 		return err
@@ -123,8 +125,8 @@ func (e *external) known(ctx context.Context, mg *v1alpha1.RunnerInstance) (bool
 	return ok && r.ID == have.ID && r.UUID == have.UUID, nil
 }
 
-// deregisterOld removes an earlier attempt's registration, whose token is lost. It uses the recorded ID, or else the mark in the
-// description.
+// deregisterOld removes the registration of an earlier attempt, whose token is lost. It finds the registration by its recorded ID, or else
+// by the mark in its description (see markOf).
 func (e *external) deregisterOld(ctx context.Context, s Server, mg *v1alpha1.RunnerInstance) error {
 	if mg.Status.AtProvider.Registration != nil {
 		return deregisterIfSame(ctx, s, mg)
@@ -200,7 +202,8 @@ func (e *external) makeChild(ctx context.Context, mg *v1alpha1.RunnerInstance) e
 	return nil
 }
 
-// final fails the runner if a write to the job namespace cannot succeed on retry. It returns other errors unchanged.
+// final marks the runner as failed if err shows that a write to the job namespace cannot succeed on retry. It returns other errors
+// unchanged.
 func (e *external) final(ctx context.Context, mg *v1alpha1.RunnerInstance, err error) error {
 	switch {
 	case err == nil:
@@ -215,7 +218,7 @@ func (e *external) final(ctx context.Context, mg *v1alpha1.RunnerInstance, err e
 	}
 }
 
-// fail records the result CreateFailed, and returns the error why.
+// fail records the result CreateFailed with the message of why, and then returns why.
 func (e *external) fail(ctx context.Context, mg *v1alpha1.RunnerInstance, why error) error {
 	if _, err := e.conclude(ctx, mg, runnerResult{reason: v1alpha1.CreateFailed, message: why.Error()}); err != nil {
 		return err

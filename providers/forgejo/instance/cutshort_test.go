@@ -15,10 +15,10 @@ import (
 	"github.com/steading-dev/steading/test/fakes/forgejo"
 )
 
-// kill is how long a kubelet lets a container run after SIGTERM, if its grace period is 0.
+// kill is how long a kubelet lets a container run after SIGTERM if the container's grace period is 0.
 const kill = 2 * time.Second
 
-// busy lets the runner take a job, and returns its task.
+// busy lets the runner take a job, and returns the ID of the job's Forgejo task.
 func (w *world) busy() string {
 	w.t.Helper()
 	task := w.take()
@@ -26,8 +26,8 @@ func (w *world) busy() string {
 	return task
 }
 
-// The job is canceled right after a read of the registration. Only the controller's own triggers cause a reconcile: the watch, and its
-// requeue delay.
+// The test cancels the job right after the controller has read the registration. It reconciles only when the controller's own triggers
+// fire: the watch on the registration, and the requeue delay.
 func TestTheRunnerOfACancelledJobIsStoppedWithinTenSeconds(t *testing.T) {
 	inGuest := func(w *world) {
 		w.runner(boots)

@@ -18,27 +18,28 @@ import (
 const (
 	// retry is the interval between deregistration attempts.
 	retry = 5 * time.Second
-	// abandonCheckAfter is how long a deletion runs before the claim's abandon annotation is read.
+	// abandonCheckAfter is how long a deletion runs before the RunnerPool's abandon annotation is read.
 	abandonCheckAfter = 10 * time.Second
 )
 
-// reasonLetGo is the reason of the event on the claim when the controller gives up on a runner.
+// reasonLetGo is the reason of the event on the RunnerPool when the controller gives up on cleaning up a runner.
 const reasonLetGo event.Reason = "RunnerLetGo"
 
 // A remainder describes the resources of a deleted runner that still exist.
 type remainder struct {
-	// child and credentials are in the job namespace, and could still run a job.
+	// child and credentials are true if the runner's child or its Secret still exists in the job namespace. Either could still be used to
+	// run a job.
 	child, credentials bool
 	// childGoes is true if the child is already being deleted.
 	childGoes bool
-	// registration is on the server.
+	// registration is true if the runner's registration may still exist on the server.
 	registration bool
 }
 
 func (r remainder) none() bool { return !r.child && !r.credentials && !r.registration }
 
-// observeDeletion returns Missing when nothing is left or an operator abandoned the pool. After letGoAfter it also gives up on
-// harmless leftovers: a registration, or a child that is already terminating.
+// observeDeletion returns Missing when none of the runner's resources is left, or when an operator has abandoned the pool. After letGoAfter
+// it also returns Missing if only harmless leftovers remain: a registration, or a child that is already terminating.
 func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.RunnerInstance) (framework.State, error) {
 	mg.SetConditions(xpv2.Deleting().WithObservedGeneration(mg.GetGeneration()))
 	left, err := e.left(ctx, mg)
@@ -112,7 +113,7 @@ func (e *external) Delete(ctx context.Context, mg *v1alpha1.RunnerInstance) erro
 	return nil
 }
 
-// letGo gives up on a runner, and lists its leftovers in an event on the claim.
+// letGo gives up on cleaning up a runner, and lists its leftovers in an event on the RunnerPool.
 func (e *external) letGo(ctx context.Context, mg *v1alpha1.RunnerInstance, left remainder) {
 	p := mg.Spec.ForProvider
 	var what []string

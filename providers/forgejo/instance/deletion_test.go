@@ -131,7 +131,7 @@ func TestDeletionDoesNotWaitForEver(t *testing.T) {
 	}
 }
 
-// wantLetGo expects an event on the claim that lists the possible leftovers.
+// wantLetGo expects an event on the RunnerPool that lists the possible leftovers.
 func (w *world) wantLetGo(want bool, what string) {
 	w.t.Helper()
 	select {
@@ -188,8 +188,8 @@ func TestTheJobNamespaceGoes(t *testing.T) {
 	}
 }
 
-// TestTheJobNamespaceGoesUnderAPool deletes the job namespace of a pool that remains. The provider loses read access, and the runners there
-// count as ended.
+// TestTheJobNamespaceGoesUnderAPool deletes the job namespace of a pool that still exists. The provider loses read access, and the runners
+// in that namespace must count as ended.
 func TestTheJobNamespaceGoesUnderAPool(t *testing.T) {
 	cases := map[string]struct {
 		reason string

@@ -34,7 +34,7 @@ func TestMakesARunner(t *testing.T) {
 	}
 }
 
-// The pool reads this time to determine whether a poll should have listed the runner.
+// The pool uses the end time of the creation to determine whether a poll should have listed the runner.
 func TestTheEndOfCreationIsRecorded(t *testing.T) {
 	w := newWorld(t)
 	w.runner()

@@ -434,8 +434,9 @@ func TestALogIsKept(t *testing.T) {
 	}
 }
 
-// TestAJobThatIsOverIsWaitedFor covers a Job whose pods have terminated while the Job controller is down, so its status is stale. Stopping
-// it would only suspend it, which frees its slot while it appears to run.
+// TestAJobThatIsOverIsWaitedFor covers a Job whose pods have terminated while the Job controller is down, so the Job's status is stale. The
+// runner must wait for the status. Stopping the Job would only suspend it, which would free the runner's slot while the Job still appears
+// to run.
 func TestAJobThatIsOverIsWaitedFor(t *testing.T) {
 	w := newWorld(t)
 	w.ready()
@@ -448,8 +449,9 @@ func TestAJobThatIsOverIsWaitedFor(t *testing.T) {
 	}
 }
 
-// TestAQueueThatIsTooLong checks that a queue that is too long to read does not block a slot. A runner that was never online has no job,
-// and a runner whose job is not listed does not wait for it. An online runner, however, may have a job that is not listed.
+// TestAQueueThatIsTooLong checks that a queue that is too long to read does not block a runner's slot. A runner that was never online is
+// known to have no job. A runner whose target job is not listed does not wait for that job. An online runner, however, may have a job that
+// is not listed.
 func TestAQueueThatIsTooLong(t *testing.T) {
 	cases := map[string]struct {
 		before, then func(*world)

@@ -65,7 +65,7 @@ func (m *machines) begin(ctx context.Context, resource schema.GroupVersionResour
 		o.LabelSelector = labels.SelectorFromSet(labels.Set{names.LabelManagedBy: names.ManagedBy}).String()
 	}
 	informer := metadatainformer.NewFilteredMetadataInformer(m.client, resource, metav1.NamespaceAll, 0, cache.Indexers{}, ours).Informer()
-	// This fails only on a stopped informer.
+	// Ignore the error: AddEventHandler fails only on a stopped informer.
 	_, _ = informer.AddEventHandler(cache.ResourceEventHandlerFuncs{
 		AddFunc:    m.enqueue,
 		UpdateFunc: func(_, now any) { m.enqueue(now) },

@@ -189,7 +189,7 @@ func TestMachinesAreWatchedOnceTheyAreServed(t *testing.T) {
 
 	machine := child.VirtualMachine.GroupVersion().WithResource("virtualmachines")
 	for _, round := range []string{"a", "b"} {
-		// The order matters, since the fake drops events between a list and the following watch.
+		// Add the VirtualMachine before its CRD, because the fake client drops events between a list and the following watch.
 		add(t, c, machine, "VirtualMachine", "acme-ci", round, map[string]string{names.LabelManagedBy: names.ManagedBy, names.LabelRunner: round})
 		add(t, c, definitionsResource, "CustomResourceDefinition", "", "virtualmachines.kubevirt.io", nil)
 		want := reconcile.Request{}

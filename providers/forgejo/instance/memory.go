@@ -7,12 +7,13 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// A memory holds in-process state about a runner that no object records. A restart resets its timers, which can delay a runner's result but
-// never hasten it.
+// A memory holds in-process state about a runner that no Kubernetes object records. A restart of the provider resets the timers, which can
+// delay a runner's result but never hasten it.
 type memory struct {
 	// registered is when the runner was registered by this process.
 	registered time.Time
-	// gone, ended and idle are when the runner was first seen deregistered, exited, and without a job.
+	// gone is when the runner was first seen deregistered, ended is when it was first seen exited, and idle is when it was first seen
+	// without a job.
 	gone, ended, idle time.Time
 	// stopped is when the child of a busy runner was first requested to stop.
 	stopped time.Time
@@ -23,7 +24,7 @@ type memory struct {
 	spent bool
 	// child is the UID of the child, if this process created it.
 	child types.UID
-	// tasks are the IDs of the tasks that were running at the last call of free.
+	// tasks holds the IDs of the Forgejo tasks that were running at the last call of external.free.
 	tasks map[int64]bool
 }
 
@@ -33,7 +34,7 @@ type memories struct {
 	by map[types.UID]*memory
 }
 
-// of returns an instance's memory. That needs no lock, because reconciles of one object never overlap.
+// of returns the memory of a RunnerInstance. The caller may use it without a lock, because reconciles of one object never overlap.
 func (m *memories) of(uid types.UID) *memory {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -52,7 +53,7 @@ func (m *memories) forget(uid types.UID) {
 	delete(m.by, uid)
 }
 
-// since returns how long a condition has been true. It stores the start time in t, and clears t when the condition is false.
+// since returns how long the condition so has been true. It stores the start time in t, and clears t when the condition is false.
 func since(t *time.Time, so bool, now time.Time) time.Duration {
 	switch {
 	case !so:

@@ -99,8 +99,8 @@ func (e *external) observeUndecided(ctx context.Context, mg *v1alpha1.RunnerInst
 	return framework.Current, nil
 }
 
-// unregistered returns StartupTimeout for a runner that could not be registered in time. It returns no result while polls of the server
-// also fail.
+// unregistered returns the result StartupTimeout for a runner that could not be registered in time. It returns no result while polls of the
+// server fail too.
 func (e *external) unregistered(ctx context.Context, mg *v1alpha1.RunnerInstance) runnerResult {
 	tried := mg.GetCondition(xpv2.TypeSynced)
 	limit := mg.Spec.ForProvider.Config.StartupTimeoutSeconds
@@ -119,8 +119,8 @@ func (e *external) unregistered(ctx context.Context, mg *v1alpha1.RunnerInstance
 	return runnerResult{reason: v1alpha1.StartupTimeout, message: explain(msg, strings.TrimPrefix(tried.Message, "create failed: "))}
 }
 
-// excused returns the time until which startup timeouts are suspended after a server outage. The extension equals the outage, up
-// to the startup timeout.
+// excused returns the time until which startup timeouts are suspended after a server outage. The suspension starts when the outage ends,
+// and lasts as long as the outage did, but at most startup.
 func excused(s Server, startup time.Duration) time.Time {
 	at, outage := s.Recovered()
 	return at.Add(min(outage, startup))
@@ -130,13 +130,13 @@ func excused(s Server, startup time.Duration) time.Time {
 func (e *external) observeChild(ctx context.Context, mg *v1alpha1.RunnerInstance) (made bool, err error) {
 	st := &mg.Status.AtProvider
 	if made := e.memory.child; made != "" && st.Child == nil {
-		st.Child = reference(mg, made) // A child that was deleted right after its creation is not created again.
+		st.Child = reference(mg, made) // Record it, so that a child deleted right after creation is not recreated.
 	}
 	if e.child, err = e.children.state(ctx, mg); err != nil {
 		return false, err
 	}
 	if e.child.Phase == child.Missing && st.Child == nil {
-		// A child that is not created yet has not ended.
+		// Report a child that has not been created yet as Starting, so that it does not count as ended.
 		e.child.Phase = child.Starting
 		return false, nil
 	}
@@ -157,7 +157,8 @@ func (e *external) observeChild(ctx context.Context, mg *v1alpha1.RunnerInstance
 	return true, nil
 }
 
-// podless returns the time left until the events of a Job without a pod are read. No watch covers them.
+// podless returns the time left until the controller reads the events of a Job that has no pod. Events are polled, because no watch covers
+// them.
 func (e *external) podless(mg *v1alpha1.RunnerInstance) time.Duration {
 	return max(0, recheck-e.o.Clock.Since(mg.CreationTimestamp.Time))
 }
@@ -174,15 +175,15 @@ func (e *external) determineResult(ctx context.Context, mg *v1alpha1.RunnerInsta
 		return runnerResult{}, errors.Wrap(err, "cannot ask the server about the runner")
 	}
 	s.Track(st.Registration.ID, client.ObjectKeyFromObject(mg))
-	if st.StartTime != nil || st.OnlineTime != nil { // From now on it may take a job at any time.
+	if st.StartTime != nil || st.OnlineTime != nil { // Watch the registration: the runner may take a job at any time now.
 		s.Watch(client.ObjectKeyFromObject(mg))
 	}
 
 	r, began := s.Listed(st.Registration.ID)
 	if r != nil && !isOwn(mg, *r) {
-		r = nil // The ID was reused.
+		r = nil // The server has reused the ID for another runner.
 	}
-	if r != nil && st.State != v1alpha1.StateGone { // The listing may predate the response that reported it gone.
+	if r != nil && st.State != v1alpha1.StateGone { // Keep StateGone: the list may be older than the "not found" response.
 		e.recordServerState(mg, *r)
 	}
 	unlisted := r == nil && !began.IsZero() && began.After(e.memory.registered)
@@ -251,9 +252,9 @@ func (e *external) readRegistration(ctx context.Context, s Server, mg *v1alpha1.
 	return nil
 }
 
-// free reports whether a runner that shows as idle certainly has no job. A runner shows as idle for about a second after taking a job, but
-// the job already shows as running. Any newly running job that the runner could have taken therefore restarts its idle timer, as does a
-// queue that is too long to read. A job that names its runner is conclusive.
+// free reports whether a runner that shows as idle certainly has no job. A runner shows as idle for about a second after taking a job,
+// although the job already shows as running. The runner's idle timer is therefore restarted if a job that it could have taken is newly
+// running, or if the queue is too long to read. If the server reports which runner has a job, only that runner ID is compared.
 func (e *external) free(ctx context.Context, s Server, mg *v1alpha1.RunnerInstance) (bool, error) {
 	if mg.Status.AtProvider.OnlineTime == nil {
 		return true, nil
@@ -286,7 +287,7 @@ func (e *external) recordServerState(mg *v1alpha1.RunnerInstance, r api.Runner) 
 	st := &mg.Status.AtProvider
 	st.State = stateOf(r)
 	if mg.Spec.ForProvider.Config.Forge().Scope.User != nil && st.Registration.OwnerID == 0 {
-		st.Registration.OwnerID = r.OwnerID // Older versions did not record it.
+		st.Registration.OwnerID = r.OwnerID // Older provider versions did not record the owner.
 	}
 	now := metav1.NewTime(e.o.Clock.Now())
 	if st.OnlineTime == nil && hasConnected(r) {
@@ -324,11 +325,12 @@ func (e *external) evaluate(ctx context.Context, from Server, mg *v1alpha1.Runne
 	return s.evaluate(), nil
 }
 
-// recheck is the interval for reading a starting child's Secret and events. Neither is watched; the provider may not list Secrets
-// cluster-wide.
+// recheck is the interval for reading a starting child's Secret and events, neither of which is watched. A watch on Secrets is impossible,
+// because the provider may not list them cluster-wide.
 const recheck = 30 * time.Second
 
-// credentialsLost reports whether the Secret is gone. It trusts a successful read for the recheck interval.
+// credentialsLost reports whether the runner's Secret is gone. After finding the Secret, it does not read it again for the recheck
+// interval.
 func (e *external) credentialsLost(ctx context.Context, mg *v1alpha1.RunnerInstance) (bool, error) {
 	if now := e.o.Clock.Now(); now.Sub(e.memory.seen) >= recheck {
 		secret, err := e.children.credentials(ctx, mg)

@@ -87,8 +87,8 @@ func TestANumberThatIsAnotherOnes(t *testing.T) {
 	}
 }
 
-// TestAServerThatWasAway checks that a runner that started during a server outage does not time out, but gets the length of the outage to
-// connect. The same holds for a runner that could not be registered.
+// TestAServerThatWasAway checks that a runner that started during a server outage does not time out, but gets as much extra time to connect
+// as the outage lasted. The same holds for a runner that could not be registered.
 func TestAServerThatWasAway(t *testing.T) {
 	for name, registered := range map[string]bool{"Registered": true, "Unregistered": false} {
 		t.Run(name, func(t *testing.T) {

@@ -50,7 +50,7 @@ func (e *external) awaitReport(ctx context.Context, mg *v1alpha1.RunnerInstance)
 		err = e.readRegistration(ctx, s, mg)
 	}
 	if err != nil || st.State == v1alpha1.StateGone || st.ActiveTime == nil {
-		return false // Deregistering reports the error.
+		return false // Ignore err: the following deregistration reports it.
 	}
 	e.RequeueAfter(time.Second)
 	return true
@@ -101,8 +101,8 @@ func deregisterIfSame(ctx context.Context, s Server, mg *v1alpha1.RunnerInstance
 	return s.Deregister(ctx, known.ID)
 }
 
-// stop stops the child, and returns its state before that. A child whose runner has exited gets a grace period: the kubelet reports
-// a container's exit before the pod's, and suspending the Job in between would delete the pod and its log.
+// stop stops the child, and returns the state that it had before. If the runner has already exited, stop first waits for the grace period.
+// The kubelet reports a container's exit before the pod's, and suspending the Job in between would delete the pod and its log.
 func (e *external) stop(ctx context.Context, mg *v1alpha1.RunnerInstance) (child.State, error) {
 	s, err := e.children.state(ctx, mg)
 	if err != nil || s.Quiet || s.Settling {

@@ -21,7 +21,7 @@ func TestRequestsOfARunnersLife(t *testing.T) {
 	w.requests = nil
 	w.forgejo.ResetCounts()
 	w.converge()
-	for range 3 { // Its pod starts and reports its status.
+	for range 3 { // The runner's pod starts and reports its status.
 		w.clock.Step(time.Second)
 		w.converge()
 	}
@@ -39,7 +39,7 @@ func TestRequestsOfARunnersLife(t *testing.T) {
 	task := w.take()
 	listing()
 	w.report(task, "RESULT_SUCCESS")
-	w.later(30 * time.Second) // It is not listed any more.
+	w.later(30 * time.Second) // The server no longer lists the runner.
 	w.podEnds(0)
 	w.converge()
 	w.converge()
@@ -58,7 +58,7 @@ func TestRequestsOfARunnersLife(t *testing.T) {
 		"create Secret": 1, "create Job": 1, "delete Secret": 1,
 		// The run time, for usage accounting.
 		"create UsageSample": 1,
-		// Before and after the creation.
+		// One update before the creation, and one after it.
 		"update RunnerInstance": 2,
 		// One update each for: registered, created, has a child, running, online, has a job, has a result, released.
 		"status RunnerInstance": 8,
@@ -66,7 +66,8 @@ func TestRequestsOfARunnersLife(t *testing.T) {
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("requests to the API server: -want, +got:\n%s", diff)
 	}
-	// The runner is registered, read back, and read again before its result. It only counts as gone after a check that the scope exists.
+	// Expect one registration and two reads of the runner: one after registering, and one before its result is recorded. One more list
+	// request checks that the scope exists before the runner counts as gone.
 	calls := w.forgejo.Calls()
 	have := []int{calls[forgejo.RouteRegister], calls[forgejo.RouteRunner], calls[forgejo.RouteDeregister], calls[forgejo.RouteJobs], calls[forgejo.RouteRunners] - pagesOfALook*looks - 1}
 	if diff := cmp.Diff([]int{1, 2, 0, 0, 1}, have); diff != "" {

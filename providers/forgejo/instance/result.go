@@ -15,34 +15,37 @@ const (
 	// after its last report.
 	grace = 10 * time.Second
 	// exit is how long a runner may keep running once its registration is seen to be gone. A runner exits right after its last report, but
-	// continues a job that was canceled. Together with the watch's interval and the two seconds that the kubelet takes to kill it, this
-	// stays below ten seconds.
+	// keeps running a job that was canceled, and must then be stopped. This delay, the interval of the registration watch, and the two
+	// seconds that the kubelet takes to kill the runner add up to less than ten seconds.
 	exit = 5 * time.Second
-	// shutdown is how long a guest or a machine's container may take from its last report until its exit is observed.
+	// shutdown is the time allowed between a runner's last report and its observed exit, for a runner in a virtual machine or in a
+	// container on an engine machine.
 	shutdown = time.Minute
 	// idleConfirmation is the time between the two readings that prove a runner idle. One is not enough: a runner shows as idle
 	// for a second after taking a job.
 	idleConfirmation = 12 * time.Second
 )
 
-// evidence is everything that a runner's result depends on.
+// evidence holds all inputs that a runner's result depends on.
 type evidence struct {
 	now, created time.Time
 	// state is the latest state on the server, or empty if unknown.
 	state v1alpha1.ForgejoState
-	// online and active mean that the runner was ever seen in that state. job is when it was first seen active.
+	// online is true if the runner was ever seen online, and active if it was ever seen with a job. job is when it was first seen active.
 	online, active bool
 	job            time.Time
 	child          child.State
-	// inPod means that the runner's exit is seen within seconds.
+	// inPod is true if the runner runs in a pod, where its exit is observed within seconds.
 	inPod bool
 	// credentialsLost means that a starting child's Secret is gone.
 	credentialsLost bool
 	// drain is true if the pool no longer needs the runner.
 	drain bool
-	// goneFor, endedFor and idleFor are how long the runner has been seen deregistered, exited, and without a job.
+	// goneFor is how long the runner has been seen deregistered, endedFor how long it has been seen exited, and idleFor how long it has
+	// been seen without a job.
 	goneFor, endedFor, idleFor time.Duration
-	// startup limits the time to first contact. lifetime limits the wait for a job, and separately the job itself.
+	// startup limits the time until the runner first connects to the server. lifetime limits the wait for a job, and separately the
+	// duration of the job.
 	startup, lifetime time.Duration
 	// excused is the time until which the startup timeout is suspended after a server outage. It is zero if there was no outage.
 	excused time.Time
@@ -79,8 +82,8 @@ func (s evidence) evaluate() runnerResult {
 	return runnerResult{again: s.deadline()}
 }
 
-// gone evaluates a runner whose registration has disappeared. The server deletes the registration when the job is reported, and when it is
-// canceled. Only a runner that has reported its job exits.
+// gone evaluates a runner whose registration has disappeared. The server deletes the registration both when the runner reports its job and
+// when the job is canceled. The runner exits by itself only in the first case.
 func (s evidence) gone() (runnerResult, bool) {
 	switch wait := s.exitWait(); {
 	case s.state != v1alpha1.StateGone:
@@ -94,7 +97,7 @@ func (s evidence) gone() (runnerResult, bool) {
 	case s.active && s.inPod:
 		return runnerResult{reason: v1alpha1.JobCancelled, message: "it went on after the server had ended its job, so it is stopped"}, true
 	case s.active:
-		// A guest that is slow to shut down looks the same as one whose job was cancelled.
+		// Assume that the job was reported: a guest that is slow to shut down cannot be distinguished from one whose job was canceled.
 		return runnerResult{reason: v1alpha1.RunnerConsumed, message: "its job has ended on the server, so it is stopped"}, true
 	case s.online:
 		return runnerResult{reason: v1alpha1.RegistrationLost, message: explain("its registration was deleted before it was seen to have a job", s.child.Message)}, true
@@ -103,8 +106,8 @@ func (s evidence) gone() (runnerResult, bool) {
 	}
 }
 
-// exitWait returns how long a runner without a registration gets to exit. For a runner that was never seen active, only a clean exit shows
-// that it ran a short job, so it gets longer wherever its exit is observed late.
+// exitWait returns how long a runner whose registration is gone gets to exit. If the runner was never seen active, only a clean exit shows
+// that it ran a short job. Such a runner gets more time unless it is in a running pod, because its exit is otherwise observed late.
 func (s evidence) exitWait() time.Duration {
 	switch {
 	case s.active, s.online && s.inPod && s.child.Phase == child.Running:
@@ -177,7 +180,8 @@ func (s evidence) tooOld() (runnerResult, bool) {
 	}
 }
 
-// maxLifetimes bounds a runner that is never certainly idle. It may have waited one lifetime for a job, and run it for another.
+// maxLifetimes is the maximum age, in multiples of jobTimeoutSeconds, of a runner that is never certainly idle. Such a runner may have
+// waited one timeout for a job, and run the job for another.
 const maxLifetimes = 2
 
 func (s evidence) expired() bool { return s.age() >= s.lifetime }

@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/api"
 )
 
-// A Server is a forge, used with one pool's scope and token.
+// A Server is a client for a Forgejo or Gitea server, with one pool's scope and token.
 type Server interface {
 	// Register registers a runner that takes one job.
 	Register(ctx context.Context, name, description string) (api.Registration, error)
@@ -36,7 +36,7 @@ type Server interface {
 	Recovered() (at time.Time, outage time.Duration)
 	// Track enqueues the RunnerInstance when its registration's state changes, and after each poll that does not list it.
 	Track(id int64, instance client.ObjectKey)
-	// Watch reads a tracked registration every few seconds.
+	// Watch starts reading the registration of a tracked RunnerInstance every few seconds.
 	Watch(instance client.ObjectKey)
 }
 
@@ -64,8 +64,8 @@ func hasConnected(r api.Runner) bool {
 	return r.Status != api.RunnerOffline || r.Version != "" || len(r.Labels) > 0
 }
 
-// isOwn reports whether r, which has the ID of the runner's registration, is that registration. A server with a restored database reuses
-// IDs. If the server shows no UUID, the mark is compared instead.
+// isOwn reports whether r, which has the ID of the runner's registration, really is that registration. The ID is not enough, because a
+// server whose database was restored reuses IDs. isOwn compares the UUID, or the mark in the description if the server reports no UUID.
 func isOwn(mg *v1alpha1.RunnerInstance, r api.Runner) bool {
 	if r.UUID == "" {
 		return r.Description == markOf(mg)

@@ -21,10 +21,10 @@ import (
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
-// Options of the controller.
+// Options configures the RunnerInstance controller.
 type Options struct {
 	framework.Options
-	// Servers that runners are registered with.
+	// Servers provides the sessions with the Forgejo and Gitea servers that runners are registered with.
 	Servers *server.Servers
 	// LetGoAfter is how long deregistration is tried when a runner is deleted. The default is two minutes.
 	LetGoAfter time.Duration

@@ -18,14 +18,15 @@ import (
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
-// reasonNotCounted is the reason of the event on the claim when a runner's usage cannot be recorded.
+// reasonNotCounted is the reason of the event on the RunnerPool when a runner's usage cannot be recorded.
 const reasonNotCounted event.Reason = "RunnerNotCounted"
 
 // longestRun is the longest duration that a sample may hold.
 const longestRun = 31 * 24 * time.Hour
 
 // recordUsage records how long a runner ran, as the last step before it is released or deleted. ended may be zero. If the API server
-// rejects the sample, that only leaves a gap in the usage, because it must not block the runner's slot.
+// rejects the UsageSample, recordUsage only records an event and leaves a gap in the usage, because the rejection must not block the
+// runner's slot.
 func (e *external) recordUsage(ctx context.Context, mg *v1alpha1.RunnerInstance, ended time.Time) error {
 	if st := mg.Status.AtProvider; st.Released || st.StartTime == nil {
 		return nil
@@ -41,8 +42,8 @@ func (e *external) recordUsage(ctx context.Context, mg *v1alpha1.RunnerInstance,
 	return nil
 }
 
-// sampleOf returns the usage sample, from the runner's start until it exited or got its result, whichever came first. A container that
-// could not start reports a start time in 1970.
+// sampleOf returns the UsageSample for a runner, from its start until it exited or got its result, whichever came first. The start is never
+// earlier than the RunnerInstance's creation, because a container that could not start reports a start time in 1970.
 func sampleOf(mg *v1alpha1.RunnerInstance, ended time.Time) *runtimev1.UsageSample {
 	p, st := mg.Spec.ForProvider, mg.Status.AtProvider
 	began := *st.StartTime

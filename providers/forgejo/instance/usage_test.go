@@ -31,7 +31,7 @@ func TestARunnersTimeIsRecordedHoweverItEnds(t *testing.T) {
 	} {
 		t.Run(how, func(t *testing.T) {
 			w := newWorld(t)
-			w.clock.SetTime(time.Now().Add(-10 * time.Minute).Truncate(time.Second)) // The fake API server deletes by the real clock.
+			w.clock.SetTime(time.Now().Add(-10 * time.Minute).Truncate(time.Second)) // The fake API server sets deletionTimestamp from the real clock.
 			w.ready()
 			w.clock.SetTime(time.Now())
 			end(w)

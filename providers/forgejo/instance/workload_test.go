@@ -70,7 +70,8 @@ func TestVerdictsOnWorkloads(t *testing.T) {
 	}
 }
 
-// On a busy machine one reconcile serves both the creation and the child's last event, and no other follows until a timeout.
+// On a busy machine, a single reconcile handles both the requeue after the creation and the child's last event. No other reconcile follows
+// until a timeout, so that reconcile must read the child.
 func TestTheFirstReconcileAfterCreationReadsTheChild(t *testing.T) {
 	w := newWorld(t)
 	w.runner(onAnEngine)

@@ -66,7 +66,7 @@ type world struct {
 	events *record.FakeRecorder
 	r      reconcile.Reconciler
 
-	// repository whose jobs are queued.
+	// repository is the repository whose jobs are queued.
 	repository string
 	// listed and polled are the result and the time of the last poll.
 	listed map[int64]api.Runner
@@ -76,7 +76,7 @@ type world struct {
 	// failing is when polls began to fail, recovered is when they succeeded again, and outage is how long they had failed.
 	failing, recovered time.Time
 	outage             time.Duration
-	// noSession is why there is no session with the server.
+	// noSession is the error that Session returns, if it is set.
 	noSession error
 	// withdrawn holds the errors for tokens that the server no longer accepts, by Secret.
 	withdrawn map[string]error
@@ -198,7 +198,7 @@ func (w *world) write(verb string, o client.Object, do func() error) error {
 	})
 }
 
-// uncached reads go to the API server.
+// uncached is a client.Reader that reads directly from the fake API server.
 type uncached struct{ w *world }
 
 func (u uncached) Get(ctx context.Context, k client.ObjectKey, o client.Object, opts ...client.GetOption) error {
@@ -507,7 +507,7 @@ func (w *world) connect() {
 	w.rpc("Declare", map[string]any{"version": "v12.8.0", "labels": []string{"docker"}}, &map[string]any{})
 }
 
-// take lets the runner take a queued job, and returns its task.
+// take lets the runner take a queued job, and returns the ID of the job's Forgejo task.
 func (w *world) take() string {
 	w.t.Helper()
 	task := w.fetch()
@@ -564,7 +564,7 @@ func (w *world) targeted() int64 {
 	return id
 }
 
-// report sends the runner's report on a task.
+// report sends the runner's report on a Forgejo task.
 func (w *world) report(task, result string) {
 	w.t.Helper()
 	w.rpc("UpdateTask", map[string]any{"state": map[string]any{"id": task, "result": result}}, &map[string]any{})

@@ -31,7 +31,7 @@ func policyObjects(tenant, ns string, most int64, apiServerPorts ...uint16) []cl
 	return all
 }
 
-// stamp marks an object as the tenant's. It has no composite, since pools share it.
+// stamp marks an object as belonging to the tenant. It removes the composite label and annotation, because several pools share the object.
 func stamp(o client.Object, tenant string) {
 	framework.Stamp(o, runtimev1.Identity{Tenant: tenant})
 	for _, m := range []map[string]string{o.GetLabels(), o.GetAnnotations()} {
@@ -66,7 +66,8 @@ func account(ns string) client.Object {
 	}
 }
 
-// quota allows one pod for each possible runner and cache. It is a backstop: pools enforce their own limits.
+// quota returns a ResourceQuota that allows one pod for each possible runner and cache server. It is only a safeguard, because pools
+// enforce their own limits.
 func quota(ns string, most int64) client.Object {
 	return &corev1.ResourceQuota{
 		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "ResourceQuota"},
@@ -75,8 +76,8 @@ func quota(ns string, most int64) client.Object {
 	}
 }
 
-// egress blocks the metadata services. It selects all pods, because CDI's importer pods fetch URLs from the template and carry no Steading
-// label.
+// egress returns the NetworkPolicy that blocks access to cloud metadata services. It selects all pods, because CDI's importer pods fetch
+// URLs from the template and carry no Steading label.
 func egress(ns string, apiServerPorts []uint16) client.Object {
 	return policy(ns, names.RunnerEgress, networkingv1.NetworkPolicySpec{
 		PolicyTypes: []networkingv1.PolicyType{networkingv1.PolicyTypeEgress},
@@ -84,7 +85,8 @@ func egress(ns string, apiServerPorts []uint16) client.Object {
 	})
 }
 
-// ingress blocks all traffic to runners. Other pods in the namespace, such as an operator's cache, stay reachable.
+// ingress returns the NetworkPolicy that blocks all traffic to runners. Other pods in the namespace, such as an operator's cache, stay
+// reachable.
 func ingress(ns string) client.Object {
 	return policy(ns, names.RunnerGuard, networkingv1.NetworkPolicySpec{
 		PodSelector: metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{{Key: names.LabelRunner, Operator: metav1.LabelSelectorOpExists}}},
@@ -149,7 +151,7 @@ func (g *Policies) removeAll(ctx context.Context, tenant, ns string) error {
 	return nil
 }
 
-// remove deletes an object if it exists and is ours.
+// remove deletes an object if it exists and was created for the tenant's runners.
 func (g *Policies) remove(ctx context.Context, tenant string, object client.Object) error {
 	have, found, err := ensure.Find(ctx, g.uncached, object)
 	if found && ours(have, tenant) {

@@ -27,10 +27,10 @@ type Policies struct {
 	client client.Client
 	// cached reads Runners, RunnerInstances and the metadata of namespaces.
 	cached client.Reader
-	// uncached reads the policy objects, since the provider's permissions are per namespace.
+	// uncached reads the policy objects. An informer cache cannot be used, because the provider's permissions are per namespace.
 	uncached client.Reader
 	clock    clock.Clock
-	// apiServerPorts are open to runners in addition to the usual ports.
+	// apiServerPorts are additional API server ports that the egress policy opens to runners.
 	apiServerPorts []uint16
 
 	mu      sync.Mutex
@@ -101,7 +101,7 @@ func (g *Policies) Ensure(ctx context.Context, r *v1alpha1.Runner) error {
 	uid, err := g.given(ctx, tenant, ns)
 	if err != nil {
 		if errors.As(err, new(*RefusedError)) && !users.occupied(ns) {
-			// The operator may have revoked the namespace's assignment.
+			// Remove the policy objects, because the operator may have revoked the namespace's assignment.
 			err = errors.Join(err, g.removeAll(ctx, tenant, ns))
 		}
 		return err
@@ -148,12 +148,12 @@ func (g *Policies) release(ctx context.Context, tenant, ns string, users *users)
 		return g.removeAll(ctx, tenant, ns)
 	}
 	if most, named := users.most[ns]; !named || most == 0 {
-		return nil // Another pool sweeps what is left.
+		return nil // Leave the objects: another pool still has to sweep this namespace.
 	}
 	if _, err := g.given(ctx, tenant, ns); err != nil {
 		var no *RefusedError
 		if errors.As(err, &no) {
-			return nil // The remaining pools report this.
+			return nil // Ignore the rejection: the remaining pools report it.
 		}
 		return err
 	}
@@ -191,7 +191,7 @@ func ofTheCluster(name string) bool {
 	return name == metav1.NamespaceDefault || name == names.CrossplaneNamespace || strings.HasPrefix(name, "kube-")
 }
 
-// users are one tenant's pools and runners, which need policy objects.
+// users holds one tenant's pools and runners, which are the users of the policy objects.
 type users struct {
 	runners   map[string]*v1alpha1.Runner
 	instances []v1alpha1.RunnerInstance
@@ -215,7 +215,8 @@ func (g *Policies) usersOf(ctx context.Context, tenant string) (*users, error) {
 		u.runners[rs.Items[i].Name] = &rs.Items[i]
 	}
 	u.count()
-	// Otherwise pools that are deleted together would each leave the policy objects to the others.
+	// Exclude the deleted pools that have already released their namespaces. Otherwise pools that are deleted together would each leave the
+	// policy objects for the others to remove.
 	t, left := g.of(tenant), map[types.UID]bool{}
 	for i := range rs.Items {
 		if r := &rs.Items[i]; r.DeletionTimestamp != nil && (t.left[r.UID] || !slices.Contains(r.Finalizers, names.Finalizer)) {
@@ -249,7 +250,7 @@ func (u *users) count() {
 			u.most[s.JobNamespace]++
 		}
 		for _, former := range r.JobNamespaces() {
-			u.most[former] += 0 // Keeps the key until the namespace is swept.
+			u.most[former] += 0 // Add the key, so that the namespace counts as used until it is swept.
 		}
 	}
 }

@@ -38,7 +38,7 @@ type world struct {
 	t *testing.T
 	client.WithWatch
 	clock.Clock
-	// slept is the simulated elapsed time.
+	// slept is the simulated elapsed time, which Now adds to the clock.
 	slept time.Duration
 	g     *Policies
 	calls []string
@@ -379,7 +379,7 @@ func TestWhatStandsIsLookedAtSeldom(t *testing.T) {
 		t.Helper()
 		w.reads = 0
 		must(t, w.g.Ensure(t.Context(), r))
-		return w.reads - 1 // The namespace is read from the cache.
+		return w.reads - 1 // Do not count the namespace, which is read from the cache.
 	}
 	for range 3 {
 		w.slept += 30 * time.Second

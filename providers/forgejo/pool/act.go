@@ -26,8 +26,8 @@ func (p *reconciliation) act(ctx context.Context) error {
 	return err
 }
 
-// spawn creates the missing runners. A failed create may still have succeeded, so it is not retried. Instead spawn requests a new poll, for
-// which the runners are read uncached.
+// spawn creates the missing runners. A failed create may still have succeeded, so it is not retried. Instead, spawn requests a new poll,
+// after which the RunnerInstances are listed uncached.
 func (p *reconciliation) spawn(ctx context.Context) error {
 	var (
 		mu     sync.Mutex

@@ -19,13 +19,13 @@ type Bidder struct {
 	Pool client.ObjectKey
 	// Created is the Runner's creation time.
 	Created time.Time
-	// Labels that it serves.
+	// Labels are the runner labels that the pool serves.
 	Labels []string
 	// Session is the ID of the session that the pool polls through, or empty if it has none.
 	Session string
-	// Open means that it can create runners now.
+	// Open is true if the pool can create runners now.
 	Open bool
-	// Room is its available runners plus its free slots, including runners that were created for a job.
+	// Room is the number of the pool's available runners plus its free slots. It includes runners that were created for a specific job.
 	Room int
 	// Pinned holds the jobs that the pool's runners were created for.
 	Pinned map[jobKey]bool
@@ -33,9 +33,9 @@ type Bidder struct {
 	Waiting []api.Job
 }
 
-// Assignments assigns each waiting job to one of a server's pools. A pool keeps a job while it has a runner or room for it. Other jobs go
-// to the oldest matching pool with room, or else to the oldest matching pool. The state is in memory only, and is rebuilt from the
-// RunnerInstances after a restart.
+// Assignments assigns each waiting job to one of a server's pools. A job stays with its pool while that pool has a runner or room for it.
+// Any other job goes to the oldest matching pool with room, or else to the oldest matching pool. The state is in memory only, and is
+// rebuilt from the RunnerInstances after a restart.
 type Assignments struct {
 	mu      sync.Mutex
 	servers map[string]*assignments
@@ -77,7 +77,7 @@ func (c *Assignments) Leave(pool client.ObjectKey) {
 	c.leave(pool, "")
 }
 
-// Close marks a pool as unable to act. It keeps only the pinned jobs.
+// Close marks a pool as unable to create runners, and frees all its jobs except those in pinned.
 func (c *Assignments) Close(pool client.ObjectKey, pinned map[jobKey]bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -106,8 +106,8 @@ func (c *Assignments) leave(pool client.ObjectKey, but string) {
 	}
 }
 
-// Unserved counts the jobs that no pool of a server matches. The key lists the labels that are missing from the closest pool, shortened to
-// one line.
+// Unserved counts the waiting jobs whose labels no pool of a server matches. Each key of the result lists the labels that the closest
+// matching pool is missing, shortened to one line.
 func (c *Assignments) Unserved(server string, waiting []api.Job) map[string]int {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -139,7 +139,7 @@ func (s *assignments) missingLabels(runsOn []string) ([]string, bool) {
 	return fewest, len(fewest) > 0
 }
 
-// drop frees a pool's jobs, and returns for each whether the pool had room for it.
+// drop frees a pool's jobs. It returns the held flag that each job had.
 func (s *assignments) drop(pool client.ObjectKey) (held map[jobKey]bool) {
 	held = map[jobKey]bool{}
 	for k, c := range s.jobs {
@@ -151,7 +151,7 @@ func (s *assignments) drop(pool client.ObjectKey) (held map[jobKey]bool) {
 	return held
 }
 
-// bid reassigns the jobs that b sees, and returns b's share.
+// bid reassigns the waiting jobs that the pool b sees, and returns the jobs that are assigned to b.
 func (s *assignments) bid(b Bidder) []api.Job {
 	kept := s.drop(b.Pool)
 	room := s.rooms()
@@ -192,7 +192,7 @@ func (s *assignments) rooms() map[client.ObjectKey]int {
 // choose picks the pool for a job that b sees. kept means that b held the job before this bid.
 func (s *assignments) choose(k jobKey, j api.Job, b Bidder, room map[client.ObjectKey]int, kept bool) assignment {
 	if have, ok := s.jobs[k]; ok && have.held {
-		room[have.pool]++ // The caller subtracts it again.
+		room[have.pool]++ // Compensate for bid, which subtracts the job again.
 		return have
 	}
 	candidates := slices.DeleteFunc(s.sorted(), func(p Bidder) bool { return !serves(p.Labels, j.RunsOn) || !p.sees(k, b) })
@@ -217,7 +217,8 @@ func (s *assignments) choose(k jobKey, j api.Job, b Bidder, room map[client.Obje
 	return assignment{pool: candidates[0].Pool}
 }
 
-// sees reports whether p also sees one of b's jobs: they share a session, or p's own bid contains the job.
+// sees reports whether the pool p also sees the job k from b's list. That is true if the pools share a session, or if p's own bid contains
+// the job.
 func (p Bidder) sees(k jobKey, b Bidder) bool {
 	return p.Session == b.Session || p.Pinned[k] || slices.ContainsFunc(p.Waiting, func(j api.Job) bool { return keyOf(queued(j)) == k })
 }

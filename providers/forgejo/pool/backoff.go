@@ -11,11 +11,12 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/child"
 )
 
-// doublings caps the backoff. With a poll interval of 30 seconds, the longest delay is 16 minutes.
+// doublings is the maximum number of times that the backoff delay doubles. With a poll interval of 30 seconds, the longest delay is 16
+// minutes.
 const doublings = 5
 
-// A Backoff counts the failed starts since a runner last completed a job. Runners created before a failure was known count as one attempt:
-// they probably fail for the same reason, and do not reflect later fixes.
+// A Backoff counts the failed starts since a runner last completed a job. All runners that were created before a failure was known count as
+// one attempt. They probably fail for the same reason, and do not reflect later fixes.
 type Backoff struct {
 	// Verdicts is the total number of runner results counted.
 	Verdicts int64
@@ -58,8 +59,8 @@ func delay(interval time.Duration, failures int32) time.Duration {
 	return interval << min(max(0, failures), doublings)
 }
 
-// failedToStart reports whether a runner failed by its own fault before it had a job. A timeout while waiting does not count,
-// since the job may have been cancelled.
+// failedToStart reports whether a runner failed by its own fault before it had a job. A timeout while waiting for a job does not count,
+// since the job may have been canceled.
 func failedToStart(i *forgejov1.RunnerInstance) bool {
 	o := i.Status.AtProvider
 	if o.ActiveTime != nil {
@@ -69,7 +70,8 @@ func failedToStart(i *forgejov1.RunnerInstance) bool {
 	case forgejov1.RegistrationLost:
 		return o.OnlineTime == nil
 	case forgejov1.RunnerExited:
-		// A guest image that passes --handle without --wait exits immediately when the server withholds its job.
+		// Do not count a targeted VM runner that was online. A guest image that passes --handle without --wait exits immediately when the
+		// server withholds its job.
 		return o.OnlineTime == nil || i.Spec.ForProvider.Config.VM == nil || child.Handle(i) == ""
 	case forgejov1.StartupTimeout, forgejov1.CredentialsLost, forgejov1.CreateFailed:
 		return true
@@ -108,8 +110,8 @@ func counted(i *forgejov1.RunnerInstance) bool {
 	return ok
 }
 
-// latestBackoff returns the newest backoff in the status and the annotations. An annotation is newer if the provider stopped
-// before it wrote the status.
+// latestBackoff returns the newest of the backoffs in the pool's status and in the RunnerInstances' annotations. An annotation is newer if
+// the provider stopped before it wrote the status.
 func latestBackoff(status Backoff, instances []forgejov1.RunnerInstance) Backoff {
 	last := status
 	for n := range instances {

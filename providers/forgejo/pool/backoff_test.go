@@ -32,7 +32,7 @@ func TestVerdictsThatCount(t *testing.T) {
 		reason string
 		of     forgejov1.RunnerReason
 		edit   []func(*forgejov1.RunnerInstance)
-		want   int32 // failures, after 2 before
+		want   int32 // Expected failures, starting from 2.
 	}{
 		"RunnerConsumed":   {reason: "one that got through puts it back to zero", of: forgejov1.RunnerConsumed, want: 0},
 		"StartupTimeout":   {reason: "never came up", of: forgejov1.StartupTimeout, want: 3},

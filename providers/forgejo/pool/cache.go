@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/cache"
 )
 
-// cacheTrusted is how long a ready cache goes without being read again.
+// cacheTrusted is how long a cache server that was ready is assumed to stay ready, before its objects are read again.
 const cacheTrusted = 5 * time.Minute
 
 // A cacheCheck is the result of the last call of ensureCache.
@@ -33,7 +33,8 @@ func (p *reconciliation) cacheIn(namespace string) cache.Cache {
 	return cache.Cache{Client: p.client, Uncached: p.uncached, Pool: p.pool, Namespace: namespace}
 }
 
-// ensureCache creates the cache that the config specifies. Runners need its Secret to start, but can run without its server.
+// ensureCache creates the cache that the config specifies. It returns a Gate only if that fails, not while the cache server is starting:
+// runners need the cache's Secret to start, but can run without its server.
 func (p *reconciliation) ensureCache(ctx context.Context, config forgejov1.RunnerConfig) *Gate {
 	last := &p.memory.cache
 	if !hasCache(config.Pod) || config.Pod.RunnerImage == "" {
@@ -76,7 +77,7 @@ func (p *reconciliation) sweepCaches(ctx context.Context) error {
 			continue
 		}
 		err := p.cacheIn(namespace).Remove(ctx)
-		// Forbidden is final: the namespace is being deleted, or is no longer assigned to the tenant.
+		// Do not retry on Forbidden: the namespace is being deleted, or is no longer assigned to the tenant.
 		if err == nil || kerrors.IsForbidden(err) {
 			delete(p.memory.cached, namespace)
 			p.memory.cache.at = time.Time{}

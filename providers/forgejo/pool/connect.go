@@ -25,8 +25,8 @@ func tokenReader(r *forgejov1.Runner) *rbacv1.RoleBinding {
 	return tenantrefs.Binding(names.ProviderForgejo, p.Claim.Namespace, names.TokenReader(p.Claim.Name), names.TokenReaderRole, p.Identity)
 }
 
-// connect watches the token's Secret and subscribes to a session with the current token. An unusable token or server goes into
-// sessionErr, and the previous session keeps tracking the runners.
+// connect watches the token's Secret, and subscribes to a session that uses the current token. If the token or server is unusable, it
+// stores the error in sessionErr instead of returning it, and the previous session keeps tracking the runners.
 func (p *reconciliation) connect(ctx context.Context) error {
 	f := p.pool.Spec.ForProvider
 	if err := p.giveRight(ctx); err != nil {
@@ -38,7 +38,7 @@ func (p *reconciliation) connect(ctx context.Context) error {
 	session, err := p.renew(ctx)
 	known := (*server.UnusableError)(nil)
 	if err != nil && !errors.As(err, &known) {
-		// The RoleBinding may have been deleted.
+		// Recreate the RoleBinding and reread the token in the next reconcile, because the RoleBinding may have been deleted.
 		p.memory.right = false
 		p.memory.token.Store(true)
 		return err

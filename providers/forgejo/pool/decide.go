@@ -12,17 +12,17 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/server"
 )
 
-// State is the input of a decision.
+// State holds the inputs of [Decide].
 type State struct {
 	Now      time.Time
 	Settings steading.RunnerPoolSpec
-	// Generation of the settings.
+	// Generation is the generation of the Runner that Settings comes from.
 	Generation int64
 	// Minimum is minRunners after applying the schedule.
 	Minimum int
 	// BadWindows names the schedule's invalid windows, which are ignored.
 	BadWindows error
-	// Gate prevents runners from being created. It is nil if nothing does.
+	// Gate is the reason why no runners may be created, or nil if they may.
 	Gate *Gate
 	// Config is the config for new runners. If it is nil, the config is unknown, and no runner counts as outdated.
 	Config *forgejov1.RunnerConfig
@@ -30,17 +30,17 @@ type State struct {
 	Session string
 	// Listing is the last poll's result, or nil if there is no valid one.
 	Listing *server.Listing
-	// Gone has the unlisted registrations that the server confirmed as deleted.
+	// Gone holds the IDs of the registrations that are missing from Listing, and that the server has confirmed as deleted.
 	Gone map[int64]bool
 	// Offline holds the time since which each registration has been continuously listed as offline.
 	Offline map[int64]time.Time
 	// Jobs are the waiting jobs assigned to this pool, oldest first.
 	Jobs []api.Job
-	// Withheld are the Jobs that the server does not hand out yet.
+	// Withheld holds the jobs in Jobs that the server lists, but does not hand out to runners yet.
 	Withheld map[jobKey]hold
-	// Instances of this pool.
+	// Instances are the pool's RunnerInstances.
 	Instances []forgejov1.RunnerInstance
-	// Plan is the remaining plan from the last decision.
+	// Plan is the part of the last decision's plan that has not been carried out yet.
 	Plan Plan
 }
 
@@ -59,7 +59,7 @@ type Decision struct {
 	Drain []string
 	// Delete names the instances that are excess history or orphaned.
 	Delete []string
-	// Plan is the remaining plan.
+	// Plan is the part of the plan that remains after Spawn.
 	Plan Plan
 	// Again requests a new poll, because the settings changed after the plan was computed.
 	Again bool
@@ -84,7 +84,8 @@ func Decide(s State) Decision {
 	case d.Plan.Listing != id:
 		d.plan(s, snap, id)
 	case d.Plan.Generation != s.Generation:
-		// Planning twice from one listing could create two runners for a job.
+		// The settings have changed. Discard the plan and request a new poll, because planning twice from one listing could create two
+		// runners for a job.
 		d.Plan, d.Again = Plan{Listing: id, Generation: s.Generation}, true
 	}
 	if s.Gate == nil {

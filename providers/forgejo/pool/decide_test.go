@@ -254,8 +254,8 @@ func TestWhatWaitsIsLessWhatWasTakenSince(t *testing.T) {
 	}
 }
 
-// TestSurplusIsRetired checks that runners beyond the needs of the queue and the minimum are retired once they have been idle for too long,
-// but never one that is needed, has or had a job, or may just have taken one.
+// TestSurplusIsRetired checks that runners beyond the needs of the queue and the minimum are retired once they have been idle for too long.
+// A runner is never retired if it is needed, if it has or had a job, or if it may just have taken one.
 func TestSurplusIsRetired(t *testing.T) {
 	online := func(ago time.Duration) func(*forgejov1.RunnerInstance) {
 		return func(i *forgejov1.RunnerInstance) {
@@ -356,7 +356,7 @@ func TestTargetedRunnersAndSpares(t *testing.T) {
 		waiting   []api.Job
 		instances []forgejov1.RunnerInstance
 		states    map[int64]api.RunnerStatus
-		want      []int64 // ids of jobs, 0 for a spare
+		want      []int64 // Job IDs, or 0 for a spare runner.
 	}{
 		"Each":       {reason: "each job gets its own", waiting: jobs(2), want: []int64{1, 2}},
 		"SpareTakes": {reason: "a spare takes the oldest, and is made up for", minimum: 1, waiting: jobs(2), instances: group(1, targeted), states: states(1, api.RunnerIdle), want: []int64{2, 0}},

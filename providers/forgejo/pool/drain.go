@@ -67,8 +67,8 @@ func templateOf(c *forgejov1.RunnerConfig) any {
 	return decoded
 }
 
-// drained names the runners to drain: all of a suspended pool, and those with an outdated config. Busy runners are left to
-// finish.
+// drained returns the names of the runners to drain: all runners of a suspended pool, and runners with an outdated config. Busy runners are
+// left to finish.
 func drained(s State) []string {
 	snap := snapshotOf(s)
 	var names []string

@@ -17,7 +17,7 @@ import (
 
 var epoch = time.Date(2026, 3, 2, 9, 0, 0, 0, time.UTC)
 
-// settings of a pool like the claim's defaults, with max 10.
+// settings returns pool settings with the RunnerPool's defaults, and a maxRunners of 10.
 func settings(edit ...func(*steading.RunnerPoolSpec)) steading.RunnerPoolSpec {
 	s := steading.RunnerPoolSpec{
 		Forgejo: steading.ForgejoServer{
@@ -51,7 +51,7 @@ func jobs(n int) []api.Job {
 	return all
 }
 
-// instance is a runner that was just made.
+// instance returns a RunnerInstance that was just created.
 func instance(name string, edit ...func(*forgejov1.RunnerInstance)) forgejov1.RunnerInstance {
 	i := forgejov1.RunnerInstance{ObjectMeta: metav1.ObjectMeta{
 		Namespace: names.SystemNamespace, Name: name, UID: types.UID(name), CreationTimestamp: metav1.NewTime(epoch),

@@ -25,7 +25,8 @@ func (p *reconciliation) gate(ctx context.Context, config *forgejov1.RunnerConfi
 	return gateOf(settings, p.backoff, p.now)
 }
 
-// checkSettings returns the problems with the settings. The dry run comes last, because it needs everything else to be right.
+// checkSettings returns a Gate that describes the problems with the pool's settings, or nil. The dry run comes last, because it can only
+// succeed if all other checks pass.
 func (p *reconciliation) checkSettings(ctx context.Context, config *forgejov1.RunnerConfig, id ListingID) *Gate {
 	var image *Gate
 	if config == nil {
@@ -43,7 +44,8 @@ func (p *reconciliation) checkSettings(ctx context.Context, config *forgejov1.Ru
 	return p.tried(ctx)
 }
 
-// together joins the messages of the non-nil gates, under the first one's reason.
+// together returns one Gate with the joined messages of the non-nil gates, and the reason of the first of them. It returns nil if all are
+// nil.
 func together(gates ...*Gate) *Gate {
 	var all *Gate
 	for _, g := range gates {
@@ -87,8 +89,8 @@ func (p *reconciliation) survey(ctx context.Context, config forgejov1.RunnerConf
 // anyPod are the labels of a namespace that admits every pod.
 var anyPod = map[string]string{psa.EnforceLevelLabel: string(psa.LevelPrivileged)}
 
-// labels ensures the job namespace's policies and returns its labels. For an unusable namespace it returns anyPod: the user may
-// pick another, so only errors that hold everywhere are reported for the template.
+// labels ensures that the job namespace's policy objects exist, and returns the namespace's labels. For an unusable namespace it returns
+// anyPod. The user may pick another namespace, so the template is then checked only for errors that would apply in every namespace.
 func (p *reconciliation) labels(ctx context.Context) (map[string]string, *Gate) {
 	if err := p.policies.Ensure(ctx, p.pool); err != nil {
 		return anyPod, refusal(reasonOf(err), err)
@@ -102,8 +104,8 @@ func (p *reconciliation) labels(ctx context.Context) (map[string]string, *Gate) 
 // dryRunRetry is the retry delay after a failed dry run. A new RoleBinding takes a moment to work.
 const dryRunRetry = 5 * time.Second
 
-// tried dry-runs a child once for each generation, to find template errors before anything is registered. An inconclusive run is
-// repeated after the next poll.
+// tried creates a runner's child in a dry run, once for each generation, to find template errors before a runner is registered. An
+// inconclusive dry run is repeated after the next poll.
 func (p *reconciliation) tried(ctx context.Context) *Gate {
 	if p.memory.taken == p.pool.Generation || p.memory.preflight.tried {
 		return nil
@@ -113,7 +115,7 @@ func (p *reconciliation) tried(ctx context.Context) *Gate {
 	taken, err := p.try(ctx, i)
 	if err != nil {
 		p.again = dryRunRetry
-		p.memory.preflight = preflight{} // The namespace's policy objects may be missing.
+		p.memory.preflight = preflight{} // Check the namespace again: its policy objects may be missing.
 		return refusal(reasonOf(err), err)
 	}
 	p.memory.preflight.tried = true

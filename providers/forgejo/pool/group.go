@@ -13,9 +13,9 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// closedGroup returns a gate if the pool may not use its EngineGroup. provider-engine enforces this, but checking first avoids registering
-// runners that cannot start. A missing group and a closed group get the same message, so that tenants cannot discover other tenants'
-// groups.
+// closedGroup returns a Gate if the pool may not use its EngineGroup. provider-engine enforces this too, but checking first avoids
+// registering runners that cannot start. A missing group and a group that is not open to the pool get the same message, so that tenants
+// cannot discover other tenants' groups.
 func (p *reconciliation) closedGroup(ctx context.Context, c forgejov1.RunnerConfig) *Gate {
 	if c.Engine == nil {
 		return nil

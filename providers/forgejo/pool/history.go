@@ -7,8 +7,9 @@ import (
 	forgejov1 "github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 )
 
-// excessHistory names the released and counted instances beyond the history limits. It excludes those that finished since the poll began:
-// the listing may still show their job as waiting, which would then get a second runner.
+// excessHistory returns the names of the released and counted RunnerInstances that exceed the history limits. It excludes those that
+// finished after the poll began. The listing may still show their job as waiting, and without the RunnerInstance that job would get a
+// second runner.
 func excessHistory(s State) []string {
 	if s.Listing == nil {
 		return nil

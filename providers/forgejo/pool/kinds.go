@@ -24,7 +24,7 @@ const discoveryRetry = time.Second
 type Kinds interface {
 	// Defined returns the names of the CRDs that a config needs.
 	Defined(c forgejov1.RunnerConfig) []string
-	// Served reports whether the API server serves them. It is true if that is unknown.
+	// Served reports whether the API server serves the kinds that a config needs. It returns true if that is unknown.
 	Served(c forgejov1.RunnerConfig) bool
 }
 
@@ -57,7 +57,7 @@ func (p *reconciliation) checkKinds(ctx context.Context, config forgejov1.Runner
 		strings.Join(missing, " and "))}
 }
 
-// poolsThatNeed maps a definition to the pools whose runners need its kind.
+// poolsThatNeed maps a CRD to the pools whose runners need its kind.
 func poolsThatNeed(c client.Client, k Kinds) handler.MapFunc {
 	return framework.Matching(c, func(r *forgejov1.Runner, o client.Object) bool {
 		return slices.Contains(k.Defined(forgejov1.RunnerConfig{VM: r.Spec.ForProvider.Settings.VM}), o.GetName())

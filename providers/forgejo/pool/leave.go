@@ -17,8 +17,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
-// deletionTimeout is how long a deleted pool waits for its runners before it reports DeletionBlocked. By default they give up on an
-// unreachable server after two minutes.
+// deletionTimeout is how long a deleted pool waits for its runners before it reports DeletionBlocked. It exceeds the two minutes after
+// which runners, by default, give up on an unreachable server.
 const deletionTimeout = 3 * time.Minute
 
 // leave advances a pool's deletion. It removes the runners, then the cache, the job namespace's policy objects, the token's
@@ -77,7 +77,7 @@ func (p *reconciliation) deleteRunners(ctx context.Context) (framework.Standing,
 	return standing, nil
 }
 
-// reportRemaining names the remaining runners in the pool's status, and after a while on the claim.
+// reportRemaining names the remaining runners in the Runner's status. After deletionTimeout, it also names them in the RunnerPool's status.
 func (p *reconciliation) reportRemaining(ctx context.Context, standing framework.Standing) error {
 	message := fmt.Sprintf("waiting until the runners %s are gone", standing)
 	leaving := xpv2.Deleting().WithMessage(message).WithObservedGeneration(p.pool.Generation)

@@ -17,34 +17,35 @@ type memory struct {
 	// token is true if the token's Secret may have changed since it was read.
 	token atomic.Bool
 
-	// right means that the token's RoleBinding was created.
+	// right is true once the RoleBinding for reading the token has been created.
 	right bool
 
 	session    *server.Session
 	sessionErr error
 	plan       Plan
 	backoff    Backoff
-	// replaced means that the token has changed. lifted is the backoff deadline that was cancelled last.
+	// replaced is true if the token has changed. lifted is the backoff deadline that was most recently canceled.
 	replaced bool
 	lifted   time.Time
 	// config is the last known runner config, or nil.
 	config *forgejov1.RunnerConfig
 	// recent holds the most recently finished runners. It is nil until a runner finishes or the status is read.
 	recent []steading.EndedRunner
-	// asked records whether each registration that is missing from the listing askedOf is gone.
+	// asked records, for each registration that is missing from a listing, whether the server has confirmed that it is gone. askedOf
+	// identifies that listing.
 	askedOf ListingID
 	asked   map[int64]bool
 	// offline stores [State.Offline] between reconciles.
 	offline map[int64]time.Time
-	// made holds the created runners that the cache does not show yet, by name.
+	// made holds the created RunnerInstances that the informer cache does not show yet, by name.
 	made map[string]madeRunner
-	// read means that the cache and made together cover all runners. Until then they are listed uncached.
+	// read is true if the informer cache and made together contain all RunnerInstances. Until then, RunnerInstances are listed uncached.
 	read bool
 	// starting holds the runners that have no registration or no child yet, with the start time of the poll that caused them.
 	starting map[string]time.Time
-	// waiting has the time at which each job was first seen waiting.
+	// waiting holds the time at which each job was first seen waiting.
 	waiting map[jobKey]time.Time
-	// withheld are the jobs that an idle runner did not get.
+	// withheld holds the waiting jobs that the server did not hand out although a runner was idle.
 	withheld  map[jobKey]hold
 	preflight preflight
 	// taken is the last generation that passed the dry run.
@@ -53,14 +54,14 @@ type memory struct {
 	served bool
 	swept  sweeps
 	cache  cacheCheck
-	// cached are the namespaces in which the pool may have a cache.
+	// cached holds the namespaces in which the pool may have a cache server.
 	cached map[string]bool
 	// namespaces holds the namespaces in which runners were created. It is nil until it is read.
 	namespaces map[string]bool
 	status     written
 }
 
-// A madeRunner is a created runner that the cache may not show yet.
+// A madeRunner is a created RunnerInstance that the informer cache may not show yet.
 type madeRunner struct {
 	instance forgejov1.RunnerInstance
 	at       time.Time
@@ -95,7 +96,7 @@ type memories struct {
 
 func newMemories() *memories { return &memories{all: map[client.ObjectKey]*memory{}} }
 
-// of returns a pool's memory. That needs no lock, because reconciles of one pool never overlap.
+// of returns a pool's memory. The caller may use it without a lock, because reconciles of one pool never overlap.
 func (m *memories) of(key client.ObjectKey) *memory {
 	m.mu.Lock()
 	defer m.mu.Unlock()

@@ -53,14 +53,14 @@ func init() {
 	metrics.Registry.MustRegister(waitingGauge, oldestWait, liveRunners, availableRunners, activeRunners, resultsTotal, spawnSeconds, runnerSeconds)
 }
 
-// labelsOf splits a Runner's name at the first hyphen. Tenant names have none.
+// labelsOf returns the metric labels tenant and pool. It splits the Runner's name at the first hyphen, which works because tenant names
+// contain none.
 func labelsOf(pool client.ObjectKey) prometheus.Labels {
 	tenant, name, _ := strings.Cut(pool.Name, "-")
 	return prometheus.Labels{"tenant": tenant, "pool": name}
 }
 
-// gauge updates the pool's gauges. Without a listing it removes those of the queue, since a stale value would keep an alert
-// firing.
+// gauge updates the pool's gauges. Without a listing it removes the queue's gauges, since a stale value would keep an alert firing.
 func (p *reconciliation) gauge() {
 	l := labelsOf(p.key)
 	liveRunners.With(l).Set(float64(p.decision.Live))

@@ -94,7 +94,7 @@ func TestMetricsTellOfAPool(t *testing.T) {
 		have := map[string]float64{}
 		for name := range want {
 			have[name] = got[name]
-			if strings.HasPrefix(name, "spawn_seconds") { // Of all pools of the process.
+			if strings.HasPrefix(name, "spawn_seconds") { // This histogram covers all pools in the process.
 				have[name] -= before[name]
 			}
 		}
@@ -104,7 +104,7 @@ func TestMetricsTellOfAPool(t *testing.T) {
 	}
 	w.queue(2)
 	w.poll()
-	// Whether the runners are counted yet depends on which reconcile saw the poll.
+	// Check only the queue's metrics. Whether the runners are already counted depends on which reconcile saw the poll.
 	is("at once", map[string]float64{"waiting_jobs": 2, "oldest_wait_seconds": 0})
 	i := w.have(2)[0]
 	w.clock.Step(5 * time.Second)

@@ -12,8 +12,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
-// A jobNamespace holds the operator's settings for a pool's pods. It is read once per reconcile, so that the permission to run privileged
-// pods is never seen without the class that was set with it.
+// A jobNamespace holds the labels and the class that the operator has set on a pool's job namespace. Both come from a single read in each
+// reconcile. Otherwise the pool could see the permission to run privileged pods without the class that was set together with it.
 type jobNamespace struct {
 	labels map[string]string
 	// class is nil if the namespace names none.

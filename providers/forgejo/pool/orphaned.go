@@ -11,12 +11,12 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/server"
 )
 
-// orphaned names the runners whose server or scope the pool no longer uses and that cannot be queried any more, for example after a rename
-// or a change of the token's user. They can never get a result and would hold their slots forever, so they are deleted. A busy runner is
-// first given until its job timeout.
+// orphaned returns the names of the runners that can no longer be queried, and whose server or scope the pool no longer uses. This happens,
+// for example, after a rename or a change of the token's user. Such runners are deleted, because they can never get a result and would hold
+// their slots forever. A busy runner is included only after its job timeout.
 func orphaned(s State) []string {
 	if s.Listing == nil {
-		return nil // The pool's new server may not work either.
+		return nil // Delete nothing without a poll: the new server may not work either.
 	}
 	var names []string
 	for n := range s.Instances {
@@ -39,7 +39,7 @@ func elsewhere(i *forgejov1.RunnerInstance, now steading.Forge) bool {
 	return !server.Same(i.Spec.ForProvider.Config.Forge(), now)
 }
 
-// syncFailing reports whether a runner's reconciles have been failing for a while.
+// syncFailing reports whether a runner's reconciles have been failing for at least stuckTimeout.
 func syncFailing(i *forgejov1.RunnerInstance, now time.Time) bool {
 	c := i.GetCondition(xpv2.TypeSynced)
 	return c.Status == corev1.ConditionFalse && now.Sub(c.LastTransitionTime.Time) >= stuckTimeout

@@ -15,7 +15,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// more is a pool of tenant acme that is younger than linux and serves the same jobs.
+// more is the key of a second pool of tenant acme. It is newer than the pool linux, and serves the same jobs.
 var more = client.ObjectKey{Namespace: names.SystemNamespace, Name: "acme-more"}
 
 func (w *world) overlap() {
@@ -35,7 +35,7 @@ func (w *world) passAll(pools ...client.ObjectKey) {
 	}
 }
 
-// another polls the server of pool more again, without reconciling any pool.
+// another polls the server of the pool named more again, without reconciling any pool.
 func (w *world) another() {
 	w.t.Helper()
 	s := w.r.memories.of(more).session
@@ -93,8 +93,8 @@ func TestPoolsThatOverlapMakeOneRunnerForAJob(t *testing.T) {
 	}
 }
 
-// TestAPoolThatCannotActLeavesJobsToOthers checks that such a pool also releases the jobs that it had room for, but not the jobs that it
-// created runners for.
+// TestAPoolThatCannotActLeavesJobsToOthers checks that a pool that cannot create runners releases the jobs that it only had room for, but
+// keeps the jobs that it has already created runners for.
 func TestAPoolThatCannotActLeavesJobsToOthers(t *testing.T) {
 	cases := map[string]func(w *world){
 		"Paused": func(w *world) {

@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/api"
 )
 
-// A Plan lists the runners that one poll found missing and that are not created yet.
+// A Plan lists the runners that were needed at one poll and have not been created yet.
 type Plan struct {
 	// Listing is the listing that the plan was computed from. It is zero if there is no plan.
 	Listing ListingID
@@ -25,8 +25,8 @@ type ListingID struct {
 	Number  int64
 }
 
-// plan returns the missing runners: one for each waiting job, plus the minimum, minus those available. It also names the idle
-// runners to drain.
+// plan returns the runners to create: one for each waiting job, plus the minimum, minus the available runners. It also returns the names of
+// the idle runners to drain.
 func plan(s State, snap snapshot) (wants []Want, idle []string) {
 	waiting := map[jobKey]bool{}
 	for _, j := range s.Jobs {
@@ -40,7 +40,7 @@ func plan(s State, snap snapshot) (wants []Want, idle []string) {
 			uncovered = append(uncovered, Want{Job: &q})
 		}
 	}
-	// Free runners take the oldest jobs.
+	// Runners without a job of their own will take the oldest jobs, so those jobs need no new runner.
 	taken := min(len(free), len(uncovered))
 	wants = uncovered[taken:]
 	spares := s.Minimum - (len(free) - taken)
@@ -51,8 +51,8 @@ func plan(s State, snap snapshot) (wants []Want, idle []string) {
 	return append(slices.Clip(wants), make([]Want, max(0, spares))...), idle
 }
 
-// aged names the oldest spare if all spares are idle and it is past half its lifetime. Draining it avoids a timeout, which would
-// be recorded as a failure. The next poll replaces it.
+// aged returns the name of the oldest spare runner if all spares are idle and that runner is past half its lifetime. Draining the runner
+// avoids a timeout, which would be recorded as a failure. The next poll replaces it.
 func aged(s State, snap snapshot, free []*forgejov1.RunnerInstance) []string {
 	if s.Gate != nil || len(free) == 0 || slices.ContainsFunc(free, func(i *forgejov1.RunnerInstance) bool { return !snap.idle(i) }) {
 		return nil
@@ -84,7 +84,8 @@ func surplus(s State, snap snapshot, free []*forgejov1.RunnerInstance, n int) []
 	return names
 }
 
-// lost names runners that went offline without a job, as many as it takes to make room for the wanted ones.
+// lost returns the names of runners that went offline without a job. It returns only as many as must be drained to make room for the wanted
+// number of new runners.
 func lost(s State, snap snapshot, wants int) []string {
 	var names []string
 	room := int(s.Settings.MaxRunners)
@@ -144,8 +145,8 @@ func runningBy(s State) map[int64]int {
 	return by
 }
 
-// pinned returns the jobs whose own runner can still take them. A lost runner cannot, and a busy one whose job still waits has
-// taken another.
+// pinned returns the jobs for which a runner was created that can still take them. A lost runner cannot. A busy runner cannot either: if
+// its own job is still waiting, it has taken a different job.
 func pinned(instances []forgejov1.RunnerInstance, snap snapshot) map[jobKey]bool {
 	p := map[jobKey]bool{}
 	for n := range instances {

@@ -24,8 +24,9 @@ const (
 	maxConcurrent = 8
 )
 
-// readInstances lists the pool's runners from the cache, and adds new runners that the cache does not show yet. After a start or a failed
-// create it also lists uncached until the next plan, because runners may exist that this process has no record of.
+// readInstances lists the pool's RunnerInstances from the informer cache, and adds new ones that the cache does not show yet. After a
+// restart or a failed create, it also lists them uncached until the next plan, because RunnerInstances may exist that this process has no
+// record of.
 func (p *reconciliation) readInstances(ctx context.Context) error {
 	all, err := p.list(ctx, p.client)
 	if err != nil {
@@ -96,7 +97,7 @@ func (p *reconciliation) readState(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if p.namespace.err == nil { // Otherwise the class is unknown, and existing runners are kept.
+	if p.namespace.err == nil { // If the class is unknown, leave Config nil, so that no runner is drained.
 		p.state.Config = config
 	}
 	p.liftByConfig(p.state.Config)
@@ -141,7 +142,7 @@ func (p *reconciliation) readUnlisted(ctx context.Context, id ListingID) {
 		runs errgroup.Group
 	)
 	runs.SetLimit(maxConcurrent)
-	// Filter before the first goroutine writes to the map.
+	// Build the list before starting the goroutines, which write to p.memory.asked.
 	unasked := slices.DeleteFunc(snapshotOf(p.state).unlisted(p.instances), func(reg int64) bool {
 		_, asked := p.memory.asked[reg]
 		return asked
@@ -157,11 +158,11 @@ func (p *reconciliation) readUnlisted(ctx context.Context, id ListingID) {
 			return nil
 		})
 	}
-	_ = runs.Wait() // A runner that could not be read is queried again.
+	_ = runs.Wait() // No error is returned: a runner that could not be read is queried again.
 }
 
-// noteOffline tracks since when registrations are offline. A missing listing resets the times, because all runners look offline
-// after a server outage.
+// noteOffline records the time since which each registration has been listed as offline. A missing listing resets the times, because all
+// runners look offline after a server outage.
 func (p *reconciliation) noteOffline(listing *server.Listing) {
 	since := map[int64]time.Time{}
 	if listing != nil {
@@ -199,8 +200,8 @@ func (p *reconciliation) bidForJobs(listing *server.Listing) {
 	p.state.Withheld = p.memory.withheld
 }
 
-// abstain leaves all but the pinned jobs to other pools while this one cannot act. It does nothing if the runners cannot be read,
-// since other pools cannot act then either.
+// abstain releases all jobs except the pinned ones to other pools, while this pool cannot create runners. It does nothing if the
+// RunnerInstances cannot be read, since other pools cannot act then either.
 func (p *reconciliation) abstain(ctx context.Context) {
 	if p.instances == nil && p.readInstances(ctx) != nil {
 		return

@@ -18,8 +18,8 @@ import (
 const (
 	// maxReasons limits the reasons in the status.
 	maxReasons = 10
-	// startupGrace is how long a new runner's obstacles go unreported. Most are transient, such as a machine being provisioned or a new
-	// RoleBinding.
+	// startupGrace is how long the pool waits before it reports why a new runner has not started. Most causes are transient, such as a
+	// machine that is being provisioned or a RoleBinding that has not taken effect yet.
 	startupGrace = 30 * time.Second
 )
 
@@ -47,13 +47,13 @@ func reasons(s State, d Decision, unserved map[string]int) []string {
 	}
 	slices.Sort(all)
 	if s.BadWindows != nil {
-		all = slices.Insert(all, 0, framework.CleanMessage(s.BadWindows.Error())) // The first reason is the claim's message.
+		all = slices.Insert(all, 0, framework.CleanMessage(s.BadWindows.Error())) // Put it first: the first reason becomes the RunnerPool's message.
 	}
 	return all[:min(len(all), maxReasons)]
 }
 
-// stalled returns a message with the number of runners that cannot start, and the oldest one's obstacle, which the others probably share.
-// They count as available until they time out, so nothing else would show the problem.
+// stalled returns a message with the number of runners that cannot start, and the reason for the oldest of them, which the others probably
+// share. Such runners count as available until they time out, so nothing else would show the problem.
 func stalled(s State) string {
 	all := slices.DeleteFunc(slices.Clone(s.Instances), func(i forgejov1.RunnerInstance) bool { return obstacle(&i, s.Now) == "" })
 	if len(all) == 0 {

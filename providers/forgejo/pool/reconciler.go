@@ -19,8 +19,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 )
 
-// Policies maintains the policy objects of job namespaces. If an error has a Reason method, that sets the reason of the condition
-// RunnersMade.
+// Policies maintains the policy objects of job namespaces. If a returned error has a Reason method, its result becomes the reason of the
+// condition RunnersMade.
 type Policies interface {
 	// Ensure checks that the pool may use its job namespace, and creates the policy objects there.
 	Ensure(ctx context.Context, r *forgejov1.Runner) error
@@ -31,8 +31,8 @@ type Policies interface {
 // CheckFunc validates a config for a namespace with these labels.
 type CheckFunc func(c forgejov1.RunnerConfig, namespaceLabels map[string]string) error
 
-// TryFunc dry-runs the creation of a runner's child. False with a nil error is inconclusive. If the error has a Reason method,
-// that sets the reason of the condition RunnersMade.
+// TryFunc creates a runner's child in a dry run. A result of false with a nil error is inconclusive. If the error has a Reason method, its
+// result becomes the reason of the condition RunnersMade.
 type TryFunc func(ctx context.Context, i *forgejov1.RunnerInstance) (taken bool, err error)
 
 // A Watcher enqueues a Runner when an object that it refers to changes.
@@ -149,7 +149,7 @@ func (p *reconciliation) run(ctx context.Context) error {
 	return p.act(ctx)
 }
 
-// addFinalizer is for Runners that were created by hand. The composition already sets the finalizer.
+// addFinalizer adds the finalizer to a Runner that was created by hand. The composition already sets it on the Runners that it creates.
 func (p *reconciliation) addFinalizer(ctx context.Context) error {
 	before := p.pool.DeepCopy()
 	if !controllerutil.AddFinalizer(p.pool, names.Finalizer) {

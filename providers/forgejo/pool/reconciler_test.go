@@ -164,7 +164,7 @@ func TestAListThatLeavesARunnerOut(t *testing.T) {
 	}
 }
 
-// More runners are gone than are read at a time, so the race detector sees the reads overlap.
+// The test deletes more runners than the pool reads concurrently, so that the reads overlap under the race detector.
 func TestUnlistedRunnersAreReadOncePerPoll(t *testing.T) {
 	const n = 3 * maxConcurrent
 	w := newWorld(t, func(s *steading.RunnerPoolSpec) { s.MaxRunners = n })
@@ -185,7 +185,8 @@ func TestUnlistedRunnersAreReadOncePerPoll(t *testing.T) {
 	}
 }
 
-// TestARunnerThatIsLostGivesWay checks that a runner is replaced after being offline for long, unless the server itself was down.
+// TestARunnerThatIsLostGivesWay checks that a runner is replaced after it has been offline for a long time, unless the server itself was
+// down.
 func TestARunnerThatIsLostGivesWay(t *testing.T) {
 	w := newWorld(t, func(s *steading.RunnerPoolSpec) { s.MaxRunners = 1 })
 	w.queue(1)
@@ -829,7 +830,7 @@ func TestAFormerNamespaceIsSwept(t *testing.T) {
 		t.Errorf("namespaces: -want, +got:\n%s", diff)
 	}
 	w.restart(w.kube)
-	w.poll() // It is swept for the first time.
+	w.poll() // The former namespace is swept for the first time.
 	left := func(uid string) *corev1.Secret {
 		return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "acme-ci", Name: "orphan-" + uid, UID: "1", Labels: map[string]string{
 			names.LabelPool: "acme-linux", names.LabelRunner: "acme-linux-00000000", names.LabelComposite: uid,

@@ -16,8 +16,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// countResults counts and reports new runner results. It stores the new backoff on the RunnerInstance before the status is written, so a
-// crash neither loses a result nor counts it twice. Optimistic locking prevents a stale cached copy from being counted again.
+// countResults counts and reports new runner results. It stores the new backoff on the RunnerInstance before the pool's status is written,
+// so a crash neither loses a result nor counts it twice. Optimistic locking prevents a stale cached copy from being counted again.
 func (p *reconciliation) countResults(ctx context.Context) error {
 	p.backoff = p.latestBackoff()
 	if p.memory.recent == nil {
@@ -27,7 +27,7 @@ func (p *reconciliation) countResults(ctx context.Context) error {
 		next := p.backoff.count(i, time.Duration(p.pool.Spec.ForProvider.Settings.PollIntervalSeconds)*time.Second)
 		err := p.mark(ctx, i, next)
 		if kerrors.IsConflict(err) {
-			// A later reconcile gets the current version.
+			// Skip the stale copy. A later reconcile counts the current version.
 			continue
 		}
 		if client.IgnoreNotFound(err) != nil {
@@ -41,8 +41,9 @@ func (p *reconciliation) countResults(ctx context.Context) error {
 	return nil
 }
 
-// lift cancels the backoff delay if the token changed after a CreateFailed, which the old token may have caused. The failure
-// count stays, so the next delay is no shorter. The cancelled deadline is remembered, because the cache may still show it.
+// lift cancels the backoff delay if the token has changed after a runner ended with CreateFailed, which the old token may have caused. The
+// failure count is not reset, so the next delay is no shorter. The canceled deadline is remembered, because the cached status may still
+// contain it.
 func (p *reconciliation) lift() {
 	if e := lastFailed(p.memory.recent); p.memory.replaced && e != nil && forgejov1.RunnerReason(e.Reason) == forgejov1.CreateFailed {
 		p.memory.lifted = p.backoff.Next
@@ -84,7 +85,7 @@ func (p *reconciliation) mark(ctx context.Context, i *forgejov1.RunnerInstance, 
 	return p.client.Patch(ctx, i, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}))
 }
 
-// remember prepends a runner to the recently ended ones. The list lives in memory, because the cached status may be stale.
+// remember prepends a runner to the list of recently ended runners. The list is held in memory, because the cached status may be stale.
 func (p *reconciliation) remember(i *forgejov1.RunnerInstance) {
 	o := i.Status.AtProvider
 	e := steading.EndedRunner{Name: i.Name, Reason: string(o.Reason), Message: o.Message}
@@ -95,7 +96,7 @@ func (p *reconciliation) remember(i *forgejov1.RunnerInstance) {
 	p.memory.recent = all[:min(len(all), maxRecent)]
 }
 
-// reportResult records an event on the claim and updates the metrics.
+// reportResult records an event on the RunnerPool and updates the metrics.
 func (p *reconciliation) reportResult(ctx context.Context, i *forgejov1.RunnerInstance) {
 	o := i.Status.AtProvider
 	e := event.Event{Type: event.TypeNormal, Reason: event.Reason(o.Reason), Message: "runner " + i.Name}

@@ -10,13 +10,15 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/api"
 )
 
-// stuckTimeout is how long a runner with a result keeps its slot without being released. A dead node never reports that the runner stopped.
+// stuckTimeout is how long a runner that has a result but is not released still occupies its slot. The limit is needed because a dead node
+// never reports that the runner has stopped.
 const stuckTimeout = 5 * time.Minute
 
 // offlineTimeout is how long a runner may be offline before it counts as lost.
 const offlineTimeout = 5 * time.Minute
 
-// longestCreation is twice the deadline of the reconcile that creates a runner.
+// longestCreation is the longest time that creating a runner is assumed to take. It is twice the deadline of the reconcile that creates the
+// runner.
 const longestCreation = 2 * time.Minute
 
 // hasResult reports whether a runner has a final result.
@@ -34,12 +36,12 @@ func live(i *forgejov1.RunnerInstance, now time.Time) bool {
 	return !o.Released && o.CompletionTime != nil && now.Sub(o.CompletionTime.Time) < stuckTimeout
 }
 
-// lifetime limits a runner's wait for a job, and separately the job itself.
+// lifetime returns a runner's jobTimeoutSeconds, which limits its wait for a job, and separately the job itself.
 func lifetime(i *forgejov1.RunnerInstance) time.Duration {
 	return time.Duration(i.Spec.ForProvider.Config.JobTimeoutSeconds) * time.Second
 }
 
-// hasJob reports whether an undecided runner was ever seen active. It will not take a second job.
+// hasJob reports whether a runner without a result was ever seen active. Such a runner will not take a second job.
 func hasJob(i *forgejov1.RunnerInstance) bool {
 	o := i.Status.AtProvider
 	return !hasResult(i) && (o.ActiveTime != nil || o.State == forgejov1.StateActive)
@@ -71,8 +73,8 @@ func (s snapshot) busy(i *forgejov1.RunnerInstance) bool {
 	return hasJob(i) || !hasResult(i) && ok && r.Status == api.RunnerActive
 }
 
-// available reports whether a runner could take one of the listed jobs when the poll began. Later events do not count, because a
-// job that it took since is still listed as waiting.
+// available reports whether a runner could take one of the listed jobs when the poll began. Later events are ignored, because a job that
+// the runner has taken since then is still listed as waiting.
 func (s snapshot) available(i *forgejov1.RunnerInstance) bool {
 	o := i.Status.AtProvider
 	if i.Spec.ForProvider.Drain || i.DeletionTimestamp != nil && !hasResult(i) || elsewhere(i, s.of) {
@@ -91,7 +93,8 @@ func (s snapshot) available(i *forgejov1.RunnerInstance) bool {
 	case s.since(i):
 		return true
 	default:
-		// Either the list missed it, or it finished its job.
+		// The runner is not in the listing. Either the list missed it, or it has finished its job. Count it as available unless it is known
+		// to be gone.
 		return !hasResult(i) && !s.gone[o.Registration.ID]
 	}
 }
@@ -122,7 +125,7 @@ func (s snapshot) since(i *forgejov1.RunnerInstance) bool {
 	return !at.IsZero() && !s.before(at)
 }
 
-// before reports whether t, which has whole seconds, is before the poll.
+// before reports whether t is before the start of the poll. It compares whole seconds, because t comes from a Kubernetes timestamp.
 func (s snapshot) before(t time.Time) bool { return t.Before(s.began.Truncate(time.Second)) }
 
 // unlisted returns the registrations of undecided runners that the poll should have listed but did not. Only reading each one

@@ -9,8 +9,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/window"
 )
 
-// minimumAt returns the minRunners of the first open window, or else the pool's. It skips invalid windows and names them in the
-// error.
+// minimumAt returns the minRunners of the first open window in spec.schedule, or else spec.minRunners. It skips invalid windows and names
+// them in the error.
 func minimumAt(s steading.RunnerPoolSpec, now time.Time) (int, error) {
 	minimum, found := int(s.MinRunners), false
 	var errs []error

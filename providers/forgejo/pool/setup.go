@@ -25,7 +25,7 @@ import (
 
 const name = "pool"
 
-// Options of the controller.
+// Options configures the Runner controller.
 type Options struct {
 	framework.Options
 	// Servers polls the pools' servers. The caller adds it to the manager.
@@ -78,7 +78,7 @@ func poolOf(_ context.Context, o client.Object) []reconcile.Request {
 	return framework.Requests(o.GetLabels()[names.LabelPool])
 }
 
-// concernsPool passes the RunnerInstance events that change a pool's numbers.
+// concernsPool returns a predicate that passes the RunnerInstance events that can change a pool's runner counts.
 func concernsPool() predicate.Predicate {
 	return predicate.Funcs{
 		CreateFunc: func(event.CreateEvent) bool { return false }, // The pool created the runner itself.

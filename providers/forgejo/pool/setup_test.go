@@ -39,7 +39,7 @@ func TestSetup(t *testing.T) {
 		}
 	}
 	mgr, err := ctrl.NewManager(&rest.Config{Host: "http://192.0.2.1"}, ctrl.Options{
-		Scheme: s, Metrics: metricsserver.Options{BindAddress: "0"}, Controller: config.Controller{SkipNameValidation: ptr.To(true)}, // -count runs it again.
+		Scheme: s, Metrics: metricsserver.Options{BindAddress: "0"}, Controller: config.Controller{SkipNameValidation: ptr.To(true)}, // With -count, the controller name is registered again.
 		MapperProvider: func(*rest.Config, *http.Client) (kmeta.RESTMapper, error) {
 			m := kmeta.NewDefaultRESTMapper(nil)
 			for gvk := range s.AllKnownTypes() {

@@ -44,13 +44,13 @@ func (p *reconciliation) writeStatus(ctx context.Context, failed error) (wait ti
 	return 0, nil
 }
 
-// pressing reports whether a change must be written immediately. That is true for conditions, which other controllers wait for, and for the
-// result count and namespaces, which must not be lost.
+// pressing reports whether a status change must be written immediately. That is true for conditions, because other controllers wait for
+// them. It is also true for the result count and the namespaces, which must not be lost.
 func pressing(last, want *forgejov1.RunnerStatus) bool {
 	return last == nil || last.Counted != want.Counted || !slices.Equal(last.Namespaces, want.Namespaces) || !last.Equal(&want.ConditionedStatus)
 }
 
-// put writes the status. It overwrites after a conflict, because no other controller writes it.
+// put writes the Runner's status. After a conflict it rereads the Runner and overwrites the status, because no other controller writes it.
 func (p *reconciliation) put(ctx context.Context, want *forgejov1.RunnerStatus) error {
 	r := p.pool.DeepCopy()
 	r.Status = *want.DeepCopy()
@@ -89,7 +89,7 @@ func (p *reconciliation) status(failed error) *forgejov1.RunnerStatus {
 	return s
 }
 
-// observe fills in the numbers. Without a listing, those of the queue keep their values.
+// observe fills in the counts in the status. Without a listing, the fields that describe the queue keep their previous values.
 func (p *reconciliation) observe(s *forgejov1.RunnerStatus) {
 	o := &s.AtProvider
 	if p.session != nil {
@@ -190,7 +190,7 @@ func lastFailed(ended []steading.EndedRunner) *steading.EndedRunner {
 	return nil
 }
 
-// readyOf derives Ready from the other two conditions. A pool that is suspended or backing off is still ready.
+// readyOf derives Ready from the conditions QueueWatched and RunnersMade. A pool that is suspended or backing off is still ready.
 func readyOf(watched, made xpv2.Condition) xpv2.Condition {
 	waits := made.Reason == steading.ReasonBackingOff || made.Reason == steading.ReasonSuspended
 	for _, c := range []xpv2.Condition{watched, made} {

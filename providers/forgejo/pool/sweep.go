@@ -24,7 +24,7 @@ import (
 // RunnerInstance that was removed without its cleanup.
 const sweepInterval = 10 * time.Minute
 
-// swept are the kinds that a sweep lists. A released runner loses its Secret, and keeps its child as history.
+// swept lists the kinds that a sweep checks. For a released runner, the sweep deletes the Secret, but keeps the child as history.
 var swept = []schema.GroupVersionKind{
 	child.Job, child.VirtualMachine, child.Workload,
 	corev1.SchemeGroupVersion.WithKind("Secret"),
@@ -87,8 +87,8 @@ func (p *reconciliation) uses(namespace string) bool {
 		slices.ContainsFunc(p.instances, func(i forgejov1.RunnerInstance) bool { return i.Spec.ForProvider.Config.JobNamespace == namespace })
 }
 
-// sweepRegistrations removes leftover registrations with this pool's mark. It cannot race with a new runner, whose RunnerInstance
-// exists before its registration.
+// sweepRegistrations removes leftover registrations whose description has this pool's mark. It cannot remove the registration of a new
+// runner, because a RunnerInstance is created before its registration.
 func (p *reconciliation) sweepRegistrations(ctx context.Context, listing *server.Listing) error {
 	var errs []error
 	for _, id := range slices.Sorted(maps.Keys(listing.Runners)) {
@@ -131,7 +131,7 @@ func (p *reconciliation) sweepNamespace(ctx context.Context, namespace string) (
 		l.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
 		err := p.uncached.List(ctx, l, client.InNamespace(namespace), client.MatchingLabels{names.LabelPool: p.key.Name})
 		if kmeta.IsNoMatchError(err) || kerrors.IsNotFound(err) || kerrors.IsForbidden(err) {
-			// Either the kind is not served, or the provider has no permissions here and therefore no objects.
+			// Skip the kind. Either it is not served, or the provider has no permissions in this namespace and therefore no objects.
 			continue
 		}
 		errs = append(errs, errors.Wrapf(err, "cannot list the kind %s in namespace %s", kind.Kind, namespace))

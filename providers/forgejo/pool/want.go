@@ -10,9 +10,9 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/api"
 )
 
-// A Want is a runner that is missing.
+// A Want describes a runner that has to be created.
 type Want struct {
-	// Job is the job that needs it, or nil for a spare.
+	// Job is the job that needs the runner, or nil for a spare runner.
 	Job *forgejov1.QueuedJob
 }
 
@@ -58,7 +58,8 @@ func missing(labels, runsOn []string) []string {
 	return slices.Compact(m)
 }
 
-// fair orders the wanted runners so that the owner with the fewest runners comes first each time. Spares stay last.
+// fair orders the wanted runners so that each next runner goes to the repository owner who then has the fewest runners. Spare runners stay
+// last.
 func fair(wants []Want, running map[int64]int) []Want {
 	owned := map[int64][]Want{}
 	var owners []int64

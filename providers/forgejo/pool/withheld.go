@@ -11,17 +11,17 @@ import (
 )
 
 const (
-	// withheldAfter is how long a job must wait while a runner is idle before it counts as withheld. Forgejo still lists a dead runner as
-	// idle for a minute.
+	// withheldAfter is how long a job must wait while a runner is idle before the job counts as withheld. It exceeds the minute for which
+	// Forgejo still lists a dead runner as idle.
 	withheldAfter = 90 * time.Second
-	// withheldFor is how long a job counts as withheld without new evidence. It spans the start of the next spare, and bounds
-	// the delay in a pool that has no room for one.
+	// withheldFor is how long a job counts as withheld without new evidence. It is long enough for the next spare runner to start. It also
+	// limits the job's delay in a pool that has no room for a spare.
 	withheldFor = 5 * time.Minute
 )
 
 // A hold marks a job as withheld.
 type hold struct {
-	// seen is when an idle runner last did not get the job.
+	// seen is the start of the last poll at which an idle runner had not been given the job.
 	seen       time.Time
 	repository int64
 }
@@ -85,8 +85,8 @@ func asksFor(i *forgejov1.RunnerInstance, j api.Job) bool {
 	return (handle == "" || handle == j.Handle) && serves(i.Spec.ForProvider.Config.Labels, j.RunsOn)
 }
 
-// withoutWithheld replaces the withheld jobs by one spare for each of their repositories. Targeted runners for them could fill the pool,
-// and block the job that they are waiting for.
+// withoutWithheld returns the state with the withheld jobs replaced by one spare runner for each of their repositories. Targeted runners
+// for those jobs could fill the pool, and block the very job that the withheld jobs are waiting for.
 func (s State) withoutWithheld() State {
 	repositories := map[int64]bool{}
 	var jobs []api.Job
@@ -101,7 +101,8 @@ func (s State) withoutWithheld() State {
 	return s
 }
 
-// stranded names the targeted runners whose job is no longer assigned to the pool. They would wait for it until they time out.
+// stranded returns the names of the targeted runners whose job is no longer assigned to the pool. Unless they are drained, they would wait
+// for that job until they time out.
 func stranded(s State, snap snapshot) []string {
 	waits := map[string]bool{}
 	for _, j := range s.Jobs {
@@ -111,7 +112,8 @@ func stranded(s State, snap snapshot) []string {
 	for n := range s.Instances {
 		i := &s.Instances[n]
 		handle := child.Handle(i)
-		// If the queue is too long to read, the job may still be waiting, so the runner first gets a chance to request it.
+		// If the queue is too long to read, an unlisted job may still be waiting. In that case, drain the runner only once it is idle, and
+		// so has had a chance to request the job.
 		known := s.Listing.All || snap.idle(i)
 		if handle != "" && !waits[handle] && known && !hasResult(i) && !snap.busy(i) && snap.available(i) {
 			names = append(names, i.Name)

@@ -323,7 +323,7 @@ func (w *world) edit(f func(*steading.RunnerPoolSpec)) {
 	w.must(w.kube.Update(context.Background(), r))
 }
 
-// told returns the events on the claim since the last call.
+// told returns the events on the RunnerPool since the last call.
 func (w *world) told() []string {
 	var all []string
 	for {

@@ -20,11 +20,11 @@ const dialTimeout = 5 * time.Second
 // allowedBy is the name of the setting that lists the allowed server addresses, for use in messages.
 const allowedBy = "spec.allowedServers"
 
-// A dialer enforces the address policy. It remembers a failure that the user can fix, because the API client reports every dial
-// error as ErrUnavailable.
+// A dialer opens connections that the IP address policy allows. It remembers a dial failure that the user can fix, because the API client
+// reports every dial error as ErrUnavailable.
 type dialer struct {
 	policy addressfilter.Policy
-	// plain means HTTP without TLS, which needs an IP address that the operator has allowed.
+	// plain is true for HTTP without TLS, which is permitted only to an IP address that the operator has allowed.
 	plain bool
 
 	refusal atomic.Pointer[error]

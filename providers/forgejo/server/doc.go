@@ -4,5 +4,6 @@
 // between is not counted twice. It then enqueues its pools, and the runners that changed state or were not listed. A failed poll enqueues
 // no runners, and invalidates [Session.Listing] until a poll succeeds.
 //
-// Between polls it watches the registrations of running runners, so that a canceled job is stopped within seconds.
+// Between polls, the session also reads the registrations of running runners, so that the runner of a canceled job is stopped within
+// seconds.
 package server

@@ -11,13 +11,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 )
 
-// requests have bounded labels: operations and results are constants of package api.
+// requests counts API requests. Its label values are bounded, because operations and results are constants of package api.
 var requests = prometheus.NewCounterVec(prometheus.CounterOpts{
 	Name: "steading_runners_api_requests_total",
 	Help: "Requests to the servers of pools, by operation (version, jobs, runners, runner, registration_token, register, deregister, user) and by result.",
 }, []string{"operation", "result"})
 
-// pollAge is computed at scrape time, because it grows while nothing happens.
+// pollAge describes the metric for the time since the last successful poll. It is computed at scrape time, because it must keep growing
+// when no poll happens.
 var pollAge = prometheus.NewDesc("steading_runners_poll_age_seconds",
 	"Time since the last successful poll, or else since polling began.", []string{"tenant", "pool"}, nil)
 

@@ -42,7 +42,7 @@ func (s *Session) run(ctx context.Context) {
 			return
 		}
 		if left <= 0 {
-			// The clock advanced before the timer was set.
+			// The poll became due while the timer was being set, so do not wait for the timer.
 			t.Stop()
 			continue
 		}
@@ -57,7 +57,8 @@ func (s *Session) run(ctx context.Context) {
 	}
 }
 
-// due returns the time until the next poll. It stops an unused session and drops its listing, which would go stale.
+// due returns the time until the next poll, and whether any pool or runner still uses the session. It marks an unused session as stopped
+// and drops its listing, which would go stale.
 func (s *Session) due() (wait time.Duration, used bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -94,7 +95,7 @@ func (s *Session) pollOnce(ctx context.Context) {
 	s.began, s.asked = began, false
 	version := s.poll.Version
 	if s.poll.Outcome == steading.PollFailed {
-		// The server may come back with another version.
+		// Read the version again: after an outage, the server may come back with a different version.
 		version = ""
 	}
 	s.mu.Unlock()
@@ -105,7 +106,7 @@ func (s *Session) pollOnce(ctx context.Context) {
 	l, version, err := s.fetchListing(ctx, version, held)
 	l.Began, l.held = began, held
 	if err == nil {
-		// Do this first, so that the reconciles for this poll use the proven token.
+		// Record that the token works before enqueueing anything, so that the reconciles for this poll use that token.
 		s.servers.prove(s)
 	}
 	pools, instances := s.seen(l, version, s.dialer.explain(err))
@@ -117,7 +118,8 @@ func (s *Session) pollOnce(ctx context.Context) {
 	}
 }
 
-// fetchListing sends a poll's requests. An unknown version is read last, so that one fault always fails the same request with the same message.
+// fetchListing sends a poll's requests. If version is empty, it reads the server's version last, so that the same fault always fails the
+// same request with the same message.
 func (s *Session) fetchListing(ctx context.Context, version string, a *api.Account) (Listing, string, error) {
 	user, err := s.User(ctx)
 	if err != nil {
@@ -127,7 +129,7 @@ func (s *Session) fetchListing(ctx context.Context, version string, a *api.Accou
 	if err != nil {
 		return Listing{}, version, err
 	}
-	// Jobs with other labels are needed too, to report those that no pool serves.
+	// List the whole queue, including jobs with other labels, so that jobs that no pool serves can be reported.
 	jobs, all, err := s.client.Queue(ctx, s.labels(), a)
 	if err != nil {
 		return Listing{}, version, err

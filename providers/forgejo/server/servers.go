@@ -22,12 +22,12 @@ import (
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
-// idle is how long a session that nobody uses is kept, with its token.
+// idle is how long an unused session and its token are retained.
 const idle = 10 * time.Minute
 
-// Options of the servers.
+// Options configures [Servers].
 type Options struct {
-	// Reader of the ClusterProviderConfig. It may be a cache.
+	// Reader reads the ClusterProviderConfig. It may be a cache.
 	Reader client.Client
 	// Uncached reads Secrets.
 	Uncached client.Reader
@@ -48,7 +48,7 @@ type Servers struct {
 	sessions map[string]*Session
 	// budgets holds the tenants' budgets, by namespace.
 	budgets map[string]*api.Budget
-	// tokens has the last token read from each Secret, and proven the last one with a successful poll.
+	// tokens holds the last token that was read from each Secret. proven holds the last token of each Secret with which a poll succeeded.
 	tokens, proven map[tokenRef]string
 	// tracks maps each instance to the session that tracks it.
 	tracks map[client.ObjectKey]*Session
@@ -68,8 +68,9 @@ func (s *Servers) Pools() source.Source { return &s.pools }
 // Instances is a source that enqueues the RunnerInstances that a poll affects.
 func (s *Servers) Instances() source.Source { return &s.instances }
 
-// Session returns a session for the token in a Secret of the namespace. It prefers the last token that worked, then the last one
-// read, so runners can be deregistered after the Secret is deleted or given a bad token. The error may be an [UnusableError].
+// Session returns a session for the token in a Secret of the namespace. It prefers the last token that worked, and then the last token that
+// was read. Runners can therefore be deregistered even after the Secret is deleted or given a bad token. The error may be an
+// [UnusableError].
 func (s *Servers) Session(ctx context.Context, f steading.Forge, namespace string) (*Session, error) {
 	return s.remembered(ctx, f, namespace, s.proven, s.tokens)
 }
@@ -79,7 +80,7 @@ func (s *Servers) Latest(ctx context.Context, f steading.Forge, namespace string
 	return s.remembered(ctx, f, namespace, s.tokens)
 }
 
-// remembered uses the first of the maps that has the token, or else reads the Secret.
+// remembered returns a session with the token from the first of the given maps that contains one. If none does, it reads the Secret.
 func (s *Servers) remembered(ctx context.Context, f steading.Forge, namespace string, tokens ...map[tokenRef]string) (*Session, error) {
 	for _, all := range tokens {
 		s.mu.Lock()
@@ -105,7 +106,7 @@ func (s *Servers) Current(ctx context.Context, f steading.Forge, namespace strin
 	s.mu.Lock()
 	s.tokens[refOf(f, namespace)] = token
 	s.mu.Unlock()
-	if _, polled := session.Listing(); polled { // Another pool has the same token, so this pool creates runners before the next poll.
+	if _, polled := session.Listing(); polled { // Proven by another pool's poll; this pool may create runners before the next.
 		s.prove(session)
 	}
 	return session, nil
@@ -117,7 +118,7 @@ func (s *Servers) prove(one *Session) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, r := range refs {
-		if s.tokens[r] == one.token { // The token has not changed since.
+		if s.tokens[r] == one.token { // The Secret's token has not changed since the poll began.
 			s.proven[r] = one.token
 		}
 	}
@@ -283,7 +284,7 @@ func (b *startQueue) take() []*Session {
 	return all
 }
 
-// moved records which session tracks an instance. It returns the previous one if that differs, or else nil.
+// moved records which session tracks a RunnerInstance. It returns the previous session if that is a different one, and nil otherwise.
 func (s *Servers) moved(instance client.ObjectKey, to *Session) *Session {
 	s.mu.Lock()
 	defer s.mu.Unlock()

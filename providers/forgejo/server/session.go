@@ -45,7 +45,7 @@ type Poll struct {
 	Since time.Time
 	// Outage is how long polls failed before they recovered, or zero.
 	Outage time.Duration
-	// Version of the server, empty while it is not known.
+	// Version is the server's version, or empty while it is unknown.
 	Version string
 	// Err is the error of a failed poll.
 	Err error
@@ -61,7 +61,7 @@ type Session struct {
 	dialer  *dialer
 	// budget limits the memory of lists. A tenant's sessions share it.
 	budget *api.Budget
-	// reading serializes Jobs. Many runners that end at once would otherwise each hold a copy of the list.
+	// reading serializes calls of Jobs. Otherwise, many runners that finish at once would each hold a copy of the job list in memory.
 	reading sync.Mutex
 	// nudge signals the poll loop to recompute its timer.
 	nudge chan struct{}
@@ -154,7 +154,7 @@ func (s *Session) Runner(ctx context.Context, id int64) (api.Runner, error) {
 	return r, s.dialer.explain(err)
 }
 
-// User returns the ID of the token's user, and caches it. In the user scope it matters because another user's token sees other
+// User returns the ID of the token's user, and caches it. The ID matters in the user scope, where another user's token sees different
 // registrations. It is zero in other scopes, or if the server does not reveal it.
 func (s *Session) User(ctx context.Context) (int64, error) {
 	s.mu.Lock()
@@ -191,8 +191,9 @@ func (s *Session) Jobs(ctx context.Context, labels []string) (jobs []api.Job, al
 	return jobs, all, s.dialer.explain(err)
 }
 
-// Job returns a job attempt's status, from data no older than after. It is empty if the job has ended, or lies beyond the
-// readable part of the queue. Job uses the last listing if that is recent and complete, or else lists the jobs for the labels.
+// Job returns a job attempt's status, from data that is no older than the time after. The status is empty if the job has ended, or lies
+// beyond the readable part of the queue. Job uses the last listing if that is recent and complete, and otherwise lists the jobs for the
+// labels.
 func (s *Session) Job(ctx context.Context, handle string, labels []string, after time.Time) (api.JobStatus, error) {
 	if listing, ok := s.Listing(); ok && listing.All && !listing.Began.Before(after) {
 		return statusOf(handle, listing.Jobs), nil
@@ -308,7 +309,7 @@ func (s *Session) idle(now time.Time) (refs []tokenRef, ok bool) {
 	return refs, true
 }
 
-// begin starts the poll loop, or nudges a running one. The caller holds the lock.
+// begin starts the poll loop, or signals a running loop to recompute its timer. The caller holds the lock.
 func (s *Session) begin() {
 	if s.running {
 		s.again()

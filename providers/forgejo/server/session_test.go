@@ -396,8 +396,8 @@ func TestATokenThatIsNoneIsRefused(t *testing.T) {
 	}
 }
 
-// TestAQueueThatIsTooLong checks that such a queue is filtered by the pools' labels, and that the listing is not taken as proof that a job
-// is not waiting.
+// TestAQueueThatIsTooLong checks that a queue that is too long to read is filtered by the pools' labels, and that the listing is not taken
+// as proof that a job is not waiting.
 func TestAQueueThatIsTooLong(t *testing.T) {
 	w := newWorld(t, loopback)
 	for range 10_000 {
@@ -613,7 +613,8 @@ func TestAnOldServerIsNamed(t *testing.T) {
 	}
 }
 
-// Gitea shows a runner as not busy just after it has fetched a job, and at times during one.
+// Gitea reports a runner as not busy just after it has fetched a job, and sometimes during the job. The running job's runner ID must take
+// precedence.
 func TestARunningJobShowsThatItsRunnerIsActive(t *testing.T) {
 	runners := byID(
 		[]api.Runner{{ID: 1, Status: api.RunnerIdle}, {ID: 2, Status: api.RunnerIdle}},

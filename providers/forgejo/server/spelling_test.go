@@ -6,7 +6,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Pools that treated one server as two would each create a runner for every job.
+// Different spellings of a URL must identify the same server. Pools that treated one server as two would each create a runner for every
+// job.
 func TestOneServerInEverySpelling(t *testing.T) {
 	plain := steading.ForgeOf(steading.ForgejoServer{URL: "https://git.example.com", Scope: steading.ForgejoScope{Organization: "acme"}}, nil)
 	for url, want := range map[string]bool{

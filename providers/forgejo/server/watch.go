@@ -124,8 +124,8 @@ func (s *Session) readWatched(ctx context.Context) {
 	}
 }
 
-// note stores a reading that shows a change, and enqueues its instance. It ignores an active runner that appears idle: polls are more
-// reliable there, since they also read the jobs.
+// note stores a reading that shows a change, and enqueues its RunnerInstance. It ignores a reading in which an active runner appears idle.
+// Polls detect that change more reliably, because they also read the jobs.
 func (s *Session) note(instance client.ObjectKey, read reading) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

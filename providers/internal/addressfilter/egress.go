@@ -15,7 +15,7 @@ import (
 // linkLocal holds the link-local networks, in which most clouds have their metadata services.
 var linkLocal = []netip.Prefix{netip.MustParsePrefix("169.254.0.0/16"), netip.MustParsePrefix("fe80::/10")}
 
-// metadataPorts are the ports of metadata services: all use 80, Google's also uses the next three, and Azure's the last.
+// metadataPorts are the ports of cloud metadata services. All clouds use 80, Google also uses 987, 988 and 8080, and Azure also uses 32526.
 var metadataPorts = []uint16{80, 987, 988, 8080, 32526}
 
 // APIServerPorts are TCP ports that API servers listen on, in addition to 443 and 6443.
@@ -35,8 +35,8 @@ func (ports APIServerPorts) Validate() error {
 //
 // The rules use the only form that all common network plugins interpret alike; engines_test.go models their differences. Cilium matches
 // neither pods nor nodes by IP address, so pods are matched by a selector, and the API server by a rule without peers. The AWS VPC CNI
-// mishandles except and /0, so the open networks are listed explicitly. DNS is open everywhere, since a node's DNS cache has a link-local
-// address.
+// mishandles ipBlock.except and /0 networks, so the open networks are listed explicitly. The DNS port is open for every IP address, since a
+// node's DNS cache has a link-local address.
 func Egress(apiServerPorts ...uint16) []networkingv1.NetworkPolicyEgressRule {
 	peers := append([]networkingv1.NetworkPolicyPeer{{NamespaceSelector: &metav1.LabelSelector{}}}, blocks(openNetworks())...)
 	ports := []networkingv1.NetworkPolicyPort{port(corev1.ProtocolUDP, 53)}
@@ -67,7 +67,7 @@ func Within(cidrs []string) ([]networkingv1.NetworkPolicyPeer, error) {
 			}
 		}
 	}
-	if len(common) == 0 { // A rule without peers would allow every address.
+	if len(common) == 0 { // Fail: a rule without peers would allow every IP address.
 		return nil, fmt.Errorf("%v has only link-local addresses and metadata services, which pods may not reach", cidrs)
 	}
 	return blocks(common), nil

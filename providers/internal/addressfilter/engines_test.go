@@ -18,11 +18,12 @@ type engine struct {
 	blocksAreExternal bool
 	// An IPv6 except aborts the update of the rules (aws/aws-network-policy-agent#631).
 	failsOnIPv6Except bool
-	// An except denies, even what a rule without peers allows (aws/aws-network-policy-agent#58).
+	// An ipBlock.except denies traffic, even if a rule without peers allows it (aws/aws-network-policy-agent#58).
 	exceptDenies bool
-	// A rule without peers becomes /0, and its ports replace those of such a block (aws/amazon-network-policy-controller-k8s#98).
+	// A rule without peers becomes a /0 ipBlock, and its ports replace the ports of any other /0 block
+	// (aws/amazon-network-policy-controller-k8s#98).
 	narrowsCatchAll bool
-	// Rules see a Service's address and port, not its endpoint's.
+	// Rules are matched against a Service's IP address and port, not those of its endpoint.
 	beforeNAT bool
 }
 

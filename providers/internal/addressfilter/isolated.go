@@ -32,7 +32,7 @@ var publicNetworks = sync.OnceValue(func() []string {
 func IsolatedEgress(allow []steading.Destination) []networkingv1.NetworkPolicyEgressRule {
 	pods := []networkingv1.NetworkPolicyPeer{
 		{PodSelector: &metav1.LabelSelector{}},
-		// Rules see the port of the DNS pods, which is not 53 on every cluster.
+		// Allow all ports of the DNS pods. Rules match the pod's port, which is not 53 on every cluster.
 		{NamespaceSelector: labelled(corev1.LabelMetadataName, metav1.NamespaceSystem), PodSelector: labelled("k8s-app", "kube-dns")},
 	}
 	rules := []networkingv1.NetworkPolicyEgressRule{

@@ -52,7 +52,7 @@ func egressIn(t *testing.T, file string) []rule {
 	return p.Spec.Egress
 }
 
-// withEgress replaces the egress that a manifest ends with.
+// withEgress replaces the egress section at the end of a manifest.
 func withEgress(manifest []byte) []byte {
 	out, _, _ := bytes.Cut(manifest, []byte("  egress:\n"))
 	out = append(out, "  egress:\n  # Written by: go test ./providers/internal/addressfilter -update\n  - to:\n    - namespaceSelector: {}\n"...)

@@ -18,8 +18,8 @@ import (
 type Policy struct {
 	// What names the kind of claim in messages, such as "context".
 	What string
-	// Setting and AllowedBy name fields in messages: the claim's server field (spec.server) and the operator's allowlist
-	// (spec.allowedTargets).
+	// Setting is the claim's field with the server, such as spec.server. AllowedBy is the operator's allowlist, such as
+	// spec.allowedTargets. Both are used in messages.
 	Setting, AllowedBy string
 	// Allowed networks are exempt from the restrictions.
 	Allowed []netip.Prefix
@@ -27,7 +27,7 @@ type Policy struct {
 	ControlPlane []netip.Addr
 }
 
-// ParseAllowed parses the operator's CIDRs. Errors name field as their place in the ClusterProviderConfig.
+// ParseAllowed parses the operator's CIDRs. field is the ClusterProviderConfig field that they come from, for use in errors.
 func ParseAllowed(field string, cidrs []string) ([]netip.Prefix, error) {
 	var ps []netip.Prefix
 	for _, c := range cidrs {
@@ -48,7 +48,7 @@ var metadataServices = []netip.Addr{
 // translated is the NAT64 prefix, whose addresses carry an IPv4 address in their last four bytes (RFC 6052).
 var translated = netip.MustParsePrefix("64:ff9b::/96")
 
-// thisNetwork is treated by some systems like the loopback address.
+// thisNetwork is the "this network" range, which some systems treat like the loopback address.
 var thisNetwork = netip.MustParsePrefix("0.0.0.0/8")
 
 // Check returns a [RefusedError] if the policy forbids the address.
@@ -121,7 +121,7 @@ func (e *RefusedError) Error() string {
 		e.Address, e.What, e.policy.What, e.policy.Setting, e.policy.AllowedBy)
 }
 
-// Of resolves a URL or host:port to its sorted addresses.
+// Of resolves a URL or host:port to its IP addresses, sorted.
 func Of(ctx context.Context, server string) ([]netip.Addr, error) {
 	host := server
 	if u, err := url.Parse(server); err == nil && u.Host != "" {

@@ -1,5 +1,5 @@
-// Package chartsecrets transfers the Secrets of components between an environment and a bundle. A key that a chart has generated must stay
-// with the data that it protects.
+// Package chartsecrets transfers the Secrets of components between an environment and a backup bundle. A key that a Helm chart has
+// generated must stay with the data that it protects.
 //
 // Only provider-runtime can access the environment, and only provider-backup can access the bundle. The Secrets are therefore passed in a
 // Secret in steading-system, called the carrier.
@@ -24,7 +24,7 @@ import (
 
 const (
 	entry = "secrets.json.gz"
-	// maxPlain is the size limit of a bundle's artifact.
+	// maxPlain is the size limit of the uncompressed Secrets. It equals the limit for such an artifact in a backup bundle.
 	maxPlain = 16 << 20
 )
 
@@ -53,7 +53,8 @@ func (l List) Of(component string) (own List) {
 	return own
 }
 
-// Move renames Secrets that are named after their release, for an environment of another tenant.
+// Move renames the Secrets that are named after their Helm release, for a restore into another tenant, where the release has a different
+// name.
 func (l List) Move(fromTenant, toTenant string) {
 	for i, s := range l {
 		component := s.Labels[names.LabelComponent]

@@ -1,7 +1,8 @@
 // Package class applies one of the operator's classes to pods and volumes. It makes no API calls.
 //
-// An environment's class is enforced in two steps. Steading adds it to everything that it deploys, with [Pod] and [Volume]. The admission
-// policy refuse-leaving-classes then rejects objects without it, based on the annotations that [Mark] puts on the namespace.
+// An environment's class is enforced in two steps. Steading applies the class to everything that it deploys, with [Pod] and [Volume]. The
+// admission policy refuse-leaving-classes then rejects objects that do not conform to the class, based on the annotations that [Mark] puts
+// on the namespace.
 package class
 
 import (

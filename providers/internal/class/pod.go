@@ -27,7 +27,7 @@ func Pod(c *v1alpha1.GrantedClass, pod *corev1.PodSpec) error {
 	if c.UserNamespace {
 		pod.HostUsers = new(false)
 	}
-	// The pod may share its map and its slice with another pod.
+	// Copy the node selector and the tolerations before changing them, because the pod may share them with another pod.
 	if len(c.NodeSelector) > 0 {
 		selector := NodeSelector(c.ClassSettings)
 		maps.Copy(selector, pod.NodeSelector)
@@ -90,8 +90,8 @@ func Extended(r corev1.ResourceRequirements) map[string]int64 {
 	return all
 }
 
-// Volume returns the storage class for a volume claim that requests asked, which may be empty. An empty result means that the claim stays
-// unchanged.
+// Volume returns the storage class for a PersistentVolumeClaim that requests the storage class asked, which may be empty. An empty result
+// means that the PersistentVolumeClaim stays unchanged.
 func Volume(c *v1alpha1.GrantedClass, asked string) (string, error) {
 	if c == nil || c.StorageClassName == "" {
 		return "", nil

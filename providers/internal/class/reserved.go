@@ -17,16 +17,16 @@ func Reserved(classes []v1alpha1.Class) *v1alpha1.Reserved {
 	var taints, runtimes, resources []string
 	for _, c := range classes {
 		for _, t := range Tolerations(c.ClassSettings) {
-			// Kubernetes puts these taints on any unhealthy node.
+			// Do not reserve the node.kubernetes.io/ taints, which Kubernetes puts on any unhealthy node.
 			if !strings.HasPrefix(t.Key, "node.kubernetes.io/") {
 				taints = append(taints, FormatToleration(t))
 			}
 		}
-		// A RuntimeClass can bring tolerations of its own.
+		// Reserve the RuntimeClass too, because it can add tolerations of its own to a pod.
 		if c.RuntimeClassName != "" {
 			runtimes = append(runtimes, c.RuntimeClassName)
 		}
-		// GKE and EKS taint a node with the name of its extended resource.
+		// Also reserve a taint for each extended resource, because GKE and EKS taint a node with the resource's name.
 		for name := range c.ExtendedResources {
 			resources, taints = append(resources, name), append(taints, name+"=*:NoSchedule")
 		}

@@ -18,7 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Await polls and logs at these intervals.
+// kindsEvery is the interval at which Await polls, and kindsLogInterval the interval at which it logs.
 const (
 	kindsEvery       = 250 * time.Millisecond
 	kindsLogInterval = 10 * time.Second

@@ -1,4 +1,4 @@
-// Package crds compares the CRDs that the API server serves with those that a provider was built with. No controller uses it.
+// Package crds compares the CRDs that the API server serves with those that a provider was built with. Controllers do not call it directly.
 package crds
 
 import (
@@ -28,7 +28,7 @@ import (
 
 // Times between two checks, unless a CRD changes.
 const (
-	// Recheck applies while a CRD is missing, outdated or unreadable.
+	// Recheck is the interval while a CRD is missing, outdated or unreadable.
 	Recheck = 30 * time.Second
 	// usual applies while all CRDs are current.
 	usual = 5 * time.Minute
@@ -36,14 +36,14 @@ const (
 	starting = time.Second
 )
 
-// configKinds are checked for every controller, because a field dropped from a config is a lost operator setting.
+// configKinds are the kinds whose CRDs are checked for every controller, because an outdated CRD would silently drop an operator's setting.
 var configKinds = []string{"ProviderConfig", "ClusterProviderConfig", "ProviderConfigUsage"}
 
-// Options of a [Monitor].
+// Options configures a [Monitor].
 type Options struct {
 	// Provider is the name that messages use.
 	Provider string
-	// GroupVersion of its kinds.
+	// GroupVersion is the API group and version of the provider's kinds.
 	GroupVersion schema.GroupVersion
 	// Written lists, by a controller's kind, the other kinds that it writes.
 	Written map[string][]string
@@ -103,8 +103,8 @@ func (m *Monitor) Result(ctx context.Context, kind string) (definitions.Verdict,
 	return definitions.Judge(m.o.Provider, found...), nil
 }
 
-// Changes returns a source that calls all, and enqueues the requests that it returns, whenever the result of [Monitor.Result] may have
-// changed.
+// Changes returns a source that fires whenever the result of [Monitor.Result] may have changed. The source calls the function all, and
+// enqueues the requests that it returns.
 func (m *Monitor) Changes(all handler.MapFunc) source.Source {
 	m.mu.Lock()
 	defer m.mu.Unlock()

@@ -41,8 +41,8 @@ func (s Source) mapping() (*meta.RESTMapping, error) {
 		"the External Secrets operator is not installed on the control plane: ask the operator of the platform for it, or use spec.credentials.secretRef or age")
 }
 
-// externalSecret builds the ExternalSecret for a Context's credential. The resulting Secret belongs to the tenant, so it is not
-// stamped as ours.
+// externalSecret builds the ExternalSecret for a Context's credential. The Secret that it produces belongs to the tenant, so that Secret
+// does not get Steading's ownership labels.
 func externalSecret(c Context, m *meta.RESTMapping) *esv1.ExternalSecret {
 	ref, name := c.Credentials.ExternalSecret, names.ExternalCredential(c.Claim.Name)
 	es := &esv1.ExternalSecret{ObjectMeta: metav1.ObjectMeta{Namespace: c.Claim.Namespace, Name: name}, Spec: esv1.ExternalSecretSpec{
@@ -61,8 +61,8 @@ func externalSecret(c Context, m *meta.RESTMapping) *esv1.ExternalSecret {
 	return es
 }
 
-// A stored is an ExternalSecret in the version that the cluster serves. It is read unstructured, because a typed client supports only one
-// version per Go type. The fields used here are the same in both versions.
+// A stored holds an ExternalSecret in the API version that the cluster serves. It is read unstructured, because a typed client supports
+// only one version per Go type. The fields used here are the same in v1 and v1beta1.
 type stored struct {
 	*unstructured.Unstructured
 	typed esv1.ExternalSecret
@@ -79,7 +79,7 @@ func (s Source) request(ctx context.Context, c Context, m *meta.RESTMapping) err
 		if err := s.Claims.Ours(ctx, have.Unstructured, c.Identity, framework.ContextClaim(c.Claim)); err != nil {
 			return Problem(steading.ReasonCredentialMissing, "%s", err)
 		}
-		// The API server adds defaults to what was applied.
+		// Compare with Within, which ignores the defaults that the API server adds to the spec.
 		if spec, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&want.Spec); err != nil || ensure.Within(spec, have.Object["spec"]) {
 			return errors.Wrap(err, "cannot encode the ExternalSecret")
 		}
@@ -150,7 +150,7 @@ func (s Source) Unrequest(ctx context.Context, c Context) error {
 	}
 	have, err := s.externalSecret(ctx, c, m)
 	if kerrors.IsForbidden(err) {
-		// The provider's RoleBinding is deleted with the namespace.
+		// Ignore Forbidden: the provider's RoleBinding is deleted together with the namespace.
 		return nil
 	}
 	if err != nil || have == nil || framework.Ours(have, c.Identity, "") != nil {

@@ -59,8 +59,8 @@ func (k Keeper) Read(ctx context.Context, c Context) (*corev1.Secret, error) {
 	return s, nil
 }
 
-// Keep stores a credential that worked, replacing before, which may be nil. It recreates a Secret that is being deleted, unless
-// the owner is being deleted too.
+// Keep stores a credential that worked. before is the currently stored Secret, or nil. If that Secret is being deleted, Keep recreates it,
+// unless c.Owner is being deleted too.
 func (k Keeper) Keep(ctx context.Context, c Context, before *corev1.Secret, of Offer) error {
 	s := &corev1.Secret{Type: k.Type, Data: of.Data, ObjectMeta: metav1.ObjectMeta{
 		Namespace:   c.Kept().Namespace,

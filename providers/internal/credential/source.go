@@ -29,7 +29,7 @@ const keyIdentity = "identity.txt"
 
 // A Context holds the fields of a Context claim, as copied into its managed resource.
 type Context struct {
-	// Owner is that managed resource.
+	// Owner is the managed resource that the Context's fields were copied into.
 	Owner       client.Object
 	Identity    v1alpha1.Identity
 	Claim       v1alpha1.ClaimReference
@@ -38,7 +38,7 @@ type Context struct {
 	Binding seal.Binding
 }
 
-// An Offer is a credential that has not been tried yet.
+// An Offer holds a credential that was read from its source, but has not been tried yet.
 type Offer struct {
 	// Data holds the credential by Secret key.
 	Data map[string][]byte
@@ -46,7 +46,8 @@ type Offer struct {
 	From, Version string
 }
 
-// A Source reads credentials. The provider needs permission to read Secrets in the claim's namespace, except for ciphertext.
+// A Source reads the credentials of Contexts. The provider needs permission to read Secrets in the Context's namespace, unless the
+// credential is an age ciphertext.
 type Source struct {
 	// Provider is the provider's name.
 	Provider string
@@ -147,7 +148,7 @@ func (s Source) identities(ctx context.Context) ([]age.Identity, error) {
 	}
 	ids, err := age.ParseIdentities(bytes.NewReader(secret.Data[keyIdentity]))
 	if err != nil {
-		// The parser's error may quote a line.
+		// Do not wrap the parser's error, which may quote a line of the private key file.
 		return nil, Problem(steading.ReasonCredentialMissing, "key %s of Secret %s is no file of age identities: ask the operator to repair it", keyIdentity, key)
 	}
 	return ids, nil

@@ -16,8 +16,9 @@ import (
 	"github.com/steading-dev/steading/test/hosts"
 )
 
-// prepareNode starts the machine's own docker daemon, which acts as the kubelet. Its image uses the binaries in the machine's /usr. On a
-// busy machine a daemon times out waiting for its containerd, so it is restarted.
+// prepareNode is a script that starts the test machine's own docker daemon, which plays the role of the kubelet. The container image uses
+// the binaries in the machine's /usr. The daemon is restarted on failure, because on a busy machine it times out waiting for its
+// containerd.
 const prepareNode = `modprobe overlay
 systemd-run --quiet --unit=node -p Delegate=yes -p Restart=always dockerd --iptables=false --bridge=none --exec-opt=native.cgroupdriver=cgroupfs
 mkdir -p /image/tmp /image/run /image/var && ln -s /run /image/var/run && cp -a /bin /sbin /lib /lib64 /image
@@ -25,7 +26,7 @@ busybox tar -ch -f /dd.tar -C / bin/dd lib/x86_64-linux-gnu/libc.so.6 lib64/ld-l
 timeout 240 sh -c 'until journalctl --unit=node | grep -q "API listen"; do sleep 5; done' || { journalctl --unit=node --lines=20; exit 1; }
 busybox tar -c -C /image . | docker import - node`
 
-// asKubelet sets what the kubelet sets on each container's cgroup.
+// asKubelet is a wrapper script that sets memory.oom.group, as the kubelet does on each container's cgroup.
 const asKubelet = `echo 1 >"/sys/fs/cgroup$(sed -n 's/^0:://p' /proc/self/cgroup)/memory.oom.group" && exec "$@"`
 
 // hog allocates more memory than the daemon's container has, and less than the machine has.
@@ -110,13 +111,13 @@ func TestContainersStayWithinTheDaemonsLimitsOnCgroupV2(t *testing.T) {
 		t.Errorf("the build was not killed:\n%s", out)
 	}
 
-	// The daemon is killed, and leaves nothing in the pod's volume that the next one would trust.
+	// Kill the daemon. It must leave no PID file in the pod's volume, because the next daemon would trust that file.
 	if left := m.want(0, "docker rm --force sidecar >/dev/null; ls -R /var/lib/docker/volumes/socket"); strings.Contains(left, ".pid") {
 		t.Errorf("the socket's volume has:\n%s", left)
 	}
 	m.start(daemon)
 
-	// The earlier, unconfined script shows that the limit is the cause of the kill.
+	// Repeat the test with the earlier, unconfined script, to show that the container's memory limit caused the kill.
 	daemon.Unconfined = true
 	m.start(daemon)
 	m.want(0, run+"dd "+hog)

@@ -7,13 +7,16 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// confine keeps docker's containers within the daemon's own limits, and its state out of the socket's volume.
+// confine is the part of the startup script that keeps docker's containers within the daemon container's own limits, and the daemon's state
+// out of the socket's volume.
 //
-// On cgroup v2 a privileged container sees the node's cgroups, and dockerd would put its containers at their root. A cgroup whose children
-// have controllers may hold no process, so the daemon moves into a leaf. A probe may enter the cgroup during the move, hence the retries.
-// The kubelet's memory.oom.group would cause the kernel to kill the daemon along with a container that uses too much memory.
+// On cgroup v2 a privileged container sees the node's cgroups, and dockerd would put its containers at their root. The script therefore
+// makes the container's own cgroup their parent. A cgroup whose children have controllers may hold no process, so the daemon moves into a
+// leaf. A probe may enter the cgroup during the move, so the move is retried. The script also clears the kubelet's memory.oom.group, which
+// would cause the kernel to kill the daemon along with a container that uses too much memory.
 //
-// The default exec-root is /run/docker. In a volume it outlives a killed daemon, whose containerd.pid can then block the next start.
+// The script moves the exec-root away from its default, /run/docker. If that folder is in a volume, it outlives a killed daemon, whose
+// containerd.pid can then block the next start.
 const confine = `shift
 own=$(sed -n 's/^0:://p' /proc/self/cgroup) dir=/sys/fs/cgroup$own
 if [ "$own" != / ] && [ -f "$dir/cgroup.controllers" ] && mkdir -p "$dir/daemon"; then
@@ -28,7 +31,8 @@ fi
 set -- dockerd --exec-root=/run/dockerd "$@"
 `
 
-// start sets the MTU of docker's bridges to the pod's MTU. Behind a bridge with a larger MTU, containers lose large packets.
+// start is the part of the startup script that sets the MTU of docker's bridges to the pod's MTU, and starts the daemon. Behind a bridge
+// with a larger MTU, containers lose large packets.
 const start = `mtu=$(cat /sys/class/net/eth0/mtu) || mtu=1500
 [ "$mtu" -ge 1500 ] || set -- "$@" --mtu="$mtu" --default-network-opt=bridge=com.docker.network.driver.mtu="$mtu"
 exec $(command -v dockerd-entrypoint.sh) "$@"
@@ -36,13 +40,13 @@ exec $(command -v dockerd-entrypoint.sh) "$@"
 
 // A Daemon is a docker daemon that listens only on a Unix socket, so only its own pod can reach it.
 type Daemon struct {
-	// Name of the container, and of the pod's volume for images and containers.
+	// Name is the name of the daemon's container, and of the pod's volume for images and containers.
 	Name string
 	// Image must contain dockerd, docker and a shell.
 	Image string
 	// Socket is the volume with the socket. Clients mount it at the same path.
 	Socket corev1.VolumeMount
-	// Group owns the socket, so that clients need not be root.
+	// Group is the GID that owns the socket, so that clients need not be root.
 	Group int64
 	// Unconfined starts the daemon as releases before v0.5.0 did, so that an upgrade restarts no pod.
 	Unconfined bool

@@ -34,15 +34,15 @@ func Apply(ctx context.Context, c client.Client, obj client.Object, owner string
 	return errors.Wrapf(c.Patch(ctx, u, client.RawPatch(types.JSONPatchType, restore), client.FieldOwner(owner)), "cannot take what others added out of %s", Describe(obj))
 }
 
-// An operation of a JSON patch.
+// An operation is one entry of a JSON patch.
 type operation struct {
 	Op    string `json:"op"`
 	Path  string `json:"path"`
 	Value any    `json:"value"`
 }
 
-// foreignFieldsPatch returns a JSON patch that resets each wanted top-level section in which another manager owns fields, or nil.
-// Server-side apply alone would leave those fields.
+// foreignFieldsPatch returns a JSON patch that resets each top-level section of wanted (such as spec) in which another field manager owns
+// fields. It returns nil if there is no such section. Server-side apply alone would leave those fields in place.
 func foreignFieldsPatch(have, wanted *unstructured.Unstructured, owner string) ([]byte, error) {
 	theirs := map[string]bool{}
 	for _, m := range have.GetManagedFields() {

@@ -16,7 +16,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// A Change turns Have into Want. Have is nil if the object is missing, and Want is nil if it is to be deleted.
+// A Change describes how to turn the existing object Have into the desired object Want. Have is nil if the object is missing, and Want is
+// nil if it is to be deleted.
 type Change struct{ Want, Have client.Object }
 
 // Diff returns a change for each object that is missing or not as wanted.
@@ -44,7 +45,8 @@ func Missing(wanted ...client.Object) []Change {
 	return changes
 }
 
-// Find reads the object that has the kind and name of like. A kind that is not served has no objects.
+// Find reads the object with the same kind and name as the argument like. If the API server does not serve the kind, the object counts as
+// not found.
 func Find[T client.Object](ctx context.Context, r client.Reader, like T) (have T, found bool, err error) {
 	have, _ = like.DeepCopyObject().(T)
 	err = r.Get(ctx, client.ObjectKeyFromObject(like), have)
@@ -86,7 +88,8 @@ func (c Change) Write(ctx context.Context, to client.Client) error {
 	return errors.Wrapf(to.Create(ctx, c.Want), "cannot make %s", Describe(c.Want))
 }
 
-// Delete deletes an object that was read, unless another object has taken its name since. It succeeds if the object is gone.
+// Delete deletes an object that was read earlier, with its UID as a precondition, so that a new object with the same name is not deleted.
+// It succeeds if the object is already gone.
 func Delete(ctx context.Context, c client.Client, obj client.Object, opts ...client.DeleteOption) error {
 	err := c.Delete(ctx, obj, append(opts, client.Preconditions{UID: new(obj.GetUID())})...)
 	if apimeta.IsNoMatchError(err) {

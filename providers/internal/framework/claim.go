@@ -25,7 +25,7 @@ import (
 
 // A Claim identifies the claim that a managed resource serves.
 type Claim struct {
-	// Kind of the claim in group steading.dev/v1alpha1.
+	// Kind is the claim's kind in the group steading.dev/v1alpha1.
 	Kind string
 	v1alpha1.ClaimReference
 }
@@ -58,8 +58,8 @@ func (c Claim) key() types.NamespacedName {
 
 // A ClaimReporter writes events and deletion progress to claims.
 //
-// Normally the composition function writes a claim's status, and providers only add events. Functions do not run while a
-// composite is being deleted. Only then does a provider write the phase and the condition DeletionBlocked, and remove status that
+// Normally the composition function writes a claim's status, and providers only add events. Functions do not run while a composite is being
+// deleted. Only during a deletion does a provider write the claim's phase and the condition DeletionBlocked, and remove status fields that
 // would go stale.
 type ClaimReporter struct {
 	client client.Client
@@ -132,7 +132,7 @@ func (r *ClaimReporter) Blocked(ctx context.Context, c Claim, reason xpv2.Condit
 	return r.blocked(ctx, c, reason, message, func(*claimStatus) bool { return true })
 }
 
-// blocked is like Blocked, but does nothing unless speaks returns true for the claim's current status.
+// blocked is like Blocked, but does nothing unless the callback speaks returns true for the claim's current status.
 func (r *ClaimReporter) blocked(ctx context.Context, c Claim, reason xpv2.ConditionReason, message string, speaks func(*claimStatus) bool) error {
 	message = CleanMessage(message)
 	said := false
@@ -176,8 +176,8 @@ func (r *ClaimReporter) Deleting(ctx context.Context, c Claim) error {
 	return r.WaitingFor(ctx, c, "")
 }
 
-// WaitingFor is like Deleting, with a message that names the dependents. They are being deleted too, and report any blocker on their own
-// claims.
+// WaitingFor is like Deleting, with a message that names the dependents that the deletion waits for. Those dependents are being deleted
+// too, and report any blocker on their own claims.
 func (r *ClaimReporter) WaitingFor(ctx context.Context, c Claim, message string) error {
 	_, err := r.update(ctx, c, func(s *claimStatus) { s.deleting(CleanMessage(message)) })
 	return err

@@ -188,7 +188,7 @@ func TestWhatRanIsNotSaidOfWhatIsDeleted(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			maps.DeleteFunc(fields, func(_ string, v any) bool { return v == int64(0) }) // The fake stores typed claims, in which a number is never absent.
+			maps.DeleteFunc(fields, func(_ string, v any) bool { return v == int64(0) }) // Drop zeros: the fake stores typed claims, which never omit a number.
 			have := want{fields: slices.Sorted(maps.Keys(fields))}
 			for _, c := range said.Conditions {
 				have.conditions = append(have.conditions, string(c.Type))

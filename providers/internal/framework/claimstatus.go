@@ -22,7 +22,7 @@ type claimStatus struct {
 	// message is what kubectl get shows.
 	message string
 	changed bool
-	// saving is true during the last backup, which reads the components' versions from the status.
+	// saving is true during the last backup. status.components is then retained, because the backup reads the components' versions from it.
 	saving bool
 }
 
@@ -92,7 +92,7 @@ func (s *claimStatus) setDefinitionsCurrent(v definitions.Verdict) bool {
 func (s *claimStatus) deleting(message string) {
 	kept := slices.DeleteFunc(s.Conditions, func(c xpv2.Condition) bool { return c.Type == steading.ConditionDeletionBlocked })
 	s.changed = s.phase != phaseDeleting || s.message != message || len(kept) != len(s.Conditions)
-	// Even an empty message replaces the old one, which is stale.
+	// Set the message even if it is empty, because the old message is stale.
 	s.Conditions, s.phase, s.message = kept, phaseDeleting, message
 }
 

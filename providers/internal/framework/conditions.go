@@ -15,7 +15,7 @@ func IsReady(c resource.Conditioned) bool {
 	return c.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue
 }
 
-// Behind reports whether a status without an error still describes an earlier generation.
+// Behind reports whether mg's last reconcile succeeded, but its status still describes an earlier generation of the spec.
 func Behind(mg resource.Managed) bool {
 	synced := mg.GetCondition(xpv2.TypeSynced)
 	return synced.Status == corev1.ConditionTrue && synced.ObservedGeneration != 0 && synced.ObservedGeneration < mg.GetGeneration()

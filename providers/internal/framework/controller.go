@@ -17,25 +17,25 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 )
 
-// Bounds of the backoff after a failed reconcile. Crossplane's backoff starts at one second, which each write conflict would add to an
-// environment's startup time.
+// firstRetry and lastRetry are the bounds of the backoff after a failed reconcile. Crossplane's default is not used, because it starts at
+// one second, and each write conflict would add that second to an environment's startup time.
 const (
 	firstRetry = 100 * time.Millisecond
 	lastRetry  = time.Minute
 )
 
-// A Controller runs a reconciler for the objects of one kind: when their spec or metadata changes, when a provider config changes, and when
-// one of Watches enqueues them. A change of only their status does not trigger it.
+// A Controller runs a reconciler for the objects of one kind. An object is reconciled when its spec or metadata changes, when a provider
+// config changes, and when one of Watches enqueues it. A change to only its status does not trigger a reconcile.
 type Controller[T client.Object] struct {
 	// Name is the controller's name in logs and metrics.
 	Name string
 	// Claim returns the claim that an object serves. It is nil if the kind serves no claims.
 	Claim func(T) Claim
-	// ByTenant causes requests to name the tenant in an object's label instead of the object.
+	// If ByTenant is true, each request names the tenant from an object's tenant label instead of the object itself.
 	ByTenant bool
 	// Watches enqueue further requests.
 	Watches []source.Source
-	// Reconciler to run.
+	// Reconciler is the reconciler to run.
 	Reconciler reconcile.Reconciler
 }
 
@@ -50,7 +50,7 @@ func (c Controller[T]) setup(mgr manager.Manager, o Options, kind schema.GroupVe
 		own = ToTenant
 	}
 	all := func(ctx context.Context, _ client.Object) (requests []reconcile.Request) {
-		objects, _ := list[T](ctx, kube, kind, client.UnsafeDisableDeepCopy) // The cache fails only when the manager stops.
+		objects, _ := list[T](ctx, kube, kind, client.UnsafeDisableDeepCopy) // Ignore the error: the cache fails only when the manager stops.
 		for _, obj := range objects {
 			requests = append(requests, own(ctx, obj)...)
 		}

@@ -16,12 +16,12 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Dependents are the managed resources that must be gone before another is deleted. A Boundary waits for its environment's
-// Releases, and a Home for everything of its tenant.
+// Dependents finds the managed resources that must be gone before another managed resource is deleted. For example, a Boundary waits for
+// its environment's Releases, and a Home waits for all resources of its tenant.
 type Dependents struct {
 	// Reader must not cache, or it could miss a new dependent.
 	Reader client.Reader
-	// Kinds to wait for. A kind that the API server does not serve has no objects.
+	// Kinds lists the kinds to wait for. A kind that the API server does not serve has no objects.
 	Kinds []schema.GroupVersionKind
 	// ByClaim names dependents after their claims, for users who cannot read steading-system.
 	ByClaim bool
@@ -36,9 +36,10 @@ func (d Dependents) Standing(ctx context.Context, label, value string) (Standing
 	return slices.Compact(s), err
 }
 
-// StandingBefore is like Standing, but skips dependents that were created after waiting was deleted, unless they are being deleted too.
-// When waiting is deleted on its own, the composite recreates each deleted dependent, and the new dependent depends on waiting's
-// replacement. Timestamps have whole seconds; the same second counts as after.
+// StandingBefore is like Standing, for the deleted resource waiting. It skips dependents that were created after that deletion, unless they
+// are being deleted too. If waiting is deleted without its composite, the composite recreates each deleted dependent, and the new dependent
+// depends on the replacement of waiting. Timestamps have whole seconds, and a dependent created in the same second counts as created after
+// the deletion.
 func (d Dependents) StandingBefore(ctx context.Context, waiting metav1.Object, label, value string) (Standing, error) {
 	var s Standing
 	err := d.each(ctx, label, value, func(what string, o *metav1.PartialObjectMetadata) {

@@ -1,5 +1,5 @@
-// Package framework is the framework that the controllers of Steading's providers share. A provider's main runs a providermain.Provider, whose Setup
-// adds one controller for each kind. Its permissions are defined in cluster/install/base.
+// Package framework is the framework that the controllers of Steading's providers share. A provider's main runs a providermain.Provider,
+// whose Setup adds one controller for each kind. The provider's permissions are defined in cluster/install/base.
 //
 // # Writing a controller
 //
@@ -14,9 +14,9 @@
 //
 // If a managed resource represents several objects, Missing means that none of its objects exists.
 //
-// The methods change the object's status in memory, with [MarkReady] and [MarkNotReady] among others. The kit writes the status if it
-// changed. An error goes into the condition Synced, from where it reaches the claim, and is retried: after 100 ms, then doubling up to a
-// minute. The kit also handles the finalizer, pausing, management policies, events and metrics.
+// The methods change the object's status in memory, with [MarkReady] and [MarkNotReady] among others. The framework writes the status if it
+// changed. An error goes into the condition Synced, from where it reaches the claim. The reconcile is then retried after 100 ms, and the
+// delay doubles up to a minute. The framework also handles the finalizer, pausing, management policies, events and metrics.
 //
 // An object is reconciled when its spec or a provider config changes, and at the poll interval. Polling is only the fallback: use [Watch]
 // for the object's dependencies, a [Trigger] for changes outside Kubernetes, and [Requeue] for deadlines.
@@ -25,11 +25,12 @@
 //
 //   - All calls of one reconcile share a timeout of one minute. Run longer work in the background, and enqueue the object when it finishes.
 //   - After Apply for Missing, and after Delete, the next reconcile follows with the retry backoff. After Apply for Differs it follows at
-//     the next poll. [Requeue] overrides both.
-//   - The kit sets Ready to Creating before Apply for Missing, and to Deleting after Delete. Observe should not change Ready on an object
-//     that is being deleted, or its status changes at each reconcile.
-//   - To wait for something else, call [MarkNotReady] and return Current. Unknown without an error drops changes to the status.
-//   - Management policies may skip Apply and Delete. Release in-memory state from a watch with [Gone].
+//     the next poll. [Requeue] overrides both delays.
+//   - The framework sets Ready to Creating before Apply for Missing, and to Deleting after Delete. Observe should not change Ready on an
+//     object that is being deleted, or its status changes at each reconcile.
+//   - To wait for something else, call [MarkNotReady] and return Current. Returning Unknown without an error discards changes to the
+//     status.
+//   - Management policies may skip Apply and Delete, so do not rely on Delete to release in-memory state. Use a watch with [Gone] for that.
 //
 // # What else a controller needs
 //
@@ -46,5 +47,5 @@
 // # Provider processes
 //
 // Providers elect a leader with a lease of 80 seconds, so that the leader survives a minute without the API server. Each provider has a
-// second ServiceAccount in steading-system, which is for running it as a process outside the cluster.
+// second ServiceAccount in steading-system, which is for running the provider as a process outside the cluster.
 package framework

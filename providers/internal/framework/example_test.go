@@ -59,7 +59,7 @@ func claimOf(h *v1alpha1.Home) framework.Claim {
 	return framework.TenantClaim(h.Spec.ForProvider.Claim)
 }
 
-// external lives for one reconcile.
+// external implements framework.External, and holds the state of one reconcile.
 type external struct {
 	framework.Requeue
 	client   client.Client
@@ -120,7 +120,7 @@ func Example() {
 	ctx := context.Background()
 	h := &v1alpha1.Home{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "acme", UID: "home"}}
 	h.Spec.ForProvider.Namespace, h.Spec.ForProvider.Identity = "tenant-acme", v1alpha1.Identity{Tenant: "acme", UID: "composite"}
-	// A real API server defaults these two.
+	// Set the two fields that a real API server would default.
 	h.SetManagementPolicies(xpv2.ManagementPolicies{xpv2.ManagementActionAll})
 	h.SetProviderConfigReference(&xpv2.ProviderConfigReference{Kind: v1alpha1.ClusterProviderConfigKind, Name: "default"})
 	config := &v1alpha1.ClusterProviderConfig{ObjectMeta: metav1.ObjectMeta{Name: "default"}}

@@ -47,7 +47,7 @@ type External[T resource.ModernManaged] interface {
 	Delete(ctx context.Context, mg T) error
 	// Delay returns the time until the next reconcile, or zero for the default.
 	Delay() time.Duration
-	// Silent reports whether the status stays as it was before this reconcile.
+	// Silent reports whether this reconcile's changes to the status are discarded. See [Requeue.StaySilent].
 	Silent() bool
 }
 
@@ -66,9 +66,9 @@ func (r *Requeue) RequeueNow() { r.delay = time.Millisecond }
 // Delay returns the last requested delay.
 func (r *Requeue) Delay() time.Duration { return r.delay }
 
-// StaySilent discards this reconcile's changes to the status, unless the reconcile fails or recovers from a failure. Each status write
-// reconciles the composite, and takes tokens from its circuit breaker. Readers can use [Behind] to detect that the spec is still being
-// applied.
+// StaySilent discards this reconcile's changes to the status, unless the reconcile fails or recovers from a failure. This avoids a status
+// write, which would trigger a reconcile of the composite and take tokens from Crossplane's circuit breaker for that composite. Readers can
+// use [Behind] to detect that the spec is still being applied.
 func (r *Requeue) StaySilent() { r.silent = true }
 
 // Silent reports whether StaySilent was called.
@@ -82,8 +82,9 @@ type Managed[T resource.ModernManaged] struct {
 	Connect func(ctx context.Context, mg T) (External[T], error)
 	// Watches enqueue objects when their dependencies change.
 	Watches []source.Source
-	// Share names a group of objects that can be slow together, such as those on one tenant's clusters. A group gets at most a third of the
-	// controller's workers. There is no limit if Share is nil or returns an empty name.
+	// Share returns the name of an object's group. Objects that can become slow together, such as those on one tenant's clusters, should be
+	// in the same group. A group gets at most a third of the controller's workers. There is no limit if Share is nil or returns an empty
+	// name.
 	Share func(T) string
 	// Spared reports whether a deleted object must keep working for now. The External then sees the object as not deleted. If Spared is
 	// nil, no object is spared.
@@ -102,7 +103,7 @@ func (m Managed[T]) Setup(mgr manager.Manager, o Options) error {
 	return Controller[T]{Name: name, Claim: m.Claim, Watches: watches, Reconciler: m.Reconciler(c, o)}.Setup(mgr, o)
 }
 
-// operatorDecided reports whether an operator changed what a claim may adopt or abandon.
+// operatorDecided reports whether a claim's adopt-from or abandon annotation has changed.
 func operatorDecided(before, now client.Object) bool {
 	a, b := before.GetAnnotations(), now.GetAnnotations()
 	return a[names.AnnotationAdoptFrom] != b[names.AnnotationAdoptFrom] || a[names.AnnotationAbandon] != b[names.AnnotationAbandon]

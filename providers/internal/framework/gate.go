@@ -54,7 +54,7 @@ func (g gate[T]) Reconcile(ctx context.Context, req reconcile.Request) (reconcil
 	case v.Holds():
 		return reconcile.Result{RequeueAfter: crds.Recheck}, nil
 	case wrote:
-		return reconcile.Result{RequeueAfter: firstRetry}, nil // The cache will show the write by then.
+		return reconcile.Result{RequeueAfter: firstRetry}, nil // Requeue, so that the reconciler reads the updated object from the cache.
 	default:
 		return g.Reconciler.Reconcile(ctx, req)
 	}
@@ -83,8 +83,8 @@ func (g gate[T]) report(ctx context.Context, obj T, v definitions.Verdict) (wrot
 	if !v.Holds() && have.Status != corev1.ConditionFalse {
 		return false, nil
 	}
-	// No function runs for a deleted claim, so update it here. Do that first, because the object's condition marks the report as
-	// done.
+	// The composition function does not run for a deleted claim, so update the claim's status here. Do so before writing the object's
+	// condition, because that condition marks the report as done.
 	if g.Claim != nil && g.Claim(obj).Name != "" && meta.WasDeleted(obj) {
 		if err := g.o.Claims.reportDefinitions(ctx, g.Claim(obj), v); err != nil {
 			return false, err

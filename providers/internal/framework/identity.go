@@ -12,8 +12,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/ensure"
 )
 
-// Stamp marks an object that a controller creates with its owner's identity. The labels serve selectors, and the annotations keep
-// the identity if somebody changes the labels.
+// Stamp marks an object that a controller creates with its owner's identity, in both labels and annotations. The labels are for selectors.
+// The annotations preserve the identity if the labels are changed.
 func Stamp(obj client.Object, id v1alpha1.Identity) {
 	obj.SetLabels(labels.Merge(obj.GetLabels(), Labels(id)))
 	obj.SetAnnotations(labels.Merge(obj.GetAnnotations(), stampOf(id)))

@@ -24,7 +24,7 @@ type Options struct {
 	Deletion Backoff
 	// MaxReconciles limits each controller's concurrent reconciles.
 	MaxReconciles int
-	// APIServerPorts are for the network policies that controllers write.
+	// APIServerPorts lists the additional API server ports to open in the network policies that controllers write.
 	APIServerPorts []uint16
 	Clock          clock.WithTicker
 	Claims         *ClaimReporter
@@ -56,7 +56,7 @@ func (g Group) Setup(mgr manager.Manager, o Options) (Options, error) {
 		setupConfigs(mgr, o, g.Version.WithKind(configKind)), setupConfigs(mgr, o, g.Version.WithKind(clusterConfigKind)))
 }
 
-// Poll has the poll intervals of objects that are ready, and of those that are not.
+// Poll holds the poll intervals for objects that are ready, and for objects that are not.
 type Poll struct{ Ready, NotReady time.Duration }
 
 // After returns the time until the next poll. The interval for ready objects is jittered by a tenth.

@@ -38,7 +38,7 @@ const (
 const (
 	// inUse is Crossplane's finalizer for provider configs.
 	inUse = "in-use.crossplane.io"
-	// recount is the time between two counts of a config's users, each of which reads all of them.
+	// recount is the delay before a config's users are counted again. Each count reads all of the users.
 	recount = time.Second
 )
 
@@ -67,8 +67,9 @@ func ConfigRef(obj client.Object) (kind string, key client.ObjectKey) {
 	return clusterConfigKind, client.ObjectKey{Name: ref.Name}
 }
 
-// configs counts the users of one kind of provider config, and retains a deleted config until they are gone. Crossplane's reconciler relies
-// only on usages, which the garbage collector deletes before the managed resources that still need the config.
+// configs is the reconciler for one kind of provider config. It counts the managed resources that use a config, and retains a deleted
+// config until they are gone. Crossplane's own reconciler is not used because it relies only on ProviderConfigUsages, which the garbage
+// collector deletes before the managed resources that still need the config.
 type configs struct {
 	kind   schema.GroupVersionKind
 	client client.Client

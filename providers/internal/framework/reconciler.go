@@ -28,7 +28,7 @@ const (
 	cacheLag = 10 * time.Millisecond
 )
 
-// backOff retries without logging an error, because the condition Synced already reports it.
+// backOff is the result that retries with backoff but logs no error, because the condition Synced already reports the error.
 var backOff = reconcile.Result{Requeue: true} //nolint:staticcheck // RequeueAfter would reset the backoff.
 
 // failures holds the reasons of warning events by step. They match those of Crossplane's own providers.
@@ -51,7 +51,8 @@ type reconciler[T resource.ModernManaged] struct {
 	usages  resource.ModernTracker
 	timings *timings
 	share   share
-	// written holds the resource version of each object's last write, for long enough that the cache has seen it.
+	// written holds the resource version of each object's last write. An entry is retained long enough for the informer cache to have seen
+	// the write.
 	written *utilcache.Expiring
 }
 
@@ -86,7 +87,7 @@ func (r *reconciler[T]) Reconcile(ctx context.Context, req reconcile.Request) (r
 	}
 	if mg.GetCondition(xpv2.TypeSynced).Reason == "" {
 		r.timings.seen(mg)
-		mark(mg, xpv2.ReconcileSuccess()) // Do not write only this: a write would reconcile the composite again.
+		mark(mg, xpv2.ReconcileSuccess()) // Not written by itself: a write would reconcile the composite again.
 	}
 	before := mg.DeepCopyObject()
 	result, write := r.run(ctx, mg)
@@ -101,8 +102,8 @@ func (r *reconciler[T]) Reconcile(ctx context.Context, req reconcile.Request) (r
 	return result, nil
 }
 
-// stale reports whether mg is older than this reconciler's last write. With a stale copy, a new status that equals the stale status would
-// not be written.
+// stale reports whether mg is older than this reconciler's last write. A stale copy must not be reconciled, because a new status that
+// happens to equal the stale status would not be written.
 func (r *reconciler[T]) stale(mg T) bool {
 	last, _ := r.written.Get(mg.GetUID())
 	version, _ := last.(string)
@@ -110,7 +111,7 @@ func (r *reconciler[T]) stale(mg T) bool {
 	return err == nil && order < 0
 }
 
-// run does what the management policies allow. It reports whether mg's status is to be written.
+// run reconciles mg as far as its management policies allow. It reports whether mg's status must be written.
 func (r *reconciler[T]) run(ctx context.Context, mg T) (_ reconcile.Result, write bool) {
 	ctx, cancel := context.WithTimeout(ctx, externalTimeout)
 	defer cancel()
@@ -192,7 +193,7 @@ func (r *reconciler[T]) connect(ctx context.Context, mg T) (External[T], error) 
 
 func (r *reconciler[T]) delete(ctx context.Context, mg T, e External[T], state State) (_ reconcile.Result, write bool) {
 	if len(mg.GetFinalizers()) > 1 {
-		return backOff, false // The owners of other finalizers may still need the external resource.
+		return backOff, false // Wait: the owners of other finalizers may still need the external resource.
 	}
 	if state == Missing {
 		return r.removeFinalizer(ctx, mg)

@@ -17,7 +17,8 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// Bounds of the time between two reconciles of a spared object. FinalExports cannot be watched, since provider-backup is optional.
+// minSparedInterval and maxSparedInterval are the bounds of the poll interval for a deleted object that [Managed.Spared] keeps running.
+// Such an object polls instead of watching its FinalExport, because provider-backup is optional.
 const minSparedInterval, maxSparedInterval = 2 * time.Second, 30 * time.Second
 
 // AwaitsLastBackup reports whether a managed resource of an environment was deleted with its claim, and the last backup is not complete

@@ -11,7 +11,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 )
 
-// The histograms that every Crossplane provider serves. Only crossplane-runtime's own reconciler can feed its recorder.
+// These histograms are the ones that every Crossplane provider serves. They are defined again here, because only crossplane-runtime's own
+// reconciler can feed crossplane-runtime's metric recorder.
 var (
 	short, long = prometheus.ExponentialBuckets(10e-9, 10, 10), []float64{1, 5, 10, 15, 30, 60, 120, 300, 600, 1800, 3600}
 

@@ -56,10 +56,11 @@ func ToEnvironment(_ context.Context, o client.Object) []reconcile.Request {
 	return Requests(names.Environment(tenant, environment))
 }
 
-// Matching maps a changed object to each T that matches. It scans the cache without copying, so matches must not modify its arguments.
+// Matching returns a MapFunc that enqueues each T for which matches(obj, changed) is true. It scans the cache without copying, so matches
+// must not modify its arguments.
 func Matching[T client.Object](c client.Client, matches func(obj T, changed client.Object) bool) handler.MapFunc {
 	return func(ctx context.Context, changed client.Object) (all []reconcile.Request) {
-		objects, _ := list[T](ctx, c, kindOf(c, empty[T]()), client.UnsafeDisableDeepCopy) // The cache fails only when the manager stops.
+		objects, _ := list[T](ctx, c, kindOf(c, empty[T]()), client.UnsafeDisableDeepCopy) // Ignore the error: the cache fails only when the manager stops.
 		for _, obj := range objects {
 			if matches(obj, changed) {
 				all = append(all, itself(ctx, obj)...)
@@ -107,7 +108,7 @@ func (t *Trigger) EnqueueKey(key client.ObjectKey) {
 	}
 }
 
-// Start is called by the controller.
+// Start implements source.Source. The controller calls it with its work queue.
 func (t *Trigger) Start(_ context.Context, q queue) error {
 	t.queue.Store(&q)
 	return nil

@@ -51,7 +51,8 @@ func HeldUpBy(pod corev1.Pod, template corev1.PodSpec) string {
 		if c.Ready || c.State.Terminated != nil && c.State.Terminated.ExitCode == 0 {
 			continue
 		}
-		// Containers start in order, and a container that is only waiting for its turn or its volumes has no message.
+		// Only the first container that is not ready can be the cause, because containers start in order. If it is waiting without a
+		// message, it is only waiting for its turn or its volumes.
 		if begun := c.State.Waiting == nil || c.State.Waiting.Message != ""; begun && slices.Contains(injected, c.Name) {
 			return c.Name
 		}

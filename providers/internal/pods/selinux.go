@@ -12,9 +12,9 @@ import (
 // categories is the number of SELinux categories for containers.
 const categories = 1024
 
-// Level returns the SELinux level that all pods of an environment share. A pod without a level gets its own, and relabels its volumes at
-// startup, which locks other pods out (bottlerocket-os/bottlerocket#2417). The level is empty on OpenShift, which assigns one to each
-// namespace.
+// Level returns the SELinux level that all pods of an environment share. Without a shared level, each pod gets its own level and relabels
+// its volumes at startup, which locks other pods out (bottlerocket-os/bottlerocket#2417). The level is empty on OpenShift, which assigns a
+// level to each namespace.
 func Level(ns *corev1.Namespace, environment types.UID) string {
 	if ns.Annotations["openshift.io/sa.scc.mcs"] != "" {
 		return ""

@@ -16,7 +16,7 @@ import (
 // checkChart fails if Crossplane runs the provider without Steading's chart. The provider would otherwise look healthy and do nothing.
 // The error is also recorded as an event, since Crossplane reports only that the Deployment is unavailable.
 func (p Provider) checkChart(ctx context.Context, cfg *rest.Config, env func(string) string) error {
-	// Crossplane sets the first variable, and the chart's DeploymentRuntimeConfig the second.
+	// Crossplane sets REVISION_NAME, and the chart's DeploymentRuntimeConfig sets LEADER_ELECT_NAMESPACE.
 	if env("REVISION_NAME") == "" || env("LEADER_ELECT_NAMESPACE") != "" {
 		return nil
 	}
@@ -24,8 +24,8 @@ func (p Provider) checkChart(ctx context.Context, cfg *rest.Config, env func(str
 	if err != nil {
 		return err
 	}
-	// An operator's own DeploymentRuntimeConfig is fine if its ServiceAccount has the chart's roles. Crossplane's roles do not include this
-	// permission.
+	// An operator's own DeploymentRuntimeConfig is fine if its ServiceAccount has the chart's roles. Test that with the permission to watch
+	// CRDs, which Crossplane's own roles do not include.
 	review, err := c.AuthorizationV1().SelfSubjectAccessReviews().Create(ctx, &authorizationv1.SelfSubjectAccessReview{
 		Spec: authorizationv1.SelfSubjectAccessReviewSpec{ResourceAttributes: &authorizationv1.ResourceAttributes{
 			Group: extv1.GroupName, Resource: "customresourcedefinitions", Verb: "watch",
@@ -39,7 +39,7 @@ func (p Provider) checkChart(ctx context.Context, cfg *rest.Config, env func(str
 	}
 	missing := fmt.Errorf("%s has none of its roles, because Steading's chart is missing or is from another registry:"+
 		" run kubectl steading install, or install charts/steading from the registry of this package", p.Name)
-	// After a restart the event exists already. The log has the same message.
+	// Ignore the error: after a restart the event already exists, and the log contains the same message.
 	_, _ = c.CoreV1().Events(metav1.NamespaceDefault).Create(ctx, &corev1.Event{
 		ObjectMeta: metav1.ObjectMeta{Name: env("REVISION_NAME") + ".chart-missing"},
 		InvolvedObject: corev1.ObjectReference{

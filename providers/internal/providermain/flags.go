@@ -14,7 +14,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/addressfilter"
 )
 
-// Flags of a provider binary, parsed by kong. The API server is found by KUBECONFIG or from inside the cluster.
+// Flags holds the command-line flags of a provider binary, which kong parses. The API server is found through KUBECONFIG or the in-cluster
+// config.
 type Flags struct {
 	PollInterval         time.Duration `help:"How often to reconcile what is ready, as a fallback to watching it. Jittered by a tenth." default:"10m" env:"POLL_INTERVAL"`
 	PollIntervalNotReady time.Duration `help:"How often to reconcile what is not ready, as a fallback to watching it." default:"5s" env:"POLL_INTERVAL_NOT_READY"`
@@ -32,7 +33,7 @@ type Flags struct {
 	APIServerPorts addressfilter.APIServerPorts `help:"Ports of API servers besides 443 and 6443, which network policies open at every address." env:"API_SERVER_PORTS"`
 }
 
-// Validate is called by kong, which by itself checks no flag that comes from the environment.
+// Validate checks the flags, and is called by kong. Without it, kong would not check flags that come from environment variables.
 func (f Flags) Validate() error {
 	if f.LeaseDuration != 0 && f.LeaseDuration < leastLease {
 		return fmt.Errorf("a lease of %s is too short to be renewed: set --lease-duration to %s or more", f.LeaseDuration, leastLease)
@@ -47,7 +48,7 @@ func (f Flags) Logger(w io.Writer, name string) logging.Logger {
 	zl := zap.New(zap.UseDevMode(f.Debug), zap.WriteTo(w)).WithName(name)
 	theirs := zl
 	if !f.Debug {
-		// The libraries' other messages only help to debug them.
+		// Log only errors from controller-runtime and client-go. Their other messages are only useful for debugging those libraries.
 		theirs = zap.New(zap.WriteTo(w), zap.Level(zapcore.ErrorLevel)).WithName(name)
 	}
 	log.SetLogger(theirs)

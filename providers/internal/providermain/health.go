@@ -11,9 +11,9 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/logging"
 )
 
-// Health serves /healthz and /readyz from the start of the process. The manager cannot do that, because creating it needs the API
-// server. During an outage the kubelet would restart the waiting provider with a growing backoff, and delay its recovery by
-// minutes.
+// Health serves /healthz and /readyz from the start of the process. The controller-runtime manager cannot do that, because creating the
+// manager needs the API server. Without Health, the kubelet would restart a provider that waits during an API server outage. The restart
+// backoff would then delay the provider's recovery by minutes.
 type Health struct {
 	ready  atomic.Bool
 	server *http.Server

@@ -34,7 +34,8 @@ import (
 type Provider struct {
 	// Name is the name of the provider, its lease and its events, such as provider-runtime.
 	Name string
-	// GroupVersion of its kinds, among them ProviderConfig, ClusterProviderConfig and ProviderConfigUsage.
+	// GroupVersion is the API group and version of the provider's kinds, which include ProviderConfig, ClusterProviderConfig and
+	// ProviderConfigUsage.
 	GroupVersion schema.GroupVersion
 	// Kinds adds the provider's own kinds, and the other kinds that it uses, to a scheme that already has those of Kubernetes and the
 	// claims.
@@ -46,7 +47,7 @@ type Provider struct {
 	OfTenants []client.Object
 	// Written lists, by a controller's kind, the provider's other kinds that it writes.
 	Written map[string][]string
-	// Setup adds its controllers to the manager.
+	// Setup adds the provider's controllers to the manager.
 	Setup func(mgr manager.Manager, o framework.Options) error
 }
 
@@ -93,7 +94,7 @@ func (p Provider) Manager(cfg *rest.Config, f Flags, l logging.Logger) (manager.
 	}
 	cfg = ratelimiter.LimitRESTConfig(cfg, f.MaxReconcileRate)
 	if !f.Debug {
-		cfg.WarningHandler = rest.NoWarnings{} // The API server warns of the names of Crossplane's finalizers at every write.
+		cfg.WarningHandler = rest.NoWarnings{} // Otherwise every write logs a warning about Crossplane's finalizer names.
 	}
 	lease := max(f.LeaseDuration, leastLease)
 	mgr, err := manager.New(cfg, manager.Options{
@@ -128,7 +129,7 @@ func (p Provider) Manager(cfg *rest.Config, f Flags, l logging.Logger) (manager.
 // cacheOptions returns cache options that exclude managed fields, and objects that Steading does not manage.
 func (p Provider) cacheOptions() cache.Options {
 	ours := labels.SelectorFromSet(labels.Set{names.LabelManagedBy: names.ManagedBy})
-	noEnvironment, _ := labels.NewRequirement(names.LabelEnvironment, selection.DoesNotExist, nil) // The label is valid.
+	noEnvironment, _ := labels.NewRequirement(names.LabelEnvironment, selection.DoesNotExist, nil) // Cannot fail: the label key is valid.
 	by := map[client.Object]cache.ByObject{}
 	for _, obj := range p.Outside {
 		by[obj] = cache.ByObject{Label: ours}

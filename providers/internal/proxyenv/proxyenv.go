@@ -15,21 +15,22 @@ import (
 )
 
 const (
-	// Key names the [Bundle] in a ConfigMap or Secret.
+	// Key is the key under which a ConfigMap or Secret holds the CA [Bundle].
 	Key = "ca-bundle.crt"
 
 	volume = "steading-trust"
 	folder = "/.steading/trust"
 )
 
-// trusting are the variables that name a file of certificates: for OpenSSL and Go, curl, git, Python's requests and pip, Node, and AWS's tools.
+// trusting lists the environment variables that name a file of trusted certificates: for OpenSSL and Go, curl, git, Python's requests and
+// pip, Node, and AWS's tools.
 var trusting = []string{"SSL_CERT_FILE", "CURL_CA_BUNDLE", "GIT_SSL_CAINFO", "REQUESTS_CA_BUNDLE", "NODE_EXTRA_CA_CERTS", "AWS_CA_BUNDLE"}
 
-// alwaysDirect lists the hosts that always bypass the proxy. The kubelet expands the variable to the API server's IP address.
+// alwaysDirect lists the hosts that always bypass the proxy. The kubelet expands $(KUBERNETES_SERVICE_HOST) to the API server's IP address.
 var alwaysDirect = []string{"localhost", "127.0.0.1", "::1", ".svc", ".cluster.local", "$(KUBERNETES_SERVICE_HOST)"}
 
-// Bundle returns the given certificates together with Mozilla's roots, since most of the variables replace an image's roots. It omits
-// blocks that are not valid certificates, because OpenSSL would reject the whole file.
+// Bundle returns a PEM bundle with the given certificates and Mozilla's roots. The roots are included because most of the variables in
+// trusting replace an image's own roots. Bundle omits blocks that are not valid certificates, because OpenSSL would reject the whole file.
 func Bundle(own ...string) []byte {
 	all := &bytes.Buffer{}
 	add := func(der []byte) { all.Write(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der})) }
@@ -55,13 +56,13 @@ type Settings struct {
 	Direct []string
 }
 
-// AddTo applies the settings to a container of the pod. It does not set a variable that the container already has, or that own names. Names
-// are compared case-insensitively, because tools disagree on whether case matters.
+// AddTo applies the settings to a container of the pod. It does not set a variable that the container already has, or whose name is listed
+// in own. Names are compared case-insensitively, because tools disagree on whether case matters.
 func (s Settings) AddTo(pod *corev1.PodSpec, c *corev1.Container, own ...string) {
 	for _, v := range c.Env {
 		own = append(slices.Clip(own), v.Name)
 	}
-	// The slices may be shared with other containers.
+	// Build new slices instead of appending in place, because the existing ones may be shared with other containers.
 	c.Env = slices.Concat(c.Env, slices.DeleteFunc(s.variables(), func(v corev1.EnvVar) bool {
 		return slices.ContainsFunc(own, func(name string) bool { return strings.EqualFold(name, v.Name) })
 	}))

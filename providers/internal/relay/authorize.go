@@ -28,8 +28,9 @@ const (
 
 type attributes = authorizationv1.ResourceAttributes
 
-// authorize returns Forbidden unless the user may open a stream. The verb create grants access to every claim, so an owner needs only one
-// access review. Members have only get, which lets their requests pass the API server's own check.
+// authorize returns Forbidden unless the user may open a stream. It first checks the verb create, which tenant owners have and which grants
+// access to every claim, so an owner needs only one access review. Members have only the verb get, which lets their requests pass the API
+// server's own check.
 func (g *guard) authorize(ctx context.Context, who user.Info, asked attributes) error {
 	asOwner := asked
 	asOwner.Verb = "create"
@@ -49,7 +50,8 @@ func (g *guard) authorize(ctx context.Context, who user.Info, asked attributes) 
 	return verbForbidden(who, asked)
 }
 
-// authorizeMember authorizes a member. It reads the claim itself, so that granting and revoking shared access take effect immediately.
+// authorizeMember authorizes a tenant member. It reads the Environment on each call, so that granting and revoking shared access take
+// effect immediately.
 func (g *guard) authorizeMember(ctx context.Context, who user.Info, asked attributes) error {
 	member, err := g.may(ctx, who, attributes{Verb: "patch", Group: steading.Group, Resource: environments, Namespace: asked.Namespace, Name: asked.Name})
 	if err != nil {
@@ -93,8 +95,8 @@ func forbidden(asked attributes, why error) error {
 	return kerrors.NewForbidden(schema.GroupResource{Group: asked.Group, Resource: asked.Resource}, asked.Name, why)
 }
 
-// originOf returns the session or Account that a stream depends on, or Forbidden. RBAC cannot distinguish a replaced Account from its
-// replacement.
+// originOf returns the ID of the session or Account that a stream depends on, or Forbidden if that has been revoked. RBAC alone is not
+// enough, because it cannot distinguish a replaced Account from its replacement.
 func (g *guard) originOf(ctx context.Context, who user.Info, asked attributes, claimed string) (string, error) {
 	from, err := requestorigin.Of(ctx, g.reader, who.GetName(), claimed, time.Now())
 	if errors.Is(err, requestorigin.ErrRevoked) {
@@ -105,7 +107,7 @@ func (g *guard) originOf(ctx context.Context, who user.Info, asked attributes, c
 
 // awaitRefusal returns once the user could no longer open the stream, or ctx is done. An unreachable API server does not close any stream.
 func (g *guard) awaitRefusal(ctx context.Context, who user.Info, asked attributes, from string) {
-	_ = wait.PollUntilContextCancel(ctx, reviewEvery, false, func(ctx context.Context) (bool, error) { // Its only error is that of ctx.
+	_ = wait.PollUntilContextCancel(ctx, reviewEvery, false, func(ctx context.Context) (bool, error) { // Ignore the error, which can only be that of ctx.
 		_, err := g.originOf(ctx, who, asked, from)
 		return kerrors.IsForbidden(err) || kerrors.IsForbidden(g.authorize(ctx, who, asked)), nil
 	})

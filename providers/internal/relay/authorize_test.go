@@ -24,7 +24,8 @@ import (
 	"github.com/steading-dev/steading/gate/signin"
 )
 
-// A standing is the API server's state for Ada's permissions, and for the environment that she requests.
+// A standing holds the state that the fake API server reports for the permissions of the user ada, and for the environment that she
+// requests.
 type standing struct {
 	verbs, person string
 	down          bool

@@ -20,7 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// trustAge is how long the API server's settings are cached.
+// trustAge is how long the API server's request header authentication settings are cached.
 const trustAge = time.Minute
 
 // A guard admits a request only if the API server proxied it and the user is authorized.
@@ -45,7 +45,8 @@ func (g *guard) authenticate(r *http.Request) (user.Info, error) {
 	return caller.User, nil
 }
 
-// authenticator reads the settings on demand, so that an unused relay costs no watch.
+// authenticator returns an authenticator built from the ConfigMap extension-apiserver-authentication. It reads the ConfigMap on demand, so
+// that an unused relay needs no watch.
 func (g *guard) authenticator(ctx context.Context) (authenticator.Request, error) {
 	g.mu.Lock()
 	defer g.mu.Unlock()

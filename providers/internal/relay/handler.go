@@ -23,7 +23,7 @@ import (
 const (
 	// maxStreams limits one tenant's concurrent streams on one replica.
 	maxStreams = 64
-	// maxDuration limits how long a stream outlives its user's login.
+	// maxDuration is the maximum duration of a stream, and so limits how long a stream can outlive its user's sign-in.
 	maxDuration = 12 * time.Hour
 )
 
@@ -51,8 +51,8 @@ func (a API) handler(g *guard) http.Handler {
 	return mux
 }
 
-// discover lists only subresources, so that kubectl and the garbage collector find nothing to list here. It reveals nothing secret, and
-// depends on nothing that could make the APIService unavailable.
+// discover serves API discovery. It lists only subresources, so that kubectl and the garbage collector find no resource to list. It reveals
+// nothing secret, and depends on nothing that could fail and make the APIService unavailable.
 func (h *handler) discover(w http.ResponseWriter, _ *http.Request) {
 	list := metav1.APIResourceList{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "APIResourceList"}, GroupVersion: h.Group + "/" + names.RelayVersion}
 	for _, name := range slices.Sorted(maps.Keys(h.Subresources)) {

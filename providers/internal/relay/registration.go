@@ -25,11 +25,11 @@ const (
 	RequestTTL = 5 * time.Minute
 	// recheck is the time between two checks of the APIService while it is needed.
 	recheck = 5 * time.Second
-	// An APIService that is unavailable for the duration of timeout is deleted for the duration of pause, during which namespaces can be
-	// deleted.
+	// If the APIService has been unavailable for the duration timeout, it is deleted for the duration pause. An unavailable APIService
+	// blocks the deletion of namespaces, which can proceed during the pause.
 	timeout = time.Minute
 	pause   = 5 * time.Minute
-	// stopTimeout fits into the 30 seconds that a pod has to stop.
+	// stopTimeout limits the deletion of the APIService at shutdown. It fits into a pod's termination grace period of 30 seconds.
 	stopTimeout = 15 * time.Second
 )
 
@@ -42,9 +42,10 @@ type registration struct {
 
 	// absent is set while the APIService is known not to exist.
 	absent bool
-	// applied is when this process last applied the APIService. It is zero after a withdrawal.
+	// applied is when this process last applied the APIService. It is zero after withdraw has deleted the APIService.
 	applied time.Time
-	// unavailableFor adds up across withdrawals, so that short requests cannot avoid the pause.
+	// unavailableFor is how long the APIService has been unavailable. It is not reset when the APIService is deleted, so that a series of
+	// short AccessRequests cannot avoid the pause.
 	unavailableFor time.Duration
 	pausedUntil    time.Time
 }
@@ -89,7 +90,8 @@ func (r *registration) report(err error) {
 	}
 }
 
-// watch returns a channel that signals updates of AccessRequests. It waits for their kind, which another package may install.
+// watch returns a channel that signals updates of AccessRequests. It waits until the API server serves that kind, which another Crossplane
+// package may install.
 func (r *registration) watch(ctx context.Context, mgr manager.Manager) <-chan struct{} {
 	changed := make(chan struct{}, 1)
 	notify := toolscache.ResourceEventHandlerFuncs{UpdateFunc: func(_, _ any) {
@@ -98,7 +100,7 @@ func (r *registration) watch(ctx context.Context, mgr manager.Manager) <-chan st
 		default:
 		}
 	}}
-	_ = wait.PollUntilContextCancel(ctx, recheck, true, func(ctx context.Context) (bool, error) { // It fails only when ctx is done.
+	_ = wait.PollUntilContextCancel(ctx, recheck, true, func(ctx context.Context) (bool, error) { // Ignore the error, which occurs only when ctx is done.
 		informer, err := mgr.GetCache().GetInformer(ctx, &v1alpha1.AccessRequest{})
 		if err == nil {
 			_, err = informer.AddEventHandler(notify)

@@ -1,6 +1,6 @@
 // Package relay serves an aggregated API whose subresources are streams: logs, commands and TCP connections.
 //
-// Every replica of a provider serves it, with the certificate and the Service that Crossplane creates for each package. The leader
+// Every replica of a provider serves the API, with the certificate and the Service that Crossplane creates for each package. The leader
 // registers the APIService only while an AccessRequest needs it, because an unavailable APIService blocks the deletion of all namespaces.
 package relay
 
@@ -22,7 +22,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 )
 
-// Flags of a provider that has a relay. Crossplane sets all variables but RELAY_ADDRESS.
+// Flags holds the flags of a provider that serves a relay. Crossplane sets all of their environment variables except RELAY_ADDRESS.
 type Flags struct {
 	RelayAddress      string `help:"Address to serve the relay of kubectl steading at; 0 serves none." default:":9443" env:"RELAY_ADDRESS"`
 	TLSServerCertsDir string `help:"Folder with the relay's tls.crt, tls.key and ca.crt. Without it there is no relay." env:"TLS_SERVER_CERTS_DIR"`
@@ -36,13 +36,14 @@ func (f Flags) Enabled() bool { return f.RelayAddress != "0" && f.TLSServerCerts
 // An API is a group of subresources.
 type API struct {
 	Group string
-	// Subresources by RESOURCE/SUBRESOURCE, as RBAC names them.
+	// Subresources holds the handlers by RESOURCE/SUBRESOURCE, as RBAC names them.
 	Subresources map[string]Subresource
 }
 
 // A Subresource handles GET requests.
 type Subresource struct {
-	// Verb is the verb that the caller needs. The API server checks only get, which read-everything roles also have.
+	// Verb is the RBAC verb that the caller needs. The relay checks it because the API server checks only get, which read-only roles for
+	// all resources also have.
 	Verb string
 	// OfOperators serves the subresource in steading-system, instead of in the namespaces of tenants.
 	OfOperators bool
@@ -56,7 +57,7 @@ func (a API) Setup(mgr manager.Manager, f Flags, log logging.Logger) error {
 	if f.TLSServerCertsDir == "" {
 		return nil
 	}
-	if !f.Enabled() { // A crash may have left the APIService before the relay was turned off.
+	if !f.Enabled() { // Delete an APIService that a crash left before the relay was turned off.
 		return mgr.Add(manager.RunnableFunc(func(ctx context.Context) error {
 			r := &registration{wanted: apiService(a.Group, service{}, f), client: mgr.GetClient(), log: log}
 			r.report(r.withdraw(ctx))

@@ -194,7 +194,7 @@ func TestRelay(t *testing.T) {
 		w.after(t, r, -pause+timeout, false)
 		w.after(t, r, timeout-time.Second, false)
 		w.after(t, r, timeout, true)
-		// The expiry of a request does not reset the count.
+		// The expiry of an AccessRequest does not reset the time for which the APIService has been unavailable.
 		w.after(t, r, 2*timeout-time.Second, true)
 		must(t, r.withdraw(t.Context()))
 		w.after(t, r, 3*timeout, true)

@@ -15,7 +15,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/remotecommand"
 )
 
-// keepAlive is the time between empty messages. They detect a caller that disconnected while its input was not being read.
+// keepAlive is the interval between empty messages to the caller. A failed send detects a caller that disconnected while its input was not
+// being read.
 const keepAlive = 30 * time.Second
 
 // Streams are the streams to and from the caller.
@@ -26,7 +27,7 @@ type Streams struct {
 	Resize <-chan Size
 }
 
-// Size of a terminal, in characters.
+// Size is the size of a terminal, in characters.
 type Size struct {
 	Width  uint16 `json:"Width"`
 	Height uint16 `json:"Height"`
@@ -46,8 +47,8 @@ func Exited(code int) error {
 // Stream upgrades a request to the WebSocket protocol of kubectl exec, calls run, and sends run's error to the caller. run's context is
 // canceled when the caller disconnects. A TCP connection uses Stdin and Stdout.
 //
-// The apimachinery server for this protocol buffers messages of up to 32 MiB in memory, which all tenants share. This implementation
-// buffers none.
+// The apimachinery server for this protocol is not used, because it buffers messages of up to 32 MiB in the provider's memory, which all
+// tenants share. This implementation buffers no messages.
 func Stream(w http.ResponseWriter, r *http.Request, run func(context.Context, Streams) error) {
 	conn, err := websocket.Accept(w, r, &websocket.AcceptOptions{Subprotocols: []string{remotecommand.StreamProtocolV5Name}})
 	if err != nil {
@@ -76,10 +77,11 @@ func Stream(w http.ResponseWriter, r *http.Request, run func(context.Context, St
 	err = run(ctx, Streams{Stdin: stdin, Stdout: to(remotecommand.StreamStdOut), Stderr: to(remotecommand.StreamStdErr), Resize: in.sizes})
 	_ = stdin.Close()
 	if err := json.NewEncoder(to(remotecommand.StreamErr)).Encode(statusOf(err)); err != nil {
-		_ = conn.CloseNow() // A normal closure without a status would read as success.
+		_ = conn.CloseNow() // Abort: a normal closure without a status would look like success.
 		return
 	}
-	// The pong shows that the caller has read everything. Close waits only a few seconds, and would cut off a slow reader.
+	// Ping before closing: the pong shows that the caller has read everything. Close alone waits only a few seconds, and would cut off a
+	// slow reader.
 	_ = conn.Ping(ctx)
 	_ = conn.Close(websocket.StatusNormalClosure, "")
 }
@@ -96,7 +98,7 @@ func (o *output) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// input is what the caller sends.
+// input holds the destinations for the stdin data and the terminal sizes that the caller sends.
 type input struct {
 	stdin io.WriteCloser
 	sizes chan Size

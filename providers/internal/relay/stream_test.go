@@ -71,7 +71,7 @@ func FuzzInput(f *testing.F) {
 	f.Fuzz(func(t *testing.T, message []byte) {
 		stdin := &recorder{}
 		in := input{stdin: stdin, sizes: make(chan Size, 1)}
-		in.sizes <- Size{} // A size that nobody reads must not block the next.
+		in.sizes <- Size{} // An unread terminal size must not block the next one.
 		in.deliver(bytes.NewReader(message))
 		want, isInput := bytes.CutPrefix(message, []byte{0})
 		if !isInput {

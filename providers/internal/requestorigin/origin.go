@@ -15,11 +15,12 @@ import (
 	"github.com/steading-dev/steading/gate/validity"
 )
 
-// ErrRevoked means that the user's Account does not accept an origin.
+// ErrRevoked means that the session or Account ID that a request depends on is no longer valid for the user's Account.
 var ErrRevoked = errors.New("your session has ended, or your access was revoked: run kubectl steading login")
 
-// Of returns the origin of a user's request: the claimed origin if there is one, and otherwise the ID of the user's Account. It returns
-// [ErrRevoked] unless that origin is valid. Users whose names the platform does not issue have no Account, and an empty origin.
+// Of returns the origin of a user's request, which is the ID of the session or Account that the request depends on. That is claimed if it
+// is not empty, and otherwise the ID of the user's Account. Of returns [ErrRevoked] unless the origin is valid. Users whose names the
+// platform does not issue have no Account, and an empty origin.
 //
 // The reader must not be a cache, which could be missing a new session.
 func Of(ctx context.Context, from client.Reader, user, claimed string, now time.Time) (string, error) {

@@ -1,4 +1,5 @@
-// Package setupplan encodes a claim's setup steps for the agent, so that the agent does not depend on the API types.
+// Package setupplan encodes an Environment's setup steps for the agent that runs in its pods, so that the agent does not depend on the API
+// types.
 package setupplan
 
 import (
@@ -10,8 +11,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Encode returns the agent's argument for a claim's steps. An empty home means the default home. image identifies the image, which the
-// results of a step also depend on.
+// Encode returns the argument that passes an Environment's setup steps to the agent in the pod. An empty home means the default home. image
+// identifies the container image, which the results of a step also depend on.
 func Encode(home, image string, steps []steading.SetupStep) string {
 	p := setup.Plan{Home: cmp.Or(home, volumes.DefaultHome)}
 	for _, s := range steps {

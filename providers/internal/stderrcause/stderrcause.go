@@ -11,7 +11,7 @@ const maxLine = 4 << 10
 
 var (
 	errorLine = regexp.MustCompile(`(?i)^(\S+: +)*(got )?(error|fatal)\b`)
-	// quotedData matches where PostgreSQL and MariaDB begin to quote a value or a statement in an error.
+	// quotedData matches the part of a PostgreSQL or MariaDB error message that quotes a value or a statement.
 	quotedData = regexp.MustCompile(`(near|entry|value:?|for (type|enum) [^:]+:|range:) ['"].*`)
 )
 

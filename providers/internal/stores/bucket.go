@@ -45,7 +45,8 @@ func (s Store) validateBucket() error {
 	}
 }
 
-// In returns the store with an environment's names in place of {tenant} and {environment}, so that each copy has a bucket or prefix of its own.
+// In returns the data store with {tenant} and {environment} replaced in its bucket and prefix options, so that each copy of an environment
+// has its own bucket or prefix.
 func (s Store) In(tenant, environment string) Store {
 	if !s.External() {
 		return s
@@ -74,7 +75,7 @@ func (s Store) Room() int64 {
 	if parts == nil {
 		return 0
 	}
-	n, _ := strconv.ParseInt(parts[1], 10, 64) // It has at most four digits.
+	n, _ := strconv.ParseInt(parts[1], 10, 64) // Cannot fail: it has at most four digits.
 	if parts[2] == "T" {
 		return n << 40
 	}
@@ -88,13 +89,13 @@ func (s Store) Location() string {
 		return ""
 	}
 	host := strings.TrimSuffix(strings.TrimSuffix(strings.ToLower(u.Host), ":443"), ":80")
-	if strings.HasSuffix(host, ".amazonaws.com") { // An AWS bucket has many endpoints.
+	if strings.HasSuffix(host, ".amazonaws.com") { // Normalize the host: an AWS bucket has many endpoints.
 		host = "s3.amazonaws.com"
 	}
 	return host + "/" + s.Options["bucket"] + "/" + s.Prefix()
 }
 
-// Overlap reports whether an object can be in both of two locations.
+// Overlap reports whether two results of [Store.Location] can contain the same object.
 func Overlap(a, b string) bool {
 	return a != "" && b != "" && (strings.HasPrefix(a, b) || strings.HasPrefix(b, a))
 }

@@ -18,16 +18,18 @@ import (
 // Annotation is the annotation in Chart.yaml that lists a chart's stores.
 const Annotation = "steading.dev/stores"
 
-// Command is the kind of a store that brings its own commands.
+// Command is the kind of a data store that declares its own dump and restore commands.
 const Command = "command"
 
-// Check is the kind under which an inventory lists the check of a store with the recipe volume. It has no data of its own.
+// Check is the kind under which an inventory lists the check command of a data store that uses the volume recipe. Such an entry has no data
+// of its own.
 const Check = "check"
 
 // FurtherReplica is the reason why a dump leaves out the volume of a replica other than the first.
 const FurtherReplica = "FurtherReplica"
 
-// Unfinished is the prefix of the record on a home's volume claim while a restore into a new environment is in progress.
+// Unfinished is the prefix of the value that is recorded on the home's PersistentVolumeClaim while a restore into a new environment is in
+// progress.
 const Unfinished = "unfinished:"
 
 const (
@@ -37,7 +39,7 @@ const (
 
 var label = regexp.MustCompile(`^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$`)
 
-// A Store is one set of a component's data. A chart declares it in the same format as a claim.
+// A Store declares one set of a component's data, such as a database or a volume. Helm charts and Environments use the same format for it.
 type Store steading.Store
 
 // Parse parses the text of the annotation, which is a YAML list.

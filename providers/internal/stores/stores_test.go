@@ -44,7 +44,7 @@ func TestMistakesAreNamed(t *testing.T) {
 	}
 }
 
-// FuzzParse expects a valid store to stay valid in an order, which is JSON.
+// FuzzParse checks that a valid store stays valid after a JSON round trip, as in the order that is passed to a backup pod.
 func FuzzParse(f *testing.F) {
 	f.Add(example)
 	f.Fuzz(func(t *testing.T, text string) {

@@ -27,8 +27,8 @@ type Subject struct {
 	Key      client.ObjectKey
 }
 
-// Watches enqueue a managed resource when an object that its claim refers to changes. Each object is watched by name and as
-// metadata only, so the provider does not cache a namespace's Secrets. Add Watches to the manager, which stops them.
+// Watches enqueues a managed resource when an object that its claim refers to changes. Each object is watched by name and as metadata only,
+// so the provider does not cache a namespace's Secrets. Add Watches to the manager, which stops the watches at shutdown.
 type Watches struct {
 	client  metadata.Interface
 	enqueue func(name string)
@@ -88,7 +88,7 @@ func (w *Watches) start(ctx context.Context, name string, s Subject) context.Can
 	}
 	informer := metadatainformer.NewFilteredMetadataInformer(w.client, s.Resource, s.Key.Namespace, 0, cache.Indexers{}, only).Informer()
 	enqueue := func() { w.enqueue(name) }
-	// This fails only on a stopped informer.
+	// Ignore the error: AddEventHandler fails only on a stopped informer.
 	_, _ = informer.AddEventHandler(cache.ResourceEventHandlerFuncs{
 		AddFunc:    func(any) { enqueue() },
 		UpdateFunc: func(any, any) { enqueue() },

@@ -19,8 +19,8 @@ import (
 const (
 	// timeout limits the measurement of all clusters or machines together.
 	timeout = 5 * time.Minute
-	// implausible is the upper bound for a measurement, since a tenant's own cluster may report anything. It keeps a day's sum exact in
-	// JSON.
+	// implausible is the upper bound for a measurement. Larger values are dropped, since a tenant's own cluster may report anything. The
+	// bound keeps a day's sum small enough to be exact in JSON.
 	implausible = 1 << 46
 )
 

@@ -50,7 +50,8 @@ func (c Cron) Never() bool { return c.wall.Next(epoch).IsZero() }
 // Next returns the first start after a time, or zero if there is none within five years. A start that daylight saving skips or
 // repeats comes exactly once.
 func (c Cron) Next(after time.Time) time.Time {
-	// Just after the clocks were put forward, a skipped time can still be ahead.
+	// Use the smaller of the current UTC offset and that of two hours ago. Just after the clocks were put forward, a start in the skipped
+	// hour can still be in the future.
 	_, offset := after.In(c.zone).Zone()
 	_, earlier := after.Add(-2 * time.Hour).In(c.zone).Zone()
 	for w := c.wall.Next(after.UTC().Add(time.Duration(min(offset, earlier)) * time.Second)); !w.IsZero(); w = c.wall.Next(w) {
@@ -75,7 +76,8 @@ func (c Cron) ShortestGap() time.Duration {
 	return shortest
 }
 
-// nextShown returns the next time at which the zone's clocks show a start time. A start that daylight saving repeats is shown twice.
+// nextShown returns the next time at which the zone's wall clock shows a start time. Unlike Next, it returns both occurrences of a start
+// that daylight saving repeats.
 func (c Cron) nextShown(after time.Time) time.Time {
 	c.wall.Location = c.zone
 	return c.wall.Next(after.In(c.zone))
@@ -99,7 +101,8 @@ func parseFields(text string) (*cron.SpecSchedule, error) {
 	if err != nil {
 		return nil, fmt.Errorf("write minute, hour, day, month and weekday, such as '0 8 * * 1-5', or @daily: %w", err)
 	}
-	// The library treats "," as a field that matches nothing, and then searches five years minute by minute.
+	// Reject an empty minute or hour field. robfig/cron parses "," as a field that matches nothing, and would then search five years minute
+	// by minute.
 	spec, ok := s.(*cron.SpecSchedule)
 	if !ok || spec.Minute == 0 || spec.Hour == 0 {
 		return nil, errors.New("it names a time that never comes")
@@ -107,8 +110,8 @@ func parseFields(text string) (*cron.SpecSchedule, error) {
 	return spec, nil
 }
 
-// acrossSunday rewrites 7, 6-7 and fri-mon as lists of days, because the library's week ends on Saturday. Anything else is
-// returned as it is.
+// acrossSunday rewrites weekday items such as 7, 6-7 and fri-mon as lists of days, because robfig/cron's week ends on Saturday. Any other
+// item is returned unchanged.
 func acrossSunday(item string) string {
 	if item == "7" {
 		return "0"

@@ -40,8 +40,8 @@ func Setup(mgr manager.Manager, o framework.Options, clusterSet *clusterclient.S
 	)
 }
 
-// Tickets returns the controller's reconciler without access to clusters, so it answers only requests of type Ticket. Tests of other
-// packages use it.
+// Tickets returns an AccessRequest reconciler that has no cluster clients, and can therefore answer only requests of type Ticket. Tests of
+// other packages use it.
 func Tickets(c client.Client, now clock.PassiveClock) reconcile.Reconciler {
 	return &reconciler{client: c, uncached: c, clock: now}
 }
@@ -59,7 +59,8 @@ type reconciler struct {
 	pushes pushes
 }
 
-// Reconcile answers a request once, and later deletes it. A failure is reported in the answer, because a user is waiting.
+// Reconcile answers an AccessRequest once, and deletes the request when its lifetime is over. A failure is written to status.refusal
+// instead of being retried, because a user is waiting for the answer.
 func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	q := &v1alpha1.AccessRequest{}
 	if err := r.client.Get(ctx, req.NamespacedName, q); err != nil || q.DeletionTimestamp != nil {
@@ -131,7 +132,8 @@ func (r *reconciler) answer(ctx context.Context, q *v1alpha1.AccessRequest) erro
 	return err
 }
 
-// answerForWorkload only causes the relay to be registered. The relay itself authorizes the caller and finds the Workload.
+// answerForWorkload answers a request for a Workload by setting status.relay, which only causes the machine relay to be registered. The
+// relay itself authorizes the caller and finds the Workload.
 func (r *reconciler) answerForWorkload(q *v1alpha1.AccessRequest) error {
 	switch {
 	case q.Namespace != names.SystemNamespace:

@@ -23,7 +23,8 @@ import (
 
 const reasonBuildsCanPush event.Reason = "BuildsCanPush"
 
-// image looks up or pushes a builder's image. The repository is derived from the claim's spec.person, which admission has checked.
+// image looks up an image of a builder in the registry, or pushes the image if the request has a digest. The repository name is derived
+// from spec.person of the builder's Environment, which admission has checked.
 func (r *reconciler) image(ctx context.Context, q *v1alpha1.AccessRequest) (*v1alpha1.BuiltImage, error) {
 	tenant, _ := names.TenantOf(q.Namespace)
 	home, claim := &v1alpha1.Home{}, &steading.Environment{}
@@ -52,7 +53,7 @@ func (r *reconciler) image(ctx context.Context, q *v1alpha1.AccessRequest) (*v1a
 	asked := q.Spec.Image
 	repository := names.BuilderRepository(settings.Registry.Prefix, tenant, claim.Spec.Person, claim.Spec.Builder.Scope, asked.Name)
 	if asked.Digest == "" {
-		digest, _ := registry.Digest(ctx, repository+":"+asked.Tag) // Many registries deny access to missing images. The push reports real errors.
+		digest, _ := registry.Digest(ctx, repository+":"+asked.Tag) // Ignore the error: many registries deny access to missing images. The push reports real errors.
 		return &v1alpha1.BuiltImage{Repository: repository, Digest: digest}, nil
 	}
 	upload, err := r.upload(ctx, q)
@@ -65,7 +66,7 @@ func (r *reconciler) image(ctx context.Context, q *v1alpha1.AccessRequest) (*v1a
 	return &v1alpha1.BuiltImage{Repository: repository, Digest: asked.Digest}, nil
 }
 
-// registry returns a client with the tenant's credential for pushes.
+// registry returns a registry client that uses the tenant's push credential, if the tenant has one.
 func (r *reconciler) registry(ctx context.Context, home *v1alpha1.Home) (oci.Client, error) {
 	config, err := framework.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, r.client, home)
 	c, ref := oci.Client{Insecure: config.InsecureRegistries}, home.Spec.ForProvider.Settings.Builds.PushSecretRef
@@ -108,7 +109,7 @@ func (r *reconciler) warnIfBuildsCanPush(ctx context.Context, home *v1alpha1.Hom
 	}
 }
 
-// upload returns an Upload that reads the image from the builder's agent until ctx is done.
+// upload returns an Upload that reads the image from the agent in the builder's pod until ctx is done.
 func (r *reconciler) upload(ctx context.Context, q *v1alpha1.AccessRequest) (oci.Upload, error) {
 	p, err := r.placement(ctx, q)
 	if err != nil {

@@ -25,7 +25,7 @@ import (
 )
 
 const (
-	// maxLogLines and maxLogBytes limit an answer, which the API server stores in the request's status.
+	// maxLogLines and maxLogBytes limit the size of a returned log, because the API server stores the log in the AccessRequest's status.
 	maxLogLines, maxLogBytes = 2000, 256 << 10
 	// maxLogRead limits how much is read of a log with very long lines.
 	maxLogRead = 8 << 20
@@ -64,7 +64,7 @@ func (r *reconciler) issueLog(ctx context.Context, id v1alpha1.Identity, on stri
 	return &log.LogExcerpt, err
 }
 
-// deployerClient returns a client with the permissions of one environment's namespace.
+// deployerClient returns a client that has the deployer's permissions in one environment's namespace.
 func (r *reconciler) deployerClient(ctx context.Context, cluster, namespace string) (*typed.CoreV1Client, error) {
 	on, err := r.clusterSet.Get(ctx, cluster)
 	if err != nil {
@@ -102,7 +102,7 @@ func (l logReader) read(ctx context.Context, q v1alpha1.LogRequest) (excerpt, er
 	if err != nil {
 		return excerpt{}, fmt.Errorf("cannot list the environment's pods: %w", err)
 	}
-	if len(pods.Items) == 0 && q.SinceTime != nil && l.continues(q) { // The caller follows the log while the pod is replaced.
+	if len(pods.Items) == 0 && q.SinceTime != nil && l.continues(q) { // The caller is following the log while the pod is replaced.
 		return excerpt{LogExcerpt: v1alpha1.LogExcerpt{Running: true}}, nil
 	}
 	if len(pods.Items) == 0 {
@@ -132,7 +132,8 @@ func (l logReader) selector(q v1alpha1.LogRequest) (string, error) {
 func (l logReader) fromPod(ctx context.Context, pod *corev1.Pod, q v1alpha1.LogRequest) (excerpt, error) {
 	main := podlog.MainContainer(l.env, pod)
 	container := cmp.Or(q.Container, podlog.BlockingContainer(pod, main))
-	// The command's output is then in the previous log.
+	// If the container was restarted after its command finished or used up its retries, the command's output is in the previous container's
+	// log.
 	completed := podlog.RestartedAfter(pod, container, termination.Finished) || podlog.RestartedAfter(pod, container, termination.Exhausted)
 	options := &corev1.PodLogOptions{
 		Container: container, Previous: q.Previous || completed, Timestamps: q.Timestamps,
@@ -198,7 +199,8 @@ func (l logReader) rolledBack(ctx context.Context, q v1alpha1.LogRequest) (excer
 	return endOf(text), nil
 }
 
-// endOf cuts a log to the limits of an answer. The result begins with a whole line, unless the last line alone is too long.
+// endOf returns the end of a log, truncated to maxLogLines and maxLogBytes. The result begins with a whole line, unless the last line alone
+// is too long.
 func endOf(text []byte) excerpt {
 	end := lastLines(text, maxLogLines)
 	if len(end) > maxLogBytes {

@@ -60,7 +60,8 @@ func TestThePermissionLogsOpensOnlyLogs(t *testing.T) {
 	}
 }
 
-// serveLogs is an API server with a running pod of the service web and the log of a rollback. The pod's log is the request's query.
+// serveLogs is a fake API server that serves a running pod of the service web and the stored log of a rollback. It returns the query string
+// of a log request as the pod's log.
 func serveLogs(w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("Content-Type", "application/json")
 	switch path.Base(r.URL.Path) {

@@ -34,9 +34,10 @@ func isPush(q *v1alpha1.AccessRequest) bool { return q.Spec.Image != nil && q.Sp
 // pushes tracks image requests. They are handled outside the controller's workers, since a push can take minutes.
 type pushes struct {
 	mu sync.Mutex
-	// begun contains each started request until it is deleted, since the cache may still show the request as unanswered.
+	// begun holds each started request until the AccessRequest is deleted. This prevents a second start while the cache still shows the
+	// request as unanswered.
 	begun map[types.NamespacedName]startedPush
-	// turns contains a semaphore for each namespace.
+	// turns holds a semaphore for each namespace, which limits its concurrent pushes to pushesAtOnce.
 	turns map[string]chan struct{}
 }
 
@@ -80,7 +81,7 @@ func (r *reconciler) imageWithSemaphore(ctx context.Context, q *v1alpha1.AccessR
 	return r.image(ctx, q)
 }
 
-// begin records a request as started, and returns the semaphore of its namespace.
+// begin records a request as started, and returns the semaphore of its namespace. If the request was already started, first is false.
 func (p *pushes) begin(q *v1alpha1.AccessRequest, cancel context.CancelFunc) (turn chan struct{}, first bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()

@@ -29,7 +29,8 @@ func (r *reconciler) checkRequester(ctx context.Context, p *v1alpha1.Placement, 
 		return err
 	}
 	check := people.CheckWork
-	// A request for a machine's relay only registers it. The relay checks the permission for each subresource.
+	// On a machine, the permission to read logs is enough to request the relay. Such a request only registers the relay, which then checks
+	// the permission for each subresource.
 	if q.Type == v1alpha1.AccessLogs || q.Type == v1alpha1.AccessRelay && p.Status.AtProvider.Grant.OnMachine() && people.LetsReadLogs(who.User, who.Groups) {
 		check = people.CheckLogs
 	}
@@ -64,7 +65,7 @@ func (r *reconciler) people(ctx context.Context, id v1alpha1.Identity) (steading
 	return e.Spec.People, nil
 }
 
-// environment reads the claim without the cache, so that a change of sharing applies at once.
+// environment reads the Environment without the cache, so that a change to the users with whom it is shared applies immediately.
 func (r *reconciler) environment(ctx context.Context, id v1alpha1.Identity) (*steading.Environment, error) {
 	e := &steading.Environment{}
 	if err := r.uncached.Get(ctx, client.ObjectKey{Namespace: names.TenantNamespace(id.Tenant), Name: id.Environment}, e); err != nil {

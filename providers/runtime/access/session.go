@@ -15,7 +15,8 @@ import (
 )
 
 // recordEntry validates the session of a member who requests a token, and records the environment in the session. When the session ends,
-// only the recorded environments are searched for its connections. Owners need no token, so all their environments are searched.
+// only the recorded environments are searched for the session's connections. Owners connect without requesting a token, so nothing is
+// recorded for them and all their environments are searched.
 func (r *reconciler) recordEntry(ctx context.Context, id v1alpha1.Identity, q v1alpha1.AccessRequestSpec) error {
 	if q.Requester == nil || q.Type != v1alpha1.AccessToken {
 		return nil

@@ -59,8 +59,9 @@ func (r *reconciler) issueTicket(ctx context.Context, id v1alpha1.Identity, q v1
 	return issued, err
 }
 
-// gateToken returns a gate token for the requester. The gate checks owners, members and viewers against the Tenant on each request. It cannot
-// check the RBAC rules that authorize any other requester, so their gate tokens are as short-lived as their Kubernetes tokens.
+// gateToken returns a gate token for the requester. The gate checks owners, members and viewers against the Tenant on each request. Any
+// other requester is authorized by RBAC rules, which the gate cannot check. The gate token of such a requester is therefore as short-lived
+// as a Kubernetes token.
 func (r *reconciler) gateToken(ctx context.Context, id v1alpha1.Identity, q v1alpha1.AccessRequestSpec) (*ticket.Pass, error) {
 	tenant, err := r.tenant(ctx, id)
 	if err != nil {

@@ -26,13 +26,14 @@ import (
 const (
 	// tokenSeconds is the shortest token lifetime that Kubernetes allows.
 	tokenSeconds int64 = 600
-	// maxToken bounds the bytes that a tenant's cluster can put into a status.
+	// maxToken is the maximum size in bytes of a token from a tenant's cluster. It limits how much data that cluster can put into an
+	// AccessRequest's status.
 	maxToken = 16 << 10
 )
 
 var errNoRecipient = errors.New("spec.recipient is not an age public key: age-keygen makes one")
 
-// issue returns a token for an environment on a context, encrypted to the recipient.
+// issue returns a Kubernetes token for an environment on the context with the given name, encrypted to the recipient.
 func (r *reconciler) issue(ctx context.Context, id v1alpha1.Identity, on, recipient string) (*v1alpha1.IssuedToken, error) {
 	to, err := age.ParseX25519Recipient(recipient)
 	if err != nil {

@@ -11,8 +11,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/cluster"
 )
 
-// tunnel relays TCP to the API server of a Context. The caller speaks TLS with that server and uses its own token, so the provider
-// supplies only the network path.
+// tunnel returns the relay API that forwards TCP connections to the API server of a Context. The caller establishes TLS with that API
+// server and uses its own token, so the provider supplies only the network path.
 func tunnel(endpoints cluster.Endpoints) relay.API {
 	serve := func(w http.ResponseWriter, r *http.Request, tenant, name string) error {
 		at, err := endpoints.Of(r.Context(), tenant, name)
@@ -25,7 +25,8 @@ func tunnel(endpoints cluster.Endpoints) relay.API {
 	return relay.API{Group: names.ClusterRelay, Subresources: map[string]relay.Subresource{"contexts/portforward": {Verb: "create", Serve: serve}}}
 }
 
-// proxyStreams copies data in both directions until either side closes. The caller's TLS detects a truncated stream.
+// proxyStreams copies data in both directions until either side closes. Copy errors are ignored, because the caller's TLS layer detects a
+// truncated stream.
 func proxyStreams(ctx context.Context, at cluster.Endpoint, s relay.Streams) error {
 	conn, err := at.Dial(ctx)
 	if err != nil {

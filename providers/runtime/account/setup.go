@@ -59,7 +59,7 @@ func Setup(mgr manager.Manager, o framework.Options) error {
 	)
 }
 
-// Reconcilers returns the reconcilers of SignIns and Accounts with one client for all requests. Tests of other packages use it.
+// Reconcilers returns the reconcilers of SignIns and Accounts, which use c for all API calls. Tests of other packages use it.
 func Reconcilers(c client.Client, now clock.PassiveClock) (signIns, accounts reconcile.Reconciler) {
 	r := &registry{client: c, uncached: c, registrar: c, clock: now}
 	return reconcile.Func(r.reconcileSignIn), reconcile.Func(r.sweep)
@@ -75,8 +75,8 @@ type registry struct {
 	mu sync.Mutex
 }
 
-// Reconcile creates the key with which the login service seals its sessions. A SignIn also creates the key, but there are no SignIns if the
-// API server trusts the identity provider directly.
+// Reconcile creates the key with which the login service encrypts its sessions. Answering a SignIn also creates the key, but that is not
+// enough: there are no SignIns if the API server trusts the identity provider directly.
 func (r *registry) Reconcile(ctx context.Context, c *v1alpha1.ClusterProviderConfig) (reconcile.Result, error) {
 	if c.Spec.Gate == nil || c.Spec.Gate.LoginURL == "" {
 		return reconcile.Result{}, nil

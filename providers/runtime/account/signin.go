@@ -27,7 +27,8 @@ import (
 // signInLife is how long a SignIn is retained. The login service waits half as long for the answer.
 const signInLife = time.Minute
 
-// reconcileSignIn answers a SignIn once, and later deletes it. A failure is reported in the status, because a user is waiting.
+// reconcileSignIn answers a SignIn once, and deletes it after signInLife. A failure is written to the status instead of being retried,
+// because a user is waiting for the answer.
 func (r *registry) reconcileSignIn(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	q := &v1alpha1.SignIn{}
 	if err := r.client.Get(ctx, req.NamespacedName, q); err != nil || q.DeletionTimestamp != nil || q.Namespace != names.SystemNamespace {

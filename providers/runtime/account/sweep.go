@@ -16,8 +16,8 @@ import (
 // unusedFor is how long a ServiceAccount and its role are retained after their last use.
 const unusedFor = 24 * time.Hour
 
-// sweep deletes an Account's ServiceAccounts that are no longer used, or whose session has ended. The Account stays, since it reserves
-// the name.
+// sweep deletes an Account's ServiceAccounts that are no longer used, or whose session has ended. The Account itself is not deleted,
+// because it reserves the user name.
 func (r *registry) sweep(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -33,7 +33,7 @@ func (r *registry) issue(ctx context.Context, who v1alpha1.SignInSpec, groups []
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	var o objects
-	// Record the use first, so that sweep finds any objects that a crash leaves behind.
+	// Record the ServiceAccount in the Account's status before creating it, so that sweep finds any objects that a crash leaves behind.
 	err := retry.RetryOnConflict(validity.Retry(), func() error {
 		a, err := r.accountOf(ctx, who)
 		if err != nil {
@@ -68,7 +68,8 @@ func (r *registry) recordUse(ctx context.Context, a *v1alpha1.Account, now v1alp
 	switch {
 	case i < 0:
 		a.Status.ServiceAccounts = append(a.Status.ServiceAccounts, now)
-		// The list is never empty afterwards, which distinguishes a user without groups from a user whose groups are not recorded.
+		// Always add groupAuthenticated, so that status.groups is not empty for a user without groups. An empty list then means that the
+		// groups are not recorded.
 		all := slices.Concat(a.Status.Groups, groups, []string{groupAuthenticated})
 		a.Status.Groups = slices.Compact(slices.Sorted(slices.Values(all)))
 	case r.clock.Since(uses[i].UsedAt.Time) >= time.Hour:
@@ -104,7 +105,7 @@ func (r *registry) create(ctx context.Context, o objects, user string) error {
 	return nil
 }
 
-// objects are a ServiceAccount and the RBAC objects that let it impersonate a user.
+// objects holds a ServiceAccount and the RBAC objects that let it impersonate a user.
 type objects struct {
 	account *corev1.ServiceAccount
 	role    *rbacv1.ClusterRole

@@ -13,7 +13,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// closed rejects all requests while State.Closed is set.
+// closed returns a refusal if State.Closed is set, and nil otherwise.
 func (d *decider) closed() *v1alpha1.Refusal {
 	if d.Closed == "" {
 		return nil
@@ -39,7 +39,7 @@ func (d *decider) limit(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	return nil
 }
 
-// docker rejects the privileged sidecar unless the operator allows it.
+// docker rejects a request for the privileged docker sidecar unless the Tenant's spec.docker allows it.
 func (d *decider) docker(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	if !a.Request.Docker {
 		return nil
@@ -74,7 +74,7 @@ func (d *decider) resources(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	return nil
 }
 
-// floor rejects a size that is too small for the runtime and the components.
+// floor rejects a size that is too small for the runtime, the services and the components.
 func (d *decider) floor(a Applicant, want steading.Resources) *v1alpha1.Refusal {
 	floor := d.runtimeFloor(a).Add(a.servicesFloor())
 	for _, c := range a.Components {
@@ -136,7 +136,8 @@ func (d *decider) describeFloor(a Applicant, want steading.Resources, resource s
 	return strings.Join(parts[:len(parts)-1], ", ") + " and " + parts[len(parts)-1] + " need" + overhead
 }
 
-// remedy returns advice for a size below the minimum. A larger size does not help if components raise the minimum above the tenant's cap.
+// remedy returns advice for a size below the minimum. If services or components raise the minimum above the per-environment cap, a larger
+// spec.size cannot help, so the advice is to reduce their needs or have the cap raised.
 func (d *decider) remedy(a Applicant, name string, least resource.Quantity) string {
 	if most := amountOf(*d.Quota.PerEnvironment, name); least.Cmp(most) > 0 && most.Cmp(amountOf(d.runtimeFloor(a), name)) > 0 {
 		if asked := amountOf(a.servicesFloor(), name); !asked.IsZero() {
@@ -186,7 +187,7 @@ func (d *decider) tenantTotal(a Applicant, want steading.Resources) *v1alpha1.Re
 	has := countedOf(a).Amounts()
 	for i, w := range want.Amounts() {
 		if a.givenBack() && w.Name != "storage" {
-			continue // Checked when the environment starts.
+			continue // CPU and memory are checked when the environment starts.
 		}
 		projected := others[i].Quantity.DeepCopy()
 		projected.Add(w.Quantity)
@@ -213,7 +214,7 @@ func (d *decider) lower(a Applicant, name string) string {
 	return fmt.Sprintf("set spec.size.%s (the plugin's --%[1]s) below the default of %s", name, formatQuantity(amountOf(d.size(a), name)))
 }
 
-// others returns the tenant's usage without the applicant.
+// others returns the tenant's quota usage, excluding the applicant's own usage.
 func (d *decider) others(a Applicant) steading.Resources { return subtract(d.total, countedOf(a)) }
 
 func (d *decider) othersSized(a Applicant) int {
@@ -230,7 +231,8 @@ func (d *decider) beingDeleted(counting string) string {
 	return fmt.Sprintf(", %s %d being deleted", counting, d.leaving)
 }
 
-// notGivenBack describes how much of a resource is still reserved for other environments that were shrunk.
+// notGivenBack returns a message fragment with the amount of a resource that is still reserved for other environments whose size was
+// lowered. It returns "" if that amount is zero.
 func (d *decider) notGivenBack(a Applicant, name string) string {
 	q := amountOf(subtract(d.excess, a.Granted.excess()), name)
 	if q.IsZero() {
@@ -239,7 +241,7 @@ func (d *decider) notGivenBack(a Applicant, name string) string {
 	return fmt.Sprintf(", counting %s that is still in use after a size was lowered", formatQuantity(q))
 }
 
-// countedOf returns the applicant's current part of the tenant's total.
+// countedOf returns the resources that the applicant currently counts against the tenant's total quota.
 func countedOf(a Applicant) steading.Resources {
 	if a.Granted == nil || a.Granted.Counts() == nil {
 		return *steading.MustResources("0", "0", "0")

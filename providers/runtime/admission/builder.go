@@ -10,7 +10,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// CompleteBuilder adds the operator's build settings to the request of a builder. The usual rules then apply to the request.
+// CompleteBuilder adds the operator's build settings to the request of a builder. The same admission rules as for other environments then
+// apply to the request.
 func (s *State) CompleteBuilder(a *Applicant) {
 	if !a.Request.Builder {
 		return
@@ -58,8 +59,8 @@ func (d *decider) allowBuilder(a Applicant, v *evaluation) *v1alpha1.Refusal {
 // its claim.
 var builderFields = strings.NewReplacer("spec.size.", "the Tenant's spec.builds.size.", "spec.class ", "the Tenant's spec.builds.class ")
 
-// counted returns the counter for the applicant's type: builders or environments. The same limits apply to both, but they are counted
-// separately.
+// counted returns a pointer to the count of builders or of environments, depending on the applicant's type. Builders and environments have
+// the same limits, but are counted separately.
 func (d *decider) counted(a Applicant) *int {
 	if a.Request.Builder {
 		return &d.builders

@@ -12,7 +12,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/class"
 )
 
-// features maps each feature to the settings that require it and the runtime chart version that introduced it, for use in messages.
+// features maps each chart feature to the Environment settings that require the feature, and to the runtime chart version that introduced
+// it. Refusal messages use both values.
 var features = map[v1alpha1.ChartFeature]struct{ settings, since string }{
 	v1alpha1.FeatureWorkspace:  {"spec.runtime, spec.repository and stopAfterIdle", "0.2.0"},
 	v1alpha1.FeatureServices:   {"spec.services and spec.volumes", "0.3.0"},
@@ -33,8 +34,8 @@ func (s *State) missingFeature(a Applicant) v1alpha1.ChartFeature {
 	return ""
 }
 
-// keepsChart reports whether a new grant leaves the runtime unchanged, and so retains the pinned chart. A different chart could restart the
-// runtime.
+// keepsChart reports whether the new grant g leaves the runtime unchanged. In that case the pinned chart is retained, because a different
+// chart could restart the runtime.
 func (a Applicant) keepsChart(g v1alpha1.Grant) bool {
 	return a.Placed() && a.Granted.Grant.Chart != nil && a.sameRuntime(g)
 }
@@ -72,16 +73,16 @@ func (d *decider) chart(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	return nil
 }
 
-// takesNewerChart reports whether a stopped environment is upgraded to the configured chart. The upgrade happens while it is stopped,
-// because a start does not wait for admission, and would use the old chart.
+// takesNewerChart reports whether a stopped environment should be upgraded to the configured chart. The upgrade must happen while the
+// environment is stopped: a start does not wait for admission, so it would use the old chart.
 //
-// While the registry is down, State.Chart is either nil, in which case the pinned chart stays, or a chart in the provider's cache.
+// While the registry is down, State.Chart is either nil or a chart in the provider's cache. If it is nil, the pinned chart is retained.
 func (s *State) takesNewerChart(a Applicant) bool {
 	g := a.Granted.Grant
 	if s.Chart == nil || g.Chart == nil || g.Workspace == nil || a.workspacePending() || s.missingFeature(a) != "" {
 		return false
 	}
-	// The runtime's share does not change, so the new chart's docker sidecar must fit into the rest of the caps.
+	// The upgrade does not change the runtime's share of the granted size, so the new chart's docker sidecar must fit into the remainder.
 	needed := g.Workspace.Share.Add(subtract(s.Floor(g.Docker), s.Floor(false))).Add(class.Overhead(g.Class))
 	return newer(s.Chart.Version, g.Chart.Version) && g.Caps.Max(needed).Equal(*g.Caps)
 }

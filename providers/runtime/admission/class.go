@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/class"
 )
 
-// An Offer reports whether a context provides everything that a class requires.
+// An Offer holds the result of checking whether a context provides everything that a class requires.
 type Offer struct {
 	// Lacks describes what is missing from the context. It is empty if the context can run the class.
 	Lacks   string
@@ -32,7 +32,7 @@ func (a Applicant) storageClass() string {
 }
 
 // atRest reports whether the environment has fully stopped, so that its class can change. Running pods would not conform to the new class,
-// and would still hold the resources of the old one.
+// and would still hold the resources of the old class.
 func (a Applicant) atRest() bool { return a.Stopped() && a.Resting }
 
 // className returns the requested class, or else the tenant's default.
@@ -57,13 +57,14 @@ func (s *State) allowedClass(name string) *v1alpha1.Class {
 	return nil
 }
 
-// choosesAnother reports whether the claim of a placed environment was changed to another class.
+// choosesAnother reports whether spec.class of a placed environment was changed to select a class other than the granted class.
 func (s *State) choosesAnother(a Applicant) bool {
 	return a.Placed() && a.Request.Class != a.Granted.Request.Class && s.className(a) != a.grantedClass().GetName()
 }
 
-// NextClass returns the class that the applicant would change to, which is nil for no class. An operator's change to a class or to the
-// tenant's default takes effect only after the environment has stopped.
+// NextClass reports whether the applicant's class would change, and returns the new class. If changes is true and next is nil, the
+// applicant would have no class. An operator's change to a class or to the tenant's default class takes effect only after the environment
+// has stopped.
 func (s *State) NextClass(a Applicant) (next *v1alpha1.Class, changes bool) {
 	name, has := s.className(a), a.grantedClass()
 	if name == "" && has == nil || IsRecord(a.Request) || s.OnMachine(a) {
@@ -140,7 +141,7 @@ func (d *decider) denyClass(name string) *v1alpha1.Refusal {
 		"tenant %s has no class %s: %s, or ask the operator to add it to the Tenant's spec.classes.allowed", d.Tenant, name, choose)
 }
 
-// class grants the class on the context that was chosen.
+// class adds the environment's class to the grant. It rejects a new class that the chosen context cannot run.
 func (d *decider) class(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	next, changes := d.NextClass(a)
 	switch {

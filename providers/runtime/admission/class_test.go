@@ -15,7 +15,7 @@ import (
 
 const gpu = "nvidia.com/gpu"
 
-// classes gives the tenant two GPUs, and all classes but secret.
+// classes gives the tenant a quota of two GPUs, and allows it every class except the class named "secret".
 func classes(s *State) {
 	s.Classes = []v1alpha1.Class{
 		{Name: "gpu", ClassSettings: v1alpha1.ClassSettings{ExtendedResources: map[string]int64{gpu: 2}}},
@@ -39,7 +39,7 @@ func (a Applicant) offered() Applicant {
 	return a
 }
 
-// has grants the applicant one of the classes that the function classes defines.
+// has returns the applicant with a grant for the named class, which must be one that the helper classes defines.
 func (a Applicant) has(class string) Applicant {
 	a = a.holds(steading.PlatformContext).offered()
 	s := tenant(classes)
@@ -140,7 +140,7 @@ func TestAContextThatLacksTheClassIsPassedOver(t *testing.T) {
 	}
 }
 
-// withPods requests an image, and a component with n pods of 1 CPU and one GPU.
+// withPods returns an applicant that requests an image, and a component with n pods of 1 CPU and one GPU.
 func withPods(n int64, size string) Applicant {
 	db := componentAsked("db")
 	component := Candidate{Request: db, Chart: granting(db), Needs: &needs.Component{Pods: []needs.Pods{{
@@ -155,7 +155,8 @@ func TestOverheadAndGPUsCountInTheSize(t *testing.T) {
 	decide := func(a Applicant) Decision {
 		return Decide(tenant(classes, func(s *State) { s.AllowedImages = []string{"docker.io"} }, with(a)))[0]
 	}
-	// 2500m, less 1250m for the component and 250m for the runtime's pod, less a tenth as a reserve.
+	// The runtime's CPU share is the size of 2500m, minus 1250m for the component and 250m for the pod overhead, minus a tenth as a
+	// reserve.
 	a := withPods(1, "2500m")
 	g := decide(a).Granted.Grant
 	if cpu := g.Workspace.Share.CPU.String(); cpu != "900m" || g.Class.RuntimeResources[gpu] != 1 {

@@ -15,7 +15,7 @@ func (c *Candidate) Refuse(reason xpv2.ConditionReason, format string, args ...a
 	c.Refusal = refuse(reason, "component %s: %s", c.Request.Name, fmt.Sprintf(format, args...))
 }
 
-// within returns the component's needs under caps, or zero if they are unknown.
+// within returns the resources that the component needs in an environment of size caps, or zero if its needs are unknown.
 func (c *Candidate) within(caps steading.Resources) steading.Resources {
 	if c.Needs == nil {
 		return *steading.MustResources("0", "0", "0")
@@ -31,7 +31,8 @@ func (c *Candidate) asGranted(g v1alpha1.Grant) steading.Resources {
 	return c.within(*g.Caps)
 }
 
-// components pins the charts of components.
+// components pins the chart of each requested component in the grant. It returns the refusal of the first component that cannot be
+// deployed.
 func (d *decider) components(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	asked := map[string]bool{}
 	for _, c := range a.Components {

@@ -90,7 +90,8 @@ func TestComponentsAreAdmittedWithTheirEnvironment(t *testing.T) {
 	}
 }
 
-// An undecided request may still be refused, in which case the old grant stays.
+// An undecided request may still be refused, in which case the old grant stays. The resources of the old grant must therefore remain
+// allocated.
 func TestWhatIsUndecidedKeepsWhatItHolds(t *testing.T) {
 	db := componentAsked("db")
 	budget := func(cpu string) func(*State) { return func(s *State) { s.Quota.Total = sizeOf(cpu, "1Ti", "1Ti") } }

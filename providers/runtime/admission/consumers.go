@@ -12,7 +12,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// maxConsumers is how many environments a quota error names.
+// maxConsumers is the maximum number of environments that a quota error lists.
 const maxConsumers = 5
 
 // othersOfTenant yields the tenant's other environments and builders, with their allocations.
@@ -26,8 +26,8 @@ func (d *decider) othersOfTenant(a Applicant) iter.Seq2[Applicant, *Allocation] 
 	}
 }
 
-// usedBy returns the end of a quota error, which names the largest consumers of a resource. It is empty if there are none. The
-// function counted returns the part of an allocation that counts towards the quota, or nil.
+// usedBy returns the last sentence of a quota error, which lists the largest consumers of a resource, or "" if there are no consumers. The
+// parameter counted returns the part of an allocation that counts towards the quota, or nil.
 func usedBy(others iter.Seq2[Applicant, *Allocation], counted func(*Allocation) *steading.Resources, resourceName string) string {
 	type consumer struct {
 		name   string

@@ -65,17 +65,17 @@ type decider struct {
 	State
 	// environments and builders are the counts that are checked against maxEnvironments.
 	environments, builders int
-	// leaving counts the environments that are being deleted, which do not count against the limit.
+	// leaving counts the environments that are being deleted. They do not count against maxEnvironments.
 	leaving int
-	// places counts environments by context.
+	// places is the number of environments on each context, by context name.
 	places map[string]int
-	// sized counts the environments that have a size. total is their usage, and excess is the part of total that is reserved beyond their
-	// grants.
+	// sized is the number of environments that have a size. total is the sum of their quota usage. excess is the part of total that is
+	// reserved beyond their granted sizes.
 	sized         int
 	total, excess steading.Resources
 	// extended is the allocated amount of each extended resource.
 	extended map[string]int64
-	// held maps each applicant to its allocation, if any.
+	// held maps the UID of each applicant that has an allocation to that allocation.
 	held map[types.UID]*Allocation
 }
 
@@ -124,7 +124,7 @@ func (d *decider) giveBack(h *Allocation) {
 	}
 }
 
-// replace swaps the applicant's current allocation for h.
+// replace updates the tenant's usage to count h instead of the applicant's current allocation.
 func (d *decider) replace(a Applicant, h *Allocation) {
 	if a.Granted == nil {
 		*d.counted(a)++
@@ -135,8 +135,8 @@ func (d *decider) replace(a Applicant, h *Allocation) {
 	d.held[a.UID] = h
 }
 
-// allocate returns the allocation for a new grant. The previous size stays reserved until it is known to be unused, because lowering a
-// quota evicts nothing.
+// allocate returns the allocation for a new grant. Lowering a namespace's quota evicts no pods, so the previous size stays reserved until
+// it is known to be unused.
 func (a Applicant) allocate(g v1alpha1.Grant) *Allocation {
 	h := &Allocation{Grant: g, Request: a.Request}
 	if a.Granted != nil {
@@ -146,8 +146,8 @@ func (a Applicant) allocate(g v1alpha1.Grant) *Allocation {
 	return h
 }
 
-// undecided returns the provisional allocation of an applicant whose lookups are pending. It covers both the request and the current
-// grant, which a refusal would keep.
+// undecided returns the provisional allocation of an applicant whose lookups are pending. The allocation covers both the request and the
+// current grant, because the current grant stays in effect if the request is refused.
 func (a Applicant) undecided(g v1alpha1.Grant) *Allocation {
 	if a.Granted == nil {
 		return &Allocation{Grant: g}
@@ -198,7 +198,7 @@ func after(a, b bool) int {
 	}
 }
 
-// evaluation is a grant or a refusal, with the steps that led to it. If undecided is set, the grant's chart or image is not resolved yet.
+// evaluation holds a grant or a refusal, and the steps that led to it. If undecided is set, the grant's chart or image is not resolved yet.
 type evaluation struct {
 	grant     v1alpha1.Grant
 	refusal   *v1alpha1.Refusal
@@ -210,8 +210,8 @@ type evaluation struct {
 	steps          []string
 }
 
-// plan formats the result for status.plan. Plugins up to v0.3.0 recognize a refusal by the prefix of its step, so the prefix must not
-// change.
+// plan formats the evaluation for status.plan. Versions of the kubectl plugin up to v0.3.0 recognize a refusal by the prefix "refuse" of
+// its step, so the prefix must not change.
 func (v *evaluation) plan() []string {
 	if v.refusal != nil {
 		return append(v.steps, fmt.Sprintf("refuse (%s): %s", v.refusal.Reason, v.refusal.Message))
@@ -263,7 +263,8 @@ func (v *evaluation) applyRules(a Applicant, rules ...func(Applicant, *evaluatio
 	}
 }
 
-// evaluateRecord evaluates a record, which is counted against the limit but not deployed.
+// evaluateRecord evaluates an environment that is only a record (see IsRecord). A record counts against maxEnvironments, but nothing is
+// deployed for it.
 func (d *decider) evaluateRecord(a Applicant, v evaluation) evaluation {
 	if v.refusal = d.limit(a, &v); v.refusal == nil {
 		v.step("register %s; nothing is deployed", names.Environment(d.Tenant, a.Environment))

@@ -79,7 +79,7 @@ func version(v string) func(*v1alpha1.Request) {
 	return func(r *v1alpha1.Request) { r.Version = v }
 }
 
-// holds grants the applicant its request on a context.
+// holds returns the applicant with its request already granted on the named context.
 func (a Applicant) holds(context string) Applicant {
 	g := v1alpha1.Grant{Context: context, Reason: steading.PlacementRequested, Version: a.Request.Version, Docker: a.Request.Docker, Caps: a.Request.Size, Chart: pin}
 	if g.Caps == nil {
@@ -92,7 +92,7 @@ func (a Applicant) holds(context string) Applicant {
 	return a
 }
 
-// now changes the request without changing the grant.
+// now returns the applicant with the edits applied to its request. The grant is unchanged.
 func (a Applicant) now(edit ...func(*v1alpha1.Request)) Applicant {
 	for _, e := range edit {
 		e(&a.Request)
@@ -110,7 +110,7 @@ func TestDecideOnOne(t *testing.T) {
 	type want struct {
 		context string
 		why     steading.PlacementReason
-		reason  string // of the refusal
+		reason  string // expected reason of the refusal
 		message string
 		placing bool
 	}

@@ -12,7 +12,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Extended returns the allocation's part of the tenant's extended resources. A nil allocation has none.
+// Extended returns the extended resources that the allocation counts against the tenant's quota. It returns nil if h is nil or has released
+// its quota.
 func (h *Allocation) Extended() map[string]int64 {
 	if h == nil || h.Grant.GivenBack {
 		return nil
@@ -25,8 +26,8 @@ func (s *State) extendedBudget(name string) int64 {
 	return ptr.Deref(s.Quota.ExtendedResources, nil)[name]
 }
 
-// extendedResources checks the class's extended resources against the tenant's quota, and assigns to the runtime those that services and
-// components do not use.
+// extendedResources checks the class's extended resources against the tenant's quota. It assigns to the runtime the extended resources that
+// services and components do not use.
 func (d *decider) extendedResources(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	c := v.grant.Class
 	left := map[string]int64{}
@@ -57,7 +58,8 @@ func (d *decider) extendedResources(a Applicant, v *evaluation) *v1alpha1.Refusa
 	return nil
 }
 
-// takeForService subtracts a service's extended resources from what is left of the class's.
+// takeForService subtracts a service's extended resources from left, which holds the class's unassigned extended resources. It returns a
+// refusal if an amount is below 1 or does not fit.
 func takeForService(s v1alpha1.ServiceRequest, left map[string]int64) *v1alpha1.Refusal {
 	needs := ptr.Deref(s.ExtendedResources, nil)
 	for _, name := range slices.Sorted(maps.Keys(needs)) {
@@ -73,7 +75,8 @@ func takeForService(s v1alpha1.ServiceRequest, left map[string]int64) *v1alpha1.
 	return nil
 }
 
-// takeFrom subtracts a component's extended resources from what is left of the class's.
+// takeFrom subtracts a component's extended resources from left, which holds the class's unassigned extended resources. It returns a
+// refusal if they do not fit.
 func (c *Candidate) takeFrom(left map[string]int64, of *v1alpha1.GrantedClass) *v1alpha1.Refusal {
 	if c.Needs == nil {
 		return nil
@@ -91,7 +94,8 @@ func (c *Candidate) takeFrom(left map[string]int64, of *v1alpha1.GrantedClass) *
 	return nil
 }
 
-// extendedTotal rejects growth beyond the tenant's quota. A stopped environment that has released its quota is checked when it starts.
+// extendedTotal rejects an increase of an extended resource beyond the tenant's quota. For a stopped environment that has released its
+// quota, the usage of other environments is checked only when it starts.
 func (d *decider) extendedTotal(a Applicant, c *v1alpha1.GrantedClass, name string) *v1alpha1.Refusal {
 	want, has, budget := c.ExtendedResources[name], a.Granted.Extended()[name], d.extendedBudget(name)
 	others := d.extended[name] - has
@@ -108,7 +112,7 @@ func (d *decider) extendedTotal(a Applicant, c *v1alpha1.GrantedClass, name stri
 		c.Name, want, name, d.Tenant, budget, held)
 }
 
-// noExtendedRoom explains why the tenant's extended resources do not allow a start, or returns "".
+// noExtendedRoom returns a message if the tenant's quota of extended resources is too low to start the environment, and "" otherwise.
 func (d *decider) noExtendedRoom(a Applicant) string {
 	needs := a.grantedClass().GetExtendedResources()
 	for _, name := range slices.Sorted(maps.Keys(needs)) {

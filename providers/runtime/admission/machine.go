@@ -43,7 +43,8 @@ func (d *decider) machineFloor(a Applicant) steading.Resources {
 	return least
 }
 
-// container grants the image on a machine, and assigns the environment's whole size to its container.
+// container is the admission rule that grants the image of an environment on a machine, and assigns the environment's whole size to its
+// container.
 func container(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	if a.ImageProblem != "" {
 		return refuse(steading.ReasonChartNotResolved, "%s", a.ImageProblem)

@@ -11,8 +11,9 @@ import (
 // defaultMemories are the possible default memory limits for containers that set none, largest first. 2Gi is enough for a Java heap of 1G.
 var defaultMemories = []int64{2 << 30, 1 << 30, 512 << 20}
 
-// defaultMemory divides half of the environment's free memory among the components whose containers set no limit. Changing a limit restarts
-// the containers, so a component retains its limit while that fits, and gets a higher one only when the component changes anyway.
+// defaultMemory grants default memory limits to the components whose containers set no limit, by dividing half of the environment's free
+// memory among them. Changing a limit restarts the containers. A component therefore retains its granted limit as long as the limit fits,
+// and gets a higher limit only when the component changes anyway.
 func (d *decider) defaultMemory(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	free := d.freeMemory(a, v.grant)
 	var changed []Candidate
@@ -42,7 +43,8 @@ func (d *decider) defaultMemory(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	return nil
 }
 
-// freeMemory returns the bytes that neither the runtime nor a component needs. A runtime that need not restart keeps its share.
+// freeMemory returns the bytes of memory that neither the runtime nor a component needs. If the runtime does not have to restart, its
+// current share counts as needed.
 func (d *decider) freeMemory(a Applicant, g v1alpha1.Grant) int64 {
 	left := subtract(*g.Caps, d.sidecar(a).Add(a.servicesFloor()))
 	for _, c := range a.Components {
@@ -55,7 +57,8 @@ func (d *decider) freeMemory(a Applicant, g v1alpha1.Grant) int64 {
 	return left.Memory.Value() - runtime.Memory.Value()
 }
 
-// raise grants the largest default limit, up to most, whose cost fits into room, and returns that cost. It never lowers a limit.
+// raise grants the component the largest limit in defaultMemories that is no higher than most and needs no more than room additional bytes.
+// It returns the additional bytes. It never lowers a limit.
 func (c *Candidate) raise(g *v1alpha1.Grant, most, room int64) int64 {
 	granted := g.Component(c.Request.Name)
 	i := slices.IndexFunc(defaultMemories, func(limit int64) bool { return limit <= most && c.extra(*g, limit) <= room })
@@ -66,7 +69,7 @@ func (c *Candidate) raise(g *v1alpha1.Grant, most, room int64) int64 {
 	return c.extra(*g, defaultMemories[i])
 }
 
-// extra returns how many more bytes the component needs with this default limit than with the namespace's.
+// extra returns how many more bytes of memory the component needs with the given default limit than with the namespace's default limit.
 func (c *Candidate) extra(g v1alpha1.Grant, limit int64) int64 {
 	if c.Needs == nil {
 		return 0

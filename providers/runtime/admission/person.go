@@ -59,8 +59,8 @@ func (s *State) quotaOfPerson(a Applicant) steading.PersonQuota {
 	return *s.Quota.PerPerson
 }
 
-// othersOfPerson yields the user's other environments with their current allocations. It excludes the applicant by comparing allocations,
-// because a dry run shares the allocation of the environment that it plans for.
+// othersOfPerson yields the user's other environments with their current allocations. The applicant is excluded by comparing allocations
+// instead of UIDs, because a dry run shares the allocation of the environment that it plans for.
 func (d *decider) othersOfPerson(a Applicant) iter.Seq2[Applicant, *Allocation] {
 	return func(yield func(Applicant, *Allocation) bool) {
 		for other, held := range d.othersOfTenant(a) {

@@ -135,7 +135,7 @@ func (d *decider) room(c Context, v *evaluation) bool {
 	return c.Max == nil || d.places[c.Name] < int(*c.Max) || v.grant.Builder != nil && *c.Max > 0
 }
 
-// contexts returns the tenant's clusters, sorted by name, and the platform's.
+// contexts returns the tenant's own clusters, sorted by name, and the platform's cluster.
 func (d *decider) contexts() (own []Context, platform *Context) {
 	for i, c := range d.Contexts {
 		if c.platform() {

@@ -16,7 +16,7 @@ func (a Applicant) reserves(r *steading.Resources) Applicant {
 	return a
 }
 
-// Lowering a quota evicts nothing, so the old size stays reserved.
+// Lowering a namespace's quota evicts no pods, so the old size of a shrunk environment stays reserved.
 func TestWhatIsMadeSmallerIsNotFreeAtOnce(t *testing.T) {
 	budget := func(s *State) { s.Quota.Total = sizeOf("160", "1Ti", "72Gi") }
 	b := asks("b", sized(storage("68Gi"))).at(time.Second)

@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/window"
 )
 
-// expiryNotice is the minimum warning before an expiry.
+// expiryNotice is the minimum time between announcing an environment's expiry and the expiry itself.
 const expiryNotice = 24 * time.Hour
 
 const howToWake = "to start it now, run kubectl steading start, or set the annotation " + names.AnnotationAwakeUntil +
@@ -24,7 +24,7 @@ const howToWake = "to start it now, run kubectl steading start, or set the annot
 type Timetable struct {
 	Request v1alpha1.Request
 	Policy  steading.EnvironmentPolicy
-	// Before is the previous status, or nil.
+	// Before is the previous schedule status, or nil.
 	Before *steading.ScheduleStatus
 	// Changed is true if the request has changed since Before was computed.
 	Changed bool
@@ -39,8 +39,8 @@ type Timetable struct {
 // lateVisit is how long an environment without stopAfterIdle keeps running after an HTTP request outside its scheduled hours.
 const lateVisit = time.Hour
 
-// Decide returns the schedule's status and the time of its next change. The status is nil without a schedule, and the time is zero if
-// no change is due.
+// Decide returns the schedule status and the time of its next change. The status is nil if the environment has no schedule. The time is
+// zero if no change is due.
 func (t *Timetable) Decide() (*steading.ScheduleStatus, time.Time) {
 	s := t.Before.DeepCopy()
 	var next time.Time
@@ -112,20 +112,20 @@ func (t *Timetable) runState() (*steading.ScheduleStatus, time.Time) {
 		s.Visited, next = true, Earliest(next, visitEnds)
 	case outside:
 		s.State, s.Message = steading.ScheduleOutsideHours, "stopped outside its hours, until "+opens.Format(time.RFC3339)+"; "+wakesBy(t.Gate.WakeOutsideHours)
-	case t.Request.Builder && t.stoppedForIdle(hours): // The idle period may have been shortened, so the message omits it.
+	case t.Request.Builder && t.stoppedForIdle(hours): // A builder's idle period may have been shortened, so the message omits it.
 		s.State, s.Message = steading.ScheduleIdle, "stopped because it was idle; the next build starts it"
 	case s.StopAfterIdle != "" && t.stoppedForIdle(hours):
 		s.State, s.Message = steading.ScheduleIdle, fmt.Sprintf("stopped after %s without use; %s", s.StopAfterIdle, wakesBy(t.Gate.Wake))
 	}
 	if t.Request.Stopped {
-		s.Message = "" // Neither the schedule nor the annotation starts a stopped claim.
+		s.Message = "" // Omit the advice: neither the schedule nor the annotation starts a stopped claim.
 	}
 	s.Since = since(t.Before, s.State, t.Now)
 	return s, next
 }
 
 // visitEnds returns the time until which the last request through the gate keeps the environment running, or zero. A request counts as
-// activity, but starts a stopped environment only if the gate is configured to do so.
+// activity, but starts a stopped environment only if Gate.Wake or Gate.WakeOutsideHours allows that.
 func (t *Timetable) visitEnds(idle steading.Period, outsideHours bool) time.Time {
 	switch {
 	case t.Visited.IsZero(), t.Request.Stopped:
@@ -146,8 +146,8 @@ func wakesBy(request bool) string {
 	return howToWake
 }
 
-// stoppedForIdle reports whether the environment is stopped for being idle. It stays stopped until the request changes or its scheduled hours next
-// begin.
+// stoppedForIdle reports whether the environment is stopped for being idle. Such an environment stays stopped until t.Request changes or
+// its scheduled hours next begin.
 func (t *Timetable) stoppedForIdle(hours []window.Window) bool {
 	switch {
 	case t.Changed, t.Request.Stopped:
@@ -201,12 +201,12 @@ func parse(s v1alpha1.ScheduleRequest, now time.Time) (hours []window.Window, aw
 	return hours, awake, nil
 }
 
-// Queued returns when the environment began to wait for quota to start, or the current time.
+// Queued returns when the environment began to wait for quota to start. If it is not waiting yet, Queued returns the current time.
 func (t *Timetable) Queued() metav1.Time {
 	return since(t.Before, steading.ScheduleWaitingForRoom, t.Now)
 }
 
-// since returns when the current state began.
+// since returns when the given state began: before.Since if the state is unchanged, and now otherwise.
 func since(before *steading.ScheduleStatus, state steading.ScheduleState, now time.Time) metav1.Time {
 	if before.Is(state) {
 		return before.Since
@@ -214,7 +214,7 @@ func since(before *steading.ScheduleStatus, state steading.ScheduleState, now ti
 	return metav1.NewTime(now.Truncate(time.Second))
 }
 
-// Earliest returns the earlier time. Zero means never.
+// Earliest returns the earlier of a and b. A zero time means never, so it is later than any other time.
 func Earliest(a, b time.Time) time.Time {
 	if a.IsZero() || !b.IsZero() && b.Before(a) {
 		return b

@@ -14,18 +14,20 @@ import (
 	"github.com/steading-dev/steading/providers/internal/imagerepo"
 )
 
-// weights maps each share to its weight. A runtime with spec.runtime has the weight of a large service.
+// weights maps each value of a service's share field to its weight in the division of CPU and memory. A runtime with spec.runtime has the
+// weight of a large service.
 var weights = map[steading.ServiceShare]int64{steading.ShareSmall: 1, steading.ShareMedium: 4, steading.ShareLarge: 8}
 
-// receiverPreferredSize is the preferred size of the pod that receives files: one CPU for its single thread. The pod is mostly idle, so it gets this
-// only from resources that no service uses.
+// receiverPreferredSize is the preferred size of the pod that receives the project's files: one CPU for its single thread. The pod is
+// mostly idle, so it gets this size only from resources that no service uses.
 var receiverPreferredSize = *steading.MustResources("1", "0", "0")
 
-// A measure is CPU or memory, in the units in which it is split.
+// A measure holds the parameters for dividing one resource, CPU or memory, among the services and the runtime. Amounts are in millicores or
+// bytes.
 type measure struct {
 	of func(steading.Resources) int64
-	// Parts are rounded down to a multiple of step. most is the maximum part per unit of weight. This maximum leaves spare capacity in a
-	// large environment, so that adding a service does not change the other services' limits.
+	// Each participant's amount is rounded down to a multiple of step. most is the maximum amount per unit of weight. This maximum leaves
+	// spare capacity in a large environment, so that adding a service does not change the other services' limits.
 	step, most int64
 }
 
@@ -65,8 +67,8 @@ func leastOf(s v1alpha1.ServiceRequest) steading.Resources {
 	return steading.MustResources(leastCPU, leastMemory, "0").Max(steading.Resources{CPU: *cmp.Or(s.CPU, none), Memory: *cmp.Or(s.Memory, none)})
 }
 
-// servicesOverhead returns the resources that the services need in addition to their own containers: volumes, links, and the class's
-// overhead.
+// servicesOverhead returns the resources that the services need in addition to their own containers: the storage of volumes, LinkLimits for
+// each linked pod, and the class's per-pod overhead.
 func (a Applicant) servicesOverhead() steading.Resources {
 	stack := a.requestedServices()
 	all := steading.Resources{Storage: a.volumesStorage()}
@@ -90,14 +92,14 @@ func (a Applicant) servicesFloor() steading.Resources {
 	return all
 }
 
-// A participant is a service or the runtime, as a participant in the division of CPU or memory.
+// A participant holds the inputs of one service, or of the runtime, for the division of CPU or memory.
 type participant struct {
 	least, weight int64
 	// greedy is true for the participant that also gets half of what remains after the division.
 	greedy bool
-	// wish is the amount to which the part is raised if enough remains after the division.
+	// wish is the preferred amount. The participant's amount is raised towards it from what remains after the division by weight.
 	wish int64
-	// had is the previously granted part if the request has not changed since, or zero.
+	// had is the previously granted amount if the request has not changed since that grant, and zero otherwise.
 	had int64
 }
 
@@ -152,8 +154,8 @@ func (d *decider) split(a Applicant, v *evaluation, left steading.Resources) {
 	}
 }
 
-// runtimeParticipant returns the participant for the runtime. Without a runtime, it represents the pod that maintains the repository clone, or is
-// a placeholder.
+// runtimeParticipant returns the participant for the runtime. If the environment has no runtime, the participant represents the pod that
+// maintains the git clone. If there is no such pod either, the participant is a placeholder without weight.
 func (a Applicant) runtimeParticipant(least, had int64) participant {
 	switch stack := a.requestedServices(); {
 	case stack.Alone && stack.Clones:
@@ -165,8 +167,8 @@ func (a Applicant) runtimeParticipant(least, had int64) participant {
 	}
 }
 
-// split divides room among the takers. It retains previously granted parts, unless a new participant would then get less than half of its
-// weighted share.
+// split divides the amount room among the participants, and returns the amount of each. It retains previously granted amounts, unless a new
+// participant would then get less than half of its weighted share.
 func (m measure) split(room int64, takers []participant) []int64 {
 	due, settled := m.byWeight(room, takers), slices.Clone(takers)
 	for i, t := range takers {

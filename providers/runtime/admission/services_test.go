@@ -17,7 +17,8 @@ func serviceOf(name string, share steading.ServiceShare) v1alpha1.ServiceRequest
 	return v1alpha1.ServiceRequest{Name: name, Image: name, Share: share}
 }
 
-// splitFor decides on services, with a runtime of this image or without a runtime, and stores the grant in the applicant.
+// splitFor runs admission for the given services, and stores the grant in the applicant. The runtime uses image; if image is empty, there
+// is no runtime.
 func splitFor(a *Applicant, image string, services ...v1alpha1.ServiceRequest) string {
 	a.Request.Workspace = &v1alpha1.WorkspaceRequest{
 		Digest: fmt.Sprint(services), Image: image, Sized: image != "",

@@ -20,23 +20,23 @@ type State struct {
 	Closed string
 	// Unknown is true until the tenant's ownership of its namespace is confirmed. Nothing is decided before that.
 	Unknown bool
-	// Quota of the tenant, with its defaults set.
+	// Quota is the tenant's quota, with defaults applied.
 	Quota steading.Quota
 	// Docker is the tenant's policy for the docker sidecar.
 	Docker steading.DockerPolicy
-	// Builds is nil unless the tenant may have builders. Builder is the configuration that they run with.
+	// Builds is nil unless the tenant may have builders. Builder is the configuration that the builders run with.
 	Builds  *steading.Builds
 	Builder v1alpha1.GrantedBuilder
 	// Platform is the tenant's policy for the platform's own cluster.
 	Platform steading.PlatformClusterPolicy
-	// Policy for the hours, idleness and expiry of the tenant's environments.
+	// Policy is the tenant's policy for the scheduled hours, idle stops and expiry of its environments.
 	Policy steading.EnvironmentPolicy
 	// AllowedImages are the registries, paths and repositories that a claim's image may come from.
 	AllowedImages []string
 	// Classes are all classes that the operator has defined. TenantClasses selects those that the tenant may use.
 	Classes       []v1alpha1.Class
 	TenantClasses steading.TenantClasses
-	// Contexts of the tenant, and the platform's own cluster under its reserved name, in any order.
+	// Contexts holds the tenant's clusters, and the platform's own cluster under its reserved name, in any order.
 	Contexts []Context
 	// Machines are the tenant's machine contexts, sorted by name. They accept only environments that request them by name.
 	Machines []Context
@@ -44,8 +44,8 @@ type State struct {
 	MachineFloor *steading.Resources
 	// Chart is the runtime chart for new grants, or nil if it is unresolved.
 	Chart *v1alpha1.Chart
-	// ChartProblem explains a nil Chart. If it is empty too, the lookup is in progress, and requests that need the chart stay
-	// undecided.
+	// ChartProblem explains why Chart is nil. If Chart is nil and ChartProblem is empty, the lookup is in progress, and requests that need
+	// the chart stay undecided.
 	ChartProblem string
 	// ChartFeatures are the features that Chart supports.
 	ChartFeatures []v1alpha1.ChartFeature
@@ -61,7 +61,7 @@ type Context struct {
 	Name string
 	// Problem is the reason why the context is not running, or empty.
 	Problem string
-	// Drain keeps existing environments but accepts no new ones.
+	// Drain is true if the context accepts no new environments. Existing environments stay on it.
 	Drain bool
 	// Exposure configures how the context's environments are exposed. If it is nil, they are not exposed.
 	Exposure *v1alpha1.Exposure
@@ -83,27 +83,29 @@ type Applicant struct {
 	// Claimed is the creation time of the claim. Older claims are decided first.
 	Claimed time.Time
 	Request v1alpha1.Request
-	// Leaving is true if the environment is being deleted or has expired. It gets no new grant, and counts towards totals and capacity but
-	// not towards maxEnvironments.
+	// Leaving is true if the environment is being deleted or has expired. Such an environment gets no new grant. It counts towards resource
+	// totals and its context's capacity, but not towards the quota's maxEnvironments.
 	Leaving bool
-	// Paused is true if an operator paused its Placement. It gets no new grant, and its current one still counts.
+	// Paused is true if an operator paused the environment's Placement. The environment gets no new grant, and its current grant still
+	// counts against the quota.
 	Paused bool
 	// Granted is the current allocation, or nil.
 	Granted *Allocation
-	// Components are resolved only for a pending request or a plan.
+	// Components holds the requested components with their charts. They are resolved only for a pending request or a dry run.
 	Components []Candidate
-	// Offers contains the responses received so far from the contexts that were queried about the next class.
+	// Offers holds the responses received so far, by context name, to the query whether a context can run the class that NextClass returns.
 	Offers map[string]Offer
 	// Image is the image to run on a machine. It is nil during the lookup, or if ImageProblem is set.
 	Image        *steading.ChosenImage
 	ImageProblem string
 	// Schedule reports whether the environment may run now. If it is nil, the environment may always run.
 	Schedule *steading.ScheduleStatus
-	// Queued is when the environment began to wait for quota to start, or the current time.
+	// Queued is when the environment began to wait for quota to start, or the current time if it is not waiting yet.
 	Queued metav1.Time
 	// Down is true if all the environment's Releases are scaled to zero, or its Workload is stopped.
 	Down bool
-	// Resting is like Down, but is also true for a Release that was never deployed, or whose update failed while it was stopped.
+	// Resting is like Down, but also counts a Release as stopped if the Release was never deployed, or if its update failed while it was
+	// stopped.
 	Resting bool
 	// Seen is the workspace status that the runtime's Release reports.
 	Seen v1alpha1.WorkspaceObservation
@@ -121,21 +123,21 @@ type Candidate struct {
 	Request v1alpha1.ComponentRequest
 	// Chart is nil during the lookup, or if Refusal is set.
 	Chart *v1alpha1.Chart
-	// Needs is nil if the chart's needs are unknown. They are not counted then.
+	// Needs holds the resources that the chart requires. It is nil if they are unknown, and the component then counts as needing none.
 	Needs *needs.Component
 	// Refusal is the reason why the component cannot be deployed.
 	Refusal *v1alpha1.Refusal
 }
 
-// An Allocation is a grant, and the request that it answers.
+// An Allocation holds a grant and the request for which it was granted.
 type Allocation struct {
 	Grant   v1alpha1.Grant
 	Request v1alpha1.Request
-	// Reserved is counted instead of the grant's caps while more than those may be in use. May be nil.
+	// Reserved counts against the quota instead of Grant.Caps while the environment may still use more than Grant.Caps. It may be nil.
 	Reserved *steading.Resources
 }
 
-// Counts returns the allocation's part of the tenant's total, or nil.
+// Counts returns the resources that the allocation counts against the tenant's total quota, or nil.
 func (h *Allocation) Counts() *steading.Resources {
 	if h.Grant.GivenBack {
 		return &steading.Resources{Storage: h.full().Storage}
@@ -146,7 +148,7 @@ func (h *Allocation) Counts() *steading.Resources {
 // full returns the allocation's quota usage while the environment runs.
 func (h *Allocation) full() *steading.Resources { return larger(h.Grant.Caps, h.Reserved) }
 
-// excess returns the reservation in excess of the grant.
+// excess returns the amount by which Reserved exceeds Grant.Caps.
 func (h *Allocation) excess() steading.Resources {
 	if h == nil || h.Reserved == nil {
 		return *steading.MustResources("0", "0", "0")
@@ -154,7 +156,7 @@ func (h *Allocation) excess() steading.Resources {
 	return subtract(*h.full(), *h.Grant.Caps)
 }
 
-// Reserve sets the reservation to cover r, or clears it if the caps already cover r.
+// Reserve sets Reserved to cover r, or clears Reserved if Grant.Caps already covers r.
 func (h *Allocation) Reserve(r *steading.Resources) {
 	h.Reserved = nil
 	if h.Grant.Caps == nil || r == nil {
@@ -165,13 +167,13 @@ func (h *Allocation) Reserve(r *steading.Resources) {
 	}
 }
 
-// A Decision about one applicant.
+// A Decision holds the result of admission for one applicant.
 type Decision struct {
 	// UID of the Placement.
 	UID types.UID
 	// Granted is the applicant's allocation after the decision, or nil.
 	Granted *Allocation
-	// Undecided is true while the decision waits for a lookup or for the Home. The previous status stays.
+	// Undecided is true while the decision waits for a lookup or for the tenant's Home object. The Placement retains its previous status.
 	Undecided bool
 	// Refusal is set if the current request was refused.
 	Refusal *v1alpha1.Refusal
@@ -185,7 +187,8 @@ type Decision struct {
 	Schedule *steading.ScheduleStatus
 }
 
-// IsRecord reports whether a request is for a record, which is counted and not deployed.
+// IsRecord reports whether a request is for a record: an environment that counts against maxEnvironments, but for which nothing is
+// deployed.
 func IsRecord(r v1alpha1.Request) bool {
 	return r.Type != steading.TypeRuntime || r.Version == ""
 }
@@ -198,7 +201,7 @@ func (a Applicant) pending() bool {
 	case a.Granted == nil:
 		return true
 	case IsRecord(a.Request):
-		// Removing the version must not take down a running environment.
+		// Keep the existing grant: removing spec.version must not take down a running environment.
 		return false
 	default:
 		return a.Request.Version != a.Granted.Request.Version ||
@@ -229,8 +232,8 @@ func sameComponents(asked []v1alpha1.ComponentRequest, have []v1alpha1.GrantedCo
 // Placed reports whether the environment already has a context.
 func (a Applicant) Placed() bool { return a.Granted != nil && a.Granted.Grant.Context != "" }
 
-// size returns the requested size. The default is the per-environment cap, limited to the per-user total. An environment that was
-// transferred to a user with a lower total does not shrink.
+// size returns the requested size. Without spec.size, it returns the per-environment cap, limited to the per-user total. That limit never
+// lowers the granted size, so an environment does not shrink when it is transferred to a user with a lower total.
 func (s *State) size(a Applicant) steading.Resources {
 	if a.Request.Size != nil {
 		return *a.Request.Size

@@ -307,7 +307,7 @@ func TestDecidingTwiceChangesNothing(t *testing.T) {
 	}
 }
 
-// The current size is always allowed, even if the remaining quota is below the floor.
+// The refusal suggests the environment's current size. That size is always allowed, even if the remaining quota is below the minimum size.
 func TestARefusalNamesTheSizeThatItHas(t *testing.T) {
 	const want = "cpu of tenant acme would be 16 (16 for this environment and 0 for 0 others), the budget is 3, 13 too much: " +
 		"set spec.size.cpu to the 4 that it has or less, delete an environment, or ask the operator to raise the Tenant's spec.quota.total.cpu"

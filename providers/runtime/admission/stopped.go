@@ -11,7 +11,7 @@ import (
 // Stopped reports whether the claim or its schedule requires zero replicas.
 func (a Applicant) Stopped() bool { return a.Request.Stopped || a.Schedule.Stops() }
 
-// givenBack reports whether the applicant's CPU, memory and extended resources are free for others.
+// givenBack reports whether the applicant has released its CPU, memory and extended resources for other environments to use.
 func (a Applicant) givenBack() bool { return a.Granted != nil && a.Granted.Grant.GivenBack }
 
 // StopAndStart updates the allocations of environments that have stopped or are waiting to start. Call it before [Decide], so that starts
@@ -22,7 +22,8 @@ func (s *State) StopAndStart() {
 		switch a := &s.Applicants[i]; {
 		case !a.Placed(), a.Leaving, a.Paused, a.Request.DryRun:
 		case a.Stopped() && a.Down:
-			// Work on a copy. The Ledger shares these pointers, and is later compared with the result.
+			// Modify a copy of the grant. The Ledger shares the pointers in the original, and is later compared with the result to detect
+			// changes.
 			g := a.Granted.Grant.DeepCopy()
 			g.GivenBack = g.GivenBack || s.PolicyFor(a.Request).WhileStopped == steading.StoppedGiveBack
 			if w := g.Workspace; w != nil && w.NextShare != nil {
@@ -42,8 +43,11 @@ func (s *State) StopAndStart() {
 	s.start(starting)
 }
 
-// start regrants CPU and memory in queue order. An applicant that does not fit blocks those behind it, unless it exceeds the tenant's
-// whole total, or waits for an extended resource, which most of the others do not need.
+// start grants CPU and memory again to the environments that wait to start, in queue order. An applicant that does not fit blocks the
+// applicants behind it, with two exceptions:
+//
+//   - The applicant needs more than the tenant's whole total.
+//   - The applicant waits for an extended resource, which most other applicants do not need.
 func (s *State) start(queue []*Applicant) {
 	d, ahead := newDecider(*s), ""
 	for _, a := range queue {
@@ -71,7 +75,7 @@ func (s *State) start(queue []*Applicant) {
 	}
 }
 
-// noRoom explains why the tenant's total does not allow a start, or returns "".
+// noRoom returns a message if the tenant has too little free CPU or memory quota to start the environment, and "" otherwise.
 func (d *decider) noRoom(a Applicant) string {
 	for _, name := range []string{"cpu", "memory"} {
 		needs, budget, used := amountOf(*a.Granted.full(), name), amountOf(*d.Quota.Total, name), amountOf(d.total, name)

@@ -13,7 +13,7 @@ func minVolumeOf(c *v1alpha1.GrantedClass) steading.Bytes {
 	return cmp.Or(c, &v1alpha1.GrantedClass{}).MinVolumeSize
 }
 
-// volumeSize returns the size that a volume gets in the applicant's class.
+// volumeSize returns the requested volume size, raised to the minimum volume size of the applicant's class.
 func (a Applicant) volumeSize(asked resource.Quantity) resource.Quantity {
 	if floor := a.minVolume.Quantity(); floor != nil && floor.Cmp(asked) > 0 {
 		return *floor
@@ -21,8 +21,8 @@ func (a Applicant) volumeSize(asked resource.Quantity) resource.Quantity {
 	return asked
 }
 
-// volumesStorage returns the total storage of spec.volumes. It starts from the precomputed sum, since a request written by an earlier
-// release contains only that sum.
+// volumesStorage returns the total storage of spec.volumes, with each volume raised to the class's minimum size. It adds the increases to
+// the precomputed sum instead of adding up VolumeSizes, because a request written by an earlier release contains only the sum.
 func (a Applicant) volumesStorage() resource.Quantity {
 	sum := a.requestedServices().Storage.DeepCopy()
 	for _, size := range a.requestedServices().VolumeSizes {

@@ -10,7 +10,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// decideWithMinVolume decides while the class sandbox has a minimum.
+// decideWithMinVolume returns the decision on the applicant when the class "sandbox" has the given minimum volume size.
 func decideWithMinVolume(a Applicant, size steading.Bytes) Decision {
 	s := tenant(classes, with(a))
 	s.Classes[1].MinVolumeSize = size

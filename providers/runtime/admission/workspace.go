@@ -11,10 +11,11 @@ import (
 	"github.com/steading-dev/steading/providers/internal/class"
 )
 
-// These are the minimum resources of any image.
+// leastCPU and leastMemory are the minimum resources of a container, whatever its image.
 const leastCPU, leastMemory = "50m", "64Mi"
 
-// These are the minimum resources of the default image when spec.runtime overrides its chart's limits.
+// leastDefaultCPU and leastDefaultMemory are the minimum resources of the default image when spec.runtime overrides the runtime chart's
+// limits.
 const leastDefaultCPU, leastDefaultMemory = "500m", "512Mi"
 
 func lowerOf(q resource.Quantity, limit string) resource.Quantity {
@@ -37,8 +38,8 @@ func (a Applicant) grantedWorkspace() *v1alpha1.GrantedWorkspace {
 	return a.Granted.Grant.Workspace
 }
 
-// needsWorkspace reports whether the runtime differs from its chart's defaults. Once granted, a workspace is permanent, because its home
-// volume may have grown.
+// needsWorkspace reports whether the runtime needs settings that differ from the runtime chart's defaults, which a grant records as its
+// workspace. Once a workspace is granted, the result is always true, because the home volume may have grown.
 func (a Applicant) needsWorkspace() bool {
 	return a.Request.Workspace != nil || a.grantedWorkspace() != nil || a.Schedule != nil && a.Schedule.StopAfterIdle != ""
 }
@@ -61,8 +62,8 @@ func (d *decider) workspace(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	return nil
 }
 
-// homeVolume returns the size of the applicant's home volume, or nil. The observed size takes precedence: if a volume failed to grow, the claim
-// may return to its real size.
+// homeVolume returns the size of the applicant's home volume, or nil. The observed size takes precedence over the granted size, so that the
+// user can set spec.runtime.home.size back to the real size if the volume failed to grow.
 func (d *decider) homeVolume(a Applicant) *resource.Quantity {
 	switch w := a.grantedWorkspace(); {
 	case a.Seen.Home != nil:
@@ -105,7 +106,7 @@ func (d *decider) runtimeFloor(a Applicant) steading.Resources {
 	return d.leastShare(a).Add(d.sidecar(a))
 }
 
-// share grants the runtime its part of the caps. An earlier rule has checked that the caps cover the minimum.
+// share grants the runtime its part of the environment's size. An earlier rule has checked that the size covers the minimum.
 func (d *decider) share(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	if !a.needsWorkspace() {
 		return nil
@@ -124,7 +125,8 @@ func (d *decider) share(a Applicant, v *evaluation) *v1alpha1.Refusal {
 		return nil
 	}
 	w.Share = w.Share.Max(withoutReserve(left, a.Components))
-	// Changing limits restarts the runtime. If only components changed, the limits change only if the components would not fit otherwise.
+	// Changing the runtime's limits restarts it. If only components changed, retain the current limits as long as the components still fit,
+	// and store the new limits in NextShare for the next stop.
 	if has := a.grantedWorkspace(); has != nil && a.sameRuntime(v.grant) && left.Max(has.Share).Equal(left) && !has.Share.Equal(w.Share) {
 		w.Share, w.NextShare = has.Share, w.Share.DeepCopy()
 	}
@@ -132,7 +134,7 @@ func (d *decider) share(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	return nil
 }
 
-// sameRuntime reports whether a new grant equals the current one, ignoring components.
+// sameRuntime reports whether the new grant g equals the current grant, ignoring components.
 func (a Applicant) sameRuntime(g v1alpha1.Grant) bool {
 	was := a.Granted.Grant
 	return !a.workspacePending() && was.Version == a.Request.Version && was.Docker == g.Docker && sameSize(was.Caps, g.Caps) &&

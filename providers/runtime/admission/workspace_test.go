@@ -20,7 +20,8 @@ func runs(image, home string) func(*v1alpha1.Request) {
 	}
 }
 
-// shareOf decides on an applicant, stores the grant in it, and returns its share or the reason for the refusal.
+// shareOf runs admission for the applicant and stores the grant in the applicant. It returns the runtime's share of the resources, or the
+// reason for the refusal.
 func shareOf(a *Applicant, edit ...func(*State)) string {
 	s := tenant(append(edit, with(*a))...)
 	s.AllowedImages, s.Docker = []string{"docker.io/library"}, steading.DockerAllowed

@@ -20,7 +20,8 @@ func (d *decider) canYield(a Applicant) bool {
 	return held != nil && held.Grant.Builder != nil && !held.Grant.GivenBack && held.Counts() != nil && !a.Paused && a.Seen.Unmeasured == ""
 }
 
-// withoutBuilders returns the tenant's usage after all builders that can yield have stopped. Their storage still counts.
+// withoutBuilders returns a copy of the decider whose usage is what it would be after all builders that can yield have stopped. The
+// builders' storage still counts.
 func (d *decider) withoutBuilders() *decider {
 	after := *d
 	for _, a := range d.Applicants {
@@ -32,7 +33,8 @@ func (d *decider) withoutBuilders() *decider {
 	return &after
 }
 
-// totalOrBuilders is [decider.tenantTotal], except that an environment waits for the builders to stop if that frees enough quota.
+// totalOrBuilders checks the tenant's total quota as [decider.tenantTotal] does. If stopping the builders would free enough quota, the
+// environment waits for them to stop instead of being refused for exceeding the total.
 func (d *decider) totalOrBuilders(a Applicant, want steading.Resources, v *evaluation) *v1alpha1.Refusal {
 	refusal := d.tenantTotal(a, want)
 	if refusal == nil || a.Request.Builder || d.withoutBuilders().tenantTotal(a, want) != nil {
@@ -64,7 +66,8 @@ func (d *decider) shortenIdlePeriods() map[types.UID]*steading.ScheduleStatus {
 	return schedules
 }
 
-// stopBuildersFor shortens the builders' idle periods if an environment can start once they have stopped, and reports whether it did so.
+// stopBuildersFor shortens the builders' idle periods if stopping the builders would free enough quota for the environment to start. It
+// reports whether it shortened them.
 func (s *State) stopBuildersFor(a Applicant, d *decider) bool {
 	if a.Request.Builder || d.noRoom(a) == "" || d.withoutBuilders().noRoom(a) != "" {
 		return false

@@ -15,7 +15,7 @@ import (
 	"k8s.io/client-go/metadata"
 )
 
-// maxObjects limits how many remaining objects a finding names.
+// maxObjects is the maximum number of remaining objects that a Finding lists.
 const maxObjects = 3
 
 // Timeout is how long a deletion may take before it counts as blocked. It allows for the default grace period of pods, and for the
@@ -34,14 +34,14 @@ var (
 	remainingFinalizers = regexp.MustCompile(`([^\s,:]+) in \d+ resource instances`)
 )
 
-// A ResourceMapper finds a resource's version.
+// A ResourceMapper finds the API version in which a resource is served.
 type ResourceMapper interface {
 	ResourceFor(schema.GroupVersionResource) (schema.GroupVersionResource, error)
 }
 
 // A Finding describes what blocks the deletion of a namespace.
 type Finding struct {
-	// Lines are the namespace's conditions, verbatim, and objects with their finalizers.
+	// Lines holds the namespace's conditions, verbatim, followed by the remaining objects with their finalizers.
 	Lines []string
 	// Blocked is true if a non-transient finalizer remains or [Timeout] has elapsed.
 	Blocked bool
@@ -115,7 +115,8 @@ func hasForeign(finalizers []string) bool {
 	return slices.ContainsFunc(finalizers, func(f string) bool { return !slices.Contains(transient, f) })
 }
 
-// objectsLeft names the remaining objects, those with finalizers first. It skips kinds that it cannot list; the conditions name those.
+// objectsLeft returns up to maxObjects of the objects that remain in the namespace, listing objects with finalizers first. It skips kinds
+// that it cannot list, since the namespace's conditions already name those kinds.
 func objectsLeft(ctx context.Context, namespace string, kinds []schema.GroupVersionResource, m metadata.Interface, mapper ResourceMapper) []string {
 	var held, free []string
 	for _, kind := range kinds {

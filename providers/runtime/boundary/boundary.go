@@ -35,17 +35,17 @@ const fieldManager = "steading-runtime"
 type external struct {
 	framework.Requeue
 	o framework.Options
-	// system reads steading-system, uncached.
+	// system is an uncached reader for the namespace steading-system.
 	system     client.Reader
 	dependents framework.Dependents
 	hasTask    bool
 	// beside is the number of steps that the Task runs concurrently with its main step.
 	beside int
-	// unitImage is the image that the Task specifies, or empty.
+	// unitImage is the image in the Task's spec.forProvider.unitImage, or empty.
 	unitImage string
 	// taskMessage is the message of the Task's Ready condition.
 	taskMessage string
-	// sidecars is the additional quota per pod for injected containers, and pods is the number of pods that get it.
+	// sidecars is the additional quota per pod for injected containers. pods is the number of pods that get this additional quota.
 	sidecars steading.Resources
 	pods     int64
 
@@ -56,7 +56,7 @@ type external struct {
 	mapper   blockers.ResourceMapper
 	deployer func(ctx context.Context, namespace string) (*rest.Config, error)
 
-	// Observe sets these for Apply and Delete.
+	// Observe sets the following fields for Apply and Delete.
 	namespace *corev1.Namespace
 	pull      *corev1.Secret
 	todo      []ensure.Change
@@ -64,8 +64,8 @@ type external struct {
 	purging   bool
 }
 
-// Observe compares the namespace and its contents with the desired state. A missing namespace counts as Differs, because Missing would
-// cost every environment two more writes.
+// Observe compares the namespace and its contents with the desired state. It returns Differs for a missing namespace, because returning
+// Missing would cause two more API writes for every environment.
 func (e *external) Observe(ctx context.Context, mg *v1alpha1.Boundary) (framework.State, error) {
 	mg.Status.Roster = cmp.Or(mg.Status.Roster, revocation.FirstRoster(mg.Spec.ForProvider))
 	e.observeKept(ctx, mg)
@@ -86,7 +86,8 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Boundary) (framewor
 		return framework.Differs, nil
 	}
 	if refused, err := e.refused(ctx, mg, ns); refused || err != nil {
-		// The namespace is foreign or terminating. A watch reports when that changes.
+		// The namespace belongs to someone else or is terminating, so there is nothing to apply. A watch enqueues the Boundary when the
+		// namespace changes.
 		return framework.Current, err
 	}
 	e.namespace = ns
@@ -98,8 +99,8 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Boundary) (framewor
 // Boundary.
 const newNamespacePeriod = 2 * time.Minute
 
-// newAndUpToDate reports whether a new Boundary is ready and the cache shows no drift, in which case Observe needs no API request. It is
-// false with a pull Secret, which is not cached.
+// newAndUpToDate reports whether a new Boundary is ready and the cache shows no drift, in which case Observe needs no API request. It
+// returns false if the Boundary has a pull Secret, because Secrets are not cached.
 func (e *external) newAndUpToDate(ctx context.Context, mg *v1alpha1.Boundary) bool {
 	p, q := mg.Spec.ForProvider, mg.Status.AtProvider.Quota
 	young := mg.Generation == 1 && !crossplane.WasDeleted(mg) && e.o.Clock.Since(mg.CreationTimestamp.Time) < newNamespacePeriod
@@ -124,7 +125,8 @@ func (e *external) find(ctx context.Context, name string) (*corev1.Namespace, er
 	return ns, errors.Wrapf(err, "cannot read namespace %s", name)
 }
 
-// refused reports whether an existing namespace is unusable, and sets the reason on Ready.
+// refused reports whether an existing namespace is unusable because it is terminating or belongs to someone else. If so, it sets the reason
+// in the Ready condition.
 func (e *external) refused(ctx context.Context, mg *v1alpha1.Boundary, ns *corev1.Namespace) (bool, error) {
 	p := mg.Spec.ForProvider
 	err := e.o.Claims.Ours(ctx, ns, p.Identity, framework.EnvironmentClaim(p.Claim))
@@ -176,7 +178,7 @@ func (e *external) observeContents(ctx context.Context, mg *v1alpha1.Boundary) (
 	}
 	from := e.cache
 	if c := mg.Status.AtProvider.Quota; c == nil || c.Generation != mg.GetGeneration() {
-		// If the caps changed and changed back, a stale cached quota would look current.
+		// Bypass the cache: if spec.forProvider.caps changed and changed back, a stale cached quota would look current.
 		from = e.client
 	}
 	return framework.Current, e.markReady(ctx, mg, from)
@@ -207,7 +209,8 @@ func (e *external) markReady(ctx context.Context, mg *v1alpha1.Boundary, r clien
 	return nil
 }
 
-// usageOverQuota returns the usage of the resources that exceed the quota, or nil. Lowering a quota evicts nothing.
+// usageOverQuota returns the usage of the resources that exceed the quota, or nil. Usage can exceed a quota that was lowered, because
+// lowering a quota evicts no pods.
 func usageOverQuota(q *corev1.ResourceQuota) *steading.Resources {
 	use, found := steading.MustResources("0", "0", "0"), false
 	for name, to := range map[corev1.ResourceName]*resource.Quantity{
@@ -243,7 +246,8 @@ func (e *external) diff(ctx context.Context, p v1alpha1.BoundaryParameters) ([]e
 	var todo []ensure.Change
 	ns := e.wantedNamespace(p, e.namespace)
 	if e.namespace.Labels[names.LabelBehindLogin] != "" {
-		// Server-side apply cannot remove a label that was set when the namespace was created.
+		// Set the label to "false" instead of omitting it: server-side apply cannot remove a label that was set when the namespace was
+		// created.
 		ns.Labels[names.LabelBehindLogin] = strconv.FormatBool(p.BehindLogin)
 	}
 	if ensure.Differs(ns, e.namespace) {
@@ -262,7 +266,7 @@ func (e *external) diff(ctx context.Context, p v1alpha1.BoundaryParameters) ([]e
 	return append(todo, surplus...), err
 }
 
-// readerOf returns the cache, except for Secrets, which are not watched.
+// readerOf returns the reader for obj: the uncached client for Secrets, which are not watched, and the cache for other kinds.
 func (e *external) readerOf(obj client.Object) client.Reader {
 	if _, secret := obj.(*corev1.Secret); secret {
 		return e.client
@@ -307,7 +311,7 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.Boundary) error {
 // create creates the namespace and its contents.
 func (e *external) create(ctx context.Context, p v1alpha1.BoundaryParameters) error {
 	ns := e.wantedNamespace(p, nil)
-	// Server-side apply would adopt a namespace that somebody else created since Observe.
+	// Use Create, because server-side apply would adopt a namespace that another client created since Observe.
 	if err := e.client.Create(ctx, ns, client.FieldOwner(fieldManager)); err != nil {
 		return errors.Wrapf(err, "cannot create namespace %s", p.Namespace)
 	}
@@ -334,12 +338,12 @@ func (e *external) Delete(ctx context.Context, mg *v1alpha1.Boundary) error {
 		return nil
 	}
 	if e.waiting {
-		// Releases need the deployer account to uninstall.
+		// Keep repairing the namespace's contents, because the Releases need the deployer ServiceAccount to uninstall.
 		return e.repair(ctx, mg.Spec.ForProvider)
 	}
 	err := e.remove(ctx, ns)
 	if err != nil {
-		// Observe retries when it finds this condition.
+		// Observe retries the deletion when it finds the DeletionBlocked condition.
 		framework.MarkDeletionBlocked(mg, clusterclient.ReasonOf(err), err.Error())
 	}
 	return err

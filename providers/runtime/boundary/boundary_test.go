@@ -69,7 +69,8 @@ func TestMakesAndIsReady(t *testing.T) {
 	}
 }
 
-// A limit of zero means unlimited, and even tiny pods use up a node's pod slots.
+// The namespace must reject a container limit of zero, which means unlimited. It must also limit the number of pods, because even tiny pods
+// use up a node's pod slots.
 func TestNothingRunsUncounted(t *testing.T) {
 	p := boundary().Spec.ForProvider
 	for _, l := range limits(p).Spec.Limits {
@@ -106,7 +107,7 @@ func TestWaitsForTheQuota(t *testing.T) {
 	}
 }
 
-// Lowering a quota evicts nothing, so usage above it must be reported.
+// Lowering a quota evicts no pods, so the Boundary must report usage above the quota.
 func TestTellsOfWhatIsInUseBeyondItsCaps(t *testing.T) {
 	w := newWorld(t, nil, claim())
 	b := boundary()
@@ -140,7 +141,7 @@ func TestTellsOfWhatIsInUseBeyondItsCaps(t *testing.T) {
 	wants("it fits again", 4, nil)
 }
 
-// If the caps changed and changed back, a stale cached quota would look current.
+// The quota must be read from the API server: if the Boundary's caps changed and changed back, a stale cached quota would look current.
 func TestCountsWithWhatTheServerSays(t *testing.T) {
 	w := newWorld(t, nil, claim())
 	b := boundary()
@@ -492,7 +493,7 @@ func TestAStartSaysNothing(t *testing.T) {
 	}
 }
 
-// An IP address that the policy rejects must be reported as such, not as an outage.
+// If the address policy rejects the cluster's IP address, the Boundary must report that rejection instead of an outage.
 func TestARefusedAddressIsSaid(t *testing.T) {
 	w := newWorld(t, nil, claim(claimDeleted))
 	b := boundary(deleted)

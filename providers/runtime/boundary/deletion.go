@@ -38,7 +38,7 @@ func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Boundary, n
 	}
 	e.namespace = ns
 	if mg.GetCondition(xpv2.TypeReady).Reason != xpv2.ReasonDeleting {
-		// Report the deletion on its first reconcile, because it may take long.
+		// Report the deletion on the Environment during the first reconcile, because the deletion may take a long time.
 		if err := e.o.Claims.Leaving(ctx, claim); err != nil {
 			return framework.Current, err
 		}
@@ -69,10 +69,10 @@ func (e *external) wait(ctx context.Context, mg *v1alpha1.Boundary) error {
 	e.waiting = len(standing) > 0
 	if e.waiting {
 		mg.Status.AtProvider.Blockers = []string{"waiting for " + standing.String()}
-		// This is a fallback: a Release's deletion enqueues the Boundary.
+		// This requeue is only a fallback: the deletion of a Release enqueues the Boundary.
 		e.RequeueAfter(e.o.Deletion.Next(mg.GetDeletionTimestamp().Time, e.o.Clock.Now()))
 		if e.pull, err = e.sourceOfPullSecret(ctx, p); err != nil {
-			// The Secret may be gone already, and uninstalling does not need it.
+			// Ignore the error: the pull Secret may be gone already, and uninstalling the Releases does not need it.
 			e.pull = nil
 		}
 		return nil
@@ -81,7 +81,7 @@ func (e *external) wait(ctx context.Context, mg *v1alpha1.Boundary) error {
 	return nil
 }
 
-// removeAgain retries a failed deletion. A rejected request is treated like an unreachable cluster.
+// removeAgain retries a failed deletion of the namespace. A rejected request is handled like an unreachable cluster.
 func (e *external) removeAgain(ctx context.Context, mg *v1alpha1.Boundary, ns *corev1.Namespace) (framework.State, error) {
 	if err := e.remove(ctx, ns); err != nil {
 		return e.unreachable(ctx, mg, err)
@@ -90,7 +90,7 @@ func (e *external) removeAgain(ctx context.Context, mg *v1alpha1.Boundary, ns *c
 	return framework.Current, nil
 }
 
-// requeueFor requeues the Boundary, because a slow deletion becomes a blocked one without any watch event.
+// requeueFor requeues the Boundary, because a slow deletion counts as blocked after blockers.Timeout, and no watch event marks that moment.
 func (e *external) requeueFor(f blockers.Finding) {
 	after := e.o.Poll.After(false)
 	if f.Settled > 0 {
@@ -107,7 +107,7 @@ func (e *external) clearDeletionBlocked(ctx context.Context, mg *v1alpha1.Bounda
 	return e.o.Claims.Deleting(ctx, claimOf(mg))
 }
 
-// unreachable blocks the deletion until the cluster is reachable or an operator abandons it.
+// unreachable reports the deletion as blocked by err, until the cluster is reachable or an operator abandons the cluster.
 func (e *external) unreachable(ctx context.Context, mg *v1alpha1.Boundary, err error) (framework.State, error) {
 	p := mg.Spec.ForProvider
 	claim := framework.EnvironmentClaim(p.Claim)

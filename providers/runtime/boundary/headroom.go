@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/task"
 )
 
-// readTask records whether an active Task may run a pod in the environment.
+// readTask records in e whether the environment has an unfinished Task, which may run pods in the namespace, and the details of that Task.
 func (e *external) readTask(ctx context.Context, cache client.Reader, mg *v1alpha1.Boundary) error {
 	t := &v1alpha1.Task{}
 	err := cache.Get(ctx, client.ObjectKeyFromObject(mg), t)
@@ -41,8 +41,8 @@ func tasks(mgr manager.Manager) source.Source {
 	return framework.Watch(mgr, &v1alpha1.Task{}, framework.ToEnvironment, predicate.Funcs{UpdateFunc: ends.UpdateFunc})
 }
 
-// raiseQuota raises the quota for injected sidecars, and by one pod for each step while a Task runs. The increase for Tasks is temporary,
-// because charts would use up permanent headroom.
+// raiseQuota raises the environment's ResourceQuota for injected sidecars, and by one pod for each step while a Task runs. It ignores other
+// objects. The increase for a Task is temporary, because charts would use up a permanent increase.
 func (e *external) raiseQuota(obj client.Object, c *v1alpha1.GrantedClass) {
 	q, ok := obj.(*corev1.ResourceQuota)
 	if !ok || q.Name != names.Quota {

@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/addressfilter"
 )
 
-// Network policies are additive, so isolation has to replace the permissive rules.
+// Network policies are additive, so isolating an environment must replace the permissive egress rules instead of adding rules.
 func TestIsolationReplacesTheEgressRules(t *testing.T) {
 	w, b := newWorld(t, nil, claim()), boundary()
 	allow := []steading.Destination{{Namespace: "git"}}

@@ -36,8 +36,8 @@ const (
 	podSecurityWarn    = "pod-security.kubernetes.io/warn"
 )
 
-// namespace returns the desired namespace. Pod Security enforces baseline and warns at restricted. Only the docker sidecar and a builder,
-// which the operator allows per tenant, need privileged.
+// namespace returns the desired namespace. Its Pod Security labels enforce the baseline level and warn at the restricted level. Only the
+// docker sidecar and builders, which the operator allows per tenant, get the privileged level.
 func namespace(p v1alpha1.BoundaryParameters) *corev1.Namespace {
 	ns := &corev1.Namespace{
 		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "Namespace"},
@@ -74,7 +74,8 @@ func meta(p v1alpha1.BoundaryParameters, name string) metav1.ObjectMeta {
 	return metav1.ObjectMeta{Namespace: p.Namespace, Name: name}
 }
 
-// quota enforces the caps. It also forbids NodePort and LoadBalancer Services, which would bypass the host checks on ingress.
+// quota returns the ResourceQuota that enforces the environment's size. It also forbids NodePort and LoadBalancer Services, which would
+// bypass the hostname checks on ingress.
 func quota(p v1alpha1.BoundaryParameters) *corev1.ResourceQuota {
 	return &corev1.ResourceQuota{
 		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "ResourceQuota"},
@@ -90,7 +91,7 @@ func quota(p v1alpha1.BoundaryParameters) *corev1.ResourceQuota {
 	}
 }
 
-// priority forbids the system priority classes, whose pods could preempt those of other tenants.
+// priority returns a ResourceQuota that forbids the system priority classes, whose pods could preempt the pods of other tenants.
 func priority(p v1alpha1.BoundaryParameters) *corev1.ResourceQuota {
 	return &corev1.ResourceQuota{
 		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "ResourceQuota"},
@@ -106,7 +107,8 @@ func priority(p v1alpha1.BoundaryParameters) *corev1.ResourceQuota {
 	}
 }
 
-// limits sets default container limits. Its minimum rejects a limit of zero, which would mean unlimited.
+// limits returns the LimitRange that sets default container limits. The LimitRange also has a minimum, to reject a limit of zero, which
+// would mean unlimited.
 func limits(p v1alpha1.BoundaryParameters) *corev1.LimitRange {
 	cpu, mem := v1alpha1.DefaultLimits(p.Caps)
 	least := v1alpha1.LeastLimits()
@@ -128,7 +130,7 @@ func limits(p v1alpha1.BoundaryParameters) *corev1.LimitRange {
 	}
 }
 
-// ingress allows traffic from the same namespace only. Charts add policies to open their own ports.
+// ingress returns the NetworkPolicy that allows incoming traffic from the same namespace only. Charts add policies to open their own ports.
 func ingress(p v1alpha1.BoundaryParameters) *networkingv1.NetworkPolicy {
 	return &networkingv1.NetworkPolicy{
 		TypeMeta:   metav1.TypeMeta{APIVersion: "networking.k8s.io/v1", Kind: "NetworkPolicy"},
@@ -143,7 +145,8 @@ func ingress(p v1alpha1.BoundaryParameters) *networkingv1.NetworkPolicy {
 	}
 }
 
-// egress allows all destinations except cloud metadata IP addresses. An isolated environment gets an allow list instead.
+// egress returns the NetworkPolicy that allows all destinations except cloud metadata IP addresses. For an isolated environment, the policy
+// has an allow list instead.
 func egress(p v1alpha1.BoundaryParameters, ports addressfilter.APIServerPorts) *networkingv1.NetworkPolicy {
 	rules := addressfilter.Egress(ports...)
 	if p.Network != nil && p.Network.Isolated {

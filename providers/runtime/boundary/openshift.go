@@ -17,8 +17,9 @@ const (
 	nonRootBinding = "steading-nonroot"
 )
 
-// forOpenShift returns the additional objects that a namespace needs on OpenShift, and nil elsewhere. OpenShift rejects pods whose user ID
-// is outside the namespace's range, and the runtime chart sets a fixed user ID, as most charts do.
+// forOpenShift returns the additional objects that a namespace needs on OpenShift, and nil elsewhere. By default, OpenShift rejects pods
+// whose user ID is outside the namespace's range. The runtime chart sets a fixed user ID, as most charts do, so the namespace's
+// ServiceAccounts are bound to nonRootRole.
 func forOpenShift(p v1alpha1.BoundaryParameters, ns *corev1.Namespace) []client.Object {
 	if ns.Annotations[openShiftUsers] == "" {
 		return nil

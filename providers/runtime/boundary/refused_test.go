@@ -15,7 +15,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
-// A forbidden namespace deletion is reported as a blocker until it is allowed or the cluster is abandoned.
+// If the deletion of the namespace is forbidden, the error is reported as a blocker until the deletion is allowed or the cluster is
+// abandoned.
 func TestRefusedDeletionIsSaid(t *testing.T) {
 	for name, abandon := range map[string]bool{"GoesOn": false, "Abandoned": true} {
 		t.Run(name, func(t *testing.T) {

@@ -24,8 +24,8 @@ func keptBy(_ string, claim client.Object) []reconcile.Request {
 	return framework.Requests(claim.GetNamespace())
 }
 
-// observeKept lists the retained volumes from the cache. If the cache has not synced, the previous list stays in the status, so that the
-// namespace is not delayed.
+// observeKept lists the retained volumes from the cache into the Boundary's status. If the cache has not synced, it leaves the previous
+// list in the status, so that reconciling the namespace is not delayed.
 func (e *external) observeKept(ctx context.Context, mg *v1alpha1.Boundary) {
 	p := mg.Spec.ForProvider
 	all, err := retainedvolumes.List(ctx, e.cache, e.system, p.Identity, p.Namespace)

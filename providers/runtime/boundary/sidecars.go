@@ -35,8 +35,8 @@ const (
 	labelInstance  string       = "app.kubernetes.io/instance"
 )
 
-// mostForSidecars returns the maximum additional quota for one pod's sidecars, which does not count against the Tenant's quota. Istio's
-// proxy has limits of 2 CPUs and 1Gi.
+// mostForSidecars returns the maximum additional namespace quota for the sidecars of one pod. This additional quota does not count against
+// the Tenant's quota. For comparison, Istio's proxy has limits of 2 CPUs and 1Gi.
 func mostForSidecars() steading.Resources { return *steading.MustResources("4", "4Gi", "0") }
 
 // ownContainers are the containers that Steading itself may run in a started pod of the runtime or of a service.
@@ -57,7 +57,7 @@ func showsSidecars(_ string, obj client.Object) []reconcile.Request {
 
 // isOwn reports whether a pod or a ReplicaSet belongs to the runtime or a service.
 func isOwn(obj client.Object) bool {
-	tenant, _, _ := strings.Cut(obj.GetNamespace(), "-") // A tenant's name has no hyphen.
+	tenant, _, _ := strings.Cut(obj.GetNamespace(), "-") // The namespace is <tenant>-<environment>, and tenant names have no hyphen.
 	return obj.GetLabels()[labelInstance] == names.Release(tenant)
 }
 
@@ -84,8 +84,8 @@ func refusalOf(rs appsv1.ReplicaSet) string {
 	return ""
 }
 
-// observeSidecars records the containers that the cluster injects into each pod, and their resource limits. On failure the previous result
-// stays, so that the namespace is not delayed.
+// observeSidecars records the containers that the cluster injects into each pod, and their resource limits. On failure it retains the
+// previous result, so that reconciling the namespace is not delayed.
 func (e *external) observeSidecars(ctx context.Context, mg *v1alpha1.Boundary) {
 	p, known := mg.Spec.ForProvider, mg.Status.Sidecars
 	found, err := e.findSidecars(ctx, p, ptr.Deref(known, v1alpha1.Sidecars{}))
@@ -128,7 +128,8 @@ func (e *external) findSidecars(ctx context.Context, p v1alpha1.BoundaryParamete
 	}
 }
 
-// measureSidecars compares pods and quota errors with their ReplicaSet's template. Charts can neither write ReplicaSets nor create pods.
+// measureSidecars adds the injected containers and their limits to into. It finds them by comparing pods and quota errors with the template
+// of their ReplicaSet. A chart cannot fake a difference, because charts can neither write ReplicaSets nor create pods.
 func (e *external) measureSidecars(ctx context.Context, p v1alpha1.BoundaryParameters, into *v1alpha1.Sidecars) error {
 	running, sets, err := ownPods(ctx, e.client, p)
 	for _, rs := range sets {
@@ -179,7 +180,7 @@ func podLimits(spec corev1.PodSpec) steading.Resources {
 	return steading.Resources{CPU: *limits.Cpu(), Memory: *limits.Memory()}
 }
 
-// excess returns have minus own, which may be negative.
+// excess returns the CPU and memory in have minus those in own. The result may be negative.
 func excess(have, own steading.Resources) steading.Resources {
 	more := *have.DeepCopy()
 	more.CPU.Sub(own.CPU)
@@ -200,9 +201,9 @@ func grow(s *v1alpha1.Sidecars, to steading.Resources) {
 func (e *external) countPods(ctx context.Context, p v1alpha1.BoundaryParameters) int64 {
 	deployments, statefulSets := &appsv1.DeploymentList{}, &appsv1.StatefulSetList{}
 	for _, l := range []client.ObjectList{deployments, statefulSets} {
-		_ = e.cache.List(ctx, l, client.InNamespace(p.Namespace)) // If the count is too low, a rejected pod enqueues the Boundary.
+		_ = e.cache.List(ctx, l, client.InNamespace(p.Namespace)) // Ignore the error: if the count is too low, a rejected pod enqueues the Boundary.
 	}
-	count := int64(1) // A hook's pod, or the extra pod of a rolling update.
+	count := int64(1) // Allow for a hook's pod, or the extra pod of a rolling update.
 	for _, d := range deployments.Items {
 		count += int64(max(1, ptr.Deref(d.Spec.Replicas, 1)))
 	}

@@ -46,7 +46,7 @@ func podOf(rs *appsv1.ReplicaSet, injected ...corev1.Container) *corev1.Pod {
 	return pod
 }
 
-// See CrunchyData/postgres-operator#2945.
+// The quota must leave room for sidecars that the cluster injects. See CrunchyData/postgres-operator#2945.
 func TestTheQuotaHasRoomForInjectedSidecars(t *testing.T) {
 	plain, ofChart := runtimeSet(""), runtimeSet("")
 	ofChart.Spec.Template.Spec.Containers = append(ofChart.Spec.Template.Spec.Containers, limited("proxy", "2", "1Gi"))

@@ -21,7 +21,7 @@ const maxFile = 256 << 10
 
 var errNoFile = errors.New("the chart has no such file")
 
-// Features returns what a runtime chart supports, from its archive.
+// Features returns the features that the runtime chart in archive supports.
 func Features(archive []byte) ([]v1alpha1.ChartFeature, error) {
 	annotations, err := Annotations(archive)
 	if err != nil {
@@ -40,7 +40,8 @@ func Features(archive []byte) ([]v1alpha1.ChartFeature, error) {
 	return features, nil
 }
 
-// undeclaredFeatures returns the features of the charts 0.1.0 and 0.2.0, which have no annotation. It distinguishes them by their values.
+// undeclaredFeatures returns the features of runtime chart versions 0.1.0 and 0.2.0, which have no annotation that lists them. It
+// distinguishes the two versions by whether values.yaml has the key workspace.
 func undeclaredFeatures(archive []byte) ([]v1alpha1.ChartFeature, error) {
 	var values struct {
 		Workspace json.RawMessage `json:"workspace"`
@@ -54,7 +55,7 @@ func undeclaredFeatures(archive []byte) ([]v1alpha1.ChartFeature, error) {
 	return []v1alpha1.ChartFeature{v1alpha1.FeatureWorkspace}, nil
 }
 
-// images returns the agent and docker images from a runtime chart's values.
+// images returns the images of Steading's in-pod agent and of the docker sidecar, from a runtime chart's values.
 func images(archive []byte) ([]string, error) {
 	var values struct {
 		Workspace struct {
@@ -76,8 +77,8 @@ func images(archive []byte) ([]string, error) {
 	return all, nil
 }
 
-// Annotations returns the annotations of an archive's Chart.yaml. It avoids Helm's loader, which also parses values and subcharts. For a
-// tenant's chart, that is safe only in the renderer's child process.
+// Annotations returns the annotations of an archive's Chart.yaml. It avoids Helm's loader, which also parses values and subcharts. Running
+// that loader on a tenant's chart is safe only in the renderer's child process.
 func Annotations(archive []byte) (map[string]string, error) {
 	var chart struct {
 		Annotations map[string]string `json:"annotations"`
@@ -108,8 +109,8 @@ func decode(archive []byte, file string, into any) error {
 	}
 }
 
-// ForPods reads the runtime chart's settings for the pods that the provider builds. The result is empty for a chart that does not deploy
-// such pods. If agentImage is empty, the chart's agent repository is used.
+// ForPods reads the runtime chart's settings for the pods that the provider builds. The result is empty if the chart does not support
+// FeatureWorkloads. If agentImage is empty, the chart's image repository for the in-pod agent is used.
 func ForPods(archive []byte, agentImage string) (stack.Chart, error) {
 	features, err := Features(archive)
 	if err != nil || !slices.Contains(features, v1alpha1.FeatureWorkloads) {

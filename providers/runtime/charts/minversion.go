@@ -19,7 +19,7 @@ func (e *IncompatibleError) Error() string { return e.Why }
 
 // CheckMinVersion returns an [IncompatibleError] if the chart in an archive requires a later version of Steading.
 func CheckMinVersion(archive []byte) error {
-	annotations, _ := Annotations(archive) // Rendering reports a better error for an invalid archive.
+	annotations, _ := Annotations(archive) // Ignore the error: rendering reports a better one for an invalid archive.
 	named, found := annotations[v1alpha1.AnnotationMinVersion]
 	if !found {
 		return nil

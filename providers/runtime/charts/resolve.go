@@ -23,8 +23,8 @@ type Finder struct {
 	Render  *render.Renderer
 }
 
-// Resolve finds a chart version's digest and renders the chart to compute its resource needs. Rendering counts against the tenant,
-// which may be empty.
+// Resolve finds a chart version's digest and renders the chart to compute its resource needs. The renderer attributes the work to the named
+// tenant. The name may be empty.
 func (f *Finder) Resolve(ctx context.Context, tenant string, s Source) (Resolved, error) {
 	registry, err := f.registry(ctx, s)
 	if err != nil {
@@ -78,8 +78,8 @@ func (f *Finder) runtimeOf(ctx context.Context, tenant string, archive []byte, s
 	return r, errors.Wrapf(err, "cannot tell what chart %s version %s supports", s.Repository, s.Version)
 }
 
-// componentOf computes a component's resource needs from the claim's values. Values from Secrets are unknown here, so required values
-// may be missing.
+// componentOf computes a component's resource needs from the values in the Environment. Values from Secrets are not available here, so it
+// renders the chart in loose mode, in which required values may be missing.
 func (f *Finder) componentOf(ctx context.Context, tenant string, archive []byte, s Source, r Resolved) (Resolved, error) {
 	objects, err := f.objects(ctx, tenant, render.Job{Chart: archive, Values: []byte(s.Values), Loose: true})
 	if err != nil && !errors.As(err, new(*render.RefusedError)) {
@@ -101,7 +101,7 @@ func (f *Finder) objects(ctx context.Context, tenant string, j render.Job) ([]*u
 		return nil, err
 	}
 	if j.Loose {
-		// A component also needs quota for its hooks.
+		// Only components are rendered in loose mode. Include their hooks, which also need quota.
 		rendered.Objects = append(rendered.Objects, rendered.Hooks...)
 	}
 	return rendered.Unstructured()

@@ -16,13 +16,13 @@ type Source struct {
 	PullSecret string
 	// Insecure is the repository's host if it may use plain HTTP.
 	Insecure string
-	// Pinned is the digest that the version was previously resolved to. If it is empty, the registry is queried.
+	// Pinned is the digest that the version was previously resolved to. If Pinned is empty, the registry is queried for the digest.
 	Pinned string
 	// Values are the JSON values for rendering a component's chart. They are empty for the runtime chart.
 	Values string
 }
 
-// A Resolved chart is pinned by digest.
+// Resolved holds the digest of a chart, and the requirements and features that were read from the chart.
 type Resolved struct {
 	// Digest of the chart's manifest.
 	Digest string
@@ -32,7 +32,7 @@ type Resolved struct {
 	Features []v1alpha1.ChartFeature
 	// Images are the images that the runtime chart runs in addition to the runtime image.
 	Images []string
-	// Needs of a component's chart. NeedsProblem is set if they cannot be computed.
+	// Needs holds the resource needs of a component's chart. If they cannot be computed, NeedsProblem holds the reason.
 	Needs        needs.Component
 	NeedsProblem string
 }
@@ -50,7 +50,7 @@ func (e *AbsentError) Error() string { return e.Err.Error() }
 // Unwrap returns the registry's error.
 func (e *AbsentError) Unwrap() error { return e.Err }
 
-// SourceIn adds the provider config's registry settings to a chart's location.
+// SourceIn returns the Source for a chart, with the pull Secret and the insecure-registry setting from the provider config.
 func SourceIn(config *v1alpha1.ProviderConfigSpec, chart v1alpha1.ChartSource) Source {
 	s := Source{ChartSource: chart}
 	if ref := config.PullSecretRef; ref != nil {

@@ -27,18 +27,18 @@ type external struct {
 	*connector
 	policy addressfilter.Policy
 
-	// Observe sets these for Apply and Delete.
+	// Observe sets the following fields for Apply and Delete.
 	stored *storedOffer
 	seen   state  // state of the stored endpoint, read once per reconcile
 	proof  *offer // verified offer to store
 	guard  guard
 	stale  []*unstructured.Unstructured
 	faults faults
-	unread error // error from reading the claim's credential during deletion
+	unread error // error from reading the Context's credential during deletion
 }
 
-// Observe compares the stored endpoint with the claim's, using their monitors' results. Until a first credential is verified, it only
-// reports why the Cluster is not ready.
+// Observe compares the stored endpoint with the endpoint that the Context specifies (the offer), using the probe results of their monitors.
+// Until a first credential is verified, it only reports why the Cluster is not ready.
 func (e *external) Observe(ctx context.Context, mg *v1alpha1.Cluster) (framework.State, error) {
 	var err error
 	if e.stored, err = e.readStored(ctx, mg); err != nil {
@@ -91,7 +91,7 @@ func (e *external) use(ctx context.Context, mg *v1alpha1.Cluster) error {
 	return nil
 }
 
-// explain passes the reason for an outage on to the other controllers.
+// explain records the cause of an outage in clusterSet, so that the other controllers report the same cause.
 func (e *external) explain(mg *v1alpha1.Cluster) {
 	var why clusterclient.Cause
 	if p := e.seen.problem; p != nil {
@@ -100,7 +100,7 @@ func (e *external) explain(mg *v1alpha1.Cluster) {
 	e.clusterSet.Explain(clusterOf(mg), why)
 }
 
-// offered obtains access to the claim's credential and reads it.
+// offered sets up read access to the credential that the Context specifies, and returns the Context's endpoint as an offer.
 func (e *external) offered(ctx context.Context, mg *v1alpha1.Cluster) (*offer, error) {
 	if err := e.prepare(ctx, mg); err != nil {
 		return nil, err
@@ -112,7 +112,7 @@ func (e *external) offered(ctx context.Context, mg *v1alpha1.Cluster) (*offer, e
 	return &of, nil
 }
 
-// split separates an UnreachedError from any other error.
+// split returns err as its first result if err is an UnreachedError, and as its second result otherwise.
 func split(err error) (*UnreachedError, error) {
 	var p *UnreachedError
 	if errors.As(err, &p) {
@@ -161,7 +161,8 @@ func (e *external) try(mg *v1alpha1.Cluster, of *offer) state {
 	return s
 }
 
-// evaluateOffer sets e.proof if the offered endpoint should replace the stored one. It returns the offer's problem, if any.
+// evaluateOffer sets e.proof if the offered endpoint should replace the stored endpoint. It returns the reason why the offered endpoint
+// cannot be used, if any.
 func (e *external) evaluateOffer(ctx context.Context, mg *v1alpha1.Cluster, of *offer, wrong *UnreachedError) (*UnreachedError, error) {
 	if of == nil {
 		return wrong, nil
@@ -174,7 +175,7 @@ func (e *external) evaluateOffer(ctx context.Context, mg *v1alpha1.Cluster, of *
 		}
 	case of.endpoint.sameConnection(e.stored.endpoint):
 		if e.stored.secret.DeletionTimestamp != nil {
-			e.proof = of // Recreate the Secret.
+			e.proof = of // The stored Secret is being deleted, so recreate it.
 		}
 		err := e.observeGuard(ctx, mg)
 		e.retryGuard()
@@ -186,7 +187,7 @@ func (e *external) evaluateOffer(ctx context.Context, mg *v1alpha1.Cluster, of *
 	return s.problem, nil
 }
 
-// refuseMove rejects a change of server or cluster while environments are on the current one.
+// refuseMove rejects a change to a different server URL or cluster while environments are on the current cluster.
 func (e *external) refuseMove(ctx context.Context, mg *v1alpha1.Cluster, of *offer) (*UnreachedError, error) {
 	standing, err := e.dependents(ctx, mg)
 	if err != nil || len(standing.names) == 0 {
@@ -226,7 +227,8 @@ func (e *external) describe(mg *v1alpha1.Cluster) {
 	}
 }
 
-// mark sets Ready if the stored endpoint is reachable and the cluster is within the watch limits.
+// mark sets the Ready condition, which is true if the stored endpoint is reachable and the cluster's watches are within their memory
+// limits.
 func (e *external) mark(mg *v1alpha1.Cluster) {
 	s, over := e.seen, e.excess(mg)
 	mg.Status.AtProvider.Reachable = mg.Status.AtProvider.Reachable && over == nil
@@ -241,12 +243,13 @@ func (e *external) mark(mg *v1alpha1.Cluster) {
 	}
 }
 
-// excess returns the watch limit that the cluster exceeds, or nil.
+// excess returns the error for the memory limit that the cluster's watches exceed, or nil.
 func (e *external) excess(mg *v1alpha1.Cluster) *clusterclient.ExcessError {
 	return e.clusterSet.Excess(clusterOf(mg))
 }
 
-// notReached reports why no credential works yet. A new reason also becomes an event on the claim.
+// notReached sets the Ready condition to the reason why no credential works yet. If the reason or its message changed, it also records an
+// event on the Context.
 func (e *external) notReached(ctx context.Context, mg *v1alpha1.Cluster, p *UnreachedError) {
 	before := mg.GetCondition(xpv2.TypeReady)
 	framework.MarkNotReady(mg, p.Reason, p.Message)
@@ -273,13 +276,13 @@ func (e *external) observeGuard(ctx context.Context, mg *v1alpha1.Cluster) error
 		l.reprobe()
 	}
 	if len(e.stale) > 0 {
-		return nil // Apply installs them and sets the status.
+		return nil // Apply installs the stale objects and sets the status.
 	}
 	return e.reportGuard(mg)
 }
 
-// reportGuard records whether the admission policies are installed. The cluster is the tenant's own, so it may be used without them.
-// Missing roles are an error, because nothing can be deployed.
+// reportGuard records in the status whether the admission policies are installed. Missing policies are not an error, because the cluster is
+// the tenant's own. Missing roles are an error, because nothing can be deployed without them.
 func (e *external) reportGuard(mg *v1alpha1.Cluster) error {
 	o := &mg.Status.AtProvider
 	o.Guarded, o.GuardMessage = true, ""
@@ -300,7 +303,7 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.Cluster) error {
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
 	if e.guard.install(ctx, e.stale, &e.faults) {
-		// Another Context on the same cluster wrote first. Retry on top of its change.
+		// Another Context on the same cluster wrote the objects first. Requeue to retry on top of that change.
 		e.RequeueNow()
 		return nil
 	}
@@ -308,7 +311,8 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.Cluster) error {
 	return e.reportGuard(mg)
 }
 
-// retryGuard requeues after a failure to read or install policies, unless they are forbidden or not served.
+// retryGuard requeues the Cluster after a failure to read or install the admission policies. It does not requeue if the request was
+// forbidden or the API server does not serve the kind.
 func (e *external) retryGuard() {
 	if _, never := refused(e.faults.policies); e.faults.policies != nil && !never {
 		e.RequeueAfter(retryInterval)
@@ -319,7 +323,7 @@ func (e *external) retryGuard() {
 func (e *external) renew(ctx context.Context, mg *v1alpha1.Cluster) error {
 	e.RequeueNow()
 	if !e.stored.moves(e.proof) {
-		e.proof.cluster = cmp.Or(e.proof.cluster, e.stored.cluster) // The new credential may be unable to read the UID.
+		e.proof.cluster = cmp.Or(e.proof.cluster, e.stored.cluster) // Retain the stored UID if the new credential cannot read it.
 	} else if err := e.removeGuard(ctx, mg); kerrors.IsConflict(err) {
 		return err
 	} else if err != nil {

@@ -72,7 +72,7 @@ func TestACredentialIsProvedThenKept(t *testing.T) {
 	notIn(t, describe(mg)+w.recordedEvents(), goodToken)
 }
 
-// A 401 during a reconcile triggers an immediate probe.
+// A 401 response while reading the roles during a reconcile triggers an immediate probe of the endpoint.
 func TestAGuardThatMayNotBeReadIsADoubt(t *testing.T) {
 	w := newWorld(t, tokenIn("edge-admin", goodToken))
 	w.until("ready", ready)
@@ -119,7 +119,8 @@ func TestTheLastGoodCredentialStays(t *testing.T) {
 	})
 }
 
-// The environments were just placed, so the count in the status does not include them yet.
+// A change of spec.server must be rejected even if the environments were just placed, and the count in the status does not include them
+// yet.
 func TestAServerIsNotChangedUnderEnvironments(t *testing.T) {
 	w := newWorld(t, append(on("edge")[:2], tokenIn("edge-admin", goodToken))...)
 	w.until("ready", ready)
@@ -144,7 +145,7 @@ func TestAServerIsNotChangedUnderEnvironments(t *testing.T) {
 	})
 }
 
-// A move removes the roles and policies from the old cluster, or warns that they remain.
+// When a Context moves to another cluster, the roles and policies are removed from the old cluster, or a warning reports that they remain.
 func TestAContextThatMovesTakesItsGuardAlong(t *testing.T) {
 	for name, answers := range map[string]bool{"Answers": true, "DoesNot": false} {
 		t.Run(name, func(t *testing.T) {
@@ -182,7 +183,7 @@ func TestAnotherClusterBehindTheURL(t *testing.T) {
 			w.server.mu.Unlock()
 			if renewed {
 				w.server.answerWith(func(rw http.ResponseWriter, r *http.Request) {
-					r.Header.Del("Authorization") // A token of the other cluster.
+					r.Header.Del("Authorization") // The other cluster does not accept this token.
 					w.server.usual(rw, r)
 				})
 				cert, key := w.server.ca.issue(t, nil)
@@ -205,7 +206,8 @@ func TestAnotherClusterBehindTheURL(t *testing.T) {
 	}
 }
 
-// Only the registered cluster can confirm that a namespace is gone, even before the monitor notices the swap.
+// A 404 for a namespace must count only if it comes from the registered cluster, even before the monitor notices that another cluster has
+// taken over the URL.
 func TestAnotherClusterIsNotBelieved(t *testing.T) {
 	w := newWorld(t, tokenIn("edge-admin", goodToken))
 	w.until("ready", ready)
@@ -225,7 +227,7 @@ func TestAnotherClusterIsNotBelieved(t *testing.T) {
 	}
 }
 
-// Credentials stored by earlier releases do not include the cluster's UID.
+// Credentials stored by earlier releases do not include the cluster's UID, so the controller must add it.
 func TestAnOldCredentialLearnsItsCluster(t *testing.T) {
 	w := newWorld(t, tokenIn("edge-admin", goodToken))
 	w.until("ready", ready)
@@ -243,7 +245,7 @@ func (w *world) restored() {
 	w.change(func(mg *v1alpha1.Cluster) { mg.Spec.ForProvider.Identity.UID = "restored" })
 }
 
-// The adopt-from annotation recovers the stored credential even if the claim's no longer works.
+// The adopt-from annotation recovers the stored credential even if the credential in the Context no longer works.
 func TestAKeptCredentialIsAdoptedAfterARestore(t *testing.T) {
 	w := newWorld(t, tokenIn("edge-admin", goodToken))
 	w.until("ready", ready)
@@ -283,14 +285,14 @@ func TestAClusterGoesAndComesBack(t *testing.T) {
 	}
 }
 
-// The roles are installed, and later removed, even if the policies cannot be.
+// The roles are installed, and later removed, even if the admission policies cannot be installed.
 func TestAnUnguardedClusterIsUsed(t *testing.T) {
 	forbid := func(w http.ResponseWriter, r *http.Request) {
 		status(w, http.StatusForbidden, metav1.StatusReasonForbidden, "policy", "you cannot "+r.Method)
 	}
 	cases := map[string]struct {
 		reason string
-		answer http.HandlerFunc // for requests about policies
+		answer http.HandlerFunc // handles requests for admission policies
 		want   string
 	}{
 		"NotServed":   {"Before Kubernetes 1.30 there are none.", http.NotFound, "could not find the requested resource"},
@@ -325,7 +327,7 @@ func TestAnUnguardedClusterIsUsed(t *testing.T) {
 	}
 }
 
-// The retry must not wait for the long poll interval of ready objects.
+// After a failure to read the admission policies, the retry must not wait for the long poll interval of ready objects.
 func TestAGuardThatCannotBeReadIsLookedAtSoon(t *testing.T) {
 	w := newWorld(t, tokenIn("edge-admin", goodToken))
 	w.until("ready", ready)
@@ -345,7 +347,7 @@ func TestAGuardThatCannotBeReadIsLookedAtSoon(t *testing.T) {
 	}
 }
 
-// Nothing can be deployed on a cluster without the roles, so the Cluster must report it.
+// Nothing can be deployed on a cluster without the roles, so the Cluster must report that they are missing.
 func TestAClusterWithoutRolesSaysSo(t *testing.T) {
 	w := newWorld(t, tokenIn("edge-admin", goodToken))
 	w.server.objects.refuse = true
@@ -355,7 +357,7 @@ func TestAClusterWithoutRolesSaysSo(t *testing.T) {
 	})
 }
 
-// The server passes the probe, but floods a watch.
+// The API server passes the probe, but sends too much data on a watch. The Cluster must not be ready.
 func TestAClusterThatSaysTooMuchIsNotReached(t *testing.T) {
 	w := newWorld(t, tokenIn("edge-admin", goodToken))
 	w.server.answerWith(func(out http.ResponseWriter, r *http.Request) {

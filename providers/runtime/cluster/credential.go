@@ -34,7 +34,7 @@ func (c Credential) String() string {
 	return "client certificate"
 }
 
-// GoString is String, for %#v.
+// GoString returns the same text as String, so that %#v reveals no secret either.
 func (c Credential) GoString() string { return c.String() }
 
 func (c Credential) equal(o Credential) bool {
@@ -90,7 +90,7 @@ func printable(token string) bool {
 // NewClientCertificate validates a PEM certificate and key and returns them as a Credential.
 func NewClientCertificate(cert, key []byte) (Credential, error) {
 	if _, err := tls.X509KeyPair(cert, key); err != nil {
-		// Errors of crypto/tls quote neither the certificate nor the key.
+		// The error is safe to report: crypto/tls quotes neither the certificate nor the key.
 		return Credential{}, problem(steading.ReasonCredentialMissing, "%s and %s are not a certificate and its key: %s", keyCert, keyKey, err)
 	}
 	return Credential{cert: cert, key: key}, nil

@@ -44,7 +44,8 @@ func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Cluster) (f
 	return framework.Missing, nil
 }
 
-// observeRenewal accepts a new working credential for the same cluster, since the deletion may be unable to finish with the old one.
+// observeRenewal accepts a new working credential for the same cluster during deletion, because the deletion may be unable to finish with
+// the old credential.
 func (e *external) observeRenewal(ctx context.Context, mg *v1alpha1.Cluster) {
 	of, err := e.offered(ctx, mg)
 	_, e.unread = split(err)
@@ -83,8 +84,9 @@ func (e *external) Delete(ctx context.Context, mg *v1alpha1.Cluster) error {
 	return e.clear(ctx, mg)
 }
 
-// repairGuard keeps the policies current while environments remain. Only the credential's user may delete their namespaces, and a
-// renewal may change that user. Errors are dropped, because the environments report the consequences.
+// repairGuard keeps the admission policies up to date while environments remain. The policies let only the credential's user delete the
+// environments' namespaces, and a renewed credential may have a different user. Errors are ignored, because the environments report the
+// resulting failures.
 func (e *external) repairGuard(ctx context.Context, mg *v1alpha1.Cluster) {
 	if e.observeGuard(ctx, mg) != nil {
 		return
@@ -94,7 +96,7 @@ func (e *external) repairGuard(ctx context.Context, mg *v1alpha1.Cluster) {
 	e.guard.install(ctx, e.stale, &e.faults)
 }
 
-// wait reports the remaining environments. The deletion counts as blocked if any of them is not being deleted.
+// wait reports on the Context which environments remain. The deletion counts as blocked if any of these environments is not being deleted.
 func (e *external) wait(ctx context.Context, mg *v1alpha1.Cluster, standing dependents) error {
 	if len(standing.staying) == 0 {
 		framework.MarkDeletionUnblocked(mg)
@@ -104,7 +106,8 @@ func (e *external) wait(ctx context.Context, mg *v1alpha1.Cluster, standing depe
 		"the context is kept while environments are on it: %s; delete them first", standing.staying))
 }
 
-// unguard withdraws the context from the cluster's roles and policies. It reports whether that is done or abandoned.
+// unguard removes the context from the cluster's roles and admission policies. It reports whether the deletion can continue, because the
+// removal is done or was given up.
 func (e *external) unguard(ctx context.Context, mg *v1alpha1.Cluster) (bool, error) {
 	if !e.seen.tried {
 		return false, nil // The monitor enqueues the Cluster after its first probe.
@@ -134,14 +137,14 @@ func (e *external) removeGuard(ctx context.Context, mg *v1alpha1.Cluster) error 
 	}
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
-	// A credential that may not read the gate's objects cannot have installed the gate.
+	// Ignore Forbidden: a credential that may not read the gate's objects cannot have installed the gate.
 	if err := gateconfig.Uninstall(ctx, g.client); err != nil && !kerrors.IsForbidden(err) {
 		return err
 	}
 	return g.remove(ctx)
 }
 
-// abandoned reports whether an operator has abandoned the cluster. If not, it marks the deletion as blocked.
+// abandoned reports whether an operator has abandoned the cluster. If the operator has not, it marks the deletion as blocked.
 func (e *external) abandoned(ctx context.Context, mg *v1alpha1.Cluster, why error) (bool, error) {
 	f := mg.Spec.ForProvider
 	given, err := e.o.Claims.Abandoned(ctx, framework.ContextClaim(f.Claim), f.Identity.UID)
@@ -162,8 +165,8 @@ func (e *external) warnLeftovers(ctx context.Context, mg *v1alpha1.Cluster, why 
 		"roles and admission policies with the label %s=%s may be left on %s: %s", names.LabelManagedBy, names.ManagedBy, e.stored.endpoint.Server, why)))
 }
 
-// clear deletes the Cluster's objects on the control plane. The stored credential goes last, so that a failure of an earlier step is
-// retried.
+// clear deletes the Cluster's objects on the control plane. The stored credential is deleted last, so that the Cluster still counts as
+// existing and is retried if an earlier step fails.
 func (e *external) clear(ctx context.Context, mg *v1alpha1.Cluster) error {
 	p := mg.Spec.ForProvider
 	e.informed.Of(ctx, mg.Name)
@@ -193,7 +196,7 @@ func (e *external) mayRead(ctx context.Context, mg *v1alpha1.Cluster) (bool, err
 	if err != nil {
 		return false, errors.Wrap(err, "cannot look for the right to read the context's credential")
 	}
-	// A binding that is already being deleted, as with its namespace, counts as gone.
+	// A RoleBinding that is already being deleted, for example together with its namespace, counts as gone.
 	return b.DeletionTimestamp == nil && framework.Ours(b, p.Identity, "") == nil, nil
 }
 

@@ -72,7 +72,7 @@ func TestDeletionWaitsForWhateverNamesTheContext(t *testing.T) {
 	}
 }
 
-// The Context names the environments that it waits for; they report their own blockers.
+// A deleted Context lists the environments that it waits for. The environments report their own blockers.
 func TestDeletionNamesWhatGoesFirst(t *testing.T) {
 	boundary, claim := on("edge")[1], &steading.Context{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "edge"}}
 	w := newWorld(t, boundary, tokenIn("edge-admin", goodToken))
@@ -179,7 +179,7 @@ func TestAKeptCredentialThatSomebodyDeletes(t *testing.T) {
 	})
 }
 
-// A credential stored under the previous composite's UID is not deleted.
+// After a restore, the composite has a new UID. A credential that was stored under the previous UID is not deleted.
 func TestDeletionAfterARestore(t *testing.T) {
 	w := newWorld(t, tokenIn("edge-admin", goodToken))
 	w.until("ready", ready)
@@ -207,7 +207,8 @@ func TestEverythingDeletedAtOnce(t *testing.T) {
 	}
 }
 
-// The deletion may need the new credential, and its own backoff can last hours.
+// A failed read of the renewed credential is retried soon. The deletion may need that credential, and the deletion's own backoff can last
+// hours.
 func TestARenewedCredentialIsReadAgainSoon(t *testing.T) {
 	w := newWorld(t, on("edge")[1], tokenIn("edge-admin", goodToken))
 	w.until("ready", ready)
@@ -225,7 +226,8 @@ func TestARenewedCredentialIsReadAgainSoon(t *testing.T) {
 	}
 }
 
-// The stored credential has expired, and the environments cannot be deleted without a valid one.
+// A new credential is accepted while the Context is being deleted: the stored credential has expired, and the environments cannot be
+// deleted without a valid one.
 func TestACredentialIsRenewedWhileTheContextLeaves(t *testing.T) {
 	boundary := on("edge")[1]
 	w := newWorld(t, boundary, tokenIn("edge-admin", goodToken))

@@ -13,11 +13,11 @@ import (
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
-// dependents are the managed resources of the environments on a Cluster.
+// dependents holds the names of the environments on a Cluster, and of their managed resources.
 type dependents struct {
 	// names lists the resources by kind and name.
 	names framework.Standing
-	// staying and leaving name their environments; leaving ones are being deleted.
+	// leaving lists the environments whose resources are being deleted, and staying lists the environments whose resources are not.
 	staying, leaving framework.Standing
 }
 

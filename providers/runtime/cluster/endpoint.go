@@ -24,7 +24,7 @@ import (
 const (
 	dialTimeout    = 10 * time.Second
 	requestTimeout = 10 * time.Second
-	// A connection that has been idle for the duration silence is pinged, and closed if no reply arrives within pingTimeout.
+	// A connection that has been idle for pingAfterIdle is pinged, and closed if no reply arrives within pingTimeout.
 	pingAfterIdle = 5 * time.Second
 	pingTimeout   = 5 * time.Second
 )
@@ -33,7 +33,7 @@ const (
 type Endpoint struct {
 	// Server is https://host:port.
 	Server string
-	// CA is the only authority that the server's certificate may come from, PEM.
+	// CA is the PEM-encoded certificate authority that must have signed the API server's certificate. No other authority is trusted.
 	CA         []byte
 	Credential Credential
 	// Policy restricts the IP addresses that may be dialed.

@@ -83,7 +83,7 @@ type apiServer struct {
 	mu       sync.Mutex
 	override http.HandlerFunc
 	version  string
-	uid      types.UID // of its namespace kube-system
+	uid      types.UID // UID of the namespace kube-system
 	watchers map[chan struct{}]bool
 	ended    bool
 	asked    []string // requested paths
@@ -116,7 +116,7 @@ func (s *apiServer) endpoint() Endpoint {
 	return Endpoint{Server: s.URL, CA: s.ca.pem, Credential: Credential{token: goodToken}, Policy: loopback}
 }
 
-// answerWith overrides the handler. Nil restores the default.
+// answerWith overrides the server's handler. A nil handler restores the default handler.
 func (s *apiServer) answerWith(h http.HandlerFunc) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -133,7 +133,8 @@ func (s *apiServer) cut() {
 	}
 }
 
-// end closes all watches and rejects new ones. Close waits for open requests, and monitors reconnect at once.
+// end closes all watches and rejects new ones. Without this, Close would block: it waits for open requests, and monitors reconnect
+// immediately.
 func (s *apiServer) end() {
 	s.mu.Lock()
 	s.ended = true
@@ -241,7 +242,7 @@ func probe(t *testing.T, e Endpoint) (answer, error) {
 	return e.probe(ctx, c)
 }
 
-// notIn fails when text holds one of the secrets.
+// notIn fails the test if text contains one of the secrets.
 func notIn(t *testing.T, text string, secrets ...string) {
 	t.Helper()
 	for _, s := range secrets {

@@ -25,9 +25,9 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
-// A registered cluster gets the same roles and admission policies as the platform's cluster; the condition Guarded reports on them.
-// All Contexts on a cluster share these objects. Each adds an annotation with its credential's user, whom the policies exempt as they
-// do the provider. The last Context to be deleted removes the objects.
+// A registered cluster gets the same roles and admission policies as the platform's cluster, and the condition Guarded reports on them. All
+// Contexts on a cluster share these objects. Each Context adds an annotation with the user name of its credential. The policies exempt
+// these users, as they exempt the provider on the platform's cluster. The last Context to be deleted removes the objects.
 
 // A guard manages the roles and admission policies on a registered cluster on behalf of one Context.
 type guard struct {
@@ -54,7 +54,7 @@ func newGuardClient(cfg *rest.Config) (client.Client, error) {
 	return client.New(cfg, client.Options{Scheme: runtime.NewScheme(), Mapper: m})
 }
 
-// faults holds the first error among the roles and the first among the policies.
+// faults holds the first error that occurred for a role, and the first error that occurred for an admission policy.
 type faults struct{ roles, policies error }
 
 // add records an object's error, which may be nil.
@@ -66,7 +66,7 @@ func (f *faults) add(of *unstructured.Unstructured, err error) {
 	*first = cmp.Or(*first, err)
 }
 
-// stale returns the desired form of each missing or outdated object. Objects that cannot be checked go into faults.
+// stale returns the desired form of each missing or outdated role and policy. Errors for objects that cannot be checked are returned in f.
 func (g guard) stale(ctx context.Context) (stale []*unstructured.Unstructured, f faults) {
 	wanted, err := manifests()
 	if err != nil {
@@ -93,7 +93,7 @@ func (g guard) read(ctx context.Context, want *unstructured.Unstructured) (*unst
 	return have, errors.Wrapf(err, "cannot read %s %s", want.GetKind(), want.GetName())
 }
 
-// unserved reports whether a NotFound error refers to the kind rather than the object.
+// unserved reports whether a NotFound error means that the API server does not serve the kind, rather than that the object is missing.
 func unserved(err error) bool {
 	var s kerrors.APIStatus
 	return errors.As(err, &s) && (s.Status().Details == nil || s.Status().Details.Name == "")
@@ -125,8 +125,8 @@ func (g guard) next(ctx context.Context, want *unstructured.Unstructured) (*unst
 	return next, nil
 }
 
-// foreign accepts an object that this provider did not install, if its content matches. A Steading installation on that cluster may have
-// created it, for example.
+// foreign checks an existing object that this provider did not install, and returns an error unless its content matches want. For example,
+// a Steading installation on that cluster may have created the object.
 func (g guard) foreign(have, want *unstructured.Unstructured) error {
 	for _, part := range []string{"spec", "rules"} {
 		if !ensure.Within(want.Object[part], have.Object[part]) && !matchesEarlierRole(have, want) {
@@ -163,8 +163,8 @@ func (g guard) install(ctx context.Context, stale []*unstructured.Unstructured, 
 	return false
 }
 
-// remove withdraws the context from each object, and deletes those that no other context uses. Policies go first, so that they cannot
-// block the rest. It continues after an error and returns the first one.
+// remove removes the context's annotation from each role and policy, and deletes the objects that no other context uses. It handles the
+// policies first, so that they cannot block the removal of the roles. It continues after an error, and returns the first error.
 func (g guard) remove(ctx context.Context) error {
 	wanted, err := manifests()
 	if err != nil {
@@ -251,7 +251,7 @@ func merged(from ...map[string]string) map[string]string {
 	return all
 }
 
-// refused returns the API server's message if the request is forbidden or the kind is not served.
+// refused returns the API server's message and true if err means that the request is forbidden or the kind is not served.
 func refused(err error) (string, bool) {
 	if kerrors.IsForbidden(err) || kerrors.IsNotFound(err) || meta.IsNoMatchError(err) {
 		return framework.CleanMessage(err.Error()), true

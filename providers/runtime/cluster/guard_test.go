@@ -33,7 +33,7 @@ func installed(t *testing.T, g guard) {
 	}
 }
 
-// passes returns the expression by which a policy recognizes the provider.
+// passes returns the CEL expression by which an admission policy recognizes the provider.
 func passes(t *testing.T, s *apiServer) string {
 	t.Helper()
 	u := s.objects.named("refuse-changing-namespaces.steading.dev")
@@ -127,7 +127,7 @@ func TestAnnotationsOfGuardsFit(t *testing.T) {
 	}
 }
 
-// The memory limits also apply to reading roles and policies.
+// The memory limits for responses from a tenant's API server also apply to reading roles and policies.
 func TestTheGuardIsReadWithinBounds(t *testing.T) {
 	s := newAPIServer(t, nil)
 	s.answerWith(func(w http.ResponseWriter, _ *http.Request) { w.Header().Set("Content-Type", "application/yaml") })

@@ -50,8 +50,8 @@ func (e Endpoints) Of(ctx context.Context, tenant, name string) (Endpoint, error
 	return k.endpoint, nil
 }
 
-// Dial opens a plain TCP connection, over which the caller's client runs its own TLS. It first verifies the server's certificate at the
-// same IP address, because the tenant could have pointed the hostname at another host.
+// Dial opens a plain TCP connection to the API server, over which the caller's client runs its own TLS. Dial first verifies the server's
+// certificate on a separate connection to the same IP address, because the tenant could have pointed the hostname at another host.
 func (e Endpoint) Dial(ctx context.Context) (net.Conn, error) {
 	server, err := url.Parse(e.Server)
 	if err != nil {

@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// A state is the result of a monitor's last probe.
+// A state holds the result of a monitor's last probe.
 type state struct {
 	// tried is false until the first probe ends.
 	tried bool
@@ -34,12 +34,12 @@ func (s state) same(o state) bool {
 
 // probeIntervals holds a monitor's probe intervals.
 type probeIntervals struct {
-	// first and most bound the backoff for an unreachable endpoint, which only the monitor retries.
+	// first and most are the initial and the maximum backoff for an unreachable endpoint. Only the monitor retries such an endpoint.
 	first, most time.Duration
 	// blind is the probe interval if the credential does not have permission to watch.
 	blind time.Duration
-	// proof is the probe interval during a watch. The API server authenticates a watch only at its start, and serves it for up to an
-	// hour after the credential is revoked.
+	// proof is the probe interval during a watch. Probes are needed to detect a revoked credential: the API server authenticates a watch
+	// only at its start, and serves it for up to an hour after the revocation.
 	proof time.Duration
 }
 
@@ -113,7 +113,7 @@ func (l *monitor) run(ctx context.Context) {
 	}
 }
 
-// check probes the endpoint. One that was up must fail twice to count as down.
+// check probes the endpoint. An endpoint that was reachable must fail two probes in a row to count as unreachable.
 func (l *monitor) check(ctx context.Context, c *http.Client) state {
 	a, err := l.endpoint.probe(ctx, c)
 	if err != nil && l.state().up() {
@@ -126,7 +126,8 @@ func (l *monitor) check(ctx context.Context, c *http.Client) state {
 	return state{tried: true, answer: a}
 }
 
-// record stores a probe's result, and enqueues the Cluster if the result changed. After a failure, the last successful answer is retained.
+// record stores a probe's result, and enqueues the Cluster if the result changed. After a failure, the version, user and UID from the last
+// successful probe are retained.
 func (l *monitor) record(s state) {
 	l.mu.Lock()
 	if s.problem != nil {
@@ -140,8 +141,8 @@ func (l *monitor) record(s state) {
 	}
 }
 
-// watched lists the watch requests in order of preference: the admission policies, to detect drift, or else a namespace that every
-// cluster has.
+// watched lists the watch requests in order of preference. The first watches the admission policies, to detect drift. The fallback watches
+// the namespace kube-system, which every cluster has.
 var watched = []string{
 	"/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicies?" + url.Values{
 		"watch": {"true"}, "allowWatchBookmarks": {"true"}, "labelSelector": {names.LabelManagedBy + "=" + names.ManagedBy}}.Encode(),

@@ -11,7 +11,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// quick contains short probe intervals for tests.
+// quick holds short probe intervals for tests.
 var quick = probeIntervals{first: 10 * time.Millisecond, most: 50 * time.Millisecond, blind: 20 * time.Millisecond, proof: time.Hour}
 
 // within waits up to ten seconds for a condition.
@@ -51,7 +51,7 @@ func TestALineSeesThatAServerGoesAndComesBack(t *testing.T) {
 	within(t, "up again, upgraded", func() bool { return l.state().up() && l.state().version == "v1.36.0" })
 }
 
-// The server keeps serving an open watch after its credential is revoked.
+// The API server keeps serving an open watch after the credential is revoked, so the monitor must detect the revocation by probing.
 func TestARevokedCredentialIsNoticed(t *testing.T) {
 	often := quick
 	often.proof = 20 * time.Millisecond

@@ -21,7 +21,7 @@ func newMonitors(p probeIntervals) *monitors {
 	return &monitors{pace: p, byCluster: map[string]map[string]*monitor{}}
 }
 
-// hold monitors exactly these endpoints for the Cluster.
+// hold starts monitors for the given endpoints of a Cluster, and stops the Cluster's other monitors.
 func (l *monitors) hold(ctx context.Context, cluster string, endpoints ...Endpoint) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -70,7 +70,8 @@ func (l *monitors) start(ctx context.Context, cluster string, e Endpoint) *monit
 	return n
 }
 
-// get returns the endpoint's monitor. A reconcile that is still running after shutdown may get an idle one without a result.
+// get returns the endpoint's monitor. A reconcile that is still running after shutdown may get a monitor that is not running and has no
+// probe result.
 func (l *monitors) get(cluster string, e Endpoint) *monitor {
 	l.mu.Lock()
 	defer l.mu.Unlock()

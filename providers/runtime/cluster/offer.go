@@ -11,15 +11,15 @@ import (
 	"github.com/steading-dev/steading/providers/internal/credential"
 )
 
-// An offer is the endpoint that the claim specifies, and the source of its credential.
+// An offer holds the endpoint that the Context specifies, and the source of its credential.
 type offer struct {
 	endpoint Endpoint
 	source   string
-	// cluster is the UID that the probe found; see [answer].
+	// cluster is the UID of the cluster's namespace kube-system, as found by the probe; see [answer].
 	cluster types.UID
 }
 
-// claimed returns the credential.Context of a Cluster. The binding's CA hash is empty if caBundle contains no certificate.
+// claimed returns the credential.Context of a Cluster. Its Binding.CASHA256 is empty if spec.caBundle contains no certificate.
 func claimed(mg *v1alpha1.Cluster) credential.Context {
 	p := mg.Spec.ForProvider
 	hash, _ := seal.CASHA256(p.CABundle)
@@ -29,7 +29,8 @@ func claimed(mg *v1alpha1.Cluster) credential.Context {
 	}
 }
 
-// readOffer reads the claim's endpoint. An [UnreachedError] means that it is invalid, any other error that the read failed.
+// readOffer reads the endpoint that the Context specifies. An [UnreachedError] means that the endpoint is invalid. Any other error means
+// that the read failed.
 func (e *external) readOffer(ctx context.Context, mg *v1alpha1.Cluster) (offer, error) {
 	p := mg.Spec.ForProvider
 	sealed := p.Credentials.Age != ""

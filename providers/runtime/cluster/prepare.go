@@ -11,7 +11,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 )
 
-// prepare sets up the RoleBinding, ExternalSecret and watches for the claim's credential. An inline credential needs none of them.
+// prepare sets up the RoleBinding, ExternalSecret and watches that are needed to read the Context's credential. An inline credential needs
+// none of them.
 func (e *external) prepare(ctx context.Context, mg *v1alpha1.Cluster) error {
 	p := mg.Spec.ForProvider
 	if p.Credentials.ExternalSecret == nil {
@@ -34,7 +35,7 @@ func (e *external) readAccess() tenantrefs.Permissions {
 	return tenantrefs.Permissions{Provider: names.ProviderRuntime, Client: e.client, Reader: e.reader, Uncached: e.reader, Claims: e.o.Claims}
 }
 
-// unrequestOld deletes the ExternalSecret of a claim that no longer specifies one.
+// unrequestOld deletes the ExternalSecret of a Context that no longer specifies an ExternalSecret.
 func (e *external) unrequestOld(ctx context.Context, mg *v1alpha1.Cluster) error {
 	if mg.Status.AtProvider.Credential == "" || mg.Status.ObservedGeneration == mg.Generation {
 		return nil

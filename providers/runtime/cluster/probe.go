@@ -32,11 +32,12 @@ const maxResponseBytes = 1 << 20
 
 const anonymous = "system:anonymous"
 
-// An answer is the result of a successful probe.
+// An answer holds the result of a successful probe.
 type answer struct {
 	version string
 	user    string
-	// cluster is the UID of kube-system, which distinguishes clusters that reuse a URL. It is empty if the credential may not read it.
+	// cluster is the UID of the namespace kube-system, which distinguishes clusters that reuse a URL. It is empty if the credential may not
+	// read that namespace.
 	cluster types.UID
 }
 
@@ -117,8 +118,8 @@ func (e Endpoint) requestJSON(ctx context.Context, c *http.Client, method, path 
 	return nil
 }
 
-// do sends a request, and retries if the connection is reset. A server that rejects a client certificate sends an alert and closes,
-// and reading that alert races with the failing write.
+// do sends a request, and retries if the connection is reset. A server that rejects a client certificate sends a TLS alert and closes the
+// connection. The client's write can fail before the alert is read, so a retry is needed to get the real error.
 func (e Endpoint) do(ctx context.Context, c *http.Client, method, path string, body []byte) (res *http.Response, err error) {
 	for range 5 {
 		req, rerr := e.request(ctx, method, path, body)
@@ -203,7 +204,7 @@ func (e Endpoint) failed(err error) error {
 	case errors.As(err, new(*tls.CertificateVerificationError)):
 		return problem(steading.ReasonCAMismatch, "%s", unverified(err))
 	case errors.As(err, &remote) && remote.Op == "remote error" && strings.Contains(remote.Err.Error(), "certificate"):
-		// A TLS alert about our certificate. Its type is not exported.
+		// The server sent a TLS alert about the client certificate. The alert's type is not exported, so its text is matched.
 		return problem(steading.ReasonCredentialRefused, "the server refuses the %s during the TLS handshake (%s)", e.Credential, remote.Err)
 	case errors.As(err, &record), strings.Contains(err.Error(), "server gave HTTP response to HTTPS client"):
 		return problem(steading.ReasonWrongAnswer, "it does not speak TLS: check spec.server")

@@ -9,8 +9,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/ensure"
 )
 
-// matchesEarlierRole reports whether a role on a cluster has the rules of an earlier release. That is acceptable because a credential may be
-// unable to add the newer permissions, and the features of that release do not need them.
+// matchesEarlierRole reports whether a role on a cluster has the rules of an earlier Steading release. Such a role is accepted, because the
+// Context's credential may be unable to add the newer permissions. The features of the earlier release work without them.
 func matchesEarlierRole(have, want *unstructured.Unstructured) bool {
 	switch name := want.GetName(); {
 	case have == nil, name != names.EnvironmentDeployerRole && name != names.EnvironmentOwnerRole:

@@ -96,7 +96,7 @@ func (c *connector) policy(ctx context.Context, mg *v1alpha1.Cluster) (addressfi
 	return p, err
 }
 
-// registerCluster registers the stored endpoint for the other controllers, if it has changed.
+// registerCluster adds the stored endpoint to clusterSet for the other controllers, unless the same endpoint is already registered.
 func (e *external) registerCluster(mg *v1alpha1.Cluster) error {
 	key := e.stored.endpoint.key() + string(e.stored.cluster)
 	if !e.registered.changes(mg.Name, key) {

@@ -34,7 +34,7 @@ func TestACertificateThatIsApplies(t *testing.T) {
 
 func TestAnotherSpellingOfTheServerIsNoMove(t *testing.T) {
 	w := newWorld(t, tokenIn("edge-admin", goodToken))
-	// Earlier releases stored the URL with the port 443.
+	// Store the URL with an explicit port 443, as earlier releases did.
 	e := &external{connector: w.c, proof: &offer{endpoint: Endpoint{Server: "https://edge.example:443"}}}
 	if err := e.storeVerified(t.Context(), w.get()); err != nil {
 		t.Fatal(err)

@@ -25,13 +25,13 @@ const (
 	keyCluster = "cluster"
 )
 
-// storedOffer is a Cluster's last working offer, stored in a Secret in steading-system.
+// storedOffer holds a Cluster's last working endpoint, and the Secret in steading-system that stores it.
 type storedOffer struct {
 	secret *corev1.Secret
 	offer
 }
 
-// isOther reports whether seen differs from the stored cluster UID. It is false if either is unknown.
+// isOther reports whether the cluster UID seen differs from the stored cluster UID. It returns false if either UID is unknown.
 func (k *storedOffer) isOther(seen types.UID) bool {
 	return k.cluster != "" && seen != "" && seen != k.cluster
 }
@@ -40,8 +40,8 @@ func (k *storedOffer) replaced() *UnreachedError {
 	return problem(steading.ReasonWrongAnswer, "another cluster answers at %s than the one that the context was registered with", k.endpoint.Server)
 }
 
-// identityCheck verifies the cluster's UID whenever a namespace is not found. Another cluster may just have taken over the URL, and its 404
-// would make environments look deleted.
+// identityCheck is a transport that verifies the cluster's UID whenever a namespace is not found. Another cluster may just have taken over
+// the URL, and a 404 from that cluster would make environments look deleted.
 type identityCheck struct {
 	http.RoundTripper
 	to storedOffer
@@ -63,7 +63,7 @@ func (f identityCheck) RoundTrip(req *http.Request) (*http.Response, error) {
 	return res, nil
 }
 
-// moves reports whether an offer points to a different server or cluster.
+// moves reports whether an offer has a different server URL or cluster UID than the stored endpoint.
 func (k *storedOffer) moves(of *offer) bool {
 	return of.endpoint.Server != k.endpoint.Server || k.isOther(of.cluster)
 }
@@ -79,7 +79,7 @@ func (e *external) readStored(ctx context.Context, mg *v1alpha1.Cluster) (*store
 	return &storedOffer{secret: s, offer: offer{endpoint: at, source: s.Annotations[credential.AnnotationSource], cluster: types.UID(s.Data[keyCluster])}}, nil
 }
 
-// storeVerified stores the verified offer.
+// storeVerified writes the verified endpoint in e.proof to the Cluster's Secret.
 func (e *external) storeVerified(ctx context.Context, mg *v1alpha1.Cluster) error {
 	at := e.proof.endpoint
 	data := at.Credential.data()

@@ -75,7 +75,7 @@ func newWorld(t *testing.T, objects ...client.Object) *world {
 
 var edgeIdentity = v1alpha1.Identity{Tenant: "acme", UID: "0a1b2c3d-1111-2222-3333-444455556666"}
 
-// cluster returns the Cluster for the claim, with the credential in Secret edge-admin.
+// cluster returns the Cluster for the fixture's Context, with the credential in Secret edge-admin.
 func (w *world) cluster() *v1alpha1.Cluster {
 	return &v1alpha1.Cluster{
 		ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "acme-edge", UID: "uid-of-the-cluster", Generation: 1,

@@ -14,10 +14,10 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// These limits, in bytes of memory, apply to all of a tenant's clusters together. Tenants control those API servers, but share the
-// provider's memory.
+// These limits, in bytes of memory, apply to all of a tenant's clusters together. They are needed because tenants control the API servers
+// of their clusters, but share the provider's memory.
 const (
-	// maxAnswers limits the responses being read at one time.
+	// maxAnswers limits the total size of the responses that are being read at one time.
 	maxAnswers = 32 << 20
 	// maxEvent limits one watch event. By default, etcd limits objects to 1.5 MiB.
 	maxEvent = 4 << 20
@@ -31,7 +31,8 @@ type tenantMemory struct {
 	stored, gathered atomic.Int64
 }
 
-// These are the estimated overheads of decoded JSON, in bytes. An array element as short as {} can become a Pod.
+// These are the estimated memory overheads, in bytes, of a decoded JSON array element and object member. The element cost is high because
+// an element as short as {} can be decoded into a whole Pod.
 const (
 	elementCost = 512
 	memberCost  = 32
@@ -50,8 +51,8 @@ func excess(what string, most int) *ExcessError {
 		what, most>>20)}
 }
 
-// Bounded wraps a transport for a tenant's API server. It limits the decoded size of responses, and accepts only JSON and text, whose
-// size it can estimate. Anything else fails with an [ExcessError].
+// Bounded wraps a transport for a tenant's API server. It limits the decoded size of responses, and accepts only JSON and text, whose size
+// it can estimate. A response that is too large or has another content type fails with an [ExcessError].
 func Bounded(rt http.RoundTripper) http.RoundTripper { return (&budget{}).bound(nil)(rt) }
 
 // errConcurrentLimit rejects a response that exceeds the limit only because of concurrent responses. The caller retries.
@@ -81,12 +82,13 @@ func (b *bounded) RoundTrip(req *http.Request) (*http.Response, error) {
 		return nil, err
 	}
 	if res.StatusCode == http.StatusSwitchingProtocols && req.Header.Get("Upgrade") != "" {
-		return res, nil // This is an upgraded connection. Its reader must set a limit, as Exec does.
+		return res, nil // The connection was upgraded and is not limited here. Its reader must set a limit, as Exec does.
 	}
 	a := &answerBody{body: res.Body, bounded: b, watch: isWatch(req)}
 	switch kind, _, err := mime.ParseMediaType(res.Header.Get("Content-Type")); {
 	case err != nil, strings.HasPrefix(kind, "text/"):
-		// Text is used only as an error message. Without a content type, client-go would decode the body.
+		// Mark the body as plain text, which client-go uses only as an error message. Without a content type, client-go would decode the
+		// body.
 		res.Header.Set("Content-Type", "text/plain")
 	case kind == "application/json":
 		a.json = &jsonCost{}
@@ -127,7 +129,8 @@ func isWatch(req *http.Request) bool {
 	return w == "true" || w == "1"
 }
 
-// An answerBody counts a decompressed response as it is read, and fails at the limit.
+// An answerBody wraps a decompressed response body. It estimates the memory cost of the body as it is read, and fails when the cost exceeds
+// a limit.
 type answerBody struct {
 	*bounded
 	body  io.ReadCloser
@@ -136,7 +139,7 @@ type answerBody struct {
 
 	mu     sync.Mutex
 	closed bool
-	held   int64 // charged to the budget
+	held   int64 // bytes charged to the budget
 	over   *ExcessError
 }
 
@@ -174,7 +177,8 @@ func (a *answerBody) count(p []byte) *ExcessError {
 	return a.over
 }
 
-// weigh returns the cost of the response so far, or of a watch's current event. The cost of an oversized event is never reset.
+// weigh returns the estimated memory cost of the response up to and including p. For a watch, the cost is reset after each complete event,
+// unless that event exceeded maxEvent.
 func (a *answerBody) weigh(p []byte) int64 {
 	if a.json == nil {
 		return a.held + int64(len(p))
@@ -190,7 +194,7 @@ func (a *answerBody) weigh(p []byte) int64 {
 	return held
 }
 
-// hold sets the body's charge and returns the budget's total.
+// hold sets the number of bytes that this body charges to the budget, and returns the budget's new total.
 func (a *answerBody) hold(held int64) int64 {
 	used := a.budget.used.Add(held - a.held)
 	a.held = held
@@ -204,7 +208,7 @@ type jsonCost struct {
 	open            []byte // stack of open brackets
 }
 
-// next returns a byte's cost and whether it ends a top-level value.
+// next returns the estimated memory cost of the byte c, and whether c ends a top-level value.
 func (j *jsonCost) next(c byte) (cost int64, ended bool) {
 	switch {
 	case j.escaped:
@@ -217,7 +221,7 @@ func (j *jsonCost) next(c byte) (cost int64, ended bool) {
 	return 1, false
 }
 
-// mark handles a byte outside strings.
+// mark implements next for a byte that is not inside a JSON string.
 func (j *jsonCost) mark(c byte) (cost int64, ended bool) {
 	switch c {
 	case '"':

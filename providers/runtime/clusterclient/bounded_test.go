@@ -70,8 +70,8 @@ func wrote(w io.Writer, what string) error {
 	return err
 }
 
-// hostile holds oversized responses for Namespaces, which are listed on every cluster. Each handler reports whether it handled the
-// request.
+// hostile holds handlers that send oversized responses for Namespaces, which are listed on every cluster. Each handler reports whether it
+// handled the request.
 var hostile = map[string]struct {
 	answer func(w http.ResponseWriter, r *http.Request) bool
 	says   string
@@ -140,8 +140,8 @@ func events(w http.ResponseWriter, r *http.Request) {
 	})
 }
 
-// maxGrowth is the allowed heap growth. It is well above 32 MiB, because a response is read into a slice that is copied as it grows, and
-// the copies are not garbage-collected immediately.
+// maxGrowth is the allowed heap growth. It is well above the 32 MiB response limit: a response is read into a slice that is copied as it
+// grows, and the copies are not garbage-collected immediately.
 const maxGrowth = 192 << 20
 
 // growth monitors the heap, and returns a function that reports its peak growth.
@@ -174,8 +174,8 @@ func growth(t *testing.T) func() uint64 {
 	}
 }
 
-// A tenant's API server must not exhaust the shared provider's memory. Its watches stop with an explanation, and restart after a
-// pause.
+// A tenant's API server must not exhaust the memory of the shared provider. The watches on that cluster stop with an explanatory error, and
+// restart after a pause.
 func TestATenantsServerExhaustsNothing(t *testing.T) {
 	for name, tc := range hostile {
 		t.Run(name, func(t *testing.T) {
@@ -303,7 +303,7 @@ func TestOnlyJSONIsTakenFromATenantsServer(t *testing.T) {
 	}
 }
 
-// Brackets and commas inside strings must not affect the estimate.
+// Brackets and commas inside strings must not affect the estimated memory cost of JSON.
 func TestWhatJSONTakes(t *testing.T) {
 	for in, want := range map[string]int64{
 		`{}`:               2 + memberCost,
@@ -324,7 +324,7 @@ func TestWhatJSONTakes(t *testing.T) {
 	}
 }
 
-// Completed events no longer count against the budget.
+// Completed watch events no longer count against the memory budget, so a watch can run indefinitely.
 func TestAWatchMayLastForEver(t *testing.T) {
 	event, _ := json.Marshal(map[string]any{"type": "ADDED", "object": map[string]string{"a": strings.Repeat("a", 1<<16)}}) //nolint:errchkjson // It is plain.
 	b := &budget{}

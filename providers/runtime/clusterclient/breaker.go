@@ -15,8 +15,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/addressfilter"
 )
 
-// A breaker blocks requests to a cluster after five consecutive failures, and then allows one every ten seconds. It blocks all of them
-// while the Cluster controller reports an outage.
+// A breaker is a circuit breaker that blocks requests to a cluster after five consecutive failures, and then allows one request every ten
+// seconds. It blocks all requests while the Cluster controller reports an outage.
 type breaker struct {
 	name  string
 	kind  Kind
@@ -69,10 +69,10 @@ func (b *breaker) RoundTrip(req *http.Request) (*http.Response, error) {
 	var known Cause
 	switch {
 	case errors.Is(err, context.Canceled):
-		// The caller cancelled, which is not the cluster's fault.
+		// Do not count a failure: the caller canceled the request.
 		done(nil)
 	case errors.As(err, &known):
-		// A server responded, but it is not the expected one.
+		// Do not count a failure: a server responded, although it is not the expected server.
 		done(nil)
 		return nil, b.unreachable(known)
 	case err != nil:
@@ -89,7 +89,7 @@ func (b *breaker) RoundTrip(req *http.Request) (*http.Response, error) {
 	return res, err
 }
 
-// count records the result of a request that was sent.
+// count records the outcome of a sent request in the request metric.
 func (b *breaker) count(res *http.Response, err error) {
 	result := "error"
 	switch {
@@ -101,8 +101,9 @@ func (b *breaker) count(res *http.Response, err error) {
 	requests.WithLabelValues(string(b.kind), result).Inc()
 }
 
-// follow wraps the deployers' transport. Their requests are counted and are blocked by an open breaker, but never trip it: one chart's slow
-// requests must not make a cluster unavailable to all tenants. A 401 is passed through, so that the deployer's token is renewed.
+// follow wraps the transport of the deployer ServiceAccounts. Their requests appear in the metrics and are blocked by an open breaker, but
+// never trip the breaker: one chart's slow requests must not make a cluster unavailable to all tenants. A 401 response is passed through,
+// so that the deployer's token is renewed.
 func (b *breaker) follow(rt http.RoundTripper) http.RoundTripper {
 	return follower{breaker: b, inner: rt}
 }

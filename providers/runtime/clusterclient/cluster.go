@@ -40,7 +40,7 @@ const (
 const (
 	requestTimeout = 15 * time.Second
 	syncTimeout    = 2 * time.Second
-	// versionAge is how long a server's version and kinds are cached.
+	// versionAge is how long an API server's version and kinds are cached.
 	versionAge = 5 * time.Minute
 )
 
@@ -48,7 +48,7 @@ const (
 type Cluster struct {
 	// Name is the cluster's name from [NameOf].
 	Name string
-	// Client acts as the provider, uncached.
+	// Client is an uncached client with the provider's credential for the cluster.
 	Client client.Client
 	// Cache holds all Namespaces, and the objects of other watched kinds that have an environment label.
 	Cache client.Reader
@@ -63,16 +63,16 @@ type Cluster struct {
 	informers cache.Cache
 	dispatch  func(string, client.Object)
 	tokens    tokens
-	holdings  *tenantMemory   // shared by the tenant's clusters; nil for the platform's, which has no limits
+	holdings  *tenantMemory   // shared by the tenant's clusters; nil for the platform's cluster, which has no limits
 	memory    *informerMemory // nil for the platform's cluster
-	// excess is the exceeded limit that stopped the watches, or nil.
+	// excess is the error for the exceeded memory limit that stopped the watches, or nil.
 	excess atomic.Pointer[ExcessError]
 	// exceeded is closed to stop the watches.
 	exceeded chan struct{}
 	// watched is when the watches started, or nil.
 	watched atomic.Pointer[time.Time]
 
-	// gate caches the gate's namespace once wantGate has closed gateWanted.
+	// gate is the cache of the gate's namespace. It starts when wantGate closes gateWanted.
 	gate       cache.Cache
 	gateWanted chan struct{}
 	wantGate   func()
@@ -93,10 +93,10 @@ func newCluster(name string, kind Kind, cfg *rest.Config, h *tenantMemory, dispa
 	cfg = rest.CopyConfig(cfg)
 	cfg.Wrap(RefuseRedirects)
 	cfg.Wrap(c.breaker.wrap)
-	// Leave fairness to the API server. A client-side limiter would make tenants wait for each other.
+	// Disable client-side rate limiting, which would make tenants wait for each other, and leave fairness to the API server.
 	cfg.QPS, cfg.RateLimiter = -1, nil
 
-	watching := rest.CopyConfig(cfg) // Watches outlive any timeout.
+	watching := rest.CopyConfig(cfg) // Copy before Timeout is set, because watches must not time out.
 	watching.Wrap(watched)
 	cfg.Wrap(wrap)
 	cfg.Timeout = requestTimeout
@@ -113,8 +113,8 @@ func newCluster(name string, kind Kind, cfg *rest.Config, h *tenantMemory, dispa
 	if c.Metadata, err = metadata.NewForConfig(cfg); err != nil {
 		return nil, err
 	}
-	// The cache uses the mapper that does not refresh, so a cluster without HTTPRoutes causes no repeated discovery. Their watch
-	// starts once another caller discovers the kind.
+	// The cache uses the mapper that does not refresh, so that a cluster without the HTTPRoute kind causes no repeated discovery. The
+	// HTTPRoute watch starts once another caller discovers the kind.
 	mapper, err := newStaticMapper(c.Mapper.DeferredDiscoveryRESTMapper)
 	if err != nil {
 		return nil, err
@@ -216,7 +216,7 @@ func (c *Cluster) Refresh() {
 	c.Mapper.Reset()
 }
 
-// ErrNotYet means that a cluster is not registered or synced yet, as is normal just after a start.
+// ErrNotYet means that a cluster is not registered or synced yet, as is normal just after the provider starts.
 var ErrNotYet = errors.New("it has not been checked since the provider started")
 
 var errUnknownContext = errors.New("no such context is registered")

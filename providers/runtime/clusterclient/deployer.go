@@ -20,8 +20,8 @@ import (
 // tokenLife is the lifetime of a deployer token. A token is renewed after four fifths of its lifetime.
 const tokenLife = time.Hour
 
-// Deployer returns a config that authenticates only as a namespace's steading-deployer account. Its short-lived token is cached and
-// renewed. The error is NotFound if the account does not exist.
+// Deployer returns a REST config that authenticates only as a namespace's steading-deployer ServiceAccount. The short-lived token is cached
+// and renewed. The error is NotFound if the ServiceAccount does not exist.
 func (c *Cluster) Deployer(ctx context.Context, namespace string) (*rest.Config, error) {
 	if _, err := c.tokens.get(ctx, namespace); err != nil {
 		return nil, fmt.Errorf("cannot act as the account %s of namespace %s: %w", names.Deployer, namespace, err)
@@ -33,8 +33,9 @@ func (c *Cluster) Deployer(ctx context.Context, namespace string) (*rest.Config,
 	return cfg, nil
 }
 
-// anonymously returns a config without credentials whose clients share one transport. Helm creates a client per object, and client-go
-// does not share connections between configs with a custom dialer.
+// anonymously returns a copy of cfg without credentials, whose clients all share one transport. Without the shared transport, each client
+// would open its own connection: Helm creates a client per object, and client-go does not share connections between configs with a custom
+// dialer.
 func anonymously(cfg *rest.Config, wrap transport.WrapperFunc) (*rest.Config, error) {
 	out := rest.AnonymousClientConfig(cfg)
 	server, _, err := rest.DefaultServerUrlFor(out)
@@ -45,7 +46,8 @@ func anonymously(cfg *rest.Config, wrap transport.WrapperFunc) (*rest.Config, er
 	if err != nil {
 		return nil, err
 	}
-	// These settings now live in the transport. client-go infers the scheme from them, so Host must include it.
+	// Clear the settings that are now part of the transport. client-go would infer the URL scheme from the TLS settings, so Host must now
+	// include the scheme.
 	out.TLSClientConfig, out.Dial, out.Proxy = rest.TLSClientConfig{}, nil, nil
 	out.Host, out.Transport = server.String(), wrap(RefuseRedirects(base))
 	out.QPS, out.RateLimiter, out.Timeout = -1, nil, requestTimeout
@@ -58,7 +60,7 @@ func closeIdle(rt http.RoundTripper) {
 	}
 }
 
-// A bearer adds the deployer's current token to each request.
+// A bearer is a transport that adds the deployer's current token to each request.
 type bearer struct {
 	inner     http.RoundTripper
 	tokens    *tokens
@@ -74,7 +76,7 @@ func (b *bearer) RoundTrip(req *http.Request) (*http.Response, error) {
 	req.Header.Set("Authorization", "Bearer "+value)
 	res, err := b.inner.RoundTrip(req)
 	if err == nil && res.StatusCode == http.StatusUnauthorized {
-		// The account may have been recreated. The next request fetches a new token.
+		// The ServiceAccount may have been recreated. Discard the token, so that the next request fetches a new one.
 		b.tokens.forget(b.namespace, value)
 	}
 	return res, err
@@ -117,7 +119,7 @@ func (t *tokens) get(ctx context.Context, namespace string) (string, error) {
 		}
 		return "", err
 	}
-	// The server may shorten the requested lifetime.
+	// Use the returned expiry, because the API server may shorten the requested lifetime.
 	life := time.Until(tr.Status.ExpirationTimestamp.Time)
 	tk.value, tk.renew = tr.Status.Token, time.Now().Add(life*4/5)
 	return tk.value, nil

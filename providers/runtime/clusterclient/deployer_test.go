@@ -99,7 +99,7 @@ func TestDeployerTokens(t *testing.T) {
 	}
 }
 
-// A recreated namespace has a new ServiceAccount.
+// Cached tokens are dropped with their namespace, because a recreated namespace has a new ServiceAccount.
 func TestTokensGoWithTheirNamespace(t *testing.T) {
 	tk, _ := issuing(time.Hour, nil)
 	cl := &Cluster{tokens: tokens{client: tk.client, byNamespace: map[string]*token{}}, dispatch: func(string, client.Object) {}}
@@ -247,7 +247,8 @@ func asking(t *testing.T, rt http.RoundTripper) func() error {
 	}
 }
 
-// Each reconcile creates a client, and Helm one per object. With a custom dialer, client-go would open a connection for each.
+// Deployer clients must share connections. Each reconcile creates a client, and Helm creates one per object. With a custom dialer,
+// client-go would open a connection for each client.
 func TestDeployersShareConnections(t *testing.T) {
 	dialed := &atomic.Int32{}
 	s := httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

@@ -18,8 +18,8 @@ const (
 	execProtocol               = "v4.channel.k8s.io"
 	streamStdout, streamStatus = 1, 3
 
-	// execTimeout is long enough for an overloaded node to start a command. If a freeze command gets no response, its container is
-	// restarted.
+	// execTimeout is long enough for an overloaded node to start a command. A timeout is costly: if the command that freezes a container
+	// gets no response, that container is restarted.
 	execTimeout = 25 * time.Second
 	maxOutput   = 16 << 10
 )

@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// GateTable returns the metadata-only object by which the ConfigMaps in the gate's namespace are watched.
+// GateTable returns the metadata-only object that identifies ConfigMaps for the watch on the gate's namespace.
 func GateTable() client.Object {
 	return &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: corev1.SchemeGroupVersion.String(), Kind: "ConfigMap"}}
 }
@@ -25,8 +25,8 @@ func GateDeployment() client.Object {
 	return &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: appsv1.SchemeGroupVersion.String(), Kind: "Deployment"}}
 }
 
-// newGateCache creates the cache of the gate's namespace. It is separate, so that missing permissions in that namespace do not break the
-// main cache.
+// newGateCache creates the cache of the gate's namespace. This cache is separate from the main cache, so that missing permissions in that
+// namespace do not break the main cache.
 func newGateCache(cfg *rest.Config, mapper meta.RESTMapper, k *informerMemory) (cache.Cache, error) {
 	return cache.New(cfg, cache.Options{
 		Scheme: scheme.Scheme, Mapper: mapper, DefaultTransform: slim, NewInformer: k.newInformer,

@@ -22,7 +22,7 @@ func newStaticMapper(asks meta.RESTMapper) (staticMapper, error) {
 			return staticMapper{}, err
 		}
 		if !scheme.Scheme.Recognizes(kind) {
-			continue // Not every server serves this kind.
+			continue // Leave this kind to discovery, since not every API server serves it.
 		}
 		scope := meta.RESTScopeNamespace
 		if _, ok := obj.(*corev1.Namespace); ok {
@@ -33,7 +33,7 @@ func newStaticMapper(asks meta.RESTMapper) (staticMapper, error) {
 	return staticMapper{RESTMapper: asks, known: known}, nil
 }
 
-// RESTMapping falls back to discovery for other kinds.
+// RESTMapping returns the static mapping of a watched built-in kind, and falls back to discovery for other kinds.
 func (u staticMapper) RESTMapping(kind schema.GroupKind, versions ...string) (*meta.RESTMapping, error) {
 	if m, err := u.known.RESTMapping(kind, versions...); err == nil {
 		return m, nil

@@ -13,13 +13,13 @@ import (
 	toolscache "k8s.io/client-go/tools/cache"
 )
 
-// objectCost is an object's estimated memory overhead over its wire size, in bytes.
+// objectCost is the estimated number of bytes that an object takes in memory in addition to its serialized size.
 const objectCost = 1 << 10
 
 // informerMemory tracks the memory of the informers on a tenant's cluster.
 type informerMemory struct {
 	onExcess func(*ExcessError)
-	// stored counts cached objects, and gathered those of unfinished lists.
+	// stored is the memory of cached objects. gathered is the memory of objects in unfinished lists.
 	stored, gathered part
 	// turn is a semaphore that lets one informer list at a time, which limits concurrent responses.
 	turn chan struct{}
@@ -27,7 +27,7 @@ type informerMemory struct {
 	refused atomic.Pointer[refusal]
 }
 
-// A refusal is the error of an informer's list request.
+// A refusal holds the error of a rejected list request, and identifies the informer that sent the request.
 type refusal struct {
 	of  *listAccountant
 	err error
@@ -51,16 +51,16 @@ type part struct {
 	all  *atomic.Int64
 }
 
-// add updates both counters and returns the tenant's total.
+// add adds more to the cluster's counter and to the tenant's counter, and returns the tenant's total.
 func (p *part) add(more int64) int64 {
 	p.mine.Add(more)
 	return p.all.Add(more)
 }
 
-// store accounts for an added, changed or deleted object. Either argument may be nil.
+// store updates the memory counters for an added, changed or deleted object. Either argument may be nil.
 func (k *informerMemory) store(before, after any) {
 	if k != nil {
-		_ = k.note(&k.stored, weight(after)-weight(before)) // onExcess reports it.
+		_ = k.note(&k.stored, weight(after)-weight(before)) // Ignore the error: onExcess reports it.
 	}
 }
 
@@ -71,7 +71,7 @@ func (k *informerMemory) note(of *part, more int64) *ExcessError {
 	}
 	over := excess("has namespaces and objects with an environment's label that", maxKept)
 	k.onExcess(over)
-	k.giveBack() // Otherwise the tenant's other clusters would exceed the limit until this one's watches end.
+	k.giveBack() // Release now, or the tenant's other clusters would exceed the limit until this cluster's watches end.
 	return over
 }
 
@@ -86,7 +86,8 @@ func weight(obj any) int64 {
 	return objectCost
 }
 
-// newInformer returns an informer that accounts for its lists. The event handler accounts for cached objects.
+// newInformer returns an informer that counts the memory of its unfinished lists. The memory of cached objects is counted by the event
+// handler.
 func (k *informerMemory) newInformer(lw toolscache.ListerWatcher, obj runtime.Object, resync time.Duration, indexers toolscache.Indexers) toolscache.SharedIndexInformer {
 	if k != nil {
 		g := &listAccountant{informerMemory: k, from: toolscache.ToListerWatcherWithContext(lw)}
@@ -95,8 +96,8 @@ func (k *informerMemory) newInformer(lw toolscache.ListerWatcher, obj runtime.Ob
 	return toolscache.NewSharedIndexInformer(lw, obj, resync, indexers)
 }
 
-// listAccountant accounts for an informer's unfinished list: its pages, or a watch's initial events. A server could send either without
-// end.
+// listAccountant counts the memory of an informer's unfinished list, which consists of list pages or of a watch's initial events. An API
+// server could send an endless series of either.
 type listAccountant struct {
 	*informerMemory
 	from toolscache.ListerWatcherWithContext
@@ -114,7 +115,7 @@ func (g *listAccountant) list(ctx context.Context, o metav1.ListOptions) (runtim
 		g.done()
 	}
 	if o.ResourceVersion == "0" {
-		o.ResourceVersion = "" // With "0", the server's watch cache returns everything in one page.
+		o.ResourceVersion = "" // Clear it: with "0", the API server's watch cache returns everything in one page.
 	}
 	page, err := g.from.ListWithContext(ctx, o)
 	g.recordListError(err)
@@ -130,7 +131,8 @@ func (g *listAccountant) list(ctx context.Context, o metav1.ListOptions) (runtim
 	return page, nil
 }
 
-// recordListError records the first rejected list request, and clears it once that informer's requests are no longer rejected.
+// recordListError records the first list request that the API server rejected. It clears the record once the requests of the same informer
+// are no longer rejected.
 func (g *listAccountant) recordListError(err error) {
 	if first := g.refused.Load(); first != nil && first.of != g {
 		return
@@ -174,5 +176,5 @@ func (g *listAccountant) gather(obj runtime.Object) error {
 	return nil
 }
 
-// done releases the charge for the list.
+// done subtracts the memory of the list from the gathered counter.
 func (g *listAccountant) done() { g.gathered.add(-g.sum.Swap(0)) }

@@ -13,7 +13,8 @@ import (
 	toolscache "k8s.io/client-go/tools/cache"
 )
 
-// A server can send endless small objects: in list pages, initial watch events or later events.
+// The memory limit must also hold if an API server sends an endless series of small objects, in list pages, initial watch events or later
+// events.
 func TestWhatIsWatchedHasACap(t *testing.T) {
 	large := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Name: "a", Annotations: map[string]string{"a": strings.Repeat("a", 1<<20)}}}
 	const fits = maxKept/(1<<20) - 1 // Each object has a small overhead beyond its annotation.
@@ -68,7 +69,7 @@ func TestWhatIsWatchedHasACap(t *testing.T) {
 	}
 }
 
-// The limit is per tenant, because a tenant can point many Contexts at one hostile server.
+// The memory limit is per tenant, because a tenant can point many Contexts at one hostile API server.
 func TestATenantsContextsShareWhatTheyMayTake(t *testing.T) {
 	clusterSet := New()
 	for _, name := range []string{"acme-a", "acme-b", "globex-a"} {

@@ -10,7 +10,8 @@ var requests = prometheus.NewCounterVec(prometheus.CounterOpts{
 	Help: "Requests to environments' clusters, by kind of cluster and outcome (HTTP status class, error, canceled, or broken if held back).",
 }, []string{"target", "outcome"})
 
-// breakersOpen is computed at each scrape, so that removed or replaced clusters drop out.
+// breakersOpen describes the gauge of open circuit breakers. The gauge is computed at each scrape, so that removed or replaced clusters are
+// not counted.
 var breakersOpen = prometheus.NewDesc("steading_target_breakers_open",
 	"Unreachable clusters, whose requests are held back, by kind of cluster.", []string{"target"}, nil)
 

@@ -5,8 +5,8 @@ import (
 	"net/http"
 )
 
-// RefuseRedirects turns a redirect into a [RedirectError], so that no request or credential is sent to another URL. API servers redirect
-// none of the provider's requests.
+// RefuseRedirects wraps a transport to turn a redirect into a [RedirectError], so that no request or credential is sent to another URL. A
+// real API server redirects none of the provider's requests.
 func RefuseRedirects(rt http.RoundTripper) http.RoundTripper { return noRedirects{rt} }
 
 // A RedirectError means that a server responded with a redirect.

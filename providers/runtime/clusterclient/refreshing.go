@@ -11,11 +11,12 @@ import (
 	"k8s.io/utils/clock"
 )
 
-// refreshPause limits how often an unknown kind causes rediscovery, which tenants can trigger.
+// refreshPause is the minimum interval between rediscoveries that an unknown kind causes. The limit is needed because tenants can trigger
+// such rediscoveries.
 const refreshPause = 30 * time.Second
 
-// A Mapper is a RESTMapper that repeats discovery, rate limited, when a kind is unknown. The mapper of client-go would keep its first
-// result.
+// A Mapper is a RESTMapper that repeats discovery, rate limited, when a kind is unknown. The mapper of client-go would keep using its first
+// discovery result.
 type Mapper struct {
 	*restmapper.DeferredDiscoveryRESTMapper
 
@@ -46,7 +47,8 @@ func (m *Mapper) since(at time.Time) bool {
 	return m.refreshed.After(at)
 }
 
-// refresh invalidates the cache, at most once per refreshPause. It reports whether the cache has been invalidated since the time asked.
+// refresh invalidates the discovery cache, at most once per refreshPause. It reports whether the cache was invalidated at or after the
+// given time.
 func (m *Mapper) refresh(asked time.Time) bool {
 	m.mu.Lock()
 	defer m.mu.Unlock()

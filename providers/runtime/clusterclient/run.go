@@ -20,15 +20,15 @@ const (
 	streamStderr = 2
 	// pingEvery is the ping interval that prevents load balancers from closing the connection of a command without output.
 	pingEvery = 20 * time.Second
-	// maxTail is how much of a command's output is retained. maxMessage is the maximum size of one message from the kubelet, with a
-	// generous margin.
+	// maxTail is how many bytes at the end of a command's output are retained. maxMessage is the maximum size of one message from the
+	// kubelet, with a generous margin.
 	maxTail, maxMessage = 64 << 10, 1 << 20
 )
 
 // ErrUnfinished means that a command's exit status was not received. Kubernetes cannot stop a command, so it may still be running.
 var ErrUnfinished = errors.New("its end was not seen")
 
-// Output is the captured output of a command.
+// Output holds the captured output of a command.
 type Output struct {
 	// Complaint is the line of stderr that best explains the failure.
 	Complaint string
@@ -53,7 +53,7 @@ func run(ctx context.Context, transport http.RoundTripper, address string) (Outp
 	switch {
 	case err != nil && answer != nil:
 		return Output{}, fmt.Errorf("the cluster answers %d to its start", answer.StatusCode)
-	case err != nil: // The error contains the URL, which includes the command.
+	case err != nil: // Do not return err: it contains the URL, which includes the command.
 		return Output{}, ErrUnfinished
 	}
 	defer conn.CloseNow() //nolint:errcheck // It was only read.
@@ -95,7 +95,7 @@ func (t *transcript) add(stream byte, text []byte) {
 
 func (t *transcript) output() Output {
 	tail := t.tail
-	if t.cut { // A partial line may contain part of a secret, which could not be redacted.
+	if t.cut { // Drop the partial first line: it may contain part of a secret, which could not be redacted.
 		_, tail, _ = bytes.Cut(tail, []byte("\n"))
 	}
 	return Output{Complaint: t.stderr.String(), Tail: string(tail)}
@@ -107,7 +107,7 @@ func keepAlive(ctx context.Context, conn *websocket.Conn) {
 		case <-ctx.Done():
 			return
 		case <-time.After(pingEvery):
-			_ = conn.Ping(ctx) // The reader detects a closed connection.
+			_ = conn.Ping(ctx) // Ignore the error: the read loop detects a closed connection.
 		}
 	}
 }
@@ -124,6 +124,6 @@ func failureOf(text []byte) error {
 	if d := status.Details; d != nil && len(d.Causes) > 0 && d.Causes[0].Type == "ExitCode" {
 		return fmt.Errorf("exit code %.3s", d.Causes[0].Message)
 	}
-	// The container runtime's cause comes last, after IDs that differ from run to run.
+	// Return only the end of the message: the container runtime puts the cause last, after IDs that differ from run to run.
 	return fmt.Errorf("it did not start: %s", status.Message[max(0, len(status.Message)-120):])
 }

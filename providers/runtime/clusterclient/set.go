@@ -18,7 +18,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A Set holds the clusters that environments run on, by [NameOf]. Add it to the manager, which starts the watches.
+// A Set holds the clusters that environments run on, keyed by [NameOf]. Add the Set to the manager, which starts the watches.
 type Set struct {
 	mu          sync.Mutex
 	run         context.Context //nolint:containedctx // Watches outlive the caller of Add. Nil until started.
@@ -94,7 +94,8 @@ func (s *Set) Get(ctx context.Context, name string) (*Cluster, error) {
 	return r.Cluster, r.synced(ctx)
 }
 
-// Explain sets why a cluster is unreachable, so that all controllers report the same cause as its Cluster. Nil clears it.
+// Explain sets the cause why a cluster is unreachable, so that all controllers report the same cause as the Cluster controller. A nil cause
+// clears it.
 func (s *Set) Explain(name string, why Cause) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -108,7 +109,8 @@ func (s *Set) Explain(name string, why Cause) {
 	}
 }
 
-// startupGracePeriod is the grace period for registering all clusters after a start, and for a cluster's first cache sync.
+// startupGracePeriod is the time allowed for registering all clusters after the provider starts, and for a cluster's first cache sync.
+// Until it elapses, callers get ErrNotYet.
 const startupGracePeriod = 30 * time.Second
 
 // unknown returns the error for an unregistered cluster.
@@ -145,7 +147,7 @@ func (s *Set) start(r *running) {
 // excessPause is how long a cluster stays unwatched after exceeding a memory limit.
 const excessPause = 5 * time.Minute
 
-// watch watches a cluster until ctx is done. If it exceeds a memory limit, its caches are dropped and the watches restart after a
+// watch watches a cluster until ctx is done. If the cluster exceeds a memory limit, its caches are dropped and the watches restart after a
 // pause.
 func (s *Set) watch(ctx context.Context, r *running) {
 	for s.round(ctx, r); ctx.Err() == nil; s.round(ctx, r) {
@@ -164,7 +166,7 @@ func pause(ctx context.Context) {
 	}
 }
 
-// round watches until ctx is done or a limit is exceeded. A successful sync clears the previous ExcessError.
+// round runs a cluster's watches until ctx is done or a memory limit is exceeded. A successful cache sync clears the previous ExcessError.
 func (s *Set) round(ctx context.Context, r *running) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -178,7 +180,8 @@ func (s *Set) round(ctx context.Context, r *running) {
 	r.watch(ctx)
 }
 
-// replace swaps a Cluster for a fresh one. It returns nil if the cluster was removed or replaced meanwhile.
+// replace replaces r in the Set with a new Cluster that has empty caches, and returns the replacement. It returns nil if r was removed or
+// replaced in the meantime.
 func (s *Set) replace(r *running) *running {
 	cl, err := r.anew()
 	if err != nil {
@@ -196,7 +199,7 @@ func (s *Set) replace(r *running) *running {
 	return n
 }
 
-// Excess returns the limit that a cluster's watches last exceeded, or nil.
+// Excess returns the error for the memory limit that a cluster's watches last exceeded, or nil.
 func (s *Set) Excess(name string) *ExcessError {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -228,12 +231,12 @@ func (s *Set) stop(name string) {
 	}
 }
 
-// debounceDelay delays enqueuing, so that a burst of events causes one reconcile. A starting workload sends about a dozen, milliseconds
-// apart.
+// debounceDelay delays enqueuing, so that a burst of events causes one reconcile. A starting workload causes about a dozen events,
+// milliseconds apart.
 const debounceDelay = 50 * time.Millisecond
 
-// Subscribe returns a source that enqueues the result of mapped for each event of a kind on any cluster. Except for Namespaces, only
-// objects with an environment label are watched.
+// Subscribe returns a source for the events of a kind on all clusters. For each event, it enqueues the requests that the function mapped
+// returns. Except for Namespaces, only objects with an environment label are watched.
 func (s *Set) Subscribe(kind client.Object, mapped func(name string, obj client.Object) []reconcile.Request) source.Source {
 	return source.Func(func(_ context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
 		s.mu.Lock()

@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/addressfilter"
 )
 
-// An unregistered cluster returns ErrNotYet during the grace period after a start.
+// Get returns ErrNotYet for an unregistered cluster during the grace period after the provider starts.
 func TestUnknownContexts(t *testing.T) {
 	for name, tc := range map[string]struct {
 		started time.Duration
@@ -93,7 +93,7 @@ func TestWhatMayNotBeWatchedIsSaid(t *testing.T) {
 	}
 }
 
-// An IP address that the policy rejects must be reported as such, not as an outage.
+// If the address policy rejects the cluster's IP address, that rejection must be reported instead of an outage.
 func TestWhyAClusterIsNotReached(t *testing.T) {
 	allowed := []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}
 	for name, tc := range map[string]struct {
@@ -165,7 +165,8 @@ type found xpv2.ConditionReason
 func (f found) Error() string                         { return "found " + string(f) }
 func (f found) ConditionReason() xpv2.ConditionReason { return xpv2.ConditionReason(f) }
 
-// A cause set by Explain replaces the callers' own errors. A CA mismatch, for example, would look like an outage to them.
+// A cause set by Explain replaces the errors that callers would get from their own requests. Otherwise a CA mismatch, for example, would
+// look like an outage to the callers.
 func TestWhatIsKnownOfAContextIsSaid(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
@@ -181,7 +182,7 @@ func TestWhatIsKnownOfAContextIsSaid(t *testing.T) {
 		says string
 	}{
 		{found(steading.ReasonCAMismatch), steading.ReasonCAMismatch, "found CAMismatch"},
-		{nil, steading.ReasonTargetUnreachable, "context edge: it"}, // It is either not synced yet or unreachable.
+		{nil, steading.ReasonTargetUnreachable, "context edge: it"}, // The cluster is either not synced yet or unreachable.
 	} {
 		clusterSet.Explain("acme-edge", tc.why)
 		_, err := clusterSet.Get(ctx, "acme-edge")
@@ -191,8 +192,8 @@ func TestWhatIsKnownOfAContextIsSaid(t *testing.T) {
 	}
 }
 
-// No request is sent during a known outage, because a different cluster might answer. The error is always the same, which avoids
-// status writes.
+// No request is sent during a known outage, because a different cluster might answer. The returned error is always the same, so that it
+// causes no repeated status writes.
 func TestNobodyAsksAClusterThatIsNotReached(t *testing.T) {
 	for name, known := range map[string]bool{"Known": true, "JustFound": false} {
 		t.Run(name, func(t *testing.T) {
@@ -219,7 +220,7 @@ func TestNobodyAsksAClusterThatIsNotReached(t *testing.T) {
 	}
 }
 
-// A 401 from a tenant's cluster becomes CredentialRefused. One from the platform's cluster is passed through.
+// A 401 from a tenant's cluster becomes CredentialRefused. A 401 from the platform's cluster is passed through.
 func TestARevokedCredentialIsSaid(t *testing.T) {
 	refuses := roundTrip(func(*http.Request) (*http.Response, error) { return answer(http.StatusUnauthorized) })
 	if err := asking(t, newBreaker("acme-edge", Context).wrap(refuses))(); !errors.As(err, new(*UnreachableError)) || ReasonOf(err) != steading.ReasonCredentialRefused {

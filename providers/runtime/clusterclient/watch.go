@@ -23,7 +23,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// watched lists the kinds that are watched on every cluster. Secrets are excluded, because the provider may read only its own.
+// watched lists the kinds that are watched on every cluster. Secrets are excluded, because the provider may read only its own Secrets.
 func watched() []client.Object {
 	return []client.Object{
 		&corev1.Namespace{}, &corev1.ResourceQuota{}, &corev1.LimitRange{}, &corev1.ServiceAccount{},
@@ -50,7 +50,7 @@ func newCache(cfg *rest.Config, mapper meta.RESTMapper, k *informerMemory) (cach
 	return cache.New(cfg, cache.Options{
 		Scheme: scheme.Scheme, Mapper: mapper, DefaultTransform: slim, NewInformer: k.newInformer,
 		DefaultLabelSelector: ours, ByObject: map[client.Object]cache.ByObject{&corev1.Namespace{}: {Label: labels.Everything()}},
-		// Reads must not start informers: a forbidden one would keep the cache from ever syncing.
+		// Reads must not start informers: an informer without permission to watch would keep the cache from ever syncing.
 		ReaderFailOnMissingInformer:  true,
 		DefaultUnsafeDisableDeepCopy: ptr.To(false),
 	})

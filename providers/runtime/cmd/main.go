@@ -48,7 +48,7 @@ import (
 // name is the name of the provider, its lease and its event source.
 const name = names.ProviderRuntime
 
-// flags are this provider's flags in addition to those common to all providers.
+// flags holds the command-line flags that this provider has in addition to the flags common to all providers.
 type flags struct {
 	Relay      relay.Flags `embed:""`
 	ReadImages bool        `default:"true" negatable:"" help:"Ask the registry of a claim's image for its volumes and command."`
@@ -58,7 +58,7 @@ type flags struct {
 
 func main() {
 	render.ServeIfAsked()
-	// Helm quotes conflicting values in the standard log, and they may come from a Secret.
+	// Discard the standard log: Helm quotes conflicting chart values there, and those values may come from a Secret.
 	log.SetOutput(io.Discard)
 	f, r := providermain.Flags{}, flags{}
 	k := kong.Parse(&f, kong.Embed(&r), kong.Name(name), kong.Description("Makes Steading's tenants and environments true."), kong.UsageOnError())

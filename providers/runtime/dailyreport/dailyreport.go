@@ -26,7 +26,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/signingkey"
 )
 
-// These are the delays until the next attempt.
+// daily is the delay after an accepted report. firstRetry and lastRetry are the initial and the maximum delay after a failed attempt.
 const (
 	daily      = 24 * time.Hour
 	firstRetry = time.Minute
@@ -46,8 +46,8 @@ type Reconciler struct {
 	Clock    clock.PassiveClock
 }
 
-// Reconcile records a report in the status before it posts it. That write fails if the cached config is stale, so no report is sent twice
-// or without being recorded.
+// Reconcile records a report in the status before it posts the report. The status write fails if the cached ClusterProviderConfig is stale,
+// so no report is sent twice or without being recorded.
 func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	config := &v1alpha1.ClusterProviderConfig{}
 	if err := r.Client.Get(ctx, req.NamespacedName, config); err != nil || req.Name != names.DefaultProviderConfig || config.Spec.Report == nil {
@@ -64,7 +64,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 			status.Attempt.Failures += last.Attempt.Failures
 		}
 	}
-	// The attempt counts as failed until it is accepted, in case the process exits in the meantime.
+	// Record the attempt as failed until the receiver accepts the report, in case the provider exits in the meantime.
 	status.Attempt.NextAt = metav1.NewTime(now.Add(retryAfter(status.Attempt.Failures)))
 	sent, unsendable := r.compose(ctx, config, now)
 	if unsendable != nil {
@@ -116,7 +116,7 @@ func (r *Reconciler) compose(ctx context.Context, config *v1alpha1.ClusterProvid
 	}, nil
 }
 
-// record writes the outcome, even if the config has changed during the request.
+// record writes the outcome of an attempt to the status, even if the ClusterProviderConfig changed while the report was being posted.
 func (r *Reconciler) record(ctx context.Context, status *v1alpha1.ReportStatus) error {
 	return retry.RetryOnConflict(retry.DefaultBackoff, func() error {
 		configs := &v1alpha1.ClusterProviderConfigList{}

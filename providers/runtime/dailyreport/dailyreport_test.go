@@ -80,7 +80,7 @@ func newWorld(t *testing.T, codes ...int) *world {
 	return w
 }
 
-// reconcile sets spec.report, and reconciles as a newly started process.
+// reconcile sets spec.report and reconciles once, as a newly started provider would.
 func (w *world) reconcile(t *testing.T, to *v1alpha1.ReportSettings) *v1alpha1.ReportStatus {
 	t.Helper()
 	config, key := &v1alpha1.ClusterProviderConfig{}, client.ObjectKey{Name: names.DefaultProviderConfig}

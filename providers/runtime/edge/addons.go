@@ -39,8 +39,8 @@ var definitionKind = schema.GroupVersionKind{Group: "apiextensions.k8s.io", Vers
 // crdRetryInterval is the retry interval for watching a kind whose CRD is new.
 const crdRetryInterval = time.Second
 
-// addons watches the CRDs of external-dns and cert-manager and, while they exist, their objects in steading-edge. Both are
-// optional, and installing them later needs no restart.
+// addons watches the CRDs of external-dns and cert-manager. While a CRD exists, it also watches the objects of that kind in steading-edge.
+// Both addons are optional, and can be installed later without restarting the provider.
 type addons struct {
 	log logging.Logger
 	// definitions caches the metadata of CRDs.
@@ -53,7 +53,7 @@ type addons struct {
 	subscribers []func(obj client.Object)
 }
 
-// newAddons adds the watches to the manager.
+// newAddons creates the watches of the addons, and adds them to the manager.
 func newAddons(mgr manager.Manager, o framework.Options) (*addons, error) {
 	mine := labels.SelectorFromSet(labels.Set{names.LabelManagedBy: names.ManagedBy})
 	secret := &metav1.PartialObjectMetadata{}
@@ -135,7 +135,8 @@ func (a *addons) defined(ctx context.Context, kind schema.GroupVersionKind, ther
 	}
 }
 
-// observable returns the object to watch for a kind. Metadata is enough, except for challenges, whose domain is only in their spec.
+// observable returns the object to watch for a kind. Metadata is enough, except for cert-manager's Challenges, whose domain is only in
+// their spec.
 func observable(kind schema.GroupVersionKind) client.Object {
 	if kind == challengeKind {
 		u := &unstructured.Unstructured{}
@@ -164,10 +165,11 @@ func (a *addons) watch(ctx context.Context, obj client.Object) {
 		}
 	}
 	<-ctx.Done()
-	_ = a.objects.RemoveInformer(context.WithoutCancel(ctx), obj) // The informer may never have started.
+	_ = a.objects.RemoveInformer(context.WithoutCancel(ctx), obj) // Ignore the error: the informer may never have started.
 }
 
-// Subscribe returns a source that enqueues the result of mapped for each event on the watched CRDs and objects.
+// Subscribe returns a source for the events of the watched CRDs and objects. For each event, it enqueues the requests that the function
+// mapped returns.
 func (a *addons) Subscribe(mapped func(ctx context.Context, obj client.Object) []reconcile.Request) source.Source {
 	return source.Func(func(ctx context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
 		a.mu.Lock()

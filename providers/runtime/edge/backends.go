@@ -22,7 +22,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/gateconfig"
 )
 
-// defaultPort is the backend port unless the claim or the Service selects another.
+// defaultPort is the backend port, unless the Environment selects another port, or the Service has no such port but has one named "http".
 const defaultPort = 80
 
 var policyKind = networkingv1.SchemeGroupVersion.WithKind("NetworkPolicy")
@@ -31,13 +31,13 @@ var policyKind = networkingv1.SchemeGroupVersion.WithKind("NetworkPolicy")
 type backend struct {
 	v1alpha1.ExposedService
 	number int32
-	// found is the Service, and port its exposed port. Found is nil if either is missing.
+	// found is the Service, and port is its exposed port. found is nil if the Service or the port does not exist.
 	found *corev1.Service
 	port  corev1.ServicePort
 	// lack describes the missing Service or port. It is nil if both exist.
 	lack error
 
-	// paths are the backends for individual paths of the host. Each has a path, and no host.
+	// paths holds the backends for individual paths of the host. In each of them, path is set and Host is empty.
 	paths []backend
 	path  string
 }
@@ -48,7 +48,8 @@ func backendOf(s v1alpha1.ExposedService, all []corev1.Service) backend {
 	return backend{ExposedService: s, number: cmp.Or(port.Port, defaultPort), found: service, port: port, lack: err}
 }
 
-// servedBy reports whether the backend's Service belongs to a Release. It is also true if the Service does not exist yet.
+// servedBy reports whether the backend's Service belongs to the Release with the parameters r. It also returns true if the Service does not
+// exist yet.
 func (b backend) servedBy(r v1alpha1.ReleaseParameters) bool {
 	if b.found == nil {
 		return true
@@ -56,8 +57,8 @@ func (b backend) servedBy(r v1alpha1.ReleaseParameters) bool {
 	return b.found.Labels[names.LabelComponent] == cmp.Or(r.Component, &v1alpha1.ReleaseComponent{}).Name
 }
 
-// observeBackends finds each service's port and plans the network policies that open it. A host without a Service keeps its route, so that
-// no other environment can claim the host.
+// observeBackends finds each service's port, and plans the network policies that open those ports. A host whose Service is missing keeps
+// its route, so that no other environment can take the host.
 func (e *external) observeBackends(ctx context.Context, p v1alpha1.EdgeParameters, pl *targetNamespace, services []v1alpha1.ExposedService, in *namespaceState) ([]backend, error) {
 	all := &corev1.ServiceList{}
 	if err := pl.deployer.List(ctx, all, client.InNamespace(p.Namespace)); err != nil {
@@ -85,7 +86,7 @@ func (e *external) observeBackends(ctx context.Context, p v1alpha1.EdgeParameter
 		case b.lack != nil:
 			missing = append(missing, b.lack.Error())
 		case (service.Labels[names.LabelComponent]+service.Labels[names.LabelService] != "" || p.Gate.NeedsLogin()) && len(service.Spec.Selector) > 0:
-			// If no sign-in is required, the runtime chart opens its own ports.
+			// The runtime's Service needs a policy only if sign-in is required. Otherwise the runtime chart opens its own ports.
 			policies = append(policies, ingressPolicyFor(p, b.key(), service.Spec.Selector, b.port))
 		}
 	}
@@ -99,7 +100,8 @@ func (e *external) observeBackends(ctx context.Context, p v1alpha1.EdgeParameter
 	return backends, observePolicies(ctx, p, pl, policies, in)
 }
 
-// find returns the Service and port for an exposed service. It never guesses a port, which might expose a database.
+// find returns the Service and port for an exposed service. Without an explicit port, it accepts only port 80 or the port named "http",
+// because guessing might expose a database.
 func find(s v1alpha1.ExposedService, all []corev1.Service) (*corev1.Service, corev1.ServicePort, error) {
 	i := slices.IndexFunc(all, func(o corev1.Service) bool { return o.Name == s.Service })
 	if i < 0 {
@@ -123,7 +125,7 @@ func find(s v1alpha1.ExposedService, all []corev1.Service) (*corev1.Service, cor
 		s.Service, wanted[0], cmp.Or(strings.Join(choices, " or "), "a service with a TCP port"), fieldOf(s))
 }
 
-// fieldOf returns the claim's field that lists the service.
+// fieldOf returns the path of the Environment field that lists the service.
 func fieldOf(s v1alpha1.ExposedService) string {
 	if s.Host == "" {
 		return "spec.expose.routes"
@@ -131,7 +133,8 @@ func fieldOf(s v1alpha1.ExposedService) string {
 	return "spec.expose.services"
 }
 
-// noService returns the error for a missing Service, with suggestions. Many charts append their own name to the release name.
+// noService returns the error for a missing Service. The error suggests Services whose names extend the missing name, because many charts
+// append their own name to the release name.
 func noService(s v1alpha1.ExposedService, all []corev1.Service) error {
 	var others, longer []string
 	for _, o := range all {
@@ -149,13 +152,13 @@ func noService(s v1alpha1.ExposedService, all []corev1.Service) error {
 
 // installing reports whether a Release of the environment may be about to create Services.
 func (e *external) installing(ctx context.Context, id v1alpha1.Identity) bool {
-	releases, _ := e.releases(ctx, id) // The cache fails only when the manager stops.
+	releases, _ := e.releases(ctx, id) // Ignore the error: the cache fails only when the manager stops.
 	return slices.ContainsFunc(releases, func(r v1alpha1.Release) bool {
 		return r.Status.AtProvider.State == "" || r.Status.AtProvider.State == v1alpha1.ReleaseDeploying || framework.Behind(&r)
 	})
 }
 
-// releases lists an environment's Releases by name.
+// releases returns an environment's Releases, sorted by name.
 func (e *external) releases(ctx context.Context, id v1alpha1.Identity) ([]v1alpha1.Release, error) {
 	l := &v1alpha1.ReleaseList{}
 	err := e.cache.List(ctx, l, client.InNamespace(names.SystemNamespace), client.MatchingLabels{names.LabelComposite: string(id.UID)})
@@ -163,8 +166,8 @@ func (e *external) releases(ctx context.Context, id v1alpha1.Identity) ([]v1alph
 	return l.Items, errors.Wrap(err, "cannot list the environment's Releases")
 }
 
-// ingressPolicyFor returns a network policy that opens one port of a Service's pods. If sign-in is required, it allows only the gate. Otherwise it
-// allows all sources, since the ingress controller may run anywhere.
+// ingressPolicyFor returns a network policy that opens one port of a Service's pods. If sign-in is required, the policy allows only the
+// gate. Otherwise the policy allows all sources, since the ingress controller may run anywhere.
 func ingressPolicyFor(p v1alpha1.EdgeParameters, service string, pods map[string]string, port corev1.ServicePort) *networkingv1.NetworkPolicy {
 	policy := &networkingv1.NetworkPolicy{
 		ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace, Name: names.RouteOf(p.Identity.Tenant, service)},

@@ -41,8 +41,8 @@ import (
 // root is the path of the module's root directory.
 const root = "../../../"
 
-// A bench is a control plane that reconciles Edges with the provider's real permissions. Polls are an hour apart, so only watches
-// drive it.
+// A bench is a test control plane that reconciles Edges with the provider's real permissions. Polls are an hour apart, so only watch events
+// cause reconciles.
 type bench struct {
 	client.Client
 	plane *local.Plane
@@ -175,7 +175,7 @@ func (b *bench) define(t *testing.T, m edgeoperators.Module) {
 	}
 }
 
-// environment creates the claim and the objects that a Boundary would.
+// environment creates the Environment, and the objects that its Boundary would create.
 func (b *bench) environment(t *testing.T, name string) v1alpha1.Identity {
 	t.Helper()
 	claim := &unstructured.Unstructured{Object: map[string]any{}}

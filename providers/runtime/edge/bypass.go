@@ -17,8 +17,9 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/gateconfig"
 )
 
-// findLoginBypass reports a route or network policy that bypasses sign-in. An admission policy rejects new ones, and those of charts are removed
-// at the next deployment. findLoginBypass finds those that were created manually beforehand, or on a cluster without the admission policies.
+// findLoginBypass returns a problem if a route or network policy in the namespace bypasses sign-in. An admission policy rejects new objects
+// of this sort, and those that a chart created are removed at its next deployment. findLoginBypass finds the remaining cases: objects that
+// were created manually before sign-in was required, or on a cluster without the admission policies.
 func (e *external) findLoginBypass(ctx context.Context, p v1alpha1.EdgeParameters, pl *targetNamespace) (*problem, error) {
 	var doors []client.Object
 	for _, kind := range []schema.GroupVersionKind{ingressKind, httpRouteKind} {

@@ -32,8 +32,9 @@ type certificateState struct {
 	asked bool
 }
 
-// observeCertificate plans changes to the Certificate and reports the progress of issuance. An existing Certificate stays if the issuer
-// is unset, because issuers limit reissuing. None is requested for a domain that is taken.
+// observeCertificate plans changes to the Certificate and reports the progress of issuance. An existing Certificate is retained if the
+// operator unsets the issuer, because issuers limit reissuing. No Certificate is requested for a domain that conflicts with another
+// environment's domain.
 func (e *external) observeCertificate(ctx context.Context, mg *v1alpha1.Edge, services []v1alpha1.ExposedService, taken *problem) (*certificateState, error) {
 	p := mg.Spec.ForProvider
 	if p.Exposure.Flat() {
@@ -74,8 +75,8 @@ func (e *external) observeCertificate(ctx context.Context, mg *v1alpha1.Edge, se
 	return is, e.compareCertificate(ctx, p, certificate(p, settings, services), is)
 }
 
-// observeShared handles hosts that use the ingress controller's certificate, which Steading never reads. It plans to delete any Certificate
-// left from an earlier zone.
+// observeShared returns the certificate state for hosts that use the ingress controller's certificate, which Steading never reads. It plans
+// to delete any Certificate left from an earlier zone.
 func (e *external) observeShared(ctx context.Context, p v1alpha1.EdgeParameters) (*certificateState, error) {
 	is := &certificateState{asked: true}
 	installed, err := e.addons.Installed(ctx, certificateKind)
@@ -172,7 +173,7 @@ func (e *external) pending(ctx context.Context, p v1alpha1.EdgeParameters) ([]st
 	var out []string
 	requests := &unstructured.UnstructuredList{}
 	requests.SetGroupVersionKind(requestKind)
-	// cert-manager copies the certificate's labels.
+	// The labels select the CertificateRequests too, because cert-manager copies them from the Certificate.
 	if err := e.system.List(ctx, requests, client.InNamespace(names.EdgeNamespace), client.MatchingLabels(framework.Labels(p.Identity))); err != nil && !notServed(err) {
 		return nil, errors.Wrap(err, "cannot read how far cert-manager came")
 	}
@@ -201,7 +202,7 @@ func (e *external) pending(ctx context.Context, p v1alpha1.EdgeParameters) ([]st
 	return out, err
 }
 
-// challengesOf lists a domain's ACME challenges. They carry no identity labels.
+// challengesOf lists a domain's ACME Challenges. It matches them by DNS name, because they carry no identity labels.
 func challengesOf(ctx context.Context, from client.Reader, domain string) ([]unstructured.Unstructured, error) {
 	l := &unstructured.UnstructuredList{}
 	l.SetGroupVersionKind(challengeKind)

@@ -19,7 +19,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
-// A cleaner deletes an Edge's objects. It selects them by identity, so it also finds those of an earlier zone or service list.
+// A cleaner deletes an Edge's objects. It selects them by the environment's identity labels, so it also finds objects that were created for
+// an earlier zone or service list.
 type cleaner struct {
 	control client.Client
 	system  client.Reader // uncached
@@ -27,7 +28,7 @@ type cleaner struct {
 	reach namespaceLookup
 }
 
-// leftovers are the remaining objects of a deleted Edge.
+// leftovers holds the remaining objects of a deleted Edge.
 type leftovers struct {
 	deletable []change
 	// words describes the remaining objects and any read errors, sorted.
@@ -41,7 +42,7 @@ func (l *leftovers) add(as client.Client, obj client.Object) {
 	}
 }
 
-// describe lists an object without scheduling its deletion.
+// describe adds a description of obj to l.words, without scheduling its deletion.
 func (l *leftovers) describe(obj client.Object) {
 	word := ensure.Describe(obj)
 	if fs := obj.GetFinalizers(); len(fs) > 0 {
@@ -50,7 +51,7 @@ func (l *leftovers) describe(obj client.Object) {
 	l.words = append(l.words, word)
 }
 
-// String names at most three of them.
+// String returns the descriptions of at most three leftovers, and the number of further leftovers.
 func (l *leftovers) String() string {
 	const most = 3
 	if len(l.words) <= most {
@@ -87,7 +88,7 @@ func (c *cleaner) findInside(ctx context.Context, r v1alpha1.EdgeRemainderSpec, 
 		return nil
 	}
 	if id, _ := framework.IdentityOf(pl.namespace); id != r.Identity {
-		return nil // The namespace has a new owner.
+		return nil // The namespace now belongs to another environment.
 	}
 	if pl.deployer == nil {
 		return errors.Errorf("cannot look for routes in namespace %s: it has no account %s", r.Namespace, names.Deployer)
@@ -106,7 +107,8 @@ func (c *cleaner) findInside(ctx context.Context, r v1alpha1.EdgeRemainderSpec, 
 
 var secretKind = corev1.SchemeGroupVersion.WithKind("Secret")
 
-// findOutside lists the leftovers on the control plane. The Secret is deleted after its Certificate, or cert-manager would reissue it.
+// findOutside lists the leftovers on the control plane. The certificate's Secret becomes deletable only after the Certificate is gone, or
+// cert-manager would reissue the Secret.
 func (c *cleaner) findOutside(ctx context.Context, r v1alpha1.EdgeRemainderSpec, l *leftovers) error {
 	mine := client.MatchingLabels(framework.Labels(r.Identity))
 	certificates := 0
@@ -138,9 +140,9 @@ func (c *cleaner) findOutside(ctx context.Context, r v1alpha1.EdgeRemainderSpec,
 	})
 }
 
-// findChallenges plans to delete the ACME challenges whose Order is gone, which causes cert-manager to remove their DNS records. The
-// garbage collector does not delete them, because cert-manager 1.20 adds the issuer as a second owner. A challenge that has an Order may
-// belong to a new environment.
+// findChallenges plans to delete the ACME Challenges whose Order is gone. Deleting a Challenge causes cert-manager to remove its DNS
+// record. The garbage collector does not delete such Challenges, because cert-manager 1.20 adds the issuer as a second owner. A Challenge
+// that still has an Order is only listed, because it may belong to a new environment.
 func (c *cleaner) findChallenges(ctx context.Context, domain string, l *leftovers) error {
 	challenges, err := challengesOf(ctx, c.system, domain)
 	for i := range challenges {
@@ -180,7 +182,7 @@ func (c *cleaner) remove(ctx context.Context, l *leftovers) error {
 	return errors.Join(errs...)
 }
 
-// sweep deletes as much as it can without waiting, and returns the rest.
+// sweep deletes as many leftovers as it can without waiting, and returns the remaining leftovers.
 func (c *cleaner) sweep(ctx context.Context, r v1alpha1.EdgeRemainderSpec) (*leftovers, error) {
 	// Two rounds are needed, since the certificate's Secret is deleted after the Certificate, and the gate's ConfigMap after its routes.
 	for range 2 {

@@ -29,7 +29,8 @@ func indexed(obj client.Object) []string {
 	return keys(e, ".", "*.")
 }
 
-// conflictKeys returns the keys that find conflicting Edges: those with the same host, a subdomain or a parent domain.
+// conflictKeys returns the index keys under which the Edges that conflict with e are found. These are the Edges with the same host, or
+// whose domain is a subdomain or a parent domain of e's domain.
 func conflictKeys(e *v1alpha1.Edge) []string { return keys(e, "*.", ".") }
 
 func keys(e *v1alpha1.Edge, domain, parents string) []string {
@@ -66,8 +67,8 @@ func sharing(ctx context.Context, cache client.Reader, hosts []string) ([]v1alph
 	return out, nil
 }
 
-// rivals returns the other Edges with the same host or a nested domain. Until all hosts are routed it reads uncached, so as not to
-// miss a new Edge.
+// rivals returns the other Edges with the same host or a nested domain. Until all hosts of mg are routed, it bypasses the cache, so as not
+// to miss a new Edge.
 func (e *external) rivals(ctx context.Context, mg *v1alpha1.Edge) ([]v1alpha1.Edge, error) {
 	hosts := hostsOf(mg)
 	var all []v1alpha1.Edge
@@ -95,7 +96,8 @@ func routed(mg *v1alpha1.Edge) bool {
 	})
 }
 
-// precedes reports whether a wins a host over b. The Edge that already routes it wins, otherwise the older one.
+// precedes reports whether Edge a takes precedence over Edge b for a host. The Edge that already routes the host takes precedence, and
+// otherwise the older Edge.
 func precedes(a, b *v1alpha1.Edge, host string) bool {
 	aRoutes, bRoutes := slices.Contains(a.Status.AtProvider.Hosts, host), slices.Contains(b.Status.AtProvider.Hosts, host)
 	if aRoutes != bRoutes {
@@ -104,15 +106,19 @@ func precedes(a, b *v1alpha1.Edge, host string) bool {
 	return older(a, b)
 }
 
-// nested reports whether two tenants' Edges have domains that contain one another. A host can set cookies for its siblings and their
-// subdomains.
+// nested reports whether two Edges belong to different tenants, and one Edge's domain contains the other's. Such nesting is unsafe, because
+// a host can set cookies for its sibling hosts and their subdomains.
 func nested(a, b *v1alpha1.Edge) bool {
 	one, other := domainOf(a.Spec.ForProvider), domainOf(b.Spec.ForProvider)
 	return a.Spec.ForProvider.Identity.Tenant != b.Spec.ForProvider.Identity.Tenant && (covers("*."+one, other) || covers("*."+other, one))
 }
 
-// outranks reports whether a wins over b when their domains are nested. The order is: on the platform's cluster, whose zone the
-// operator chose; already routing; older.
+// outranks reports whether Edge a takes precedence over Edge b when their domains are nested. The first of these criteria that
+// distinguishes them decides:
+//
+//   - The Edge is on the platform's cluster, whose zone the operator chose.
+//   - The Edge already routes a host in its domain.
+//   - The Edge is older.
 func outranks(a, b *v1alpha1.Edge) bool {
 	for _, right := range []func(*v1alpha1.Edge) bool{onPlatform, routesDomain} {
 		if right(a) != right(b) {
@@ -135,7 +141,7 @@ func older(a, b *v1alpha1.Edge) bool {
 	return a.UID < b.UID
 }
 
-// holder names a rival environment that wins the host, or returns "".
+// holder returns a description of a competing environment that takes precedence over mg for the host, or "".
 func holder(mg *v1alpha1.Edge, rivals []v1alpha1.Edge, host string) string {
 	for i := range rivals {
 		o := &rivals[i]
@@ -146,7 +152,7 @@ func holder(mg *v1alpha1.Edge, rivals []v1alpha1.Edge, host string) string {
 	return ""
 }
 
-// refuseDomain returns a problem if a rival with a nested domain outranks the Edge.
+// refuseDomain returns a problem if another tenant's Edge has a nested domain and takes precedence over mg.
 func refuseDomain(mg *v1alpha1.Edge, rivals []v1alpha1.Edge) *problem {
 	for i := range rivals {
 		if o := &rivals[i]; nested(o, mg) && outranks(o, mg) {
@@ -170,8 +176,8 @@ type foreignRoute struct {
 	environments bool
 }
 
-// takes reports whether the route conflicts with a host. A wildcard conflicts only if it belongs to another environment; an exact host
-// takes precedence over the operator's wildcard.
+// takes reports whether the route conflicts with a host. A wildcard route conflicts only if it belongs to another environment. The
+// operator's wildcard route does not conflict, because an exact host takes precedence over it.
 func (r foreignRoute) takes(host string) bool {
 	return slices.ContainsFunc(r.hosts, func(h string) bool {
 		return covers(h, host) && (r.environments || !strings.HasPrefix(h, "*"))
@@ -185,7 +191,7 @@ func foreignRoutes(ctx context.Context, pl *targetNamespace, p v1alpha1.EdgePara
 		if obj.GetNamespace() == p.Namespace || obj.GetNamespace() == names.GateNamespace && id == p.Identity || len(hosts) == 0 {
 			return
 		}
-		if obj.GetNamespace() == names.EdgeNamespace { // cert-manager routes the path of an HTTP-01 challenge there.
+		if obj.GetNamespace() == names.EdgeNamespace { // Not a conflict: cert-manager routes the path of an HTTP-01 challenge there.
 			return
 		}
 		r := foreignRoute{hosts: hosts, by: ensure.Describe(obj) + ", which was not made by Steading"}

@@ -93,7 +93,8 @@ func TestHostTaken(t *testing.T) {
 	}
 }
 
-// A tenant chooses its contexts' zones, and could pick one that contains another tenant's hosts.
+// Domains of different tenants must not be nested. A tenant chooses its contexts' zones, and could pick a zone that contains another
+// tenant's hosts.
 func TestDomainsOfTenantsAreNotNested(t *testing.T) {
 	const below = "globex-web.services.example.com"
 	of := func(change ...func(*v1alpha1.Edge)) *v1alpha1.Edge {

@@ -16,11 +16,11 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
-// timeout limits an Edge's deletion, which the rest of the environment waits for.
+// timeout limits how long an Edge's deletion may take, because the deletion of the rest of the environment waits for it.
 const timeout = time.Minute
 
-// observeDeletion returns Differs while objects remain and the deadline has not passed. After the deadline it sweeps once more, in case the
-// provider was down, and hands any leftovers to an EdgeRemainder.
+// observeDeletion returns Differs while objects remain and the deletion's timeout has not elapsed. After the timeout, it tries once more to
+// delete the objects, in case the provider was down. It then creates an EdgeRemainder for any objects that still remain.
 func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Edge) (framework.State, error) {
 	l := e.cleaner().find(ctx, remainderOf(mg))
 	if len(l.words) > 0 && e.timeLeft(mg) > 0 {
@@ -71,7 +71,7 @@ func (e *external) createRemainder(ctx context.Context, mg *v1alpha1.Edge, l *le
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace: names.SystemNamespace,
 			Name:      names.EdgeRemainder(p.Identity.Tenant, p.Identity.Environment, string(p.Identity.UID)),
-			// The composite's label is omitted, so that no deletion waits for the remainder.
+			// Omit the composite's label, so that no deletion waits for the EdgeRemainder.
 			Labels: map[string]string{names.LabelTenant: p.Identity.Tenant, names.LabelEnvironment: p.Identity.Environment},
 		},
 		Spec: remainderOf(mg),

@@ -111,7 +111,7 @@ func TestDeletion(t *testing.T) {
 	cases := map[string]struct {
 		reason string
 		world  func(*world)
-		// left is the remainder's expected content after a minute, or empty if there is no remainder.
+		// left is the expected content of the EdgeRemainder after a minute, or empty if none is expected.
 		left string
 		// held is true if the objects in the namespace are not deleted yet.
 		held bool
@@ -237,7 +237,7 @@ func TestDeletion(t *testing.T) {
 			if told := strings.Join(w.told(), "\n"); !strings.Contains(told, "Warning EdgeRemainder") || !strings.Contains(told, tc.left) {
 				t.Errorf("%s: events on the claim: %q", tc.reason, told)
 			}
-			// If removing the finalizer failed, the next reconcile must not add a second remainder or event.
+			// If removing the finalizer failed, the next reconcile must not create a second EdgeRemainder or event.
 			if !w.pass(mg) || len(w.told()) > 0 {
 				t.Errorf("%s: it is left twice", tc.reason)
 			}
@@ -245,7 +245,7 @@ func TestDeletion(t *testing.T) {
 	}
 }
 
-// A provider that starts after the deadline still tries to clean up before it creates a remainder.
+// A provider that starts after the deletion's timeout still tries to clean up before it creates an EdgeRemainder.
 func TestDeletionSeenLate(t *testing.T) {
 	w, mg := stands(t)
 	deletedAt(now.Add(-time.Hour))(mg)

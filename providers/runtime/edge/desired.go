@@ -28,8 +28,8 @@ var (
 	httpRouteKind   = schema.GroupVersionKind{Group: "gateway.networking.k8s.io", Version: "v1", Kind: "HTTPRoute"}
 )
 
-// managedInside is the managed-by label of objects in the environment's namespace. The usual value is reserved for objects that the
-// deployer may not write.
+// managedInside is the value of the managed-by label on objects in the environment's namespace. The usual value, names.ManagedBy, is
+// reserved for objects that the deployer may not write.
 const managedInside = names.ManagedBy + "-edge"
 
 // ttl is the TTL of the DNS records, in seconds. It limits how long clients use an environment's old IP address.
@@ -88,9 +88,9 @@ func dnsEndpoint(p v1alpha1.EdgeParameters, services []v1alpha1.ExposedService) 
 	return u
 }
 
-// certificate returns a wildcard Certificate, unless the challenge is HTTP-01, which cannot validate wildcards. A wildcard is preferred
-// because a list of hosts has to be reissued for each new service, and issuers have rate limits. The common name is omitted, because it is
-// limited to 64 characters.
+// certificate returns a wildcard Certificate for the environment's domain. With the HTTP-01 challenge, which cannot validate wildcards, the
+// Certificate lists the hosts instead. A wildcard is preferred because a list of hosts has to be reissued for each new service, and issuers
+// have rate limits. The common name is omitted, because it is limited to 64 characters.
 func certificate(p v1alpha1.EdgeParameters, settings *v1alpha1.Certificates, services []v1alpha1.ExposedService) *unstructured.Unstructured {
 	hosts := []string{"*." + domainOf(p)}
 	if settings.Challenge == v1alpha1.ChallengeHTTP01 {
@@ -185,7 +185,7 @@ func ingress(p v1alpha1.EdgeParameters, services []backend, encrypted bool) *net
 	}
 	if encrypted {
 		i.Spec.TLS = []networkingv1.IngressTLS{{Hosts: hosts, SecretName: p.CertificateSecret}}
-		if p.Exposure.Flat() { // Without a Secret, controllers serve their default certificate.
+		if p.Exposure.Flat() { // Without a Secret, ingress controllers serve their default certificate.
 			i.Spec.TLS[0].SecretName = ""
 		}
 	}

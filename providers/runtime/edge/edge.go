@@ -37,7 +37,8 @@ type external struct {
 	todo []change
 }
 
-// Observe checks the control plane and the environment's cluster, and sets the results in the status. Missing objects count as Differs.
+// Observe checks the control plane and the environment's cluster, and sets the results in the status. It returns Differs, not Missing, if
+// objects are missing.
 func (e *external) Observe(ctx context.Context, mg *v1alpha1.Edge) (framework.State, error) {
 	if crossplane.WasDeleted(mg) {
 		return e.observeDeletion(ctx, mg)

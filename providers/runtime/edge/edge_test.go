@@ -350,7 +350,7 @@ func TestVerdicts(t *testing.T) {
 	}
 }
 
-// A restarted provider keeps the previous status until the cluster is registered again.
+// A restarted provider leaves the Edge's status unchanged until the cluster is registered again.
 func TestAStartSaysNothingNew(t *testing.T) {
 	w, e := newWorld(t, environment()...), edge()
 	w.converge(e)

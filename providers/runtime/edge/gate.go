@@ -24,7 +24,7 @@ var gateStarting = &problem{steading.ReasonExposing, "the gate is starting"}
 
 // A gateUsage describes how an Edge uses its cluster's gate.
 type gateUsage struct {
-	// wanted is true if the claim or a restore needs the gate.
+	// wanted is true if the Environment's settings or a restore of a backup need the gate.
 	wanted bool
 	// installed is true if the gate runs on the cluster, or is about to.
 	installed bool
@@ -64,7 +64,7 @@ func (e *external) observeGate(ctx context.Context, mg *v1alpha1.Edge, pl *targe
 		return g, nil
 	}
 	image := gateconfig.Image{Name: cmp.Or(config.Gate.Image, names.GateImage(config.RuntimeChart.Repository, config.RuntimeChart.Version))}
-	// A tenant's cluster gets no credential of the platform, because its administrator could read it.
+	// Use the pull Secret only on the platform's cluster. The administrator of a tenant's cluster could read the platform's credential.
 	if ref := config.PullSecretRef; ref != nil && p.Context == steading.PlatformContext {
 		image, err = image.WithCredential(ctx, e.system, ref.Name)
 		if err != nil {
@@ -73,7 +73,7 @@ func (e *external) observeGate(ctx context.Context, mg *v1alpha1.Edge, pl *targe
 	}
 	gate, err := gateconfig.Inspect(ctx, pl.provider, image, e.o.APIServerPorts)
 	if err == nil && !gate.Ready && len(gate.Changes) > 0 {
-		// Use a dry run, so that a missing permission is reported in the status.
+		// Try the first change as a dry run, so that a missing permission is reported in the status.
 		if tried := installing(client.NewDryRunClient(pl.provider), gate.Changes[0]).apply(ctx); kerrors.IsForbidden(tried) {
 			err = tried
 		}
@@ -108,8 +108,9 @@ func installing(as client.Client, c ensure.Change) change {
 	return change{as: as, want: c.Want, have: c.Have, shared: true}
 }
 
-// atGate returns the Edge's parameters and clients adjusted for the gate's namespace, where the provider writes with its own account. The
-// routes live there because an Ingress cannot reference a Service in another namespace, and because no chart can change them there.
+// atGate returns the Edge's parameters and clients adjusted for the gate's namespace, where the provider writes with its own
+// ServiceAccount. Routes to the gate must be in that namespace, because an Ingress cannot reference a Service in another namespace. No
+// chart can change them there, either.
 func atGate(p v1alpha1.EdgeParameters, pl *targetNamespace) (v1alpha1.EdgeParameters, *targetNamespace) {
 	there := *pl
 	p.Namespace, there.deployer = names.GateNamespace, pl.provider
@@ -129,8 +130,9 @@ func toGate(services []backend) []backend {
 	return out
 }
 
-// observeRouting plans the routes. They point to the gate or directly to the services, and there are none if sign-in is required but no gate
-// is installed. Routes that move are deleted first, because ingress-nginx rejects a second route for the same host.
+// observeRouting plans the routes, which point either to the gate or directly to the services. It plans no routes if sign-in is required
+// but no gate is installed. A route that moves between namespaces is deleted first, because ingress-nginx rejects a second route for the
+// same host.
 func (e *external) observeRouting(ctx context.Context, mg *v1alpha1.Edge, pl *targetNamespace, services []backend, in *namespaceState) error {
 	p := mg.Spec.ForProvider
 	g, err := e.observeGate(ctx, mg, pl, in)
@@ -181,7 +183,7 @@ func (e *external) throughGate(ctx context.Context, mg *v1alpha1.Edge, pl *targe
 	return err
 }
 
-// dropRoutes plans to delete the Edge's routes in its namespace.
+// dropRoutes plans to delete the Edge's routes in the environment's namespace.
 func dropRoutes(ctx context.Context, p v1alpha1.EdgeParameters, pl *targetNamespace, in *namespaceState) error {
 	standing, err := routesOf(ctx, pl, p)
 	for i := range standing.items {
@@ -190,7 +192,8 @@ func dropRoutes(ctx context.Context, p v1alpha1.EdgeParameters, pl *targetNamesp
 	return err
 }
 
-// leaveGate plans to delete the Edge's objects in the gate's namespace. The status keeps its gate entry until all of them are gone.
+// leaveGate plans to delete the Edge's objects in the gate's namespace. status.atProvider.gate stays set until all of these objects are
+// gone.
 func leaveGate(ctx context.Context, mg *v1alpha1.Edge, pl *targetNamespace, in *namespaceState) error {
 	if mg.Status.AtProvider.Gate == nil {
 		return nil

@@ -50,7 +50,7 @@ func (w *world) runGate(pods int32) {
 	w.must(w.Status().Update(w.t.Context(), d))
 }
 
-// wantWay converges, and checks the reasons in the status and the namespace of the only Ingress.
+// wantWay reconciles until the Edge is up to date, and checks the reasons in its status and the namespace of the only Ingress.
 func (w *world) wantWay(mg *v1alpha1.Edge, exposed, gate, namespace string) {
 	w.t.Helper()
 	w.converge(mg)

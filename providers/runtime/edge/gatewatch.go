@@ -19,7 +19,7 @@ func usesGate(e *v1alpha1.Edge) bool {
 	return e.Spec.ForProvider.Gate != nil || e.Status.AtProvider.Gate != nil
 }
 
-// gated enqueues the Edge of an object's environment, if it uses the gate.
+// gated enqueues the Edge of an object's environment, if that Edge uses the gate.
 func (w enqueuer) gated(ctx context.Context, obj client.Object) []reconcile.Request {
 	return slices.DeleteFunc(framework.ToEnvironment(ctx, obj), func(r reconcile.Request) bool {
 		e := &v1alpha1.Edge{}
@@ -57,7 +57,7 @@ func progressChanged() predicate.Predicate {
 	})
 }
 
-// holdChanged selects the changes of a Task at which a pause or a restore begins or ends.
+// holdChanged selects the updates of a Task object at which a pause of the environment or a restore begins or ends.
 func holdChanged() predicate.Predicate {
 	return framework.Changed(func(before, now *v1alpha1.Task) bool {
 		return gateconfig.Restore(before) != gateconfig.Restore(now) || !before.Status.AtProvider.PausedAt.Equal(now.Status.AtProvider.PausedAt)

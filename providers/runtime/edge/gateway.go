@@ -44,8 +44,8 @@ type secretReference struct {
 	Name      string `json:"name"`
 }
 
-// observeGateway reports the first host that the Gateway has no certificate for. It inspects only the listeners, because the provider may
-// not read their Secrets.
+// observeGateway returns a problem for the first host that the Gateway has no certificate for. It inspects only the listeners, because the
+// provider may not read their Secrets.
 func observeGateway(ctx context.Context, p v1alpha1.EdgeParameters, pl *targetNamespace) (*problem, error) {
 	ref := p.Exposure.Ingress.GatewayRef
 	u, _, err := ensure.Find(ctx, pl.provider, newObject(gatewayKind, ref.Namespace, ref.Name))
@@ -78,8 +78,8 @@ func observeGateway(ctx context.Context, p v1alpha1.EdgeParameters, pl *targetNa
 	return nil, nil //nolint:nilnil // There is no problem.
 }
 
-// certifies reports whether the listener is configured specifically for the host, or uses the environment's certificate. A matching
-// wildcard is not enough, because it matches several labels in a listener, but only one in a certificate.
+// certifies reports whether the listener is configured specifically for the host, or uses the environment's certificate. A wildcard
+// hostname that matches the host is not enough: a wildcard matches several DNS labels in a listener, but only one label in a certificate.
 func (l listener) certifies(p v1alpha1.EdgeParameters, host string) bool {
 	if l.Protocol != "HTTPS" || l.Hostname != "" && !covers(l.Hostname, host) {
 		return false

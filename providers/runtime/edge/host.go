@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// Limits of DNS.
+// These are the maximum lengths of a DNS name and of a DNS label.
 const (
 	longestName  = 253
 	longestLabel = 63
@@ -18,8 +18,8 @@ const (
 
 func suffixOf(p v1alpha1.EdgeParameters) string { return p.Exposure.HostSuffix(p.Identity) }
 
-// domainOf returns the domain of the environment's wildcard certificate. The domain is reserved against other tenants even while the hosts
-// are flat.
+// domainOf returns the domain of the environment's wildcard certificate. Other tenants cannot use this domain even while the environment
+// has flat hostnames.
 func domainOf(p v1alpha1.EdgeParameters) string {
 	return names.Domain(p.Identity.Tenant, p.Identity.Environment, p.Exposure.Zone)
 }

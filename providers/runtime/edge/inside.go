@@ -23,7 +23,7 @@ import (
 // A namespaceState is the observed state of an Edge in the environment's namespace.
 type namespaceState struct {
 	todo []change
-	// problem concerns the namespace or a route.
+	// problem is set if the namespace or a route is unusable or not ready.
 	problem *problem
 	// missing names the Services and ports that do not exist. While they are being created, awaited is set instead.
 	missing, awaited *problem
@@ -31,7 +31,7 @@ type namespaceState struct {
 	hosts []string
 	// copied is true if the certificate's Secret exists in the namespace.
 	copied bool
-	// uncopied explains why that Secret cannot be written.
+	// uncopied explains why the copy of the certificate's Secret cannot be written.
 	uncopied *problem
 	// certificate is the Secret to copy, or nil.
 	certificate *corev1.Secret
@@ -51,8 +51,8 @@ func unchanged(mg *v1alpha1.Edge, services []v1alpha1.ExposedService) *namespace
 	return in
 }
 
-// observeInside plans the changes in the environment's namespace. Source is the certificate's Secret; if it is nil, an existing copy is
-// kept.
+// observeInside plans the changes in the environment's namespace. The parameter source is the certificate's Secret. If source is nil, an
+// existing copy of the Secret is retained.
 func (e *external) observeInside(ctx context.Context, mg *v1alpha1.Edge, pl *targetNamespace, services []v1alpha1.ExposedService, source *corev1.Secret) (*namespaceState, error) {
 	p := mg.Spec.ForProvider
 	in := unchanged(mg, services)
@@ -63,12 +63,12 @@ func (e *external) observeInside(ctx context.Context, mg *v1alpha1.Edge, pl *tar
 	}
 	if suffix := suffixOf(p); pl.namespace.GetAnnotations()[names.AnnotationHostSuffix] != suffix {
 		in.todo = append(in.todo, annotate(pl, suffix))
-		// The admission policy rejects routes until it sees the annotation.
+		// Plan no routes yet: the admission policy rejects them until it sees the annotation.
 		in.problem = exposing
 		return in, nil
 	}
 	if pl.namespace.Labels[names.LabelBehindLogin] == "true" && !p.Gate.NeedsLogin() {
-		in.problem = exposing // The admission policy rejects direct routes until the Boundary changes the label.
+		in.problem = exposing // Wait: the admission policy rejects direct routes until the Boundary changes the label.
 		return in, nil
 	}
 	if err := e.observeCopy(ctx, p, pl, source, in); err != nil {
@@ -81,8 +81,8 @@ func (e *external) observeInside(ctx context.Context, mg *v1alpha1.Edge, pl *tar
 	return in, e.observeRouting(ctx, mg, pl, backends, in)
 }
 
-// held returns the services' hosts that the status lists as routed. The Edge keeps them while its routes are unreadable or being
-// repaired.
+// held returns the services' hosts that the status lists as routed. These hosts stay reserved for the Edge while its routes are unreadable
+// or being repaired.
 func held(mg *v1alpha1.Edge, services []v1alpha1.ExposedService) []string {
 	var hosts []string
 	for _, s := range services {
@@ -149,7 +149,7 @@ func (e *external) observeCopy(ctx context.Context, p v1alpha1.EdgeParameters, p
 	case !exists:
 		in.todo = append(in.todo, change{as: pl.deployer, want: want})
 	case have.Type != want.Type:
-		// A Secret's type is immutable.
+		// A Secret's type is immutable, so delete the Secret and let the next reconcile recreate it.
 		in.todo = append(in.todo, change{as: pl.deployer, have: have})
 	case ensure.Differs(want, have):
 		in.todo, in.copied = append(in.todo, change{as: pl.deployer, want: want, have: have}), true
@@ -159,7 +159,8 @@ func (e *external) observeCopy(ctx context.Context, p v1alpha1.EdgeParameters, p
 	return nil
 }
 
-// observeRoutes plans changes to the routes and records the routed hosts. A Gateway may reject even an up-to-date route.
+// observeRoutes plans changes to the routes and records the routed hosts. It also checks the status of each HTTPRoute, because a Gateway
+// may reject even an up-to-date route.
 func (e *external) observeRoutes(ctx context.Context, p v1alpha1.EdgeParameters, pl *targetNamespace, services []backend, in *namespaceState) error {
 	wanted, err := routes(p, services, in.copied || p.Exposure.Flat())
 	if err != nil {
@@ -264,10 +265,10 @@ func routedBy(route *unstructured.Unstructured) []string {
 	return hosts
 }
 
-// ownRoutes are the routes in a namespace that carry the environment's identity.
+// ownRoutes holds the routes in a namespace that carry the environment's identity labels.
 type ownRoutes struct {
 	items []unstructured.Unstructured
-	// gateways is whether the cluster serves HTTPRoutes.
+	// gateways is true if the cluster serves the kind HTTPRoute.
 	gateways bool
 }
 
@@ -289,7 +290,7 @@ func routesOf(ctx context.Context, pl *targetNamespace, p v1alpha1.EdgeParameter
 	return out, nil
 }
 
-// madeInside selects the objects that an Edge created in an environment's namespace.
+// madeInside returns the label selector for the objects that an Edge created in an environment's namespace.
 func madeInside(id v1alpha1.Identity) client.MatchingLabels {
 	l := framework.Labels(id)
 	l[names.LabelManagedBy] = managedInside

@@ -5,7 +5,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 )
 
-// Metrics of edges. Their labels are bounded: reasons are constants of the API.
+// These are the metrics of Edges. Their labels have a bounded set of values, because reasons are constants of the API.
 var (
 	verdicts = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: "steading_edge_verdicts_total",

@@ -15,11 +15,11 @@ import (
 // A change is a planned write, with the client that performs it.
 type change struct {
 	as client.Client
-	// want is the desired object. Nil deletes it.
+	// want is the desired object. If want and patch are nil, the change deletes have.
 	want client.Object
 	// have is the existing object, or nil.
 	have client.Object
-	// patch is applied to have if the Edge owns only a part of it.
+	// patch, if set, is applied to have. It is used if the Edge owns only a part of the object.
 	patch client.Patch
 	// shared is true for the gate's own objects, which another Edge may write first.
 	shared bool
@@ -42,7 +42,7 @@ func (c change) write(ctx context.Context) error {
 	case c.have == nil:
 		err := c.as.Create(ctx, c.want)
 		if apimeta.IsNoMatchError(err) {
-			return nil // The CRD exists and will be served shortly.
+			return nil // Ignore the error: the CRD exists, and its kind will be served shortly.
 		}
 		return errors.Wrapf(err, "cannot create %s", ensure.Describe(c.want))
 	default:

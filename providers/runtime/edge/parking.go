@@ -11,7 +11,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/ensure"
 )
 
-// annotationPolicy on a DNSEndpoint is the operator's dnsPolicy. A cleanup needs it when the provider config may be gone.
+// annotationPolicy is the annotation on a DNSEndpoint that records the operator's dnsPolicy. The cleanup reads the policy from there,
+// because the provider config may be gone by then.
 const annotationPolicy = "steading.dev/dns-policy"
 
 // parkingTargets maps record types to reserved targets (RFC 5737, 6666 and 2606). With the policy upsert-only, external-dns never deletes a
@@ -19,7 +20,8 @@ const annotationPolicy = "steading.dev/dns-policy"
 // ingress's IP address.
 var parkingTargets = map[any]string{"A": "192.0.2.1", "AAAA": "100::1", "CNAME": "gone.invalid"}
 
-// park keeps removed names in want, with reserved targets, until external-dns has processed them.
+// park adds to the DNSEndpoint want the names that only have still contains, and points them at parkingTargets. A parked name is dropped
+// once external-dns has processed it.
 func park(want, have *unstructured.Unstructured) {
 	wanted := endpointsOf(want)
 	all := slices.Clone(wanted)
@@ -37,7 +39,8 @@ func park(want, have *unstructured.Unstructured) {
 	want.Object["spec"] = map[string]any{"endpoints": all}
 }
 
-// findParked adds a DNSEndpoint that is deleted only after its names are parked.
+// findParked adds to l a DNSEndpoint whose names must first be pointed at parkingTargets. The DNSEndpoint becomes deletable only after
+// external-dns has processed that change.
 func (c *cleaner) findParked(ctx context.Context, o client.Object, l *leftovers) error {
 	want := newObject(dnsEndpointKind, o.GetNamespace(), o.GetName())
 	have, exists, err := ensure.Find(ctx, c.system, want)

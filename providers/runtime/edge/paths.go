@@ -17,8 +17,8 @@ func targetOf(p v1alpha1.EdgeParameters, r steading.Route) v1alpha1.ExposedServi
 	return v1alpha1.ExposedService{Name: name, Service: names.ServiceOf(p.Identity.Tenant, name), Port: port}
 }
 
-// key returns a unique key for naming the backend's objects. It includes the port for a path, because a service may expose one port at its
-// host and others at paths.
+// key returns a unique key for naming the backend's objects. For the backend of a path, the key includes the port, because a service may
+// expose one port at its host and other ports at paths.
 func (b backend) key() string {
 	if b.Host != "" {
 		return b.Name
@@ -26,7 +26,7 @@ func (b backend) key() string {
 	return b.Name + "." + cmp.Or(b.Port, "0")
 }
 
-// withPaths returns the backends of a host: its own for /, and then those of its paths.
+// withPaths returns the backends of a host: b itself for the path /, followed by the backends of its other paths.
 func (b backend) withPaths() []backend { return append([]backend{b}, b.paths...) }
 
 // prefix returns the backend's path prefix.
@@ -44,7 +44,8 @@ func everyBackend(hosts []backend) (all []backend) {
 	return all
 }
 
-// hostAtGate returns the gate's configuration for a host. The map addresses is indexed by backend key.
+// hostAtGate returns the gate's configuration for a host. The parameter addresses maps the key of each backend to its IP addresses with
+// port.
 func hostAtGate(p v1alpha1.EdgeParameters, host backend, addresses map[string][]string) route.Host {
 	h := route.Host{Name: strings.ToLower(host.Host), Backends: addresses[host.key()]}
 	for _, r := range p.Routes {

@@ -18,9 +18,9 @@ import (
 type targetNamespace struct {
 	// namespace is nil if it does not exist.
 	namespace *corev1.Namespace
-	// provider reads the cluster, and annotates the namespace.
+	// provider is a client with the provider's credential. It is used to read the cluster and to annotate the namespace.
 	provider client.Client
-	// deployer acts as the environment's ServiceAccount. It is nil if that does not exist.
+	// deployer is a client that acts as the environment's deployer ServiceAccount. It is nil if the ServiceAccount does not exist.
 	deployer client.Client
 	// refresh invalidates the discovery cache.
 	refresh func()

@@ -365,7 +365,7 @@ func (b *bench) testAddonsGo(t *testing.T) {
 	b.dns.Gone(true)
 	b.certs.Gone(true)
 	b.deleteEdge(t, idle)
-	// Its solved challenge needs cleanup, but cert-manager is down.
+	// The Edge's solved ACME Challenge needs cleanup, but cert-manager is down.
 	harness.Eventually(t, "it waits for the challenge", func(context.Context) error {
 		return b.Get(t.Context(), client.ObjectKeyFromObject(idle), idle)
 	})
@@ -379,7 +379,7 @@ func (b *bench) testAddonsGo(t *testing.T) {
 		}
 	}
 	b.wait(t, gone, "OperatorMissing", "OperatorMissing")
-	b.certs.Gone(false) // Let the challenges be deleted, so that their CRD can be.
+	b.certs.Gone(false) // Let the Challenges be deleted, so that their CRD can be deleted too.
 	if err := b.Delete(t.Context(), &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: "challenges.acme.cert-manager.io"}}); err != nil {
 		t.Fatal(err)
 	}

@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
-// A problem is the reason and message of a negative result.
+// A problem holds the reason and message of a negative result in an Edge's status.
 type problem struct {
 	reason  xpv2.ConditionReason
 	message string
@@ -28,21 +28,21 @@ func problemf(reason xpv2.ConditionReason, format string, args ...any) *problem 
 	return &problem{reason, fmt.Sprintf(format, args...)}
 }
 
-// These transient problems have fixed messages, because each status change costs the composite a reconcile.
+// These transient problems have fixed messages, because each change of the Edge's status causes a reconcile of the composite.
 var (
 	exposing = &problem{steading.ReasonExposing, "names and routes are being made"}
 	issuing  = &problem{steading.ReasonIssuing, "the certificate is being issued"}
 )
 
-// grace is how long other controllers have before the status reports their pending work.
+// grace is how long other controllers may take to act on a new object before the Edge's status reports the delay.
 const grace = 15 * time.Second
 
-// fresh reports whether an object is within its grace period, and requeues the Edge for the end of it.
+// fresh reports whether an object was created within the grace period. If so, it requeues the Edge for the end of that period.
 func (e *external) fresh(obj client.Object) bool {
 	return e.before(obj.GetCreationTimestamp().Add(grace))
 }
 
-// before reports whether a deadline is still ahead, and requeues the Edge for it.
+// before reports whether a deadline is in the future. If so, it requeues the Edge for the deadline.
 func (e *external) before(deadline time.Time) bool {
 	left := deadline.Sub(e.o.Clock.Now())
 	if left > 0 {
@@ -69,8 +69,8 @@ func (p *problem) verdict(good xpv2.ConditionReason) v1alpha1.Verdict {
 	return v1alpha1.Verdict{Reason: string(p.reason), Message: framework.CleanMessage(p.message)}
 }
 
-// asProblem converts errors that the claim's owner should see into problems: a foreign object or an unreachable cluster. It returns
-// other errors for a retry.
+// asProblem converts an error that the Environment's owner should see into a problem. Such errors mean that an object belongs to someone
+// else, or that the cluster is unreachable. Any other error is returned as the second result, so that the reconcile is retried.
 func asProblem(err error) (*problem, error) {
 	var foreign *framework.NotOursError
 	var unreachable *clusterclient.UnreachableError

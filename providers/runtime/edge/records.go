@@ -19,8 +19,8 @@ import (
 // dnsGrace is how long external-dns may take for a change. Its default interval is one minute.
 const dnsGrace = 150 * time.Second
 
-// observeRecords plans changes to the DNSEndpoint and reports whether external-dns has read it. Only the log of external-dns shows
-// whether the records reached the zone.
+// observeRecords plans changes to the DNSEndpoint, and returns a problem until external-dns has read it. It cannot check whether the
+// records reached the DNS zone, which only the log of external-dns shows.
 func (e *external) observeRecords(ctx context.Context, mg *v1alpha1.Edge, services []v1alpha1.ExposedService) ([]change, *problem, error) {
 	p := mg.Spec.ForProvider
 	installed, err := e.addons.Installed(ctx, dnsEndpointKind)
@@ -28,7 +28,7 @@ func (e *external) observeRecords(ctx context.Context, mg *v1alpha1.Edge, servic
 		return nil, nil, err
 	}
 	switch wildcard := p.Exposure.Ingress.WildcardRecord; {
-	case wildcard && installed: // There may be records from before the zone had a wildcard.
+	case wildcard && installed: // Delete any records from before the zone had a wildcard record.
 		todo, err := e.dropOutside(ctx, p, dnsEndpointKind)
 		return todo, nil, err
 	case wildcard:

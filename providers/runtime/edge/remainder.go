@@ -30,7 +30,7 @@ type remainderReconciler struct {
 	log     logging.Logger
 }
 
-// Reconcile sweeps a remainder's leftovers, and deletes it when none remain.
+// Reconcile deletes the leftover objects of an EdgeRemainder, and deletes the EdgeRemainder when none remain.
 func (t *remainderReconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	defer t.count(ctx)
 	r := &v1alpha1.EdgeRemainder{}
@@ -70,7 +70,8 @@ func (t *remainderReconciler) superseded(ctx context.Context, r *v1alpha1.EdgeRe
 	return e.Spec.ForProvider.Identity == r.Spec.Identity && e.DeletionTimestamp == nil, nil
 }
 
-// cleanerFor returns the remainder's cleaner, which skips a cluster that was abandoned or whose Context is gone.
+// cleanerFor returns the cleaner for an EdgeRemainder. The cleaner skips the environment's cluster if that cluster was abandoned or its
+// Context is gone.
 func (t *remainderReconciler) cleanerFor(ctx context.Context, r *v1alpha1.EdgeRemainder) (*cleaner, error) {
 	c := t.cleaner
 	abandoned, err := t.claims.Abandoned(ctx, framework.EnvironmentClaim(r.Spec.Claim), r.Spec.Identity.UID)

@@ -21,7 +21,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
-// Setup adds the controllers of Edges and of their remainders. The caller adds clusterSet to the manager.
+// Setup adds the controllers of Edges and EdgeRemainders. The caller adds clusterSet to the manager.
 func Setup(mgr manager.Manager, o framework.Options, clusterSet *clusterclient.Set) error {
 	if err := mgr.GetFieldIndexer().IndexField(context.Background(), &v1alpha1.Edge{}, hostIndex, indexed); err != nil {
 		return errors.Wrap(err, "cannot index edges by their hosts")
@@ -57,7 +57,8 @@ func setupEdges(mgr manager.Manager, o framework.Options, clusterSet *clustercli
 		clusterSet.Subscribe(&networkingv1.Ingress{}, w.ingress),
 		clusterSet.Subscribe(clusterclient.HTTPRoute(), w.route),
 	}
-	// Poll unready Edges slowly. They may wait indefinitely for objects that are watched anyway, and each poll loads two clusters.
+	// Poll unready Edges slowly. Such an Edge may wait indefinitely, and the objects that it waits for are watched anyway. Each poll sends
+	// requests to both the control plane and the environment's cluster.
 	o.Poll.NotReady = max(o.Poll.NotReady, time.Minute)
 	return framework.Managed[*v1alpha1.Edge]{Claim: claimOf, Connect: connect, Watches: watches, Share: clusterclient.ByTenant(clusterOf)}.Setup(mgr, o)
 }
@@ -77,7 +78,7 @@ func setupRemainders(mgr manager.Manager, o framework.Options, clusterSet *clust
 	return framework.Controller[*v1alpha1.EdgeRemainder]{Name: name, Watches: watches, Reconciler: t}.Setup(mgr, o)
 }
 
-// hostsChanged selects the events that may release or claim a host.
+// hostsChanged selects the Edge events after which a host may have become free or taken.
 func hostsChanged() predicate.Predicate {
 	return predicate.Funcs{
 		UpdateFunc: func(e event.UpdateEvent) bool {
@@ -88,7 +89,8 @@ func hostsChanged() predicate.Predicate {
 	}
 }
 
-// servicesMayChange selects the Release events after which Services may differ. Services themselves are not watched.
+// servicesMayChange selects the Release events after which the environment's Services may have changed. Services themselves are not
+// watched.
 func servicesMayChange() predicate.Predicate {
 	return predicate.Funcs{
 		UpdateFunc: func(e event.UpdateEvent) bool {
@@ -122,7 +124,7 @@ func (w enqueuer) all(ctx context.Context, _ client.Object) []reconcile.Request 
 	return requests(l.Items)
 }
 
-// rivals enqueues the Edges that compete with a changed one.
+// rivals enqueues the other Edges that compete for the hosts or the domain of a changed Edge.
 func (w enqueuer) rivals(ctx context.Context, obj client.Object) []reconcile.Request {
 	e, ok := obj.(*v1alpha1.Edge)
 	if !ok {

@@ -30,7 +30,8 @@ const longestMark = 100
 
 var serviceKind = corev1.SchemeGroupVersion.WithKind("Service")
 
-// table returns an empty ConfigMap with the name of the one through which the provider and the gate exchange an environment's state.
+// table returns an empty ConfigMap that has only the name and namespace of an environment's route table. The provider and the gate exchange
+// the environment's state through that ConfigMap.
 func table(namespace string) *corev1.ConfigMap {
 	return &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: names.GateNamespace, Name: namespace}}
 }
@@ -60,7 +61,7 @@ func (e *external) observeTable(ctx context.Context, mg *v1alpha1.Edge, pl *targ
 	case !exists:
 		in.todo = append(in.todo, change{as: pl.provider, want: want})
 	case ensure.Differs(want, have):
-		// A patch cannot conflict with the gate's annotations.
+		// Use a patch, which unlike an update cannot conflict with the gate's writes to the annotations.
 		patched := ensure.Merge(want, have)
 		gateconfig.ForgetHeld(patched.GetAnnotations(), r.Restore)
 		in.todo = append(in.todo, change{as: pl.provider, have: patched, patch: client.MergeFrom(have)})
@@ -109,7 +110,7 @@ func observeHosts(ctx context.Context, p v1alpha1.EdgeParameters, pl *targetName
 	}
 	left := map[string]*unstructured.Unstructured{}
 	for i := range own.Items {
-		// Select by name instead of identity, so that an adopted environment takes them over.
+		// Select the backend Services by name instead of by identity labels, so that an adopted environment takes them over.
 		if name := own.Items[i].GetName(); gateconfig.IsBackend(name) {
 			left[name] = &own.Items[i]
 		}
@@ -130,7 +131,8 @@ func observeHosts(ctx context.Context, p v1alpha1.EdgeParameters, pl *targetName
 			todo = append(todo, change{as: pl.deployer, want: want})
 			continue
 		}
-		// Differs allows extra labels in a selector, but they would exclude the Service's current pods.
+		// Compare the selector's length too. ensure.Differs allows extra labels, but in a selector they would exclude the Service's current
+		// pods.
 		if selector, _, _ := unstructured.NestedMap(have.Object, "spec", "selector"); ensure.Differs(want, have) || len(selector) != len(s.found.Spec.Selector) {
 			todo = append(todo, change{as: pl.deployer, want: want, have: have})
 		}
@@ -148,12 +150,12 @@ func observeHosts(ctx context.Context, p v1alpha1.EdgeParameters, pl *targetName
 	return hosts, todo, nil
 }
 
-// findAtGate lists the objects that an Edge created for the gate. The table ConfigMap is deleted last, because the other objects are only
-// searched for while it exists.
+// findAtGate lists the objects that an Edge created for the gate. The ConfigMap with the gate's route table is deleted last, because the
+// other objects are only searched for while that ConfigMap exists.
 func findAtGate(ctx context.Context, r v1alpha1.EdgeRemainderSpec, pl *targetNamespace, l *leftovers) error {
 	have, exists, err := ensure.Find(ctx, pl.provider, table(r.Namespace))
 	if kerrors.IsForbidden(err) {
-		return nil // A credential without this permission created nothing there.
+		return nil // A credential without this permission created nothing in the gate's namespace.
 	}
 	if id, _ := framework.IdentityOf(have); err != nil || !exists || id != r.Identity {
 		return err

@@ -43,11 +43,11 @@ type world struct {
 	clock  *clocktesting.FakeClock
 	events *record.FakeRecorder
 
-	// absent contains the kinds whose operator is not installed.
+	// absent holds the kinds that are not served because their addon is not installed.
 	absent map[schema.GroupVersionKind]bool
 	// unreachable makes the environment's cluster fail.
 	unreachable bool
-	// because is the cause of that failure. May be nil.
+	// because is the cause of the failure if unreachable is set. It may be nil.
 	because error
 	// notYet makes the cluster return ErrNotYet.
 	notYet bool

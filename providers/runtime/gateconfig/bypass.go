@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// Peer selects the gate in a network policy.
+// Peer returns the network policy peer that selects the gate's namespace.
 func Peer() networkingv1.NetworkPolicyPeer {
 	return networkingv1.NetworkPolicyPeer{
 		NamespaceSelector: &metav1.LabelSelector{MatchLabels: map[string]string{corev1.LabelMetadataName: names.GateNamespace}},
@@ -46,10 +46,11 @@ func IsRoute(kind schema.GroupKind) bool {
 // IsBackend reports whether a Service's name is reserved for a [Backend].
 func IsBackend(service string) bool { return strings.HasPrefix(service, names.Gate+"-") }
 
-// Backend returns the Service through which the gate reaches one port of an exposed Service's pods. A separate Service is needed because a
-// chart can delete its own, whose IP address might then be assigned to another tenant. A chart cannot modify this one.
+// Backend returns the Service through which the gate reaches one port of an exposed Service's pods. The gate does not use the exposed
+// Service directly: a chart can delete that Service, and its IP address might then be assigned to another tenant. A chart cannot modify the
+// returned Service.
 func Backend(exposed string, of *corev1.Service, port corev1.ServicePort) (*unstructured.Unstructured, error) {
-	sum := sha256.Sum256([]byte(exposed)) // The name itself may be too long.
+	sum := sha256.Sum256([]byte(exposed)) // Use a hash, because the name itself may be too long.
 	return withoutDefaults(corev1.SchemeGroupVersion.WithKind("Service"), &corev1.Service{
 		ObjectMeta: metav1.ObjectMeta{Namespace: of.Namespace, Name: fmt.Sprintf("%s-%x", names.Gate, sum[:6])},
 		Spec:       corev1.ServiceSpec{Selector: of.Spec.Selector, Ports: []corev1.ServicePort{{Port: PortHTTP, TargetPort: port.TargetPort}}},

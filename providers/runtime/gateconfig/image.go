@@ -48,8 +48,8 @@ func (i Image) pullSecretRefs() []corev1.LocalObjectReference {
 	return []corev1.LocalObjectReference{{Name: names.PullSecret}}
 }
 
-// dropCredential returns the changes that remove the pull Secret if the Deployment references one and the image no longer has a credential.
-// [ensure.Diff] would ignore the extra field.
+// dropCredential returns the changes that remove the pull Secret and the Deployment's reference to it, if the image no longer has a
+// credential. [ensure.Diff] would ignore the leftover imagePullSecrets field.
 func (i Image) dropCredential(ctx context.Context, cluster client.Reader, have *appsv1.Deployment) ([]ensure.Change, error) {
 	if i.credential != nil || !slices.Contains(have.Spec.Template.Spec.ImagePullSecrets, corev1.LocalObjectReference{Name: names.PullSecret}) {
 		return nil, nil

@@ -26,7 +26,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
-// Ports of the gate's Service. Both target the same listener, but a Gateway chooses its protocol by the port.
+// These are the ports of the gate's Service. Both target the same container port. Two ports are needed because a Gateway chooses between
+// HTTP/1.1 and HTTP/2 by the Service port.
 const (
 	PortHTTP = 80
 	PortH2C  = 81
@@ -43,7 +44,7 @@ const (
 	installer = names.ManagedBy + "-gate"
 )
 
-// An Installation is the state of a cluster's gate.
+// An Installation holds the state of a cluster's gate.
 type Installation struct {
 	// Changes complete or repair the installation, and must be applied in order.
 	Changes []ensure.Change
@@ -72,7 +73,7 @@ func Inspect(ctx context.Context, cluster client.Reader, image Image, ports addr
 		return Installation{}, &framework.NotOursError{What: ensure.Describe(ns)}
 	}
 	in := Installation{}
-	// The key is never replaced, because that would sign out all users.
+	// Create the cookie key only if it is missing. Replacing the key would sign out all users.
 	if _, exists, err = ensure.Find(ctx, cluster, cookieKey()); err != nil {
 		return in, err
 	}
@@ -84,7 +85,7 @@ func Inspect(ctx context.Context, cluster client.Reader, image Image, ports addr
 		return in, err
 	}
 	in.Changes = append(in.Changes, changes...)
-	// A Context's credential may predate the gate's PodDisruptionBudget, and have no permission for it.
+	// Ignore Forbidden: a Context's credential may predate the gate's PodDisruptionBudget, and have no permission for that kind.
 	if changes, err = ensure.Diff(ctx, cluster, budget()); err != nil && !kerrors.IsForbidden(err) {
 		return in, err
 	}
@@ -99,7 +100,8 @@ func Inspect(ctx context.Context, cluster client.Reader, image Image, ports addr
 	return in, err
 }
 
-// Uninstall deletes a gate that the provider has installed, unless it still serves an environment, for example one of another Context.
+// Uninstall deletes a gate that the provider has installed, unless the gate still serves an environment, such as an environment of another
+// Context.
 func Uninstall(ctx context.Context, cluster client.Client) error {
 	like := &unstructured.Unstructured{}
 	like.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Namespace"))
@@ -125,7 +127,7 @@ func namespace() *corev1.Namespace {
 
 func cookieKey() *corev1.Secret {
 	key := make([]byte, 32)
-	_, _ = rand.Read(key) // It never fails.
+	_, _ = rand.Read(key) // rand.Read never fails.
 	s := &corev1.Secret{ObjectMeta: meta(), Data: map[string][]byte{names.KeyField: key}}
 	s.Name = names.GateCookieKey
 	return s
@@ -195,7 +197,7 @@ func budget() *policyv1.PodDisruptionBudget {
 }
 
 // deployment returns the gate's Deployment with two replicas, on different nodes if possible. The replicas share sessions and the record of
-// used links.
+// sign-in links that were already used.
 func deployment(image Image) *appsv1.Deployment {
 	probe := func(path string, period, failures int32) *corev1.Probe {
 		get := &corev1.HTTPGetAction{Path: path, Port: intstr.FromInt32(route.HealthPort)}

@@ -14,7 +14,8 @@ import (
 // leastReport and maxReport bound the interval at which the gate reports activity. Each report causes a reconcile of the composite.
 const leastReport, maxReport = 2 * time.Second, 5 * time.Minute
 
-// An Environment is the control plane's state of an environment behind the gate. Objects that do not exist have their zero value.
+// An Environment holds the control plane's state of an environment behind the gate. The field of an object that does not exist has its zero
+// value.
 type Environment struct {
 	// Gate is nil if the environment is behind the gate only for a restore.
 	Gate      *v1alpha1.EdgeGate
@@ -34,8 +35,8 @@ func Restore(t *v1alpha1.Task) string {
 	return string(t.UID)
 }
 
-// Route returns the gate's configuration: who has access, and how requests are handled. The caller adds the identity, the hosts and the
-// key.
+// Route returns the gate's configuration: who has access, and how requests are handled. The caller adds the environment's identity, the
+// hosts and the public key for tickets.
 func (e *Environment) Route() route.Route {
 	gate := cmp.Or(e.Gate, &v1alpha1.EdgeGate{Access: steading.AccessPublic})
 	r := route.Route{Access: route.Access(gate.Access), Restore: Restore(&e.Task)}
@@ -54,8 +55,8 @@ func (e *Environment) Route() route.Route {
 	return r
 }
 
-// state returns the environment's state and a message for visitors. The messages are fixed, because anonymous visitors may read them, and
-// condition messages can quote logs.
+// state returns the environment's state and a message for visitors. The messages are fixed texts instead of condition messages: anonymous
+// visitors may read them, and condition messages can quote logs.
 func (e *Environment) state(gate *v1alpha1.EdgeGate) (route.State, string) {
 	schedule := e.Placement.Status.AtProvider.Schedule
 	switch {

@@ -20,11 +20,12 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/blockers"
 )
 
-// claimKinds are the claims that the deletion policy Delete removes with a tenant. Kinds that are not served are skipped.
+// claimKinds lists the kinds of Crossplane claims that are deleted with a tenant under the deletion policy Delete. Kinds that are not
+// served are skipped.
 var claimKinds = []string{steading.EnvironmentKind, steading.ContextKind, steading.RunnerPoolKind}
 
-// servedElsewhere lists claims whose managed resources may belong to another provider. The Home waits for the claims themselves, which
-// outlast those resources.
+// servedElsewhere lists the kinds of Crossplane claims whose managed resources may belong to another provider. For these kinds the Home
+// waits for the claims themselves, which are deleted after their managed resources.
 var servedElsewhere = []string{steading.ContextKind, steading.RunnerPoolKind}
 
 // observeDeletion is Observe during deletion. It returns Missing once nothing is left to wait for or to delete.
@@ -44,8 +45,8 @@ func (e *external) observeDeletion(ctx context.Context, h *v1alpha1.Home) (frame
 	return framework.Missing, nil
 }
 
-// Delete waits for the tenant's resources, revokes the owners' permissions, and deletes or retains the namespace. It takes several
-// reconciles; each dependent's deletion enqueues the Home.
+// Delete waits for the tenant's resources, revokes the owners' permissions, and deletes or retains the namespace. This takes several
+// reconciles. The deletion of each resource that the Home waits for enqueues the Home.
 func (e *external) Delete(ctx context.Context, h *v1alpha1.Home) error {
 	e.RequeueAfter(e.backoff.Next(h.DeletionTimestamp.Time, e.clock.Now()))
 	doomed, err := e.deletesNamespace(ctx, h)
@@ -103,8 +104,8 @@ func (e *external) deletesNamespace(ctx context.Context, h *v1alpha1.Home) (bool
 	return err == nil, err
 }
 
-// remainingDependents lists the managed resources and claims that must be gone first. Workloads are covered by their Placements, which outlast
-// them.
+// remainingDependents lists the managed resources and claims that must be gone before the Home is deleted. Workloads need not be listed,
+// because each Workload is deleted before its Placement.
 func (e *external) remainingDependents(ctx context.Context, h *v1alpha1.Home) (framework.Standing, error) {
 	s, err := e.dependents.Standing(ctx, names.LabelTenant, h.Spec.ForProvider.Identity.Tenant)
 	if err != nil {
@@ -124,8 +125,8 @@ func (e *external) remainingDependents(ctx context.Context, h *v1alpha1.Home) (f
 	return s, nil
 }
 
-// deleteClaims deletes the tenant's claims, and returns those that are protected. The namespace outlives the claims, because their
-// deletion still reads from it and writes events to it.
+// deleteClaims deletes the tenant's claims, except for protected Environments, which it returns. The namespace must outlive the claims,
+// because their deletion still reads from the namespace and writes events to it.
 func (e *external) deleteClaims(ctx context.Context) (protected framework.Standing, _ error) {
 	for _, kind := range claimKinds {
 		claims, err := e.claimsOf(ctx, kind, e.ns.Name)
@@ -158,7 +159,8 @@ func (e *external) claimsOf(ctx context.Context, kind, namespace string) ([]meta
 	return l.Items, errors.Wrapf(err, "cannot list the claims of kind %s in namespace %s", kind, namespace)
 }
 
-// waitFor reports the remaining dependents. With policy Retain the claim shows as blocked, because only the owners will delete them.
+// waitFor reports the remaining dependents on the Tenant. With the deletion policy Retain, the deletion shows as blocked, because only the
+// owners will delete those dependents.
 func (e *external) waitFor(ctx context.Context, h *v1alpha1.Home, standing framework.Standing) error {
 	message := fmt.Sprintf("waiting for the deletion of %s", standing)
 	if deletes(h) {

@@ -97,7 +97,8 @@ func TestAProtectedEnvironmentBlocksItsTenantsDeletion(t *testing.T) {
 	}
 }
 
-// Pools create runners until they are gone, and need the tenant's namespace for their inputs and events.
+// RunnerPools must be gone before the tenant's namespace. They create runners until they are deleted, and need the namespace for their
+// inputs and events.
 func TestRunnerPoolsGoFirst(t *testing.T) {
 	pool := func(namespace string) *steading.RunnerPool {
 		return &steading.RunnerPool{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "linux", Finalizers: []string{"finalizer.apiextensions.crossplane.io"}}}

@@ -24,8 +24,8 @@ import (
 
 const fieldOwner = names.ProviderRuntime
 
-// recount is how long a new quota may have no usage in its status before it is recreated. If a quota is created before Kubernetes has
-// discovered a kind, the quota controller next counts that kind five minutes later.
+// recount is how long a new quota may have no usage in its status before it is recreated. Recreating it avoids a long wait: if a quota is
+// created before Kubernetes has discovered a kind, the quota controller next counts that kind five minutes later.
 const recount = 5 * time.Second
 
 type connector struct {
@@ -40,7 +40,7 @@ type connector struct {
 	mapper   blockers.ResourceMapper
 }
 
-// Connect needs no credential, because a Home lives on the control plane.
+// Connect returns the state for one reconcile. It needs no credential, because a Home's objects are on the control plane.
 func (c *connector) Connect(context.Context, *v1alpha1.Home) (framework.External[*v1alpha1.Home], error) {
 	return &external{connector: c}, nil
 }

@@ -129,7 +129,7 @@ func (w *world) count() *world {
 	return w
 }
 
-// waits expects the Home to be unfinished after a reconcile.
+// waits reconciles once, and expects that the Home needs further reconciles.
 func (w *world) waits() {
 	w.t.Helper()
 	if done, err := w.look(); done || err != nil {

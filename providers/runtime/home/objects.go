@@ -16,8 +16,9 @@ import (
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
-// backstop is the quota's headroom over the tenant's environment limit. Admission should reject a claim before the quota does, because it
-// explains why and ignores environments that are being deleted.
+// backstop is the ResourceQuota's headroom over the tenant's environment limit. The headroom lets admission reject an Environment before
+// the ResourceQuota does. Admission is preferable because it explains the rejection, and does not count environments that are being
+// deleted.
 const backstop = 10
 
 // The quota limits the objects that owners can create, because all tenants share the control plane's storage.
@@ -51,7 +52,7 @@ func partsOf(h *v1alpha1.Home, u unadmitted) []client.Object {
 }
 
 // rbacObjectsOf returns the RBAC objects to delete with the Home, so that former owners keep no access. If the namespace is deleted too,
-// their binding in it stays until the end, so that they can remove blockers.
+// the owners' RoleBinding in it is not included, so that the owners can still remove objects that block the deletion.
 func rbacObjectsOf(h *v1alpha1.Home) []client.Object {
 	team, _ := teamOf(h)
 	parts := append(systemPartsOf(h), team...)
@@ -136,8 +137,8 @@ func quotaOf(h *v1alpha1.Home, u unadmitted) *corev1.ResourceQuota {
 	return q
 }
 
-// counts reports whether the quota has a count for every kind that it limits. For up to half a minute after a kind is installed it
-// has none, and the API server rejects objects of that kind.
+// counts reports whether the quota's status has a usage count for every kind that the quota limits. For up to half a minute after a kind is
+// installed, its count is missing, and the API server rejects objects of that kind.
 func counts(q *corev1.ResourceQuota) bool {
 	for kind := range q.Spec.Hard {
 		if _, known := q.Status.Used[kind]; !known {

@@ -23,11 +23,11 @@ import (
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
-// Outside lists the kinds that a Home creates and that are also cached for environments, whose RoleBindings give access to referenced
-// objects.
+// Outside lists the kinds that a Home creates and that are also cached for environments. This is only RoleBinding: an environment's
+// RoleBindings give access to the objects that it references.
 func Outside() []client.Object { return []client.Object{&rbacv1.RoleBinding{}} }
 
-// OfTenants lists the other kinds that a Home creates.
+// OfTenants lists the kinds that a Home creates, other than those in [Outside].
 func OfTenants() []client.Object {
 	return []client.Object{&corev1.Namespace{}, &corev1.ResourceQuota{}, &rbacv1.Role{}, &networkingv1.NetworkPolicy{}}
 }

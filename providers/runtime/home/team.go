@@ -14,7 +14,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/ensure"
 )
 
-// teamOf returns the RoleBindings of members and viewers. Those without subjects are returned in empty, and should not exist.
+// teamOf returns the RoleBindings of members and viewers. RoleBindings with subjects are returned in wanted. RoleBindings without subjects
+// are returned in empty, and should not exist.
 func teamOf(h *v1alpha1.Home) (wanted, empty []client.Object) {
 	p := h.Spec.ForProvider
 	add := func(name, role string, subjects []steading.Subject) {
@@ -38,8 +39,8 @@ func (e *external) formerTeam(ctx context.Context, h *v1alpha1.Home) ([]ensure.C
 	return deletionsOf(ctx, e.client, h, empty)
 }
 
-// ofTeam selects every event of the members' and viewers' RoleBindings, since a binding may reach the cache after its last subject was
-// removed.
+// ofTeam selects every event of the members' and viewers' RoleBindings. A RoleBinding may reach the cache only after its last subject was
+// removed from the Tenant, and must still be deleted then.
 func ofTeam() predicate.Predicate {
 	return predicate.NewPredicateFuncs(func(o client.Object) bool { return o.GetName() == names.Members || o.GetName() == names.Viewers })
 }

@@ -16,14 +16,15 @@ import (
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
-// mostUnadmitted is the maximum that unadmitted claims add to the quota. An owner could otherwise raise the quota indefinitely, by
-// inventing user names.
+// mostUnadmitted is the maximum amount by which unadmitted Environments raise the ResourceQuota. Without this limit, an owner could raise
+// the quota indefinitely by inventing user names.
 const mostUnadmitted = 200
 
-// unadmitted counts, by user, the claims that admission has evaluated and that have no grant: rejected claims, dry runs and expired claims.
+// unadmitted counts, by user, the Environments that admission has evaluated and that have no grant: rejected environments, dry runs and
+// expired environments.
 //
-// The ResourceQuota has a single count for the whole tenant. It is raised by the number of these claims, so that they do not use up other
-// users' quota. To compensate, the API server rejects further claims from a member who has too many.
+// The ResourceQuota has a single count for the whole tenant. The quota is raised by the number of these Environments, so that they do not
+// use up other users' quota. To compensate, the API server rejects further Environments from a member who has too many unadmitted ones.
 type unadmitted map[string]int
 
 func (e *external) countUnadmitted(ctx context.Context, h *v1alpha1.Home) (unadmitted, error) {

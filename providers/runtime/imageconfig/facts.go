@@ -20,10 +20,10 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Annotation of the runtime's Deployment that holds its [Facts] as JSON.
+// Annotation is the annotation of the runtime's Deployment that holds the image's [Facts] as JSON.
 const Annotation = names.AnnotationImageFacts
 
-// Facts are the known properties of an image.
+// Facts holds the known properties of an image.
 type Facts struct {
 	// Image is the image reference in the pod.
 	Image string `json:"image"`
@@ -67,20 +67,20 @@ func (f Facts) Check() error {
 	return nil
 }
 
-// An Init is the init process that runs before a runtime's command, by its name in the runtime chart.
+// An Init identifies the init process that starts a runtime's command. Its values are the names that the runtime chart uses.
 type Init string
 
-// Inits.
+// These are the values of Init.
 const (
 	NoInit Init = ""
-	// Agent starts the claim's command.
+	// Agent uses Steading's in-pod agent as init, which starts the command that the Environment specifies.
 	Agent Init = "agent"
 	// Pause uses the pod's pause process as init. This does not depend on the image's command, which may differ in the version of the image
 	// on the node.
 	Pause Init = "pause"
 )
 
-// InitFor chooses the init of a container with this image.
+// InitFor chooses the init process for a container that runs this image with the settings r.
 func (f Facts) InitFor(r steading.Service) Init {
 	line := f.CommandOf(r)
 	switch asked := r.Init != nil; {
@@ -95,7 +95,7 @@ func (f Facts) InitFor(r steading.Service) Init {
 	}
 }
 
-// CommandOf returns the command line of a container with this image, or nothing if that is not known.
+// CommandOf returns the command line of a container that runs this image with the settings r, or nil if the command is unknown.
 func (f Facts) CommandOf(r steading.Service) []string {
 	switch {
 	case len(r.Command) > 0:

@@ -13,9 +13,10 @@ import (
 )
 
 const (
-	// timeout is how long a start waits for a registry's first response.
+	// timeout is how long the start of an environment waits for a registry's first response.
 	timeout = 5 * time.Second
-	// configTimeout is how long a start then waits for an image's configuration, which takes several requests.
+	// configTimeout is how long the start of an environment waits for an image's configuration after the first response. Reading the
+	// configuration takes several requests.
 	configTimeout = 30 * time.Second
 	// skipPeriod is how long a registry is skipped after two consecutive timeouts.
 	skipPeriod = 5 * time.Minute
@@ -31,7 +32,8 @@ type Registry interface {
 	Config(ctx context.Context, repository, digest string) (v1.Config, error)
 }
 
-// A Reader reads [Facts] from registries. It reads each digest's configuration once, because Docker Hub counts that as a pull.
+// A Reader reads [Facts] from registries. It caches the configuration of each digest, because Docker Hub counts reading a configuration as
+// a pull.
 type Reader struct{ configs, missed, silent *cache.Expiring }
 
 // NewReader returns a Reader with an empty cache.
@@ -39,7 +41,7 @@ func NewReader() *Reader {
 	return &Reader{configs: cache.NewExpiring(), missed: cache.NewExpiring(), silent: cache.NewExpiring()}
 }
 
-// Update merges the registry's data into the known facts. If the lookup fails, it returns them unchanged.
+// Update merges the registry's data into the known facts. If the lookup fails, it returns the known facts unchanged.
 func (r *Reader) Update(ctx context.Context, registry Registry, known Facts) Facts {
 	image, err := reference.ParseDockerRef(known.Image)
 	if err != nil {
@@ -63,7 +65,8 @@ func (r *Reader) Update(ctx context.Context, registry Registry, known Facts) Fac
 	return read.With(known.Volumes)
 }
 
-// recordTimeout records that a request to a registry timed out. Concurrent requests count as one.
+// recordTimeout records that a request to a registry timed out. After two consecutive timeouts, the registry is skipped for skipPeriod.
+// Timeouts of concurrent requests count as one.
 func (r *Reader) recordTimeout(host string, asked time.Time) {
 	stored, _ := r.missed.Get(host)
 	if last, found := stored.(time.Time); found && last.Before(asked) {
@@ -74,7 +77,7 @@ func (r *Reader) recordTimeout(host string, asked time.Time) {
 
 func (r *Reader) read(ctx context.Context, registry Registry, image reference.Named, known Facts) (Facts, error) {
 	digest, err := digestOf(ctx, registry, image)
-	if err != nil || digest == known.Digest && known.knowsCommand() { // Releases before v0.5.0 did not record NoCommand.
+	if err != nil || digest == known.Digest && known.knowsCommand() { // Reread if the command is unknown: releases before v0.5.0 did not record NoCommand.
 		return known, err
 	}
 	key := image.Name() + "@" + digest

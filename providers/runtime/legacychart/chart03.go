@@ -17,9 +17,9 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/stack"
 )
 
-// to03 converts a pod of chart 0.4.0 for the agent of 0.3.0, which does not support quick start, addresses or the agent's probe. The
-// parameter asked identifies the container's last requested restart. The parameter started lists the hosts that signal that a service has
-// started, which chart 0.3.0 does not provide.
+// to03 converts a pod of chart 0.4.0 for the in-pod agent of chart 0.3.0. That agent does not support quick start, the address variables or
+// the agent's probe. The parameter asked identifies the container's last requested restart. The parameter started lists the hostnames that
+// signal that a service has started, which chart 0.3.0 does not provide.
 func to03(d *stack.Draft, asked string, started []string) {
 	d.Leaders = nil
 	d.Plan.KeepAgent = false
@@ -35,7 +35,7 @@ func to03(d *stack.Draft, asked string, started []string) {
 	if prepare := find(d.Spec.InitContainers, name); prepare != nil {
 		prepare.Command = stack.PrepareCommand(d.Plan)
 	}
-	if change, found := d.Settings[service.ChangeKey]; found && asked != "" { // The 0.3.0 agent reruns a command only after a change.
+	if change, found := d.Settings[service.ChangeKey]; found && asked != "" { // Count a restart as a change: the 0.3.0 agent reruns a command only after a change.
 		d.Settings[service.ChangeKey] = []byte(stack.Digest(string(change), asked))
 	}
 	main := mainOf(d)
@@ -50,8 +50,8 @@ func to03(d *stack.Draft, asked string, started []string) {
 	}
 }
 
-// byKubelet returns a probe handler that does not depend on the agent to perform the check. The parameter byAgent is the command of the
-// current probe.
+// byKubelet returns a probe handler that does not depend on the in-pod agent to perform the check. The parameter byAgent is the command of
+// the current probe.
 func byKubelet(check steading.ReadyCheck, byAgent []string) corev1.ProbeHandler {
 	switch {
 	case len(check.Command) > 0:
@@ -63,8 +63,9 @@ func byKubelet(check steading.ReadyCheck, byAgent []string) corev1.ProbeHandler 
 	}
 }
 
-// SkipOneOff prepares a Deployment of chart 0.3.0 for a rollback, which that chart's agent does not support. It replaces the command of a
-// one-off service with a check that always passes. A Deployment of a later chart is left unchanged.
+// SkipOneOff prepares a Deployment of chart 0.3.0 for a rollback, which the in-pod agent of that chart does not support. It replaces the
+// command of a one-off service with a check that always passes, so that the service does not run again. A Deployment of a later chart is
+// left unchanged.
 func SkipOneOff(deployment *unstructured.Unstructured) error {
 	path := []string{"spec", "template", "spec", "initContainers"}
 	containers, found, err := unstructured.NestedSlice(deployment.Object, path...)

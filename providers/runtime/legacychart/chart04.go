@@ -46,7 +46,7 @@ func mainOf(d *stack.Draft) *corev1.Container {
 	return &d.Spec.Containers[0]
 }
 
-// find returns nil if no container has that name.
+// find returns the container with the given name, or nil.
 func find(all []corev1.Container, name string) *corev1.Container {
 	if i := slices.IndexFunc(all, func(c corev1.Container) bool { return c.Name == name }); i >= 0 {
 		return &all[i]

@@ -11,11 +11,11 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/stack"
 )
 
-// Values returns the Helm values for a runtime chart with the given features. Each chart rejects unknown values. The parameter own contains
-// the values of a hand-written Release, and is nil for a claim's Release.
+// Values returns the Helm values for a runtime chart with the given features. The values depend on the features, because each chart version
+// rejects unknown values. The parameter own holds the values of a hand-written Release, and is nil for the Release of an Environment.
 func Values(in stack.Input, features []v1alpha1.ChartFeature, own []byte) (map[string]any, error) {
 	switch {
-	case slices.Contains(features, v1alpha1.FeatureComposeLike): // The chart 0.5.0, or a later one.
+	case slices.Contains(features, v1alpha1.FeatureComposeLike): // Chart 0.5.0 or later.
 		if err := override(&in, own); err != nil {
 			return nil, err
 		}
@@ -37,7 +37,7 @@ func Values(in stack.Input, features []v1alpha1.ChartFeature, own []byte) (map[s
 	return stack.Map(v)
 }
 
-// override copies into the builder's input those hand-written values that the chart's templates used to read.
+// override copies into the input of stack.Build the hand-written values that the templates of earlier charts read directly.
 func override(in *stack.Input, own []byte) error {
 	if len(own) == 0 {
 		return nil

@@ -74,7 +74,8 @@ services:
   dependsOn: [{service: migrate, until: Completed}, {service: db}]`
 )
 
-// traits each add one setting that affects an environment's pods. They are applied in this order.
+// traits lists named changes to the input, each of which adds one setting that affects an environment's pods. They are applied in this
+// order.
 var traits = []struct {
 	name  string
 	apply func(*testing.T, *stack.Input)
@@ -94,7 +95,7 @@ var traits = []struct {
 			w.Stack.Shares = append(w.Stack.Shares, v1alpha1.GrantedService{Name: s.Name, CPU: resource.MustParse("1"), Memory: resource.MustParse("1Gi")})
 		}
 	}},
-	{"beside", func(_ *testing.T, in *stack.Input) { // Without the trait "runtime", this uses the default image.
+	{"beside", func(_ *testing.T, in *stack.Input) { // Without the trait "runtime", the environment uses the default image.
 		if w := workspaceOf(in); w.Stack != nil {
 			w.Stack.Alone = false
 		}
@@ -192,7 +193,8 @@ func valuesOf(t *testing.T, in stack.Input, features []v1alpha1.ChartFeature, ow
 	return append(raw, '\n')
 }
 
-// A released chart cannot change, so the same values produce the same pods.
+// Each released chart must get the same values as in its release of Steading. A released chart cannot change, so the same values produce
+// the same pods.
 func TestAReleasedChartGetsTheValuesOfItsRelease(t *testing.T) {
 	for _, name := range []string{
 		"0.2.0-default", "0.2.0-runtime-repository",

@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/stack"
 )
 
-// templateValues are for the charts up to 0.3.0, whose templates build the runtime's pod and the services' Deployments.
+// templateValues holds the Helm values for the charts up to 0.3.0, whose templates build the runtime's pod and the services' Deployments.
 type templateValues struct {
 	Image     string       `json:"image,omitempty"`
 	Workspace *workspace   `json:"workspace,omitempty"`
@@ -89,7 +89,7 @@ type serviceValues struct {
 	Settings        map[string][]byte `json:"settings,omitempty"`
 }
 
-// links are the init containers, mounts and volumes that the services add to the runtime's pod.
+// links holds the init containers, mounts and volumes that the services add to the runtime's pod.
 type links struct {
 	InitContainers []corev1.Container   `json:"initContainers,omitempty"`
 	Mounts         []corev1.VolumeMount `json:"mounts,omitempty"`
@@ -102,7 +102,7 @@ func valuesOf02(in stack.Input) (v templateValues) {
 		return v
 	}
 	r := cmp.Or(in.Workspace.Runtime, &steading.Runtime{})
-	if in.Workspace.GetStack().Alone { // The placeholder pod only maintains the clone. The chart requires an image but does not use it.
+	if in.Workspace.GetStack().Alone { // The placeholder pod only maintains the git clone. The chart requires an image but does not use it.
 		r = &steading.Runtime{Command: []string{agent.Path, service.RestCommand}}
 		v.Image = "none:none"
 	}
@@ -126,7 +126,8 @@ func valuesOf03(in stack.Input) (templateValues, error) {
 	for _, c := range in.Workspace.Containers() {
 		started = append(started, names.StartedHost(c.Name))
 	}
-	// The chart adds images, docker and the git credential itself, and does not support the other inputs.
+	// Pass only some of the inputs. Chart 0.3.0 adds images, the docker sidecar and the git credential itself, and does not support the
+	// remaining inputs.
 	built, err := stack.Build(stack.Input{
 		Tenant: in.Tenant, Environment: in.Environment, Workspace: in.Workspace, Stopped: in.Stopped,
 		Facts: in.Facts, Settings: in.Settings, Renewals: in.Renewals, Restarts: v1alpha1.Restarts{Asked: in.Restarts.Asked},
@@ -169,7 +170,8 @@ func (s *stackValues) add(workloads []stack.Workload) {
 	}
 }
 
-// linksOf returns the pod's links, omitting what the chart's templates add themselves: the home volume, the agent, the clone and /dev/shm.
+// linksOf returns the init containers, mounts and volumes that the services add to the runtime's pod. It omits what the chart's templates
+// add themselves: the home volume, the in-pod agent, the git clone and /dev/shm.
 func linksOf(pod corev1.PodSpec) (l links) {
 	for _, c := range pod.InitContainers {
 		if c.Name == names.RuntimeWaitContainer || c.Name == names.LinkContainer {

@@ -67,7 +67,8 @@ func (t *counter) scaler(o *unstructured.Unstructured) error {
 	})
 }
 
-// replicas returns the count after autoscaling. An autoscaler ignores a workload with zero replicas.
+// replicas returns a workload's replica count, raised to the minReplicas of its autoscaler. Zero stays zero, because an autoscaler ignores
+// a workload with zero replicas.
 func (t *counter) replicas(kind, name string, asked *int32) int64 {
 	replicas := int64(ptr.Deref(asked, 1))
 	if replicas > 0 {
@@ -76,7 +77,8 @@ func (t *counter) replicas(kind, name string, asked *int32) int64 {
 	return replicas
 }
 
-// add counts an object. It skips kinds that charts may not create, which are refused at deployment.
+// add adds the resource needs of an object to the counter. It skips kinds that charts may not create, since those are rejected at
+// deployment.
 func (t *counter) add(o *unstructured.Unstructured) error {
 	switch o.GetKind() {
 	case "PersistentVolumeClaim":
@@ -147,7 +149,7 @@ func (t *counter) job(j batchv1.JobSpec, hook bool) error {
 	return t.pods(to, needs.Pods{Count: int64(ptr.Deref(j.Parallelism, 1)), Job: true}, j.Template.Spec)
 }
 
-// pods adds p to a list, with the containers of pod.
+// pods completes p with the containers and resources of pod, and appends p to the list to.
 func (t *counter) pods(to *[]needs.Pods, p needs.Pods, pod corev1.PodSpec) error {
 	if p.Count < 0 {
 		return fmt.Errorf("it asks for %d pods", p.Count)
@@ -177,8 +179,8 @@ func (t *counter) pods(to *[]needs.Pods, p needs.Pods, pod corev1.PodSpec) error
 	return nil
 }
 
-// extendedOf returns a pod's extended resources, or nil. Init containers run before the other containers, and sidecars concurrently with
-// them.
+// extendedOf returns the peak amount of each extended resource that a pod needs, or nil. Init containers run before the main containers, so
+// their amounts are not added up. Sidecars run concurrently with the main containers, so their amounts are.
 func extendedOf(pod corev1.PodSpec) map[string]int64 {
 	together, most := map[string]int64{}, map[string]int64{}
 	for i, c := range slices.Concat(pod.InitContainers, pod.Containers) {
@@ -209,7 +211,7 @@ func checkLeast(c corev1.Container) error {
 	return nil
 }
 
-// claims adds the storage of count identical volume claims.
+// claims adds the storage of count identical PersistentVolumeClaims.
 func (t *counter) claims(count int64, c corev1.PersistentVolumeClaimSpec) {
 	storage := c.Resources.Requests.Storage().DeepCopy()
 	storage.Mul(count)

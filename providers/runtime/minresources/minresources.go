@@ -16,14 +16,14 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/stack"
 )
 
-// Release and Namespace are placeholders for rendering a chart to compute its floor.
+// Release and Namespace are placeholder names for rendering a chart to compute its minimum resources.
 const (
 	Release   = "floor-devops"
 	Namespace = "floor-floor"
 )
 
-// Values returns placeholder values for computing a runtime chart's floor, as JSON. They include the default runtime's pod, unless chart is
-// empty, which means that the chart's templates build that pod.
+// Values returns placeholder Helm values, as JSON, for computing a runtime chart's minimum resources. The values include the default
+// runtime's pod, unless chart is empty. An empty chart means that the chart's templates build that pod themselves.
 func Values(chart stack.Chart, docker bool) ([]byte, error) {
 	const name, image = "floor", "floor:floor"
 	values := map[string]any{"tenant": name, "environment": name, "version": name, "image": image, "docker": map[string]any{"enabled": docker}}
@@ -37,8 +37,8 @@ func Values(chart stack.Chart, docker bool) ([]byte, error) {
 	return json.Marshal(values)
 }
 
-// Sum adds up pod limits and volume requests as a ResourceQuota does. The only workload it supports is a Deployment with strategy
-// Recreate, which the runtime chart uses; it does not count surge.
+// Sum adds up pod limits and volume requests as a ResourceQuota does. The only supported workload is a Deployment with the strategy
+// Recreate, which the runtime chart uses. The extra pods of a rolling update are therefore never counted.
 func Sum(objects []*unstructured.Unstructured) (steading.Resources, error) {
 	var sum steading.Resources
 	for _, o := range objects {

@@ -34,7 +34,7 @@ func checkArchive(archive []byte) error {
 		if err != nil {
 			return fmt.Errorf("it is not an archive: %w", err)
 		}
-		// A sparse file's size exceeds the bytes that it takes in the stream.
+		// Add up the declared sizes too: a sparse file unpacks to more bytes than it takes in the stream.
 		if size += h.Size; h.Size > maxUnpacked || size > maxUnpacked {
 			return fmt.Errorf("it unpacks to more than %d MiB: leave out what it does not need", maxUnpacked>>20)
 		}

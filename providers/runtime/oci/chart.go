@@ -23,7 +23,7 @@ const (
 	chartLayerType  types.MediaType = "application/vnd.cncf.helm.chart.content.v1.tar+gzip"
 )
 
-// Resolve returns the digest of the manifest of a chart's version, sha256:..., for PullChart.
+// Resolve returns the manifest digest of a chart version, in the form sha256:... that PullChart accepts.
 func (c Client) Resolve(ctx context.Context, repository, version string) (string, error) {
 	ctx, cancel := context.WithTimeout(ctx, c.timeout())
 	defer cancel()
@@ -163,7 +163,7 @@ type ChartCache struct {
 	size     int
 }
 
-// maxCache is the cache's capacity in bytes. A platform has only a few charts.
+// maxCache is the cache's capacity in bytes. This is enough because a platform has only a few charts.
 const maxCache = 64 << 20
 
 func (c *ChartCache) get(digest string) ([]byte, bool) {

@@ -28,7 +28,7 @@ const (
 	maxChart    = 20 << 20
 )
 
-// A Client reads registries. Its zero value reads public ones, over https only.
+// A Client reads OCI registries. The zero value reads public registries, over HTTPS only.
 type Client struct {
 	// Credentials holds the credentials by host. If it is nil, all access is anonymous.
 	Credentials Credentials
@@ -36,7 +36,8 @@ type Client struct {
 	Insecure []string
 	// Charts caches pulled charts. May be nil.
 	Charts *ChartCache
-	// Transport is used for all requests. If it is nil, a default is used that times out on unresponsive hosts after five seconds.
+	// Transport is used for all requests. If it is nil, defaultTransport is used, which stops dialing an unresponsive host after five
+	// seconds.
 	Transport http.RoundTripper
 	// Timeout of each operation. Zero means RequestTimeout.
 	Timeout time.Duration
@@ -119,10 +120,11 @@ func (s *session) manifest(ctx context.Context, repo name.Repository, reference 
 // ErrAbsent means that the registry itself reported the manifest as missing.
 var ErrAbsent = errors.New("the registry has no such version; push it, or correct repository and version")
 
-// ErrHidden is the [ErrAbsent] of a registry that responds identically for a missing repository and a private one.
+// ErrHidden wraps [ErrAbsent]. It is returned for a registry that responds identically for a missing repository and a private repository.
 var ErrHidden = fmt.Errorf("%w; if the repository is private, check the pull secret's entry for it", ErrAbsent)
 
-// notFound returns ErrAbsent only if a 404 came from the registry. A body in another format, such as HTML, suggests an intermediate proxy.
+// notFound returns the error for a 404 response. The error is ErrAbsent only if the response came from the registry itself. A body that is
+// not in the registry's error format, such as HTML, suggests an intermediate proxy.
 func (s *session) notFound(res *http.Response) error {
 	body, err := io.ReadAll(io.LimitReader(res.Body, 64<<10))
 	if err != nil {

@@ -2,7 +2,8 @@ package oci
 
 import "github.com/steading-dev/steading/internal/pullsecret"
 
-// Credentials for registries. A credential is sent only to its registry and to the token service that the registry names.
+// Credentials holds the credentials for registries. A credential is sent only to its registry and to the token service that the registry
+// specifies.
 type Credentials = pullsecret.Logins
 
 // ParseCredentials reads the key .dockerconfigjson of a Secret.

@@ -50,7 +50,7 @@ func reason(err error) string {
 	case status != 0:
 		return fmt.Sprintf("the registry answers %d %s", status, http.StatusText(status))
 	case errors.As(err, &network):
-		// Omit the addresses, because the local one varies.
+		// Omit the IP addresses and ports, because the local port varies between retries.
 		return fmt.Sprintf("cannot reach the registry: %s: %s", network.Op, network.Err)
 	default:
 		return err.Error()

@@ -14,11 +14,12 @@ import (
 // An Answer states whether an image is published.
 type Answer string
 
-// Answers.
+// These are the values of Answer.
 const (
 	// Present means that the registry served the image's manifest.
 	Present Answer = "Present"
-	// Missing means that the registry returned a definite "not found" for a credential that can read the control image.
+	// Missing means that the registry returned a definite "not found", although the same credential can read the known image that is passed
+	// to Probe as control.
 	Missing Answer = "Missing"
 	// Inconclusive is the answer in all other cases.
 	Inconclusive Answer = "Inconclusive"
@@ -31,8 +32,11 @@ type Finding struct {
 	Message string
 }
 
-// Probe checks whether image is published. Many registries answer "not found" for private images. Probe therefore returns Missing only if
-// the same pull secret can read control, a known image on the same host, and a credential was sent or none is required.
+// Probe checks whether image is published. Many registries respond with "not found" for private images. Probe therefore returns Missing
+// only if both of these conditions hold:
+//
+//   - The same pull secret can read control, which is a known image on the same host.
+//   - A credential was sent, or the registry requires none.
 func (c Client) Probe(ctx context.Context, control, image string) Finding {
 	f := c.probe(ctx, control, image)
 	requests.WithLabelValues(operationProbe, map[Answer]string{Present: "ok", Missing: "missing", Inconclusive: "error"}[f.Answer]).Inc()

@@ -32,7 +32,7 @@ type Upload struct {
 	Digest string
 	// Open returns the blob of a digest.
 	Open func(digest string) (io.ReadCloser, error)
-	// MaxSize bounds the sum of its blobs, in bytes.
+	// MaxSize is the maximum total size of the image's blobs, in bytes.
 	MaxSize int64
 }
 
@@ -58,7 +58,7 @@ func (c Client) Push(ctx context.Context, image string, u Upload) error {
 	switch err := p.manifest(ctx, repo.Tag(tag), u.Digest); {
 	case denied(err):
 		return errors.New("the registry denies it: ask the operator to check the Tenant's spec.builds.pushSecretRef")
-	case statusOf(err) != 0: // The registry's error explains the cause, such as a repository that does not exist on ECR.
+	case statusOf(err) != 0: // Return the registry's error: it explains the cause, such as a repository that does not exist on ECR.
 		return err
 	case err != nil:
 		return explain(err)
@@ -155,7 +155,8 @@ type builtManifest struct {
 func (m *builtManifest) RawManifest() ([]byte, error)        { return m.raw, nil }
 func (m *builtManifest) MediaType() (types.MediaType, error) { return m.Type, nil }
 
-// A builtBlob is a [partial.CompressedLayer]. The registry checks its digest.
+// A builtBlob is a blob of an Upload. It implements [partial.CompressedLayer]. Its digest is not verified here, because the registry
+// verifies it.
 type builtBlob struct {
 	described v1.Descriptor
 	of        *push

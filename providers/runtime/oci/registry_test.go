@@ -43,7 +43,7 @@ type fakeRegistry struct {
 	mu    sync.Mutex
 	auth  string // "", basic or bearer
 	fault fault
-	realm string // token service; own when empty
+	realm string // URL of the token service; if empty, the registry's own is used
 	seen  []*http.Request
 }
 

@@ -12,7 +12,7 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/remote/transport"
 )
 
-// A session reads one repository.
+// A session holds the connection state for reading one repository.
 type session struct {
 	guard      *guard
 	http       *http.Client
@@ -65,8 +65,9 @@ func (c Client) session(ctx context.Context, repo name.Repository, limit int64) 
 	return s, nil
 }
 
-// try calls ask with one credential. It returns ErrHidden if the caller is accepted but the repository is denied, since it may not
-// exist: GHCR's token service then answers 403, and Docker Hub issues a token that gets 401.
+// try calls ask with one credential. It returns ErrHidden if the registry accepts the caller but denies access to the repository, because
+// the repository may simply not exist. For a missing repository, GHCR's token service responds with 403, and Docker Hub issues a token that
+// then gets a 401.
 func (s *session) try(ctx context.Context, repo name.Repository, auth authn.Authenticator, ask func(*session) error) error {
 	t, err := transport.NewWithContext(ctx, repo.Registry, auth, s.guard, []string{repo.Scope(transport.PullScope)})
 	if statusOf(err) == http.StatusForbidden && (!s.credential || s.logsIn(ctx, repo.Registry, auth)) {

@@ -10,7 +10,8 @@ import (
 	"github.com/steading-dev/steading/internal/pullsecret"
 )
 
-// likeGHCR denies a token for an unknown repository, and any token for a wrong password.
+// likeGHCR is a fault that behaves like GHCR's token service. It denies a token for an unknown repository, and denies any token for a wrong
+// password.
 func likeGHCR(w http.ResponseWriter, r *http.Request) bool {
 	_, given, sent := r.BasicAuth()
 	if r.URL.Path != "/token" || !strings.Contains(r.URL.RawQuery, "unknown") && (!sent || given == password) {
@@ -59,7 +60,7 @@ func TestTokenServiceOnAnotherHost(t *testing.T) {
 	want := f.push(t, "team/db", "1.0.0", chartImage(t, chartLayerType, chartArchive(t, "1.0.0")))
 	tokens := httptest.NewServer(http.HandlerFunc(f.token))
 	defer tokens.Close()
-	// go-containerregistry rejects a token service URL with a private IP address.
+	// Use a hostname, because go-containerregistry rejects a token service URL with a private IP address.
 	f.realm = strings.Replace(tokens.URL, "127.0.0.1", "localhost", 1)
 	f.set("bearer", nil)
 	c := Client{Insecure: []string{f.host, f.realm}, Credentials: f.client().Credentials}

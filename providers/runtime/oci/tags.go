@@ -12,7 +12,7 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/remote/transport"
 )
 
-// Limits on a list of tags. The largest public repositories have about 20,000.
+// These are the limits on a list of tags. The largest public repositories have about 20,000 tags.
 const (
 	maxTags  = 100_000
 	maxPages = 200
@@ -55,8 +55,8 @@ func (s *session) tags(ctx context.Context, list string) (all []string, _ error)
 	return nil, fmt.Errorf("the repository has more than %d tags, or more than %d pages of them", maxTags, maxPages)
 }
 
-// pageOfTags returns one page of tags, and the query string of the next page, if any. The rest of the next page's link is ignored, so that
-// it cannot point to another server.
+// pageOfTags returns one page of tags, and the query string of the next page, if any. The host and path in the link to the next page are
+// ignored, so that the link cannot point to another server.
 func (s *session) pageOfTags(ctx context.Context, address string) (tags []string, next string, _ error) {
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, address, nil)
 	if err != nil {
@@ -84,7 +84,7 @@ func (s *session) pageOfTags(ctx context.Context, address string) (tags []string
 	return page.Tags, link.RawQuery, nil
 }
 
-// OnLimit returns a client that calls limited with the Retry-After header of each 429 Too Many Requests response.
+// OnLimit returns a copy of the client that calls the function limited with the Retry-After header of each 429 Too Many Requests response.
 func (c Client) OnLimit(limited func(retryAfter string)) Client {
 	c.Transport = limitWatch{inner: c.transport(), limited: limited}
 	return c

@@ -22,9 +22,10 @@ var environments = prometheus.NewDesc("steading_environments",
 	"Environments by phase (Registered, Pending, Provisioning, Running, Failed, Expired, Deleting, DeletionBlocked). Only the leader counts them.",
 	[]string{"phase"}, nil)
 
-// A Collector counts the claims at each scrape.
+// A Collector counts the Environments by phase at each scrape.
 type Collector struct {
-	// Claims should be a cache. A manager's cache starts to watch claims at the first scrape, so their XRD may be installed later.
+	// Claims reads the Environments, and should be a cache. A manager's cache starts to watch Environments only at the first scrape, so
+	// their XRD may be installed after the provider starts.
 	Claims client.Reader
 	// Elected is closed once this replica is the leader. Other replicas report nothing, so that sums across replicas are correct.
 	Elected <-chan struct{}

@@ -9,8 +9,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/imagerepo"
 )
 
-// allowImages sets the images that a tenant's pods may run: those that the operator allows, and the platform's own. Some of the platform's
-// images are listed only in the runtime chart, so the previous settings are retained while the chart is unresolved.
+// allowImages sets the images that a tenant's pods may run: the images that the operator allows, and the platform's own images. Some of the
+// platform's images are listed only in the runtime chart, so the previous settings are retained while the chart is unresolved.
 func (p *reconciliation) allowImages(now, before *v1alpha1.TenantSettings) {
 	if p.state.Chart == nil {
 		if before != nil {

@@ -15,7 +15,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
-// maxArchitectures limits the number of requests to a cluster, whose node labels are untrusted.
+// maxArchitectures limits the number of architectures, and therefore of requests, in findArchitectures. The limit is needed because a
+// cluster's node labels are untrusted.
 const maxArchitectures = 4
 
 // findArchitectures returns the architectures of a cluster's Linux nodes. Each request lists one node with an architecture that has not
@@ -33,7 +34,8 @@ func findArchitectures(ctx context.Context, cluster client.Reader) ([]string, er
 			return nil, errors.Wrap(err, "cannot select nodes")
 		}
 		nodes := &corev1.NodeList{}
-		// A Context's credential may not have permission to list nodes. Treat that as a result, so that it is not retried immediately.
+		// A Context's credential may not have permission to list nodes. Return no error in that case, so that the lookup is not retried
+		// immediately.
 		if err := cluster.List(ctx, nodes, client.MatchingLabelsSelector{Selector: selector}, client.Limit(1)); kerrors.IsForbidden(err) {
 			break
 		} else if err != nil {
@@ -76,7 +78,7 @@ func (p *reconciliation) contextArchitectures() []steading.ContextArchitectures 
 			found, err = p.architectures.Resolve(p.tenant, clusterclient.NameOf(p.tenant, c.Name))
 		}
 		for _, told := range p.home.Status.AtProvider.Architectures {
-			if err != nil && told.Context == c.Name { // Neither a restart nor an outage changes the status.
+			if err != nil && told.Context == c.Name { // Retain the previous value, so that neither a restart nor an outage changes the status.
 				found = told.Names
 			}
 		}

@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/minresources"
 )
 
-// maxValues limits a component's inline values, in bytes. Larger ones belong in valuesFrom.
+// maxValues limits a component's inline values, in bytes. Larger values belong in valuesFrom.
 const maxValues = 32 << 10
 
 // candidates resolves an applicant's components without blocking. A pending lookup enqueues the tenant when it ends.
@@ -32,8 +32,8 @@ func (p *reconciliation) candidates(a admission.Applicant) []admission.Candidate
 	return all
 }
 
-// candidate finds a component in the first allowed repository that has it. A failing registry ends the search, because a later one may
-// hold a different chart of the same name.
+// candidate looks up a component's chart in the first allowed repository that has the chart. A registry error stops the search, because a
+// later repository may hold a different chart of the same name.
 func (p *reconciliation) candidate(r v1alpha1.ComponentRequest, pin *v1alpha1.Chart) admission.Candidate {
 	c := admission.Candidate{Request: r}
 	if n := len(r.CanonicalValues()); n > maxValues {
@@ -68,7 +68,8 @@ func (p *reconciliation) candidate(r v1alpha1.ComponentRequest, pin *v1alpha1.Ch
 	return c
 }
 
-// componentSources returns the repositories to search, in order. A pinned chart keeps its repository while that is allowed.
+// componentSources returns the repositories to search, in order. For a pinned chart, it returns only the pinned repository, as long as the
+// operator still allows that repository.
 func (p *reconciliation) componentSources(r v1alpha1.ComponentRequest, pin *v1alpha1.Chart) []charts.Source {
 	if p.config == nil {
 		return nil
@@ -103,7 +104,7 @@ func pinChart(c *admission.Candidate, tenant string, s charts.Source, chart char
 	case chart.NeedsProblem == "":
 		c.Needs = &chart.Needs
 	case !c.Request.MoreValues:
-		// The result is shared among tenants, so replace its placeholder release name.
+		// The cached lookup result is shared among tenants, so its message has a placeholder release name. Substitute the real name.
 		problem := strings.ReplaceAll(chart.NeedsProblem, minresources.Release, names.ComponentRelease(tenant, c.Request.Name))
 		c.Refuse(steading.ReasonComponentRefused, "%s", framework.CleanMessage(problem))
 		return

@@ -80,7 +80,7 @@ func TestComponentIsTakenFromTheFirstRepositoryThatHasIt(t *testing.T) {
 	}
 }
 
-// Values can be large, so the grant holds only their digest.
+// A component's values can be large, so the grant in the Ledger holds only their digest.
 func TestLedgerHoldsNoValues(t *testing.T) {
 	db := dbAsked(`{"a":1}`)
 	granted := &admission.Allocation{}
@@ -98,7 +98,7 @@ func TestLedgerHoldsNoValues(t *testing.T) {
 	}
 }
 
-// Each set of values adds a cache entry, so entries must expire.
+// Each distinct set of component values adds an entry to the resolver's cache, so entries must expire.
 func TestResolverForgetsComponents(t *testing.T) {
 	clock := clocktesting.NewFakeClock(epoch)
 	r := newResolver[charts.Source, charts.Resolved](nil, keepChart, func(string) {}, clock)

@@ -30,7 +30,7 @@ func (p *reconciliation) readClusters(ctx context.Context) error {
 	return errors.Wrapf(err, "cannot list the clusters of tenant %s", p.tenant)
 }
 
-// contexts returns the tenant's clusters and the platform's.
+// contexts returns the tenant's clusters and the platform's cluster.
 func (p *reconciliation) contexts(config *v1alpha1.ProviderConfigSpec) []admission.Context {
 	all := make([]admission.Context, 0, len(p.clusters)+1)
 	for i := range p.clusters {
@@ -88,7 +88,8 @@ func (p *reconciliation) exposure(g *v1alpha1.Grant) *v1alpha1.Exposure {
 	return nil
 }
 
-// staleUsage returns the current usage of each Cluster and EngineNode whose status is outdated. Environments that are being deleted count.
+// staleUsage returns the current usage of each Cluster and EngineNode whose status is outdated. The usage includes environments that are
+// being deleted.
 func (p *reconciliation) staleUsage() map[client.Object]steading.ContextUse {
 	used := map[string]int32{}
 	for _, d := range p.decisions {

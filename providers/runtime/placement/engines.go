@@ -36,7 +36,7 @@ type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 func (e *engines) watch(mgr manager.Manager, log logging.Logger) source.Source {
 	return source.Func(func(ctx context.Context, q queue) error {
 		go func() {
-			// Until the CRD exists, this reads only from the cache.
+			// Poll until the Workload CRD exists. Until then, each attempt reads only from the cache.
 			_ = wait.PollUntilContextCancel(ctx, time.Second, true, func(ctx context.Context) (bool, error) {
 				err := e.start(ctx, mgr, q)
 				if client.IgnoreNotFound(err) != nil {
@@ -68,7 +68,8 @@ func (e *engines) start(ctx context.Context, mgr manager.Manager, q queue) error
 	)
 }
 
-// workloads lists environments' Workloads by composite UID. They may be the cache's own objects and must not be modified.
+// workloads returns the Workloads of environments, keyed by composite UID. The Workloads may be the cache's own objects and must not be
+// modified.
 func (e *engines) workloads(ctx context.Context, from client.Reader, of client.MatchingLabels) (map[types.UID]*enginev1.Workload, error) {
 	all, l := map[types.UID]*enginev1.Workload{}, &enginev1.WorkloadList{}
 	if !e.cached.Load() {

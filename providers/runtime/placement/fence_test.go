@@ -15,8 +15,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Two writers with stale views, as after a lost lease, must never exceed the quota. At any API call, at random, the other writer
-// reconciles, environments change, or the call fails. The Ledger is checked at every call.
+// Two reconcilers with stale views, as after a lost lease, must never exceed the quota. Before any API call, one of these may happen at
+// random: the other reconciler runs, environments change, or the call fails. The Ledger is checked at every call.
 func TestTwoWritersNeverGrantMoreThanThereIs(t *testing.T) {
 	playStories(t, 0, storiesOfCI)
 }
@@ -32,7 +32,7 @@ func playStories(t *testing.T, from, to uint64) {
 	}
 }
 
-// A story is a randomized scenario with two writers.
+// A story is a randomized scenario in which two reconcilers write the same Ledger.
 type story struct {
 	*world
 	rand    *rand.Rand
@@ -76,7 +76,7 @@ func (s *story) play() {
 		s.happen()
 		s.runWriter(s.rand.IntN(2))
 	}
-	// Without interference, a few reconciles must decide and publish everything.
+	// Without interference, a few reconciles must decide all requests and write the results to the Placements.
 	s.failing, s.depth = false, 1
 	for range 3 {
 		s.runWriter(0)

@@ -19,7 +19,7 @@ type ImageFunc func(context.Context, client.Reader, v1alpha1.ProviderConfigSpec,
 
 // An imageQuery holds the settings that select a runtime's image. It is usable as a map key.
 type imageQuery struct {
-	// canonical is the platform's own image at the requested version, and how to access its registry.
+	// canonical is the platform's own image at the requested version, with the settings for accessing its registry.
 	canonical                                           charts.Source
 	tenant, claimed, prefix, pullSecret, platformTenant string
 	operations                                          bool
@@ -53,7 +53,8 @@ func secretRef(name string) *steading.LocalSecretReference {
 // lookup is in progress.
 func (p *reconciliation) image(a admission.Applicant) (_ *steading.ChosenImage, problem string) {
 	claimed := cmp.Or(a.Request.Workspace, &v1alpha1.WorkspaceRequest{}).Image
-	// A resize must not switch between the tenant's image and the canonical one.
+	// Retain the granted image if the version is unchanged, so that a resize does not switch between the tenant's image and the platform's
+	// own.
 	if h := a.Granted; h != nil && h.Grant.OnMachine() && h.Grant.Version == a.Request.Version && h.Grant.Image.Choice != steading.ImageClaim && claimed == "" {
 		return h.Grant.Image, ""
 	}

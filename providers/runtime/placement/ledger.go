@@ -15,8 +15,8 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// writeLedger stores the current grants if they changed. The write carries the resourceVersion that was read, so it fails after a
-// concurrent grant.
+// writeLedger stores the current grants in the Ledger if they changed. The write carries the resourceVersion that was read, so it fails if
+// another writer changed the Ledger in the meantime.
 func (p *reconciliation) writeLedger(ctx context.Context) error {
 	entries := p.entries()
 	switch {
@@ -62,9 +62,9 @@ func (p *reconciliation) entries() []v1alpha1.LedgerEntry {
 			continue
 		}
 		request := d.Granted.Request
-		// Neither field is part of a grant.
+		// Clear Stopped and DryRun, which are not part of a grant.
 		request.Stopped, request.DryRun = false, false
-		// The grant already identifies the components and the workspace, in less space.
+		// Clear these fields to save space. The grant already identifies the components and the workspace.
 		request.Components, request.Workspace, request.Schedule, request.ClusterOnly = nil, nil, nil, nil
 		entries = append(entries, v1alpha1.LedgerEntry{UID: d.UID, Placement: name[d.UID], Grant: d.Granted.Grant, Reserved: d.Granted.Reserved, Request: &request})
 	}

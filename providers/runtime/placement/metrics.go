@@ -5,7 +5,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 )
 
-// Metrics of admission. Their labels are bounded: outcomes and reasons are constants of the API.
+// These are the metrics of admission. Their labels have a bounded set of values, because outcomes and reasons are constants of the API.
 var (
 	decisions = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: "steading_admission_decisions_total",

@@ -23,20 +23,20 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/usage"
 )
 
-// tries limits the attempts after write conflicts before the tenant is requeued.
+// tries is the number of attempts that one reconcile makes if its writes conflict. After that, the tenant is requeued.
 const tries = 5
 
 // requeueDelay is the requeue delay after a conflict.
 const requeueDelay = 100 * time.Millisecond
 
-// dependentKinds must be gone before a Placement's finalizer is removed.
+// dependentKinds lists the kinds of an environment's managed resources that must be gone before the Placement's finalizer is removed.
 var dependentKinds = []schema.GroupVersionKind{
 	v1alpha1.GroupVersion.WithKind(v1alpha1.EdgeKind),
 	v1alpha1.GroupVersion.WithKind(v1alpha1.BoundaryKind),
 	v1alpha1.GroupVersion.WithKind(v1alpha1.ReleaseKind),
 }
 
-// A Reconciler decides on the environments of one tenant at a time. Requests name the tenant.
+// A Reconciler runs admission for the environments of one tenant at a time. The name in a reconcile request is the tenant's name.
 type Reconciler struct {
 	client        client.Client // cached
 	reader        client.Reader // uncached
@@ -125,12 +125,12 @@ type reconciliation struct {
 	placements []v1alpha1.Placement
 	clusters   []v1alpha1.Cluster
 	nodes      []enginev1.EngineNode
-	workloads  map[types.UID]*enginev1.Workload // by composite
+	workloads  map[types.UID]*enginev1.Workload // keyed by composite UID
 	config     *v1alpha1.ProviderConfigSpec     // nil if there is none yet
 	// chartImages are the images that the runtime chart runs in addition to the runtime image.
 	chartImages []string
-	// gone and standing are keyed by index into placements. gone marks the Placements whose environment no longer exists. standing lists
-	// the resources that the other deleted Placements wait for.
+	// gone and standing are keyed by index into placements. gone marks the Placements whose environment no longer exists. For each deleted
+	// Placement that is not gone yet, standing lists the resources that it waits for.
 	gone      map[int]bool
 	standing  map[int]framework.Standing
 	state     admission.State
@@ -139,8 +139,8 @@ type reconciliation struct {
 	next time.Time
 }
 
-// read loads the tenant's Ledger, Placements, Clusters and Home, uncached. The Ledger is read first, so an entry without a listed
-// Placement always means a deleted one, never a new one.
+// read loads the tenant's Ledger, Placements, Clusters and Home, uncached. It reads the Ledger before the Placements. If a Ledger entry has
+// no listed Placement, that Placement was therefore deleted, and cannot be a new one.
 func (r *Reconciler) read(ctx context.Context, tenant string) (*reconciliation, error) {
 	p := &reconciliation{Reconciler: r, tenant: tenant, gone: map[int]bool{}, standing: map[int]framework.Standing{}}
 	key := client.ObjectKey{Namespace: names.SystemNamespace, Name: names.Home(tenant)}

@@ -229,7 +229,8 @@ func TestTheTenantItself(t *testing.T) {
 	}
 }
 
-// Claims in the namespace may belong to an earlier tenant of the same name.
+// Nothing is decided until the tenant is confirmed to own its namespace, because Environments in the namespace may belong to an earlier
+// tenant of the same name.
 func TestNothingIsDecidedBeforeTheNamespaceStands(t *testing.T) {
 	h := homeOf()
 	h.Status.AtProvider.Namespace = ""

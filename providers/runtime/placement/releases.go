@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/admission"
 )
 
-// releases lists the tenant's Releases by composite UID. They are the cache's own objects and must not be modified.
+// releases returns the tenant's Releases, keyed by composite UID. The Releases are the cache's own objects and must not be modified.
 func (p *reconciliation) releases(ctx context.Context) (map[types.UID][]*v1alpha1.Release, error) {
 	l := &v1alpha1.ReleaseList{}
 	err := p.client.List(ctx, l, client.InNamespace(names.SystemNamespace), client.MatchingLabels{names.LabelTenant: p.tenant}, client.UnsafeDisableDeepCopy)
@@ -28,7 +28,8 @@ func (p *reconciliation) releases(ctx context.Context) (map[types.UID][]*v1alpha
 	return all, errors.Wrapf(err, "cannot list the releases of tenant %s", p.tenant)
 }
 
-// observe copies the Releases' status into the applicant and evaluates its schedule. The parameter gated may be nil.
+// observe copies the Releases' status into the applicant and evaluates its schedule. The parameter gated is the environment's Edge if it
+// uses the gate, and nil otherwise.
 func (p *reconciliation) observe(a *admission.Applicant, pl *v1alpha1.Placement, releases []*v1alpha1.Release, gated *v1alpha1.Edge) {
 	t := admission.Timetable{
 		Request: a.Request, Policy: p.state.PolicyFor(a.Request), Before: pl.Status.AtProvider.Schedule,

@@ -19,7 +19,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/usage"
 )
 
-// reportEvery limits how often usage is written to a Home. Each write also updates the composite and the claim.
+// reportEvery is the minimum interval between writes of usage to a Home. Writes are limited because each one also updates the composite and
+// the Tenant.
 const reportEvery = 5 * time.Second
 
 // recent is the number of usage events in a tenant's status.
@@ -36,7 +37,7 @@ func newReports(c clock.PassiveClock) *reports {
 	return &reports{clock: c, last: map[string]time.Time{}}
 }
 
-// wait returns the time until the tenant's next report is allowed. If that is zero, it records a report.
+// wait returns the time until the tenant's usage may next be reported. If the result is zero, wait records that a report is made now.
 func (r *reports) wait(tenant string) time.Duration {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -91,7 +92,8 @@ func (p *reconciliation) report(ctx context.Context) (time.Duration, error) {
 	return 0, errors.Wrapf(client.IgnoreNotFound(err), "cannot report to the home of tenant %s", p.tenant)
 }
 
-// A usagePatch is a Usage for a merge patch. It writes an explicit null for ExtendedResources, since only that removes the field.
+// A usagePatch is a Usage for a merge patch. It encodes a nil ExtendedResources as an explicit null, because a merge patch removes a field
+// only if its value is null.
 type usagePatch struct {
 	*steading.Usage
 	ExtendedResources *[]steading.ExtendedUsage `json:"extendedResources"`

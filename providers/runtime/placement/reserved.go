@@ -12,8 +12,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/admission"
 )
 
-// release sets each reservation to the usage that the Boundary reports above the grant. Without a current report, as during an outage,
-// the reservation stays.
+// release sets each allocation's reservation to the usage that the Boundary reports above the granted size. If the Boundary's status is not
+// current, as during an outage, the reservation is unchanged.
 func (p *reconciliation) release(ctx context.Context, granted map[types.UID]*admission.Allocation) error {
 	boundaries, err := p.boundaries(ctx, p.client)
 	if err != nil {
@@ -22,7 +22,7 @@ func (p *reconciliation) release(ctx context.Context, granted map[types.UID]*adm
 	if !reservesAny(granted, boundaries) {
 		return nil
 	}
-	// The cache may be older than the Ledger.
+	// Read the Boundaries again without the cache, which may be older than the Ledger.
 	if boundaries, err = p.boundaries(ctx, p.reader); err != nil {
 		return err
 	}
@@ -36,8 +36,8 @@ func (p *reconciliation) release(ctx context.Context, granted map[types.UID]*adm
 	return nil
 }
 
-// reservedAnew reports whether this reconcile added a reservation. That needs a requeue: if a size was raised and lowered at once, the
-// Boundary never changed and causes no event.
+// reservedAnew reports whether this reconcile added a reservation. The tenant must then be requeued to release the reservation later. If a
+// size was raised and immediately lowered again, the Boundary never changed, so no watch event would cause that reconcile.
 func (p *reconciliation) reservedAnew() bool {
 	for i, d := range p.decisions {
 		before := p.state.Applicants[i].Granted

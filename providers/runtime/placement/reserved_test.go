@@ -11,7 +11,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// capped returns the Boundary of environment "a", with its quota counted at these caps.
+// capped returns the Boundary of environment "a", whose status shows that its quota has been updated to caps.
 func capped(caps *steading.Resources, inUse *steading.Resources) *v1alpha1.Boundary {
 	b := boundaryOf("a")
 	b.Spec.ForProvider.Identity = placementOf("a").Spec.ForProvider.Identity
@@ -76,7 +76,8 @@ func TestWhatWasReservedIsReleasedByWhatItsClusterCounts(t *testing.T) {
 	}
 }
 
-// The Boundary never had the larger caps, so it causes no event.
+// If a size is raised and immediately lowered again, the reservation must still be released. The Boundary never had the larger size, so it
+// causes no event.
 func TestWhatChangesBackAtOnceIsReleased(t *testing.T) {
 	w := newWorld(t, homeOf(), placementOf("a", sized(storage("4Gi"))), capped(storage("4Gi"), nil))
 	w.reconcile()
@@ -92,7 +93,7 @@ func TestWhatChangesBackAtOnceIsReleased(t *testing.T) {
 	}
 }
 
-// The cache may hold the Boundary from an earlier time with the same small caps.
+// A reservation must not be released based on the cache, which may hold the Boundary from an earlier time when it had the same small size.
 func TestReleaseIsNotReadFromTheCache(t *testing.T) {
 	w := newWorld(t, homeOf(func(s *steading.TenantSpec) { s.Quota.Total = sizeOf("160", "1Ti", "72Gi") }), placementOf("a", sized(storage("72Gi"))))
 	w.reconcile()

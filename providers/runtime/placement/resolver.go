@@ -31,19 +31,20 @@ const (
 	lastRetry  = 2 * time.Minute
 	// lookupTimeout bounds one lookup.
 	lookupTimeout = time.Minute
-	// lookups limits concurrency. One tenant may use half, so that deliberately slow charts cannot starve the others.
+	// lookups is the maximum number of concurrent lookups. One tenant may use half of them, so that its deliberately slow charts cannot
+	// starve other tenants.
 	lookups         = 8
 	lookupsOfTenant = lookups / 2
 )
 
-// A resolver implements answers with background lookups, so that admission never waits for a registry or for rendering. It is a
+// A resolver implements lookupCache with background lookups, so that admission never waits for a registry or for rendering. It is a
 // manager.Runnable.
 type resolver[Q comparable, A any] struct {
 	ask LookupFunc[Q, A]
 	// keep returns how long an unused result is cached.
 	keep func(Q) time.Duration
-	// expiry is the age at which a result is no longer used. If it is zero, an old result is used during a refresh and after a failed
-	// refresh.
+	// expiry is the age at which a result is no longer used. If expiry is zero, an old result is still used during a refresh and after a
+	// failed refresh.
 	expiry  time.Duration
 	enqueue func(tenant string)
 	clock   clock.WithTicker
@@ -51,7 +52,8 @@ type resolver[Q comparable, A any] struct {
 
 	mu      sync.Mutex
 	answers map[Q]*lookupEntry[A]
-	// asking counts each tenant's running lookups; put holds its deferred lookups.
+	// asking is the number of running lookups of each tenant. put holds each tenant's lookups that were deferred because the tenant was at
+	// its limit.
 	asking map[string]int
 	put    map[string][]Q
 }
@@ -82,7 +84,7 @@ func newResolver[Q comparable, A any](
 	}
 }
 
-// Resolve implements answers.
+// Resolve implements lookupCache.
 func (r *resolver[Q, A]) Resolve(tenant string, question Q) (A, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -152,8 +154,8 @@ func (r *resolver[Q, A]) next(ctx context.Context) bool {
 	return true
 }
 
-// begin charges a lookup to the tenant that has waited longest. If that tenant is at its limit, the lookup is deferred until one of
-// its others ends.
+// begin counts a lookup against the tenant that has waited longest for it. If that tenant is at its limit, begin returns false and defers
+// the lookup until one of the tenant's running lookups finishes.
 func (r *resolver[Q, A]) begin(question Q) (tenant string, ok bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -180,7 +182,7 @@ func (r *resolver[Q, A]) end(tenant string) {
 	delete(r.put, tenant)
 }
 
-// idle evicts a result if it is unused, and reports whether it did.
+// idle evicts a result that has been unused for too long, and reports whether the result is now gone.
 func (r *resolver[Q, A]) idle(question Q) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -24,8 +24,8 @@ const name = "placement"
 const (
 	// keepRuntimeChart is how long an unused lookup result for the runtime chart is cached. It exceeds the poll interval.
 	keepRuntimeChart = 3 * time.Hour
-	// keepBriefly is how long an unused lookup result for a component or image is cached. Only admission needs these results, and each set
-	// of values adds an entry.
+	// keepBriefly is how long an unused lookup result for a component or image is cached. The time is short because only admission needs
+	// these results, and each set of component values adds a cache entry.
 	keepBriefly = 15 * time.Minute
 )
 
@@ -93,7 +93,7 @@ func quotaCounted() predicate.Predicate {
 	})
 }
 
-// created drops updates and deletions, for immutable objects.
+// created returns a predicate that drops update and delete events. It is meant for immutable objects.
 func created() predicate.Predicate {
 	return predicate.Funcs{
 		UpdateFunc: func(event.UpdateEvent) bool { return false },

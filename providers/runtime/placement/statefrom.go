@@ -47,7 +47,7 @@ func (p *reconciliation) settings() {
 	case meta.WasDeleted(p.home):
 		p.state.Closed = fmt.Sprintf("tenant %s is being deleted and takes nothing new", p.tenant)
 	case foreign(p.home):
-		// Claims in that namespace may belong to an earlier tenant of the same name.
+		// Grant nothing: Environments in that namespace may belong to an earlier tenant of the same name.
 		p.state.Closed = fmt.Sprintf("tenant %s has no namespace of its own: see the condition HomeReady of the Tenant", p.tenant)
 	default:
 		p.state.Unknown = !hasNamespace(p.home)
@@ -166,7 +166,8 @@ func (p *reconciliation) applicants(ctx context.Context) error {
 	return nil
 }
 
-// resolveRequests looks up the image, or the charts and the class, of each applicant that will be decided on.
+// resolveRequests starts or reads the lookups for each applicant that will be decided on. On a machine, it looks up the image. On a
+// cluster, it looks up the components' charts and the contexts' support for the class.
 func (p *reconciliation) resolveRequests() {
 	all := p.state.Applicants
 	for i, a := range p.state.ToDecide() {
@@ -178,8 +179,8 @@ func (p *reconciliation) resolveRequests() {
 	}
 }
 
-// claims returns the creation time of each Environment claim. Cached metadata is enough, because only the order of decisions depends
-// on it.
+// claims returns the creation time of each Environment, by name. Cached metadata is enough, because only the order of decisions depends on
+// these times.
 func (p *reconciliation) claims(ctx context.Context) (map[string]time.Time, error) {
 	undecided := slices.ContainsFunc(p.placements, func(pl v1alpha1.Placement) bool {
 		return pl.Status.AtProvider.DecidedGeneration != pl.Generation || pl.Status.AtProvider.Refusal != nil
@@ -199,8 +200,8 @@ func (p *reconciliation) claims(ctx context.Context) (map[string]time.Time, erro
 	return claimed, nil
 }
 
-// allocations returns the Ledger's grants by Placement UID. A grant that appears only in a Placement's status means that the Ledger was
-// lost; it still counts.
+// allocations returns the Ledger's grants, keyed by Placement UID. It also includes grants that appear only in a Placement's status, which
+// happens if the Ledger was lost.
 func (p *reconciliation) allocations() map[types.UID]*admission.Allocation {
 	granted := map[types.UID]*admission.Allocation{}
 	for i := range p.placements {
@@ -221,8 +222,8 @@ func (p *reconciliation) allocations() map[types.UID]*admission.Allocation {
 	return granted
 }
 
-// recovered rebuilds an allocation from a Placement. It uses the current request if that was granted, and otherwise derives one from the
-// grant.
+// recovered rebuilds an allocation from the grant in a Placement's status. It uses the Placement's current request if that request was
+// granted, and otherwise derives a request from the grant.
 func recovered(pl *v1alpha1.Placement, g v1alpha1.Grant) *admission.Allocation {
 	o := pl.Status.AtProvider
 	if o.DecidedGeneration == pl.Generation && o.Refusal == nil {

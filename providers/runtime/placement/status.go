@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/admission"
 )
 
-// writePlacements writes the decisions to the Placements. It returns false after a conflict, which calls for a new decision.
+// writePlacements writes the decisions to the Placements. It returns false after a write conflict, in which case admission must run again.
 func (p *reconciliation) writePlacements(ctx context.Context) (settled bool, err error) {
 	decided := make(map[types.UID]admission.Decision, len(p.decisions))
 	for _, d := range p.decisions {
@@ -87,7 +87,7 @@ func (p *reconciliation) mark(pl *v1alpha1.Placement, d admission.Decision) {
 	if d.Granted != nil {
 		o.Grant = d.Granted.Grant.DeepCopy()
 	}
-	place := cmp.Or(o.Grant, &v1alpha1.Grant{Context: d.PlannedContext}) // A plan reports the URLs that the environment would get.
+	place := cmp.Or(o.Grant, &v1alpha1.Grant{Context: d.PlannedContext}) // A dry run has no grant, but reports the URLs that the environment would get.
 	o.Exposure = p.exposure(place)
 	o.Certificates = o.Exposure != nil && p.config != nil && p.config.Certificates != nil &&
 		(p.config.Certificates.Challenge != v1alpha1.ChallengeHTTP01 || place.Context == steading.PlatformContext)
@@ -123,7 +123,7 @@ func markDeleting(pl *v1alpha1.Placement, s framework.Standing) {
 	)
 }
 
-// countDecision counts a decision that changed something.
+// countDecision increments the decision metric if the decision changed the Placement's status.
 func countDecision(before, now v1alpha1.PlacementObservation) {
 	switch {
 	case now.Refusal != nil && (before.Refusal == nil || before.Refusal.Reason != now.Refusal.Reason):

@@ -21,7 +21,8 @@ import (
 // finalizer retains a Placement until its environment is gone. It is Crossplane's standard finalizer for managed resources.
 const finalizer = managed.FinalizerName
 
-// addFinalizers runs before any grant, so that a Placement with a grant cannot disappear unnoticed.
+// addFinalizers adds the finalizer to the tenant's Placements. It runs before any grant, so that a Placement with a grant cannot disappear
+// unnoticed.
 func (p *reconciliation) addFinalizers(ctx context.Context) error {
 	for i := range p.placements {
 		pl := &p.placements[i]
@@ -79,7 +80,8 @@ func needsTeardown(pl *v1alpha1.Placement) bool {
 	return meta.WasDeleted(pl) && !meta.IsPaused(pl) || expired(pl) && pl.Status.AtProvider.Grant != nil
 }
 
-// expired reports whether a Placement's status is Expired. The Placement stays, and loses its grant once its environment is gone.
+// expired reports whether a Placement's schedule state is Expired. An expired Placement is not deleted, but loses its grant once its
+// environment is gone.
 func expired(pl *v1alpha1.Placement) bool {
 	return pl.Status.AtProvider.Schedule.Is(steading.ScheduleExpired)
 }
@@ -90,7 +92,7 @@ func (p *reconciliation) recordDeleted(ctx context.Context, pl *v1alpha1.Placeme
 		return nil
 	}
 	id := pl.Spec.ForProvider.Identity
-	// Use the recorded values, because the last grant may never have been deployed.
+	// Use the values from the recorded usage events, because the last grant may never have been deployed.
 	ran, err := p.usage.Provisioned(ctx, id.UID)
 	if err != nil || ran == nil {
 		return err

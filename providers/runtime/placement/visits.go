@@ -14,7 +14,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
-// gatedEdges lists the tenant's Edges that use the gate, by composite UID. They are the cache's own objects and must not be modified.
+// gatedEdges returns the tenant's Edges that use the gate, keyed by composite UID. The Edges are the cache's own objects and must not be
+// modified.
 func (p *reconciliation) gatedEdges(ctx context.Context) (map[types.UID]*v1alpha1.Edge, error) {
 	l := &v1alpha1.EdgeList{}
 	err := p.client.List(ctx, l, client.InNamespace(names.SystemNamespace), client.MatchingLabels{names.LabelTenant: p.tenant}, client.UnsafeDisableDeepCopy)

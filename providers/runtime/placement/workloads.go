@@ -45,7 +45,7 @@ func (p *reconciliation) releaseOnMachines(ctx context.Context, granted map[type
 		if h == nil || h.Reserved == nil || !limitedTo(p.workloads[composite], *h.Grant.Caps) {
 			continue
 		}
-		// The cache may be older than the ledger.
+		// Read the Workload again without the cache, which may be older than the Ledger.
 		fresh, err := p.engines.workloads(ctx, p.reader, client.MatchingLabels{names.LabelComposite: string(composite)})
 		if err != nil {
 			return err

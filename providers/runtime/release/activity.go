@@ -27,8 +27,8 @@ func (s *sightings) note(use activity.Use, now time.Time) {
 	}
 }
 
-// within returns the signs of use that were seen in the last period. A sign is listed for as long as it keeps the runtime running, so the
-// status seldom changes.
+// within returns the signs of use that were seen in the last period. A sign stays in the result for as long as it prevents an idle stop, so
+// the status seldom changes.
 func (s *sightings) within(period time.Duration, now time.Time) []steading.SignOfUse {
 	var signs []steading.SignOfUse
 	for i, at := range s {
@@ -54,8 +54,8 @@ func runtimeCheck(w *v1alpha1.Workspace) *steading.ReadyCheck {
 	return w.Runtime.Ready
 }
 
-// foreignSidecar returns a message that activity cannot be measured because of an injected container, such as a service mesh's proxy, or ""
-// if there is none. It reads the status, because cached pods have no spec.
+// foreignSidecar returns a message that activity cannot be measured if the pod has an injected container, such as a service mesh's proxy.
+// Otherwise it returns "". It reads the pod's status, because cached pods have no spec.
 func foreignSidecar(pod *corev1.Pod) string {
 	for _, c := range slices.Concat(pod.Status.ContainerStatuses, pod.Status.InitContainerStatuses) {
 		if !slices.Contains([]string{names.RuntimeContainer, names.ServiceContainer, names.LinkContainer}, c.Name) && c.State.Running != nil {

@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
-// Apply starts the planned operation in the background. Only supersede and move, which just update objects, run synchronously.
+// Apply starts the planned Helm operation in the background. The actions supersede and move only update objects, and run synchronously.
 func (e *external) Apply(ctx context.Context, mg *v1alpha1.Release) error {
 	p, want := *e.parameters.DeepCopy(), e.want
 	switch e.verdict.act {
@@ -46,7 +46,7 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.Release) error {
 	return nil
 }
 
-// deploy deploys the runtime. It reuses the previously chosen image if that still matches.
+// deploy deploys the runtime. It reuses the previously chosen image if that image still matches the parameters.
 func (e *external) deploy(ctx context.Context, p v1alpha1.ReleaseParameters, image *steading.ChosenImage) (*steading.ChosenImage, error) {
 	if e.settings.problem != nil {
 		return image, e.settings.problem
@@ -115,7 +115,7 @@ func (e *external) rollback(ctx context.Context, p v1alpha1.ReleaseParameters, w
 	delete(l, helm.LabelChoice)
 	delete(l, helm.LabelReason)
 	if err := h.Rollback(to.Revision, l, why); err != nil {
-		// That revision's secret values are unknown here, so they cannot be redacted.
+		// Withhold Helm's error: the secret values of the earlier revision are unknown here, so they cannot be redacted.
 		return &redactedError{msg: fmt.Sprintf("cannot go back to revision %d; Helm's error is withheld, since it may quote values", to.Revision), err: err}
 	}
 	return nil

@@ -26,8 +26,8 @@ func versionOf(p v1alpha1.ReleaseParameters) string {
 	return p.Version
 }
 
-// componentRequest is the input of a component's request digest. It holds the versions of the valuesFrom objects, not their contents,
-// which the digest could leak.
+// componentRequest is the input of a component's request digest. It holds the versions of the valuesFrom objects instead of their contents,
+// because the digest could leak the contents.
 type componentRequest struct {
 	UID       string          `json:"uid"`
 	Component string          `json:"component"`
@@ -52,7 +52,7 @@ func componentRequestOf(p v1alpha1.ReleaseParameters, from []string) componentRe
 	return r
 }
 
-// deployComponent deploys a component. Inline values override those of valuesFrom.
+// deployComponent deploys a component. Inline values override the values from valuesFrom.
 func (e *external) deployComponent(ctx context.Context, p v1alpha1.ReleaseParameters, want string) error {
 	merged, secret, err := e.values.read(ctx, p)
 	if err != nil {
@@ -82,8 +82,8 @@ func (e *external) deployComponent(ctx context.Context, p v1alpha1.ReleaseParame
 	}))
 }
 
-// SecretRenderer returns a function with which Tasks distinguish the Secret entries that a chart generated from those that come from its
-// values.
+// SecretRenderer returns a function that renders a component's Secrets. The Task controller uses the result to distinguish the Secret
+// entries that a chart generated from the entries that come from the chart's values.
 func SecretRenderer(r *render.Renderer) task.SecretRenderer {
 	return func(ctx context.Context, c *clusterclient.Cluster, p v1alpha1.ReleaseParameters, chart []byte) (map[string]map[string][]byte, error) {
 		h, err := helm.Connect(ctx, c, r, p)

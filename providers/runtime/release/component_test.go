@@ -57,7 +57,7 @@ func TestAComponentsImagesAreNotedBeforeItIsReady(t *testing.T) {
 	w.want(fixture.Component("1"))
 	w.runs(&corev1.PodStatus{Phase: corev1.PodPending})
 	w.settle()
-	// The chart uses no image, so the list is empty but not nil.
+	// The chart uses no image, so the list of repositories is empty but not nil.
 	if st := w.mg.Status.AtProvider; st.State == v1alpha1.ReleaseDeployed || st.Repositories == nil {
 		t.Errorf("got %+v, want repositories of a release that is not ready", st)
 	}
@@ -103,7 +103,7 @@ func TestUnusableValuesLeaveWhatServes(t *testing.T) {
 	}
 }
 
-// Charts and API servers quote the values that they reject.
+// Errors must not contain values from Secrets, although charts and API servers quote the values that they reject.
 func TestHelmsErrorsQuoteNoSecret(t *testing.T) {
 	const password = "correct horse battery"
 	w := newWorld(t)
@@ -142,13 +142,13 @@ func TestRedact(t *testing.T) {
 	if s.redact(nil) != nil {
 		t.Error("no error is one")
 	}
-	// Package render truncates longer errors, possibly in the middle of a value.
+	// A very long error is withheld entirely, because package render may have truncated it in the middle of a secret value.
 	if err := s.redact(errors.New(strings.Repeat("hunter", longestError))); strings.Contains(err.Error(), "hunter") {
 		t.Error("half a value is said at the end of a long error")
 	}
 }
 
-// A component's values do not show that it is stopped, so a rollback needs the record's label.
+// A component's Helm values do not show that the component is stopped, so a rollback reads the power state from the label of Helm's record.
 func TestRecordTellsComponentsPower(t *testing.T) {
 	w := newWorld(t)
 	w.want(fixture.Component("1"))
@@ -206,7 +206,7 @@ func TestReadValues(t *testing.T) {
 	}
 }
 
-// Parsing values takes a render slot, which bounds the total memory.
+// Parsing values takes one of the renderer's slots, which limits the total memory use.
 func TestValuesAreReadInTurn(t *testing.T) {
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "s"}, Data: map[string][]byte{"values.yaml": []byte("a: b")}}
 	r := tenantValues{reader: clientfake.NewClientBuilder().WithObjects(secret).Build(), renderer: render.New(render.Limits{Together: 1})}

@@ -29,7 +29,7 @@ const (
 	move
 )
 
-// A decision is the result of a reconcile: the release's state and the next action.
+// A decision holds the result of a reconcile: the release's state and the next action.
 type decision struct {
 	act       nextAction
 	uninstall bool
@@ -41,7 +41,7 @@ type decision struct {
 	message string
 	// failed is the digest of a request that was rolled back and is not retried.
 	failed string
-	// cause is the reason why that request failed.
+	// cause is the reason why the request in the field failed was rolled back.
 	cause steading.Rollback
 	// served is true if the last revision has rolled out.
 	served bool
@@ -51,10 +51,10 @@ type decision struct {
 	quiet bool
 }
 
-// Progress updates to a Release's status are suppressed for these durations, because propagating each change to the claim takes about
+// Progress updates to a Release's status are suppressed for these durations, because propagating each change to the Environment takes about
 // twenty API requests. Failures are reported immediately.
 const (
-	// quietNew applies to a new Release, whose claim meanwhile reports that it is being installed.
+	// quietNew applies to a new Release. Meanwhile, the Environment reports that it is being installed.
 	quietNew = time.Minute
 	// quiet applies to a rollout.
 	quiet = 4 * time.Second
@@ -64,7 +64,7 @@ const (
 func (s observation) evaluate() decision {
 	v := s.forVolumes(s.decisionFor(s.state()))
 	if v.cause.Reason == "" && v.failed == s.status.FailedRequest {
-		v.cause = s.status.Rollback // Only the decision that starts a rollback has the cause.
+		v.cause = s.status.Rollback // Retain the cause from the status: only the decision that starts a rollback sets it.
 	}
 	if v.served && v.act == noAction && len(s.history.Stale()) > 0 {
 		v.act = supersede
@@ -101,7 +101,8 @@ func (s observation) decisionFor(st state) decision {
 	return decision{state: v1alpha1.ReleaseRollingOut, reason: steading.ReasonRollingOut}
 }
 
-// running describes the operation in flight. A retry or rollback keeps the earlier failure's message.
+// running returns the decision while a Helm operation is in progress. During a retry or rollback, the decision retains the message of the
+// earlier failure.
 func (s observation) running() decision {
 	v := decision{state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRollingOut, failed: s.status.FailedRequest}
 	switch {
@@ -161,19 +162,20 @@ func (s observation) whyFailed() string {
 	return rollout.WithRemedy(framework.CleanMessage(helm.Brief(s.operation.err)))
 }
 
-// rollbackDeployment returns the deployment to roll back to: the current one or, for a start, the last one that ran.
+// rollbackDeployment returns the deployment to roll back to. That is normally the current deployment. If the failed change starts a stopped
+// environment, it is the last deployment that was running.
 func (s observation) rollbackDeployment() *v1alpha1.Deployed {
 	serves, ran := s.status.Deployed, s.status.Ran
 	if ran == nil || s.parameters.Power == steading.PowerStopped {
 		return serves
 	}
 	if r := s.history.Good(ran); r == nil || r.Power != ran.Power || sameChange(r.Request, s.want()) {
-		return serves // There is no earlier run, or it had the same request and would fail again.
+		return serves // There is no earlier running revision, or it had the same request and would fail again.
 	}
 	return ran
 }
 
-// rollbackTarget returns the revision to roll back to. If it is nil, the request is retried instead.
+// rollbackTarget returns the revision to roll back to. If it returns nil, the failed request is retried instead of rolled back.
 func (s observation) rollbackTarget() *helm.Record {
 	before := s.rollbackDeployment()
 	if before != nil && before.Power == steading.PowerStopped || s.volumes.GetLoss() != "" {
@@ -182,18 +184,18 @@ func (s observation) rollbackTarget() *helm.Record {
 	if good := s.history.Good(before); good != nil && good.Class == class.Digest(s.parameters.Class) {
 		return good
 	}
-	return nil // The cluster would reject the pods of another class.
+	return nil // No usable revision: the cluster would reject the pods of a revision with another class.
 }
 
-// askedAgain reports whether a rolled-back request was repeated after a different one. It gets another attempt, because the cause may
-// have been fixed.
+// askedAgain reports whether a rolled-back request was made again after a different request. The repeated request gets another attempt,
+// because the cause of its failure may have been fixed.
 func (s observation) askedAgain(last helm.Record) bool {
 	return last.Status == helmrelease.StatusDeployed && s.status.State != "" && s.status.FailedRequest != s.want()
 }
 
 func (s observation) rollbackNow(to helm.Record, reason xpv2.ConditionReason, why string) decision {
 	cause := steading.Rollback{Reason: string(reason), Message: why}
-	if s.operation.failed(rollingBack, s.want()) { // The original failure is more informative than the state after the failed rollback.
+	if s.operation.failed(rollingBack, s.want()) { // Report the original failure, which is more informative than the state after the failed rollback.
 		cause = cmp.Or(s.reportedCause(), cause)
 	}
 	return s.rollbackAgain(decision{
@@ -212,7 +214,7 @@ func (s observation) rollbackAgain(v decision) decision {
 	return v.after(s.operation.retry(s.now))
 }
 
-// reportedCause returns this request's failure from the status, or the zero value.
+// reportedCause returns the failure that the status records for the current request, or the zero value.
 func (s observation) reportedCause() steading.Rollback {
 	if s.status.FailedRequest != s.want() {
 		return steading.Rollback{}
@@ -247,15 +249,15 @@ func (s observation) rolledBack(last helm.Record) decision {
 	switch cause, restored := s.reportedCause(), rolledBackTo(s.status, last); {
 	case cause.Reason != "":
 		v.message = s.rollbackMessage(restored, cause.Reason+": "+cause.Message)
-	case s.status.FailedRequest == want && s.status.Message != "" && s.operation == nil: // Releases up to v0.3.0 stored only the message.
+	case s.status.FailedRequest == want && s.status.Message != "" && s.operation == nil: // Steading up to v0.3.0 stored only the message.
 		v.message = s.status.Message
 	default:
 		v.message = s.rollbackMessage(restored, "see the events")
 	}
 	undone := last.Status == helmrelease.StatusFailed || last.Pending()
 	if undone || (s.rollout != nil && s.rollout.Missing) {
-		// The rollback's own record outlives the record that it restored. Prefer the original if the rollback is unfinished, because
-		// merging the failed attempts' manifests may have added objects to the rollback's record.
+		// Roll back to the rollback's own revision, because its record outlives the record that it restored. If the rollback is unfinished,
+		// prefer the restored revision instead: merging the manifests of failed attempts may have added objects to the rollback's record.
 		v.act, v.to = rollback, last.Revision
 		if good := s.rollbackTarget(); undone && good != nil && good.Request == last.Request {
 			v.to = good.Revision
@@ -266,8 +268,8 @@ func (s observation) rolledBack(last helm.Record) decision {
 	return v
 }
 
-// since returns when the last revision began to roll out: by this process's clock if it deployed the revision, otherwise by the
-// cluster's.
+// since returns when the last revision began to roll out. It uses the provider's clock if this provider process deployed the revision.
+// Otherwise it uses the creation time of Helm's record, which comes from the cluster's clock.
 func (s observation) since(last helm.Record) time.Time {
 	if s.operation != nil && s.operation.kind == deploying && s.operation.request == last.Request {
 		return s.operation.ended

@@ -22,7 +22,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
 )
 
-// Requests for versions 1 and 2.
+// one and two are the request digests for versions 1 and 2.
 var one, two = digest(fixture.Parameters("1")), digest(fixture.Parameters("2"))
 
 func rec(revision int64, status helmrelease.Status, request string) helm.Record {
@@ -195,7 +195,7 @@ func TestJudge(t *testing.T) {
 	}
 }
 
-// A successful rollback removes its earlier failure from the message.
+// Once a rollback succeeds, the status message no longer mentions that an earlier attempt of the rollback failed.
 func TestRollbackThatWorkedAtLast(t *testing.T) {
 	cause := steading.Rollback{Reason: "ImagePull", Message: "no such image"}
 	v := observation{
@@ -257,7 +257,7 @@ func TestDigest(t *testing.T) {
 	}
 }
 
-// A different digest for the same request would redeploy every existing environment.
+// The digest of a request must never change, because a different digest would redeploy every existing environment.
 func TestDigestIsForEver(t *testing.T) {
 	if diff := cmp.Diff("2a23ef500c1bfa2e43b762f89a2682c8", one); diff != "" {
 		t.Error(diff)

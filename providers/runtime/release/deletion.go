@@ -18,7 +18,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
-// uninstallAttempts is the number of failures after which a release is left to its namespace's deletion, if that is pending.
+// uninstallAttempts is the number of failed uninstalls after which the controller gives up, if the namespace is about to be deleted.
+// Deleting the namespace then removes the release.
 const uninstallAttempts = 3
 
 // spared reports whether the release must stay installed for the environment's final backup.
@@ -58,7 +59,7 @@ func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Release, ns
 	}
 	if standing, err := e.dependents(ctx, mg); err != nil || len(standing) > 0 {
 		e.deleting(mg, "waiting for "+standing.String())
-		// This is a fallback: the Edge's deletion enqueues the Release.
+		// This requeue is only a fallback: the Edge's deletion enqueues the Release.
 		e.RequeueAfter(e.o.Deletion.Next(mg.GetDeletionTimestamp().Time, e.o.Clock.Now()))
 		return framework.Current, err
 	}
@@ -70,8 +71,8 @@ func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Release, ns
 	return e.uninstallAgain(ctx, mg, op)
 }
 
-// dependents lists the environment's remaining Edges. They are deleted first, so that no host points at a deleted Service. Components
-// do not wait, because they can be removed while the Edge stays.
+// dependents lists the environment's remaining Edges. They must be deleted before the runtime's Release, so that no hostname points at a
+// deleted Service. The Release of a component does not wait for them, because a component can be removed while the Edge stays.
 func (e *external) dependents(ctx context.Context, mg *v1alpha1.Release) (framework.Standing, error) {
 	if mg.Spec.ForProvider.Component != nil {
 		return nil, nil
@@ -80,8 +81,8 @@ func (e *external) dependents(ctx context.Context, mg *v1alpha1.Release) (framew
 	return d.StandingBefore(ctx, mg, names.LabelComposite, string(mg.Spec.ForProvider.Identity.UID))
 }
 
-// uninstallAgain retries a failed uninstall with backoff. After uninstallAttempts it defers to the namespace's deletion, or reports a
-// blocker.
+// uninstallAgain retries a failed uninstall with backoff. After uninstallAttempts failures, it gives up if the namespace is about to be
+// deleted, and otherwise reports the deletion as blocked.
 func (e *external) uninstallAgain(ctx context.Context, mg *v1alpha1.Release, op *operation) (framework.State, error) {
 	claim := claimOf(mg)
 	why := framework.CleanMessage(op.err.Error())
@@ -100,7 +101,8 @@ func (e *external) uninstallAgain(ctx context.Context, mg *v1alpha1.Release, op 
 	return framework.Current, e.o.Claims.DeletionBlocked(ctx, mg, claim, steading.ReasonDeployFailed, why)
 }
 
-// unread handles unreadable Helm records. They block the deletion like an unreachable cluster, and count as a failed uninstall.
+// unread handles a failure to read Helm's records during deletion. The failure blocks the deletion as an unreachable cluster does, and
+// counts as a failed uninstall.
 func (e *external) unread(ctx context.Context, mg *v1alpha1.Release, err error) (framework.State, error) {
 	op := e.operations.fail(keyOf(mg), uninstalling, err)
 	if left, err := e.leftToNamespace(ctx, mg, op); left || err != nil {
@@ -110,7 +112,8 @@ func (e *external) unread(ctx context.Context, mg *v1alpha1.Release, err error) 
 	return e.unreachable(ctx, mg, err)
 }
 
-// leftToNamespace reports whether the release is left to the deletion of its namespace, after it could not be uninstalled.
+// leftToNamespace reports whether the controller stops trying to uninstall the release. It stops after uninstallAttempts failures if the
+// namespace is about to be deleted, which removes the release too.
 func (e *external) leftToNamespace(ctx context.Context, mg *v1alpha1.Release, op *operation) (bool, error) {
 	if op.attempts < uninstallAttempts {
 		return false, nil
@@ -154,7 +157,7 @@ func (e *external) forget(ctx context.Context, mg *v1alpha1.Release) error {
 	return e.o.Claims.Deleting(ctx, claimOf(mg))
 }
 
-// unreachable blocks the deletion until the cluster is reachable or an operator abandons it.
+// unreachable reports the deletion as blocked by err, until the cluster is reachable or an operator abandons the cluster.
 func (e *external) unreachable(ctx context.Context, mg *v1alpha1.Release, err error) (framework.State, error) {
 	p := mg.Spec.ForProvider
 	what := fmt.Sprintf("release %s in namespace %s cannot be uninstalled yet", p.ReleaseName, p.Namespace)

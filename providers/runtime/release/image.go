@@ -36,8 +36,8 @@ func ImageOf(ctx context.Context, secrets client.Reader, config v1alpha1.Provide
 	return registries{secrets: secrets, config: config}.image(ctx, p)
 }
 
-// chooseImage picks the tenant's own image. It falls back to the canonical one if the tenant has no registry or the image is confirmed
-// missing.
+// chooseImage chooses the tenant's own runtime image. It falls back to the canonical image if the tenant has no registry, or if the
+// tenant's image is confirmed to be missing.
 func chooseImage(ctx context.Context, r prober, config v1alpha1.ProviderConfigSpec, p v1alpha1.ReleaseParameters) *steading.ChosenImage {
 	control := config.CanonicalImage + ":" + p.Version
 	if p.Registry == nil {
@@ -55,8 +55,9 @@ func chooseImage(ctx context.Context, r prober, config v1alpha1.ProviderConfigSp
 	}
 }
 
-// substitute falls back to the canonical image. For the platform's own tenant, it also reports an image published under the configured
-// platformTenant, since the fallback would hide that name mismatch.
+// substitute falls back to the canonical image. For the platform's own tenant, it also checks whether an image is published under the name
+// in the provider config's platformTenant. If so, it reports that the two tenant names differ, because the fallback would hide that
+// mistake.
 func substitute(ctx context.Context, r prober, declared, control string, p v1alpha1.ReleaseParameters) *steading.ChosenImage {
 	own := ownImage(p)
 	i := &steading.ChosenImage{
@@ -82,8 +83,8 @@ func image(p v1alpha1.ReleaseParameters, tenant string) string {
 	return names.RuntimeImage(p.Registry.Prefix, tenant) + ":" + p.Version
 }
 
-// imageMatches reports whether a chosen image still matches the requested version and registry. It is then kept, so that a restart or resize
-// never changes the image.
+// imageMatches reports whether a chosen image still matches the requested version and registry. A matching image is reused, so that a
+// restart or resize never changes the image.
 func imageMatches(i *steading.ChosenImage, p v1alpha1.ReleaseParameters) bool {
 	switch {
 	case i == nil:

@@ -55,7 +55,7 @@ func TestChooseImage(t *testing.T) {
 	}
 }
 
-// Only the platform's own tenant gets the warning about a name mismatch.
+// Only the platform's own tenant gets the warning that its name differs from the provider config's platformTenant.
 func TestSubstitutionIsNamed(t *testing.T) {
 	operations := func(p *v1alpha1.ReleaseParameters) { p.Operations = true }
 	cases := map[string]struct {

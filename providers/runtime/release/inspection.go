@@ -22,11 +22,11 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
 )
 
-// soonestInspection and latestInspection bound the interval for checking a port that is not listening. The interval grows after the start.
-// Listening ports are not checked again.
+// soonestInspection and latestInspection bound the interval for checking a port that is not listening. The interval grows with the time
+// since the container's first inspection. Listening ports are not checked again.
 const soonestInspection, latestInspection = 2 * time.Second, time.Minute
 
-// An inspection is the agent's last response during one run of the runtime's container.
+// An inspection holds the last response of the in-pod agent during one run of the runtime's container.
 type inspection struct {
 	container   string
 	first, last time.Time
@@ -74,7 +74,7 @@ func (e *external) inspectRuntime(ctx context.Context, mg *v1alpha1.Release, r *
 	return again
 }
 
-// inspection queries the agent if an inspection is due. It returns the last response and the delay until the next query.
+// inspection queries the in-pod agent if an inspection is due. It returns the last response and the delay until the next query.
 func (e *external) inspection(ctx context.Context, mg *v1alpha1.Release, pod *corev1.Pod, ports []listening.Port) (inspection, time.Duration) {
 	stored, _ := e.inspections.Load(keyOf(mg))
 	i, _ := stored.(inspection)

@@ -14,7 +14,7 @@ import (
 // keepLog saves the log of the version that is about to be rolled back. A failure does not prevent the rollback.
 func (e *external) keepLog(ctx context.Context, p v1alpha1.ReleaseParameters, want string) {
 	if e.history.Last().Failed == want {
-		return // This repeats a rollback, and the pod is gone.
+		return // This is a repeated rollback, so the failed pod is already gone.
 	}
 	if err := e.cluster.keepLog(ctx, p); err != nil {
 		e.o.Log.Info("Cannot keep the log of a version that is rolled back", "namespace", p.Namespace, "error", err)

@@ -10,7 +10,7 @@ import (
 
 var id, now = fixture.Identity, fixture.Now
 
-// TestMain lets the test binary act as the render child.
+// TestMain lets the test binary act as the renderer's child process.
 func TestMain(m *testing.M) {
 	render.ServeIfAsked()
 	os.Exit(m.Run())

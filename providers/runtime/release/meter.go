@@ -20,8 +20,8 @@ import (
 // longestGap is the maximum interval between two comparable samples. Activity in a longer gap is unknown, so the gap counts as activity.
 const longestGap = 5 * time.Minute
 
-// longestJob is how long a job that only writes output counts as activity after the last user has left. Without this limit, a forgotten
-// server could write its log forever.
+// longestJob is how long a background process that only writes output counts as activity after the last user has disconnected. Without this
+// limit, a forgotten server that writes a log would prevent idle stops forever.
 const longestJob = 8 * time.Hour
 
 // A meter holds the last sample of a pod, and how long the pod had been unused at that time.
@@ -29,7 +29,8 @@ type meter struct {
 	pod    types.UID
 	at     time.Time
 	sample activity.Sample
-	// samples replaces sample for an environment with services. The field pod is then the concatenation of all pod UIDs.
+	// samples is used instead of sample for an environment with services, and is keyed by pod UID. The field pod then holds the
+	// concatenation of all pod UIDs.
 	samples map[types.UID]activity.Sample
 	unused  time.Duration
 	// unattended is how long there has been no session and no connection.
@@ -39,7 +40,8 @@ type meter struct {
 	problem string
 }
 
-// meters holds each Release's meter in memory, so that measuring causes no writes. After a provider restart, counting starts from zero.
+// meters holds each Release's meter in memory, so that measuring causes no API writes. After a provider restart, the idle time is counted
+// from zero.
 type meters struct{ byRelease sync.Map }
 
 func (m *meters) forget(release types.NamespacedName) { m.byRelease.Delete(release) }
@@ -74,7 +76,8 @@ func (e *external) measure(ctx context.Context, mg *v1alpha1.Release, r *rollout
 	return m
 }
 
-// notSampled is a fixed message, because the underlying error varies between attempts and would churn the status.
+// notSampled is the message for a failed sample. It is a fixed text, because the underlying error varies between attempts and would cause
+// repeated status writes.
 const notSampled = "use cannot be measured, since the provider cannot run a command in the runtime; see whether kubectl exec can"
 
 // unmeasurable returns the reason why a pod's activity cannot be measured, or "".
@@ -85,7 +88,7 @@ func unmeasurable(mg *v1alpha1.Release, pod *corev1.Pod) string {
 	return foreignSidecar(pod)
 }
 
-// follows reports whether two meters' samples can be compared.
+// follows reports whether the sample of m can be compared with the sample of the earlier meter before.
 func (m *meter) follows(before meter) bool {
 	return before.pod == m.pod && before.problem == "" && m.problem == "" && m.at.Sub(before.at) <= longestGap
 }

@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// A sampled is a pod to sample in an environment with services.
+// A sampled holds a pod whose activity is sampled in an environment with services, and the settings for sampling it.
 type sampled struct {
 	pod       *corev1.Pod
 	container string
@@ -22,7 +22,8 @@ type sampled struct {
 	check     activity.Check
 }
 
-// sampledOf returns the pods whose activity counts: all except one-off services and the pod that only maintains the clone.
+// sampledOf returns the pods whose activity counts: all pods except those of one-off services and the pod that only maintains the git
+// clone.
 func sampledOf(w *v1alpha1.Workspace, running []corev1.Pod) (all []sampled) {
 	var addresses []string
 	for _, pod := range running {
@@ -53,7 +54,8 @@ func sampledOf(w *v1alpha1.Workspace, running []corev1.Pod) (all []sampled) {
 	return all
 }
 
-// measureAll is [external.measure] for an environment with services, which is in use while any of its pods is.
+// measureAll is like [external.measure], but for an environment with services. Such an environment is in use while any of its pods is in
+// use.
 func (e *external) measureAll(ctx context.Context, mg *v1alpha1.Release, running []corev1.Pod, every time.Duration) meter {
 	m := meter{at: e.o.Clock.Now(), samples: map[types.UID]activity.Sample{}}
 	all := sampledOf(mg.Spec.ForProvider.Workspace, running)

@@ -20,7 +20,7 @@ func measured(t *testing.T) (times uint64, seconds float64) {
 	return m.GetHistogram().GetSampleCount(), m.GetHistogram().GetSampleSum()
 }
 
-// The time is measured from the claim's creation to the first ready version, and not for later versions.
+// The time to ready is measured from the Environment's creation to its first ready version, and not for later versions.
 func TestReadyIsMeasuredOnce(t *testing.T) {
 	w := newWorld(t)
 	claim := &steading.Environment{}

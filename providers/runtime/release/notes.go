@@ -24,7 +24,7 @@ func (e *external) notes(ctx context.Context, mg *v1alpha1.Release, s observatio
 	}
 	all := []string{e.droppedNulls(ctx, p), e.movedInRegistry(ctx, mg)}
 	all = append(all, leftOutNotes(s.history.Last().LeftOut)...)
-	if p.Component != nil { // Steading's own runtime chart loses nothing that the owner requested.
+	if p.Component != nil { // Only for components: nothing that the owner requested is removed from the runtime chart.
 		for _, door := range s.history.Last().Closed {
 			all = append(all, closedNotes[door])
 		}
@@ -56,8 +56,8 @@ func (e *external) notes(ctx context.Context, mg *v1alpha1.Release, s observatio
 	return framework.CleanMessage(strings.Join(slices.DeleteFunc(distinct(all), func(note string) bool { return note == "" }), "; "))
 }
 
-// repeatedNote returns a warning for a one-off service that runs its image's command directly, so that the agent cannot prevent it from
-// running again.
+// repeatedNote returns a warning if the pod is a one-off service that runs its image's command directly instead of through the in-pod
+// agent. The agent then cannot prevent the service from running again.
 func repeatedNote(pod corev1.Pod) string {
 	service := pod.Labels[names.LabelService]
 	bare := func(c corev1.Container) bool { return c.Name == names.ServiceContainer && len(c.Command) == 0 }

@@ -69,7 +69,7 @@ func nullsChanged(before, now client.Object) bool {
 	return appliedWithNull(before) != appliedWithNull(now)
 }
 
-// componentOf reports whether a Release is a component of this claim.
+// componentOf reports whether a Release is a component of the given Environment.
 func componentOf(mg *v1alpha1.Release, claim client.Object) bool {
 	p := mg.Spec.ForProvider
 	return p.Component != nil && p.Claim.Namespace == claim.GetNamespace() && p.Claim.Name == claim.GetName()

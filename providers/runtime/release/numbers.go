@@ -14,9 +14,9 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// restoreLargeIntegers restores a component's large integers from its claim. Crossplane passes numbers to functions as float64, which rounds them
-// from 2^53 up. Nothing else is taken from the claim, which may not be admitted. Unaffected values keep their bytes and thus their
-// digest.
+// restoreLargeIntegers restores the exact large integers in a component's values from the Environment. Crossplane passes numbers to
+// functions as float64, which rounds integers from 2^53 up. Nothing else is taken from the Environment, because its current spec may not be
+// admitted. Values without such integers keep their exact bytes, and therefore their digest.
 func restoreLargeIntegers(ctx context.Context, claims client.Reader, p v1alpha1.ReleaseParameters) (v1alpha1.ReleaseParameters, error) {
 	if !mayBeRounded(p) {
 		return p, nil
@@ -43,8 +43,8 @@ func restoreLargeIntegers(ctx context.Context, claims client.Reader, p v1alpha1.
 	return p, errors.Wrap(err, "cannot write the values")
 }
 
-// readsClaim reports whether a Release restores large integers from this claim. Editing only their last digits leaves the Release's
-// spec unchanged.
+// readsClaim reports whether a Release restores large integers from the given Environment. Such a Release must watch the Environment,
+// because editing only the last digits of a large integer leaves the Release's spec unchanged.
 func readsClaim(mg *v1alpha1.Release, claim client.Object) bool {
 	return componentOf(mg, claim) && mayBeRounded(mg.Spec.ForProvider)
 }
@@ -58,12 +58,12 @@ func mayBeRounded(p v1alpha1.ReleaseParameters) bool {
 
 func decoded(values *apiextensionsv1.JSON) (v any) {
 	if values != nil {
-		_ = json.Unmarshal(values.Raw, &v) // The API server accepts only valid JSON.
+		_ = json.Unmarshal(values.Raw, &v) // Ignore the error: the API server accepts only valid JSON.
 	}
 	return v
 }
 
-// A restoration records whether a large number was changed, and whether one was not found in the claim.
+// A restoration records whether a large number was replaced, and whether a large number was not found in the Environment.
 type restoration struct{ changed, unknown bool }
 
 // restore replaces each large number in value with the number at the same path in written, if both round to the same float64.
@@ -83,7 +83,7 @@ func (r *restoration) restore(value, written any) any {
 		}
 	}
 	switch n := rounded(value); {
-	case math.Abs(n) < 1<<53, math.Abs(n) > 1<<63: // Beyond an int64 the API server itself rounds.
+	case math.Abs(n) < 1<<53, math.Abs(n) > 1<<63: // Beyond the range of an int64, the API server itself rounds numbers.
 		return value
 	case n != rounded(written):
 		r.unknown = true

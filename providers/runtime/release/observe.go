@@ -24,14 +24,14 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
 )
 
-// Observe decides what to do and updates the status. A release that is not installed counts as Differs, because Missing would cost
-// every environment two more writes.
+// Observe decides on the next action and updates the status. It returns Differs for a release that is not installed, because returning
+// Missing would cause two more API writes for every environment.
 func (e *external) Observe(ctx context.Context, mg *v1alpha1.Release) (framework.State, error) {
 	if crossplane.WasDeleted(mg) {
 		ns, err := e.namespace(ctx, mg.Spec.ForProvider.Namespace)
 		return e.observeDeletion(ctx, mg, ns, err)
 	}
-	silence := quietPeriodOf(mg) // Compute this before paused clears the status.
+	silence := quietPeriodOf(mg) // Compute this first, because e.paused clears fields of the status.
 	if paused, err := e.paused(ctx, mg); paused || err != nil {
 		return framework.Current, err
 	}
@@ -54,7 +54,8 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Release) (framework
 		e.circumstances = e.circumstancesOf(keyOf(mg), s)
 	}
 	if s.operation != nil && s.operation.request != e.want && s.status.Deployed == nil {
-		// Interrupt the hook of a first install if the claim was corrected. A migration of real data is allowed to finish.
+		// Interrupt the hook of a first install if the Environment has changed since. The hook of a later upgrade may be migrating real
+		// data, and is allowed to finish.
 		e.operations.interrupt(keyOf(mg))
 	}
 	if err := e.publish(ctx, mg, s, v); err != nil {
@@ -76,7 +77,7 @@ func (e *external) decide(ctx context.Context, mg *v1alpha1.Release, s *observat
 		return decision{}, err
 	}
 	v := s.evaluate()
-	if cached && (v.act != noAction || e.gathering.Changes()) { // Never replace a pod based on cached data.
+	if cached && (v.act != noAction || e.gathering.Changes()) { // Read the volumes without the cache: a pod must never be replaced based on cached data.
 		if err := e.observeVolumes(ctx, s); err != nil {
 			return decision{}, err
 		}
@@ -103,7 +104,7 @@ func (e *external) publish(ctx context.Context, mg *v1alpha1.Release, s observat
 	if v.again > 0 {
 		e.RequeueAfter(v.again)
 	}
-	if s.status.Volumes != nil || v.reason != steading.ReasonRollingOut { // The first record is written when the rollout ends, to save a write.
+	if s.status.Volumes != nil || v.reason != steading.ReasonRollingOut { // To save a status write, the volumes are first recorded when the rollout finishes.
 		mg.Status.AtProvider.Volumes = s.volumes
 	}
 	if err := e.reportRepositories(ctx, mg, s); err != nil || v.quiet {
@@ -149,7 +150,8 @@ func (e *external) inspect(ctx context.Context, mg *v1alpha1.Release, silence ti
 	}
 	s.starting = e.starting(ctx, s)
 	if s.starting > 0 || s.operation != nil && s.operation.running {
-		// Operations start only in a usable namespace, and Helm's records are unreliable while one runs.
+		// Skip the remaining reads. An operation starts only in a usable namespace, and Helm's records are unreliable while an operation
+		// runs.
 		s.usable = true
 		return s, nil
 	}
@@ -174,8 +176,9 @@ func (e *external) inspect(ctx context.Context, mg *v1alpha1.Release, silence ti
 	return s, err
 }
 
-// usable reports whether the namespace is ready for a deployment. A first install also waits for the Boundary, because a quota without a
-// status rejects everything that it limits. A class change waits until the namespace is marked with the new class.
+// usable reports whether the namespace is ready for a deployment. A first install also waits for the Boundary to be ready, because a
+// ResourceQuota without a status rejects every object that it limits. After a class change, the namespace is not usable until it is marked
+// with the new class.
 func (e *external) usable(ctx context.Context, mg *v1alpha1.Release) (bool, error) {
 	id := mg.Spec.ForProvider.Identity
 	if mg.Status.AtProvider.Deployed == nil {
@@ -204,7 +207,7 @@ func (e *external) ours(ctx context.Context, p v1alpha1.ReleaseParameters, last 
 	return e.o.Claims.Ours(ctx, found, p.Identity, framework.EnvironmentClaim(p.Claim))
 }
 
-// rollout returns the last revision's progress. It reads uncached until that revision has been ready once, because the cache may still
+// rollout returns the last revision's progress. It bypasses the cache until that revision has been ready once, because the cache may still
 // show the previous revision's ready workloads.
 func (e *external) rollout(ctx context.Context, mg *v1alpha1.Release, history helm.History, now time.Time) (*rollout.Progress, error) {
 	last := *history.Last()

@@ -21,8 +21,8 @@ const (
 	uninstalling = "uninstall"
 )
 
-// A failed operation is retried with exponential backoff. A rejected chart is retried rarely, because only a different lookup result could
-// change the outcome.
+// These are the retry delays for a failed operation, which back off exponentially from firstRetry to longestRetry. A rejected chart is
+// retried only after refusedRetry, because the outcome can change only if the chart's "lookup" calls return something different.
 const (
 	firstRetry   = 5 * time.Second
 	longestRetry = 5 * time.Minute
@@ -41,20 +41,21 @@ type operations struct {
 	last map[types.NamespacedName]*operation
 }
 
-// An operation is a release's running or most recent Helm operation.
+// An operation holds the state of a release's running or most recent Helm operation.
 type operation struct {
 	kind     string
 	request  string
 	running  bool
 	err      error
-	attempts int // consecutive, for this request
+	attempts int // number of consecutive attempts for this request
 	began    time.Time
 	ended    time.Time
-	// asked is the deployment's request digest without the versions of a workspace's settings, which take API requests to read.
+	// asked is the deployment's request digest, computed without the versions of a workspace's settings. Reading those versions takes API
+	// requests, so asked is cheaper to compare than request.
 	asked string
 	// image is the chosen image, or nil.
 	image *steading.ChosenImage
-	// hook is the state of the awaited hook. Setting interrupted aborts that wait.
+	// hook is the state of the hook that the operation waits for. Setting interrupted aborts that wait.
 	hook        rollout.Progress
 	interrupted bool
 }
@@ -114,7 +115,7 @@ func (o *operations) begin(release types.NamespacedName, kind, request string, r
 	}()
 }
 
-// noteAsked sets the field asked of the deployment that has just started.
+// noteAsked sets operation.asked on the release's operation that has just started.
 func (o *operations) noteAsked(release types.NamespacedName, asked string) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -194,8 +195,8 @@ func (op *operation) retry(now time.Time) time.Duration {
 // transientAttempts is the number of attempts after which a transient error counts as a failure.
 const transientAttempts = 3
 
-// transient reports whether an operation failed because of the network or the API server, and has attempts left. It is then retried
-// instead of rolled back.
+// transient reports whether an operation failed because of the network or the API server, and has attempts left. Such an operation is
+// retried instead of rolled back.
 func (op *operation) transient() bool {
 	if op == nil || op.running || op.err == nil || op.attempts >= transientAttempts {
 		return false

@@ -14,8 +14,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
-// paused reports whether a Task pauses the environment. The Release then deploys nothing and ignores scaled-down workloads. The Task
-// waits for status.paused, which is set only after any running operation ends.
+// paused reports whether a Task object has paused the environment. During a pause, the controller deploys nothing and ignores scaled-down
+// workloads. The Task waits for the Release's status.atProvider.paused, which is set only after any running Helm operation has finished.
 func (e *external) paused(ctx context.Context, mg *v1alpha1.Release) (bool, error) {
 	id, t := mg.Spec.ForProvider.Identity, &v1alpha1.Task{}
 	err := e.boundaries.Get(ctx, client.ObjectKey{Namespace: mg.Namespace, Name: names.Environment(id.Tenant, id.Environment)}, t)

@@ -94,8 +94,8 @@ func (e *external) podInput(ctx context.Context, p v1alpha1.ReleaseParameters, i
 	return in, nil
 }
 
-// facts collects the facts about the containers' images concurrently. For a stop, it queries the registry only about new images that a
-// restore may start.
+// facts collects the imageconfig.Facts of the containers' images concurrently. If the environment is being stopped, it queries the registry
+// only about new images whose containers a restore may start.
 func (e *external) facts(ctx context.Context, p v1alpha1.ReleaseParameters, w rollout.Workloads) map[string]imageconfig.Facts {
 	containers := slices.DeleteFunc(p.Workspace.Containers(), func(c steading.Container) bool { return c.Image == "" })
 	found := make([]imageconfig.Facts, len(containers))
@@ -123,12 +123,14 @@ func (e *external) facts(ctx context.Context, p v1alpha1.ReleaseParameters, w ro
 	return all
 }
 
-// restoreMayStart reports whether a backup or a restore may start the container of a stopped environment, for a store or a hook.
+// restoreMayStart reports whether a backup or a restore may start the container while the environment is stopped, to access a data store or
+// to run a hook.
 func restoreMayStart(c steading.Container) bool {
 	return !c.IsRuntime() || len(c.Stores) > 0 || c.Hooks != nil
 }
 
-// quickPods returns the Deployments whose pods run after a quick start, with their templates. A rollback to the same template keeps them.
+// quickPods returns the pod template annotation of each service whose pod is running after a quick start, keyed by service name. A rollback
+// to the same template does not restart these pods.
 func (e *external) quickPods(ctx context.Context, p v1alpha1.ReleaseParameters) (map[string]string, error) {
 	all := map[string]string{}
 	if p.Workspace == nil {

@@ -15,12 +15,13 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
 )
 
-// quietChange is how long a change or a new stack may take before its progress is written to the status. Until then the composition
-// function infers from the Release's generation that a deployment is in progress, and users watch the pods.
+// quietChange is how long a change, or the first install of an environment with services, may take before its progress is written to the
+// status. Until then, the composition function infers from the Release's generation that a deployment is in progress, and users watch the
+// pods.
 const quietChange = 15 * time.Second
 
-// quietPeriodOf returns how long status updates for a deployment's normal progress are suppressed. It returns zero if the status has to change
-// immediately: to clear Ready, to clear a failure, or because admission depends on it.
+// quietPeriodOf returns how long status updates for a deployment's normal progress are suppressed. It returns zero if the status has to
+// change immediately: to clear Ready, to clear a failure, or because admission depends on the status.
 func quietPeriodOf(mg *v1alpha1.Release) time.Duration {
 	p, st := mg.Spec.ForProvider, mg.Status.AtProvider
 	seen, stack := cmp.Or(st.Workspace, &v1alpha1.WorkspaceObservation{}), p.Workspace.GetStack()
@@ -28,9 +29,9 @@ func quietPeriodOf(mg *v1alpha1.Release) time.Duration {
 	switch {
 	case st.Paused != "", st.Volumes.GetLoss() != "", seen.Idle, seen.VariablesWait:
 		return 0
-	case p.Component != nil && st.Repositories == nil: // Only a full reconcile reads them.
+	case p.Component != nil && st.Repositories == nil: // Only a full reconcile reads the component's image repositories.
 		return 0
-	case steading.SyncedVolume(stack.Volumes) != nil && seen.Services == nil: // The plugin sends no files until the status lists a service.
+	case steading.SyncedVolume(stack.Volumes) != nil && seen.Services == nil: // The kubectl plugin syncs no files until the status lists a service.
 		return 0
 	case installing && len(stack.Services) == 0:
 		return quietNew
@@ -41,11 +42,11 @@ func quietPeriodOf(mg *v1alpha1.Release) time.Duration {
 	}
 }
 
-// starting returns how long the Release can skip reconciles that query the API server, or 0. This matters because every status change of
-// every pod enqueues the Release.
+// starting returns how long the Release can skip the full reconciles that query the API server, or 0. Skipping matters because every status
+// change of every pod enqueues the Release.
 //
-// The cache is trusted only while it shows normal progress. It may still show the previous revision, so a full reconcile confirms the end
-// of a rollout and each failure.
+// The cache is trusted only while it shows normal progress. The cache may still show the previous revision, so a full reconcile confirms
+// the end of a rollout and each failure.
 func (e *external) starting(ctx context.Context, s observation) time.Duration {
 	op := s.operation
 	if op == nil || op.kind != deploying || op.err != nil || op.asked != s.want() {
@@ -85,7 +86,7 @@ func (s observation) silentFor(v decision) time.Duration {
 	}
 }
 
-// begun returns the later of the Release's creation and its Boundary's readiness.
+// begun returns the later of two times: when the Release was created, and when its Boundary became ready.
 func (e *external) begun(ctx context.Context, mg *v1alpha1.Release) time.Time {
 	id, b := mg.Spec.ForProvider.Identity, &v1alpha1.Boundary{}
 	err := e.boundaries.Get(ctx, client.ObjectKey{Namespace: mg.Namespace, Name: names.Environment(id.Tenant, id.Environment)}, b)

@@ -14,10 +14,11 @@ type redactor struct{ values []any }
 func (s *redactor) add(v any) { s.values = append(s.values, v) }
 
 const (
-	// shortest is the minimum length of a redacted value. The gaps left by shorter ones would reveal them.
+	// shortest is the minimum length of a value that is redacted. Redacting a shorter value would reveal it, because the value could be
+	// inferred from the gaps in the surrounding text.
 	shortest = 4
-	// longestError is the longest error that is shown, in bytes. A longer one may have been truncated in the middle of a secret, so it
-	// is withheld. The limit must stay below that of package render.
+	// longestError is the length in bytes of the longest error that is shown. A longer error may have been truncated in the middle of a
+	// secret, so it is withheld entirely. This limit must stay below the length at which package render truncates errors.
 	longestError = 32 << 10
 	// withheld replaces a secret value.
 	withheld = "(withheld)"
@@ -35,7 +36,7 @@ func (s *redactor) redact(err error) error {
 	return &redactedError{msg: s.without(msg), err: err}
 }
 
-// without returns msg with secret values replaced. It indexes the message rather than the values, which may be many.
+// without returns msg with secret values replaced. It builds an index of msg rather than of the values, because there may be many values.
 func (s *redactor) without(msg string) string {
 	index, found := suffixarray.New([]byte(msg)), map[string]bool{}
 	ends := make([]int, len(msg)) // end of the longest match at each offset
@@ -83,7 +84,7 @@ func texts(v any, say func(string)) {
 	}
 }
 
-// forms calls say with v and each of its lines: plain, escaped and in base64.
+// forms calls say with v and with each of its lines, each in three forms: plain, escaped and base64-encoded.
 func forms(v string, say func(string)) {
 	form := func(text string) {
 		if len(text) < shortest {

@@ -26,15 +26,17 @@ type external struct {
 	inspections   *inspections
 	gatherer      *colocate.Colocator
 	rollbackAfter time.Duration
-	// patience and hookTimeout come from the provider config. Zero means the default.
+	// patience is how long a pod may be unschedulable, and hookTimeout is how long a hook may run. Both come from the provider config, and
+	// zero means the default.
 	patience, hookTimeout time.Duration
-	// agentImage also comes from the provider config. If it is empty, the chart's default applies.
+	// agentImage is the image of the in-pod agent, from the provider config. If it is empty, the chart's default applies.
 	agentImage string
 	// site holds further settings from the provider config, and the cluster's properties as read from the namespace.
 	site stack.Site
 	// system reads the control plane, uncached.
 	system client.Reader
-	// boundaries is the control plane's cache, for watched objects: Boundaries, Tasks and the metadata of claims.
+	// boundaries is the control plane's cache. Despite its name, it serves all watched objects: Boundaries, Tasks and the metadata of
+	// Environments.
 	boundaries client.Reader
 
 	// Clients of the environment's cluster.
@@ -42,10 +44,10 @@ type external struct {
 	cache   client.Reader
 	cluster cluster
 	source  source
-	// values reads the Secrets and ConfigMaps that the claim refers to.
+	// values reads the Secrets and ConfigMaps that the Environment refers to.
 	values valuesSource
 
-	// Observe sets these for Apply and Delete.
+	// Observe sets the following fields for Apply and Delete.
 	verdict       decision
 	history       helm.History
 	want          string
@@ -54,10 +56,10 @@ type external struct {
 	gathering     colocate.Plan
 	// asked is the request digest without the versions of a workspace's settings.
 	asked string
-	// settings are a workspace's settings, and volumes are the current sizes of its PersistentVolumeClaims.
+	// settings holds a workspace's settings. volumes holds the current sizes of the workspace's PersistentVolumeClaims.
 	settings settings
 	volumes  map[string]*resource.Quantity
-	// claims maps the PersistentVolumeClaims to their UIDs.
+	// claims maps the name of each PersistentVolumeClaim to its UID.
 	claims map[string]types.UID
 	// unlabelled are the PersistentVolumeClaims that are not watched yet, because they have no labels.
 	unlabelled []corev1.PersistentVolumeClaim

@@ -26,7 +26,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
 )
 
-// TestLife deploys, upgrades, stops and starts, and counts what is recorded.
+// TestLife deploys, upgrades, stops and starts a release, and counts the recorded usage events.
 func TestLife(t *testing.T) {
 	w := newWorld(t)
 	w.runs(nil)
@@ -60,7 +60,7 @@ func TestLife(t *testing.T) {
 	}
 }
 
-// reinstalled drops Helm's records, as an outside deletion of the namespace would. Revisions restart at 1.
+// reinstalled drops Helm's records, as happens if someone else deletes the namespace. Revision numbers then restart at 1.
 func (w *world) reinstalled() {
 	w.t.Helper()
 	must(w.t, w.helm.Uninstall())
@@ -102,7 +102,7 @@ func TestReinstallOfAnotherVersion(t *testing.T) {
 	}
 }
 
-// Helm may fail to mark the previous revision as superseded.
+// If Helm fails to mark the previous revision as superseded, the controller marks it.
 func TestOneRevisionIsDeployed(t *testing.T) {
 	w := newWorld(t)
 	w.runs(nil)
@@ -127,7 +127,7 @@ func TestOneRevisionIsDeployed(t *testing.T) {
 	}
 }
 
-// An existing namespace is not enough. Its quota must also have a status.
+// An existing namespace is not enough for a first install. The Release waits for its Boundary, so that the namespace's quota has a status.
 func TestWaitsForItsBoundary(t *testing.T) {
 	b := readyBoundary()
 	b.Status.Conditions = nil
@@ -194,7 +194,7 @@ func TestRollsBackWhatDoesNotRollOut(t *testing.T) {
 	}
 }
 
-// A broken version is rolled back to the same working one after each stop and start.
+// A broken version is rolled back to the same working version after each stop and start.
 func TestStartAfterARollback(t *testing.T) {
 	w := newWorld(t)
 	w.runs(nil)
@@ -351,7 +351,7 @@ func TestAStartSaysNothing(t *testing.T) {
 	}
 }
 
-// An IP address that the policy rejects must be reported as such, not as an outage.
+// If the address policy rejects the cluster's IP address, the Release must report that rejection instead of an outage.
 func TestARefusedAddressIsSaid(t *testing.T) {
 	w := newWorld(t)
 	w.mg.DeletionTimestamp = &metav1.Time{Time: now}
@@ -365,7 +365,7 @@ func TestARefusedAddressIsSaid(t *testing.T) {
 	}
 }
 
-// No hostname may point to a deleted Service.
+// The uninstall waits until the Edge is gone, so that no hostname points to a deleted Service.
 func TestDeletionWaitsForTheEdge(t *testing.T) {
 	e := &v1alpha1.Edge{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "acme-dev", Labels: map[string]string{names.LabelComposite: string(id.UID)}}}
 	w := newWorld(t, e)
@@ -381,7 +381,7 @@ func TestDeletionWaitsForTheEdge(t *testing.T) {
 	}
 }
 
-// The composite has already replaced the Edge that was deleted with the Release.
+// The uninstall does not wait for a new Edge, which the composite created to replace the Edge that was deleted with the Release.
 func TestDeletionAloneDoesNotWaitForANewEdge(t *testing.T) {
 	anew := &v1alpha1.Edge{ObjectMeta: metav1.ObjectMeta{
 		Namespace: names.SystemNamespace, Name: "acme-dev", Labels: map[string]string{names.LabelComposite: string(id.UID)}, CreationTimestamp: metav1.Time{Time: now.Add(time.Second)},
@@ -431,7 +431,7 @@ func TestDeletionWithoutNamespace(t *testing.T) {
 	}
 }
 
-// A release that cannot be uninstalled is left to a pending namespace deletion.
+// If Helm cannot uninstall a release and the namespace is about to be deleted, the Release's deletion completes anyway.
 func TestDeletionDoesNotHangOnHelm(t *testing.T) {
 	for _, due := range []bool{true, false} {
 		b := readyBoundary()

@@ -85,7 +85,8 @@ func (e *external) served(ctx context.Context, mg *v1alpha1.Release, last helm.R
 	return nil
 }
 
-// rolledBackTo returns the deployment that a rollback restored: the previous one or, after a failed start, the last one that ran.
+// rolledBackTo returns the deployment that a rollback restored. That is the previous deployment or, after a failed start, the last
+// deployment that was running.
 func rolledBackTo(st v1alpha1.ReleaseObservation, last helm.Record) *v1alpha1.Deployed {
 	if st.Ran != nil && last.Power == st.Ran.Power {
 		return st.Ran
@@ -93,7 +94,7 @@ func rolledBackTo(st v1alpha1.ReleaseObservation, last helm.Record) *v1alpha1.De
 	return st.Deployed
 }
 
-// recordTimeToReady records the time from the claim's creation to its first readiness, if the claim is readable.
+// recordTimeToReady records the time from the Environment's creation to its first readiness, if the Environment can be read.
 func (e *external) recordTimeToReady(ctx context.Context, p v1alpha1.ReleaseParameters) {
 	claim := framework.Metadata(steading.GroupVersion.WithKind(steading.EnvironmentKind))
 	if e.boundaries.Get(ctx, client.ObjectKey{Namespace: p.Claim.Namespace, Name: p.Claim.Name}, claim) == nil {
@@ -101,7 +102,7 @@ func (e *external) recordTimeToReady(ctx context.Context, p v1alpha1.ReleasePara
 	}
 }
 
-// transitions returns the usage transitions. Components have none.
+// transitions returns the transitions between two deployments that are recorded as usage events. It returns nil for a component.
 func (e *external) transitions(p v1alpha1.ReleaseParameters, before *v1alpha1.Deployed, now v1alpha1.Deployed) []v1alpha1.Transition {
 	if p.Component != nil {
 		return nil

@@ -16,8 +16,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
-// digest identifies a request; from lists the versions of referenced objects. An unchanged digest causes no deployment. It hashes the
-// spec rather than derived values, so that upgrading the provider redeploys nothing.
+// digest returns a hash that identifies a request. The parameter from lists the versions of referenced objects. An unchanged digest causes
+// no deployment. The digest covers the spec rather than derived Helm values, so that upgrading the provider redeploys nothing.
 func digest(p v1alpha1.ReleaseParameters, from ...string) string {
 	if p.Component != nil {
 		return digestOf(componentRequestOf(p, from))
@@ -70,7 +70,7 @@ func digest(p v1alpha1.ReleaseParameters, from ...string) string {
 	return digestOf(r) + "." + digestOf(p.Restarts)[:16]
 }
 
-// sameChange reports whether two requests differ in no more than the restarts of single containers.
+// sameChange reports whether two request digests are equal, ignoring the suffix for restarts of individual containers.
 func sameChange(a, b string) bool {
 	a, _, _ = strings.Cut(a, ".")
 	b, _, _ = strings.Cut(b, ".")
@@ -80,11 +80,11 @@ func sameChange(a, b string) bool {
 func digestOf(request any) string {
 	raw, err := json.Marshal(request)
 	if err != nil {
-		// Only invalid JSON in the values fails, and the API server rejects that.
+		// Marshal fails only for invalid JSON in the values, which the API server rejects.
 		raw = []byte(err.Error())
 	}
 	sum := sha256.Sum256(raw)
-	// The digest is stored in a label of Helm's record, which is limited to 63 characters.
+	// Truncate the hash, because it is stored in a label of Helm's record, and labels are limited to 63 characters.
 	return hex.EncodeToString(sum[:16])
 }
 

@@ -21,17 +21,17 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/stack"
 )
 
-// maxSettings limits the bytes that a workspace takes from Secrets and ConfigMaps. Helm's record is limited to 1 MiB and contains them
-// twice.
+// maxSettings is the maximum number of bytes that a workspace takes from Secrets and ConfigMaps. Helm's record is limited to 1 MiB and
+// contains this data twice.
 const maxSettings = 256 << 10
 
-// settings are the data that a workspace takes from its tenant's Secrets and ConfigMaps.
+// settings holds the data that a workspace takes from its tenant's Secrets and ConfigMaps.
 type settings struct {
 	variables, credential map[string][]byte
 	// containers holds the data for each container's own Secret.
 	containers map[string]stack.Settings
 	version    settingsVersion
-	// largest is reported in the error if the total size exceeds the limit.
+	// largest is the largest source object, which the error names if the total size exceeds the limit.
 	largest largest
 	// problem is the reason why the settings cannot be deployed.
 	problem error
@@ -53,18 +53,19 @@ func (l *largest) describe() string {
 	return fmt.Sprintf("the largest is %s %s, with %d KiB", l.kind, l.name, (l.bytes+1023)>>10)
 }
 
-// A settingsVersion is "<variables digest>.<credential digest>", followed by ".<services digest>" if services have settings.
-// It is empty without any.
+// A settingsVersion is "<variables digest>.<credential digest>", followed by ".<services digest>" if services have settings. It is empty if
+// there are no settings.
 type settingsVersion string
 
-// variables is the part of the version whose change needs a restart. The credential is mounted, and needs none.
+// variables returns the part of the version whose change requires restarting the runtime. A change of the git credential requires no
+// restart, because the credential is mounted.
 func (v settingsVersion) variables() string {
 	variables, _, _ := strings.Cut(string(v), ".")
 	return variables
 }
 
-// withRuntime adds the digest of the runtime's files and individual keys to the variables part, whose change is deferred until the runtime
-// is unused.
+// withRuntime returns the version with the digest of the runtime's files and individual keys merged into the variables part. A change of
+// that part is deployed only once the runtime is unused.
 func (v settingsVersion) withRuntime(digest string) settingsVersion {
 	variables, rest, _ := strings.Cut(string(v), ".")
 	return settingsVersion(digestOf([]string{variables, digest})[:24] + "." + rest)
@@ -90,7 +91,8 @@ func (v settingsVersion) from() []string {
 	return []string{string(v)}
 }
 
-// referencesOf lists the objects that a workspace refers to. A stopped one needs none, unless a backup or a restore may start it.
+// referencesOf lists the Secrets and ConfigMaps that a workspace refers to. It returns none for a stopped workspace, unless a backup or a
+// restore may start its runtime.
 func referencesOf(p v1alpha1.ReleaseParameters) (variables, credential []steading.ValuesFrom) {
 	if r := p.Workspace.Runtime; p.Power == steading.PowerStopped && (r == nil || !restoreMayStart(r.Container())) {
 		return nil, nil
@@ -163,7 +165,7 @@ func gitCredential(url, secret string, data map[string][]byte) (map[string][]byt
 			return nil, unusable("Secret %s has neither the key password nor ca.crt: add one, or remove spec.repository.secretRef", secret)
 		}
 	} else {
-		// The alternative names are those that Flux, Argo CD and ssh-keygen use for a key.
+		// Also accept the key names that Flux, Argo CD and ssh-keygen use for a private key.
 		names := []string{"ssh-privatekey", "identity", "sshPrivateKey", "id_ed25519", "id_ecdsa", "id_rsa"}
 		i := slices.IndexFunc(names, func(name string) bool { return len(data[name]) > 0 })
 		if i < 0 {

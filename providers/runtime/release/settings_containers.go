@@ -14,8 +14,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/stack"
 )
 
-// withOwnSecret returns the containers with only the references that go into their own Secrets. The runtime's envFrom is omitted, because
-// it has a separate Secret.
+// withOwnSecret returns the workspace's containers with only the references whose data goes into each container's own Secret. The runtime's
+// envFrom is omitted, because its data goes into a separate Secret.
 func withOwnSecret(p v1alpha1.ReleaseParameters) []steading.Container {
 	all := p.Workspace.Containers()
 	for i, c := range all {
@@ -38,8 +38,8 @@ func containerReferences(p v1alpha1.ReleaseParameters) (all []steading.ValuesFro
 	return all
 }
 
-// addContainers reads the containers' settings. It also does so for a stopped environment, since a backup may start its databases. However,
-// a problem with the settings never prevents a stop.
+// addContainers reads the containers' settings into s. It reads them for a stopped environment too, because a backup may start its
+// databases. For a stopped environment it ignores problems with the settings, so that they never prevent a stop.
 func (r tenantValues) addContainers(ctx context.Context, p v1alpha1.ReleaseParameters, s *settings) error {
 	references := containerReferences(p)
 	if len(references) == 0 {

@@ -32,11 +32,11 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/usage"
 )
 
-// RollbackAfter is the default time for which an upgrade may fail before it is rolled back. It outlasts a brief registry outage, or
-// crashes while a dependency starts.
+// RollbackAfter is the default time for which an upgrade may fail before it is rolled back. It is long enough to tolerate a brief registry
+// outage, or a container that crashes while its dependency starts.
 const RollbackAfter = time.Minute
 
-// Options of the controller of Releases.
+// Options holds the options of the Release controller.
 type Options struct {
 	framework.Options
 	// ClusterSet holds the clusters to deploy to. The caller adds it to the manager.
@@ -45,7 +45,7 @@ type Options struct {
 	Charts *oci.ChartCache
 	// Render renders charts. It may be shared with admission. If it is nil, a renderer with the default limits is used.
 	Render *render.Renderer
-	// Images reads facts about claims' images from their registries. If it is nil, the facts come only from pods.
+	// Images reads the properties of the environments' images from their registries. If it is nil, the properties come only from pods.
 	Images *imageconfig.Reader
 	// RollbackAfter is how long the rollout of an upgrade may fail before it is rolled back. Zero means the constant [RollbackAfter].
 	RollbackAfter time.Duration
@@ -120,8 +120,9 @@ func becameReady() predicate.Predicate {
 // An enqueuer maps watch events to the Releases that they affect.
 type enqueuer struct{ cache client.Reader }
 
-// object enqueues the component named in an object's label, or else the runtime's Release, which is named like the namespace. The
-// namespace and the deployer account enqueue all of the environment's Releases.
+// object maps an object on an environment's cluster to Releases. For the Namespace and the deployer ServiceAccount, it returns all of the
+// environment's Releases. For an object with a component label, it returns that component's Release. Otherwise it returns the runtime's
+// Release, which has the same name as the namespace.
 func (w enqueuer) object(_ string, obj client.Object) []reconcile.Request {
 	namespace, l := obj.GetNamespace(), obj.GetLabels()
 	_, whole := obj.(*corev1.Namespace)
@@ -197,7 +198,7 @@ func (c *connector) Connect(ctx context.Context, mg *v1alpha1.Release) (framewor
 	return e, c.configure(ctx, e, mg)
 }
 
-// configure copies the settings of the Release's provider config into a reconcile.
+// configure copies the settings of the Release's provider config into e.
 func (c *connector) configure(ctx context.Context, e *external, mg *v1alpha1.Release) error {
 	config, err := framework.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, c.client, mg)
 	if err != nil {

@@ -23,7 +23,7 @@ type source interface {
 	chart(ctx context.Context, p v1alpha1.ReleaseParameters) func() ([]byte, error)
 	// image chooses the image for the requested version.
 	image(ctx context.Context, p v1alpha1.ReleaseParameters) (*steading.ChosenImage, error)
-	// facts merges the registry's data about the claim's image into the known facts.
+	// facts merges the registry's data about an image that the Environment specifies into the known facts.
 	facts(ctx context.Context, p v1alpha1.ReleaseParameters, known imageconfig.Facts) imageconfig.Facts
 	// published returns the digest of an image's tag, or "" if unknown. Unless fresh is true, the result may be minutes old.
 	published(ctx context.Context, p v1alpha1.ReleaseParameters, image string, fresh bool) string
@@ -31,7 +31,7 @@ type source interface {
 
 // registries implements source with OCI registries.
 type registries struct {
-	secrets client.Reader // of steading-system, uncached
+	secrets client.Reader // uncached reader for steading-system
 	config  v1alpha1.ProviderConfigSpec
 	charts  *oci.ChartCache
 	tags    *cache.Expiring

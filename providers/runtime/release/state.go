@@ -17,20 +17,20 @@ type observation struct {
 	from []string
 	// status is the Release's status before this reconcile.
 	status v1alpha1.ReleaseObservation
-	// made is when the Release became installable.
+	// made is when the Release became installable: the later of its creation and its Boundary's readiness.
 	made time.Time
 	// usable is true if the namespace is ready for a deployment.
 	usable bool
 	// silence is how long status updates for a deployment's progress are suppressed.
 	silence time.Duration
-	// starting is how long the decision can be skipped, because new pods are starting.
+	// starting is how long reconciles may skip the decision because new pods are starting, or zero.
 	starting time.Duration
-	// inspectAfter is the delay until the agent is next queried about ports that are not listening, or zero.
+	// inspectAfter is the delay until the in-pod agent is next queried about ports that are not listening, or zero.
 	inspectAfter time.Duration
 	// foreign is set if somebody else owns the Helm release.
 	foreign error
 	history helm.History
-	// operation is this process's running or most recent operation on the release, or nil.
+	// operation is the running or most recent Helm operation that this provider process started for the release, or nil.
 	operation *operation
 	// rollout is nil unless Helm's last revision is deployed.
 	rollout *rollout.Progress
@@ -43,7 +43,7 @@ type observation struct {
 	now           time.Time
 }
 
-// want is the digest of the request.
+// want returns the digest of the current request.
 func (s observation) want() string { return digest(s.parameters, s.from...) }
 
 // A state classifies a release's situation. [observation.decisionFor] maps it to an action.
@@ -70,13 +70,13 @@ const (
 	stateOutOfDate
 	// stateUpgradeFailed: Helm failed to apply the request, and an earlier revision worked.
 	stateUpgradeFailed
-	// stateInstallFailed: Helm failed to apply the request in an earlier process, and there is no revision to roll back to.
+	// stateInstallFailed: Helm failed to apply the request before the provider restarted, and there is no revision to roll back to.
 	stateInstallFailed
 	// stateApplied: Helm has applied the request, and the result depends on the workloads.
 	stateApplied
 )
 
-// state returns the first state that holds.
+// state classifies the release. It returns the first state whose condition is met.
 func (s observation) state() state {
 	last := s.history.Last()
 	switch {
@@ -107,8 +107,11 @@ func (s observation) state() state {
 	}
 }
 
-// needsRollback reports whether a failed deployment should be rolled back. Three conditions must hold: Helm has recorded its end, so it may
-// have changed objects; the failure was not transient; and an earlier revision worked.
+// needsRollback reports whether a failed deployment should be rolled back. Three conditions must hold:
+//
+//   - Helm has a finished record of the deployment, so the deployment may have changed objects.
+//   - The failure was not transient.
+//   - An earlier revision worked.
 func (s observation) needsRollback() bool {
 	last := s.history.Last()
 	recorded := last != nil && last.Request == s.want() && !last.Pending()

@@ -16,7 +16,7 @@ import (
 const (
 	// maxDigests limits the number of digests in a Release's status.
 	maxDigests = 32
-	// tagAge is how long a tag lookup is cached, even a failed one.
+	// tagAge is how long the result of a tag lookup is cached, even if the lookup failed.
 	tagAge = 10 * time.Minute
 )
 
@@ -24,7 +24,7 @@ func remembered(st *v1alpha1.ReleaseObservation, key string) string {
 	return ptr.Deref(st.Digests, nil)[key]
 }
 
-// firstDigest returns the digest recorded under key. If there is none, it records this one.
+// firstDigest returns the digest that the status records under key. If there is none, it records and returns the given digest.
 func firstDigest(st *v1alpha1.ReleaseObservation, key, digest string) string {
 	if first := remembered(st, key); first != "" {
 		return first
@@ -54,7 +54,7 @@ func (e *external) movedInRegistry(ctx context.Context, mg *v1alpha1.Release) st
 	if st.Image == nil || !tagOfTenant(st.Image, mg.Spec.ForProvider.Registry) {
 		return ""
 	}
-	// A node and the registry may report different digests for the same image.
+	// Use a separate key, because a node and the registry may report different digests for the same image.
 	key := "registry:" + st.Image.Ref
 	digest := e.source.published(ctx, mg.Spec.ForProvider, st.Image.Ref, remembered(st, key) == "")
 	if digest == "" || firstDigest(st, key, digest) == digest {
@@ -78,7 +78,7 @@ func (r registries) published(ctx context.Context, p v1alpha1.ReleaseParameters,
 		return digest
 	}
 	if c, err := r.client(ctx, p); err == nil {
-		digest, _ = c.Digest(ctx, image) // A failed lookup only omits the warning.
+		digest, _ = c.Digest(ctx, image) // Ignore the error: a failed lookup only means that there is no warning.
 	}
 	r.tags.Set(image, digest, tagAge)
 	return digest

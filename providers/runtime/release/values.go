@@ -26,28 +26,28 @@ import (
 
 const (
 	kindSecret = "Secret"
-	// defaultKey applies if valuesFrom names no key.
+	// defaultKey is the key that is read if an entry of valuesFrom specifies no key.
 	defaultKey = "values.yaml"
 )
 
-// A valuesSource reads the Secrets and ConfigMaps that a claim refers to.
+// A valuesSource reads the Secrets and ConfigMaps that an Environment refers to.
 type valuesSource interface {
-	// versions returns the versions of the valuesFrom objects. Their changes enqueue the Release.
+	// versions returns the versions of the valuesFrom objects. It also watches the objects, so that a change enqueues the Release.
 	versions(ctx context.Context, mg *v1alpha1.Release) ([]string, error)
-	// read returns the merged values, and those that must be redacted.
+	// read returns the merged values, and a redactor for the values that come from Secrets.
 	read(ctx context.Context, p v1alpha1.ReleaseParameters) (map[string]any, redactor, error)
-	// settings returns a workspace's settings. Their changes enqueue the Release.
+	// settings returns a workspace's settings. It also watches their source objects, so that a change enqueues the Release.
 	settings(ctx context.Context, mg *v1alpha1.Release) (settings, error)
 	// unfollow removes the watches and the read permission.
 	unfollow(ctx context.Context, mg *v1alpha1.Release) error
 }
 
-// A valuesError explains why values cannot be used. It never quotes them.
+// A valuesError explains why values cannot be used. Its message never quotes the values.
 type valuesError struct{ msg string }
 
 func (e *valuesError) Error() string { return e.msg }
 
-// unusable returns a refusal for invalid values, which is retried rarely until they change.
+// unusable returns a helm.RefusedError for invalid values. The deployment is then retried only rarely, until the values change.
 func unusable(format string, args ...any) error {
 	return &helm.RefusedError{Err: &valuesError{fmt.Sprintf(format, args...)}}
 }
@@ -126,11 +126,12 @@ func (r tenantValues) version(ctx context.Context, p v1alpha1.ReleaseParameters,
 
 func keyOfValues(from steading.ValuesFrom) string { return cmp.Or(from.Key, defaultKey) }
 
-// Parsing values can take up to 300 times their size in memory, so they are limited.
+// These limits apply to values, because parsing values can take up to 300 times their size in memory.
 const (
 	// maxValues is the maximum total size of a component's values, in bytes.
 	maxValues = 1 << 20
-	// maxInline is the largest document parsed in this process. A child process parses larger ones.
+	// maxInline is the size in bytes of the largest document that the provider parses in its own process. A child process parses larger
+	// documents.
 	maxInline = 16 << 10
 )
 
@@ -157,7 +158,7 @@ func (r tenantValues) read(ctx context.Context, p v1alpha1.ReleaseParameters) (m
 		}
 		values, err := decodeYAML(raw)
 		if err != nil {
-			// The parser's error may quote a line.
+			// Drop the parser's error, which may quote a line of a Secret.
 			return nil, s, unusable("key %s of %s %s is not a YAML table of values: correct it", keyOfValues(from), from.Kind, from.Name)
 		}
 		if from.Kind == kindSecret {
@@ -182,7 +183,7 @@ func (r tenantValues) raw(ctx context.Context, p v1alpha1.ReleaseParameters, fro
 	if err != nil || len(raw) <= maxInline && !bytes.ContainsRune(raw, '&') {
 		return raw, err
 	}
-	// YAML aliases can expand without bound.
+	// Parse large documents and those with anchors in a child process, because YAML aliases can expand without bound.
 	raw, err = r.renderer.Values(ctx, raw)
 	if errors.As(err, new(*render.RefusedError)) {
 		return nil, unusable("key %s of %s %s cannot be used: %v: correct it", keyOfValues(from), from.Kind, from.Name, err)

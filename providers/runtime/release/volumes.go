@@ -20,8 +20,9 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/volumes"
 )
 
-// volumesLookIntact reports whether the cached PersistentVolumeClaims of the runtime match the record, and if so stores them in the
-// observation. Any difference must be confirmed with the API server, since the cache may be missing a claim that exists.
+// volumesLookIntact reports whether the runtime's cached PersistentVolumeClaims match the volumes recorded in the Release's status. If so,
+// it stores that record in the observation. Any difference must be confirmed with the API server, because the cache may be missing a
+// PersistentVolumeClaim that exists.
 func (e *external) volumesLookIntact(ctx context.Context, s *observation) bool {
 	p, record := s.parameters, s.status.Volumes
 	cached := &corev1.PersistentVolumeClaimList{}
@@ -40,8 +41,8 @@ func (e *external) volumesLookIntact(ctx context.Context, s *observation) bool {
 	return true
 }
 
-// observeVolumes compares the Release's PersistentVolumeClaims with its record. It runs before each deployment, which would otherwise
-// recreate a missing claim and start a pod on the empty volume.
+// observeVolumes compares the Release's PersistentVolumeClaims with the volumes recorded in its status. It must run before each deployment.
+// Otherwise the deployment would recreate a missing PersistentVolumeClaim and start a pod on the empty volume.
 func (e *external) observeVolumes(ctx context.Context, s *observation) error {
 	s.volumes = s.status.Volumes
 	e.unlabelled = nil
@@ -53,7 +54,7 @@ func (e *external) observeVolumes(ctx context.Context, s *observation) error {
 		e.noteSizes(claims)
 	}
 	if st := s.state(); st == stateBusy || st == stateForeign {
-		return nil // Helm may be removing a volume on purpose, which only its finished record shows.
+		return nil // Do not evaluate: Helm may be removing a volume on purpose, which only its finished record shows.
 	}
 	for _, c := range claims {
 		if s.usable && c.Labels[names.LabelEnvironment] == "" && c.Status.Phase == corev1.ClaimBound {
@@ -67,7 +68,7 @@ func (e *external) observeVolumes(ctx context.Context, s *observation) error {
 	return e.evaluateLoss(ctx, s, claims)
 }
 
-// claimsOf returns the Release's volume claims. It makes no request for a Release that has none.
+// claimsOf returns the Release's PersistentVolumeClaims. It makes no API request for a Release that has none.
 func (e *external) claimsOf(ctx context.Context, s observation) ([]corev1.PersistentVolumeClaim, error) {
 	p, record := s.parameters, s.status.Volumes
 	if record == nil && (!s.usable || p.Workspace == nil && len(s.history) == 0) {
@@ -79,7 +80,8 @@ func (e *external) claimsOf(ctx context.Context, s observation) ([]corev1.Persis
 			return nil, errors.Wrapf(err, "cannot list the StatefulSets in namespace %s", p.Namespace)
 		}
 	}
-	// The cache lags, and does not contain a StatefulSet's claims until they are labeled.
+	// Bypass the cache if the Release may have volumes. The cache lags, and does not contain a StatefulSet's PersistentVolumeClaims until
+	// they are labeled.
 	from := e.cache
 	hasTemplates := func(set appsv1.StatefulSet) bool { return len(set.Spec.VolumeClaimTemplates) > 0 }
 	if record != nil || p.Workspace != nil || slices.ContainsFunc(sets.Items, hasTemplates) {
@@ -94,7 +96,8 @@ func (e *external) claimsOf(ctx context.Context, s observation) ([]corev1.Persis
 	}), nil
 }
 
-// isOf reports whether a PersistentVolumeClaim was deployed with a Release. Docker's volume is excluded, because no backup can restore it.
+// isOf reports whether a PersistentVolumeClaim was deployed with a Release. The docker sidecar's volume is excluded, because no backup can
+// restore it.
 func isOf(p v1alpha1.ReleaseParameters, c corev1.PersistentVolumeClaim) bool {
 	if p.Component != nil {
 		return c.Labels[names.LabelComponent] == p.Component.Name
@@ -102,8 +105,8 @@ func isOf(p v1alpha1.ReleaseParameters, c corev1.PersistentVolumeClaim) bool {
 	return c.Name == names.HomeClaim(p.Identity.Tenant) || c.Labels[names.LabelVolume] != "" && c.Labels[names.LabelComponent] == ""
 }
 
-// evaluateLoss reevaluates the volumes against those that Helm's last revision declares. An undeclared volume is not lost: a change or a
-// rollback removed it.
+// evaluateLoss evaluates the volumes again, this time against the volumes that Helm's last revision declares. A missing volume that the
+// revision does not declare is not lost, because a change or a rollback removed it.
 func (e *external) evaluateLoss(ctx context.Context, s *observation, claims []corev1.PersistentVolumeClaim) error {
 	last := s.history.Last()
 	h, err := e.cluster.helm(ctx, s.parameters)
@@ -120,7 +123,7 @@ func (e *external) evaluateLoss(ctx context.Context, s *observation, claims []co
 			seen.Unwanted = append(seen.Unwanted, v.Name)
 		}
 	}
-	if last.Power == steading.PowerStopped { // The next start is then a deployment, which creates the missing claims.
+	if last.Power == steading.PowerStopped { // Accept a loss only while stopped: the next start then recreates the missing volumes.
 		seen.AcceptLoss = s.parameters.AcceptLoss
 	}
 	s.volumes = volumes.Evaluate(s.status.Volumes, seen)
@@ -130,8 +133,8 @@ func (e *external) evaluateLoss(ctx context.Context, s *observation, claims []co
 	return nil
 }
 
-// forVolumes overrides a decision while a volume is lost or being deleted. Any deployment other than a stop would terminate the pod that
-// still holds the files of a deleted volume, or start a pod on an empty volume.
+// forVolumes overrides a decision while a volume is lost or being deleted, and allows no deployment other than a stop. Any other deployment
+// would terminate the pod that still holds the files of a deleted volume, or would start a pod on an empty volume.
 func (s observation) forVolumes(v decision) decision {
 	stopped := s.parameters.Power == steading.PowerStopped
 	switch {
@@ -153,7 +156,8 @@ func (s observation) forVolumes(v decision) decision {
 	return held
 }
 
-// labelClaims adds the Release's identity labels to the claims of its StatefulSets, because only labeled claims are watched.
+// labelClaims adds the Release's identity labels to the PersistentVolumeClaims of its StatefulSets, because only labeled
+// PersistentVolumeClaims are watched.
 func (e *external) labelClaims(ctx context.Context, p v1alpha1.ReleaseParameters) error {
 	if len(e.unlabelled) == 0 {
 		return nil

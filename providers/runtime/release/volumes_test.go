@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
 )
 
-// See kubernetes-sigs/gcp-compute-persistent-disk-csi-driver#2038.
+// The status names a volume that cannot be provisioned. See kubernetes-sigs/gcp-compute-persistent-disk-csi-driver#2038.
 func TestAVolumeThatCannotBeMadeIsNamed(t *testing.T) {
 	w := newWorld(t, &corev1.PersistentVolumeClaim{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "acme-dev", Name: "acme-devops-home", Labels: map[string]string{names.LabelEnvironment: "dev"}},
@@ -36,7 +36,7 @@ func TestAVolumeThatCannotBeMadeIsNamed(t *testing.T) {
 
 const homeTemplate = "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: acme-devops-home}}"
 
-// bound returns a volume claim that a pod uses.
+// bound returns a PersistentVolumeClaim that a pod uses.
 func bound(name string, uid types.UID, labels map[string]string) *corev1.PersistentVolumeClaim {
 	return &corev1.PersistentVolumeClaim{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "acme-dev", Name: name, UID: uid, Labels: labels, Finalizers: []string{"kubernetes.io/pvc-protection"}},
@@ -58,7 +58,7 @@ func servingOnAHome(t *testing.T) *world {
 	return w
 }
 
-// lose deletes a volume claim, and completes the deletion as the termination of its last pod would.
+// lose deletes a PersistentVolumeClaim, and completes the deletion as the termination of its last pod would.
 func (w *world) lose(c *corev1.PersistentVolumeClaim) {
 	w.t.Helper()
 	must(w.t, w.Delete(w.t.Context(), c))
@@ -83,7 +83,7 @@ func (w *world) stopOnALostHome() {
 	w.settle()
 }
 
-// See devfile/devworkspace-operator#1258.
+// After a volume is lost, nothing starts on an empty volume until the loss is accepted. See devfile/devworkspace-operator#1258.
 func TestNothingStartsOnAnEmptyVolumeUntilTheLossIsAccepted(t *testing.T) {
 	w := servingOnAHome(t)
 	must(t, w.Delete(t.Context(), boundHome("first")))
@@ -113,7 +113,7 @@ func TestNothingStartsOnAnEmptyVolumeUntilTheLossIsAccepted(t *testing.T) {
 	w.wantVolume("second", "", 3)
 }
 
-// See crossplane-contrib/provider-helm#309.
+// The Release's record of its volumes survives the deletion of the namespace. See crossplane-contrib/provider-helm#309.
 func TestTheRecordOutlivesTheNamespace(t *testing.T) {
 	w := servingOnAHome(t)
 	w.lose(boundHome("first"))

@@ -23,8 +23,8 @@ const (
 	restartAfter = 30 * time.Second
 )
 
-// observeWorkspace reads a workspace's settings and home, and samples its use if needed. It selects the version of the settings to
-// deploy, and returns the time until the next sample, or zero.
+// observeWorkspace reads a workspace's settings and the size of its home volume, and samples its activity if needed. It selects the version
+// of the settings to deploy, and returns the time until the next sample, or zero.
 func (e *external) observeWorkspace(ctx context.Context, mg *v1alpha1.Release, s *observation) (time.Duration, error) {
 	p := mg.Spec.ForProvider
 	if p.Workspace == nil || !s.usable {
@@ -37,7 +37,7 @@ func (e *external) observeWorkspace(ctx context.Context, mg *v1alpha1.Release, s
 	s.from = e.settings.version.from()
 	seen := &v1alpha1.WorkspaceObservation{Home: e.volumes[names.HomeClaim(p.Identity.Tenant)], Services: servicesSeen(*s), FullStarts: fullStartsSeen(*s)}
 	if before := s.status.Workspace; before != nil && p.Workspace.Image() != "" {
-		seen.NotKept = before.NotKept // Valid until the next pod reports.
+		seen.NotKept = before.NotKept // Retain the previous note until the next pod reports.
 	}
 	mg.Status.AtProvider.Workspace = seen
 	if s.rollout == nil || s.rollout.Pod == nil && len(s.rollout.Running) == 0 {
@@ -66,8 +66,8 @@ func (e *external) observeWorkspace(ctx context.Context, mg *v1alpha1.Release, s
 	if restarts && m.unused < restartAfter {
 		seen.VariablesWait, s.from = true, settingsVersion(s.history.Last().Settings).from()
 	}
-	// A runtime that is about to be replaced is not idle, because a user has just changed it. Neither is a runtime whose stop would destroy
-	// a volume.
+	// Two cases never count as idle. A runtime that is about to be replaced was just changed by a user. A runtime whose volume is being
+	// deleted would lose that volume if it stopped.
 	last := s.history.Last()
 	seen.Idle = idleAfter > 0 && m.unused >= idleAfter && (last.Request == s.want() || last.Failed == s.want()) && len(s.volumes.Deleting()) == 0
 	if m.problem != "" {
@@ -76,7 +76,8 @@ func (e *external) observeWorkspace(ctx context.Context, mg *v1alpha1.Release, s
 	return max(m.at.Add(every).Sub(e.o.Clock.Now()), time.Second), nil
 }
 
-// onlyVariablesChanged reports whether new data in Secrets or ConfigMaps, and nothing in the claim, would restart the runtime.
+// onlyVariablesChanged reports whether the runtime needs a restart only because of new data in Secrets or ConfigMaps, and not because the
+// Environment changed.
 func (e *external) onlyVariablesChanged(s observation) bool {
 	last := s.history.Last()
 	deployed := settingsVersion(last.Settings)
@@ -93,8 +94,8 @@ func notCheckedOut(pod *corev1.Pod) string {
 	return ""
 }
 
-// forWorkspace prepares an operation on a workspace. It adds the version of the settings to the record's labels, and preserves the volumes'
-// sizes.
+// forWorkspace prepares a Helm operation on a workspace. It adds the version of the settings to the labels of Helm's record, and prevents
+// the volumes from shrinking.
 func (e *external) forWorkspace(h *helm.Client, p v1alpha1.ReleaseParameters, labels map[string]string, v settingsVersion) {
 	if p.Workspace != nil {
 		h.KeepSizes(e.volumes)
@@ -116,8 +117,8 @@ func (e *external) orderStop(ctx context.Context, h *helm.Client, p v1alpha1.Rel
 	})
 }
 
-// servicesSeen returns the services' status. While a Helm operation runs, it returns the previous status, unless the claim no longer has
-// services.
+// servicesSeen returns the services' status. While a Helm operation runs, it returns the previous status, unless the Environment no longer
+// has services.
 func servicesSeen(s observation) *[]steading.ServiceStatus {
 	switch before := s.status.Workspace; {
 	case len(s.parameters.Workspace.GetStack().Services) == 0:
@@ -131,8 +132,8 @@ func servicesSeen(s observation) *[]steading.ServiceStatus {
 	}
 }
 
-// fullStartsSeen returns the containers that need a full start. The result changes only when a rollout ends with running pods, so that it
-// causes no additional status update of the claim.
+// fullStartsSeen returns the containers that need a full start, which is a start with init containers. The result changes only when a
+// rollout finishes with running pods, so that it causes no additional status update of the Environment.
 func fullStartsSeen(s observation) *[]steading.FullStart {
 	switch before := s.status.Workspace; {
 	case s.rollout != nil && s.rollout.Done && s.parameters.Power != steading.PowerStopped:
@@ -145,7 +146,7 @@ func fullStartsSeen(s observation) *[]steading.FullStart {
 	return nil
 }
 
-// noteSizes records the sizes and UIDs of a workspace's volume claims.
+// noteSizes records the sizes and UIDs of a workspace's PersistentVolumeClaims.
 func (e *external) noteSizes(claims []corev1.PersistentVolumeClaim) {
 	e.volumes, e.claims = map[string]*resource.Quantity{}, map[string]types.UID{}
 	for _, c := range claims {

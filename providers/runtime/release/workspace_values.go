@@ -40,13 +40,15 @@ func workspaceValues(w *v1alpha1.Workspace, s settings) map[string]any {
 	}
 }
 
-// claimedImage returns the image that the claim specifies, with a tag or digest, or nil.
+// claimedImage returns the image that the Environment specifies for the runtime, or nil. It adds the tag latest if the image has neither a
+// tag nor a digest.
 func claimedImage(p v1alpha1.ReleaseParameters) *steading.ChosenImage {
 	ref := p.Workspace.Image()
 	if ref == "" {
 		return nil
 	}
-	// Check only the last path element, because reference.Parse rejects some names that a claim accepts, such as very long ones.
+	// Check only the last path element, because reference.Parse rejects some image names that an Environment accepts, such as very long
+	// ones.
 	if last := path.Base(ref); reference.NameRegexp.FindString(last) == last {
 		ref += ":latest"
 	}

@@ -73,7 +73,7 @@ type world struct {
 	valuesErr  error
 	unfollowed int
 
-	// settings are a workspace's settings from Secrets, and sample is the agent's activity sample.
+	// settings holds a workspace's settings from Secrets, and sample is the in-pod agent's activity sample.
 	settings  settings
 	sample    activity.Sample
 	sampleErr error
@@ -105,7 +105,7 @@ func newWorld(t *testing.T, objs ...client.Object) *world {
 	return w
 }
 
-// restart simulates a new process, which has no record of operations.
+// restart simulates a restart of the provider, which loses its record of Helm operations.
 func (w *world) restart() {
 	w.e = &external{
 		o: framework.Options{

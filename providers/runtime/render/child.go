@@ -43,7 +43,7 @@ type lookupRequest struct {
 	Accept string `json:"accept,omitempty"`
 }
 
-// A lookupResponse is the response to a question.
+// A lookupResponse is the parent's response to a lookupRequest.
 type lookupResponse struct {
 	Status      int
 	ContentType string
@@ -57,7 +57,7 @@ func ServeIfAsked() {
 	if len(os.Args) != 2 || os.Args[1] != argument {
 		return
 	}
-	// Helm's warnings in the standard log quote values.
+	// Discard the standard log, because Helm's warnings there quote values.
 	log.SetOutput(io.Discard)
 	if err := serve(os.Stdin, os.Stdout); err != nil {
 		fmt.Fprintln(os.Stderr, "cannot render:", err)
@@ -99,7 +99,7 @@ func (j Job) do(l Limits, a *pipeTransport) (childMessage, error) {
 	if j.Document != nil {
 		values, err := ValuesAsJSON(j.Document)
 		if err != nil {
-			return childMessage{}, errors.New("it is not YAML") // The parser's error may quote a line.
+			return childMessage{}, errors.New("it is not YAML") // Drop the parser's error, which may quote a line.
 		}
 		if len(values) > l.Output {
 			return childMessage{}, fmt.Errorf("it is larger than %s with its aliases written out", size(l.Output))
@@ -140,7 +140,7 @@ func (j Job) render(l Limits, a *pipeTransport) (*Rendered, error) {
 	if err != nil {
 		return nil, fmt.Errorf("cannot read the values: %w", err)
 	}
-	// This removes the subcharts that are switched off, so their schemas and CRDs do not count.
+	// This call removes the disabled subcharts, so that their schemas and CRDs are not checked.
 	if err := chartutil.ProcessDependenciesWithMerge(c, values); err != nil {
 		return nil, fmt.Errorf("cannot work out the chart's dependencies: %w", err)
 	}
@@ -175,7 +175,8 @@ func (j Job) render(l Limits, a *pipeTransport) (*Rendered, error) {
 	return r, r.take(&r.Hooks, objs, on, l)
 }
 
-// oldestKubernetes is the version to assume if no cluster is chosen yet. With Helm's default, 1.20, charts omit newer workloads.
+// oldestKubernetes is the Kubernetes version to assume if no cluster is chosen yet. Helm's default of 1.20 is too old: with it, charts omit
+// newer workloads.
 var oldestKubernetes = chartutil.KubeVersion{Version: "v1.32.0", Major: "1", Minor: "32"}
 
 // files renders the chart's templates, by file name.
@@ -199,7 +200,8 @@ func (j Job) files(c *chart.Chart, values map[string]any, a *pipeTransport) (map
 	}
 	files, err := e.Render(c, v)
 	if err != nil && j.Loose {
-		// A template may have failed because of a missing value. Render strictly, so that the chart's own check names that value.
+		// A template may have failed because of a missing value. Render again in strict mode, so that the chart's own check names that
+		// value in the error.
 		files, err = engine.Render(c, v)
 	}
 	if err != nil {

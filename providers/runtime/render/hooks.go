@@ -32,7 +32,7 @@ func hookObjects(hooks []*release.Hook) ([]*unstructured.Unstructured, error) {
 				obj = asJob(obj)
 			}
 			a := labels.Merge(obj.GetAnnotations(), labels.Set{release.HookAnnotation: strings.Join(events, ","), release.HookWeightAnnotation: strconv.Itoa(h.Weight)})
-			delete(a, release.HookOutputLogAnnotation) // Helm would copy a tenant's output into the provider's log.
+			delete(a, release.HookOutputLogAnnotation) // With this annotation, Helm would copy a tenant's output into the provider's log.
 			obj.SetAnnotations(a)
 			all = append(all, obj)
 		}

@@ -8,7 +8,7 @@ import (
 	_ "time/tzdata" // Templates know time zones, and the process opens no files.
 )
 
-// Limits are the limits for rendering one chart. The zero value of a field selects its default.
+// Limits holds the limits for rendering one chart. The zero value of a field selects its default.
 type Limits struct {
 	// Memory is the child process's memory limit, in bytes. Default: 192 MiB.
 	Memory int64
@@ -20,7 +20,8 @@ type Limits struct {
 	Output int
 	// Objects is the maximum number of rendered objects. Default: 2,000.
 	Objects int
-	// Lookups is the maximum number of lookups. Each sends two requests to the API server. Default: 100.
+	// Lookups is the maximum number of calls to the template function "lookup". Each call sends two requests to the API server. Default:
+	// 100.
 	Lookups int
 	// Together is the maximum number of concurrent renders. Default: 3.
 	Together int
@@ -60,7 +61,7 @@ func (l Limits) enforce() error {
 	debug.SetMemoryLimit(l.Memory * 3 / 4)
 	// Make the OOM killer choose the child over the provider.
 	_ = os.WriteFile("/proc/self/oom_score_adj", []byte("1000"), 0)
-	// The first timer makes the Go runtime open its poller, which would fail once RLIMIT_NOFILE is zero.
+	// Use a timer now, so that the Go runtime opens its poller. Opening the poller would fail once RLIMIT_NOFILE is zero.
 	time.Sleep(time.Nanosecond)
 	for resource, most := range map[int]uint64{
 		syscall.RLIMIT_DATA:   uint64(l.Memory),            //nolint:gosec // It is positive.

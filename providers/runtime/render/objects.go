@@ -14,7 +14,8 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// Objects parses a manifest and flattens its Lists. It has no limits, so outside the child it is only for trusted manifests.
+// Objects parses a manifest and flattens its Lists. It enforces no limits, so outside the renderer's child process it must be used only for
+// trusted manifests.
 func Objects(manifest []byte) ([]*unstructured.Unstructured, error) {
 	var objs []*unstructured.Unstructured
 	docs := utilyaml.NewYAMLReader(bufio.NewReader(bytes.NewReader(manifest)))

@@ -24,38 +24,39 @@ import (
 // executable is this process's own binary.
 const executable = "/proc/self/exe"
 
-// A Job is a chart to render.
+// A Job holds a chart to render and the inputs for rendering it.
 type Job struct {
-	// Chart is its archive.
+	// Chart is the chart's archive.
 	Chart []byte
-	// Values as JSON.
+	// Values holds the chart's values as JSON.
 	Values []byte
 	// Release, Namespace, Revision and Upgrade fill the templates' .Release.
 	Release, Namespace string
 	Revision           int
 	Upgrade            bool
-	// Capabilities of the cluster. Nil assumes the oldest supported Kubernetes and skips the check of kubeVersion.
+	// Capabilities describes the cluster. If it is nil, the oldest supported Kubernetes version is assumed, and the chart's kubeVersion is
+	// not checked.
 	Capabilities *chartutil.Capabilities
 	// Loose skips schema validation and tolerates missing required values. It disables lookups.
 	Loose bool
 	// Document is a YAML document to convert. If it is set, no chart is rendered.
 	Document []byte
-	// LooksUp enables the template function lookup. Render sets it.
+	// LooksUp enables the template function "lookup". Render sets this field.
 	LooksUp bool
 }
 
-// Rendered is the output of a chart.
+// Rendered holds the output of a chart.
 type Rendered struct {
 	Name       string `json:"name"`
 	Version    string `json:"version"`
 	AppVersion string `json:"appVersion,omitempty"`
 	// CRD is the name of the chart's first CRD file, or empty.
 	CRD string `json:"crd,omitempty"`
-	// PartlyChecked is true if a schema of the values refers to other documents. Those parts were not checked.
+	// PartlyChecked is true if a values schema refers to other documents. The values were not validated against those documents.
 	PartlyChecked bool `json:"partlyChecked,omitempty"`
 	// Hooks are the hooks that may run. Test and rollback hooks are omitted.
 	Hooks []json.RawMessage `json:"hooks,omitempty"`
-	// Objects in the order in which they are installed.
+	// Objects holds the rendered objects in the order in which they are installed.
 	Objects []json.RawMessage `json:"objects,omitempty"`
 }
 
@@ -100,7 +101,7 @@ func New(l Limits) *Renderer {
 	return &Renderer{limits: l, slots: newSlots(l.Together, l.OfTenant)}
 }
 
-// Render renders a tenant's chart. Lookups use config; if it is nil, they find nothing.
+// Render renders a tenant's chart. The template function "lookup" uses config, and finds nothing if config is nil.
 func (r *Renderer) Render(ctx context.Context, tenant string, j Job, config *rest.Config) (*Rendered, error) {
 	l := &lookups{}
 	if j.LooksUp = config != nil && !j.Loose; j.LooksUp {
@@ -128,11 +129,12 @@ func (r *Renderer) Render(ctx context.Context, tenant string, j Job, config *res
 const (
 	// maxValues is the maximum size as JSON, in bytes.
 	maxValues = 1 << 20
-	// maxEntries limits keys and values. A decoded entry takes a hundred times its size in the document.
+	// maxEntries is the maximum number of keys and values. The limit is needed because a decoded entry takes a hundred times as much memory
+	// as its text.
 	maxEntries = 20000
 )
 
-// Values converts a YAML document to JSON in a child process, which bounds the expansion of aliases. The caller must hold a
+// Values converts a YAML document to JSON in a child process, which limits the expansion of aliases. The caller must hold a slot from
 // [Renderer.AcquireSlot].
 func (r *Renderer) Values(ctx context.Context, document []byte) ([]byte, error) {
 	l := r.limits
@@ -150,7 +152,7 @@ func (r *Renderer) AcquireSlot(ctx context.Context, tenant string) (func(), erro
 	return end, nil
 }
 
-// A process renders one chart.
+// A process holds the state of one child process, which renders one chart.
 type process struct {
 	limits  Limits
 	lookups *lookups
@@ -161,7 +163,7 @@ type process struct {
 func (p *process) do(ctx context.Context, j Job) (childMessage, error) {
 	within, cancel := context.WithTimeout(ctx, p.limits.Wall)
 	defer cancel()
-	// Pdeathsig fires when the thread that started the child exits.
+	// Lock the thread, because Pdeathsig kills the child when the thread that started it exits.
 	runtime.LockOSThread()
 	defer runtime.UnlockOSThread()
 	p.cmd = exec.CommandContext(within, executable, argument)
@@ -218,7 +220,7 @@ func (p *process) communicate(ctx context.Context, j Job, in io.WriteCloser, out
 	if err := to.Encode(j); err != nil {
 		return childMessage{}, err
 	}
-	// The output limit is measured as YAML, and JSON may be twice as large.
+	// Allow twice the output limit: that limit is measured as YAML, and the child's JSON may be twice as large.
 	bounded := &io.LimitedReader{R: out, N: 2*int64(p.limits.Output) + 1<<20}
 	from := json.NewDecoder(bounded)
 	for {
@@ -253,11 +255,12 @@ func (p *process) exitError(ctx, within context.Context, err error) error {
 		return fmt.Errorf("the chart was not rendered within %s: it is tried again; if that goes on, %s, or ask the operator why the provider is slow", p.limits.Wall, reduceOutputAdvice)
 	case strings.Contains(said, "stack exceeds"):
 		return refuse("the chart takes too much memory to render: its templates include one another without end: correct them")
-	// Go's garbage collector segfaults when an allocation fails. A chart has no other way to cause that.
+	// SIGSEGV counts as out of memory: Go's garbage collector segfaults when an allocation fails, and a chart has no other way to cause a
+	// segfault.
 	case strings.HasPrefix(said, "SIGSEGV: "), strings.Contains(said, "out of memory"), strings.Contains(said, "cannot allocate memory"), strings.Contains(said, "failed to create new OS thread"), strings.Contains(said, "failed to commit pages"):
 		return refuse("the chart takes more than %s of memory to render: %s", size(int(p.limits.Memory)), reduceOutputAdvice)
 	case killed && used >= p.limits.CPU/2:
-		// The reported CPU time can be lower than the time counted against the limit.
+		// Half of the limit is enough evidence, because the reported CPU time can be lower than the time counted against the limit.
 		return refuse("the chart takes more than %s of CPU time to render: %s", p.limits.CPU, reduceOutputAdvice)
 	case killed:
 		return errors.New("the process that rendered the chart was killed, most likely since memory is short: it is tried again")
@@ -317,7 +320,8 @@ func (l *lookups) send(ctx context.Context, q lookupRequest) lookupResponse {
 	return lookupResponse{Status: res.StatusCode, ContentType: res.Header.Get("Content-Type"), Body: body}
 }
 
-// A prefixBuffer keeps the beginning of what is written to it. It does not embed the buffer, whose ReadFrom would let io.Copy bypass Write.
+// A prefixBuffer keeps the beginning of what is written to it. It does not embed bytes.Buffer, whose ReadFrom method would let io.Copy
+// bypass Write.
 type prefixBuffer struct{ kept bytes.Buffer }
 
 // Write discards anything beyond maxMessage.

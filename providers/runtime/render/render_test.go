@@ -75,7 +75,7 @@ func TestRenders(t *testing.T) {
 	}
 }
 
-// Admission renders charts without the values from Secrets.
+// Loose rendering tolerates missing required values, because admission renders charts without the values from Secrets.
 func TestRequiredMayBeMissing(t *testing.T) {
 	j := jobOf(t, "apiVersion: v1\nkind: ConfigMap\ndata: {p: {{ required `password` .Values.password | quote }}}\n",
 		func(c *chart.Chart) { c.Schema = []byte(`{"required": ["password"]}`) })
@@ -217,7 +217,7 @@ metadata: {name: {{ $s.data.a }}}
 	}
 }
 
-// The child does not inherit the provider's environment.
+// The child process does not inherit the provider's environment variables.
 func TestKnowsNothing(t *testing.T) {
 	t.Setenv("KUBECONFIG", "/secret")
 	p := &process{limits: Limits{}.withDefaults(), lookups: &lookups{}}
@@ -262,7 +262,7 @@ func TestSlotsAreShared(t *testing.T) {
 		waiting = len(s.waiting)
 		s.mu.Unlock()
 	}
-	good := take("acme") // Served immediately, although evil came first.
+	good := take("acme") // Served immediately, although the tenant "evil" was waiting first.
 	first()
 	if err := <-waits; err != nil {
 		t.Fatal(err)

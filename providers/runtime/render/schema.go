@@ -22,8 +22,9 @@ func confineSchemas(c *chart.Chart) (loosened bool) {
 	return loosened
 }
 
-// confined returns the part of a schema that can be checked without other documents, or nil if there is none. Schemas with external
-// references are not rejected, because many public charts reference the Kubernetes schemas. An invalid schema is left for Helm to report.
+// confined returns the part of a schema that can be checked without other documents, or nil if there is no such part. Schemas with external
+// references are not rejected, because many public charts reference the Kubernetes schemas. An invalid schema is returned unchanged, for
+// Helm to report.
 func confined(schema []byte) []byte {
 	doc, err := jsonschema.UnmarshalJSON(bytes.NewReader(schema))
 	if err != nil || !errors.As(compile(doc), new(*jsonschema.LoadURLError)) {
@@ -65,7 +66,7 @@ func loosen(schema any) {
 	}
 }
 
-// loosenKeyword loosens the schemas under a keyword, and reports whether the keyword stays.
+// loosenKeyword removes references to other documents from the schemas under a keyword. It reports whether the keyword itself is retained.
 func loosenKeyword(keyword string, value any) bool {
 	text, _ := value.(string)
 	switch keyword {
@@ -74,7 +75,7 @@ func loosenKeyword(keyword string, value any) bool {
 	case "$schema":
 		return compile(map[string]any{keyword: text}) == nil
 	case "not", "if", "oneOf", "maxContains", "unevaluatedProperties", "unevaluatedItems":
-		// A removed reference matches everything, which would make these keywords reject valid values.
+		// Drop these keywords. A schema whose reference was removed matches everything, which would make them reject valid values.
 		return false
 	case "properties", "patternProperties", "definitions", "$defs", "dependencies", "dependentSchemas":
 		named, _ := value.(map[string]any)

@@ -90,7 +90,7 @@ func FuzzConfinedSchemasAreSelfContained(f *testing.F) {
 	})
 }
 
-// TestProcessOpensNothing covers any other file or URL that a later version of Helm may try to load.
+// TestProcessOpensNothing checks that the child process can open no file or URL, whatever a later version of Helm may try to load.
 func TestProcessOpensNothing(t *testing.T) {
 	const inside = "RENDER_TEST_INSIDE"
 	if os.Getenv(inside) == "" {

@@ -6,7 +6,8 @@ import (
 	"sync"
 )
 
-// slots limits concurrent renders. Waiters are served in order, except that a tenant at its share is skipped.
+// slots limits the number of concurrent renders. Waiters are served in order, except that a waiter is skipped while its tenant holds the
+// maximum number of slots for one tenant.
 type slots struct {
 	share int
 

@@ -15,7 +15,7 @@ import (
 const exponentFrom = 1_000_000
 
 // DecodeValues decodes a JSON object of values so that templates print integers as they were written. Large integers become int64, as with
-// helm --set. All other numbers become float64, as with helm --values, because charts test for and compare with that type.
+// helm --set. All other numbers become float64, as with helm --values, because charts test for float64 and compare numbers with it.
 func DecodeValues(raw []byte) (map[string]any, error) {
 	values := map[string]any{}
 	if err := json.Unmarshal(raw, &values); err != nil {
@@ -76,8 +76,8 @@ func ValuesAsJSON(file []byte) ([]byte, error) {
 	return json.Marshal(merged)
 }
 
-// Merge deep-merges over into a copy of under. It keeps nulls, which remove chart defaults. Helm's own merge is avoided because it
-// logs conflicting values.
+// Merge deep-merges the map over into a copy of the map under. It keeps null values, which remove chart defaults. Helm's own merge is
+// avoided because it logs conflicting values.
 func Merge(over, under map[string]any) map[string]any {
 	merged := maps.Clone(under)
 	if merged == nil {

@@ -13,7 +13,7 @@ func TestValuesArePrintedAsWritten(t *testing.T) {
 	for template, want := range map[string]string{
 		`{{ .Values.n }}`:                       numbers,
 		`{{ kindOf (first .Values.n) }}`:        "float64",
-		`{{ dateInZone "15h" 0 "Asia/Tokyo" }}`: "09h", // The process cannot open the system's time zones.
+		`{{ dateInZone "15h" 0 "Asia/Tokyo" }}`: "09h", // The child process cannot open the system's time zone files.
 	} {
 		j := jobOf(t, "apiVersion: v1\nkind: ConfigMap\ndata: {a: '"+template+"'}")
 		j.Values = []byte(`{"n": [` + strings.ReplaceAll(numbers, " ", ",") + `]}`)

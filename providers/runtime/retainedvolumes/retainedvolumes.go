@@ -27,7 +27,7 @@ import (
 
 // A Component describes a component that is about to be uninstalled.
 type Component struct {
-	// Deployer is a client with the permissions of the environment's namespace.
+	// Deployer is a client with the deployer's permissions in the environment's namespace.
 	Deployer        kubernetes.Interface
 	Identity        v1alpha1.Identity
 	Namespace, Name string
@@ -35,8 +35,8 @@ type Component struct {
 	Keep bool
 }
 
-// Mark labels the component's PersistentVolumeClaims, so that those which outlive it can be found. With Keep, it also detaches them from
-// the StatefulSets whose deletion would delete them.
+// Mark labels the component's PersistentVolumeClaims, so that those which outlive the component can be found. If c.Keep is true, it also
+// detaches them from their StatefulSets, so that deleting a StatefulSet does not delete them.
 func (c Component) Mark(ctx context.Context) error {
 	sets, err := c.Deployer.AppsV1().StatefulSets(c.Namespace).List(ctx, selecting(c.Name))
 	if err != nil {
@@ -90,8 +90,8 @@ func (c Component) retain(ctx context.Context, set *appsv1.StatefulSet) error {
 	})
 }
 
-// marks returns the patch for a PersistentVolumeClaim. Its labels include the environment's identity, which a StatefulSet does not
-// propagate to its claims.
+// marks returns the patch that labels a PersistentVolumeClaim as retained. The labels include the environment's identity, which a
+// StatefulSet does not propagate to its PersistentVolumeClaims.
 func (c Component) marks(ofSet bool) ([]byte, error) {
 	metadata := map[string]any{"labels": map[string]string{
 		names.LabelKept: "true", names.LabelComponent: c.Name,
@@ -103,8 +103,9 @@ func (c Component) marks(ofSet bool) ([]byte, error) {
 	return json.Marshal(map[string]any{"metadata": metadata})
 }
 
-// List returns an environment's labeled volumes whose component is not installed, sorted by name. The result includes all of spec.volumes,
-// since only the Environment claim shows which of them were removed. List reads Releases only if there are labeled volumes.
+// List returns an environment's volumes that are labeled as retained and whose component is not installed, sorted by name. The result also
+// includes every volume that was created for spec.volumes, because only the Environment shows which of them were removed. List reads
+// Releases only if there are labeled volumes.
 func List(ctx context.Context, cluster, system client.Reader, id v1alpha1.Identity, namespace string) (all []steading.KeptVolume, _ error) {
 	claims, releases := &corev1.PersistentVolumeClaimList{}, &v1alpha1.ReleaseList{}
 	ours := client.MatchingLabels{names.LabelComposite: string(id.UID)}

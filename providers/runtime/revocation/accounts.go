@@ -18,7 +18,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
-// accounts are the Accounts that are in use, by their [validity.AccountID]. They belong to the cache, and must not be changed.
+// accounts holds the Accounts that are in use, keyed by their [validity.AccountID]. The Accounts belong to the cache, and must not be
+// changed.
 type accounts map[string]*v1alpha1.Account
 
 func listAccounts(ctx context.Context, from client.Reader, now time.Time) (accounts, error) {
@@ -56,14 +57,15 @@ func hasAccess(r v1alpha1.Roster, a *v1alpha1.Account) bool {
 }
 
 func mayBeAmong(p v1alpha1.Principals, a *v1alpha1.Account) bool {
-	// v0.5.0 did not record groups, so its users may be in any group until they get their next token. Each token records at
-	// least the group system:authenticated.
+	// v0.5.0 did not record groups, so assume that a user from that release is in every group until the user gets a new token. An empty
+	// list identifies such a user, because issuing a token records at least the group system:authenticated.
 	unrecorded := a.Spec.Provider != nil && a.Status.Epoch == "" && len(a.Status.Groups) == 0
 	return route.Subjects(p).Include(a.Spec.User, a.Status.Groups) ||
 		unrecorded && slices.ContainsFunc(p.Groups, func(g string) bool { return strings.HasPrefix(g, names.AccountPrefix) })
 }
 
-// accountChanged selects the events that can change a roster. The start and the end of a single session cannot.
+// accountChanged selects the Account events that can change which users have access to an environment. The start or the end of a single
+// session cannot.
 func accountChanged(c clock.PassiveClock) predicate.Predicate {
 	return predicate.Funcs{UpdateFunc: framework.Changed(func(before, now *v1alpha1.Account) bool {
 		return validity.AccountID(before) != validity.AccountID(now) || validity.InUse(before, c.Now()) != validity.InUse(now, c.Now()) ||

@@ -71,7 +71,7 @@ func TestAUserOfV050WithoutGroupsLeavesOtherTenantsRosters(t *testing.T) {
 	}
 	_, err := p.replicas[0].SignIn(t.Context(), who)
 	p.check(err)
-	// An epoch would revoke the user's sessions from v0.5.0.
+	// Issuing a token must not set status.epoch, which would revoke the user's sessions from v0.5.0.
 	if status := p.accounts()[0].Status; status.Epoch != "" || len(p.accountsIn(otherTenant())) > 0 {
 		t.Errorf("after a token was issued, the status is %+v", status)
 	}

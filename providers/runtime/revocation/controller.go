@@ -1,15 +1,15 @@
 // Package revocation revokes tokens and closes open connections when a user loses access. It has three controllers.
 //
-// The first acts on an environment when a user is removed from it, or the user's Account is deleted, replaced or reset. Kubernetes
-// authorizes a stream only when it begins, and does not pass the caller's identity to the container. All connections are therefore closed,
-// and users who still have access reconnect. The Boundary's status records who had access (the roster), and the remaining steps of a
-// revocation.
+// The environment controller acts when a user is removed from an environment, or the user's Account is deleted, replaced or reset.
+// Kubernetes authorizes a stream only when it begins, and does not pass the caller's identity to the container. The controller therefore
+// closes all connections to the environment, and users who still have access reconnect. The Boundary's status records who had access (the
+// roster), and the remaining steps of a revocation.
 //
-// The second closes the connections of a single session that has ended. The plugin marks each connection with its session's ID. The session
-// stays in the Account's status until its connections are closed. Both controllers can therefore finish their work after a restart of the
-// provider.
+// The session controller closes the connections of a single session that has ended. The kubectl plugin marks each connection with its
+// session's ID. The session stays in the Account's status until its connections are closed. Because both of these controllers keep their
+// state in a status, they can finish their work after a restart of the provider.
 //
-// The third sends each cluster's gate the list of valid sessions and Accounts.
+// The gate controller sends each cluster's gate the list of valid sessions and Accounts.
 package revocation
 
 import (
@@ -34,11 +34,11 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
-// stepDelay is the delay before each step, so that a removed user cannot reconnect after the step. RoleBinding changes take a moment to apply,
-// and an API server caches a successful token check for ten seconds.
+// stepDelay is the delay before each step of a revocation, so that a removed user cannot reconnect after the step. RoleBinding changes take
+// a moment to apply, and an API server caches a successful token check for ten seconds.
 const stepDelay = 12 * time.Second
 
-// Setup adds the controllers.
+// Setup adds the package's three controllers to the manager.
 func Setup(mgr manager.Manager, o framework.Options, set *clusterclient.Set) error {
 	c := clusters{set: set, claims: o.Claims}
 	return errors.Join(setupEnvironments(mgr, o, c), setupSessions(mgr, o, c), setupGates(mgr, o, set))
@@ -68,7 +68,7 @@ func setupEnvironments(mgr manager.Manager, o framework.Options, c clusters) err
 	}}.Setup(mgr, o)
 }
 
-// A step of a revocation is repeated until it succeeds.
+// A step performs one step of a revocation. It is repeated until it succeeds.
 type step func(context.Context, v1alpha1.BoundaryParameters) error
 
 type reconciler struct {
@@ -79,7 +79,8 @@ type reconciler struct {
 	revokeTokens, hangUp step
 }
 
-// Reconcile records a changed roster, and runs the step that is due.
+// Reconcile records in the Boundary's status who has access to the environment (the roster). It starts a revocation if a user has lost
+// access, and runs the revocation step that is due.
 func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	b := &v1alpha1.Boundary{}
 	if err := r.client.Get(ctx, req.NamespacedName, b); err != nil || meta.WasDeleted(b) || b.Status.Roster == nil {

@@ -27,12 +27,13 @@ import (
 )
 
 const (
-	// gateRetry is the longest delay before a failed write is repeated. A gate accepts a new session for 30 seconds without the list.
+	// gateRetry is the longest delay before a failed write of the session list is repeated. It is short enough, because a gate accepts a
+	// new session for 30 seconds without finding it in the list.
 	gateRetry   = 10 * time.Second
 	gateTimeout = 20 * time.Second
 )
 
-// setupGates adds a controller whose requests are the names of clusters.
+// setupGates adds the controller that writes the list of valid sessions to each gate. Its reconcile requests are the names of clusters.
 func setupGates(mgr manager.Manager, o framework.Options, set *clusterclient.Set) error {
 	r := &originPublisher{client: mgr.GetClient(), uncached: mgr.GetAPIReader(), clock: o.Clock}
 	r.cluster = func(ctx context.Context, name string) (client.Client, error) {
@@ -43,7 +44,7 @@ func setupGates(mgr manager.Manager, o framework.Options, set *clusterclient.Set
 		return c.Client, nil
 	}
 	all := func(ctx context.Context, _ client.Object) []reconcile.Request {
-		clusters, _ := r.clustersWithLogin(ctx) // The cache fails only when the manager stops.
+		clusters, _ := r.clustersWithLogin(ctx) // Ignore the error: the cache fails only when the manager stops.
 		return framework.Requests(clusters...)
 	}
 	ofEdge := func(_ context.Context, obj client.Object) []reconcile.Request {
@@ -75,8 +76,8 @@ func setupGates(mgr manager.Manager, o framework.Options, set *clusterclient.Set
 		Complete(r)
 }
 
-// An originPublisher writes the valid sessions and Accounts to the gate of a cluster. One list serves all environments there, so a
-// sign-in costs one write for each cluster.
+// An originPublisher writes the list of valid sessions and Accounts to the gate of a cluster. One list serves all environments on that
+// cluster, so a sign-in causes one write for each cluster.
 type originPublisher struct {
 	client   client.Client
 	uncached client.Reader
@@ -106,7 +107,7 @@ func (r *originPublisher) Reconcile(ctx context.Context, req reconcile.Request) 
 		next = validity.Sooner(next, validity.NextExpiry(a, now))
 	}
 	err = r.publish(ctx, req.Name, route.EncodeOrigins(origins))
-	// The Edge reports a cluster that is unreachable, or that has no gate yet.
+	// Retry without returning an error. The Edge already reports a cluster that is unreachable, or that has no gate yet.
 	if errors.As(err, new(*clusterclient.UnreachableError)) || kerrors.IsNotFound(err) {
 		return reconcile.Result{RequeueAfter: gateRetry}, nil
 	}
@@ -127,7 +128,7 @@ func (r *originPublisher) publish(ctx context.Context, cluster, origins string) 
 	if client.IgnoreNotFound(err) != nil || missing && origins == "" { // A platform without Accounts needs no list.
 		return client.IgnoreNotFound(err)
 	}
-	// Several platforms can share a gate, so each has its own entry.
+	// Several platforms can share a gate, so each platform has its own ConfigMap entry, keyed by the UID of its system namespace.
 	platform := &corev1.Namespace{}
 	if err := r.uncached.Get(ctx, client.ObjectKey{Name: names.SystemNamespace}, platform); err != nil {
 		return err
@@ -140,7 +141,7 @@ func (r *originPublisher) publish(ctx context.Context, cluster, origins string) 
 	case have.Data[string(platform.UID)] == origins:
 		return nil
 	}
-	have.Data = nil // The patch then leaves the other entries unchanged.
+	have.Data = nil // Clear the data, so that the patch leaves other platforms' entries unchanged.
 	return c.Patch(ctx, want, client.MergeFrom(have))
 }
 

@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
-// An expiry changes no object, so no watch reports it.
+// The gate's list must be updated when an expiry is reached, although an expiry changes no object and so causes no watch event.
 func TestTheGatesListFollowsAnExpiryAndKeepsOtherPlatforms(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		list := &corev1.ConfigMap{Data: map[string]string{"another platform": "theirs"}}

@@ -45,8 +45,9 @@ const (
 	ada, ben     = "login:ada", "login:ben"
 )
 
-// A platform runs two replicas of the login service, the gate, and provider-runtime's controllers on a fake API server, in the fake time of
-// package synctest. It simulates Kubernetes (garbage collection, and the RBAC that results from the Tenant) and the agent.
+// A platform is a test fixture that runs two replicas of the login service, the gate, and provider-runtime's controllers on a fake API
+// server, in the fake time of package synctest. It simulates Kubernetes (garbage collection, and the RBAC that results from the Tenant) and
+// the in-pod agent.
 type platform struct {
 	*testing.T
 	api      client.Client
@@ -66,7 +67,7 @@ type platform struct {
 	connections     []*connection
 }
 
-// A connection is an agent process in the environment.
+// A connection simulates the process of the in-pod agent that serves one connection to the environment.
 type connection struct {
 	session string
 	closed  bool
@@ -152,7 +153,7 @@ func (p *platform) newAPI(objects []client.Object) client.Client {
 			SubResourceUpdate: func(ctx context.Context, c client.Client, _ string, obj client.Object, o ...client.SubResourceUpdateOption) error {
 				return wrote(c.Status().Update(ctx, obj, o...))
 			},
-			// A token is the name of its ServiceAccount.
+			// In these tests, a token is simply the name of its ServiceAccount.
 			SubResourceCreate: func(ctx context.Context, c client.Client, _ string, obj, request client.Object, _ ...client.SubResourceCreateOption) error {
 				if r, ok := request.(*authenticationv1.TokenRequest); ok {
 					r.Status = authenticationv1.TokenRequestStatus{Token: obj.GetName(), ExpirationTimestamp: metav1.NewTime(time.Now().Add(10 * time.Minute))}
@@ -201,7 +202,7 @@ func (p *platform) accounts() []v1alpha1.Account {
 	return list.Items
 }
 
-// startProvider reconciles every object, as a new process does.
+// startProvider reconciles every object, as a newly started provider does.
 func (p *platform) startProvider() {
 	p.due = map[string]time.Time{}
 	p.sessions = &sessionCloser{client: p.api, uncached: p.api, clock: clock.RealClock{}, hangUp: p.hangUp}
@@ -309,7 +310,7 @@ func (p *platform) handlerOf(host string) http.Handler {
 	return p.gates[host]
 }
 
-// reusableLinks lets a test use a link from the open command more than once.
+// reusableLinks lets a test use a sign-in link from kubectl steading open more than once.
 type reusableLinks struct{ proxy.Cluster }
 
 func (reusableLinks) Spend(context.Context, string, string, int64) (bool, error) { return true, nil }

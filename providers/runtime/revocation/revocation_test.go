@@ -101,7 +101,7 @@ func TestTokensEndBeforeConnectionsWhateverRestarts(t *testing.T) {
 	}
 	after(0, "", 0)
 	b.Spec.ForProvider.Owners = nil
-	update(b) // This conflicts if the first roster was written again.
+	update(b) // This update conflicts if the reconcile wrote the initial roster again.
 	after(0, "", stepDelay)
 	trouble = errors.New("the cluster is down")
 	after(stepDelay, "tokens", 0)

@@ -9,8 +9,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/gateconfig"
 )
 
-// FirstRoster returns the initial roster, which contains only the owners. Most environments never have more. The Boundary controller
-// records it together with its first status, so that a new environment needs no additional write.
+// FirstRoster returns the initial roster of an environment, which contains only the owners. Most environments never have other users. The
+// Boundary controller records this roster together with its first status, so that a new environment needs no additional write.
 func FirstRoster(p v1alpha1.BoundaryParameters) *v1alpha1.Roster {
 	return new(rosterOf(p.Owners, nil, steading.People{}))
 }
@@ -30,8 +30,8 @@ func rosterOf(owners, members []steading.Subject, people steading.People) v1alph
 	return r
 }
 
-// accessLost reports whether a user may have lost access between two rosters. The check is conservative, because group membership is unknown to
-// the platform.
+// accessLost reports whether a user may have lost access between two rosters. It returns true when in doubt, because the platform cannot
+// see which users belong to a group.
 func accessLost(last, next v1alpha1.Roster) bool {
 	return !isEmpty(without(last.Owners, next.Owners)) ||
 		mayOverlap(without(last.Members, next.Members), last.Workers) ||

@@ -50,8 +50,8 @@ type sessionCloser struct {
 	uncached client.Reader
 	clock    clock.PassiveClock
 	hangUp   func(ctx context.Context, p v1alpha1.BoundaryParameters, session string) error
-	// closed contains a key for each environment in which a session's connections have been closed, until the session is removed. An
-	// unreachable cluster therefore does not cause repeated commands on the other clusters.
+	// closed holds a key for each environment in which a session's connections have been closed, until the session is removed. If one
+	// cluster is unreachable, the retries therefore do not repeat the commands on the other clusters.
 	closed sync.Map
 	// deadlines holds the last result of [sessionCloser.schedule] for each Account. After a restart, the delays start again.
 	deadlines sync.Map
@@ -92,7 +92,8 @@ func (r *sessionCloser) Reconcile(ctx context.Context, req reconcile.Request) (r
 		failures = append(failures, errors.Wrap(err, "cannot remove the sessions that have ended"))
 	}
 	if len(failures) > 0 {
-		// A returned error would replace RequeueAfter with a growing backoff, and so delay the Account's other sessions.
+		// Log the errors instead of returning them. A returned error would replace RequeueAfter with a growing backoff, and so delay the
+		// Account's other sessions.
 		log.FromContext(ctx).Error(errors.Join(failures...), "Cannot finish the revocation of a session")
 		next = validity.Sooner(next, r.clock.Since(now)+sessionRetry)
 	}
@@ -102,8 +103,9 @@ func (r *sessionCloser) Reconcile(ctx context.Context, req reconcile.Request) (r
 	return reconcile.Result{RequeueAfter: next}, nil
 }
 
-// schedule returns when each session that has ended is due to be closed, by ID. A terminal can connect again until the API server
-// rejects its token, so its delay starts only when package account has deleted the session's ServiceAccounts.
+// schedule returns the time at which the connections of each ended session are due to be closed, keyed by session ID. A terminal session
+// can reconnect until the API server rejects its token. Its delay therefore starts only when package account has deleted the session's
+// ServiceAccounts.
 func (r *sessionCloser) schedule(a *v1alpha1.Account, now time.Time) map[string]time.Time {
 	stored, _ := r.deadlines.LoadAndDelete(a.Name)
 	previous, _ := stored.(map[string]time.Time)

@@ -21,7 +21,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
-// Reasons of events on the claim.
+// These are the reasons of the events that are recorded on the Environment.
 const (
 	reasonRevoked    event.Reason = "AccessRevoked"
 	reasonIncomplete event.Reason = "RevocationIncomplete"
@@ -53,15 +53,16 @@ func (cs clusters) revokeTokens(ctx context.Context, p v1alpha1.BoundaryParamete
 		return err
 	}
 	err = c.Client.Delete(ctx, &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace, Name: names.Visitor}})
-	if kerrors.IsForbidden(err) { // A Context's credential may not have this permission.
+	if kerrors.IsForbidden(err) { // Only warn: a Context's credential may not have this permission.
 		cs.warn(ctx, p, fmt.Errorf("somebody has lost access, and their token may last ten more minutes; restart the environment after that: %w", err))
 		return nil
 	}
 	return errors.Wrap(client.IgnoreNotFound(err), "cannot revoke the environment's tokens")
 }
 
-// closeConnections closes all connections to the environment. It tries each container only once, because the agent of an earlier release would always
-// reject the command, and every retry closes the connections to the other containers again.
+// closeConnections closes all connections to the environment. It tries each container only once, and warns about a failure instead of
+// retrying. The in-pod agent of an earlier release would always reject the command, and every retry would close the connections to the
+// other containers again.
 func (cs clusters) closeConnections(ctx context.Context, p v1alpha1.BoundaryParameters) error {
 	failed, err := cs.runAgents(ctx, p, agent.HangUp)
 	if err != nil {
@@ -75,8 +76,8 @@ func (cs clusters) closeConnections(ctx context.Context, p v1alpha1.BoundaryPara
 	return nil
 }
 
-// closeSessionConnections closes the connections of one session. The agent of a runtime chart before 0.6.0 rejects the command. Closing all
-// connections instead would interrupt other users at every sign-out, so that case only causes a warning.
+// closeSessionConnections closes the connections of one session. The in-pod agent of a runtime chart before 0.6.0 rejects the command,
+// which only causes a warning. Closing all connections instead would interrupt other users at every sign-out.
 func (cs clusters) closeSessionConnections(ctx context.Context, p v1alpha1.BoundaryParameters, session string) error {
 	failed, err := cs.runAgents(ctx, p, agent.HangUp, agent.SessionArgument(session))
 	if failed != nil {
@@ -85,7 +86,8 @@ func (cs clusters) closeSessionConnections(ctx context.Context, p v1alpha1.Bound
 	return client.IgnoreNotFound(err)
 }
 
-// runAgents runs the agent once in each container. It returns the first failure of a command, and an error if no command could be tried.
+// runAgents runs the in-pod agent with args once in each container. The result failed is the first failure of such a command. The result
+// err is set if no command could be tried.
 func (cs clusters) runAgents(ctx context.Context, p v1alpha1.BoundaryParameters, args ...string) (failed, err error) {
 	c, err := cs.of(ctx, p)
 	if err != nil {
@@ -108,7 +110,7 @@ func (cs clusters) warn(ctx context.Context, p v1alpha1.BoundaryParameters, err 
 	cs.claims.Event(ctx, framework.EnvironmentClaim(p.Claim), event.Warning(reasonIncomplete, err))
 }
 
-// agentsOf returns the agent's path in each running container that has it.
+// agentsOf returns the path of the in-pod agent's binary in each running container that has it, keyed by container name.
 func agentsOf(pod *corev1.Pod) map[string]string {
 	programs := map[string]string{}
 	for _, c := range pod.Spec.Containers {

@@ -23,11 +23,11 @@ import (
 	table "github.com/steading-dev/steading/test/revocation"
 )
 
-// lossAfter is when access is lost. By then no gate token is new enough for the gate to accept it without checking its list of valid
-// sessions.
+// lossAfter is the time into a scenario at which the user loses access. By then, no gate token is new enough for the gate to accept it
+// without checking its list of valid sessions.
 const lossAfter = 40 * time.Second
 
-// A scenario is one run of a column of the table.
+// A scenario holds the settings for one test run of one way to lose access, which is a column of the table in package table.
 type scenario struct {
 	loss table.Loss
 	// upgraded starts with an Account, keys and credentials from v0.5.0, and makes Ada an owner. Otherwise she is a member.
@@ -38,7 +38,7 @@ type scenario struct {
 	restart bool
 }
 
-// A holder is Ada with her devices. Each check reports whether a credential works.
+// A holder simulates the user Ada with her devices. Each of its checks reports whether one credential works.
 type holder struct {
 	*platform
 	laptop *terminal
@@ -124,7 +124,7 @@ func (s scenario) signIn(p *platform, code string) *holder {
 	if s.upgraded {
 		h.holdOld(s, code)
 	}
-	if s.upgraded && !s.ci { // Her invitation is used.
+	if s.upgraded && !s.ci { // Her invitation has already been used.
 		h.laptop = h.terminalFrom(h.browserFrom(h.laptop))
 	} else {
 		h.laptop = p.begin(ada, signin.Request{Invitation: code})
@@ -212,7 +212,7 @@ func (h *holder) otherTerminal(s scenario, code string) *terminal {
 	return h.terminalFrom(h.browserFrom(h.laptop))
 }
 
-// lose makes the same changes as the plugin's commands. The tests of package invite check those commands.
+// lose makes Ada lose access, with the same changes as the kubectl plugin's commands. The tests of package invite check those commands.
 func (s scenario) lose(h *holder, other *terminal) {
 	if slices.Contains([]table.Loss{table.Removal, table.Revoke}, s.loss) {
 		h.setRoles([]string{ben}, nil)
@@ -235,7 +235,7 @@ func (s scenario) lose(h *holder, other *terminal) {
 		})
 	case table.SignOut:
 		h.editStatus(validity.RevokeAll)
-	case table.Replace: // The new holder signs in at once, so that the name is in use again.
+	case table.Replace: // Another user takes the name and signs in at once, so that it is in use again.
 		code := h.invite(ada, s.ci, time.Now().Add(time.Hour))
 		h.syncCaches()
 		h.begin(ada, signin.Request{Invitation: code})

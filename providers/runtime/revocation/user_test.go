@@ -136,7 +136,8 @@ func (t *terminal) ticket(service, session string) string {
 	return t.decrypt(status.Token.Ciphertext, key)
 }
 
-// connect opens a connection. Its request has no recipient, so it stops just before a token would be requested from the cluster.
+// connect opens a connection. Its AccessRequest has no recipient, so the controller stops just before it would request a token from the
+// cluster.
 func (t *terminal) connect(session string) *connection {
 	t.Helper()
 	if refusal := t.request(v1alpha1.AccessRequestSpec{Type: v1alpha1.AccessToken, Session: session}).Refusal; !strings.Contains(refusal, "recipient") {
@@ -151,7 +152,7 @@ func (p *platform) admits(host, token string) bool {
 	return p.newBrowser().send(http.MethodGet, "https://"+host, nil, http.Header{httpproto.HeaderToken: {token}}).Code == http.StatusServiceUnavailable
 }
 
-// The following functions produce what v0.5.0 stored and issued.
+// The following functions produce the objects and credentials that v0.5.0 stored and issued.
 
 func oldTicketKey() *corev1.Secret {
 	return &corev1.Secret{ObjectMeta: inSystem(names.TicketKey), Data: map[string][]byte{names.KeyField: bytes.Repeat([]byte{5}, ed25519.SeedSize)}}

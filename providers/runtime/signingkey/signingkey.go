@@ -46,7 +46,8 @@ func EnsureSessionKey(ctx context.Context, from client.Reader, to client.Writer)
 	return err
 }
 
-// independentField marks a key from which no other key is derived. Keys that v0.5.0 created do not have it.
+// independentField is the Secret entry that marks a key from which no other key is derived. Keys that v0.5.0 created do not have this
+// entry.
 const independentField = "independent"
 
 func random() ([]byte, error) {

@@ -36,7 +36,7 @@ func FullStartReason(d *appsv1.Deployment, own []corev1.Pod) string {
 	return ""
 }
 
-// ran reports whether a container ran the image with the known digest. It is false if the container runtime has a different image under the
+// ran reports whether a container ran the image whose digest is image.Digest. It returns false if the node has a different image under the
 // same tag.
 func ran(c corev1.ContainerStatus, image imageconfig.Facts) bool {
 	return image.Digest != "" && strings.HasSuffix(c.ImageID, "@"+image.Digest)

@@ -20,7 +20,7 @@ const (
 	AnnotationPreparation = names.AnnotationPreparation
 	// AnnotationTemplate on a Deployment identifies its pod template for a full start.
 	AnnotationTemplate = "steading.dev/template"
-	// annotationRecord of a Deployment holds its [Record].
+	// annotationRecord is the annotation that holds a Deployment's [Record].
 	annotationRecord = "steading.dev/prepared"
 )
 
@@ -30,7 +30,7 @@ type Record struct {
 	Preparation string `json:"preparation"`
 	// Image is the image that ran, with its digest.
 	Image imageconfig.Facts `json:"image"`
-	// Claims are the volume claims that were prepared.
+	// Claims maps the name of each PersistentVolumeClaim that was prepared to its UID.
 	Claims map[string]types.UID `json:"claims"`
 	// Report combines the reports of the init containers.
 	Report volumes.Report `json:"report"`
@@ -42,16 +42,17 @@ func (r Record) Annotate(annotations map[string]string) {
 	annotations[annotationRecord] = string(raw)
 }
 
-// A State is the observed quick-start state of one container.
+// A State holds the observed quick-start state of one container.
 type State struct {
-	// Record is nil if the next start has to be a full one.
+	// Record is nil if the next start has to be a full start.
 	Record *Record
 	// Running is the [AnnotationTemplate] of a Deployment that is not stopped. Quick is true if its pods use a quick start.
 	Running string
 	Quick   bool
 }
 
-// Observe reads a Deployment, its current pods with their specs, and the UIDs of the namespace's volume claims.
+// Observe returns the quick-start state of a Deployment, given its current pods with their specs, and the UIDs of the namespace's
+// PersistentVolumeClaims.
 func Observe(d *appsv1.Deployment, own []corev1.Pod, claims map[string]types.UID) State {
 	if d == nil {
 		return State{}

@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/apis/podstate"
 )
 
-// annotationLeftOut of a Deployment holds its [leftOut].
+// annotationLeftOut is the annotation that holds a Deployment's [leftOut].
 const annotationLeftOut = "steading.dev/left-out"
 
 // maxLeftOut is the maximum size of annotationLeftOut. It is far below the limit of 256 KiB for all annotations.
@@ -24,14 +24,15 @@ const maxLeftOut = 64 << 10
 // leftOut contains the parts of the pod that [SkipInitContainers] removes and [Undo] restores.
 type leftOut struct {
 	InitContainers []corev1.Container `json:"initContainers"`
-	// Main is the first container. Its resources are not restored, since the environment's class adds to them.
+	// Main is the pod's first container. Undo does not restore its resources, because the environment's class adds to them after this copy
+	// is made.
 	Main corev1.Container `json:"main"`
 }
 
-// A Settings contains the settings for a quick start.
+// Settings holds the settings for a quick start.
 type Settings struct {
 	Record Record
-	// HomeVolume is the pod's volume that contains the agent.
+	// HomeVolume is the name of the pod's volume that contains the in-pod agent's binary.
 	HomeVolume string
 	// Command replaces the container's command and arguments.
 	Command []string
@@ -52,7 +53,7 @@ func SkipInitContainers(d *appsv1.Deployment, s Settings) {
 	d.Spec.Template.Annotations[podstate.AnnotationReport] = string(report)
 	s.Record.Annotate(d.Annotations)
 
-	// The command of a one-off service is itself an init container.
+	// Keep the init container that runs the command of a one-off service.
 	pod.InitContainers = slices.DeleteFunc(pod.InitContainers, func(c corev1.Container) bool { return c.Name != names.ServiceContainer })
 	main := &pod.Containers[0]
 	if len(pod.InitContainers) > 0 {

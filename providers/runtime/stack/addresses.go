@@ -9,8 +9,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// addressSource returns the envFrom source that provides the environment's URL variables when a container starts. Every pod has it, so a
-// new URL restarts no pod.
+// addressSource returns the envFrom source that provides the environment's URL variables when a container starts. Every pod references this
+// ConfigMap, even without URLs, so adding a URL does not change the pod template.
 func (p *pod) addressSource() []corev1.EnvFromSource {
 	source := &corev1.ConfigMapEnvSource{LocalObjectReference: corev1.LocalObjectReference{Name: names.Addresses(p.env.Tenant)}, Optional: new(true)}
 	return []corev1.EnvFromSource{{ConfigMapRef: source}}

@@ -16,15 +16,15 @@ import (
 const (
 	// buildUser is the only user that has a range of subordinate IDs in BuildKit's image.
 	buildUser = 1000
-	// pullVolume holds the credential for base images, at pullFolder.
+	// pullVolume is the name of the volume that holds the credential for pulling base images. It is mounted at pullFolder.
 	pullVolume, pullFolder = "pull", "/.steading/pull"
 )
 
 func (b builder) buildsImages() bool { return b.Workspace != nil && b.Workspace.Builder != nil }
 
-// completeBuilder turns the runtime's pod into a builder pod. Its container does not run as root and has no added capabilities. It must run
-// without seccomp and AppArmor, whose default profiles forbid user namespaces and mounts, and it allows privilege escalation, which
-// newuidmap needs.
+// completeBuilder turns the runtime's pod into a builder pod. Its container does not run as root and has no added capabilities. The
+// container must run without seccomp and AppArmor, whose default profiles forbid user namespaces and mounts. It also allows privilege
+// escalation, which newuidmap needs.
 func (p *pod) completeBuilder() {
 	w := p.env.Workspace
 	cache := corev1.VolumeMount{Name: homeVolume, MountPath: buildagent.Mount}
@@ -40,7 +40,8 @@ func (p *pod) completeBuilder() {
 			AppArmorProfile: &corev1.AppArmorProfile{Type: corev1.AppArmorProfileTypeUnconfined},
 		},
 	}
-	// A build may use all of its memory, so request the whole limit. A build step can also write outside the volume.
+	// A build may use all of its memory, so request the whole limit. A build step can also write outside the volume, so limit ephemeral
+	// storage too.
 	main.Resources.Requests[corev1.ResourceMemory] = w.Share.Memory
 	main.Resources.Requests[corev1.ResourceEphemeralStorage] = resource.MustParse("64Mi")
 	main.Resources.Limits[corev1.ResourceEphemeralStorage] = resource.MustParse("1Gi")
@@ -55,8 +56,8 @@ func (p *pod) completeBuilder() {
 	p.spec.Containers = []corev1.Container{main}
 }
 
-// cacheOwnerContainer returns an init container that makes BuildKit's user the owner of the volume. An fsGroup would change the group of all
-// cached layers.
+// cacheOwnerContainer returns an init container that makes BuildKit's user the owner of the cache volume. An fsGroup is not used instead,
+// because it would change the group of all cached layers.
 func (p *pod) cacheOwnerContainer() corev1.Container {
 	return corev1.Container{
 		Name: "prepare-cache", Image: p.env.Image, Command: []string{"chown", fmt.Sprintf("%d:%[1]d", buildUser), "/cache"}, Resources: p.resources,

@@ -11,7 +11,7 @@ import (
 
 // Chart holds the chart's default values that are needed to build the pods.
 type Chart struct {
-	// Name is the chart's name, and Agent is the agent's image.
+	// Name is the chart's name, and Agent is the image of the in-pod agent.
 	Name    string `json:"-"`
 	Agent   string `json:"-"`
 	Runtime struct {

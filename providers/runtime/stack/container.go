@@ -27,7 +27,8 @@ func (p *pod) main(name, image string) corev1.Container {
 	for _, extended := range slices.Sorted(maps.Keys(p.ExtendedResources)) {
 		c.Resources.Limits[corev1.ResourceName(extended)] = *resource.NewQuantity(p.ExtendedResources[extended], resource.DecimalSI)
 	}
-	// If the image's command is unknown, the agent cannot wrap it, so a one-off service then runs at each start.
+	// Wrap the command in the in-pod agent. That is impossible if the image's command is unknown, and a one-off service then runs at each
+	// start.
 	if front, line := p.agentWrappers(), p.commandLine(p.facts); len(front) > 0 && len(line) > 0 {
 		c.Command, c.Args = slices.Concat(front, line), nil
 	}
@@ -40,7 +41,7 @@ func (p *pod) main(name, image string) corev1.Container {
 
 func (p *pod) stopSeconds() string { return strconv.Itoa(int(p.StopSeconds())) }
 
-// agentWrappers returns the agent subcommands that precede the container's command. Each one execs the next.
+// agentWrappers returns the subcommands of the in-pod agent that precede the container's command. Each subcommand execs the next.
 func (p *pod) agentWrappers() []string {
 	front := slices.Concat(p.hold(), p.unset(), p.switchUserCommand())
 	if len(p.Setup) > 0 {
@@ -62,7 +63,8 @@ func (p *pod) agentWrappers() []string {
 	}
 }
 
-// heldSince returns when a user requested that the container's command wait for a one-off command, or "".
+// heldSince returns the time at which a user requested to delay the container's own command, in order to run another command in the
+// container. It returns "" if there is no such request.
 func (p *pod) heldSince() string { return p.env.Restarts.Held[p.Name] }
 
 func (p *pod) hold() []string {
@@ -118,8 +120,8 @@ func (p *pod) securityContext() *corev1.SecurityContext {
 	return s
 }
 
-// startsAsRoot reports whether the container starts as root, so that the agent can switch to its user. That is needed if the user is a name
-// that only the image can resolve, or if a hook runs as another user.
+// startsAsRoot reports whether the container starts as root, so that the in-pod agent can switch to the configured user. That is needed if
+// the user is a name that only the image can resolve, or if a hook runs as another user.
 func (p *pod) startsAsRoot() bool {
 	named := slices.ContainsFunc(strings.Split(p.User, ":"), func(part string) bool { return id(part) == nil })
 	return p.User != "" && (named || p.hooksSwitchUser())
@@ -148,7 +150,7 @@ func literal(words ...string) (out []string) {
 	return out
 }
 
-// expanded escapes words so that the kubelet expands only the secret variables.
+// expanded escapes words so that the kubelet expands only the $(NAME) references to the variables that secretVariables returns.
 func (p *pod) expanded(words []string) (out []string) {
 	var pairs []string
 	for _, name := range p.secretVariables() {

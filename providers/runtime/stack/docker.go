@@ -16,8 +16,8 @@ const dockerContainer = "docker"
 
 var dockerSocket = corev1.VolumeMount{Name: "docker-socket", MountPath: "/run/docker"}
 
-// addDocker adds a docker daemon to the runtime as a sidecar. The pod then has no fsGroup, which would change the group of all of docker's
-// layers.
+// addDocker adds a docker daemon to the runtime as a sidecar. The pod then has no fsGroup, because an fsGroup would change the group of all
+// of docker's layers.
 func (p *pod) addDocker() {
 	chart := p.env.Chart
 	daemon := dockerd.Daemon{Name: dockerContainer, Image: chart.Docker.Image, Socket: dockerSocket, Group: chart.Runtime.User}.Container()
@@ -40,7 +40,7 @@ func (p *pod) addDocker() {
 func (p *pod) homePermissionsContainer() corev1.Container {
 	chart := p.env.Chart
 	command, right := []string{"chown", fmt.Sprintf("%d:%[1]d", chart.Runtime.User)}, corev1.Capability("CHOWN")
-	if p.customImage() { // The image's user is unknown here, and creates the home in this directory.
+	if p.customImage() { // The image's user is unknown here, and must be able to create its home in this directory.
 		command, right = []string{"chmod", "0777"}, "FOWNER"
 	}
 	return corev1.Container{

@@ -6,7 +6,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// follow makes each pod's revision depend on the revisions of its leaders, so that one deployment replaces them together.
+// follow makes each pod's revision depend on the revisions of its leaders (see findLeaders), so that one deployment replaces a pod together
+// with its leaders.
 func follow(all []*pod) {
 	own := map[string]string{}
 	for _, p := range all {
@@ -24,8 +25,8 @@ func follow(all []*pod) {
 	}
 }
 
-// findLeaders returns the container's leaders: the containers whose replacement requires replacing this pod too, because it has resolved
-// their IP address or has written data to them.
+// findLeaders returns the container's leaders. A leader is a container whose replacement requires replacing this pod too, because this pod
+// has resolved the leader's IP address or has written data to the leader.
 func (p *pod) findLeaders() []string {
 	restarts := func(d steading.Dependency) bool { return d.Restart }
 	all := p.env.transitiveDependencies(p.Container, restarts)
@@ -38,8 +39,8 @@ func (p *pod) findLeaders() []string {
 	return distinct(all)
 }
 
-// transitiveDependencies returns the containers that a container depends on, directly or transitively. It follows only the dependencies for which counts
-// returns true.
+// transitiveDependencies returns the containers that a container depends on, directly or transitively. It follows only the dependencies for
+// which the function counts returns true.
 func (b builder) transitiveDependencies(from steading.Container, counts func(steading.Dependency) bool) (all []string) {
 	for queue := slices.Clone(from.DependsOn); len(queue) > 0; queue = queue[1:] {
 		if d := queue[0]; counts(d) && !slices.Contains(all, d.Service) {

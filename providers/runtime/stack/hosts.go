@@ -48,14 +48,15 @@ func (b builder) hosts(m steading.Container, of, revision string) (all []Host) {
 	return all
 }
 
-// awaits reports whether any container waits for the given host, which signals another container's state.
+// awaits reports whether any container waits for the hostname sign, which signals that another container has started or is healthy.
 func (b builder) awaits(sign string) bool {
 	return slices.ContainsFunc(b.containers, func(c steading.Container) bool {
 		return slices.ContainsFunc(b.waits(c), func(w service.Wait) bool { return w.Healthy == sign })
 	})
 }
 
-// exposed returns the Service that a route targets. The Edge allows traffic to it.
+// exposed returns the Service that a route to the container targets, or nil if the container has no ports. The Edge controller allows
+// traffic to that Service.
 func (b builder) exposed(s steading.Container) []Host {
 	if len(s.Ports) == 0 {
 		return nil
@@ -74,9 +75,9 @@ func port(name string, number, target int32) corev1.ServicePort {
 	return corev1.ServicePort{Name: name, Port: number, TargetPort: intstr.FromInt32(target)}
 }
 
-// waits returns the conditions that a container waits for. A pod without a readiness check is ready as soon as it runs, so readiness
-// signals its start. That does not work for a service with a check. Such a service counts as started once it has an IP address and its own
-// dependencies are met.
+// waits returns the conditions that a container waits for before it starts. A dependency without a readiness check is ready as soon as it
+// runs, so its readiness signals its start. That does not work for a dependency with a readiness check. Such a dependency counts as started
+// once it has an IP address and its own dependencies are met.
 func (b builder) waits(m steading.Container) (all []service.Wait) {
 	seen := map[steading.Dependency]bool{}
 	var add func(steading.Container)
@@ -89,7 +90,7 @@ func (b builder) waits(m steading.Container) (all []service.Wait) {
 			other, w := b.container(d.Service), service.Wait{Host: names.ServiceHost(d.Service), Current: d.Restart}
 			if d.Until == steading.UntilStarted && other.Once || cmp.Or(d.Until, steading.UntilStarted) == steading.UntilStarted && other.Ready != nil {
 				add(other)
-				if !other.Once { // The service's own hostname also resolves to a pod that is being replaced.
+				if !other.Once { // Use StartedHost: the service's own hostname also resolves to a pod that is being replaced.
 					w.Healthy = names.StartedHost(d.Service)
 				}
 			} else {

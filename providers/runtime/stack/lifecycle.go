@@ -20,9 +20,9 @@ func (p *pod) lifecycle() *corev1.Lifecycle {
 	handler := func(args ...string) *corev1.LifecycleHandler {
 		return &corev1.LifecycleHandler{Exec: &corev1.ExecAction{Command: append([]string{agent.Path}, args...)}}
 	}
-	// The kubelet signals only the first process.
+	// Stop through the in-pod agent, because the kubelet signals only the container's first process.
 	l := &corev1.Lifecycle{PreStop: handler("stop", p.stopSeconds())}
-	if p.heldSince() != "" { // The container's own command does not run.
+	if p.heldSince() != "" { // Skip the hooks: the container's own command does not run.
 		return l
 	}
 	if len(p.PostStart) > 0 {
@@ -37,7 +37,7 @@ func (p *pod) lifecycle() *corev1.Lifecycle {
 func (p *pod) hooks(hooks []steading.LifecycleHook, seconds int32) string {
 	all := service.Hooks{Expand: p.secretVariables(), Seconds: seconds}
 	for _, h := range hooks {
-		if p.startsAsRoot() { // The container has started as root.
+		if p.startsAsRoot() { // The container starts as root, so name the hook's user explicitly.
 			h.User = cmp.Or(h.User, p.User)
 		}
 		all.Hooks = append(all.Hooks, service.Hook(h))
@@ -50,7 +50,8 @@ func (p *pod) hooksSwitchUser() bool {
 	return slices.ContainsFunc(slices.Concat(p.PostStart, p.PreStop), func(h steading.LifecycleHook) bool { return h.User != "" && h.User != p.User })
 }
 
-// gracePeriod adds the time of preStop, which Kubernetes counts as part of the grace period.
+// gracePeriod returns the pod's termination grace period in seconds. It is doubled if there are preStop hooks, because Kubernetes counts
+// their time as part of the grace period.
 func (p *pod) gracePeriod() int64 {
 	if len(p.PreStop) > 0 {
 		return 2 * int64(p.StopSeconds())

@@ -25,11 +25,11 @@ const (
 // dataFolder is the subdirectory of a volume that services mount, because databases reject a directory that contains lost+found.
 const dataFolder = "data"
 
-// parts are the volumes, mounts and containers that a container's dependencies, mounts and aliases add to its pod.
+// parts holds the volumes, mounts and containers that a container's dependencies, mounts and aliases add to its pod.
 type parts struct {
 	plan    service.Plan
 	volumes []corev1.Volume
-	// mounts are for the main container. whole are the mounts of entire volumes, for the init container that prepares them.
+	// mounts holds the main container's mounts. whole holds the mounts of entire volumes, for the init container that prepares the volumes.
 	mounts, whole []corev1.VolumeMount
 	// link is the sidecar that maintains host aliases and forwards local ports, if one is needed.
 	link []corev1.Container
@@ -62,7 +62,7 @@ func (b builder) parts(m steading.Container) *parts {
 	if m.LinkedAmong(b.containers) && (!m.IsRuntime() || !b.keepsCloneOnly()) {
 		p.addLink(b.link(m), b.agentContainer(names.LinkContainer, resources(v1alpha1.LinkLimits())))
 	}
-	if m.IsRuntime() { // The runtime creates the clone, and notifies the services that wait for it.
+	if m.IsRuntime() { // The runtime creates the git clone, and notifies the services that wait for it.
 		p.plan.Clone = ""
 		if slices.ContainsFunc(b.stack.Services, usesSource) {
 			p.plan.Cloned = b.cloned()
@@ -75,7 +75,7 @@ func usesSource(s steading.Service) bool {
 	return slices.ContainsFunc(s.Mounts, func(m steading.Mount) bool { return m.Source != "" })
 }
 
-// mountFiles adds the files and /dev/shm.
+// mountFiles adds the volumes and mounts for the container's configured files and for /dev/shm.
 func (p *pod) mountFiles() {
 	files := corev1.SecretVolumeSource{SecretName: p.secret}
 	for _, f := range p.Files {
@@ -111,8 +111,8 @@ func (p *parts) claim(name, claim string, mount steading.Mount, synced bool) {
 	}
 }
 
-// keep mounts a directory of the home volume that is private to the service. If from is set, the directory is populated from that path in
-// the image.
+// keep mounts a directory of the home volume at the path at. The directory is private to the service named in the parameter of. If the
+// parameter from is set, the directory is populated from that path in the image.
 func (p *parts) keep(of, at, from string) {
 	folder := path.Join(service.OwnFolder, "of", of, url.PathEscape(at[1:]))
 	p.plan.Fill = append(p.plan.Fill, volumes.Folders{Volume: service.HomeMount, Folder: folder, Path: from})

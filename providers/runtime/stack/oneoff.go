@@ -14,17 +14,17 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/imageconfig"
 )
 
-// isOneOff reports whether the agent records that the command has completed.
+// isOneOff reports whether the container's command is expected to complete, in which case the in-pod agent records its completion.
 func (p *pod) isOneOff() bool { return p.Once || finishes(p.Container, p.facts) }
 
-// finishes reports whether the agent waits for the command to complete in the pod's main container. The agent cannot wrap a command that is
-// unknown, or that has to be the first process.
+// finishes reports whether the command runs to completion in the pod's main container, wrapped by the in-pod agent. It returns false if the
+// command is unknown or has to be the container's first process, because the agent cannot wrap such a command.
 func finishes(c steading.Container, facts imageconfig.Facts) bool {
 	line := facts.CommandOf(c.Service)
 	return c.Restart == steading.RestartOnFailure && !c.Once && len(line) > 0 && !process.IsInit(line)
 }
 
-// oneOffVariables returns the variables from which the agent decides whether to run the command.
+// oneOffVariables returns the environment variables from which the in-pod agent decides whether to run a one-off command.
 func (p *pod) oneOffVariables() []corev1.EnvVar {
 	p.data[service.ChangeKey] = []byte(p.changeDigest())
 	all := []corev1.EnvVar{p.fromSecret(service.ChangeVariable, service.ChangeKey)}
@@ -48,9 +48,9 @@ func digests(of []string) string {
 	return strings.Join(all, " ")
 }
 
-// dataOf describes the data of the services that a one-off service depends on. kept lists their persistent locations, and forgetful lists
-// the services that lose their data with their pod. A service without any volume counts as forgetful only if no other dependency has a
-// volume, because it is then the only place for the results.
+// dataOf describes where the services that a one-off service depends on store their data. The result kept lists their persistent locations.
+// The result forgetful lists the services that lose their data with their pod. A service without any volume counts as forgetful only if no
+// other dependency has a volume, because that service is then the only place where the one-off command can store its results.
 func (b builder) dataOf(oneOff steading.Container) (kept, forgetful []string) {
 	var lasting []string
 	for _, name := range b.transitiveDependencies(oneOff, func(steading.Dependency) bool { return true }) {
@@ -70,8 +70,8 @@ func (b builder) dataOf(oneOff steading.Container) (kept, forgetful []string) {
 	return kept, forgetful
 }
 
-// placesOf returns a container's writable volumes, including its image's VOLUMEs. The synced project directory is excluded, because it
-// holds no data.
+// placesOf returns identifiers for a container's writable volumes, including its image's VOLUMEs. The synced project directory is excluded,
+// because it holds no application data.
 func (b builder) placesOf(c steading.Container) (all []string) {
 	if c.IsRuntime() {
 		all = append(all, homeVolume)

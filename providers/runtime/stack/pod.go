@@ -25,7 +25,7 @@ type pod struct {
 	env      builder
 	facts    imageconfig.Facts
 	settings Settings
-	// resources applies to each of the pod's containers that does not run concurrently with another.
+	// resources is used for each of the pod's containers that does not run concurrently with another container.
 	resources corev1.ResourceRequirements
 	// secret is the name of the container's Secret, and data is its content.
 	secret string
@@ -34,7 +34,8 @@ type pod struct {
 	// spec is the pod spec for a full start. revision changes with the spec and with the settings.
 	spec     corev1.PodSpec
 	revision string
-	// leaders are the containers whose replacement replaces this pod, and followed identifies their pods.
+	// leaders lists the containers whose replacement requires replacing this pod too. followed is a digest that identifies the leaders'
+	// pods.
 	leaders  []string
 	followed string
 }
@@ -48,7 +49,7 @@ func (b builder) pod(c steading.Container) (*pod, error) {
 	if err := p.needsCommand(); err != nil {
 		return nil, err
 	}
-	if p.heldSince() != "" { // Do not wait: the one-off command may be meant to fix a dependency.
+	if p.heldSince() != "" { // Skip waiting for dependencies: the user's command may be meant to fix a dependency.
 		p.plan.Wait = nil
 	}
 	p.mountFiles()
@@ -72,8 +73,8 @@ func (b builder) pod(c steading.Container) (*pod, error) {
 	return p, nil
 }
 
-// needsCommand returns an error if a setting requires the agent to wrap the container's command, and that command is unknown. It never
-// prevents a stop.
+// needsCommand returns an error if a setting requires the in-pod agent to wrap the container's command, and that command is unknown. It
+// returns nil while the environment is being stopped, so that it never prevents a stop.
 func (p *pod) needsCommand() error {
 	switch {
 	case len(p.commandLine(p.facts)) > 0, p.env.Stopped:
@@ -109,13 +110,13 @@ func (p *pod) commonSpec() corev1.PodSpec {
 		spec.InitContainers = []corev1.Container{install}
 		spec.Volumes = append(spec.Volumes, emptyVolume(agentVolume, corev1.EmptyDirVolumeSource{SizeLimit: new(resource.MustParse("64Mi"))}))
 	}
-	if p.customImage() { // Docker lets every user listen on port 80.
+	if p.customImage() { // As in Docker, let every user listen on low ports such as 80.
 		spec.SecurityContext.Sysctls = []corev1.Sysctl{{Name: "net.ipv4.ip_unprivileged_port_start", Value: "0"}}
 	}
 	if p.init() == imageconfig.Pause {
 		spec.ShareProcessNamespace = new(true)
 	}
-	for _, h := range p.ExtraHosts { // Kubernetes allows each IP address only once.
+	for _, h := range p.ExtraHosts { // Group the hostnames by IP address, because Kubernetes allows each address only once.
 		i := slices.IndexFunc(spec.HostAliases, func(a corev1.HostAlias) bool { return a.IP == h.IP })
 		if i < 0 {
 			i = len(spec.HostAliases)
@@ -154,7 +155,7 @@ func (p *pod) completeService() {
 	p.spec.Containers = []corev1.Container{main}
 }
 
-// agentContainer returns a container that runs the agent's image.
+// agentContainer returns a container that runs the image of the in-pod agent.
 func (b builder) agentContainer(name string, resources corev1.ResourceRequirements) corev1.Container {
 	return corev1.Container{Name: name, Image: b.Chart.Agent, Resources: resources, SecurityContext: &corev1.SecurityContext{
 		RunAsNonRoot: new(true), AllowPrivilegeEscalation: new(false), ReadOnlyRootFilesystem: new(true),
@@ -166,7 +167,7 @@ func seccomp() *corev1.SeccompProfile {
 	return &corev1.SeccompProfile{Type: corev1.SeccompProfileTypeRuntimeDefault}
 }
 
-// resourcesOf returns limits equal to the container's part of the size.
+// resourcesOf returns a container's resource requirements. Its limits equal the container's part of the environment's size.
 func (b builder) resourcesOf(c steading.Container) corev1.ResourceRequirements {
 	switch {
 	case b.Workspace == nil:
@@ -181,8 +182,8 @@ func (b builder) resourcesOf(c steading.Container) corev1.ResourceRequirements {
 	return resources(limits)
 }
 
-// RuntimeResources returns the runtime's resource requirements. The requests are a quarter of the limits, but at most those of the default
-// image.
+// RuntimeResources returns the runtime's resource requirements. The requests are a quarter of the limits, but no higher than the requests
+// of the default image.
 func RuntimeResources(limits steading.Resources) corev1.ResourceRequirements {
 	return requirements(limits, min(limits.CPU.MilliValue()/4, 250), min(limits.Memory.Value()/4, 1<<30))
 }

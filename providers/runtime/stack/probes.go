@@ -21,7 +21,8 @@ func (p *pod) addProbes(c *corev1.Container) {
 	case (len(p.Setup) > 0 || p.heldSince() != "") && !p.Once:
 		c.StartupProbe = commandStartedProbe()
 	case p.Retries != nil && !p.Once && p.isAwaitedHealthy():
-		// Otherwise, the pod would briefly be ready even if its command fails immediately, and again when the container idles afterwards.
+		// Delay readiness with a startup probe. Otherwise, the pod would briefly be ready even if its command fails immediately, and again
+		// when the container idles afterwards.
 		c.StartupProbe = commandStartedProbe()
 		c.StartupProbe.InitialDelaySeconds = survivalSeconds
 	}
@@ -48,8 +49,8 @@ func (p *pod) probeArguments(check steading.ReadyCheck) []string {
 	}
 }
 
-// commandStartedProbe returns a startup probe that passes once the agent has started the command. It checks every second and practically never
-// fails, so it restarts no container.
+// commandStartedProbe returns a startup probe that passes once the in-pod agent has started the command. The probe runs every second, and
+// its failure threshold is so high that it never restarts a container.
 func commandStartedProbe() *corev1.Probe {
 	return &corev1.Probe{ProbeHandler: byAgent("check", "--"), TimeoutSeconds: 10, PeriodSeconds: 1, FailureThreshold: 1_000_000_000}
 }

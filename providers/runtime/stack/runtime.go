@@ -19,13 +19,14 @@ import (
 
 const gitVolume = "git"
 
-// completeRuntime adds the parts that only the runtime's pod has: the home, the clone, a ServiceAccount and docker.
+// completeRuntime adds the parts that only the runtime's pod has: the home directory, the git clone, a ServiceAccount and the docker
+// sidecar.
 func (p *pod) completeRuntime() {
 	env := p.env
 	main := p.main(names.RuntimeContainer, env.Image)
 	if env.keepsCloneOnly() {
 		main.Image = env.Chart.Agent
-		// The clone belongs to the user who owns most working trees that docker mounts.
+		// Run as user 1000, so that the git clone has the same owner as most working trees that docker mounts.
 		p.spec.SecurityContext.RunAsUser, p.spec.SecurityContext.RunAsGroup = new(int64(1000)), new(int64(1000))
 	}
 	if env.VariablesVersion != "" {
@@ -51,7 +52,7 @@ func (p *pod) completeRuntime() {
 	main.VolumeMounts = slices.Concat(main.VolumeMounts, p.mounts)
 	p.spec.Containers = []corev1.Container{main}
 	p.spec.ServiceAccountName = names.Release(env.Tenant)
-	if p.customImage() { // RabbitMQ names its data folder after the host.
+	if p.customImage() { // Use a stable hostname: RabbitMQ, for example, names its data directory after the host.
 		p.spec.Hostname = cmp.Or(p.Hostname, p.Name)
 	}
 	if env.Docker {
@@ -128,8 +129,8 @@ func (p *pod) clone(main corev1.Container, r steading.Repository) corev1.Contain
 	}
 }
 
-// linksOfRuntime returns the init containers that connect the runtime to services. It returns none if the runtime is independent of them,
-// so that services do not delay its start.
+// linksOfRuntime returns the init containers that connect the runtime to services. It returns none if the runtime does not use any service,
+// so that services do not delay the runtime's start.
 func (b builder) linksOfRuntime(p *parts, image string) []corev1.Container {
 	plan := p.plan
 	plan.KeepAgent = false
@@ -146,12 +147,13 @@ func (b builder) repository() *steading.Repository {
 	return b.Workspace.Repository
 }
 
-// keepsCloneOnly reports whether there is no runtime, so that a pod with the agent's image has to maintain the clone.
+// keepsCloneOnly reports whether the environment has no runtime. A pod with the in-pod agent's image then has to maintain the git clone.
 func (b builder) keepsCloneOnly() bool {
 	return !slices.ContainsFunc(b.containers, steading.Container.IsRuntime)
 }
 
-// withCloneKeeper returns the containers that get a pod, including the one that maintains the clone if there is no runtime.
+// withCloneKeeper returns the containers that get a pod. If there is a repository but no runtime, it adds a container that maintains the
+// git clone.
 func (b builder) withCloneKeeper() []steading.Container {
 	if b.repository() == nil || !b.keepsCloneOnly() {
 		return b.containers
@@ -160,16 +162,16 @@ func (b builder) withCloneKeeper() []steading.Container {
 	return append(slices.Clone(b.containers), keeper.Container())
 }
 
-// cloneName is the last part of the repository's URL, without .git.
+// cloneName returns the directory name of the git clone: the last part of the repository's URL, without .git.
 func (b builder) cloneName() string {
 	last := path.Base(cmp.Or(b.repository(), &steading.Repository{}).URL)
 	return strings.TrimSuffix(last[strings.LastIndex(last, ":")+1:], ".git")
 }
 
-// clonePath returns the path of the clone in the runtime's container.
+// clonePath returns the path of the git clone in the runtime's container.
 func (p *pod) clonePath() string { return p.HomePath() + "/" + p.env.cloneName() }
 
-// cloneFolder returns the path of the clone on the home volume.
+// cloneFolder returns the path of the git clone on the home volume.
 func (b builder) cloneFolder() string {
 	if b.mountsWholeHome() {
 		return b.cloneName()
@@ -177,7 +179,7 @@ func (b builder) cloneFolder() string {
 	return path.Join(volumes.Folder(volumes.DefaultHome, volumes.DefaultHome), b.cloneName())
 }
 
-// mountsWholeHome reports whether the runtime is the default image, whose home is the whole volume.
+// mountsWholeHome reports whether the runtime uses the default image, which mounts the whole home volume as its home directory.
 func (b builder) mountsWholeHome() bool { return !b.keepsCloneOnly() && b.Workspace.Image() == "" }
 
 // cloned returns a digest of the repository and ref to check out, or "" without a repository.

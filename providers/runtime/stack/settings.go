@@ -15,13 +15,13 @@ import (
 	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 )
 
-// An Object is a Secret or ConfigMap of the tenant.
+// An Object holds the UID and data of one of the tenant's Secrets or ConfigMaps.
 type Object struct {
 	UID  types.UID
 	Data map[string][]byte
 }
 
-// Settings are the data that one container takes from the tenant's Secrets and ConfigMaps.
+// Settings holds the data that one container takes from the tenant's Secrets and ConfigMaps.
 type Settings struct {
 	// Variables are keyed by name, and Files by path.
 	Variables, Files map[string][]byte

@@ -18,7 +18,7 @@ type Site struct {
 	Level    string
 	Requests v1alpha1.RequestSettings
 	Outbound proxyenv.Settings
-	// RuntimeVariables are the names that the runtime takes from envFrom.
+	// RuntimeVariables lists the names of the environment variables that the runtime takes from envFrom.
 	RuntimeVariables []string
 }
 
@@ -41,8 +41,8 @@ func (p *pod) applySite() {
 	}
 }
 
-// noProxyHosts returns the short hostnames that the pod reaches without a proxy. They are listed individually, because applications have no
-// pattern that matches all names without dots.
+// noProxyHosts returns the short hostnames that the pod reaches without a proxy. They are listed individually, because the no-proxy
+// settings of applications have no pattern that matches all names without dots.
 func (p *pod) noProxyHosts() []string {
 	all := []string{p.Hostname}
 	for _, c := range p.env.containers {

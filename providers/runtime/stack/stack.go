@@ -23,9 +23,9 @@ import (
 // Input holds everything that the pods depend on.
 type Input struct {
 	Tenant, Environment, Namespace, Version string
-	// Workspace is nil for the default image without settings, whose pod has no agent.
+	// Workspace is nil if the environment runs the default image without settings. That pod has no in-pod agent.
 	Workspace *v1alpha1.Workspace
-	// Image of the runtime, with its tag or digest.
+	// Image is the runtime's image, with its tag or digest.
 	Image           string
 	Stopped, Docker bool
 	PullSecrets     []corev1.LocalObjectReference
@@ -39,9 +39,9 @@ type Input struct {
 	Facts    map[string]imageconfig.Facts
 	Settings map[string]Settings
 	Starts   map[string]skipinit.State
-	// Addresses are the variables that contain the environment's URLs.
+	// Addresses holds the environment variables that contain the environment's URLs.
 	Addresses map[string]string
-	// Claims maps the namespace's volume claims to their UIDs.
+	// Claims maps the names of the namespace's PersistentVolumeClaims to their UIDs.
 	Claims map[string]types.UID
 	// Restarts holds the requests to restart, hold or stop individual containers.
 	Restarts v1alpha1.Restarts
@@ -51,23 +51,23 @@ type Input struct {
 	Convert func(*Draft)
 }
 
-// A Draft is the pod of a full start, before anything is derived from it: its revision, its Deployment and its quick start.
+// A Draft holds a pod's spec for a full start, before the pod's revision, Deployment and quick start are derived from that spec.
 type Draft struct {
 	Container steading.Container
 	Spec      corev1.PodSpec
 	// Plan is the plan that was passed to [PrepareCommand].
 	Plan service.Plan
-	// Settings are the content of the container's Secret.
+	// Settings holds the content of the container's Secret.
 	Settings map[string][]byte
 	// Leaders are the containers whose replacement requires replacing this pod too.
 	Leaders []string
 }
 
-// Values are the chart's values "stack" and "workloads". Its values.yaml describes them.
+// Values holds the runtime chart's values "stack" and "workloads". The chart's values.yaml describes them.
 type Values struct {
 	Stack     Shared     `json:"stack"`
 	Workloads []Workload `json:"workloads"`
-	// Addresses are the content of the ConfigMap of [names.Addresses].
+	// Addresses holds the content of the ConfigMap that [names.Addresses] names.
 	Addresses map[string]string `json:"addresses,omitempty"`
 }
 
@@ -77,14 +77,14 @@ type Shared struct {
 	Hosts   []Host   `json:"hosts,omitempty"`
 }
 
-// A Volume is a volume claim.
+// A Volume holds the name and size of a shared volume, and the name of its PersistentVolumeClaim.
 type Volume struct {
 	Name  string         `json:"name"`
 	Claim string         `json:"claim"`
 	Size  steading.Bytes `json:"size"`
 }
 
-// A Workload is a container's Deployment and Secret.
+// A Workload holds the contents of a container's Deployment and Secret.
 type Workload struct {
 	// Service is empty for the runtime.
 	Service     string                `json:"service,omitempty"`
@@ -101,7 +101,7 @@ type builder struct {
 	containers []steading.Container
 }
 
-// Build returns the chart's values for the pods. An error means that the claim is invalid, and explains what to change.
+// Build returns the chart's values for the pods. An error means that the Environment's spec is invalid, and explains what to change.
 func Build(in Input) (Values, error) {
 	b := builder{Input: in, stack: in.Workspace.GetStack(), containers: in.Workspace.Containers()}
 	for _, c := range b.containers {

@@ -102,7 +102,7 @@ func TestUnsetVariablesReachTheAgentAndRunNoTaskAgain(t *testing.T) {
 
 const digestA, digestB = "sha256:aa", "sha256:bb"
 
-// shop has a database, a migration, and a runtime that waits for both.
+// shop returns an Input with a database, a migration, and a runtime that waits for both of them.
 func shop() Input {
 	after := func(name string, until steading.DependencyCondition) steading.Links {
 		return steading.Links{DependsOn: []steading.Dependency{{Service: name, Until: until}}}

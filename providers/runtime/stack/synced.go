@@ -27,8 +27,8 @@ func (p *parts) awaitFiles(volume string, mount steading.Mount) {
 	}
 }
 
-// revisionVariables returns a variable that changes with the revisions of the container's mounts. A new revision thus replaces the pod, but
-// still allows a quick start.
+// revisionVariables returns an environment variable that changes with the revisions of the container's mounts. A new revision therefore
+// replaces the pod. Because only a variable changes, the new pod can still use a quick start.
 func (p *pod) revisionVariables() []corev1.EnvVar {
 	revisions := map[string]string{}
 	for _, m := range p.Mounts {
@@ -42,8 +42,8 @@ func (p *pod) revisionVariables() []corev1.EnvVar {
 	return []corev1.EnvVar{{Name: "STEADING_FILES", Value: Digest(revisions)}}
 }
 
-// receiver returns the pod in which the plugin runs the agent to sync files. It mounts only the synced volume and otherwise idles, so
-// backups do not pause it.
+// receiver returns the Workload of the pod that receives synced files. The kubectl plugin runs the in-pod agent there to sync them. The pod
+// mounts only the synced volume and otherwise idles, so backups do not pause it.
 func (b builder) receiver(v steading.Volume) Workload {
 	p := &pod{Container: b.container(names.SyncService), env: b}
 	p.resources = b.Site.raiseRequests(b.resourcesOf(p.Container))
@@ -52,9 +52,9 @@ func (b builder) receiver(v steading.Volume) Workload {
 	c := b.agentContainer(names.SyncContainer, p.resources)
 	c.Args = []string{service.RestCommand}
 	c.VolumeMounts = []corev1.VolumeMount{{Name: volume, MountPath: filesync.Mount}}
-	// Two agent processes may run at once: a watch and another command.
+	// Give each process less than half of the memory, because two agent processes may run at once: a watch and another command.
 	c.Env = []corev1.EnvVar{{Name: "GOMEMLIMIT", Value: strconv.FormatInt(p.resources.Limits.Memory().Value()*2/5, 10)}}
-	// The files there may belong to any user.
+	// Run as root, because the files on the synced volume may belong to any user.
 	s := c.SecurityContext
 	s.RunAsNonRoot = nil
 	s.RunAsUser, s.RunAsGroup = new(int64(0)), new(int64(0))

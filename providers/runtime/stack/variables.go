@@ -33,7 +33,8 @@ func (p *pod) variables() []corev1.EnvVar {
 	if p.isOneOff() {
 		all = append(all, p.oneOffVariables()...)
 	}
-	// Reference a key even if it is missing while the environment is stopped, so that the container cannot start without it.
+	// Reference each Secret key even if it is missing, as it may be while the environment is stopped, so that the container cannot start
+	// without it.
 	for _, name := range distinct(slices.Concat(slices.Collect(maps.Keys(p.settings.Variables)), p.secretVariables())) {
 		if value, found := p.settings.Variables[name]; found {
 			p.data["env."+name] = append([]byte{}, value...)
@@ -60,8 +61,8 @@ func (p *pod) checkVariables() []corev1.EnvVar {
 	return []corev1.EnvVar{{Name: "STEADING_READY_PORT", Value: strconv.Itoa(int(check.Port))}, {Name: probe.AddressVariable, ValueFrom: address}}
 }
 
-// changeDigest returns a digest of the settings whose change reruns a one-off command. It is not salted, so that it is the same in a cloned
-// environment.
+// changeDigest returns a digest of the settings whose change reruns a one-off command. The digest is not salted, so that it is the same in
+// an environment that was cloned from a backup.
 func (p *pod) changeDigest() string {
 	s := p.Service
 	s.Share, s.CPU, s.Memory, s.ExtendedResources = "", nil, "", nil

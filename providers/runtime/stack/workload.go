@@ -48,7 +48,7 @@ func (p *pod) workload() Workload {
 	return w
 }
 
-// stopped reports whether the environment or this individual service is stopped. Neither changes the pod's template.
+// stopped reports whether the environment or this individual service is stopped. Stopping either does not change the pod's template.
 func (p *pod) stopped() bool { return p.env.Stopped || slices.Contains(p.env.Restarts.Stopped, p.Name) }
 
 // deployment returns the Deployment for a full start. Its selector never changes.
@@ -56,7 +56,7 @@ func (p *pod) deployment() appsv1.Deployment {
 	release := names.Release(p.env.Tenant)
 	d := appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Annotations: p.annotations()}, Spec: appsv1.DeploymentSpec{
 		Replicas: new(int32(1)), MinReadySeconds: p.MinReadySeconds(), Strategy: appsv1.DeploymentStrategy{Type: appsv1.RecreateDeploymentStrategyType},
-		// A large image or repository takes longer than the default of ten minutes.
+		// Pulling a large image or cloning a large repository can take longer than the default deadline of ten minutes.
 		ProgressDeadlineSeconds: new(int32(1800)),
 		Template:                corev1.PodTemplateSpec{Spec: *p.spec.DeepCopy()},
 	}}
@@ -113,7 +113,8 @@ func (p *pod) annotations() map[string]string {
 	return all
 }
 
-// preparation returns a digest of what the init containers do to the volumes. Their limits and variables do not affect it.
+// preparation returns a digest of what the init containers do to the volumes. The containers' limits and variables do not affect the
+// digest.
 func (p *pod) preparation() string {
 	var work []any
 	for _, c := range slices.Concat(p.spec.InitContainers, p.spec.Containers[:1]) {
@@ -130,11 +131,11 @@ func (p *pod) fullStartReason() string {
 	switch {
 	case p.env.buildsImages():
 		return "a builder prepares its volume at each start"
-	case len(p.PostStart) > 0: // The hook would block the kubelet while the container waits for other services.
+	case len(p.PostStart) > 0: // In a quick start, the hook would block the kubelet while the container waits for other services.
 		return "postStart needs init containers that wait for its dependencies"
 	case len(p.link) > 0:
 		return "localhost, and an alias with _ or a dot, need a sidecar"
-	case p.env.mountsWholeHome(): // The runtime could modify the agent that is stored there.
+	case p.env.mountsWholeHome(): // The runtime could modify the copy of the in-pod agent on the home volume.
 		return "the default runtime mounts the home's whole volume: name an image in spec.runtime.image"
 	case p.IsRuntime() && p.env.Docker:
 		return "spec.docker needs a sidecar"
@@ -151,7 +152,8 @@ func (p *pod) unknownImage() string {
 	return "the platform cannot read the image's digest and command from its registry: ask the operator for a pull Secret"
 }
 
-// shorten configures a quick start, in which the agent wraps the command. It does nothing if the command is unknown.
+// shorten configures the Deployment for a quick start, in which the in-pod agent wraps the command. It does nothing if the command is
+// unknown.
 func (p *pod) shorten(d *appsv1.Deployment, r skipinit.Record) {
 	line := p.commandLine(r.Image)
 	if len(line) == 0 {

@@ -13,8 +13,9 @@ import (
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
-// hostOf returns the host of a store's server, with a port if its Service does not use the default port. If the store names no Service,
-// hostOf uses the first Service by name that selects the pods and targets the recipe's port, or else the first that selects them.
+// hostOf returns the host of the server of a data store, with a port if the server's Service does not use the recipe's default port. If the
+// store's declaration names no Service, hostOf uses the first Service, in name order, that selects the workload's pods and targets the
+// recipe's port. If there is none, it uses the first Service that selects those pods.
 func (in contents) hostOf(w workload, c corev1.Container, s stores.Store) string {
 	usual, host := int32(stores.TraitsOf(s.Recipe).Port), s.Service
 	for _, service := range in.services {
@@ -48,7 +49,7 @@ func portTo(service corev1.Service, c corev1.Container, target int32) int32 {
 	return 0
 }
 
-// replicaHosts returns the DNS names of a StatefulSet's pods, if it has several.
+// replicaHosts returns the DNS names of a StatefulSet's pods, if the StatefulSet has several replicas.
 func (in contents) replicaHosts(w workload) (hosts []string) {
 	const most = 16
 	set, ok := w.Object.(*appsv1.StatefulSet)

@@ -16,8 +16,9 @@ const commandLife = 7 * time.Hour
 
 var errTimeout = errors.New("the hook's time is over")
 
-// commands tracks the hooks that this process runs, since a hook may take longer than a reconcile. The process that writes the state
-// Running always has the command here. If a hook is Running and has no command, an earlier process may have started it.
+// commands tracks the hook commands that this provider process runs, because a hook may take longer than a reconcile. The process that sets
+// a hook's state to Running always has its command here. If a hook is Running but has no command here, the provider was restarted, and the
+// earlier process may have started the hook.
 type commands struct {
 	mu  sync.Mutex
 	all *utilcache.Expiring
@@ -42,15 +43,15 @@ func (c *commands) plan(key string) {
 	}
 }
 
-// planned returns the command for a key, or nil if another process planned it.
+// planned returns the command for a key, or nil if an earlier provider process planned it.
 func (c *commands) planned(key string) *command {
 	kept, _ := c.all.Get(key)
 	planned, _ := kept.(*command)
 	return planned
 }
 
-// start starts the command unless it was already started, and reports whether it has finished. It waits briefly, because most hooks are
-// short.
+// start starts the command unless it was already started, and reports whether it has finished. It waits briefly for the command to finish,
+// because most hooks are short.
 func (c *command) start(ctx context.Context, timeout time.Duration, run func(context.Context) (clusterclient.Output, error)) bool {
 	c.once.Do(func() {
 		// The context is canceled instead of timing out, so that a slow hook does not trip the cluster's breaker.

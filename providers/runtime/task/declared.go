@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/charts"
 )
 
-// A component is a deployed chart and the stores that it declares.
+// A component holds the identity of a deployed chart, and the data stores that are declared for it.
 type component struct {
 	name, release, chart, version string
 	declared                      []stores.Store
@@ -20,7 +20,7 @@ type component struct {
 	unreadable error
 }
 
-// declaredFor returns a component with the stores that the claim declares.
+// declaredFor returns a component with the data stores that the Environment declares for it.
 func (e *external) declaredFor(name, release string) component {
 	c := component{name: name, release: release}
 	for _, s := range e.want.Declared[name] {
@@ -29,7 +29,8 @@ func (e *external) declaredFor(name, release string) component {
 	return c
 }
 
-// component returns a Release's component with the stores that the claim declares, or else those that its chart declares.
+// component returns a Release's component with the data stores that the Environment declares for it. If the Environment declares none, it
+// uses the stores that the chart declares.
 func (e *external) component(ctx context.Context, p v1alpha1.ReleaseParameters) (component, error) {
 	c := e.declaredFor(p.Component.Name, p.ReleaseName)
 	c.chart, c.version = path.Base(p.Chart.Repository), p.Chart.Version

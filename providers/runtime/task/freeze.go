@@ -21,9 +21,10 @@ import (
 )
 
 const (
-	// thawAfter is how long a pod stays frozen without a renewal from this provider, and renewEvery is the renewal interval.
+	// thawAfter is how long a pod stays frozen unless this provider renews the freeze. renewEvery is the renewal interval.
 	thawAfter, renewEvery = time.Minute, 15 * time.Second
-	// A step that begins before the hold is polled more often, and most often while pods are frozen for it.
+	// livePoll is the poll interval for a step that begins before the environment is paused. frozenPoll is the shorter interval that
+	// applies while pods are frozen for such a step.
 	livePoll, frozenPoll = time.Second, 50 * time.Millisecond
 	briefFreeze          = 10 * time.Second
 
@@ -37,7 +38,7 @@ func (e *external) pollEvery() time.Duration {
 	case step == nil || step.Limit == nil:
 		return poll
 	case frozen && len(e.want.Beside) > 0 && e.seen.PausedAt != nil && e.now.Sub(e.seen.PausedAt.Time) > briefFreeze:
-		return livePoll // The frozen pods wait for a whole dump.
+		return livePoll // Poll less often: the pods stay frozen for the duration of a whole dump.
 	case frozen && step.Store != nil && step.Store.Component == names.RuntimeContainer && step.Store.Kind == stores.Volume:
 		return frozenPoll
 	default:
@@ -45,8 +46,8 @@ func (e *external) pollEvery() time.Duration {
 	}
 }
 
-// freeze keeps the runtime and the services frozen as the hold requests, and reports whether the outcome is decided for each of them. A
-// workload that cannot be frozen is scaled to zero instead.
+// freeze keeps the runtime and the services frozen as the Task's hold (its pause of the environment) requests. It reports whether each of
+// them is now either frozen or known not to be freezable. A workload that cannot be frozen is scaled to zero instead.
 func (e *external) freeze(ctx context.Context, all workloads) (decided bool, _ error) {
 	if e.want.Hold.Freeze == "" {
 		_, err := e.thaw(ctx, e.seen.Freezes())
@@ -82,7 +83,7 @@ func (e *external) refusePartial(ctx context.Context) error {
 	return err
 }
 
-// noteFreeze records an agent's response to the first freeze request, or to a renewal.
+// noteFreeze records the in-pod agent's response to the first freeze request, or to a renewal.
 func (e *external) noteFreeze(a agentResponse) error {
 	f := a.freeze
 	switch {
@@ -90,7 +91,8 @@ func (e *external) noteFreeze(a agentResponse) error {
 		f.RenewedAt = new(metav1.NewTime(e.now))
 		f.Running = cmp.Or(f.Running, a.running())
 	case f.RenewedAt == nil:
-		// The workload is stopped instead, which also ends a freeze whose response was lost.
+		// The first freeze failed, so the workload is stopped instead. Stopping it also ends a freeze that succeeded but whose response was
+		// lost.
 		f.Pod = ""
 		f.Refused = a.refusal()
 	case a.err != nil && e.now.Sub(f.RenewedAt.Time) < thawAfter:
@@ -130,20 +132,20 @@ func (e *external) mayBeFrozen(ctx context.Context, f *v1alpha1.FreezeObservatio
 	return err != nil || slices.ContainsFunc(running, func(p corev1.Pod) bool { return p.Name == f.Pod })
 }
 
-// An agentResponse is the report of the agent in one pod. The report is zero after an error.
+// An agentResponse holds the report of the in-pod agent in one pod. The report is zero after an error.
 type agentResponse struct {
 	freeze.Report
 	freeze *v1alpha1.FreezeObservation
 	err    error
 }
 
-// running returns the sanitized name of the process that the agent cannot freeze. The name is untrusted, because the pod's owner controls
-// it.
+// running returns the sanitized name of the process that the in-pod agent cannot freeze. The name is untrusted, because the pod's owner
+// controls it.
 func (a agentResponse) running() string {
 	return framework.CleanMessage(fmt.Sprintf("%.100s", a.Running))
 }
 
-// refusal returns the reason why the agent did not freeze its container.
+// refusal returns the reason why the in-pod agent did not freeze its container.
 func (a agentResponse) refusal() string {
 	switch {
 	case a.Running != "":
@@ -188,7 +190,7 @@ func (e *external) execInPods(ctx context.Context, freezes []*v1alpha1.FreezeObs
 	return answers
 }
 
-// resume lifts a hold that the Task no longer requests, while its step continues.
+// resume ends the pause of the environment once the Task no longer requests a hold. The Task's step continues to run.
 func (e *external) resume(ctx context.Context) error {
 	lasted, err := e.thaw(ctx, e.seen.Freezes())
 	if !lasted {

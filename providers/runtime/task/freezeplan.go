@@ -16,8 +16,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/pods"
 )
 
-// This file decides whether the runtime and each service are frozen, stopped, or left running. It decides based on their pods, which an
-// earlier version of the provider may have created.
+// This file decides whether the runtime and each service are frozen, stopped, or left running. The decision is based on their actual pods,
+// because an earlier version of the provider may have created those pods.
 
 const notAlone = " cannot be frozen, and other stores have to show the same moment"
 
@@ -37,7 +37,7 @@ func (e *external) freezeOf(w workload) *v1alpha1.FreezeObservation {
 }
 
 // awaitsFreeze reports whether the runtime or a service could modify data that is being backed up, and has no freeze yet. A service without
-// a volume could do so only through a server or a bucket that is dumped.
+// a writable volume can modify such data only through a database server or a bucket that is being dumped.
 func (e *external) awaitsFreeze(w workload) bool {
 	if !w.isRuntimeOrService(e.want.Identity.Tenant) || e.freezeOf(w) != nil || e.up(w) || w.isIdle() || w.isStopped() {
 		return false
@@ -46,10 +46,10 @@ func (e *external) awaitsFreeze(w workload) bool {
 	return !w.isService() || w.writesVolume() || len(e.want.Hold.Up) > 0 || outside
 }
 
-// scaled reports whether a freezing hold also scales a workload.
+// scaled reports whether a workload is scaled, rather than frozen or left running, during a pause that freezes pods.
 func (e *external) scaled(w workload) bool {
 	if !w.isRuntimeOrService(e.want.Identity.Tenant) {
-		// A hold that allows running processes covers only the home volume, so components may keep running too.
+		// If the hold does not require all processes to be frozen, it protects only the home volume, so components may keep running too.
 		return e.want.Hold.Freeze == v1alpha1.FreezeAll || !e.seen.Frozen()
 	}
 	if f := e.freezeOf(w); f != nil {
@@ -70,7 +70,8 @@ func (all workloads) awaitsStopped(w workload) bool {
 	return slices.ContainsFunc(all, func(other workload) bool { return other.isStopped() && slices.Contains(needed, other.ref()) })
 }
 
-// isIdle reports whether a workload's pod has finished its work and only idles: a one-off service, or the pod that maintains the clone.
+// isIdle reports whether a workload's pod has finished its work and only idles. That applies to a one-off service, and to the pod that
+// maintains the git clone.
 func (w workload) isIdle() bool {
 	containers := w.template.Spec.Containers
 	if w.ready == 0 || len(containers) != 1 {
@@ -79,7 +80,7 @@ func (w workload) isIdle() bool {
 	c := containers[0]
 	line := slices.Concat(c.Command, c.Args)
 	if len(c.Command) == 0 && c.Name != names.ServiceContainer && c.Name != names.RuntimeContainer {
-		line = slices.Insert(line, 0, agent.Path) // The other containers run the agent's image.
+		line = slices.Insert(line, 0, agent.Path) // Such a container runs the in-pod agent's image, whose entrypoint is the agent.
 	}
 	return slices.Equal(line[max(0, len(line)-2):], []string{agent.Path, service.RestCommand})
 }
@@ -157,8 +158,8 @@ func mountsAgent(m corev1.VolumeMount) bool {
 	return strings.HasPrefix(program, folder)
 }
 
-// shared reports whether an additional pod can read a volume while the workloads that use it are running. That pod has to be scheduled on
-// their node.
+// shared reports whether an additional pod can read a volume while the workloads that use the volume are running. The additional pod has to
+// be scheduled on the node of those workloads.
 func (in contents) shared(c corev1.PersistentVolumeClaim, users workloads) bool {
 	ready := users.where(func(w workload) bool { return w.replicas == 1 && w.ready == 1 && !w.ofFurtherReplica(c.Name) })
 	oneNode := len(users) == 1 || len(users.where(func(w workload) bool { return w.isRuntimeOrService(in.tenant) })) == len(users)

@@ -50,7 +50,7 @@ status: {phase: Running}`, namespace, name))
 	return &external{task: &v1alpha1.Task{}, seen: seen, deployer: inNamespace{api}, exec: bareFirstProcess, now: api.Clock.Now()}, all
 }
 
-// bareFirstProcess fakes the agent of each pod. The service named bare has a first process that cannot be frozen.
+// bareFirstProcess fakes the in-pod agent of each pod. The service named "bare" has a first process that cannot be frozen.
 func bareFirstProcess(_ context.Context, _, pod, _ string, command []string) ([]byte, error) {
 	if pod == "bare" && command[1] == freeze.Freeze {
 		return json.Marshal(freeze.Report{Running: "nginx", NoInit: true, Held: !slices.Equal(command, freeze.Command("", thawAfter, true))})
@@ -62,7 +62,7 @@ func bareFirstProcess(_ context.Context, _, pod, _ string, command []string) ([]
 func fates(t *testing.T, e *external, all workloads, hold v1alpha1.Hold) string {
 	t.Helper()
 	e.want.Hold = &hold
-	for range 2 { // The plan is written first.
+	for range 2 { // Twice, because the first call only records the plan.
 		if _, err := e.freeze(t.Context(), all); err != nil {
 			t.Fatal(err)
 		}

@@ -13,7 +13,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
-// gateCloseTimeout is how long a restore waits for the gate to block requests. It then proceeds, because the hold stops the pods anyway.
+// gateCloseTimeout is how long a restore waits for the gate to block requests. After that, the restore proceeds, because pausing the
+// environment stops the pods anyway.
 const gateCloseTimeout = time.Minute
 
 // awaitsGate reports whether the Task must still wait for the environment's URLs to respond with 503, which has to happen before any data

@@ -12,10 +12,11 @@ import (
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
-// startTimeout is how long an inventory waits for a server that is only starting. Nothing is paused meanwhile.
+// startTimeout is how long taking the inventory waits for a data store's server that is still starting. Nothing is paused in the meantime.
 const startTimeout = time.Minute
 
-// markBroken marks the stores whose server should be running but is not. If a server may still become ready, it returns a waiting message.
+// markBroken marks the data stores whose server should be running but is not. If a server may still become ready, it returns a message
+// about what it is waiting for.
 func (e *external) markBroken(ctx context.Context, all workloads, found []v1alpha1.FoundStore) (waiting string, _ error) {
 	down := all.where(func(w workload) bool { return w.replicas > 0 && w.ready == 0 })
 	if len(down) == 0 {
@@ -59,7 +60,8 @@ func (w workload) failure(running []corev1.Pod, restarts int32) (why string, cra
 	return "", false
 }
 
-// unserved returns the reason why the server that the step waits for is unavailable, or nil while that server may still become ready.
+// unserved returns the reason why the data store's server that the step waits for is unavailable. It returns nil while that server may
+// still become ready.
 func (e *external) unserved(server workload, running []corev1.Pod) *v1alpha1.Unserved {
 	if e.want.Step == nil || e.want.Step.Store == nil {
 		return nil
@@ -68,7 +70,7 @@ func (e *external) unserved(server workload, running []corev1.Pod) *v1alpha1.Uns
 	if s == nil || s.Workload != server.ref() {
 		return nil
 	}
-	// A server without a volume may crash until its database is up.
+	// Tolerate crashes of a server without a volume, which may crash until its own database is up.
 	if why, crashes := server.failure(running, 2); why != "" && (s.Capacity > 0 || !crashes) {
 		return &v1alpha1.Unserved{Step: e.want.Step.ID, Message: framework.CleanMessage(server.ref() + " does not start: " + why), Damaged: crashes}
 	}

@@ -19,18 +19,18 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
-// A hook is one command of a claim, during one reconcile.
+// A hook holds the state of one hook command that the Environment declares, during one reconcile.
 type hook struct {
 	*external
 	state     *v1alpha1.HookObservation
 	declared  steading.ComponentHooks
 	variables []string
-	// workload has no Object if it is gone.
+	// workload is the workload in which the hook runs. Its Object is nil if the workload is gone.
 	workload workload
 	all      workloads
 }
 
-// advance moves the hook to its next state if possible, and returns a waiting message.
+// advance moves the hook to its next state if possible, and returns a message about what the Task is waiting for.
 func (h hook) advance(ctx context.Context) (string, error) {
 	running, err := h.runningPods(ctx)
 	if err != nil {
@@ -55,7 +55,8 @@ func (h hook) advance(ctx context.Context) (string, error) {
 	return "running " + h.state.Describe(), err
 }
 
-// repeatable reports whether the hook is retried until it succeeds, because the app or its database may still be starting.
+// repeatable reports whether the hook is retried until it succeeds. Only afterBackup hooks are retried, because the application or its
+// database may still be starting when they run.
 func (h hook) repeatable() bool { return h.state.Event == steading.AfterBackup }
 
 func (h hook) overdue() bool { return h.now.Sub(h.state.Since.Time) > podStartTimeout }
@@ -68,7 +69,7 @@ func (h hook) fail(why string) {
 	h.state.Message = framework.CleanMessage(why)
 }
 
-// begin chooses a pod. The command starts once the pod is recorded in the status.
+// begin chooses the pod in which the hook runs. The command starts in a later reconcile, once the pod is recorded in the Task's status.
 func (h hook) begin(running []corev1.Pod) {
 	if h.workload.Object == nil {
 		h.fail("its workload is gone")
@@ -102,7 +103,8 @@ func (h hook) fits(pod corev1.Pod) bool {
 	})
 }
 
-// awaitsOthers reports whether an afterRestore hook, which gets only one attempt, must wait for a workload that the hold is starting.
+// awaitsOthers reports whether an afterRestore hook must wait for a workload that the Task is starting. Such a hook waits because it gets
+// only one attempt.
 func (h hook) awaitsOthers(running []corev1.Pod) bool {
 	return h.state.Event == steading.AfterRestore && !h.overdue() &&
 		slices.ContainsFunc(h.all, func(w workload) bool { return h.up(w) && !w.settled(running) && !w.failing(running) })
@@ -134,7 +136,7 @@ func (h hook) follow(ctx context.Context) error {
 }
 
 func (h hook) succeed(ctx context.Context) error {
-	if h.state.Event == steading.AfterRestore { // An earlier attempt's output may quote data that this attempt removed.
+	if h.state.Event == steading.AfterRestore { // Delete the stored output of an earlier attempt: it may quote data that this attempt removed.
 		if err := h.dropLog(ctx); err != nil {
 			return err
 		}
@@ -164,19 +166,20 @@ func (h hook) noteError(ctx context.Context, c *command) {
 
 // commandLine returns the container, and the command line that runs the hook with its variables as the container's user.
 func (h hook) commandLine() (container string, line []string) {
-	c, _ := h.workload.container(h.declared.Container) // Without a container, the cluster rejects the command.
+	c, _ := h.workload.container(h.declared.Container) // Ignore the error: if the container is missing, the cluster rejects the command.
 	for _, v := range c.Env {
 		if v.Name == service.UserVariable && slices.ContainsFunc(c.VolumeMounts, mountsAgent) {
 			line = []string{agent.Path, service.AsCommand, v.Value}
 		}
 	}
-	if len(h.variables) > 0 { // Kubernetes exec cannot set variables.
+	if len(h.variables) > 0 { // Use env, because Kubernetes exec cannot set variables.
 		line = slices.Concat(line, []string{"env"}, h.variables)
 	}
 	return c.Name, append(line, h.declared.Command(h.state.Event)...)
 }
 
-// unfinished handles a command that may still be running. If the hook is not at fault, the transfer is restarted.
+// unfinished handles a command whose exit was not observed, and which may therefore still be running. If interrupted is true, the hook is
+// not at fault, and the backup or restore is restarted.
 func (h hook) unfinished(why string, interrupted bool) {
 	h.fail(why)
 	switch {
@@ -193,8 +196,8 @@ func (h hook) unfinished(why string, interrupted bool) {
 // lateTries is the number of attempts up to which an interrupted repeatable hook is retried, no matter how long the provider was down.
 const lateTries = 100
 
-// stop terminates the command by stopping its pod, which is the only way that Kubernetes offers. The hold, or its end, starts the workload
-// again.
+// stop terminates the hook's command by stopping its pod, which is the only way that Kubernetes offers. The workload is started again
+// later, either by the Task's hold or when the hold is lifted.
 func (h hook) stop(ctx context.Context, running []corev1.Pod) error {
 	w := h.workload
 	gone := !slices.ContainsFunc(running, func(p corev1.Pod) bool { return p.UID == h.state.PodUID })
@@ -207,7 +210,7 @@ func (h hook) stop(ctx context.Context, running []corev1.Pod) error {
 	case w.replicas > 0:
 		before, _ := w.beforePause()
 		return h.set(ctx, w.Object, "replicas", 0, new(strconv.Itoa(int(before))))
-	case h.now.Sub(h.state.Since.Time) < h.declared.Timeout()+2*podStartTimeout: // A pod on a dead node never stops.
+	case h.now.Sub(h.state.Since.Time) < h.declared.Timeout()+2*podStartTimeout: // Wait only for a limited time, because a pod on a dead node never stops.
 		return nil
 	}
 	h.state.State = v1alpha1.HookFailed

@@ -18,12 +18,13 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// This file decides when each hook runs. However a hold ends, afterBackup runs before the Task is done.
+// This file decides when each hook runs. No matter how the pause of the environment ends, the afterBackup hooks run before the Task is
+// done.
 
-// owner is the name under which a claim declares a workload's hooks.
+// owner returns the service or component name under which the Environment declares the workload's hooks.
 func (w workload) owner() string { return cmp.Or(w.service(), componentOf(w)) }
 
-// findHooks determines the workloads in which the claim's hooks run.
+// findHooks determines the workloads in which the Environment's hooks run.
 func findHooks(declared map[string]steading.ComponentHooks, all workloads) (found []v1alpha1.FoundHooks) {
 	for _, name := range slices.Sorted(maps.Keys(declared)) {
 		hooks, err := placeHooks(name, declared[name], all)
@@ -57,7 +58,8 @@ func placeHooks(name string, declared steading.ComponentHooks, all workloads) (v
 	return found, err
 }
 
-// environmentURL returns the environment's URL, and whether it is final. A hook would write a preliminary URL into the data.
+// environmentURL returns the environment's URL, and whether that URL is final. The caller waits for the final URL, because a hook would
+// write a preliminary URL into the data.
 func (e *external) environmentURL(ctx context.Context) (url string, final bool, _ error) {
 	edge := &v1alpha1.Edge{}
 	if err := e.system.Get(ctx, client.ObjectKeyFromObject(e.task), edge); err != nil {
@@ -84,8 +86,8 @@ func (e *external) hookFor(call v1alpha1.HookCall, all workloads) hook {
 	return h
 }
 
-// runHooks advances the requested hooks, and returns a waiting message. Until the workloads are scaled, it advances only beforeBackup hooks
-// and hooks whose pod has to stop.
+// runHooks advances the requested hooks, and returns a message about what the Task is waiting for. Until the workloads are scaled, it
+// advances only beforeBackup hooks and hooks whose pod has to stop.
 func (e *external) runHooks(ctx context.Context, all workloads, scaled bool) (string, error) {
 	for _, call := range e.want.Hooks {
 		seen := e.seen.Hook(call.Of, call.Event)
@@ -101,8 +103,8 @@ func (e *external) runHooks(ctx context.Context, all workloads, scaled bool) (st
 	return "", nil
 }
 
-// stopHooks stops a hook that is still running when the Task ends, and reports whether no hook is running any more. The hook could
-// otherwise enable maintenance mode after afterBackup has disabled it.
+// stopHooks stops a hook that is still running when the Task ends, and reports whether no hook is running any more. A hook that kept
+// running could enable maintenance mode after the afterBackup hook has disabled it.
 func (e *external) stopHooks(ctx context.Context) (stopped bool, _ error) {
 	for _, call := range e.want.Hooks {
 		seen := e.seen.Hook(call.Of, call.Event)
@@ -144,8 +146,9 @@ func (e *external) leaveMaintenance(ctx context.Context) (left bool, _ error) {
 	return left, err
 }
 
-// mayBeInMaintenance reports whether the afterBackup hook of a component or container is still pending. Restored data may be in maintenance
-// mode too.
+// mayBeInMaintenance reports whether a component or container may be in maintenance mode, so that its afterBackup hook still has to run.
+// That is the case after its beforeBackup hook has started. It is also the case after a restore, because restored data may be in
+// maintenance mode.
 func (e *external) mayBeInMaintenance(of string) bool {
 	before := e.seen.Hook(of, steading.BeforeBackup)
 	entered := before != nil && before.Tries > 0 || e.restoresWithHooks()

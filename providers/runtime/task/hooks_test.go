@@ -97,7 +97,8 @@ func (w *world) wantOutOfMaintenance() {
 	w.wantResumed()
 }
 
-// This test covers a frozen and a stopped runtime, and both a lifted hold and a deleted Task.
+// Maintenance mode must end no matter which write is lost. This test covers a frozen and a stopped runtime, and both a lifted hold and a
+// deleted Task.
 func TestNoLostWriteLeavesAnAppInMaintenance(t *testing.T) {
 	for _, freeze := range []v1alpha1.Freeze{v1alpha1.FreezeAll, ""} {
 		lossy.EachWrite(t, func(t *testing.T, line *lossy.Line) {
@@ -144,7 +145,8 @@ func (w *world) outliveHook(what string, done func() bool) {
 	})
 }
 
-// This must also hold if the provider is down for hours.
+// A hook that outlives the provider process that started it is stopped before maintenance mode ends, even if the provider is down for
+// hours.
 func TestAHookThatOutlivesItsProviderIsStoppedBeforeTheMaintenanceEnds(t *testing.T) {
 	t.Parallel()
 	for _, away := range []time.Duration{0, 3 * time.Hour} {
@@ -179,7 +181,7 @@ func TestABackupGoesOnAfterAHookThatTakesTooLong(t *testing.T) {
 	w.wantOutOfMaintenance()
 }
 
-// The failure is reported after five minutes of retries, without the Secret values that the hook printed.
+// A failing afterBackup hook is reported after five minutes of retries, without the Secret values that the hook printed.
 func TestAMaintenanceThatCannotBeEndedIsReported(t *testing.T) {
 	w := withHooks(t, &lossy.Line{}, 0)
 	w.must(w.api.Create(t.Context(), &corev1.Secret{ObjectMeta: inEnvironment("login"), Data: map[string][]byte{"password": []byte("hunter2hunter2\n")}}))

@@ -22,10 +22,10 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/gateconfig"
 )
 
-// maxStores limits the size of an inventory, and therefore of the status of Tasks and exports.
+// maxStores is the maximum number of volumes and data stores in an inventory. It limits the size of the status of Tasks and exports.
 const maxStores = 64
 
-// contents are the objects of an environment's namespace.
+// contents holds the objects of an environment's namespace from which the inventory is built.
 type contents struct {
 	tenant      string
 	environment string
@@ -33,13 +33,13 @@ type contents struct {
 	workloads   workloads
 	services    []corev1.Service
 	claims      []corev1.PersistentVolumeClaim
-	// lost names the volume claims whose data is gone. A new claim may have the same name.
+	// lost lists the names of the PersistentVolumeClaims whose data is gone. A new PersistentVolumeClaim may have the same name.
 	lost []string
-	// restores is whether the inventory is for a restore.
+	// restores is true if the inventory is for a restore.
 	restores bool
 }
 
-// takeInventory lists the environment's stores once Helm has installed everything.
+// takeInventory lists the environment's volumes and data stores once Helm has installed everything.
 func (e *external) takeInventory(ctx context.Context, _ workloads) (string, error) {
 	if e.seen.Inventory != nil {
 		return "", nil
@@ -60,7 +60,7 @@ func (e *external) takeInventory(ctx context.Context, _ workloads) (string, erro
 			}
 			in.components = append(in.components, c)
 		} else if c := e.declaredFor(names.RuntimeContainer, r.Spec.ForProvider.ReleaseName); len(c.declared) > 0 {
-			in.components = append(in.components, c) // The stores of its services.
+			in.components = append(in.components, c) // These are the data stores of the runtime's services.
 		}
 	}
 	if err := e.read(ctx, &in); err != nil {
@@ -92,14 +92,14 @@ func (e *external) takeInventory(ctx context.Context, _ workloads) (string, erro
 			found.HomeCreated, e.seen.RestoredFrom = &c.CreationTimestamp, fmt.Sprintf("%.500s", c.Annotations[names.AnnotationRestoredFrom])
 		}
 	}
-	if len(in.lost) > 0 { // The same bundle must be recorded again, on the replacement volumes.
+	if len(in.lost) > 0 { // Clear RestoredFrom, so that the same backup is recorded again, on the replacement volumes.
 		e.seen.RestoredFrom = ""
 	}
 	e.seen.Inventory = &found
 	return "", nil
 }
 
-// read fills in the namespace's objects, after creating the volume claims that a restore needs.
+// read fills the parameter in with the namespace's objects. It also creates the missing PersistentVolumeClaims that a restore needs.
 func (e *external) read(ctx context.Context, in *contents) (err error) {
 	if in.workloads, err = e.workloads(ctx); err != nil {
 		return err
@@ -118,7 +118,8 @@ func (e *external) read(ctx context.Context, in *contents) (err error) {
 	return nil
 }
 
-// unclaimed returns the volume claims that StatefulSets will create when they start, if the bundle has data for them.
+// unclaimed returns the PersistentVolumeClaims that do not exist yet, that StatefulSets would create when they start, and for which the
+// backup has data.
 func (in contents) unclaimed(expected []v1alpha1.StoreReference) (missing []corev1.PersistentVolumeClaim) {
 	for _, w := range in.workloads {
 		for _, claim := range w.templates {
@@ -139,7 +140,8 @@ func (in contents) unclaimed(expected []v1alpha1.StoreReference) (missing []core
 	return missing
 }
 
-// inventory lists all volumes, then the declared stores. The volumes of an invalid store are not marked as covered.
+// inventory lists all volumes, followed by the declared data stores. If a store's declaration is invalid, its volumes are not marked as
+// covered by a dump, so they are copied instead.
 func (in contents) inventory() (found v1alpha1.Inventory) {
 	omit := func(name, reason, message string) {
 		found.NotIncluded = append(found.NotIncluded, v1alpha1.Omission{Name: name, Reason: reason, Message: framework.CleanMessage(message)})
@@ -197,15 +199,15 @@ func (in contents) volume(c corev1.PersistentVolumeClaim, others []v1alpha1.Foun
 	return found
 }
 
-// volumeName strips the release's name from a volume claim's name, so that it is the same for every tenant: acme-devops-home becomes
-// home.
+// volumeName strips the release's name from the name of a PersistentVolumeClaim, so that the result is the same for every tenant:
+// acme-devops-home becomes home.
 func (in contents) volumeName(component, claim string) string {
 	short := strings.Replace("-"+claim+"-", "-"+names.ComponentRelease(in.tenant, component)+"-", "-", 1)
 	return cmp.Or(strings.Trim(short, "-"), component)
 }
 
-// declare adds a store, and marks the volumes that it covers. A store with the recipe "volume" only adds its options and its check to those
-// volumes.
+// declare adds a data store to the inventory, and marks the volumes that the store's dump covers. A store with the recipe "volume" has no
+// dump, and only adds its options and its check to those volumes.
 func (in contents) declare(found *v1alpha1.Inventory, component string, s stores.Store) error {
 	if err := s.Validate(); err != nil {
 		return err
@@ -255,8 +257,8 @@ func (in contents) declare(found *v1alpha1.Inventory, component string, s stores
 		switch mounted := slices.ContainsFunc(container.VolumeMounts, func(m corev1.VolumeMount) bool { return m.Name == name }); {
 		case s.Recipe == stores.Volume:
 			v.Declaration.Options = s.Options
-		case s.Down && (further || !mounted): // The commands never see this volume.
-		case stores.TraitsOf(s.Recipe).Partial: // The dump replaces no volume.
+		case s.Down && (further || !mounted): // The store's commands do not mount this volume, so they do not cover it.
+		case stores.TraitsOf(s.Recipe).Partial: // A partial dump does not replace the copy of any volume.
 			declared.Capacity += v.Capacity
 		default:
 			if further && !v.Covered {

@@ -21,7 +21,7 @@ func parse[T any](t *testing.T, text string) (v T) {
 	return v
 }
 
-// environment returns a namespace with a home volume, docker, and a database with two volumes.
+// environment returns the contents of a namespace with a home volume, a docker volume, and a database with two volumes.
 func environment(t *testing.T, declared string) contents {
 	t.Helper()
 	s := parse[appsv1.StatefulSet](t, `

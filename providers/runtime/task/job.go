@@ -18,7 +18,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
-// A step's pod mounts its order (the instructions for the unit binary) in orderDir. The unit binary and temporary files go into workDir.
+// A step's pod runs the unit binary, which performs one step of a backup or restore. The pod mounts the binary's instructions, called the
+// order, in orderDir. The binary itself and temporary files go into workDir.
 const (
 	orderDir = "/.steading/order"
 	workDir  = "/.steading/work"
@@ -29,8 +30,8 @@ func Limits() corev1.ResourceList {
 	return corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("1"), corev1.ResourceMemory: resource.MustParse("1Gi")}
 }
 
-// job returns the Job that runs the unit binary once. It uses the image of the step's store, or the unit's own image for a volume or if
-// there is no store.
+// job returns the Job that runs the unit binary once for the step. The Job uses the image of the step's data store. If the step is for a
+// volume or has no store, the Job uses the unit binary's own image.
 func (e stepJob) job(all workloads, unitImage string) (*batchv1.Job, error) {
 	s := &v1alpha1.FoundStore{StoreReference: v1alpha1.StoreReference{Component: names.RuntimeContainer}}
 	if ref := e.step.Store; ref != nil {
@@ -41,7 +42,7 @@ func (e stepJob) job(all workloads, unitImage string) (*batchv1.Job, error) {
 	var like workload
 	for _, w := range all {
 		uses := s.Workload == "" && componentOf(w) == s.Component && (s.VolumeClaim == "" || w.volumeOf(s.VolumeClaim) != "")
-		// Among the workloads that share a volume, prefer a running one, which determines the node.
+		// Among the workloads that share a volume, prefer a running workload, because it determines the node.
 		better := cmp.Or(cmp.Compare(w.replicas, like.replicas), cmp.Compare(w.ready, like.ready))
 		if w.ref() == s.Workload || uses && (like.Object == nil || better > 0 || better == 0 && !w.isService()) {
 			like = w
@@ -68,8 +69,8 @@ func (e stepJob) job(all workloads, unitImage string) (*batchv1.Job, error) {
 	}}, nil
 }
 
-// stepPod returns a pod that runs the unit's image on the nodes that the pod like may use. It has the same SELinux level, because its start
-// would otherwise relabel the volumes and lock the other pod out.
+// stepPod returns a pod that runs the unit binary's image. The parameter like is the pod spec of a workload, and the new pod may use the
+// same nodes. It also gets the same SELinux level, because starting it would otherwise relabel the volumes and lock the workload's pod out.
 func stepPod(like corev1.PodSpec, image, order string) corev1.PodSpec {
 	return corev1.PodSpec{
 		SecurityContext: &corev1.PodSecurityContext{SELinuxOptions: seLinuxOf(like)},
@@ -117,8 +118,8 @@ func mountVolume(pod *corev1.PodSpec, claim string) {
 	pod.Volumes = append(pod.Volumes, claimed("volume", claim))
 }
 
-// runLike configures the pod to run the unit binary in the image of a store's container, with that container's variables, user and mounts.
-// The volume claims of a running server are not mounted.
+// runLike configures the pod to run the unit binary in the image of a data store's container, with that container's variables, user and
+// mounts. The PersistentVolumeClaims of a running database server are not mounted.
 func runLike(pod *corev1.PodSpec, w workload, s stores.Store) error {
 	like, err := w.container(s.Container)
 	if err != nil {
@@ -137,7 +138,7 @@ func runLike(pod *corev1.PodSpec, w workload, s stores.Store) error {
 	}
 	for _, v := range volumes {
 		mounts := slices.DeleteFunc(slices.Clone(like.VolumeMounts), func(m corev1.VolumeMount) bool { return m.Name != v.Name })
-		// Skip a service's hosts file, which only the agent creates.
+		// Skip the volume with a service's hosts file, which only the in-pod agent creates.
 		if len(mounts) > 0 && (!w.isService() || v.Name != names.HostsVolume) && v.Ephemeral == nil && (v.PersistentVolumeClaim == nil || s.Mounts()) {
 			pod.Volumes, c.VolumeMounts = append(pod.Volumes, v), append(c.VolumeMounts, mounts...)
 		}

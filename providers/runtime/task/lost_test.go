@@ -93,7 +93,7 @@ func TestALiveExportOutlivesEachLostWrite(t *testing.T) {
 	})
 }
 
-// The pause must end without provider-backup, and only after the step's pod has stopped.
+// At its time limit, the pause must end without provider-backup's help, but only after the step's pod has stopped.
 func TestAPauseEndsAtItsLimitWhateverWriteIsLost(t *testing.T) {
 	lossy.EachWrite(t, func(t *testing.T, line *lossy.Line) {
 		w := newWorld(t, &lossy.Line{})

@@ -93,7 +93,7 @@ func (w *world) runJobs() {
 	}
 }
 
-// keepPod starts or stops the pod of an owner with the same name.
+// keepPod starts or stops the named pod, whose owner has the same name.
 func (w *world) keepPod(name string, wanted bool, owner string, template corev1.PodTemplateSpec) {
 	w.Helper()
 	switch pod := w.node.pods[name]; {

@@ -22,8 +22,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/ensure"
 )
 
-// pause freezes the runtime and the services, scales the other workloads to zero, or up where the Task needs them, and waits until
-// they have scaled.
+// pause freezes the runtime and the services, and scales the other workloads to zero. Workloads that the Task needs are scaled up instead.
+// It returns a message about what it is waiting for until all workloads have scaled.
 func (e *external) pause(ctx context.Context, all workloads) (string, error) {
 	if e.want.Hold == nil {
 		return "", e.resume(ctx)
@@ -75,7 +75,7 @@ func (e *external) pause(ctx context.Context, all workloads) (string, error) {
 		return waiting, err
 	}
 	if e.want.Step != nil && e.seen.Step != nil && e.want.Step.ID == e.seen.Step.ID && (e.seen.Still == still || e.want.Step.Limit == nil) {
-		return "", nil // A database need not be ready while it is restored.
+		return "", nil // The step has started. A database need not stay ready while it is restored.
 	}
 	running, err := e.runningPods(ctx)
 	for _, w := range all {
@@ -94,8 +94,8 @@ func (e *external) pause(ctx context.Context, all workloads) (string, error) {
 	return "", err
 }
 
-// needs reports whether the step waits for a server that stays up. Other servers may never become ready, since their database is down or
-// has not been restored yet.
+// needs reports whether the step must wait for a server workload that stays up during the pause. The step does not wait for other servers,
+// which may never become ready because their database is down or has not been restored yet.
 func (e *external) needs(server workload, running []corev1.Pod) bool {
 	if e.want.Step == nil || e.want.Step.Store == nil {
 		return true
@@ -105,7 +105,7 @@ func (e *external) needs(server workload, running []corev1.Pod) bool {
 		return false
 	case s.Workload == server.ref():
 		return true
-	default: // A store without a volume may store its data in any other server.
+	default: // A data store without a volume may keep its data in any other server.
 		return s.Capacity == 0 && !server.failing(running)
 	}
 }
@@ -114,8 +114,8 @@ func (e *external) up(w workload) bool {
 	return slices.Contains(e.want.Hold.Up, w.ref()) || slices.Contains(e.needed, w.ref())
 }
 
-// copiesFurtherVolume reports whether the step reads or replaces a volume other than the home volume. Such a step needs no server, and a
-// service that a server depends on must not run on that volume.
+// copiesFurtherVolume reports whether the step reads or replaces a volume other than the home volume. Such a step needs no database server.
+// The services that the servers depend on must then stay stopped, because they may use that volume.
 func (e *external) copiesFurtherVolume() bool {
 	further := func(step *v1alpha1.Step) bool {
 		if step == nil || step.Store == nil {
@@ -160,12 +160,12 @@ func (e *external) scale(ctx context.Context, all workloads) (changed bool, _ er
 		if w.replicas == want {
 			continue
 		}
-		if paused && want == 0 && before > 0 { // If it had zero replicas before, this Task scaled it up itself.
+		if paused && want == 0 && before > 0 { // If before is zero, this Task scaled the workload up itself.
 			e.end(v1alpha1.ReasonInterrupted, "something scaled "+w.ref()+" up during the pause")
 			return true, nil
 		}
 		undo := new(strconv.Itoa(int(before)))
-		if want == before && want > 0 { // Nothing is left to undo, and the Task may stop it a second time.
+		if want == before && want > 0 { // Remove the annotation: nothing is left to undo, and the Task may stop the workload again.
 			undo = nil
 		}
 		if err := e.set(ctx, w.Object, "replicas", want, undo); err != nil {
@@ -176,7 +176,8 @@ func (e *external) scale(ctx context.Context, all workloads) (changed bool, _ er
 	return changed, nil
 }
 
-// lift undoes a hold, and reports whether each workload is running again or is known not to recover.
+// lift ends the pause by thawing pods and restoring the workloads' replicas. It reports whether each workload is running again or is known
+// not to recover.
 func (e *external) lift(ctx context.Context) (back bool, _ error) {
 	if e.seen.PausedAt == nil {
 		return true, nil
@@ -205,7 +206,8 @@ func (w workload) failing(running []corev1.Pod) bool {
 	return slices.ContainsFunc(running, func(p corev1.Pod) bool { return w.owns(p) && broken(p) })
 }
 
-// broken reports whether a pod is failing rather than slow. The hold then ends, so that its Release can report it.
+// broken reports whether a pod is failing rather than just slow to start. The pause then ends without waiting for the pod, so that the
+// pod's Release can report the failure.
 func broken(pod corev1.Pod) bool {
 	v := podstate.Judge(&pod)
 	return v.State == podstate.NotPulled || v.State == podstate.Unprepared || v.Exhausted() || v.Container.RestartCount > 2
@@ -234,7 +236,8 @@ func (e *external) suspendCronJobs(ctx context.Context, suspend bool) error {
 	return err
 }
 
-// set patches a spec field and the annotation with its old value in one request, so that a crash cannot separate them.
+// set patches a spec field, together with the annotation that records the field's value from before the pause. It uses one request, so that
+// a crash cannot separate the two changes.
 func (e *external) set(ctx context.Context, obj client.Object, field string, value any, before *string) error {
 	patch, err := json.Marshal(map[string]any{
 		"metadata": map[string]any{"annotations": map[string]*string{names.AnnotationBeforeHold: before}},

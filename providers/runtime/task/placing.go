@@ -13,13 +13,14 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// place schedules a step's pod where the volumes that it mounts are. The parameter like is the workload that the step is for.
+// place sets the affinity of a step's pod, so that the pod is scheduled where its volumes are. The parameter like is the workload that the
+// step is for.
 func (e stepJob) place(pod *corev1.PodSpec, like workload, all workloads) {
 	claims := claimsOf(*pod)
 	if len(claims) == 0 {
 		return
 	}
-	// Most volumes attach to one node, so colocate the pod with a running server that uses one of them.
+	// Most volumes attach to only one node, so colocate the pod with a running workload that uses one of the pod's volumes.
 	for _, w := range slices.Concat(workloads{like}, all) {
 		if w.replicas > 0 && slices.ContainsFunc(claims, func(claim string) bool { return w.volumeOf(claim) != "" }) {
 			pod.Affinity = &corev1.Affinity{PodAffinity: &corev1.PodAffinity{RequiredDuringSchedulingIgnoredDuringExecution: []corev1.PodAffinityTerm{{
@@ -31,7 +32,7 @@ func (e stepJob) place(pod *corev1.PodSpec, like workload, all workloads) {
 	if len(e.want.Expected) > 0 && like.Object != nil {
 		placeLike(pod, like, claims, e.seen.Inventory.Stores)
 	}
-	if e.restoresTogether() { // These pods mount each other's volumes. The first pod may use any node.
+	if e.restoresTogether() { // Colocate the steps' pods, which mount each other's volumes. The first pod may use any node.
 		steps := metav1.LabelSelectorRequirement{Key: names.LabelStep, Operator: metav1.LabelSelectorOpExists}
 		pod.Affinity = cmp.Or(pod.Affinity, &corev1.Affinity{})
 		pod.Affinity.PodAffinity = &corev1.PodAffinity{RequiredDuringSchedulingIgnoredDuringExecution: []corev1.PodAffinityTerm{{
@@ -66,7 +67,7 @@ func placeLike(pod *corev1.PodSpec, w workload, mounted []string, found []v1alph
 	}
 }
 
-// claimsBeside returns the other volume claims of the replica that uses the given claim.
+// claimsBeside returns the other PersistentVolumeClaims of the replica that uses the given PersistentVolumeClaim.
 func (w workload) claimsBeside(claim string) (others []string) {
 	ordinal := "0"
 	if w.ofFurtherReplica(claim) {

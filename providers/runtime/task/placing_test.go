@@ -41,7 +41,7 @@ func TestAStepGoesToItsVolumes(t *testing.T) {
 	}
 }
 
-// See bottlerocket-os/bottlerocket#2417.
+// A step's pod must have the same SELinux level as the pod whose volumes it mounts. See bottlerocket-os/bottlerocket#2417.
 func TestAStepHasTheLevelOfThePodBesideIt(t *testing.T) {
 	like := corev1.PodSpec{SecurityContext: &corev1.PodSecurityContext{FSGroup: new(int64(1)), SELinuxOptions: &corev1.SELinuxOptions{Level: "s0:c1,c2"}}}
 	if got := stepPod(like, "unit", "order").SecurityContext; got.SELinuxOptions.Level != "s0:c1,c2" || got.FSGroup != nil {

@@ -10,8 +10,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/skipinit"
 )
 
-// startInFull configures a workload that is held at zero replicas to prepare its volumes again at its next start, since a restore may
-// replace their files.
+// startInFull configures a workload that is held at zero replicas to prepare its volumes again at its next start, because a restore may
+// replace the files on those volumes.
 func (e *external) startInFull(ctx context.Context, w workload) error {
 	d, ok := w.Object.(*appsv1.Deployment)
 	if !ok || w.replicas > 0 {

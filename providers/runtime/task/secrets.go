@@ -21,7 +21,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
-// A SecretRenderer returns the entries of the Secrets that a deployed chart renders when its lookups find nothing, by name.
+// A SecretRenderer returns the entries of the Secrets that a deployed chart renders when its "lookup" calls find nothing, keyed by Secret
+// name.
 type SecretRenderer func(_ context.Context, _ *clusterclient.Cluster, _ v1alpha1.ReleaseParameters, chart []byte) (map[string]map[string][]byte, error)
 
 // saveSecrets copies the components' Secrets to where provider-backup reads them, and records the omitted Secrets in the inventory.
@@ -93,8 +94,9 @@ func (e *external) restoreSecrets(ctx context.Context, _ workloads) (string, err
 	return "", nil
 }
 
-// restoreGenerated restores the generated entries of a component's Secrets. Entries that come from the current values are left unchanged, since the
-// next upgrade would overwrite them anyway. The chart is rendered only if something differs.
+// restoreGenerated restores the entries of a component's Secrets that the chart generated. Entries that come from the chart's current
+// values are left unchanged, because the next upgrade would overwrite them anyway. The chart is rendered only if a Secret is missing or
+// differs from the saved copy.
 func (e *external) restoreGenerated(ctx context.Context, p v1alpha1.ReleaseParameters, saved chartsecrets.List) error {
 	var derived map[string]map[string][]byte
 	for _, s := range saved {
@@ -121,8 +123,8 @@ func (e *external) restoreGenerated(ctx context.Context, p v1alpha1.ReleaseParam
 	return nil
 }
 
-// recreate creates a missing Secret, for example after a crash in [external.replace]. It uses a second rendering in place of the live
-// entries.
+// recreate creates a missing Secret, for example after a crash in [external.replace]. There are no live entries to compare with, so it
+// renders the chart a second time: entries that differ between the two renderings are generated.
 func (e *external) recreate(ctx context.Context, p v1alpha1.ReleaseParameters, saved corev1.Secret, derived map[string][]byte) error {
 	again, err := e.derived(ctx, p)
 	if err != nil {

@@ -1,8 +1,10 @@
-// Package task is the controller of Tasks, which perform the parts of a backup or restore that run inside an environment. It lists the
-// environment's stores, pauses its workloads (a hold), and runs hooks and the steps' pods, which execute the unit binary.
+// Package task is the controller of Task objects, which perform the parts of a backup or restore that run inside an environment. The
+// controller lists the environment's volumes and data stores, pauses its workloads (a hold), and runs hooks. It also runs a pod for each
+// step of the backup or restore, which executes the unit binary.
 //
-// It acts as the environment's deployer. A hold and a step are written to the Task's status before they begin, so the status always shows
-// whether something has to be undone. A Task ends automatically if it is not renewed, or if its hold lasts too long.
+// The controller acts as the environment's deployer ServiceAccount. It writes a hold or a step to the Task's status before beginning it, so
+// the status always shows whether something has to be undone. A Task ends automatically if provider-backup does not renew it, or if its
+// hold lasts too long.
 package task
 
 import (
@@ -52,8 +54,8 @@ func Setup(mgr manager.Manager, o framework.Options, clusterSet *clusterclient.S
 	return framework.Managed[*v1alpha1.Task]{Connect: connect, Watches: watches, Share: clusterclient.ByTenant(clusterOf)}.Setup(mgr, o)
 }
 
-// existing maps an object to the Task of its namespace, if there is one. Most namespaces have none, and their events would only use up the
-// provider's reconcile rate limit.
+// existing returns a function that maps an object to the Task of its namespace, if there is one. Most namespaces have no Task, and
+// enqueuing their events would only use up the provider's reconcile rate limit.
 func existing(cache client.Reader) func(string, client.Object) []reconcile.Request {
 	return func(_ string, obj client.Object) []reconcile.Request {
 		key := client.ObjectKey{Namespace: names.SystemNamespace, Name: obj.GetNamespace()}

@@ -24,7 +24,7 @@ func (w *world) inject(pod *corev1.Pod, state corev1.ContainerState) {
 	w.must(w.api.Status().Update(w.Context(), pod))
 }
 
-// See CrunchyData/postgres-operator#2945.
+// A step finishes when its own container exits, even if an injected sidecar keeps running. See CrunchyData/postgres-operator#2945.
 func TestAnInjectedSidecarDelaysNoStep(t *testing.T) {
 	w, running := newWorld(t, &lossy.Line{}), corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}
 	w.inject(w.node.pods[runtimePod], running)

@@ -36,10 +36,10 @@ const maxReport = 4096
 // logsWithin is how long a container may run before its logs are expected to be available.
 const logsWithin = 2 * time.Second
 
-// These are the waiting messages of a step.
+// These are the status messages of a step that has not finished.
 const starting, started = "starting a pod", "running"
 
-// A stepJob is one step of the Task, with the observed state of its Job.
+// A stepJob holds one step of the Task, and the observed state of the step's Job.
 type stepJob struct {
 	*external
 	step  *v1alpha1.Step
@@ -48,7 +48,7 @@ type stepJob struct {
 	nodePatience time.Duration
 }
 
-// runStep replaces the previous step's Job with that of the requested step, and tracks it.
+// runStep replaces the previous step's Job with the Job of the requested step, and tracks the new Job.
 func (e *external) runStep(ctx context.Context, all workloads) (string, error) {
 	step := e.want.Step
 	switch {
@@ -162,8 +162,8 @@ func (e stepJob) overdue(ctx context.Context, job *batchv1.Job, made []corev1.Po
 	}
 }
 
-// schedulingTimeout returns how long the step's pod may wait for a node. That is the same timeout as for a deployment, since an autoscaler
-// may be adding a node. It is shorter if users are waiting for a pause to end.
+// schedulingTimeout returns how long the step's pod may wait for a node. Normally that is the same timeout as for a deployment, because an
+// autoscaler may be adding a node. The timeout is shorter if the Task has paused running workloads, because users are then waiting.
 func (e stepJob) schedulingTimeout(config v1alpha1.ProviderConfigSpec, all workloads) time.Duration {
 	ran := func(w workload) bool { replicas, _ := w.beforePause(); return replicas > 0 }
 	if e.want.Hold != nil && slices.ContainsFunc(all, ran) {
@@ -180,7 +180,8 @@ func (e stepJob) stepMeta() metav1.ObjectMeta {
 	return metav1.ObjectMeta{Namespace: e.boundary.Namespace, Name: names.Step(e.want.Identity.Tenant, e.state.ID), Labels: l}
 }
 
-// startStep copies the order into the environment, and creates the Job.
+// startStep copies the step's order, which is the Secret with the instructions for the unit binary, into the environment's namespace. It
+// then creates the step's Job.
 func (e stepJob) startStep(ctx context.Context, all workloads) error {
 	order := &corev1.Secret{}
 	if err := e.system.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: names.Order(e.task.Name, e.step.ID)}, order); err != nil {
@@ -216,7 +217,8 @@ func (e stepJob) startStep(ctx context.Context, all workloads) error {
 	return errors.Wrap(err, "cannot start the step")
 }
 
-// reviseOrder updates the environment's copy of the order to its latest revision. The kubelet propagates the change to the running pod.
+// reviseOrder updates the environment's copy of the step's order Secret to the latest revision. The kubelet propagates the change to the
+// running pod.
 func (e stepJob) reviseOrder(ctx context.Context) error {
 	step, order := e.step, &corev1.Secret{}
 	if step.Revision == e.state.Revision {
@@ -235,7 +237,8 @@ func (e stepJob) reviseOrder(ctx context.Context) error {
 	return errors.Wrap(err, "cannot give the step its new URLs")
 }
 
-// openEgress lets a step's pod reach the store. The policy is garbage collected with the order.
+// openEgress creates a NetworkPolicy that lets a step's pod reach the object storage for backups. The policy is garbage-collected with the
+// step's order Secret.
 func (e stepJob) openEgress(ctx context.Context, order *corev1.Secret) error {
 	var rules []networkingv1.NetworkPolicyEgressRule
 	for _, store := range append([]v1alpha1.StoreAddress{{Port: e.want.StorePort, Networks: e.want.StoreNetworks}}, e.want.EarlierStores...) {
@@ -258,8 +261,8 @@ func (e stepJob) openEgress(ctx context.Context, order *corev1.Secret) error {
 	}))
 }
 
-// follow records the latest report of a pod that has started. The step ends when its own container exits, because the pod takes another
-// second or two to terminate, and never does if the cluster has injected a container.
+// follow records the latest report of a step's pod that has started. The step counts as finished when its own container exits, not when the
+// pod terminates. The pod takes another second or two to terminate, and never terminates if the cluster has injected a container.
 func (e stepJob) follow(ctx context.Context, pod corev1.Pod, template corev1.PodSpec) (waiting string) {
 	note := func(report string) {
 		e.state.Report = strings.ToValidUTF8(report[:min(len(report), maxReport)], "")
@@ -268,7 +271,7 @@ func (e stepJob) follow(ctx context.Context, pod corev1.Pod, template corev1.Pod
 	exited := slices.ContainsFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool { return c.State.Terminated != nil })
 	if !exited && !ended(pod) {
 		options := &corev1.PodLogOptions{Container: template.Containers[0].Name, TailLines: new(int64(1)), LimitBytes: new(int64(maxReport))}
-		// Without logs there is no progress to show, but the result still arrives.
+		// Tolerate an error: without logs there is no progress to show, but the result still arrives in the termination message.
 		line, err := e.logs.CoreV1().Pods(pod.Namespace).GetLogs(pod.Name, options).DoRaw(ctx)
 		if err == nil && len(line) > 0 {
 			note(string(line))
@@ -315,7 +318,7 @@ func (e *external) whyPending(ctx context.Context, job *batchv1.Job, made []core
 	return events.Items[len(events.Items)-1].Message
 }
 
-// removeSteps deletes the Jobs and orders of all steps, and reports whether their pods have stopped.
+// removeSteps deletes the Jobs and order Secrets of all steps, and reports whether their pods have stopped.
 func (e *external) removeSteps(ctx context.Context) (stopped bool, _ error) {
 	stopped = true
 	for _, state := range e.seen.Steps() {
@@ -328,7 +331,7 @@ func (e *external) removeSteps(ctx context.Context) (stopped bool, _ error) {
 	return stopped, nil
 }
 
-// removeStep deletes a step's Job and order, and reports whether its pod has stopped.
+// removeStep deletes a step's Job and order Secret, and reports whether its pod has stopped.
 func (e *external) removeStep(ctx context.Context, state *v1alpha1.StepObservation) (stopped bool, _ error) {
 	if state == nil {
 		return true, nil

@@ -39,7 +39,7 @@ type external struct {
 	pull       ChartPuller
 	render     SecretRenderer
 	commands   *commands
-	// warn records an event on the environment's claim.
+	// warn records an event on the Environment.
 	warn func(context.Context, event.Event)
 	now  time.Time
 
@@ -74,7 +74,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Task) (framework.St
 	}
 	running := slices.ContainsFunc(e.seen.Steps(), func(s *v1alpha1.StepObservation) bool { return !s.Exited })
 	if e.seen.PausedAt != nil && e.want.Step != nil && e.want.Step.Limit != nil {
-		running = false // Such a step may be waiting for provider-backup.
+		running = false // A step with a time limit may be waiting for provider-backup, so it does not keep the Task alive.
 	}
 	switch {
 	case e.boundary.Identity != e.want.Identity || e.boundary.Context != e.want.Context || leaves:
@@ -154,9 +154,10 @@ func (e *external) Delete(ctx context.Context, _ *v1alpha1.Task) error {
 	if err := e.connect(ctx); err != nil {
 		return err
 	}
-	// The copied data is discarded, so thaw without waiting for the step's pod. If this fails, lift reports the error.
+	// Thaw without waiting for the step's pod, because the copied data is discarded anyway. Ignore the error: lift thaws again and reports
+	// it.
 	_, _ = e.thaw(ctx, e.seen.Freezes())
-	// A pod on a dead node never stops, and a broken workload never gets ready.
+	// Wait only for a limited time: a pod on a dead node never stops, and a broken workload never gets ready.
 	overdue := e.now.Sub(e.seen.Ended.At.Time) > podStartTimeout
 	if stopped, err := e.removeSteps(ctx); err != nil || !stopped && !overdue {
 		return err
@@ -228,11 +229,12 @@ func (e *external) releases(ctx context.Context) ([]v1alpha1.Release, error) {
 	return staying, errors.Wrap(err, "cannot list Releases")
 }
 
-// AnnotationRestoredComponents on a home's volume claim lists the components that were restored, separated by spaces.
+// AnnotationRestoredComponents is an annotation on the home volume's PersistentVolumeClaim. It lists the components that were restored,
+// separated by spaces.
 const AnnotationRestoredComponents = "steading.dev/restored-components"
 
-// markRestored records the restored bundle, or that a restore is unfinished, on the home volume's claim, where the record survives the loss
-// of the control plane.
+// markRestored records which backup was restored, or that a restore is unfinished. It annotates the home volume's PersistentVolumeClaim, so
+// that the record survives the loss of the control plane.
 func (e *external) markRestored(ctx context.Context, _ workloads) (string, error) {
 	if e.want.RestoredFrom == "" || e.want.RestoredFrom == e.seen.RestoredFrom {
 		return "", nil

@@ -15,15 +15,16 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/volumes"
 )
 
-// This file handles deleted volumes. Kubernetes does not let a new pod mount a claim that is being deleted, so only a dump can save its
-// data, and the termination of its last pod destroys it.
+// This file handles deleted volumes. Kubernetes does not let a new pod mount a PersistentVolumeClaim that is being deleted, so only a
+// database dump can save its data. The volume is destroyed when the last pod that uses it terminates.
 
-// lostOf returns the lost volumes of a Release. It uses the current claims, since the Release's status may not reflect them yet.
+// lostOf returns the lost volumes of a Release. It evaluates the current PersistentVolumeClaims, because the Release's status may not
+// reflect them yet.
 func lostOf(r v1alpha1.Release, claims []corev1.PersistentVolumeClaim) []v1alpha1.RecordedVolume {
 	return volumes.Evaluate(r.Status.AtProvider.Volumes, volumes.Observed{Claims: claims}).Lost()
 }
 
-// deletingOf returns a claim of the workload that is being deleted, or "".
+// deletingOf returns the name of one of the workload's PersistentVolumeClaims that is being deleted, or "".
 func (w workload) deletingOf(claims []corev1.PersistentVolumeClaim) string {
 	for _, c := range claims {
 		if c.DeletionTimestamp != nil && w.volumeOf(c.Name) != "" {
@@ -33,7 +34,7 @@ func (w workload) deletingOf(claims []corev1.PersistentVolumeClaim) string {
 	return ""
 }
 
-// noteLosses adds the lost volumes to the contents, and returns a waiting message if a restore has to wait.
+// noteLosses adds the lost volumes to in.lost. If a restore has to wait for their replacements, it returns a message about that.
 func (e *external) noteLosses(releases []v1alpha1.Release, in *contents) (waiting string) {
 	for _, r := range releases {
 		for _, v := range lostOf(r, in.claims) {
@@ -73,8 +74,8 @@ func (e *external) refuseToStop(claim string) {
 		"copy them out, restart the environment, and restore again")
 }
 
-// omitMissing records the volumes that will be missing from a bundle as omissions, and removes them from the stores. For a restore, the
-// replacement of a lost volume stays in the stores, so that it is populated.
+// omitMissing moves the volumes that will be missing from a backup from found.Stores to found.NotIncluded. For a restore, the replacement
+// of a lost volume stays in found.Stores, so that it is populated.
 func (in contents) omitMissing(found *v1alpha1.Inventory) {
 	omit := func(claim, reason, message string) {
 		found.NotIncluded = append(found.NotIncluded, v1alpha1.Omission{Name: "volume " + claim, Reason: reason, Message: message})
@@ -99,8 +100,8 @@ func (in contents) omitMissing(found *v1alpha1.Inventory) {
 	found.Stores = kept
 }
 
-// stoppable returns the workloads that a pause may stop: all except those that use a volume that is being deleted. If there are such
-// workloads, a backup continues while they run, and a restore is aborted.
+// stoppable returns the workloads that a pause may stop. It excludes the workloads that use a volume that is being deleted. If there are
+// such workloads, a backup continues while they run, but a restore is aborted.
 func (e *external) stoppable(ctx context.Context, all workloads) (workloads, error) {
 	stops := func(w workload) bool { return w.replicas > 0 && !e.up(w) }
 	if !slices.ContainsFunc(all, stops) {
@@ -117,8 +118,8 @@ func (e *external) stoppable(ctx context.Context, all workloads) (workloads, err
 	return slices.DeleteFunc(slices.Clone(all), pins), nil
 }
 
-// markReplacements annotates the claims of lost volumes that the restore has recovered, from files or from a dump, so that the Releases no
-// longer treat them as lost.
+// markReplacements annotates the new PersistentVolumeClaims of the lost volumes that the restore has recovered, from files or from a dump.
+// The Releases then no longer treat those volumes as lost.
 func (e *external) markReplacements(ctx context.Context) error {
 	releases, err := e.releases(ctx)
 	if err != nil {
@@ -140,7 +141,7 @@ func (e *external) markReplacements(ctx context.Context) error {
 	return nil
 }
 
-// fills reports whether the restore has data for a volume claim.
+// fills reports whether the restore has data for the named PersistentVolumeClaim.
 func (e *external) fills(claim string) bool {
 	all := e.seen.Inventory.Stores
 	i := slices.IndexFunc(all, func(s v1alpha1.FoundStore) bool { return s.VolumeClaim == claim })

@@ -60,7 +60,7 @@ func (w *world) claim(name string) *corev1.PersistentVolumeClaim {
 	return c
 }
 
-// deleteHome deletes the home's claim while its pod runs.
+// deleteHome deletes the home volume's PersistentVolumeClaim while its pod runs.
 func (w *world) deleteHome() {
 	w.Helper()
 	home := w.claim("acme-devops-home")
@@ -117,7 +117,7 @@ func TestARestoreEndsRatherThanStopThatPod(t *testing.T) {
 func TestARestoreMarksTheLostVolumesThatItFills(t *testing.T) {
 	w := newWorld(t, &lossy.Line{})
 	home := w.claim("acme-devops-home")
-	home.Annotations = map[string]string{names.AnnotationRestoredFrom: "bundle"} // It was restored from that bundle before.
+	home.Annotations = map[string]string{names.AnnotationRestoredFrom: "bundle"} // The home was restored from this backup before.
 	w.must(w.api.Update(w.Context(), home))
 	report := func(power steading.Power) {
 		for i, claim := range []string{"acme-devops-home", "data-acme-db-0"} {

@@ -23,7 +23,7 @@ type workload struct {
 	replicas  int32
 	template  corev1.PodTemplateSpec
 	templates []corev1.PersistentVolumeClaim
-	// These come from the workload's status.
+	// These fields come from the workload's status.
 	observed        int64
 	existing, ready int32
 }
@@ -54,7 +54,7 @@ func (all workloads) where(matches func(workload) bool) workloads {
 
 func (w workload) ref() string { return w.kind + "/" + w.GetName() }
 
-// service returns the name of a service, and "" for other workloads.
+// service returns the name of the service that the workload runs, or "" for other workloads.
 func (w workload) service() string { return w.GetLabels()[names.LabelService] }
 
 func (w workload) isService() bool { return w.service() != "" }
@@ -75,7 +75,7 @@ func (w workload) owns(pod corev1.Pod) bool {
 	return owner != nil && owner.Kind == kind && owner.Name == name
 }
 
-// volumeOf returns the name of the pod volume that uses a volume claim, or "".
+// volumeOf returns the name of the pod volume that uses the named PersistentVolumeClaim, or "".
 func (w workload) volumeOf(claim string) string {
 	for _, v := range w.template.Spec.Volumes {
 		if v.PersistentVolumeClaim != nil && v.PersistentVolumeClaim.ClaimName == claim {
@@ -90,14 +90,14 @@ func (w workload) volumeOf(claim string) string {
 	return ""
 }
 
-// ofFurtherReplica reports whether a volume claim belongs to a replica other than the first.
+// ofFurtherReplica reports whether the named PersistentVolumeClaim belongs to a replica other than replica 0.
 func (w workload) ofFurtherReplica(claim string) bool {
 	return slices.ContainsFunc(w.templates, func(t corev1.PersistentVolumeClaim) bool {
 		return t.Name == w.volumeOf(claim) && claim != w.claimOf(t, "0")
 	})
 }
 
-// claimOf returns the name of the volume claim that a StatefulSet creates from a template.
+// claimOf returns the name of the PersistentVolumeClaim that a StatefulSet creates from a template.
 func (w workload) claimOf(template corev1.PersistentVolumeClaim, ordinal string) string {
 	return template.Name + "-" + w.GetName() + "-" + ordinal
 }
@@ -119,7 +119,7 @@ func (w workload) losesVolumes() bool {
 		s.Spec.PersistentVolumeClaimRetentionPolicy.WhenScaled == appsv1.DeletePersistentVolumeClaimRetentionPolicyType
 }
 
-// componentOf returns an object's component label, by default the runtime.
+// componentOf returns an object's component label, or the runtime's name if the object has no such label.
 func componentOf(obj client.Object) string {
 	return cmp.Or(obj.GetLabels()[names.LabelComponent], names.RuntimeContainer)
 }

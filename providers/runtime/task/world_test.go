@@ -51,7 +51,7 @@ type world struct {
 	line *lossy.Line
 	// provider is replaced after a lost write.
 	provider reconcile.Reconciler
-	// task is as it was after the last reconcile, and nil once it is gone.
+	// task is the Task as it was after the last reconcile, and nil once the Task is gone.
 	task *v1alpha1.Task
 	node node
 	app  app
@@ -182,7 +182,7 @@ func (l lastLine) RoundTrip(*http.Request) (*http.Response, error) {
 	return &http.Response{StatusCode: http.StatusOK, Body: io.NopCloser(strings.NewReader(string(l)))}, nil
 }
 
-// exec simulates the agent in the runtime's container.
+// exec simulates the in-pod agent in the runtime's container.
 func (w *world) exec(_ context.Context, _, _, _ string, command []string) ([]byte, error) {
 	err := w.line.Write("exec "+command[1], func() error {
 		w.node.frozen = !slices.Equal(command, freeze.ThawCommand(string(w.task.UID)))
@@ -233,14 +233,14 @@ func (w *world) ask(edit func(*v1alpha1.TaskParameters)) {
 	w.must(w.api.Update(w.Context(), w.task))
 }
 
-// order writes the order of a step, and returns the step.
+// order writes the Secret with a step's instructions, and returns the step.
 func (w *world) order(id string, store v1alpha1.StoreReference) *v1alpha1.Step {
 	w.Helper()
 	w.leave(names.Order(w.task.Name, id), id)
 	return &v1alpha1.Step{ID: id, Store: &store}
 }
 
-// leave creates a Secret with an order, which is deleted with the Task.
+// leave creates a Secret with a step's instructions. The Secret is deleted with the Task.
 func (w *world) leave(name, order string) {
 	w.Helper()
 	secret := &corev1.Secret{ObjectMeta: inSystem(name), Data: map[string][]byte{names.OrderKey: []byte(order)}}

@@ -17,7 +17,7 @@ import (
 )
 
 // For returns the outbound settings for the pods of a tenant's environment on a context. It omits the proxy on a tenant's own cluster,
-// which may be unable to reach it.
+// because that cluster may be unable to reach the proxy.
 func For(config v1alpha1.ProviderConfigSpec, tenant, context string) proxyenv.Settings {
 	bundle := &corev1.ConfigMapVolumeSource{LocalObjectReference: corev1.LocalObjectReference{Name: names.TrustBundle(tenant)}}
 	s := proxyenv.Settings{Outbound: config.Outbound, Source: corev1.VolumeSource{ConfigMap: bundle}}

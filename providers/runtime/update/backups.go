@@ -21,7 +21,7 @@ import (
 // keepFor is how long the backup taken before an update is retained.
 const keepFor steading.Period = "7d"
 
-// readBackups reads the backup state that the attempt's current step depends on.
+// readBackups reads into f the backup state that the current step of the update attempt depends on.
 func (e *external) readBackups(ctx context.Context, mg *v1alpha1.Updater, f *decide.Facts) (err error) {
 	p, a := mg.Spec.ForProvider, mg.Status.AtProvider.Attempt
 	switch {
@@ -67,7 +67,8 @@ func (e *external) restore(ctx context.Context, claim v1alpha1.ClaimReference, a
 	if kerrors.IsNotFound(err) {
 		environment := framework.Metadata(steading.GroupVersion.WithKind(steading.EnvironmentKind))
 		err := e.client.Get(ctx, client.ObjectKey(claim), environment)
-		// Skip the version check: a rollback must never be rejected, whichever version the claim or its status has by now.
+		// Skip the version check: reverting an update must never be rejected, whichever version the Environment's spec or status has by
+		// now.
 		from := steading.BackupSource{Export: a.Export, SkipVersionCheck: true}
 		r.Spec = backupv1.TenantRestoreSpec{Environment: claim.Name, EnvironmentUID: environment.UID, From: from}
 		e.missing = r

@@ -20,8 +20,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/update/decide"
 )
 
-// firstPinMaxAge is the maximum age of the cached digest to which a tag is first pinned. It is short because the image may just have been pushed,
-// but lets environments that are created together share one lookup.
+// firstPinMaxAge is the maximum age of the cached digest to which a tag is first pinned. The age is short because the image may just have
+// been pushed. It is not zero, so that environments that are created together share one lookup.
 const firstPinMaxAge = 5 * time.Second
 
 // readOffers looks up the available builds of each target, and returns the earliest expiry of the results.
@@ -120,7 +120,8 @@ func digestOf(ctx context.Context, r *catalog.Reader, version string) (string, e
 // tagOf converts a version to a tag, as Helm does.
 func tagOf(version string) string { return strings.ReplaceAll(version, "+", "_") }
 
-// credentials reads a pull Secret in steading-system. Without a usable one, registries are read anonymously, as for a Release.
+// credentials reads a pull Secret in steading-system. If the Secret is missing or malformed, it returns no credentials, so registries are
+// read anonymously, as they are for a Release.
 func (e *external) credentials(ctx context.Context, ref *steading.LocalSecretReference) (oci.Credentials, error) {
 	s := &corev1.Secret{}
 	if ref != nil {

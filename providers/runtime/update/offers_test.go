@@ -24,7 +24,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/update/decide"
 )
 
-// A shelf is a real registry that counts requests, lists two tags per page, and can rate-limit requests.
+// A shelf is a test registry that counts requests, lists two tags per page, and can rate-limit requests.
 type shelf struct {
 	t               *testing.T
 	host            string

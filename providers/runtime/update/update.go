@@ -15,7 +15,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/update/decide"
 )
 
-// transferPoll is the poll interval for an export or a restore. They are not watched, because provider-backup may not be installed.
+// transferPoll is the poll interval for an export or a restore. These objects are polled instead of watched, because provider-backup may
+// not be installed.
 const transferPoll = 2 * time.Second
 
 // Setup adds the controller.
@@ -38,7 +39,7 @@ type external struct {
 	uncached client.Reader
 	catalog  *catalog.Catalog
 	clock    clock.PassiveClock
-	// missing is the export or restore that the attempt's step needs, or nil.
+	// missing is the export or restore that the attempt's step needs and that does not exist yet, or nil.
 	missing client.Object
 }
 

@@ -23,15 +23,15 @@ import (
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
-// A Log of usage events, kept in steading-system.
+// A Log writes and reads the UsageEvents in steading-system.
 type Log struct {
-	// Client writes events, and reads claims and Placements from its cache.
+	// Client writes events, and reads Tenants, Environments and Placements from its cache.
 	Client client.Client
 	// Reader must be uncached, so that Provisioned sees every event.
 	Reader client.Reader
 }
 
-// An Entry is one transition of an environment.
+// An Entry holds the data of one transition of an environment.
 type Entry struct {
 	// Identity of the environment.
 	Identity   v1alpha1.Identity
@@ -42,7 +42,7 @@ type Entry struct {
 	Made time.Time
 	// Time is when the transition was observed.
 	Time time.Time
-	// Version deployed, if any.
+	// Version is the deployed version, if any.
 	Version string
 	// Context is the context that the environment runs on.
 	Context string
@@ -102,8 +102,8 @@ func (l Log) Record(ctx context.Context, e Entry) error {
 		strings.ToLower(string(e.Transition)))
 }
 
-// personOf returns the user whom an environment belongs to, as the plugin shows it, or "". It reads only caches, and ignores errors,
-// because recording the event matters more than its user.
+// personOf returns the user whom an environment belongs to, as the kubectl plugin shows it, or "". It reads only caches and ignores errors,
+// because recording the event is more important than recording its user.
 func (l Log) personOf(ctx context.Context, id v1alpha1.Identity) string {
 	placement, claim := &v1alpha1.Placement{}, framework.Metadata(steading.GroupVersion.WithKind(steading.EnvironmentKind))
 	_ = l.Client.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: names.Environment(id.Tenant, id.Environment)}, placement)

@@ -10,8 +10,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
-// notGrown returns the reason why a volume is smaller than its claim requests, or nil. The request changes immediately, but the capacity
-// only after the storage has been resized.
+// notGrown returns the reason why a volume is smaller than its PersistentVolumeClaim requests, or nil. The two can differ because the
+// request changes immediately, but the capacity changes only after the storage has been resized.
 func notGrown(c *corev1.PersistentVolumeClaim) *v1alpha1.Verdict {
 	has, wants := c.Status.Capacity.Storage(), c.Spec.Resources.Requests.Storage()
 	if has.IsZero() || has.Cmp(*wants) >= 0 {

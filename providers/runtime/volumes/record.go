@@ -1,7 +1,8 @@
 // Package volumes tracks which PersistentVolumeClaims hold a Release's data, and detects when they are deleted or replaced. It does no I/O.
 //
-// A volume is identified by the UID of its claim. Helm and StatefulSets recreate a deleted claim under the same name, and only the UID
-// shows that the new one is empty. The record retains the old UID until a restore has populated the new claim, or the loss is accepted.
+// A volume is identified by the UID of its PersistentVolumeClaim. Helm and StatefulSets recreate a deleted PersistentVolumeClaim under the
+// same name, and only the UID shows that the new volume is empty. The record in the Release's status retains the old UID until a restore
+// has populated the new volume, or the loss is accepted.
 package volumes
 
 import (
@@ -19,27 +20,29 @@ import (
 // maxRecorded limits the number of volumes in a Release's status. A backup has the same limit.
 const maxRecorded = 64
 
-// Observed is the current state that a record is compared with.
+// Observed holds the current state that a VolumeRecord is compared with.
 type Observed struct {
-	// Claims are the Release's volume claims. A namespace that is gone has none.
+	// Claims holds the Release's PersistentVolumeClaims. It is empty if the namespace is gone.
 	Claims []corev1.PersistentVolumeClaim
 	// Unwanted names the recorded volumes that the Release no longer deploys. Their deletion does not count as a loss.
 	Unwanted []string
-	// AcceptLoss accepts the loss of the volumes that are not intact, if it equals the record's Loss.
+	// AcceptLoss is the ID of a loss that the user has accepted. If it equals the record's Loss, the volumes that are not intact are
+	// dropped from the record.
 	AcceptLoss string
 }
 
-// Evaluate returns the updated record, without modifying the previous one. A nil record has no volumes.
+// Evaluate returns the updated record, without modifying the previous record. A nil record has no volumes.
 //
-// A claim is added to the record once it is bound, since it has no data before that. The first record therefore adopts the existing claims,
-// and has no loss.
+// A PersistentVolumeClaim is added to the record once it is bound, because it has no data before that. The first record therefore adopts
+// the existing PersistentVolumeClaims, and has no loss.
 func Evaluate(before *v1alpha1.VolumeRecord, o Observed) *v1alpha1.VolumeRecord {
 	now := &v1alpha1.VolumeRecord{}
 	if before != nil {
 		now.Claims = follow(before.Claims, o)
 	}
 	now.Loss = lossOf(now.Claims)
-	// No replacement can be created while the old claim is still being deleted.
+	// Accept a loss only after all deletions have finished: no replacement can be created while the old PersistentVolumeClaim is still
+	// being deleted.
 	if now.Loss != "" && now.Loss == o.AcceptLoss && len(now.Deleting()) == 0 {
 		now = &v1alpha1.VolumeRecord{Claims: now.With("")}
 	}
@@ -73,8 +76,8 @@ func follow(recorded []v1alpha1.RecordedVolume, o Observed) (all []v1alpha1.Reco
 	return all
 }
 
-// lossOf returns an ID for the set of volumes that are not intact. The ID does not change when their fates do, and is never reused for a
-// later loss.
+// lossOf returns an ID for the set of volumes that are not intact. The ID does not change when the Fate of those volumes changes, and is
+// never reused for a later loss.
 func lossOf(recorded []v1alpha1.RecordedVolume) string {
 	var uids []string
 	for _, v := range recorded {
@@ -89,7 +92,7 @@ func lossOf(recorded []v1alpha1.RecordedVolume) string {
 	return "lost-" + hex.EncodeToString(sum[:4])
 }
 
-// adopt adds the claims that may contain data and whose names are not recorded yet.
+// adopt adds to the record the PersistentVolumeClaims that may contain data and whose names are not recorded yet.
 func adopt(recorded []v1alpha1.RecordedVolume, claims []corev1.PersistentVolumeClaim) []v1alpha1.RecordedVolume {
 	for i := range claims {
 		c := &claims[i]

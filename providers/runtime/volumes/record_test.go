@@ -14,8 +14,8 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// claims parses words such as home:1, which is a bound claim with UID 1. An optional third part is "deleting", "pending", or the UID that
-// the claim replaces.
+// claims parses words such as home:1, which is a bound PersistentVolumeClaim named home with UID 1. An optional third part is "deleting",
+// "pending", or the UID of the PersistentVolumeClaim that this one replaces.
 func claims(text string) (all []corev1.PersistentVolumeClaim) {
 	for word := range strings.FieldsSeq(text) {
 		parts := strings.Split(word+":", ":")

@@ -15,28 +15,28 @@ type Backups struct {
 	Circumstances
 	MiB   int `json:"mib"`
 	Pairs int `json:"pairs"`
-	// Out and Back compare the mover with tar, gzip, age and curl.
+	// Out is the backup and Back is the restore. Both compare the mover with a pipeline of tar, gzip, age and curl.
 	Out  Transfer `json:"out"`
 	Back Transfer `json:"back"`
-	// PeakMiB is the most resident memory of a mover.
+	// PeakMiB is the peak resident memory of a mover.
 	PeakMiB float64 `json:"peakMiB"`
 	Restic  *Restic `json:"restic,omitempty"`
 	Rclone  *Rclone `json:"rclone,omitempty"`
 	Pause   *Pause  `json:"pause,omitempty"`
-	// StackPause is the pause of two services with a volume each, and no dump.
+	// StackPause holds the backup pause of an environment with two services, which have a volume each and no dump.
 	StackPause *Pause `json:"stackPause,omitempty"`
 }
 
-// Restic compares the mover with restic, on a volume of many files.
+// Restic holds a comparison of the mover with restic, on a volume of many files.
 type Restic struct {
 	Files int `json:"files"`
-	// Second follows a change to a hundredth of the files. Restore is of that backup.
+	// First is the first backup. Second is the backup after 1% of the files have changed, and Restore is the restore of that second backup.
 	First   Race `json:"first"`
 	Second  Race `json:"second"`
 	Restore Race `json:"restore"`
-	// TenthSeconds is the mover's first backup of a tenth of the files.
+	// TenthSeconds is the duration of the mover's first backup of a tenth of the files.
 	TenthSeconds float64 `json:"tenthSeconds"`
-	// Large is the second backup of one file, of which a hundredth was changed in place.
+	// Large is the second backup of one file of LargeMiB, after 1% of the file was changed in place.
 	LargeMiB int  `json:"largeMiB"`
 	Large    Race `json:"large"`
 }
@@ -47,7 +47,7 @@ type Race struct {
 	Restic Cost `json:"restic"`
 }
 
-// A Cost is the time of a backup or a restore, and the bytes that it has stored.
+// A Cost holds the duration of a backup or a restore, and the number of bytes that it stored.
 type Cost struct {
 	Seconds float64 `json:"seconds"`
 	Bytes   int64   `json:"bytes"`
@@ -57,7 +57,7 @@ type Cost struct {
 type Pause struct {
 	Frozen float64 `json:"frozen"`
 	Export float64 `json:"export"`
-	// Measured is nil if the circumstances are those of the other backups.
+	// Measured describes when and where the pause was measured. It is nil if that is the same as for the other backup measurements.
 	Measured *Circumstances `json:"measured,omitempty"`
 }
 
@@ -85,7 +85,8 @@ func (r *Restic) goals(t *strings.Builder) {
 	row(t, "first backup: time against a backup of a tenth as many files", "<= 10", fmt.Sprintf("%.1f", growth), growth <= 10)
 }
 
-// A Transfer is the pair of runs with the median ratio, in seconds.
+// A Transfer holds the durations, in seconds, of the mover (Unit) and of the baseline (ByHand). They come from the pair of runs with the
+// median ratio.
 type Transfer struct {
 	Unit   float64 `json:"unit"`
 	ByHand float64 `json:"byHand"`

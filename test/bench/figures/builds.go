@@ -17,9 +17,9 @@ type Builds struct {
 // Rebuilds holds the measurements of rebuilding after one file in the build context has changed.
 type Rebuilds struct {
 	Files int `json:"files"`
-	// Sent is how many files the last one sent to the builder.
+	// Sent is the number of files that the last rebuild sent to the builder.
 	Sent int `json:"sent"`
-	// Took is until the image is pushed. Outside is the same up with the local docker.
+	// Took is the time until the image is pushed. Its baseline is the same up with the local docker.
 	Took Latency `json:"took"`
 }
 

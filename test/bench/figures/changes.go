@@ -12,22 +12,24 @@ const (
 	goalChangeRequests = 120
 )
 
-// Changes are the everyday commands on a stack of three servers, on a real node and with Crossplane's default circuit breaker.
+// Changes holds the timings of common commands on a compose project with three servers, on a real node and with Crossplane's default
+// circuit breaker.
 type Changes struct {
 	Circumstances
 	Rounds int `json:"rounds"`
-	// Change gives one service another variable, ten times in a row. Outside is docker compose up --wait.
+	// Change is the time to change a variable of one service, measured ten times in a row. Its baseline is docker compose up --wait.
 	Change Latency `json:"change"`
-	// First and Tenth are the seconds of two of those changes.
+	// First and Tenth are the durations of the first and the tenth change, in seconds.
 	First float64 `json:"first"`
 	Tenth float64 `json:"tenth"`
-	// BreakerOpenedAt is the number of the change during which the breaker opened. Zero: it stayed closed.
+	// BreakerOpenedAt is the number of the change during which the circuit breaker opened, or zero if it stayed closed.
 	BreakerOpenedAt int `json:"breakerOpenedAt"`
 	// Requests is the number of requests by the platform's accounts for one change, excluding watches and leases.
 	Requests float64 `json:"requests"`
-	// Down stops the stack. Outside is docker compose down.
+	// Down is the time to stop the services. Its baseline is docker compose down.
 	Down Latency `json:"down"`
-	// Clone copies an existing backup with 100 MiB, until the copy runs. Outside is the first up of its source.
+	// Clone is the time until an environment cloned from an existing 100 MiB backup runs. Its baseline is the first up of the source
+	// environment.
 	Clone Latency `json:"clone"`
 }
 

@@ -9,14 +9,14 @@ import (
 // goalCall is the maximum duration of an engine's call, as a multiple of the equivalent manual command.
 const goalCall = 1.1
 
-// Engines is what was measured of provider-engine. Docker and Bare are absent without root.
+// Engines holds the measurements of provider-engine. Docker and Bare are nil if the benchmark ran without root.
 type Engines struct {
 	Docker *Comparison `json:"docker,omitempty"`
 	Bare   *Comparison `json:"bare,omitempty"`
 	Fleet  *Fleet      `json:"fleet,omitempty"`
 }
 
-// A Comparison of an engine's calls with commands that do the same.
+// A Comparison holds the timings of an engine's calls and of the equivalent manual commands.
 type Comparison struct {
 	Circumstances
 
@@ -29,17 +29,17 @@ type Call struct {
 	Name   string      `json:"name"`
 	Engine Percentiles `json:"engine"`
 	ByHand Percentiles `json:"byHand"`
-	// Unconfined is the time of the manual command for a unit that has only a root directory and limits.
+	// Unconfined is the time of the manual command for a systemd unit that has only a root directory and resource limits.
 	Unconfined *Percentiles `json:"unconfined,omitempty"`
 }
 
-// A Fleet of idle workloads on mock nodes.
+// A Fleet holds the measurements of many idle workloads on mock nodes.
 type Fleet struct {
 	Circumstances
 
 	Nodes     int `json:"nodes"`
 	Workloads int `json:"workloads"`
-	// KiBEach includes what the mock nodes keep of a workload.
+	// KiBEach is the memory per workload. It includes the data that the mock nodes store for the workload.
 	KiBEach float64 `json:"KiBEach"`
 	// Changed is the number of objects that changed within QuietMinutes.
 	Changed      int     `json:"changed"`

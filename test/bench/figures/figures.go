@@ -10,11 +10,11 @@ import (
 	"time"
 )
 
-// Run is one run of the benchmarks. What it did not measure is absent.
+// Run holds the results of one run of the benchmarks. The fields of parts that were not measured are empty.
 type Run struct {
 	// Circumstances apply to all measurements except those of the runners.
 	Circumstances
-	// Sizes of the run.
+	// Sizes holds the parameters of the run.
 	Sizes Sizes `json:"sizes"`
 
 	// Ready is the latency from applying a claim until the Environment is ready, one environment at a time.
@@ -23,32 +23,32 @@ type Run struct {
 	Gone []Latency `json:"gone"`
 	// Tokens is the number of Crossplane's circuit breaker tokens that a composite uses while its environment is created.
 	Tokens []Tokens `json:"tokens"`
-	// Bursts of environments that are applied at once.
+	// Bursts holds the measurements of applying many environments at once.
 	Bursts []Burst `json:"bursts"`
 	// BurstAlone holds the circumstances of Bursts, if they were measured in a run of their own.
 	BurstAlone *Circumstances `json:"burstAlone,omitempty"`
 	// Quiet records the changes on an idle platform.
 	Quiet []Quiet `json:"quiet"`
-	// Function is one call of the function in process.
+	// Function holds the timing of one in-process call of the composition function.
 	Function *Function `json:"function,omitempty"`
-	// Memory of the provider.
+	// Memory holds the measurements of provider-runtime's memory.
 	Memory []Memory `json:"memory"`
 
-	// Runners is what was measured of runner pools.
+	// Runners holds the measurements of runner pools.
 	Runners *Runners `json:"runners,omitempty"`
-	// Forge is what was measured of pools with the real Gitea.
+	// Forge holds the measurements of runner pools with a real Gitea server.
 	Forge *Forge `json:"forge,omitempty"`
-	// Images is what was measured on a real node.
+	// Images holds the measurements of environments with their own images, on a real node.
 	Images *Images `json:"images,omitempty"`
-	// Sync is what was measured of a project's folder.
+	// Sync holds the measurements of syncing a project's directory.
 	Sync *Sync `json:"sync,omitempty"`
-	// Builds is what was measured of builds in the cluster.
+	// Builds holds the measurements of in-cluster image builds.
 	Builds *Builds `json:"builds,omitempty"`
-	// Stack is what was measured of a compose file.
+	// Stack holds the measurements of starting a compose project.
 	Stack *Stack `json:"stack,omitempty"`
-	// Changes is what was measured of changing, stopping and cloning a stack.
+	// Changes holds the measurements of changing, stopping and cloning a compose project.
 	Changes *Changes `json:"changes,omitempty"`
-	// SSH is what was measured of ssh and scp.
+	// SSH holds the measurements of ssh and scp.
 	SSH *SSH `json:"ssh,omitempty"`
 	// Login holds the measurements of commands that use the login service's tokens.
 	Login *Login `json:"login,omitempty"`
@@ -58,21 +58,21 @@ type Run struct {
 	Gate *Gate `json:"gate,omitempty"`
 	// Usage holds the measurements of usage aggregation.
 	Usage *Usage `json:"usage,omitempty"`
-	// Night is what was measured of scheduled backups.
+	// Night holds the measurements of scheduled backups.
 	Night *Night `json:"night,omitempty"`
-	// Backups is what was measured of the mover.
+	// Backups holds the measurements of the mover, which copies backup data.
 	Backups *Backups `json:"backups,omitempty"`
-	// Engines is what was measured of provider-engine.
+	// Engines holds the measurements of provider-engine.
 	Engines *Engines `json:"engines,omitempty"`
 }
 
 // Circumstances describe when, where and with which versions a measurement was taken.
 type Circumstances struct {
-	// Date of the run.
+	// Date is the date of the run.
 	Date string `json:"date,omitempty"`
-	// Machine that it ran on.
+	// Machine is the machine on which the benchmark ran.
 	Machine Machine `json:"machine"`
-	// Versions of what was measured, by name.
+	// Versions holds the version of each measured component, by name.
 	Versions map[string]string `json:"versions,omitempty"`
 }
 
@@ -86,7 +86,7 @@ type Machine struct {
 	LoadAtEnd   string  `json:"loadAtEnd"`
 }
 
-// Sizes of a run.
+// Sizes holds the parameters of a run.
 type Sizes struct {
 	// Rounds is the number of rounds for each latency.
 	Rounds int `json:"rounds"`
@@ -96,8 +96,8 @@ type Sizes struct {
 	QuietMinutes float64 `json:"quietMinutes"`
 }
 
-// A Latency compares the time on the platform with the time of the same operation outside it, in seconds. Each round runs both in sequence.
-// Added is the difference within a round.
+// A Latency holds the time of an operation on the platform, and the time of the same operation without the platform, in seconds. The latter
+// is the baseline, and is stored in Outside. Each round runs both in sequence, and Added is their difference within a round.
 type Latency struct {
 	Idle     int         `json:"idle"`
 	Platform Percentiles `json:"platform"`
@@ -105,31 +105,31 @@ type Latency struct {
 	Added    Percentiles `json:"added"`
 }
 
-// Percentiles in seconds.
+// Percentiles holds percentiles of a duration, in seconds.
 type Percentiles struct {
 	P50 float64 `json:"p50"`
 	P95 float64 `json:"p95"`
 }
 
-// Tokens counts circuit breaker tokens. A composite has 100, and regains one per second.
+// Tokens holds the number of tokens of Crossplane's circuit breaker that were used. A composite has 100 tokens, and regains one per second.
 type Tokens struct {
 	Idle int     `json:"idle"`
 	Mean float64 `json:"mean"`
 	Max  float64 `json:"max"`
 }
 
-// A Burst is the time until all environments of a burst were ready, in seconds.
+// A Burst holds the measurements of creating many environments at once. Its times are the seconds until all environments were ready.
 type Burst struct {
 	Environments int `json:"environments"`
 	// Idle is the number of idle environments before the burst.
 	Idle     int     `json:"idle"`
 	Platform float64 `json:"platform"`
 	Outside  float64 `json:"outside"`
-	// Floor is the time of as many claims that compose three ConfigMaps each. Zero: it was not measured.
+	// Floor is the time for the same number of minimal claims, which compose three ConfigMaps each. It is zero if it was not measured.
 	Floor float64 `json:"floor,omitempty"`
 	// Breakers is the number of composites' circuit breakers that opened during the burst.
 	Breakers int `json:"breakers"`
-	// Requests to the API server, for each environment.
+	// Requests counts the requests to the API server per environment.
 	Requests Requests `json:"requests"`
 }
 
@@ -137,17 +137,17 @@ type Burst struct {
 type Requests struct {
 	// Crossplane counts the requests of Crossplane, which turns claims into managed resources and propagates their status.
 	Crossplane float64 `json:"crossplane"`
-	// Provider is provider-runtime.
+	// Provider counts the requests of provider-runtime.
 	Provider float64 `json:"provider"`
-	// Helm counts Helm's requests on the platform, which are sent as the environments' deployers.
+	// Helm counts Helm's requests on the platform, which are sent with each environment's deployer ServiceAccount.
 	Helm float64 `json:"helm"`
-	// Outside counts all requests of the bare loop.
+	// Outside counts all requests of the baseline, a Go loop that creates the same namespaces and Helm releases.
 	Outside float64 `json:"outside"`
-	// Floor counts Crossplane's requests for a claim of the floor.
+	// Floor counts Crossplane's requests for a minimal claim, which composes three ConfigMaps.
 	Floor float64 `json:"floor,omitempty"`
 }
 
-// Together returns the requests of the platform.
+// Together returns the sum of the requests of Crossplane, provider-runtime and Helm.
 func (r Requests) Together() float64 { return r.Crossplane + r.Provider + r.Helm }
 
 // Quiet records what changed while the platform was idle.
@@ -158,17 +158,17 @@ type Quiet struct {
 	Changed int `json:"changed"`
 	// Breakers is the number of circuit breakers that opened: Crossplane's for composites, and the provider's for targets.
 	Breakers int `json:"breakers"`
-	// Examples of what changed.
+	// Examples lists some of the objects that changed.
 	Examples []string `json:"examples,omitempty"`
 }
 
-// Function is a call of the function in process.
+// Function holds the timing of an in-process call of the composition function.
 type Function struct {
 	Children        int     `json:"children"`
 	P99Milliseconds float64 `json:"p99Milliseconds"`
 }
 
-// Memory of the provider's process.
+// Memory holds a measurement of provider-runtime's memory.
 type Memory struct {
 	Environments     int     `json:"environments"`
 	ManagedResources int     `json:"managedResources"`

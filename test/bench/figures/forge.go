@@ -5,20 +5,20 @@ import (
 	"strings"
 )
 
-// goalFirstStep is what a pool may add to the wait for a job's first step, in seconds.
+// goalFirstStep is the maximum delay, in seconds, that a runner pool may add before a job's first step.
 const goalFirstStep = 1
 
-// Forge has the times from a push to a job's first step, with the real Gitea on a real node.
+// Forge holds the times from a git push to a job's first step, with a real Gitea server on a real node.
 type Forge struct {
 	Circumstances
 	Rounds      int `json:"rounds"`
 	PollSeconds int `json:"pollSeconds"`
-	// Idle is a runner that belongs to no pool, and waits for jobs.
+	// Idle is the time with a runner that belongs to no pool, and is already waiting for jobs.
 	Idle Percentiles `json:"idle"`
-	// Spare is a pool with a spare, and Fresh one without.
+	// Spare is the time with a pool that has a spare runner. Fresh is the time with a pool that has none.
 	Spare Percentiles `json:"spare"`
 	Fresh Percentiles `json:"fresh"`
-	// Pod is from the creation of a plain pod to its command.
+	// Pod is the time from the creation of a plain pod until its command runs.
 	Pod Percentiles `json:"pod"`
 }
 

@@ -12,21 +12,22 @@ const (
 	goalWakeAdded      = 1.0 // seconds
 )
 
-// Gate compares a route through Traefik and the gate, with sign-in required, against the same route through Traefik alone.
+// Gate holds a comparison of two routes: one through Traefik and the auth proxy (gate) with sign-in required, and one through Traefik
+// alone.
 type Gate struct {
 	Circumstances
-	// Request is one request at a time. Outside is the route without the gate.
+	// Request is the latency of one request at a time. Its baseline is the route without the gate.
 	Request  Latency `json:"request"`
 	Requests int     `json:"requests"`
-	// Gated and Direct are requests a second on Connections connections.
+	// Gated and Direct are the requests per second with and without the gate. Connections is the number of connections used.
 	Gated       float64 `json:"gated"`
 	Direct      float64 `json:"direct"`
 	Connections int     `json:"connections"`
-	// MiB is the most memory that the gate had with Hosts hosts, each in an environment of its own, under that load.
+	// MiB is the gate's peak memory under that load. Hosts is the number of hostnames that it served, each in a separate environment.
 	MiB   float64 `json:"mib"`
 	Hosts int     `json:"hosts"`
-	// Wake is from a request to an idle environment to its answer, on a real node. Outside is a start until the claim is ready.
-	// Both are without the time from the pod's creation to its readiness.
+	// Wake is the time until an idle environment responds to the request that starts it, on a real node. Its baseline is the time from an
+	// explicit start until the claim is ready. Both exclude the time from the pod's creation to its readiness.
 	Wake  *Latency `json:"wake,omitempty"`
 	Wakes int      `json:"wakes,omitempty"`
 }

@@ -12,15 +12,15 @@ const (
 	goalShellStop = 1.0 // seconds
 )
 
-// Images is an environment with its own image on a real node. Outside is a plain Deployment of a web server.
+// Images holds the timings of an environment with its own image, on a real node. The baseline is a plain Deployment of a web server.
 type Images struct {
 	Circumstances
 	Rounds int `json:"rounds"`
-	// Create, Start and Stop are of that web server with a ready check.
+	// Create, Start and Stop are measured with a web server that has a readiness check.
 	Create Latency `json:"create"`
 	Start  Latency `json:"start"`
 	Stop   Latency `json:"stop"`
-	// ShellStop is the stop of an image that starts a shell.
+	// ShellStop is the time to stop an environment whose image starts a shell.
 	ShellStop Percentiles `json:"shellStop"`
 }
 

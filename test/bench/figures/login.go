@@ -6,13 +6,14 @@ import (
 	"strings"
 )
 
-// Login holds the times of commands that use a valid token from kubectl steading login. Outside is the same with a client certificate.
+// Login holds the times of commands that use a valid token from kubectl steading login. The baseline is the same command with a client
+// certificate.
 type Login struct {
 	Circumstances
 	Rounds int `json:"rounds"`
-	// Plugin is kubectl steading status.
+	// Plugin is the time of kubectl steading status.
 	Plugin Latency `json:"plugin"`
-	// Kubectl is kubectl get environments, which starts the plugin for its token.
+	// Kubectl is the time of kubectl get environments, which runs the plugin to get its token.
 	Kubectl Latency `json:"kubectl"`
 }
 

@@ -5,17 +5,17 @@ import (
 	"strings"
 )
 
-// A Night is the scheduled backup of many environments that are due at the same minute.
+// A Night holds the measurements of the scheduled backups of many environments that are due at the same minute.
 type Night struct {
 	Circumstances
 	Environments int `json:"environments"`
-	// Seconds from that minute until all bundles are verified and all environments have resumed.
+	// Seconds is the time from the scheduled minute until all backups are verified and all environments have resumed.
 	Seconds float64 `json:"seconds"`
-	// MedianPause and LongestPause are the seconds that the exports report.
+	// MedianPause and LongestPause are the pauses that the exports report, in seconds.
 	MedianPause  int64 `json:"medianPause"`
 	LongestPause int64 `json:"longestPause"`
-	// Backup, Runtime and Crossplane are each component's requests per environment, excluding watches. Runtime includes the deployer's
-	// requests.
+	// Backup, Runtime and Crossplane are the requests per environment of provider-backup, provider-runtime and Crossplane, excluding
+	// watches. Runtime includes the requests of the deployer ServiceAccounts.
 	Backup     float64 `json:"backupRequests"`
 	Runtime    float64 `json:"runtimeRequests"`
 	Crossplane float64 `json:"crossplaneRequests"`

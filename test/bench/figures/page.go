@@ -12,10 +12,11 @@ type Page struct {
 	Circumstances
 	People       int `json:"people"`
 	Environments int `json:"environments"`
-	// MiB is the peak memory of the process while every user had the list open and Changes environments changed.
+	// MiB is the login service's peak memory while every user had the list open. Changes is the number of environments that changed during
+	// that time.
 	MiB     float64 `json:"mib"`
 	Changes int     `json:"changes"`
-	// Pages is the number of open pages when the service rejected another, and FullMiB is the peak memory until then.
+	// Pages is the number of pages that were open when the login service first rejected a page. FullMiB is the peak memory until then.
 	Pages   int     `json:"pages"`
 	FullMiB float64 `json:"fullMiB"`
 }

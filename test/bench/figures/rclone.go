@@ -5,15 +5,15 @@ import (
 	"strings"
 )
 
-// Rclone compares the recipe s3 with rclone copy, on a bucket with many small objects and a large one.
+// Rclone holds a comparison of the backup recipe s3 with rclone copy, on a bucket with many small objects and one large object.
 type Rclone struct {
 	Circumstances
 	Objects  int `json:"objects"`
 	LargeMiB int `json:"largeMiB"`
-	// Backup and Restore have rclone's time as ByHand.
+	// In Backup and Restore, the field ByHand holds rclone's time.
 	Backup  Transfer `json:"backup"`
 	Restore Transfer `json:"restore"`
-	// PeakMiB is the most resident memory of the mover.
+	// PeakMiB is the peak resident memory of the mover.
 	PeakMiB float64 `json:"peakMiB"`
 }
 

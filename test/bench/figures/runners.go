@@ -11,21 +11,21 @@ import (
 // Runners holds the measurements of runner pools, against a fake Forgejo on the same machine.
 type Runners struct {
 	Circumstances
-	// Rounds of the latency.
+	// Rounds is the number of rounds in which Spawn was measured.
 	Rounds int `json:"rounds"`
 	// PollSeconds is the poll interval of all pools.
 	PollSeconds float64 `json:"pollSeconds"`
-	// Spawn is from the server's answer with a new job in its queue until its runner is registered and its child is seen, in
-	// seconds; one job at a time.
+	// Spawn is the time, in seconds, from the Forgejo response that first lists a job until the job's runner is registered and its
+	// Kubernetes Job is seen. It is measured with one job at a time.
 	Spawn Percentiles `json:"spawn"`
-	// Calls of the server's API.
+	// Calls holds the numbers of calls to Forgejo's API.
 	Calls []Calls `json:"calls"`
 	// Queue holds the measurements of a long queue.
 	Queue *Queue `json:"queue,omitempty"`
 }
 
-// Calls counts the calls to the server's API per minute, by a number of pools that share a server, a scope and a token. The runners' own
-// calls are not counted.
+// Calls holds the calls per minute to Forgejo's API, for a number of pools that share a server, a scope and a token. The runners' own calls
+// are not counted.
 type Calls struct {
 	Pools int `json:"pools"`
 	// Minutes is the length of each counting window.
@@ -33,26 +33,26 @@ type Calls struct {
 	// Idle is measured with an empty queue, and Load with a queue that always has jobs. Both are keyed by route.
 	Idle map[string]float64 `json:"idle"`
 	Load map[string]float64 `json:"load"`
-	// Jobs that ran under load.
+	// Jobs is the number of jobs that ran under load.
 	Jobs int `json:"jobs"`
 }
 
-// routeJobs lists the queue.
+// routeJobs is the API route that lists the queued jobs.
 const routeJobs = "jobs"
 
 // Queue holds the results for a queue that is longer than a pool's maximum.
 type Queue struct {
 	Jobs int `json:"jobs"`
 	Max  int `json:"max"`
-	// PeakRegistrations is the highest number of concurrent registrations on the server, and PeakChildren the highest number of
-	// concurrently unfinished children.
+	// PeakRegistrations is the highest number of concurrent runner registrations on Forgejo. PeakChildren is the highest number of
+	// concurrently unfinished Kubernetes Jobs.
 	PeakRegistrations int `json:"peakRegistrations"`
 	PeakChildren      int `json:"peakChildren"`
-	// Spawn is the time from the response that lists the queue until each of the first Max children is seen, in seconds.
+	// Spawn is the time from the response that lists the queue until each of the first Max Kubernetes Jobs is seen, in seconds.
 	Spawn Percentiles `json:"spawn"`
-	// Seconds from the first job queued until the last was reported.
+	// Seconds is the time from queuing the first job until the last job reported its result.
 	Seconds float64 `json:"seconds"`
-	// Once is how many jobs succeeded and were given to one runner.
+	// Once is the number of jobs that succeeded and were given to exactly one runner.
 	Once int `json:"once"`
 	// Runners is the number of runners created. The following fields are the cost per runner: calls to the server's API, and requests to
 	// the Kubernetes API server, excluding watches.
@@ -79,7 +79,7 @@ func (r *Runners) listings(t *strings.Builder) {
 	}
 	for _, c := range r.Calls {
 		for what, calls := range c.each() {
-			// Allow one extra poll, because the window may open just before one.
+			// Allow one extra poll, because the counting window may begin just before a poll.
 			polls := c.Minutes*60/r.PollSeconds + 1
 			n := calls[routeJobs] * c.Minutes
 			row(t, fmt.Sprintf("job listings per poll interval, %s, %s", plural(c.Pools, "pool"), what), "1",

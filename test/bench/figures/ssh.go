@@ -5,13 +5,14 @@ import (
 	"strings"
 )
 
-// SSH is OpenSSH's clients against the agent. Outside is OpenSSH's server in the same container, behind a running kubectl port-forward.
+// SSH holds the timings of OpenSSH's clients against the in-pod agent. The baseline is OpenSSH's server in the same container, behind a
+// running kubectl port-forward.
 type SSH struct {
 	Circumstances
 	Rounds int `json:"rounds"`
-	// MiB is the size of the file.
+	// MiB is the size of the transferred file.
 	MiB int `json:"mib"`
-	// Command is a new connection that runs true.
+	// Command is the time to open a new connection and run the command true.
 	Command  Latency `json:"command"`
 	Upload   Latency `json:"upload"`
 	Download Latency `json:"download"`

@@ -7,15 +7,17 @@ import (
 
 const (
 	goalStackFactor = 1.5
-	// goalFirstAdded leaves a new stack room for the push, the pull and its volumes.
+	// goalFirstAdded is the time that the first up of a compose project may add to the baseline. It allows for the image push, the pull and
+	// the creation of volumes.
 	goalFirstAdded = 5.0 // seconds
 )
 
-// Stack is a compose file on a real node. Outside is docker compose up --wait on a docker host.
+// Stack holds the timings of a compose project on a real node. The baseline is docker compose up --wait on a docker host.
 type Stack struct {
 	Circumstances
 	Rounds int `json:"rounds"`
-	// First creates it, and Again starts it after down. The platform's times end with the web server's first answer.
+	// First is the time of the first up, and Again is the time of an up after down. The platform's times end with the web server's first
+	// response.
 	First Latency `json:"first"`
 	Again Latency `json:"again"`
 }

@@ -7,24 +7,24 @@ import (
 
 const goalEditFactor, goalLargeEditFactor = 0.5, 3
 
-// Sync is the project's folder on a real node.
+// Sync holds the timings of syncing a project's directory, on a real node.
 type Sync struct {
 	Circumstances
 	Rounds int `json:"rounds"`
-	// Edit is from a saved file to the updated response. Outside is docker compose watch.
+	// Edit is the time from saving a file until the response reflects the edit. Its baseline is docker compose watch.
 	Edit Latency `json:"edit"`
-	// LargeEdit is the same edit in a project that also has the files of Large. Outside is that edit without them. It is nil in earlier
-	// runs.
+	// LargeEdit is the time of the same edit in a project that also has the files of Large. Its baseline is the edit without those files.
+	// It is nil in the results of earlier runs.
 	LargeEdit *Latency `json:"largeEdit,omitempty"`
 	// Large has ten times the files of Small.
 	Small Copies `json:"small"`
 	Large Copies `json:"large"`
 }
 
-// Copies are those of one tree. Outside is rsync through kubectl exec.
+// Copies holds the timings of copying one directory tree. The baseline is rsync through kubectl exec.
 type Copies struct {
 	Files int `json:"files"`
-	// First copies all files, and Check finds no change.
+	// First is the time to copy all files. Check is the time of a sync that finds no change.
 	First Latency `json:"first"`
 	Check Latency `json:"check"`
 }

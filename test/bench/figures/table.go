@@ -13,10 +13,10 @@ import (
 const (
 	goalReady    = 2.0  // seconds, p95
 	goalGone     = 3.0  // seconds, p95
-	goalBurst    = 1.5  // times the floor and the bare loop together
-	goalTokens   = 50.0 // of Crossplane's breaker
+	goalBurst    = 1.5  // multiple of the two baselines together: minimal claims and the Go loop
+	goalTokens   = 50.0 // tokens of Crossplane's circuit breaker
 	goalFunction = 2.0  // milliseconds, p99
-	goalMemory   = 50.0 // KiB a managed resource
+	goalMemory   = 50.0 // KiB per managed resource
 	goalSpawn    = 0.3  // seconds, p95
 )
 
@@ -154,7 +154,7 @@ func (r *Run) latencies(t *strings.Builder, title string, all []Latency) {
 
 func (r *Run) requests(t *strings.Builder) {
 	if !slices.ContainsFunc(r.Bursts, func(b Burst) bool { return b.Requests.Crossplane > 0 }) {
-		return // Older figures do not have them.
+		return // Older results do not have these measurements.
 	}
 	t.WriteString("\n## API requests\n\nThe table counts the requests to the API server for each environment of a burst, excluding watches and leases. ")
 	t.WriteString("A burst spends most of its time in the API server.\n\n")

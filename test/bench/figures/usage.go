@@ -6,13 +6,14 @@ import (
 	"strings"
 )
 
-// Usage is the arithmetic of a year of environments that stop each night, in process. Times are medians, in seconds.
+// Usage holds the in-process timings of aggregating a year of usage, for environments that stop each night. Times are medians, in seconds.
 type Usage struct {
 	Circumstances
 	Environments int `json:"environments"`
 	Events       int `json:"events"`
 	Rounds       int `json:"rounds"`
-	// Count turns the events into days, Decode reads the days from MiB of JSON, and Sum adds them up.
+	// Count is the time to turn the usage events into days, Decode the time to read the days from JSON, and Sum the time to add them up.
+	// MiB is the size of that JSON.
 	Count  float64 `json:"count"`
 	Decode float64 `json:"decode"`
 	Sum    float64 `json:"sum"`

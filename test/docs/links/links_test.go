@@ -22,11 +22,12 @@ var (
 	link        = regexp.MustCompile(`\]\(([^):\s]+)\)`)
 	heading     = regexp.MustCompile(`(?m)^#+ (.*)$`)
 	punctuation = regexp.MustCompile(`[^\pL\pN _-]`)
-	// mention matches a path from the top of the tree, but not the end of a longer path or of a foreign URL.
+	// mention matches a documentation path relative to the root of the source tree. It does not match the end of a longer path, or of
+	// another project's URL.
 	mention = regexp.MustCompile(`(?:^|[^\w/-]|\.\./|steading/blob/main/)((?:docs|contributing)/[\w/-]+\.(?:md|yaml|json|png)(?:#[\w-]+)?)`)
 )
 
-// unchecked are the outputs of builds, and files that name pages of other trees.
+// unchecked lists the paths that are not checked: build outputs, and files that name pages of other source trees.
 var unchecked = []string{".git", ".local", "bin", "dist", "test/docs/links", "test/upgrade/surface/names_test.go"}
 
 func TestLinksLeadSomewhere(t *testing.T) {
@@ -68,11 +69,11 @@ func broken(t *testing.T, tree fs.FS) (all []string) {
 	return all
 }
 
-// targets returns what a file refers to, as paths from the top of the tree.
+// targets returns the paths that a file refers to, relative to the root of the source tree.
 func targets(name, text string) (all []string) {
 	for line := range strings.Lines(text) {
 		if !strings.Contains(line, "docs/") && !strings.Contains(line, "contributing/") {
-			continue // The expression takes seconds for the whole tree.
+			continue // Skip early: matching every line of the tree takes seconds.
 		}
 		for _, m := range mention.FindAllStringSubmatch(line, -1) {
 			all = append(all, m[1])
@@ -116,7 +117,7 @@ func files(t *testing.T, tree fs.FS, dir string) (all []string) {
 	return all
 }
 
-// read returns a file's text. A binary file has none.
+// read returns a file's text, or "" for a binary file.
 func read(t *testing.T, tree fs.FS, name string) string {
 	t.Helper()
 	raw, err := fs.ReadFile(tree, name)

@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// A definition has the parts of a CRD or an XRD that the field reference shows.
+// A definition holds the parts of a CRD or an XRD that the field reference shows.
 type definition struct {
 	Spec struct {
 		extv1.CustomResourceDefinitionSpec `json:",inline"`
@@ -68,13 +68,13 @@ func describeKind(raw []byte) (string, error) {
 	return out.String(), nil
 }
 
-// crossplaneFields are the same in every kind, and Crossplane documents them.
+// crossplaneFields lists the fields that the reference omits, because they are the same in every kind and Crossplane documents them.
 var crossplaneFields = []string{
 	"spec.managementPolicies", "spec.providerConfigRef", "spec.writeConnectionSecretToRef",
 	"status.conditions", "status.lastHandledReconcileAt", "status.observedGeneration", "status.users",
 }
 
-// markdown escapes what would otherwise be a tag, emphasis or the end of a cell.
+// markdown escapes the characters that Markdown would interpret as an HTML tag, emphasis or the end of a table cell.
 var markdown = strings.NewReplacer("<", `\<`, "*", `\*`, "|", `\|`)
 
 // fieldRows returns a row for every field below path, each followed by its own fields.

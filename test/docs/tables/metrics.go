@@ -13,7 +13,7 @@ import (
 	"strings"
 )
 
-// A metric that a source registers.
+// A metric describes a Prometheus metric that a source file registers.
 type metric struct {
 	name, kind, help string
 	labels           []string

@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// A reason as docs/reasons.yaml explains it.
+// A reason is an entry of docs/reasons.yaml.
 type reason struct {
 	// Conditions lists the conditions that may have this reason.
 	Conditions []string `json:"conditions"`
@@ -24,7 +24,7 @@ type reason struct {
 	// Do is the remedy. It is empty if no action is needed.
 	Do string `json:"do,omitempty"`
 
-	// The head of docs/reasons.yaml explains these fields.
+	// The header of docs/reasons.yaml explains these fields.
 	Class     class                  `json:"class,omitempty"`
 	Routine   bool                   `json:"routine,omitempty"`
 	Secondary bool                   `json:"secondary,omitempty"`
@@ -49,7 +49,7 @@ func readReasons(top string) (map[string]reason, error) {
 	return r, nil
 }
 
-// A constant of the API, and its value.
+// A constant holds the name and the value of an API constant.
 type constant struct{ name, value string }
 
 // constants returns the constants in apis/v1alpha1/conditions.go whose names start with prefix, in order.
@@ -103,7 +103,7 @@ func reasonsTable(top string) (string, error) {
 	return out.String(), nil
 }
 
-// agree checks that every constant is explained, and that nothing else is.
+// agree checks that docs/reasons.yaml explains every reason constant of the API, and nothing else.
 func agree(reasons map[string]reason, consts, conditions []constant) error {
 	var wrong []string
 	known := map[string]bool{}

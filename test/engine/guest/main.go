@@ -51,7 +51,7 @@ func limits() string {
 	return limit("cpu.max", "cpu/cpu.cfs_quota_us") + " " + limit("memory.max", "memory/memory.limit_in_bytes") + " " + limit("pids.max", "pids/pids.max")
 }
 
-// limit reads the file of either version of cgroups.
+// limit reads a cgroup limit from the cgroup v2 file, or else from the cgroup v1 file.
 func limit(v2, v1 string) string {
 	first, _, _ := strings.Cut(cmp.Or(read("/sys/fs/cgroup/"+v2), read("/sys/fs/cgroup/"+v1)), " ")
 	return first

@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// shares returns the CPU weight, the memory reservation and the four rates of one disk, as cgroup v2 writes them. The reservation
-// is "ignored" where cgroup v1 has none: recent kernels drop what is written to its soft limit.
+// shares returns the CPU weight, the memory reservation and the four I/O rate limits of one disk, in the format of cgroup v2. The
+// reservation is "ignored" if cgroup v1 does not have one, because recent kernels discard writes to the v1 soft limit.
 func shares() string {
 	weight, low := limit("cpu.weight", "cpu/cpu.shares"), limit("memory.low", "memory/memory.soft_limit_in_bytes")
 	if n, _ := strconv.ParseFloat(read("/sys/fs/cgroup/cpu/cpu.shares"), 64); n > 0 {

@@ -38,10 +38,10 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Start is when a server's clock begins.
+// Start is the initial time of a Server's fake clock.
 var Start = time.Date(2027, 1, 1, 0, 0, 0, 0, time.UTC)
 
-// A Server is also the client of its administrator.
+// A Server is a fake API server. It also serves as a client with administrator permissions.
 type Server struct {
 	client.WithWatch
 	Clock *clocktesting.FakeClock
@@ -72,7 +72,7 @@ func New(t *testing.T, given ...client.Object) *Server {
 		s.stamp(obj)
 		s.record(obj)
 	}
-	// This tracker does not maintain managed fields, which take most of the default tracker's time.
+	// Use a tracker that does not maintain managed fields, because they take most of the default tracker's time.
 	s.tracker = clienttesting.NewObjectTracker(scheme(), serializer.NewCodecFactory(scheme()).UniversalDecoder())
 	s.WithWatch = fake.NewClientBuilder().WithScheme(scheme()).WithObjectTracker(s.tracker).WithObjects(given...).
 		WithStatusSubresource(&runtimev1.Task{}, &backupv1.TenantExport{}, &backupv1.TenantRestore{}, &backupv1.Origin{},
@@ -108,7 +108,7 @@ func (s *Server) create(ctx context.Context, c client.WithWatch, obj client.Obje
 	return err
 }
 
-// apply can only create.
+// apply implements server-side apply, but only for creating an object.
 func (s *Server) apply(ctx context.Context, c client.WithWatch, config runtime.ApplyConfiguration, _ ...client.ApplyOption) error {
 	text, err := json.Marshal(config)
 	if err != nil {
@@ -140,7 +140,7 @@ func (s *Server) Left(t *testing.T) (left []string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	exists := map[types.UID]bool{}
-	for i, obj := range s.created { // An owner is older than its dependents.
+	for i, obj := range s.created { // Creation order visits each owner before its dependents.
 		now, _ := obj.DeepCopyObject().(client.Object)
 		err := s.Get(t.Context(), client.ObjectKeyFromObject(obj), now)
 		if client.IgnoreNotFound(err) != nil {

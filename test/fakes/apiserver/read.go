@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 )
 
-// The fake client encodes and decodes all that it reads. Typed objects are copied from the tracker instead, as a cache does.
+// Typed objects are copied directly from the tracker, as a cache does. The fake client would encode and decode everything that it reads.
 
 func resourceOf(obj runtime.Object) (schema.GroupVersionResource, schema.GroupVersionKind, error) {
 	kind, err := apiutil.GVKForObject(obj, scheme())

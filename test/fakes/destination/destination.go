@@ -23,10 +23,11 @@ import (
 	"github.com/steading-dev/steading/test/fakes/s3memory"
 )
 
-// keys are the same for all destinations, so that tests can share bundles.
+// keys returns the backup keys. They are the same for all destinations, so that tests can share backups.
 var keys = sync.OnceValues(bundle.GenerateKeys)
 
-// Objects returns the config, its Secrets keys and store, and the Tenant with its Home, whose UID is "tenant".
+// Objects returns provider-backup's config, the Secrets "keys" and "store" that it refers to, and the Tenant with its Home, whose UID is
+// "tenant".
 func Objects(t *testing.T, bucket *s3memory.Bucket) []client.Object {
 	t.Helper()
 	entries, err := keys()
@@ -62,7 +63,7 @@ func Archive(t *testing.T, file string) []byte {
 	return packed.Bytes()
 }
 
-// Seal stores a bundle of environment dev whose home has one file.
+// Seal stores a backup of the environment dev, whose home has one file.
 func Seal(t *testing.T, c *catalog.Catalog, export string, at time.Time, file string, edits ...func(*bundle.Manifest)) bundle.Manifest {
 	t.Helper()
 	m := bundle.Manifest{Claim: []byte(`{"apiVersion":"steading.dev/v1alpha1","kind":"Environment"}`), Info: bundle.Info{

@@ -1,5 +1,5 @@
-// Package disks simulates the volume claims in an environment's namespace. It evaluates them with provider-runtime's own logic, so that a
-// test of another provider gets the status that the environment's claim would report.
+// Package disks simulates the PersistentVolumeClaims in an environment's namespace. It evaluates them with provider-runtime's own logic, so
+// that a test of another provider gets the status that the Environment would report.
 package disks
 
 import (
@@ -15,14 +15,14 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/volumes"
 )
 
-// A Namespace has volume claims. The zero value has none.
+// A Namespace holds simulated PersistentVolumeClaims. The zero value has none.
 type Namespace struct {
 	claims []corev1.PersistentVolumeClaim
 	made   int
 	record *runtimev1.VolumeRecord
 }
 
-// Deploy creates the missing claims, as Helm does. Each is bound immediately, and has a new UID.
+// Deploy creates the missing PersistentVolumeClaims, as Helm does. Each is bound immediately, and has a new UID.
 func (n *Namespace) Deploy(claims ...string) {
 	for _, name := range claims {
 		if n.index(name) >= 0 {
@@ -36,19 +36,20 @@ func (n *Namespace) Deploy(claims ...string) {
 	}
 }
 
-// Delete deletes a claim that no pod uses.
+// Delete deletes a PersistentVolumeClaim that no pod uses.
 func (n *Namespace) Delete(claim string) {
 	n.claims = slices.DeleteFunc(n.claims, func(c corev1.PersistentVolumeClaim) bool { return c.Name == claim })
 }
 
-// Fill marks the replacements of all lost volumes, as a restore does when it finishes.
+// Fill marks the replacements of all lost volumes as restored, as a restore does when it finishes.
 func (n *Namespace) Fill() {
 	for _, lost := range n.record.Lost() {
 		n.claims[n.index(lost.Name)].Annotations = map[string]string{names.AnnotationReplaces: string(lost.UID)}
 	}
 }
 
-// Judge returns the record of the environment's Release, given the claim's annotation that accepts a loss.
+// Judge returns the volume record of the environment's Release. acceptLoss is the value of the Environment's annotation that accepts the
+// loss of a volume.
 func (n *Namespace) Judge(acceptLoss string) *runtimev1.VolumeRecord {
 	n.record = volumes.Evaluate(n.record, volumes.Observed{Claims: n.claims, AcceptLoss: acceptLoss})
 	return n.record

@@ -33,7 +33,7 @@ var (
 	challenge   = schema.GroupVersionKind{Group: "acme.cert-manager.io", Version: "v1", Kind: "Challenge"}
 )
 
-// challengeFinalizer keeps a challenge until its record is out of the zone.
+// challengeFinalizer blocks the deletion of a Challenge until its DNS record has been removed from the zone.
 const challengeFinalizer = "acme.cert-manager.io/finalizer"
 
 // CertManager is a fake cert-manager with an ACME issuer. For each Certificate in a namespace it creates a request, an order and a
@@ -200,7 +200,7 @@ func (c *CertManager) csr(crt *unstructured.Unstructured, names []string) (*ecds
 	return c.keys[id], base64.StdEncoding.EncodeToString([]byte(encode("CERTIFICATE REQUEST", der))), err
 }
 
-// ensure creates an object if it does not exist, and reads it.
+// ensure creates an object if it does not exist, and reads its current state into u.
 func (c *CertManager) ensure(ctx context.Context, u *unstructured.Unstructured) error {
 	have := u.DeepCopy()
 	err := c.Get(ctx, client.ObjectKeyFromObject(u), have)
@@ -280,7 +280,7 @@ func encode(kind string, der []byte) string {
 	return string(pem.EncodeToMemory(&pem.Block{Type: kind, Bytes: der}))
 }
 
-// good reports whether a certificate is for the names, and valid for a while.
+// good reports whether a PEM certificate covers the given DNS names, and is not about to expire.
 func good(raw []byte, names []string) bool {
 	block, _ := pem.Decode(raw)
 	if block == nil {

@@ -18,7 +18,7 @@ type Module struct {
 	files []string
 }
 
-// The modules of the operators, pinned.
+// The pinned modules of the operators.
 var (
 	// DNSModule defines DNSEndpoint.
 	DNSModule = Module{gomodule.Module{Path: "sigs.k8s.io/external-dns@v0.20.0", Sum: "h1:rJ4Q5c32NStvI8J+u2nyM4bcKxZG4g1NLPL0p994U9M="}, []string{"config/crd/standard/dnsendpoints.externaldns.k8s.io.yaml"}}
@@ -27,7 +27,7 @@ var (
 		"deploy/crds/cert-manager.io_certificates.yaml", "deploy/crds/cert-manager.io_certificaterequests.yaml",
 		"deploy/crds/acme.cert-manager.io_orders.yaml", "deploy/crds/acme.cert-manager.io_challenges.yaml",
 	}}
-	// WholeCertificateModule defines all that the real cert-manager watches.
+	// WholeCertificateModule defines all kinds that the real cert-manager watches.
 	WholeCertificateModule = Module{CertificateModule.Module, append([]string{
 		"deploy/crds/cert-manager.io_clusterissuers.yaml", "deploy/crds/cert-manager.io_issuers.yaml",
 	}, CertificateModule.files...)}
@@ -35,7 +35,7 @@ var (
 	SecretsModule = Module{gomodule.Module{Path: "github.com/external-secrets/external-secrets@v0.16.2", Sum: "h1:iNY+gIgSyL5higXTfnz+hdPCaiB/43UiHLqE7HBpj68="}, []string{
 		"config/crds/bases/external-secrets.io_secretstores.yaml", "config/crds/bases/external-secrets.io_externalsecrets.yaml",
 	}}
-	// WholeGatewayModule defines all that a real controller of Gateways watches.
+	// WholeGatewayModule defines all kinds that a real Gateway controller watches.
 	WholeGatewayModule = Module{GatewayModule.Module, append([]string{
 		"config/crd/standard/gateway.networking.k8s.io_backendtlspolicies.yaml", "config/crd/standard/gateway.networking.k8s.io_gatewayclasses.yaml",
 		"config/crd/standard/gateway.networking.k8s.io_grpcroutes.yaml", "config/crd/standard/gateway.networking.k8s.io_referencegrants.yaml",

@@ -25,7 +25,7 @@ type DNS struct {
 	upsertOnly bool
 }
 
-// StartDNS runs a DNS on a control plane until ctx is done.
+// StartDNS runs a fake external-dns on a control plane until ctx is done.
 func StartDNS(ctx context.Context, cfg *rest.Config, namespace string) (*DNS, error) {
 	o, err := newOperator(cfg, dnsEndpoint)
 	if err != nil {
@@ -37,14 +37,14 @@ func StartDNS(ctx context.Context, cfg *rest.Config, namespace string) (*DNS, er
 	return d, nil
 }
 
-// UpsertOnly sets whether names stay in the zone for ever, as with the default policy of external-dns' chart.
+// UpsertOnly sets whether records are never deleted from the zone, as with the default policy of the external-dns chart.
 func (d *DNS) UpsertOnly(on bool) {
 	d.zone.Lock()
 	defer d.zone.Unlock()
 	d.upsertOnly = on
 }
 
-// Records are what a name resolves to, as "A 203.0.113.7", sorted.
+// Records returns the sorted records of a DNS name, in the form "A 203.0.113.7".
 func (d *DNS) Records(name string) []string {
 	d.zone.Lock()
 	defer d.zone.Unlock()

@@ -22,7 +22,7 @@ type Gateways struct {
 	refusal string
 }
 
-// StartGateways runs a Gateways on a cluster until ctx is done.
+// StartGateways runs a fake Gateway controller on a cluster until ctx is done.
 func StartGateways(ctx context.Context, cfg *rest.Config) (*Gateways, error) {
 	o, err := newOperator(cfg, httpRoute)
 	if err != nil {

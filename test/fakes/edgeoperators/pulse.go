@@ -32,7 +32,7 @@ func newOperator(cfg *rest.Config, kinds ...schema.GroupVersionKind) (*operator,
 	return &operator{WithWatch: c, kinds: kinds, wake: make(chan struct{}, 1)}, err
 }
 
-// Gone pauses the operator, as if it were not running, until it is called with false.
+// Gone(true) pauses the operator, as if it were not running. Gone(false) resumes it.
 func (o *operator) Gone(gone bool) {
 	o.mu.Lock()
 	o.gone = gone

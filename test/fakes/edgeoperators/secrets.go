@@ -30,7 +30,7 @@ type ExternalSecrets struct {
 	keys map[string]map[string]string
 }
 
-// StartExternalSecrets runs an ExternalSecrets on a control plane until ctx is done.
+// StartExternalSecrets runs a fake External Secrets operator on a control plane until ctx is done.
 func StartExternalSecrets(ctx context.Context, cfg *rest.Config) (*ExternalSecrets, error) {
 	o, err := newOperator(cfg, externalSecret, secretStore)
 	if err != nil {
@@ -42,7 +42,7 @@ func StartExternalSecrets(ctx context.Context, cfg *rest.Config) (*ExternalSecre
 	return e, nil
 }
 
-// Hold stores fields under a key in every store.
+// Hold stores fields under a key, which every SecretStore then serves.
 func (e *ExternalSecrets) Hold(key string, fields map[string]string) {
 	e.mu.Lock()
 	e.keys[key] = maps.Clone(fields)

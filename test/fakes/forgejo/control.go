@@ -53,7 +53,7 @@ func control[Req any](s *Server, pattern string, do func(*http.Request, Req) (an
 		}
 		w.Header().Set("Content-Type", a.header.Get("Content-Type"))
 		w.WriteHeader(a.status)
-		_, _ = w.Write(a.body) // The client may have disconnected.
+		_, _ = w.Write(a.body) // Ignore the error: the client may have disconnected.
 	})
 }
 

@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/test/fakes/forgejo/internal/wire"
 )
 
-// maxBody of a request, in bytes.
+// maxBody is the maximum size of a request body, in bytes.
 const maxBody = 8 << 20
 
 // An exchange is a request that is being handled.
@@ -80,11 +80,11 @@ func (s *Server) on(pattern string, route Route, h func(*exchange) answer) {
 		}
 		w.Header().Set("Content-Length", strconv.Itoa(len(a.body)))
 		w.WriteHeader(a.status)
-		_, _ = w.Write(a.body) // The client may have disconnected.
+		_, _ = w.Write(a.body) // Ignore the error: the client may have disconnected.
 	})
 }
 
-// instead returns the response of a fault that replaces the handler, if there is one.
+// instead returns the response of a fault that replaces the handler, if the request has such a fault.
 func (x *exchange) instead() (answer, bool) {
 	for _, f := range x.faults {
 		switch f.Kind {
@@ -112,7 +112,7 @@ func (x *exchange) instead() (answer, bool) {
 	return answer{}, false
 }
 
-// refusal returns an error response in the format of the REST API or of the procedures.
+// refusal returns an error response in the format of the REST API or of the runner protocol, depending on the request.
 func (x *exchange) refusal(status int, code, message string) answer {
 	if x.procedure() {
 		return jsonAnswer(status, wire.Error{Code: code, Message: message})
@@ -131,7 +131,7 @@ func (x *exchange) spoil(a answer) answer {
 	return a
 }
 
-// number parses a query or path value. It returns otherwise if the value is not a number.
+// number parses a query or path value. It returns the given fallback if the value is not a number.
 func number(s string, otherwise int64) int64 {
 	n, err := strconv.ParseInt(s, 10, 64)
 	if err != nil {

@@ -5,10 +5,10 @@ import (
 	"slices"
 )
 
-// A Route is a kind of request, in any scope.
+// A Route identifies a kind of request, regardless of its scope.
 type Route string
 
-// The routes that are counted, and that faults are set on.
+// The routes whose calls are counted, and on which faults can be set.
 const (
 	RouteVersion           Route = "version"
 	RouteJobs              Route = "jobs"
@@ -30,36 +30,36 @@ var routes = []Route{
 	RouteDeclare, RouteFetchTask, RouteFetchSingleTask, RouteUpdateTask, RouteUpdateLog,
 }
 
-// A FaultKind is what goes wrong.
+// A FaultKind identifies a failure that the server can simulate.
 type FaultKind string
 
 // Faults that replace the handler. The request has no effect.
 const (
-	// FaultUnavailable answers with the fault's status, 503 if it has none.
+	// FaultUnavailable responds with Fault.Status, or 503 by default.
 	FaultUnavailable FaultKind = "unavailable"
-	// FaultHang does not answer, until the caller gives up or the fault is unset.
+	// FaultHang does not respond until the client disconnects or the fault is unset.
 	FaultHang FaultKind = "hang"
-	// FaultHTML answers with a web page and the fault's status, 200 if it has none.
+	// FaultHTML responds with an HTML page and Fault.Status, or 200 by default.
 	FaultHTML FaultKind = "html"
 	// FaultUnauthorized responds that the token is invalid.
 	FaultUnauthorized FaultKind = "unauthorized"
 	// FaultForbidden responds that the token does not have permission.
 	FaultForbidden FaultKind = "forbidden"
-	// FaultRedirect answers with a redirect to the fault's location, https://elsewhere.invalid/ if it has none.
+	// FaultRedirect redirects to Fault.Location, or to https://elsewhere.invalid/ by default.
 	FaultRedirect FaultKind = "redirect"
 )
 
 // Faults that modify the response. The request takes effect.
 const (
-	// FaultLost cuts the connection.
+	// FaultLost closes the connection without a response.
 	FaultLost FaultKind = "lost"
-	// FaultTruncated answers with half of the body.
+	// FaultTruncated responds with half of the body.
 	FaultTruncated FaultKind = "truncated"
-	// FaultEmpty answers with an empty list.
+	// FaultEmpty responds with an empty list.
 	FaultEmpty FaultKind = "empty"
-	// FaultOmit leaves the fault's runner out of lists.
+	// FaultOmit omits Fault.Runner from lists.
 	FaultOmit FaultKind = "omit"
-	// FaultDuplicate has each entry of a page twice.
+	// FaultDuplicate returns each entry of a page twice.
 	FaultDuplicate FaultKind = "duplicate"
 	// FaultWrongTotal reports a total of one runner, and no next page.
 	FaultWrongTotal FaultKind = "wrong-total"
@@ -78,7 +78,7 @@ var (
 	}
 )
 
-// A Fault is set on a route for some calls.
+// A Fault describes a simulated failure on a route, for a number of calls.
 type Fault struct {
 	// Route is the affected route. Empty means all routes.
 	Route Route     `json:"route,omitempty"`
@@ -87,9 +87,9 @@ type Fault struct {
 	Times int `json:"times,omitempty"`
 	// Status is the HTTP status for FaultUnavailable or FaultHTML.
 	Status int `json:"status,omitempty"`
-	// Location of a redirect.
+	// Location is the redirect target for FaultRedirect.
 	Location string `json:"location,omitempty"`
-	// Runner that is omitted.
+	// Runner is the ID of the runner that FaultOmit omits.
 	Runner int64 `json:"runner,omitempty"`
 }
 
@@ -113,8 +113,8 @@ func (s *Server) SetFault(f Fault) error {
 	return nil
 }
 
-// UnsetFaults removes the faults that were set with this route and kind. Without a kind it removes all faults on the route, and without
-// either it removes all faults.
+// UnsetFaults removes the faults that were set with this route and kind. If kind is empty, it removes all faults on the route. If both are
+// empty, it removes all faults.
 func (s *Server) UnsetFaults(route Route, kind FaultKind) {
 	defer s.lock()()
 	s.unset(func(o Fault) bool {

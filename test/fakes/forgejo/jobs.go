@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/test/fakes/forgejo/internal/wire"
 )
 
-// The statuses of a job. Only waiting and running ones are in the API's list.
+// The statuses of a job. The API lists only waiting and running jobs.
 const (
 	StatusBlocked   = "blocked"
 	StatusWaiting   = "waiting"
@@ -35,10 +35,10 @@ type job struct {
 	status  string
 	attempt int64
 	handle  string
-	task    *task // Of this attempt.
+	task    *task // The task of the current attempt.
 	updated time.Time
 	deleted bool
-	tasks   []*task // Of all attempts.
+	tasks   []*task // The tasks of all attempts.
 }
 
 // A task is an attempt of a job on a runner.
@@ -52,29 +52,30 @@ type task struct {
 	updated time.Time
 	stopped time.Time
 	log     []wire.LogRow
-	closed  bool // The log is archived.
+	closed  bool // True once the log is archived.
 }
 
-// A NewJob is what a test queues.
+// A NewJob describes a job for [Server.Queue].
 type NewJob struct {
 	// Repository is owner/name.
 	Repository string `json:"repository"`
-	// Name of the job. Empty: job.
+	// Name is the job's name. Default: "job".
 	Name string `json:"name,omitempty"`
-	// Labels are the labels that a runner must all have to take the job.
+	// Labels lists the labels that a runner needs to take the job. The runner must have all of them.
 	Labels []string `json:"labels"`
-	// Payload is what the runner gets as the workflow. See package onejob.
+	// Payload is sent to the runner in place of the workflow. See package onejob.
 	Payload string `json:"payload,omitempty"`
-	// With is the ID of a job whose workflow run this one joins. Zero: it has a run of its own.
+	// With is the ID of another job whose workflow run this job joins. If it is zero, the job gets its own run.
 	With int64 `json:"with,omitempty"`
-	// Needs other jobs of the run, by name. The job is blocked until a runner's report finds them all finished.
+	// Needs lists the names of other jobs in the run that this job depends on. The job stays blocked until a runner reports a result and
+	// all of those jobs have finished.
 	Needs []string `json:"needs,omitempty"`
 	// Always runs the job even if a job that it needs did not pass.
 	Always bool `json:"always,omitempty"`
-	// Blocked jobs are in no list until [Server.Unblock].
+	// Blocked hides the job from all lists until [Server.Unblock] is called.
 	Blocked bool `json:"blocked,omitempty"`
-	// Group is its run's concurrency group, without cancel-in-progress. The job is listed as waiting, but no runner gets it before
-	// the run's turn.
+	// Group is the concurrency group of the job's run, without cancel-in-progress. The job is listed as waiting, but no runner gets it
+	// until the earlier runs of the group have finished.
 	Group string `json:"group,omitempty"`
 }
 
@@ -91,7 +92,7 @@ type Job struct {
 	Runs []Run `json:"runs,omitempty"`
 }
 
-// A Run of a job on a runner.
+// A Run records that an attempt of a job was given to a runner.
 type Run struct {
 	Attempt    int64     `json:"attempt"`
 	Task       int64     `json:"task"`
@@ -147,7 +148,7 @@ func (s *Server) Unblock(id int64) error {
 	})
 }
 
-// Cancel cancels a job, as its user can. The ephemeral runner that has the job is deleted.
+// Cancel cancels a job, as a user can. If an ephemeral runner has taken the job, that runner is deleted.
 func (s *Server) Cancel(id int64) error {
 	return s.change(id, func(j *job) error {
 		if finished(j.status) {
@@ -262,7 +263,8 @@ func (s *Server) end(t *task, status string) {
 	t.job.status, t.job.updated = status, s.now()
 }
 
-// resolve releases or skips the blocked jobs of a run whose needs have finished. Only a runner's last report makes Forgejo do that.
+// resolve releases or skips the blocked jobs of a run whose dependencies have finished. Forgejo does this only when a runner sends its
+// final report.
 func (s *Server) resolve(run int64) {
 	for _, j := range s.jobs {
 		if j.run != run || j.status != StatusBlocked || len(j.needs) == 0 {
@@ -284,7 +286,7 @@ func (s *Server) resolve(run int64) {
 	}
 }
 
-// zombieSweep is the time between two of Forgejo's searches for tasks without reports.
+// zombieSweep is the interval at which Forgejo searches for tasks whose runners have stopped reporting.
 const zombieSweep = 5 * time.Minute
 
 // expire stops the jobs that have waited or run for too long.
@@ -328,7 +330,8 @@ func (s *Server) pick(r *runner, fits func(*job) bool) *job {
 	return first
 }
 
-// queuedBehind reports whether a job of another run with the same repository and group runs, or is older and not finished.
+// queuedBehind reports whether a job must wait for its concurrency group. That is the case if a job of another run in the same repository
+// and group is running, or is older and unfinished.
 func (s *Server) queuedBehind(j *job) bool {
 	return j.group != "" && slices.ContainsFunc(s.jobs, func(o *job) bool {
 		return o.run != j.run && o.repo == j.repo && o.group == j.group && (o.status == StatusRunning || o.id < j.id && !finished(o.status))

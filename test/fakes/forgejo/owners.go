@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// An owner is a user or an organization that owns repositories. Both share one ID sequence.
+// An owner is a user or an organization that owns repositories. Users and organizations share one ID sequence.
 type owner struct {
 	id    int64
 	name  string
@@ -22,14 +22,14 @@ type repo struct {
 	owner   *owner
 	name    string
 	private bool
-	// admins are collaborators. They see the repository, but only owners manage its runners.
+	// admins lists the collaborators with admin permissions. They can see the repository, but only owners can manage its runners.
 	admins    []string
 	noActions bool
 }
 
 func (r *repo) fullName() string { return r.owner.name + "/" + r.name }
 
-// A token is of a user, and has scopes: all, or read:GROUP and write:GROUP.
+// A token is a user's access token. Its scopes are "all", or read:GROUP and write:GROUP.
 type token struct {
 	user   *owner
 	scopes []string
@@ -69,7 +69,7 @@ func (s *Server) addOwner(o *owner) error {
 	return nil
 }
 
-// AddRepository adds a repository of a user or an organization. A private one is hidden from others.
+// AddRepository adds a repository of a user or an organization. A private repository is hidden from other users.
 func (s *Server) AddRepository(owner, name string, private bool) error {
 	defer s.lock()()
 	o := s.owners[owner]
@@ -143,7 +143,7 @@ func (s *Server) RevokeToken(value string) {
 	delete(s.tokens, value)
 }
 
-// DeleteRepository deletes a repository, its jobs, its runners, and the ephemeral ones that ran its jobs.
+// DeleteRepository deletes a repository, its jobs, its runners, and the ephemeral runners that ran its jobs.
 func (s *Server) DeleteRepository(owner, name string) error {
 	defer s.lock()()
 	r := s.repos[owner+"/"+name]
@@ -195,9 +195,9 @@ func (s *Server) DeleteOwner(name string) error {
 	return nil
 }
 
-// newToken is 40 hexadecimal digits, as Forgejo's are.
+// newToken returns 40 random hexadecimal digits, which is the format of Forgejo's tokens.
 func newToken() string {
 	b := make([]byte, 20)
-	_, _ = rand.Read(b) // It never fails.
+	_, _ = rand.Read(b) // rand.Read never fails.
 	return hex.EncodeToString(b)
 }

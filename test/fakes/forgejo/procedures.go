@@ -95,7 +95,7 @@ func (s *Server) fetch(x *exchange, r *runner, fits func(*job) bool) wire.FetchT
 		res.Task = t.told()
 		return res
 	}
-	// An ephemeral runner that ever had a task gets none again.
+	// An ephemeral runner never gets a second task.
 	if r.ephemeral && len(r.tasks) > 0 {
 		return res
 	}
@@ -159,7 +159,7 @@ func (s *Server) updateTask(_ *exchange, r *runner, req wire.UpdateTaskRequest) 
 	return wire.UpdateTaskResponse{State: wire.TaskState{ID: req.State.ID, Result: t.result()}, SentOutputs: slices.Sorted(maps.Keys(req.Outputs))}, nil
 }
 
-// result of a task, unspecified while it runs.
+// result returns the task's result, which is unspecified while the task runs.
 func (t *task) result() wire.Result {
 	for result, status := range results {
 		if status == t.status {

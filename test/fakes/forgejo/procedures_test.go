@@ -170,7 +170,7 @@ func TestTasksThatAreStoppedTakeTheirRunnerAlong(t *testing.T) {
 	cases := map[string]struct {
 		reason string
 		stop   func(*world, *runner, *wire.Task, int64)
-		job    string // Empty: gone.
+		job    string // Empty if the job must be gone.
 		why    string
 	}{
 		"Cancelled": {"Its user cancelled it.", func(w *world, _ *runner, _ *wire.Task, id int64) { must(w.t, w.Cancel(id)) }, forgejo.StatusCancelled, "job stopped"},
@@ -333,7 +333,7 @@ func TestLostFetchIsRecovered(t *testing.T) {
 	}
 }
 
-// TestManyAtOnce has as many runners as jobs, and each gets one.
+// TestManyAtOnce checks that each runner gets exactly one job when there are as many runners as jobs.
 func TestManyAtOnce(t *testing.T) {
 	const many = 60
 	w := newWorld(t)

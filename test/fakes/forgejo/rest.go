@@ -18,7 +18,7 @@ var prefixes = map[string]string{
 	"repository":   "/api/v1/repos/{owner}/{repo}/actions/runners",
 }
 
-// A scoped request applies to an owner, a repository, or the whole instance.
+// A scoped is a request that applies to an owner, a repository, or the whole instance.
 type scoped struct {
 	*exchange
 	owner *owner
@@ -45,13 +45,13 @@ func (s *Server) handleREST() {
 	s.scopedOn("GET /api/v1/admin/runners/registration-token", RouteRegistrationToken, "admin", 13, s.registrationToken)
 }
 
-// major version of the server.
+// major returns the server's major version.
 func (s *Server) major() int64 {
 	text, _, _ := strings.Cut(s.version, ".")
 	return number(text, 0)
 }
 
-// scopedOn registers a route that requires a token, and that exists from the major version since.
+// scopedOn registers a route that requires a token. The argument since is the first major version of Forgejo that has the route.
 func (s *Server) scopedOn(pattern string, route Route, group string, since int64, h func(*scoped) answer) {
 	s.on(pattern, route, func(x *exchange) answer {
 		defer s.lock()()
@@ -156,7 +156,7 @@ func (s *Server) getUser(c *scoped) answer {
 	return jsonAnswer(http.StatusOK, map[string]any{"id": u.id, "login": u.name, "username": u.name, "is_admin": u.admin})
 }
 
-// A listedJob is in the list of jobs.
+// A listedJob is a job as the API lists it.
 type listedJob struct {
 	ID      int64    `json:"id"`
 	RunID   int64    `json:"run_id,omitempty"`
@@ -179,7 +179,7 @@ func (s *Server) listJobs(c *scoped) answer {
 	}
 	blank := len(labels) == 0 || labels[0] == ""
 	required := s.major() < 14 || c.fault(FaultLabelsRequired) != nil
-	var list []listedJob // Null when there are none. The newest is first.
+	var list []listedJob // Newest first. Encoded as null if there are no jobs.
 	for _, j := range slices.Backward(s.jobs) {
 		if j.deleted || j.status != StatusWaiting && j.status != StatusRunning || c.repo != nil && j.repo != c.repo || c.owner != nil && j.repo.owner != c.owner {
 			continue
@@ -208,7 +208,7 @@ func (j *job) listed(major int64) listedJob {
 	return l
 }
 
-// A listedRunner is a runner as the API has it.
+// A listedRunner is a runner as the API returns it.
 type listedRunner struct {
 	ID          int64    `json:"id"`
 	UUID        string   `json:"uuid"`
@@ -330,7 +330,7 @@ func (s *Server) deregisterRunner(c *scoped) answer {
 	return answer{status: http.StatusNoContent}
 }
 
-// registrationToken serves a deprecated route. No procedure of the fake accepts the token.
+// registrationToken serves the deprecated route for registration tokens. The fake does not accept the returned token anywhere.
 func (s *Server) registrationToken(*scoped) answer {
 	return jsonAnswer(http.StatusOK, map[string]string{"token": newToken()})
 }

@@ -23,11 +23,11 @@ const (
 	RunnerActive  = "active"
 )
 
-// A runner is a registration. Deleted ones stay, as in Forgejo's own table.
+// A runner is a runner registration. Deleted registrations are kept, as in Forgejo's database.
 type runner struct {
 	id          int64
 	uuid        string
-	registered  string // The uuid before it was deleted.
+	registered  string // The UUID that the runner had before it was deleted.
 	token       string
 	name        string
 	description string
@@ -59,18 +59,19 @@ func (s *Server) status(r *runner) string {
 	}
 }
 
-// visibleTo reports whether the runner serves the jobs of the owner or the repository. If both are nil, it is true for every runner.
+// visibleTo reports whether the runner serves the jobs of the owner o or the repository in. If o and in are both nil, it is true for every
+// runner.
 func (r *runner) visibleTo(o *owner, in *repo) bool {
 	return r.editableBy(o, in) || r.owner == nil && r.repo == nil || in != nil && r.owner == in.owner
 }
 
-// editableBy reports whether the runner belongs to exactly that owner or repository. If both are nil, the request is an administrator's,
-// and the result is true.
+// editableBy reports whether the runner belongs to exactly the owner o or the repository in. If o and in are both nil, the request comes
+// from an administrator, and the result is true.
 func (r *runner) editableBy(o *owner, in *repo) bool {
 	return o == nil && in == nil || o != nil && r.owner == o || in != nil && r.repo == in
 }
 
-// register a runner of an owner, of a repository, or of the instance.
+// register registers a runner for an owner, a repository, or the whole instance.
 func (s *Server) register(name, description string, ephemeral bool, o *owner, in *repo) *runner {
 	r := &runner{
 		id: s.nextID(), uuid: string(uuid.NewUUID()), token: newToken(), name: cut(name), description: description,
@@ -138,7 +139,7 @@ func (s *Server) RestoreBefore(id int64) error {
 }
 
 // CleanUpOfflineRunners runs Forgejo's cron job of that name, which is off by default. It deletes the runners whose last contact is older
-// than olderThan, and those of that age that never made contact.
+// than olderThan. It also deletes the runners that are older than olderThan and never made contact.
 func (s *Server) CleanUpOfflineRunners(olderThan time.Duration) {
 	defer s.lock()()
 	before := s.now().Add(-olderThan)
@@ -155,16 +156,17 @@ type Registration struct {
 	UUID        string    `json:"uuid"`
 	Name        string    `json:"name"`
 	Description string    `json:"description"`
-	Scope       string    `json:"scope"` // instance, an owner's name, or a repository's full one.
+	Scope       string    `json:"scope"` // "instance", an owner's name, or a repository's full name.
 	Ephemeral   bool      `json:"ephemeral"`
 	Labels      []string  `json:"labels,omitempty"`
-	Status      string    `json:"status,omitempty"` // Empty when it is deleted.
+	Status      string    `json:"status,omitempty"` // Empty if the runner is deleted.
 	Created     time.Time `json:"created"`
 	LastOnline  time.Time `json:"lastOnline,omitzero"`
 	Deleted     time.Time `json:"deleted,omitzero"`
-	// Why it was deleted: api, by hand, job reported, job stopped, offline, repository deleted, owner deleted.
+	// Why is the reason for the deletion: "api", "by hand", "job reported", "job stopped", "offline", "repository deleted" or "owner
+	// deleted".
 	Why string `json:"why,omitempty"`
-	// Jobs that it was given.
+	// Jobs lists the IDs of the jobs that the runner was given.
 	Jobs []int64 `json:"jobs,omitempty"`
 }
 

@@ -14,11 +14,11 @@ const DefaultVersion = "15.0.5+gitea-1.22.0"
 
 // Timeouts are Forgejo's timeouts, as in its app.ini. Zero selects Forgejo's default.
 type Timeouts struct {
-	// Zombie is how long a task may go without any report. 10 minutes. It is checked every five minutes.
+	// Zombie is how long a task may go without any report. It is checked every five minutes. Default: 10 minutes.
 	Zombie time.Duration
-	// Endless is how long a task may take. 3 hours.
+	// Endless is how long a task may run. Default: 3 hours.
 	Endless time.Duration
-	// Abandoned is how long a job may wait. 24 hours.
+	// Abandoned is how long a job may wait. Default: 24 hours.
 	Abandoned time.Duration
 }
 
@@ -30,12 +30,12 @@ func (t *Timeouts) setDefaults() {
 
 // Options configure a server. The zero value is a Forgejo 15 that uses the real clock.
 type Options struct {
-	// Clock of the server. Nil: the real one.
+	// Clock is the server's clock. Default: the real clock.
 	Clock clock.PassiveClock
-	// Version is the reported version. Default: [DefaultVersion]. Before 15 the API has no runners, and before 14 it lists no jobs without
-	// labels. From 16 on, jobs refer to their runs.
+	// Version is the reported version, which also selects the API's behavior. Default: [DefaultVersion]. Before version 15, the API has no
+	// runners. Before version 14, it lists jobs only if the request specifies labels. From version 16 on, jobs refer to their runs.
 	Version string
-	// Timeouts of tasks and jobs.
+	// Timeouts holds the timeouts of tasks and jobs.
 	Timeouts Timeouts
 	// MaxResponseItems is the maximum page size. Default: 50.
 	MaxResponseItems int
@@ -52,7 +52,7 @@ type Server struct {
 	perPage  int
 
 	lastID  int64 // Shared by all objects with an ID.
-	again   int64 // An id that is given out a second time.
+	again   int64 // An ID that will be assigned a second time.
 	owners  map[string]*owner
 	repos   map[string]*repo
 	tokens  map[string]*token
@@ -67,7 +67,7 @@ type Server struct {
 	peak   int
 }
 
-// New returns a server with nothing in it.
+// New returns an empty server.
 func New(o Options) *Server {
 	s := &Server{
 		mux: http.NewServeMux(), clock: o.Clock, version: cmp.Or(o.Version, DefaultVersion), timeouts: o.Timeouts, perPage: cmp.Or(o.MaxResponseItems, 50),
@@ -84,7 +84,7 @@ func New(o Options) *Server {
 	return s
 }
 
-// ServeHTTP answers as Forgejo does.
+// ServeHTTP responds to a request as Forgejo does.
 func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) { s.mux.ServeHTTP(w, r) }
 
 // lock locks the state and applies the effects of elapsed time. It returns the unlock function.

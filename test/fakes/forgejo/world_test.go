@@ -16,7 +16,8 @@ import (
 	"github.com/steading-dev/steading/test/fakes/forgejo/internal/wire"
 )
 
-// A world has an administrator root, a user ann with the repository ann/dots, and her organization acme with acme/web.
+// A world is a test server with the administrator root, the user ann with the repository ann/dots, and her organization acme with the
+// repository acme/web.
 type world struct {
 	*forgejo.Server
 	t     *testing.T
@@ -49,7 +50,7 @@ func (w *world) tokenOf(user string, scopes ...string) string {
 	return token
 }
 
-// queue a job of acme/web.
+// queue queues a job in acme/web.
 func (w *world) queue(name string, labels ...string) int64 {
 	w.t.Helper()
 	id, err := w.Queue(forgejo.NewJob{Repository: "acme/web", Name: name, Labels: labels, Payload: "of " + name})
@@ -64,7 +65,7 @@ func (w *world) job(id int64) forgejo.Job {
 	return j
 }
 
-// A reply of the server.
+// A reply is a response of the server.
 type reply struct {
 	status int
 	header http.Header
@@ -111,7 +112,7 @@ type runner struct {
 
 const instance = "/api/v1/admin/actions/runners"
 
-// register a runner under a prefix, and declare labels.
+// register registers a runner at an API path prefix, and declares its labels.
 func (w *world) register(prefix string, labels ...string) *runner {
 	w.t.Helper()
 	r := &runner{w: w}
@@ -126,7 +127,7 @@ func (w *world) register(prefix string, labels ...string) *runner {
 	return r
 }
 
-// call a procedure.
+// call calls a procedure as the runner.
 func (r *runner) call(name string, req, into any) reply {
 	r.w.t.Helper()
 	raw, err := json.Marshal(req)
@@ -146,7 +147,7 @@ func (r *runner) must(name string, req, into any) {
 	}
 }
 
-// fetch any task, or none.
+// fetch fetches any task. It returns nil if there is none.
 func (r *runner) fetch() *wire.Task {
 	r.w.t.Helper()
 	var res wire.FetchTaskResponse
@@ -161,7 +162,7 @@ func (r *runner) report(t *wire.Task, result wire.Result) wire.Result {
 	return res.State.Result
 }
 
-// status returns the runner's status in the API, or gone.
+// status returns the runner's status in the API, or "gone".
 func (r *runner) status() string {
 	r.w.t.Helper()
 	answer := r.w.ask(r.w.token, "GET", instance+"/"+itoa(r.ID), "")
@@ -175,7 +176,7 @@ func (r *runner) status() string {
 	return have.Status
 }
 
-// why the runner was deleted.
+// why returns the reason why the runner was deleted.
 func (r *runner) why() string {
 	for _, x := range r.w.Registrations() {
 		if x.ID == r.ID {

@@ -19,9 +19,9 @@ import (
 // Token is the password of every user.
 const Token = "only-for-this-test"
 
-// A Host has the repository shop, whose default branch is main.
+// A Host is a git server with the repository shop, whose default branch is main.
 type Host struct {
-	// URL of the repository, and the CA of its server in PEM.
+	// URL is the repository's URL, and CA is the PEM certificate of the server's CA.
 	URL, CA string
 	// Dir is the repository's working tree on the server.
 	Dir string
@@ -73,7 +73,7 @@ func Commit(t *testing.T, dir, file, content string) string {
 	return Git(t, dir, "rev-parse", "HEAD")
 }
 
-// Git runs git in a folder, without the machine's settings, and returns what it prints.
+// Git runs git in a directory, ignoring the machine's git configuration, and returns its output.
 func Git(t *testing.T, dir string, args ...string) string {
 	t.Helper()
 	cmd := exec.CommandContext(t.Context(), "git", append([]string{"-c", "user.name=Test", "-c", "user.email=test@example.com"}, args...)...) //nolint:gosec // A test's own arguments.

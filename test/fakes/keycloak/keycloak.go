@@ -22,22 +22,22 @@ type Realm struct {
 	Clients []Client          `json:"clients"`
 	Groups  []Group           `json:"groups"`
 	Users   []User            `json:"users"`
-	// Policy is that of a partial import.
+	// Policy selects what a partial import does with resources that already exist.
 	Policy string `json:"ifResourceExists,omitempty"`
 }
 
-// A Client is an application.
+// A Client is an application that is registered in the realm.
 type Client struct {
 	ID     string `json:"id"`
 	Secret string `json:"secret"`
 }
 
-// A Group has users.
+// A Group is a group of users.
 type Group struct {
 	Path string `json:"path"`
 }
 
-// A User is a person, or the service account of a client.
+// A User is a human user, or the service account of a client.
 type User struct {
 	ID          string              `json:"id"`
 	Name        string              `json:"username"`
@@ -50,11 +50,11 @@ type User struct {
 	Links       []map[string]string `json:"federatedIdentities,omitempty"`
 }
 
-// A Server is an http.Handler. Tests touch its fields between requests.
+// A Server is a fake Keycloak that implements http.Handler. Tests may read and change its fields between requests.
 type Server struct {
-	// Password of the user admin.
+	// Password is the password of the user admin.
 	Password string
-	// Realm has no name until it exists.
+	// Realm is the server's only realm. Its name is empty until it has been created.
 	Realm Realm
 	// Failing is the suffix of the paths that return 500.
 	Failing string
@@ -64,7 +64,7 @@ type Server struct {
 	uses  int
 }
 
-// tokenUses is the number of uses that simulates a token's lifetime.
+// tokenUses is the number of requests after which a token expires. It simulates the token's lifetime.
 const tokenUses = 50
 
 type object = map[string]any
@@ -81,7 +81,7 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// answer returns a status or a body.
+// answer handles a request, and returns either an HTTP status code or a response body.
 func (s *Server) answer(r *http.Request) any {
 	s.uses++
 	rest, inRealm := strings.CutPrefix(r.URL.Path, "/admin/realms/"+s.Realm.Name)

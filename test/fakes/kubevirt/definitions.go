@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/test/fakes/internal/gomodule"
 )
 
-// module of KubeVirt, pinned to the version of kubevirt.io/api in go.mod.
+// module is KubeVirt's module, pinned to the version of kubevirt.io/api in go.mod.
 var module = gomodule.Module{Path: "kubevirt.io/kubevirt@v1.6.0", Sum: "h1:xk7NgCHB3PVedEbuR7J+ehfR6ihmoDrjpl8tG3on3VE="}
 
 // sources are the module's files that generate the CRDs. They depend only on each other and on kubevirt.io/api.
@@ -64,7 +64,7 @@ func definitions(ctx context.Context) ([]*unstructured.Unstructured, error) {
 	return all, json.Unmarshal(out, &all)
 }
 
-// moduleLine of a go.mod.
+// moduleLine matches the module line of a go.mod file.
 var moduleLine = regexp.MustCompile(`(?m)^module .*$`)
 
 // assemble creates a module in dir that has KubeVirt's module path and only the necessary files.

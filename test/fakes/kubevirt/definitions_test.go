@@ -7,7 +7,7 @@ import (
 )
 
 // TestDefinitionsAreKubeVirts checks that the CRDs reject unknown fields, have KubeVirt's columns, and have a status subresource only for
-// machines.
+// VirtualMachines.
 func TestDefinitionsAreKubeVirts(t *testing.T) {
 	t.Parallel()
 	all, err := Definitions(t.Context())

@@ -7,29 +7,29 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 )
 
-// A FaultKind is what goes wrong with a machine.
+// A FaultKind identifies a simulated failure of a virtual machine.
 type FaultKind string
 
 const (
-	// FaultUnschedulable keeps the instance in Scheduling: no node takes its pod.
+	// FaultUnschedulable keeps the instance in the Scheduling phase, because its pod cannot be scheduled.
 	FaultUnschedulable FaultKind = "unschedulable"
-	// FaultImagePull keeps the instance in Scheduling: the image of a containerDisk is not there.
+	// FaultImagePull keeps the instance in the Scheduling phase, because the image of a containerDisk cannot be pulled.
 	FaultImagePull FaultKind = "image-pull"
-	// FaultClaimMissing keeps the instance pending: a PersistentVolumeClaim that it has a volume of is not there.
+	// FaultClaimMissing keeps the instance pending, because the PersistentVolumeClaim of one of its volumes does not exist.
 	FaultClaimMissing FaultKind = "claim-missing"
 	// FaultDataVolume prevents the creation of an instance, because the import of a DataVolume has failed.
 	FaultDataVolume FaultKind = "data-volume"
-	// FaultCrashes makes the launcher exit before the guest runs. With some run strategies it is restarted, and crashes again.
+	// FaultCrashes makes the launcher pod exit before the guest runs. With some run strategies the machine is restarted, and crashes again.
 	FaultCrashes FaultKind = "crashes"
 	// FaultSilent makes the guest run forever without contacting Forgejo.
 	FaultSilent FaultKind = "silent"
 	// FaultPowersOff makes the guest power off before it has contacted Forgejo.
 	FaultPowersOff FaultKind = "powers-off"
-	// FaultPanics has the guest's kernel panic once its runner has reported that its job runs.
+	// FaultPanics makes the guest's kernel panic once the runner has reported that its job is running.
 	FaultPanics FaultKind = "panics"
 	// FaultStaysOn keeps the guest running after its job has finished.
 	FaultStaysOn FaultKind = "stays-on"
-	// FaultHolds keeps an instance that is deleted, as when its node does not answer, for as long as the fault is set.
+	// FaultHolds blocks the deletion of an instance for as long as the fault is set, as when its node does not respond.
 	FaultHolds FaultKind = "holds"
 )
 
@@ -93,7 +93,7 @@ func (k *KubeVirt) faultOf(vmi *kubevirtv1.VirtualMachineInstance) FaultKind {
 	return ""
 }
 
-// holds reports whether an instance that is deleted is kept.
+// holds reports whether FaultHolds currently blocks the deletion of an instance.
 func (k *KubeVirt) holds(vmi *kubevirtv1.VirtualMachineInstance) bool {
 	if k.faultOf(vmi) != FaultHolds {
 		return false

@@ -25,18 +25,18 @@ const (
 type ending int
 
 const (
-	// poweredOff by itself.
+	// poweredOff means that the guest powered off by itself.
 	poweredOff ending = iota
-	// crashed by itself.
+	// crashed means that the guest crashed.
 	crashed
-	// destroyed by KubeVirt.
+	// destroyed means that KubeVirt destroyed the guest.
 	destroyed
 )
 
-// A guest of an instance: an image for runners that runs one job and powers off.
+// A guest simulates the operating system of an instance: a runner image that runs one job and powers off.
 type guest struct {
 	name string
-	// asked is closed when the guest is requested to power off, and done when it has terminated.
+	// asked is closed when the guest is requested to power off. done is closed when the guest has terminated.
 	asked, done chan struct{}
 	ask         sync.Once
 	kill        context.CancelFunc
@@ -44,7 +44,7 @@ type guest struct {
 	ending ending
 }
 
-// guest of an instance, nil if none was started.
+// guest returns the guest of an instance, or nil if none was started.
 func (k *KubeVirt) guest(vmi *kubevirtv1.VirtualMachineInstance) *guest {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -96,7 +96,7 @@ func (k *KubeVirt) live(ctx context.Context, g *guest, disc map[string]string, f
 	if fault == FaultPanics {
 		o.Client.Transport = mortal{k.transport, func() { panics(errPanic) }}
 	}
-	// The guest powers off regardless of the job's result.
+	// Ignore the error: the guest powers off regardless of the job's result.
 	_ = onejob.Run(ctx, o)
 	switch {
 	case errors.Is(context.Cause(ctx), errPanic):
@@ -110,7 +110,7 @@ func (k *KubeVirt) live(ctx context.Context, g *guest, disc map[string]string, f
 	}
 }
 
-// idle until the guest is asked to power off, or destroyed.
+// idle blocks until the guest is requested to power off, or is destroyed.
 func (g *guest) idle(ctx context.Context) ending {
 	select {
 	case <-g.asked:
@@ -133,7 +133,7 @@ func (g *guest) leave(grace time.Duration) {
 	})
 }
 
-// over reports whether the guest runs no more.
+// over reports whether the guest has terminated.
 func (g *guest) over() bool {
 	select {
 	case <-g.done:
@@ -153,7 +153,7 @@ func runnerOf(disc map[string]string) onejob.Options {
 	return o
 }
 
-// errPanic is what a guest's kernel panics with.
+// errPanic is the error of a simulated kernel panic in a guest.
 var errPanic = errors.New("kernel panic")
 
 // A mortal is a transport to Forgejo that makes the guest panic after its runner's first report on a task.

@@ -19,7 +19,7 @@ import (
 )
 
 const (
-	// node that all guests run on. There is no such Node.
+	// node is the name of the node that all guests run on. No such Node object exists.
 	node = "kubevirt-0"
 	// remount is the delay before retrying a failed volume mount or pod creation.
 	remount = 300 * time.Millisecond
@@ -54,7 +54,7 @@ func (i *instances) Reconcile(ctx context.Context, req reconcile.Request) (recon
 		})
 	}
 	if !equality.Semantic.DeepEqual(before, vmi) {
-		// An instance has no status subresource.
+		// Update the whole object, because an instance has no status subresource.
 		if err := i.client.Update(ctx, vmi); err != nil {
 			return reconcile.Result{}, client.IgnoreNotFound(err)
 		}
@@ -85,7 +85,7 @@ func (i *instances) step(ctx context.Context, vmi *kubevirtv1.VirtualMachineInst
 	}
 }
 
-// launch the pod that the guest is to run in.
+// launch creates the launcher pod in which the guest will run.
 func (i *instances) launch(ctx context.Context, vmi *kubevirtv1.VirtualMachineInstance) (time.Duration, error) {
 	if vmi.Status.Phase == "" {
 		vmi.Status.Phase = kubevirtv1.Pending
@@ -108,7 +108,7 @@ func (i *instances) launch(ctx context.Context, vmi *kubevirtv1.VirtualMachineIn
 	return 0, nil
 }
 
-// schedule the pod, and wait until it has its images and volumes.
+// schedule schedules the launcher pod, and waits until the pod has its images and volumes.
 func (i *instances) schedule(ctx context.Context, vmi *kubevirtv1.VirtualMachineInstance) (time.Duration, error) {
 	pod := launcher(vmi)
 	if err := i.reader.Get(ctx, client.ObjectKeyFromObject(pod), pod); kerrors.IsNotFound(err) || err == nil && pod.DeletionTimestamp != nil {
@@ -159,10 +159,11 @@ func (i *instances) boot(ctx context.Context, vmi *kubevirtv1.VirtualMachineInst
 	return 0, nil
 }
 
-// live keeps the instance running as long as the guest runs. Afterwards its pod terminates too, and no longer counts against a quota.
+// live keeps the instance in the Running phase as long as the guest runs. When the guest terminates, so does the launcher pod, which then
+// no longer counts against a quota.
 func (i *instances) live(ctx context.Context, vmi *kubevirtv1.VirtualMachineInstance) error {
 	g := i.guest(vmi)
-	if g == nil { // It ran in a process that is gone.
+	if g == nil { // The guest ran in an earlier process.
 		vmi.Status.Phase = kubevirtv1.Failed
 		return nil
 	}
@@ -173,7 +174,8 @@ func (i *instances) live(ctx context.Context, vmi *kubevirtv1.VirtualMachineInst
 		return nil
 	}
 	vmi.Status.Phase = kubevirtv1.Succeeded
-	// A guest that was destroyed without a grace period has succeeded. One that did not power off within its grace period has failed.
+	// An instance whose guest was destroyed without a grace period counts as succeeded. It counts as failed if the guest did not power off
+	// within its grace period.
 	if g.ending == crashed || g.ending == destroyed && ptr.Deref(vmi.Spec.TerminationGracePeriodSeconds, defaultGrace) > 0 {
 		vmi.Status.Phase = kubevirtv1.Failed
 	}
@@ -220,7 +222,7 @@ func (i *instances) tell(ctx context.Context, pod *corev1.Pod, phase corev1.PodP
 	return i.client.Status().Update(ctx, pod)
 }
 
-// claimOf returns the claim of the first volume that has one.
+// claimOf returns the name of the first PersistentVolumeClaim among an instance's volumes.
 func claimOf(vmi *kubevirtv1.VirtualMachineInstance) string {
 	for _, v := range vmi.Spec.Volumes {
 		switch {

@@ -26,7 +26,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 )
 
-// Options of a KubeVirt.
+// Options configures a fake KubeVirt.
 type Options struct {
 	// FetchInterval and ReportInterval configure the guests' runners. Zero selects the real runner's defaults, 2 s and 1 s.
 	FetchInterval, ReportInterval time.Duration
@@ -37,25 +37,25 @@ type KubeVirt struct {
 	options   Options
 	client    client.Client
 	reader    client.Reader     // uncached
-	transport http.RoundTripper // Of all guests.
+	transport http.RoundTripper // Shared by all guests.
 	// ended receives the instances whose guest has terminated.
 	ended chan event.GenericEvent
 
 	mu     sync.Mutex
 	faults []*fault
-	struck map[types.UID]FaultKind // By machine.
-	guests map[types.UID]*guest    // By instance.
-	boots  map[string]int          // By the name of the machine.
+	struck map[types.UID]FaultKind // Keyed by VirtualMachine.
+	guests map[types.UID]*guest    // Keyed by VirtualMachineInstance.
+	boots  map[string]int          // Keyed by the VirtualMachine's name.
 }
 
-// Start runs KubeVirt on a control plane that has its [Definitions], until ctx is done. It then behaves as if its nodes had failed: the
+// Start runs the fake KubeVirt on a control plane that has its [Definitions]. When ctx is done, it behaves as if its nodes had failed: the
 // guests terminate, and no status is updated.
 func Start(ctx context.Context, cfg *rest.Config, o Options) (*KubeVirt, error) {
 	k, mgr, err := assembled(cfg, o)
 	if err != nil {
 		return nil, fmt.Errorf("cannot start KubeVirt: %w", err)
 	}
-	go func() { _ = mgr.Start(ctx) }() // The caller could not handle an error.
+	go func() { _ = mgr.Start(ctx) }() // Ignore the error: the caller could not handle it.
 	if !mgr.GetCache().WaitForCacheSync(ctx) {
 		return nil, fmt.Errorf("cannot start KubeVirt: its caches are not filled: %w", ctx.Err())
 	}
@@ -95,7 +95,7 @@ func assembled(cfg *rest.Config, o Options) (*KubeVirt, ctrl.Manager, error) {
 		Complete(&instances{k})
 }
 
-// Running are the names of the machines whose guest runs, sorted.
+// Running returns the sorted names of the machines whose guest is running.
 func (k *KubeVirt) Running() []string {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -109,7 +109,7 @@ func (k *KubeVirt) Running() []string {
 	return all
 }
 
-// Boots is how often a machine of this name was booted.
+// Boots returns how many times a machine with this name was booted.
 func (k *KubeVirt) Boots(name string) int {
 	k.mu.Lock()
 	defer k.mu.Unlock()

@@ -35,14 +35,15 @@ import (
 
 var key = client.ObjectKey{Namespace: "acme-ci", Name: "acme-bsd-4kx9vb2m"}
 
-// A world is a control plane with KubeVirt, whose controllers run only on request, and a Forgejo.
+// A world is the test fixture: a control plane with the fake KubeVirt, and a fake Forgejo. KubeVirt's controllers run only when the test
+// calls them.
 type world struct {
 	t *testing.T
 	client.Client
 	*KubeVirt
 	forgejo *forgejo.Server
 	url     string
-	// phases that the instances went through, and statuses that the machine was printed with.
+	// phases records the phases that the instances went through, and printed records the machine's printable statuses.
 	phases  []kubevirtv1.VirtualMachineInstancePhase
 	printed []kubevirtv1.VirtualMachinePrintableStatus
 	made    int
@@ -92,7 +93,7 @@ func (c byJSON) ObjectToTyped(o runtime.Object, opts ...typed.ValidationOptions)
 	return c.TypeConverter.ObjectToTyped(u, opts...)
 }
 
-// register a runner, whose credential is on the machine's CDROM.
+// register registers a runner, and puts its credential on the machine's CD-ROM.
 func (w *world) register() {
 	w.t.Helper()
 	must(w.t, w.forgejo.AddUser("root", true))
@@ -113,7 +114,7 @@ func (w *world) register() {
 	}))
 }
 
-// queue a job.
+// queue queues a job.
 func (w *world) queue(payload string) {
 	w.t.Helper()
 	_, err := w.forgejo.Queue(forgejo.NewJob{Repository: "root/web", Labels: []string{"bsd"}, Payload: payload})
@@ -182,7 +183,7 @@ func (w *world) until(what string, holds func() bool) {
 	}
 }
 
-// ended reports whether the instance has run and is over.
+// ended returns a predicate that reports whether the instance has run and has finished in the given phase.
 func (w *world) ended(phase kubevirtv1.VirtualMachineInstancePhase) func() bool {
 	return func() bool {
 		vmi, vm := w.vmi(), w.vm()
@@ -233,7 +234,7 @@ func TestRunStrategies(t *testing.T) {
 		strategy kubevirtv1.VirtualMachineRunStrategy
 		fault    FaultKind
 		boots    int
-		stays    bool // with its instance
+		stays    bool // the machine keeps its instance
 	}{
 		"OncePowersOff":     {strategy: kubevirtv1.RunStrategyOnce, fault: FaultPowersOff, boots: 1, stays: true},
 		"OncePanics":        {strategy: kubevirtv1.RunStrategyOnce, fault: FaultPanics, boots: 1, stays: true},
@@ -253,7 +254,7 @@ func TestRunStrategies(t *testing.T) {
 			w.make(tc.strategy)
 			w.until("it was booted as often", func() bool { return w.Boots(key.Name) >= tc.boots && w.vm().Status.PrintableStatus != "" })
 			if tc.boots > 1 {
-				return // It keeps restarting.
+				return // The machine keeps restarting.
 			}
 			w.until("it is over", func() bool {
 				return len(w.Running()) == 0 && w.vm().Status.PrintableStatus == kubevirtv1.VirtualMachineStatusStopped && (w.vmi() != nil) == tc.stays

@@ -13,11 +13,11 @@ import (
 // scheduler is the scheduler name of launcher pods. No such scheduler exists, and the pods need none.
 const scheduler = "kubevirt-stand-in"
 
-// launchers are the pods that guests run in.
+// launchers selects the launcher pods, in which guests run.
 var launchers = labels.SelectorFromSet(labels.Set{kubevirtv1.AppLabel: "virt-launcher"})
 
-// launcher is the pod that an instance's guest runs in. It has the instance's labels, counts against quotas, and mounts the
-// Secrets that are its disks.
+// launcher returns the pod in which an instance's guest runs. The pod has the instance's labels, counts against quotas, and mounts the
+// Secrets that back the instance's disks.
 func launcher(vmi *kubevirtv1.VirtualMachineInstance) *corev1.Pod {
 	l := maps.Clone(vmi.Labels)
 	if l == nil {

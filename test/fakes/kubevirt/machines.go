@@ -23,7 +23,7 @@ const startBackoff = 10 * time.Second
 // machines simulates virt-controller for VirtualMachines.
 type machines struct{ *KubeVirt }
 
-// Reconcile a machine and its instance.
+// Reconcile reconciles a VirtualMachine and its instance.
 func (m *machines) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	vm := &kubevirtv1.VirtualMachine{}
 	if err := m.reader.Get(ctx, req.NamespacedName, vm); err != nil {
@@ -125,7 +125,7 @@ func (m *machines) report(ctx context.Context, vm *kubevirtv1.VirtualMachine, vm
 	return nil
 }
 
-// startFailure counts the instances in a row that ended before their guest ran.
+// startFailure returns the machine's updated start failure, which counts the consecutive instances that terminated before their guest ran.
 func startFailure(f *kubevirtv1.VirtualMachineStartFailure, vmi *kubevirtv1.VirtualMachineInstance) *kubevirtv1.VirtualMachineStartFailure {
 	switch {
 	case vmi == nil:
@@ -146,7 +146,7 @@ func startFailure(f *kubevirtv1.VirtualMachineStartFailure, vmi *kubevirtv1.Virt
 	}
 }
 
-// conditions of a machine are its instance's, and two of its own.
+// conditions returns a machine's conditions: those of its instance, and two of the machine's own.
 func conditions(vm *kubevirtv1.VirtualMachine, vmi *kubevirtv1.VirtualMachineInstance, failed error) []kubevirtv1.VirtualMachineCondition {
 	ready := kubevirtv1.VirtualMachineCondition{Type: kubevirtv1.VirtualMachineReady, Status: corev1.ConditionFalse, Reason: "VMINotExists", Message: "VMI does not exist"}
 	all := []kubevirtv1.VirtualMachineCondition{ready}
@@ -182,7 +182,7 @@ func transition(before []kubevirtv1.VirtualMachineCondition, c kubevirtv1.Virtua
 	return metav1.Now().Rfc3339Copy()
 }
 
-// printable status of a machine: the first that applies, in KubeVirt's order.
+// printable returns a machine's printable status, which is the first status that applies in KubeVirt's order.
 func printable(vm *kubevirtv1.VirtualMachine, vmi *kubevirtv1.VirtualMachineInstance, fault FaultKind) kubevirtv1.VirtualMachinePrintableStatus {
 	lasts := vmi != nil && !vmi.IsFinal()
 	synchronized := kubevirtv1.VirtualMachineInstanceSynchronized

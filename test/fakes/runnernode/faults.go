@@ -9,22 +9,22 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 )
 
-// A FaultKind is what goes wrong with a pod.
+// A FaultKind identifies a simulated failure of a pod.
 type FaultKind string
 
 const (
-	// FaultImagePull keeps the pod pending: the image of its runner's container is not there.
+	// FaultImagePull keeps the pod pending, because the image of the runner's container cannot be pulled.
 	FaultImagePull FaultKind = "image-pull"
 	// FaultExits makes the runner exit with code 1 before it has contacted Forgejo.
 	FaultExits FaultKind = "exits"
 	// FaultDies kills the runner once it has reported that its job is running, which is one report interval after it took the job. A job
 	// that has finished by then is still reported.
 	FaultDies FaultKind = "dies"
-	// FaultIgnoresStop has the runner go on when its pod is deleted, as on a node that is cut off from the control plane.
+	// FaultIgnoresStop keeps the runner running after its pod is deleted, as on a node that is disconnected from the control plane.
 	FaultIgnoresStop FaultKind = "ignores-stop"
 )
 
-// A Fault happens to pods when they start.
+// A Fault describes a simulated failure, which is assigned to pods when they start.
 type Fault struct {
 	Kind FaultKind
 	// Pods selects the affected pods by label. Nil selects all.

@@ -29,19 +29,19 @@ import (
 )
 
 const (
-	// DefaultName of a node.
+	// DefaultName is the default name of a node.
 	DefaultName = "runners-0"
 	// Role is the label of this package's nodes. Only pods that were passed to [Place] are scheduled to them.
 	Role = "steading.test/runners"
-	// heartbeat is how often a kubelet renews its lease, of which four may be missed.
+	// heartbeat is the interval at which a kubelet renews its lease. Four renewals may be missed.
 	heartbeat = 10 * time.Second
 	// retry is the delay before a failed request is retried.
 	retry = 200 * time.Millisecond
 )
 
-// Options of a node.
+// Options configures a node.
 type Options struct {
-	// Name of the node. Default [DefaultName].
+	// Name is the node's name. Default: [DefaultName].
 	Name string
 	// FetchInterval and ReportInterval configure the node's runners. Zero selects the real runner's defaults, 2 s and 1 s.
 	FetchInterval, ReportInterval time.Duration
@@ -52,11 +52,11 @@ type Node struct {
 	name      string
 	options   Options
 	client    kubernetes.Interface
-	transport http.RoundTripper // Of all its runners.
+	transport http.RoundTripper // Shared by all runners on the node.
 
 	mu      sync.Mutex
 	runs    map[types.UID]*run // One for each existing pod.
-	running map[string]int     // Runners, by their pods' names.
+	running map[string]int     // Number of running runners, by pod name.
 	faults  []*fault
 }
 
@@ -89,7 +89,7 @@ func Start(ctx context.Context, cfg *rest.Config, o Options) (*Node, error) {
 	return n, n.watch(ctx)
 }
 
-// Running are the names of the pods whose runner runs, sorted. It may outlive its pod: see [FaultIgnoresStop].
+// Running returns the sorted names of the pods whose runner is running. A runner may outlive its pod: see [FaultIgnoresStop].
 func (n *Node) Running() []string {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -139,12 +139,12 @@ func (n *Node) beat(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		case <-ticks.C:
-			_ = n.renew(ctx) // The next renewal makes up for a failure.
+			_ = n.renew(ctx) // Ignore the error: the next tick renews the lease.
 		}
 	}
 }
 
-// renew the node's lease.
+// renew renews the node's lease.
 func (n *Node) renew(ctx context.Context) error {
 	leases := n.client.CoordinationV1().Leases(corev1.NamespaceNodeLease)
 	lease, err := leases.Get(ctx, n.name, metav1.GetOptions{})
@@ -164,7 +164,7 @@ func (n *Node) renew(ctx context.Context) error {
 	return err
 }
 
-// watch the runners' pods that are bound to the node.
+// watch watches the runner pods that are bound to the node.
 func (n *Node) watch(ctx context.Context) error {
 	factory := informers.NewSharedInformerFactoryWithOptions(n.client, 0, informers.WithTweakListOptions(func(o *metav1.ListOptions) {
 		o.LabelSelector = labels.Set{names.LabelManagedBy: names.ManagedBy}.String() + "," + names.LabelRunner

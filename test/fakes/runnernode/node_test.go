@@ -34,7 +34,7 @@ import (
 
 const namespace = "acme-ci"
 
-// A world is a control plane with a node for runners, and a Forgejo.
+// A world is the test fixture: a control plane with a node for runners, and a fake Forgejo.
 type world struct {
 	client.Client
 	plane   *local.Plane
@@ -66,7 +66,7 @@ func newWorld(t *testing.T) *world {
 	return w
 }
 
-// A runner is one that a provider made.
+// A runner is a test runner, set up as provider-forgejo would create it.
 type runner struct {
 	*world
 	t      *testing.T
@@ -116,7 +116,7 @@ func (w *world) register(t *testing.T, name string) child.Registration {
 	return r
 }
 
-// start the runner.
+// start starts the runner.
 func (r *runner) start() *runner {
 	r.t.Helper()
 	must(r.t, r.Create(r.t.Context(), r.secret))
@@ -124,7 +124,7 @@ func (r *runner) start() *runner {
 	return r
 }
 
-// pod of the runner, nil while there is none.
+// pod returns the runner's pod, or nil if it has none.
 func (r *runner) pod() *corev1.Pod {
 	r.t.Helper()
 	l := &corev1.PodList{}
@@ -135,7 +135,7 @@ func (r *runner) pod() *corev1.Pod {
 	return &l.Items[0]
 }
 
-// isIn reports whether the runner's pod is in a phase.
+// isIn returns a predicate that reports whether the runner's pod is in a phase.
 func (r *runner) isIn(phase corev1.PodPhase) func() bool {
 	return func() bool {
 		p := r.pod()
@@ -143,7 +143,7 @@ func (r *runner) isIn(phase corev1.PodPhase) func() bool {
 	}
 }
 
-// state of the container of the job.
+// state returns the state of the container that runs the job.
 func (r *runner) state() corev1.ContainerState {
 	r.t.Helper()
 	p := r.pod()
@@ -158,7 +158,7 @@ func (r *runner) runs() bool {
 	return slices.ContainsFunc(r.node.Running(), func(pod string) bool { return strings.HasPrefix(pod, r.mg.Name+"-") })
 }
 
-// finished reports whether the Job ended, and in which way.
+// finished returns a predicate that reports whether the runner's Job has finished with the given condition.
 func (r *runner) finished(kind batchv1.JobConditionType) func() bool {
 	return func() bool {
 		must(r.t, r.Get(r.t.Context(), client.ObjectKeyFromObject(r.job), r.job))
@@ -173,7 +173,7 @@ func (w *world) queue(t *testing.T, label, payload string) int64 {
 	return id
 }
 
-// is reports whether a job has a status.
+// is returns a predicate that reports whether a job has a status.
 func (w *world) is(t *testing.T, id int64, status string) func() bool {
 	return func() bool { return w.job(t, id).Status == status }
 }
@@ -403,7 +403,7 @@ func TestFaultsHappenAsOftenAsTheySay(t *testing.T) {
 	}
 }
 
-// eventually waits until something is so.
+// eventually waits until a condition holds.
 func eventually(t *testing.T, what string, is func() bool) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), timeout.Call)

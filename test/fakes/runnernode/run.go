@@ -25,26 +25,26 @@ const (
 	callTimeout = time.Minute
 	// remount is the delay before retrying a failed volume mount.
 	remount = 500 * time.Millisecond
-	// minGrace is what a kubelet leaves a container after SIGTERM, even with a grace period of 0.
+	// minGrace is the minimum time that a kubelet gives a container after SIGTERM, even with a grace period of 0.
 	minGrace = 2 * time.Second
 )
 
-// Exit codes of containers that did not end by themselves.
+// Exit codes of containers that were terminated by a signal.
 const (
 	killed     = 137
 	notStarted = 128
 )
 
-// An ending of a runner's container.
+// An ending describes how a runner's container terminated.
 type ending struct {
 	code    int
 	reason  string
 	message string
 }
 
-// A run is a pod on the node.
+// A run holds the state of a pod on the node.
 type run struct {
-	pod *corev1.Pod // As it was seen first.
+	pod *corev1.Pod // The pod as it was first observed.
 	// leaving is closed when the pod is being deleted.
 	leaving chan struct{}
 	leave   sync.Once
@@ -77,7 +77,7 @@ func (n *Node) play(ctx context.Context, r *run) {
 
 // live blocks until the runner has terminated.
 func (n *Node) live(ctx context.Context, r *run) ending {
-	if r.pod.Status.Phase == corev1.PodRunning { // An earlier node with this name has stopped.
+	if r.pod.Status.Phase == corev1.PodRunning { // The pod was started by an earlier node with this name.
 		return ending{killed, "ContainerStatusUnknown", "The container could not be located when the pod was terminated"}
 	}
 	kind := n.strike(r.pod)
@@ -100,7 +100,7 @@ func (n *Node) live(ctx context.Context, r *run) ending {
 
 // run runs the runner, and reports the pod as running.
 func (n *Node) run(ctx context.Context, r *run, o onejob.Options, kind FaultKind) ending {
-	defer n.counted(r.pod.Name)() // Count it before it is reported as running.
+	defer n.counted(r.pod.Name)() // Count the runner before it is reported as running.
 	n.report(ctx, r.pod, running(r.pod))
 	if kind == FaultExits {
 		return ending{code: 1, reason: "Error"}
@@ -108,7 +108,7 @@ func (n *Node) run(ctx context.Context, r *run, o onejob.Options, kind FaultKind
 	return n.execute(ctx, r, o, kind)
 }
 
-// execute the runner.
+// execute runs the runner until it exits.
 func (n *Node) execute(ctx context.Context, r *run, o onejob.Options, kind FaultKind) ending {
 	ctx, kill := context.WithCancel(ctx)
 	defer kill()
@@ -226,7 +226,7 @@ func keyOf(v *corev1.SecretVolumeSource, file string) string {
 	return ""
 }
 
-// remove a pod that is being deleted, now that nothing of it runs.
+// remove completes the deletion of a pod whose containers have all terminated.
 func (n *Node) remove(ctx context.Context, pod *corev1.Pod) {
 	n.again(ctx, func() error {
 		return n.client.CoreV1().Pods(pod.Namespace).Delete(ctx, pod.Name, metav1.DeleteOptions{

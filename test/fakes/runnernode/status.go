@@ -14,7 +14,7 @@ import (
 func (n *Node) report(ctx context.Context, pod *corev1.Pod, s corev1.PodStatus) {
 	patch, err := json.Marshal(map[string]any{"metadata": map[string]any{"uid": pod.UID}, "status": s})
 	if err != nil {
-		panic(err) // The value is always valid.
+		panic(err) // Marshaling this value cannot fail.
 	}
 	n.again(ctx, func() error {
 		_, err := n.client.CoreV1().Pods(pod.Namespace).Patch(ctx, pod.Name, types.StrategicMergePatchType, patch, metav1.PatchOptions{}, "status")

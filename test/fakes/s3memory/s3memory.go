@@ -1,4 +1,5 @@
-// Package s3memory is one S3 bucket in memory, for tests that need hundreds of them. It checks no signature, and an upload has one part.
+// Package s3memory is a fake S3 server with one in-memory bucket, for tests that need hundreds of buckets. It checks no signatures, and
+// supports only uploads with one part.
 package s3memory
 
 import (
@@ -16,7 +17,7 @@ import (
 	"time"
 )
 
-// Name of the bucket.
+// Name is the name of the bucket.
 const Name = "backups"
 
 // A Bucket is served on the loopback interface.
@@ -37,7 +38,7 @@ type upload struct {
 	part []byte
 }
 
-// Writes decides whether a write is applied, and fails it by returning an error.
+// Writes is a hook that intercepts a write. It calls apply to perform the write, and returns an error to make the request fail.
 type Writes func(what string, apply func() error) error
 
 // Start serves a bucket until the test ends. The argument writes, which may be nil, intercepts all writes that do not use a presigned URL.
@@ -71,7 +72,7 @@ func (b *Bucket) Remove(matches func(key string) bool) {
 	maps.DeleteFunc(b.objects, func(key string, _ []byte) bool { return matches(key) })
 }
 
-// Fill makes the bucket reject all further data, as Ceph does at a quota.
+// Fill makes the bucket reject all further data, as Ceph does when a quota is reached.
 func (b *Bucket) Fill() {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -89,7 +90,7 @@ func (b *Bucket) Uploads() (keys []string) {
 }
 
 func (b *Bucket) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	body, _ := io.ReadAll(r.Body) // A client that is gone needs no answer.
+	body, _ := io.ReadAll(r.Body) // Ignore the error: a disconnected client needs no response.
 	key, query := strings.TrimPrefix(strings.TrimPrefix(r.URL.Path, "/"+Name), "/"), r.URL.Query()
 	var a answer
 	apply := func() error {
@@ -108,7 +109,7 @@ func (b *Bucket) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if b.writes == nil || r.Method == http.MethodGet || r.Method == http.MethodHead || query.Has("X-Amz-Signature") {
 		_ = apply()
 	} else if b.writes(r.Method+" "+key, apply) != nil {
-		a = refusal(http.StatusBadRequest, "Lost") // Clients do not retry this.
+		a = refusal(http.StatusBadRequest, "Lost") // Clients do not retry this status.
 	}
 	w.Header().Set("ETag", `"0"`)
 	w.Header().Set("Last-Modified", time.Unix(0, 0).UTC().Format(http.TimeFormat))
@@ -168,7 +169,7 @@ func (b *Bucket) multipart(method, key, id string, body []byte) answer {
 		b.uploads[strconv.Itoa(b.begun)] = upload{key: key}
 		return document("<InitiateMultipartUploadResult><UploadId>%d</UploadId></InitiateMultipartUploadResult>", b.begun)
 	case id == "":
-		return document("<ListMultipartUploadsResult/>") // As MinIO answers for a folder.
+		return document("<ListMultipartUploadsResult/>") // MinIO returns an empty list for a directory prefix.
 	case !exists:
 		return refusal(http.StatusNotFound, "NoSuchUpload")
 	case method == http.MethodPut:

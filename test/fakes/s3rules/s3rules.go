@@ -14,28 +14,28 @@ import (
 	"sync"
 )
 
-// Rules are the rules of one bucket. The zero value is AWS with all permissions and no lock.
+// Rules configures which requests a bucket rejects. The zero value behaves like AWS, with all permissions and no object lock.
 type Rules struct {
 	// Allowed are the actions of the credential's policy, such as s3:GetObject. Nil allows all.
 	Allowed []string
 	// ListsPrefixOnly simulates a policy whose s3:ListBucket has a condition on the prefix. A request for a missing object is then denied.
 	ListsPrefixOnly bool
-	// MaxParts of an upload. The default is 10,000.
+	// MaxParts is the maximum number of parts of an upload. Default: 10,000.
 	MaxParts int
-	// DefaultRetention demands a checksum with each part.
+	// DefaultRetention simulates a bucket with a default retention period, which requires a checksum with each part.
 	DefaultRetention bool
 	// UnsignedMD5 accepts a checksum that is not signed, as most servers other than AWS do.
 	UnsignedMD5 bool
 }
 
-// A Proxy applies rules.
+// A Proxy forwards the S3 requests that comply with its Rules, and rejects the others.
 type Proxy struct {
 	rules Rules
 	next  *httputil.ReverseProxy
 	ended sync.Map
 }
 
-// New returns a proxy for the server at a URL. The Host header stays, since it is signed.
+// New returns a proxy for the S3 server at a URL. The proxy does not change the Host header, because that header is signed.
 func New(server *url.URL, rules Rules) *Proxy {
 	p := &Proxy{rules: rules, next: httputil.NewSingleHostReverseProxy(server)}
 	p.next.ModifyResponse = func(r *http.Response) error {

@@ -58,7 +58,7 @@ func (s *server) CreateGuest(_ context.Context, n *yavirt.NewGuest) (*yavirt.Gue
 func (s *server) GetGuestIDList(context.Context, *yavirt.Nothing) (*yavirt.GuestIDs, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	// The list is libvirt's, and may have a domain that the daemon has no record of.
+	// Add a stray ID: the real list comes from libvirt, and may contain a domain of which yavirtd has no record.
 	return &yavirt.GuestIDs{Ids: slices.AppendSeq([]string{"stray"}, maps.Keys(s.guests))}, nil
 }
 
@@ -88,7 +88,7 @@ func (s *server) ControlGuest(ctx context.Context, c *yavirt.Control) (*yavirt.N
 	})
 }
 
-// ResizeGuest reads only the document of the cpumem plugin.
+// ResizeGuest resizes a guest. It reads only the resources of the cpumem plugin from the request.
 func (s *server) ResizeGuest(_ context.Context, r *yavirt.Resize) (*yavirt.Nothing, error) {
 	var size map[string]int64
 	if err := json.Unmarshal(r.GetResources()["cpumem"], &size); err != nil {

@@ -19,11 +19,11 @@ import (
 	"github.com/steading-dev/steading/providers/engine/virt/yavirt"
 )
 
-// Options of a daemon. The zero value serves plain text to anybody.
+// Options configures the fake daemon. The zero value serves without TLS and without authentication.
 type Options struct {
 	Certificate *tls.Certificate
 	Login       engine.Login
-	// IgnoreShutdown has guests stop only by force.
+	// IgnoreShutdown makes guests stop only when they are forced to.
 	IgnoreShutdown bool
 }
 

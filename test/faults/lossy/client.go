@@ -40,7 +40,7 @@ func (l *Line) Client(to client.WithWatch) client.Client {
 	})
 }
 
-// send writes a copy, so that a lost response does not update obj.
+// send writes a copy of obj, so that obj is not updated if the response is lost.
 func (l *Line) send(verb string, obj client.Object, write func(client.Object) error) error {
 	sent, _ := obj.DeepCopyObject().(client.Object)
 	err := l.Write(fmt.Sprintf("%s %T %s", verb, obj, obj.GetName()), func() error { return write(sent) })

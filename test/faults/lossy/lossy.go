@@ -10,13 +10,14 @@ import (
 
 var errLost = errors.New("the connection was lost")
 
-// A loss is what happens to one write.
+// A loss describes which write is lost, and how.
 type loss struct {
-	// at is the number of the write, the first being 1.
+	// at is the 1-based number of the write.
 	at int
-	// arrives applies the write, and loses only its response.
+	// arrives is true if the write is applied, and only its response is lost.
 	arrives bool
-	// survives lets the writer finish its reconcile. Otherwise it dies, and no further write of it arrives.
+	// survives is true if the controller finishes its reconcile after the loss. Otherwise the controller is treated as crashed, and none of
+	// its further writes is applied.
 	survives bool
 }
 
@@ -31,13 +32,13 @@ func (l loss) String() string {
 	return fmt.Sprintf("%d-%s-%s", l.at, what, then)
 }
 
-// A Line carries the writes of the process under test. The zero value loses none.
+// A Line forwards the writes of the controller under test, and can lose one of them. The zero value loses none.
 type Line struct {
 	loss loss
 
 	mu     sync.Mutex
 	writes []string
-	// broken lasts from the loss until the restart.
+	// broken is true from the loss until Restart is called.
 	broken bool
 	// triedMore is true if the writer attempted more writes after the loss.
 	triedMore bool
@@ -68,7 +69,7 @@ func EachWrite(t *testing.T, story func(*testing.T, *Line)) {
 	}
 	for i := range clean.writes {
 		for _, arrives := range []bool{false, true} {
-			// A writer that had nothing more to write would do the same if it survived.
+			// Test a surviving controller only if it attempted more writes. Otherwise the result would be the same.
 			if run(loss{at: i + 1, arrives: arrives}).triedMore {
 				run(loss{at: i + 1, arrives: arrives, survives: true})
 			}
@@ -103,7 +104,7 @@ func (l *Line) pass(what string) (arrives, answered bool) {
 	return l.loss.arrives, false
 }
 
-// Restart reports whether a write was lost since the last call. The caller then goes on with a new reconciler.
+// Restart reports whether a write was lost since the last call. If so, the caller must continue with a new reconciler.
 func (l *Line) Restart() bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()

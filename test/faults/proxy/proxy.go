@@ -60,11 +60,11 @@ func Start(server string, ca []byte) (*Proxy, error) {
 		return nil, fmt.Errorf("cannot listen: %w", err)
 	}
 	p := &Proxy{address: listener.Addr().String(), ca: own.PEM(), ended: make(chan struct{})}
-	silent := log.New(io.Discard, "", 0) // Dying clients are expected here.
+	silent := log.New(io.Discard, "", 0) // Discard the log: killed clients are expected.
 	p.upstream = &httputil.ReverseProxy{
 		Rewrite:        func(r *httputil.ProxyRequest) { r.SetURL(target) },
 		Transport:      &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots, MinVersion: tls.VersionTLS12}, ForceAttemptHTTP2: true},
-		FlushInterval:  -1, // Watches are streams.
+		FlushInterval:  -1, // Flush immediately, because watches are streams.
 		ModifyResponse: p.answered,
 		ErrorHandler:   func(http.ResponseWriter, *http.Request, error) { panic(http.ErrAbortHandler) },
 		ErrorLog:       silent,
@@ -75,7 +75,7 @@ func Start(server string, ca []byte) (*Proxy, error) {
 	}
 	go func() {
 		defer close(p.ended)
-		_ = p.server.ServeTLS(listener, "", "") // It ends when it is closed.
+		_ = p.server.ServeTLS(listener, "", "") // ServeTLS returns when the proxy is closed.
 	}()
 	return p, nil
 }
@@ -83,7 +83,7 @@ func Start(server string, ca []byte) (*Proxy, error) {
 // URL returns the proxy's URL, for a kubeconfig.
 func (p *Proxy) URL() string { return "https://" + p.address }
 
-// CA returns the PEM certificate that verifies the proxy's own.
+// CA returns the PEM CA certificate that verifies the proxy's certificate.
 func (p *Proxy) CA() []byte { return p.ca }
 
 // Close closes the proxy and all its connections.
@@ -117,7 +117,7 @@ func (p *Proxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	body, err := io.ReadAll(r.Body)
 	if err != nil {
-		panic(http.ErrAbortHandler) // The client went away.
+		panic(http.ErrAbortHandler) // The client has disconnected.
 	}
 	r.Body = io.NopCloser(bytes.NewReader(body))
 	q := Request{User: user(r), Method: r.Method, Path: r.URL.Path, body: body}
@@ -174,8 +174,8 @@ func (p *Proxy) answered(res *http.Response) error {
 	return nil
 }
 
-// mutates reports whether a request makes a relevant change. Leases and events are excluded because they are written constantly, and
-// reviews and tokens change nothing.
+// mutates reports whether a request makes a relevant change. Leases and events are excluded, because they are written constantly. Access
+// reviews and token requests are excluded, because they change nothing.
 func mutates(r *http.Request) bool {
 	switch r.Method {
 	case http.MethodPost, http.MethodPut, http.MethodPatch, http.MethodDelete:

@@ -144,7 +144,7 @@ func TestFaultHappensOnce(t *testing.T) {
 	cases := map[string]struct {
 		reason string
 		fault  Fault
-		// fails is which of four requests fail, and reached how many the server gets.
+		// fails is true for each of the four requests that must fail. reached is the number of requests that the server must receive.
 		fails   []bool
 		reached int
 		// before is the number of requests that had reached the server when the fault triggered.

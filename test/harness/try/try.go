@@ -1,5 +1,5 @@
-// Package try describes API requests for table tests. The client that a request is run with decides the user, and whether it is a
-// dry run.
+// Package try describes API requests for table tests. The client that runs a request determines the user, and whether the request is a dry
+// run.
 package try
 
 import (
@@ -29,7 +29,7 @@ func Create(manifest string) Deed {
 	}
 }
 
-// Apply applies an object from YAML and forces ownership, as the provider does.
+// Apply returns a request that applies an object from YAML and forces field ownership, as provider-runtime does.
 func Apply(manifest string) Deed {
 	return func(ctx context.Context, c client.Client) error {
 		o, err := parse(manifest)
@@ -40,7 +40,7 @@ func Apply(manifest string) Deed {
 	}
 }
 
-// Change applies a merge patch in YAML to the object "Kind.group/version namespace/name".
+// Change returns a request that applies a YAML merge patch to the object "Kind.group/version namespace/name".
 func Change(id, patch string) Deed {
 	return func(ctx context.Context, c client.Client) error {
 		b, err := yaml.YAMLToJSON([]byte(patch))
@@ -51,7 +51,7 @@ func Change(id, patch string) Deed {
 	}
 }
 
-// ChangeStatus is Change for the status subresource.
+// ChangeStatus is like Change, for the status subresource.
 func ChangeStatus(id, patch string) Deed {
 	return func(ctx context.Context, c client.Client) error {
 		b, err := yaml.YAMLToJSON([]byte(patch))
@@ -62,7 +62,7 @@ func ChangeStatus(id, patch string) Deed {
 	}
 }
 
-// Replace reads, edits and updates an object, as kubectl replace and typed clients do.
+// Replace returns a request that reads, edits and updates an object, as kubectl replace and typed clients do.
 func Replace(id string, edit func(*unstructured.Unstructured)) Deed {
 	return func(ctx context.Context, c client.Client) error {
 		o := Object(id)
@@ -79,7 +79,7 @@ func Remove(id string) Deed {
 	return func(ctx context.Context, c client.Client) error { return c.Delete(ctx, Object(id)) }
 }
 
-// Read gets an object. NotFound counts as success, because the request was allowed.
+// Read returns a request that gets an object. NotFound counts as success, because the request was allowed.
 func Read(id string) Deed {
 	return func(ctx context.Context, c client.Client) error {
 		o := Object(id)
@@ -87,7 +87,8 @@ func Read(id string) Deed {
 	}
 }
 
-// List the objects of a kind, "Kind.group/version namespace/", or of all namespaces, "Kind.group/version /".
+// List returns a request that lists objects. The id is "Kind.group/version namespace/" for one namespace, or "Kind.group/version /" for all
+// namespaces.
 func List(id string) Deed {
 	return func(ctx context.Context, c client.Client) error {
 		o := Object(id)
@@ -97,7 +98,7 @@ func List(id string) Deed {
 	}
 }
 
-// Token requests a token for a ServiceAccount, "namespace/name".
+// Token returns a request for a token of the ServiceAccount "namespace/name".
 func Token(id string) Deed {
 	return func(ctx context.Context, c client.Client) error {
 		namespace, name, _ := strings.Cut(id, "/")

@@ -25,7 +25,7 @@ import (
 // The environments are team0/env-0 to team9/env-999.
 const tenants, environments = 10, 1000
 
-// user is an operator.
+// user runs the plugin with an operator's permissions.
 var user harness.PluginUser
 
 func TestMain(m *testing.M) {

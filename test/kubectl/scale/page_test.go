@@ -32,7 +32,8 @@ func TestPage(t *testing.T) {
 	}
 }
 
-// visit starts the command, opens the list, filters it and opens an environment. The memory is the peak resident size, in bytes.
+// visit starts the ui command, opens the list, filters it and opens an environment. It returns the time until the list is shown, and the
+// command's peak resident memory in bytes.
 func visit(t *testing.T, b *browser.Browser) (sight time.Duration, memory uint64) {
 	t.Helper()
 	ctx, stop := context.WithCancel(t.Context())

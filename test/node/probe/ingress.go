@@ -11,7 +11,7 @@ import (
 	"k8s.io/client-go/rest"
 )
 
-// makeIngress requests an Ingress for all paths of a host from the API server, through the server's Service.
+// makeIngress sends a request to create an Ingress for all paths of a host. It reaches the API server through the in-cluster Service.
 func makeIngress(host string) error {
 	config, err := rest.InClusterConfig()
 	if err != nil {

@@ -11,7 +11,7 @@ import (
 	"slices"
 )
 
-// A Release is a version whose users and stored data every later version has to keep working.
+// A Release is a released version. Every later version must keep working for its users and with its stored data.
 type Release struct{ Version, Commit string }
 
 // All lists the releases, oldest first.
@@ -42,7 +42,7 @@ func index(version string) int {
 // Since reports whether r is the release with this version, or a later one.
 func (r Release) Since(version string) bool { return index(r.Version) >= index(version) }
 
-// CheckOut writes the release's source tree to an empty folder, from the history of the clone at top.
+// CheckOut writes the release's source tree to an empty directory, from the history of the git repository at top.
 func (r Release) CheckOut(ctx context.Context, top, dir string) error {
 	archive := filepath.Join(dir, "source.tar")
 	for _, step := range [][]string{

@@ -12,8 +12,8 @@ import (
 
 const apis = "github.com/steading-dev/steading/apis/"
 
-// goAPI has a line for each exported name of apis, as the files in Go's own folder api have. Constants come with their values: the
-// names of conditions, reasons, labels and annotations.
+// goAPI returns a line for each exported name in apis, in the format of the files in Go's own api directory. It includes the values of
+// constants, which are the names of conditions, reasons, labels and annotations.
 func goAPI(t *testing.T, tree string) (lines []string) {
 	t.Helper()
 	dependOn(t, tree, "apis")
@@ -98,7 +98,8 @@ func (s speller) shape(t types.Type) []string {
 		}
 		return facts
 	case *types.Interface:
-		// Use one line, because adding a method breaks the interface's implementations.
+		// Describe an interface on one line, so that an added method counts as a change. Adding a method breaks the interface's
+		// implementations.
 		var methods []string
 		for m := range u.Methods() {
 			methods = append(methods, m.Name()+" "+s.spell(m.Type()))
@@ -109,7 +110,7 @@ func (s speller) shape(t types.Type) []string {
 	}
 }
 
-// methods leaves out those that come from an embedded type of a library.
+// methods describes a type's methods, except those promoted from an embedded type of another module.
 func (s speller) methods(t types.Type) (facts []string) {
 	ofValue := types.NewMethodSet(t)
 	for selection := range types.NewMethodSet(types.NewPointer(t)).Methods() {

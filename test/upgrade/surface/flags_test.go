@@ -14,8 +14,8 @@ import (
 	"github.com/steading-dev/steading/package/build"
 )
 
-// programs lists the binaries that users run. If there are several paths, the first that exists in a tree is used, because other tests link
-// that one too.
+// programs maps each binary that users run to its package paths. If there are several paths, the first that exists in a source tree is
+// used, because other tests link that package too.
 var programs = map[string][]string{
 	"function-steading": {"functions/cmd"},
 	"provider-runtime":  {"providers/runtime/cmd"},
@@ -42,7 +42,7 @@ func flags(t *testing.T, tree string) (lines []string) {
 			return err == nil
 		})
 		if i < 0 {
-			continue // It came with a later release.
+			continue // The binary was added in a later release.
 		}
 		content, err := build.Options{RepoDir: tree, BuildFlags: toolchain.BuildFlags()}.Binary(t.Context(), "./"+paths[i])
 		must(t, err)
@@ -67,7 +67,7 @@ type program struct {
 func (p program) run(args ...string) string {
 	p.t.Helper()
 	cmd := exec.CommandContext(p.t.Context(), p.file, args...)
-	// Some defaults start with the home directory. At this width, kong prints each flag on one line.
+	// Fix HOME, because some defaults start with the home directory. Set a large width, so that kong prints each flag on one line.
 	cmd.Env = []string{"HOME=/HOME", "COLUMNS=1000"}
 	out, err := cmd.CombinedOutput()
 	if err != nil {
@@ -78,14 +78,15 @@ func (p program) run(args ...string) string {
 
 var (
 	kongCommand = regexp.MustCompile(`(?m)^  ([a-z][a-z-]*)(?: |$)`)
-	// kongFlag has the letter, the negation, the name, the default or a placeholder, and the text.
+	// kongFlag matches a flag in kong's help. It captures the shorthand, the negation, the name, the default or a placeholder, and the help
+	// text.
 	kongFlag        = regexp.MustCompile(`(?m)^ +(?:(-\w), )?--(\[no-\])?([\w-]+)(?:=(\S+))?(.*)$`)
 	kongPlaceholder = regexp.MustCompile(`^[A-Z][A-Z0-9=_;,.-]*$`)
 	kongVariable    = regexp.MustCompile(`\((\$\w+)\)`)
 
-	// cobraCommand is a line of the shell's completion.
+	// cobraCommand matches a command in cobra's shell completion output.
 	cobraCommand = regexp.MustCompile(`(?m)^([a-z][a-z-]*)\t`)
-	// cobraFlag has the letter, the name and the text.
+	// cobraFlag matches a flag in cobra's help. It captures the shorthand, the name and the help text.
 	cobraFlag    = regexp.MustCompile(`(?m)^  (?:(-\w), |    )(--[\w-]+)(.*)$`)
 	cobraDefault = regexp.MustCompile(`\(default ("[^"]*"|\S+)\)$`)
 )
@@ -124,14 +125,14 @@ func (p program) kong(command ...string) []string {
 
 func (p program) cobra(command ...string) []string {
 	help, prefix := p.run(append(command, "--help")...), strings.Join(command, " ")
-	if prefix == "options" { // It lists the flags that all commands of the plugin take.
+	if prefix == "options" { // The options command lists the plugin's global flags.
 		help = p.run(prefix)
 	}
 	lines := []string{prefix}
 	for _, m := range cobraFlag.FindAllStringSubmatch(help, -1) {
 		lines = append(lines, flagLines(prefix+" "+m[2], m[1], submatch(cobraDefault, m[3]))...)
 	}
-	// Completing the command help lists the subcommands. Completing the command itself would query a cluster for names.
+	// List the subcommands by completing "help COMMAND". Completing the command itself would query a cluster for names.
 	for _, m := range cobraCommand.FindAllStringSubmatch(p.run(slices.Concat([]string{"__complete", "help"}, command, []string{""})...), -1) {
 		lines = append(lines, p.cobra(slices.Concat(command, m[1:])...)...)
 	}

@@ -11,11 +11,11 @@ import (
 var (
 	makeTarget   = regexp.MustCompile(`(?m)^([a-z-]+):`)
 	makeVariable = regexp.MustCompile(`(?m)^([A-Z_]+) \?=`)
-	// metricRow has the name, the process, the type and the labels.
+	// metricRow matches a row of the metrics table. It captures the name, the process, the type and the labels.
 	metricRow = regexp.MustCompile("(?m)^\\| (`steading_(?:[^|]*\\|){3}[^|]*) \\|")
 )
 
-// names are what scripts and dashboards refer to: make's targets and variables, metrics, packages, and the paths of commands.
+// names returns the names that scripts and dashboards refer to: make targets and variables, metrics, packages, and the paths of commands.
 func names(t *testing.T, tree string) (lines []string) {
 	t.Helper()
 	add := func(kind string, pattern *regexp.Regexp, file string) {
@@ -29,7 +29,8 @@ func names(t *testing.T, tree string) (lines []string) {
 	}
 	add("make target", makeTarget, "Makefile")
 	add("make variable", makeVariable, "Makefile")
-	// The page is generated from the code, and other tests compare it with what the processes serve.
+	// Read the metrics from the documentation page. It is generated from the code, and other tests compare it with what the processes
+	// serve.
 	add("metric", metricRow, glob(t, tree, "docs/reference/metrics.md", "docs/metrics.md")[0])
 
 	for _, file := range glob(t, tree, "package/*/crossplane.yaml") {

@@ -14,7 +14,7 @@ import (
 
 type schema = map[string]any
 
-// A definition is the part that CRDs and XRDs share.
+// A definition holds the fields that CRDs and XRDs share.
 type definition struct {
 	Spec struct {
 		Group, Scope      string
@@ -30,7 +30,7 @@ type definition struct {
 	}
 }
 
-// fields has a line for each name of a kind, and for each field with its keywords.
+// fields returns a line for each name of a kind, and for each field with its schema keywords.
 func fields(t *testing.T, tree string) (lines []string) {
 	t.Helper()
 	for _, file := range glob(t, tree, "xrds/*.yaml", "package/*/crds/*.yaml") {
@@ -51,7 +51,7 @@ func fields(t *testing.T, tree string) (lines []string) {
 	return lines
 }
 
-// values has a line for each value of the charts that users configure.
+// values returns a line for each value of the charts that users configure.
 func values(t *testing.T, tree string) (lines []string) {
 	t.Helper()
 	for _, file := range glob(t, tree, "cluster/install/values.schema.json", "package/charts/components/*/values.schema.json") {
@@ -67,7 +67,8 @@ func parse[T any](t *testing.T, text string) (v T) {
 	return v
 }
 
-// flatten gives each field a line: its path, a tab, and its keywords as JSON. It follows $ref into root, since users cannot see those.
+// flatten returns a line for each field: its path, a tab, and its keywords as JSON. It resolves each $ref against root, because references
+// are invisible to users.
 func flatten(t *testing.T, field string, root, s schema) []string {
 	t.Helper()
 	if ref, ok := s["$ref"].(string); ok {
@@ -127,7 +128,8 @@ func changed(field string, old, now schema) (found []string) {
 	return found
 }
 
-// keywords of schemas, and how each may change. An absent one is nil.
+// keywords maps each schema keyword to a function that reports whether a change of its value is compatible. The value of an absent keyword
+// is nil.
 var keywords = map[string]func(old, now any) bool{
 	"type": never, "default": never, "x-kubernetes-list-type": never, "x-kubernetes-list-map-keys": never,
 	"pattern": removed, "format": removed,
@@ -154,7 +156,7 @@ func subset(some, all any) bool {
 	return !slices.ContainsFunc(as[[]any](some), func(v any) bool { return !slices.Contains(as[[]any](all), v) })
 }
 
-// as returns the zero value if v is no T.
+// as returns v as a T, or the zero value if v is not a T.
 func as[T any](v any) T {
 	typed, _ := v.(T)
 	return typed

@@ -16,10 +16,10 @@ const thisTree = "../../.."
 
 var write = flag.String("write", "", "first write the files of the release with this version, from its commit")
 
-// parts of the surface. Each has a file for each release.
+// parts lists the parts of the public interface. Each part has a file for each release.
 var parts = []struct {
 	name string
-	// offered describes a source tree in lines.
+	// offered returns the lines that describe this part of a source tree's interface.
 	offered func(t *testing.T, tree string) []string
 	// broken returns the lines of a release that no longer hold.
 	broken func(t *testing.T, old, now []string) []string
@@ -79,7 +79,7 @@ func missing(_ *testing.T, old, now []string) (found []string) {
 	return found
 }
 
-// dependOn lists folders, so that Go's cache of test results notices a change to files that only the compiler opens.
+// dependOn reads the listings of directories, so that Go's test cache notices a change to files that only the compiler opens.
 func dependOn(t *testing.T, tree string, folders ...string) {
 	t.Helper()
 	for _, folder := range folders {
@@ -88,7 +88,7 @@ func dependOn(t *testing.T, tree string, folders ...string) {
 	read(t, tree, "go.mod")
 }
 
-// glob returns the files that match any of the patterns, at least one.
+// glob returns the files that match any of the patterns. It fails the test if there are none.
 func glob(t *testing.T, tree string, patterns ...string) (all []string) {
 	t.Helper()
 	for _, pattern := range patterns {

@@ -32,7 +32,7 @@ type question struct {
 
 // answers is the command's output.
 type answers struct {
-	// Keys that have a health script in the settings: "group/kind".
+	// Keys lists the kinds, as "group/kind", that have a health script in the settings.
 	Keys     []string `json:"keys"`
 	Tracking string   `json:"tracking"`
 	Objects  []answer `json:"objects"`

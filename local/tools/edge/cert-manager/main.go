@@ -1,5 +1,5 @@
-// Command cert-manager runs the cert-manager controllers that obtain certificates from a ClusterIssuer by ACME. The project's own command
-// is not part of its Go module. Challenges are checked only at the given name server.
+// Command cert-manager runs the cert-manager controllers that obtain certificates from a ClusterIssuer by ACME. It exists because the
+// upstream command is not part of cert-manager's Go module. Challenges are checked only at the given name server.
 //
 //	cert-manager KUBECONFIG NAMESERVER [SOLVER-IMAGE]
 //
@@ -30,7 +30,7 @@ import (
 	"github.com/cert-manager/cert-manager/pkg/logs"
 )
 
-// workers is cert-manager's default for each controller.
+// workers is the number of workers for each controller. It is cert-manager's default.
 const workers = 5
 
 func main() {

@@ -1,5 +1,5 @@
-// Command server serves a directory over S3, using the Versity gateway. The gateway's own command also links its test suite and cloud
-// backends, which take a long time to compile.
+// Command server serves a directory over S3, using the Versity gateway as a library. The gateway's own command is not used, because it also
+// links a test suite and cloud backends, which take a long time to compile.
 //
 //	AWS_ACCESS_KEY_ID=... AWS_SECRET_ACCESS_KEY=... server FOLDER ADDRESS
 package main

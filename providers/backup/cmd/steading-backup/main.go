@@ -21,7 +21,7 @@ func main() {
 		if err != nil {
 			return nil, fmt.Errorf("cannot find the platform: give --kubeconfig: %w", err)
 		}
-		config.QPS = -1 // Requests go one at a time.
+		config.QPS = -1 // No rate limit is needed: requests are sequential.
 		return config, nil
 	})
 	root.Use, root.Example, root.SilenceErrors, root.SilenceUsage = "steading-backup", "", true, true

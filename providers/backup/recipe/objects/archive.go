@@ -19,7 +19,8 @@ import (
 // The archive contains a folder for each bucket, followed by the bucket's objects as files. An object whose key is not a valid path is
 // stored in oddFolder. All other S3 metadata is stored in extended attributes, which every tar implementation accepts.
 const (
-	// oddFolder contains an underscore, so it cannot collide with a bucket name.
+	// oddFolder is the archive folder for objects whose keys are not valid paths. Its name contains an underscore, so it cannot collide
+	// with a bucket name.
 	oddFolder = "odd_keys"
 
 	attribute       = "SCHILY.xattr.user.s3."
@@ -49,7 +50,7 @@ func (s *Store) scope() string {
 }
 
 func (s *Store) bucketMember(bucket, policy string) *tar.Header {
-	now := time.Now().Truncate(time.Second) // The archive would round up into the future, and tar would warn.
+	now := time.Now().Truncate(time.Second) // Otherwise the time is rounded into the future, and tar warns.
 	h := &tar.Header{Typeflag: tar.TypeDir, Name: bucket + "/", Mode: 0o755, ModTime: now, PAXRecords: map[string]string{scopeAttribute: s.scope()}}
 	if policy != "" {
 		h.PAXRecords[policyAttribute] = policy
@@ -60,16 +61,17 @@ func (s *Store) bucketMember(bucket, policy string) *tar.Header {
 // A namer assigns archive paths to the objects of one bucket. It expects keys in S3's listing order.
 type namer struct {
 	bucket string
-	// files holds the earlier keys that are prefixes of the last key. A file cannot also be a folder.
+	// files holds the earlier keys that are prefixes of the last key. They are needed to detect a key below a file, because a path in the
+	// archive cannot be both a file and a folder.
 	files []string
 }
 
-// member returns the header of an object. Its key is relative to the store's prefix.
+// member returns the tar header for an S3 object. key is relative to the Store's prefix.
 func (n *namer) member(key string, info minio.ObjectInfo, header http.Header, tags string) *tar.Header {
 	h := &tar.Header{Typeflag: tar.TypeReg, Name: n.bucket + "/" + key, Mode: 0o644, Size: info.Size, ModTime: info.LastModified, PAXRecords: map[string]string{}}
 	if !n.isPath(key) {
 		h.Name = fmt.Sprintf("%s/%s/%x", oddFolder, n.bucket, sha256.Sum256([]byte(key)))
-		h.PAXRecords[keyAttribute] = "/" + key // A record without a value would be dropped.
+		h.PAXRecords[keyAttribute] = "/" + key // The slash keeps the value non-empty: tar drops empty records.
 	}
 	for name, values := range header {
 		if name = strings.ToLower(name); strings.HasPrefix(name, userMetadata) || slices.Contains(keptHeaders, name) {
@@ -93,7 +95,8 @@ func (n *namer) isPath(key string) bool {
 	return true
 }
 
-// keyOf returns the key of a member that follows the folder of a bucket, relative to the store's prefix.
+// keyOf returns the object key, relative to the Store's prefix, of an archive member. bucket is the name of the bucket folder that precedes
+// the member in the archive.
 func keyOf(h *tar.Header, bucket string) (string, error) {
 	key, ok := strings.CutPrefix(h.Name, bucket+"/")
 	if odd, isOdd := h.PAXRecords[keyAttribute]; isOdd {
@@ -105,7 +108,7 @@ func keyOf(h *tar.Header, bucket string) (string, error) {
 	return key, nil
 }
 
-// optionsOf returns the metadata and the tags of a member.
+// optionsOf returns the upload options that restore the S3 metadata and tags of an archive member.
 func optionsOf(h *tar.Header) (minio.PutObjectOptions, error) {
 	get := func(name string) string { return h.PAXRecords[attribute+name] }
 	o := minio.PutObjectOptions{
@@ -113,7 +116,7 @@ func optionsOf(h *tar.Header) (minio.PutObjectOptions, error) {
 		ContentLanguage: get("content-language"), ContentType: get("content-type"), WebsiteRedirectLocation: get("x-amz-website-redirect-location"),
 		UserMetadata: map[string]string{}, UserTags: map[string]string{}, DisableContentSha256: true,
 	}
-	o.Expires, _ = http.ParseTime(get("expires")) // Most objects have no Expires header.
+	o.Expires, _ = http.ParseTime(get("expires")) // Ignore the error: most objects have no Expires header.
 	for name, value := range h.PAXRecords {
 		if strings.HasPrefix(name, attribute+userMetadata) {
 			o.UserMetadata[strings.TrimPrefix(name, attribute)] = value

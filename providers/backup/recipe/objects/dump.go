@@ -19,7 +19,7 @@ const (
 	maxBreaks = 5
 )
 
-// Dump writes the archive. It is consistent only if nothing writes to the store during the dump.
+// Dump writes the Store's objects to w as a tar archive. The archive is consistent only if no object is written during the dump.
 func (s *Store) Dump(ctx context.Context, w io.Writer) error {
 	buckets, err := s.buckets(ctx)
 	if err != nil {
@@ -76,7 +76,7 @@ func (s *Store) dumpBucket(ctx context.Context, bucket string, archive *tar.Writ
 			err = f.writeTo(archive, &names, strings.TrimPrefix(f.key, s.prefix), buffer)
 		}
 		if err != nil {
-			cancel() // The queue is still drained, so that each connection is closed.
+			cancel() // Keep draining the queue, so that each connection is closed.
 		}
 		f.release()
 	}
@@ -179,7 +179,7 @@ func (f *fetch) release() {
 }
 
 func (f *fetch) writeTo(archive *tar.Writer, names *namer, key string, buffer []byte) error {
-	if code(f.err) == "NoSuchKey" { // The object has expired since it was listed.
+	if code(f.err) == "NoSuchKey" { // Skip an object that has expired since it was listed.
 		return nil
 	}
 	if f.err != nil {

@@ -21,8 +21,8 @@ import (
 )
 
 const (
-	// An object larger than minPart is uploaded in parts. A failed request is retried, so its body stays in memory until the request
-	// completes.
+	// minPart is the size above which an object is uploaded in parts. A failed request is retried, so its body stays in memory until the
+	// request completes.
 	minPart  = 8 << 20
 	maxParts = 10_000
 	// maxBuffered limits the total size of the request bodies in memory.
@@ -39,7 +39,7 @@ func fingerprintOf(bucket, key string) fingerprint {
 
 func compareFingerprints(a, b fingerprint) int { return bytes.Compare(a[:], b[:]) }
 
-// A restore writes the objects of one archive.
+// A restore holds the state for writing the objects of one archive to the S3 server.
 type restore struct {
 	*Store
 	requests *errgroup.Group
@@ -214,7 +214,7 @@ func (x *restore) prune(ctx context.Context, bucket string) error {
 	if err != nil || slices.Contains(x.restored, bucket) {
 		return err
 	}
-	// A versioned bucket still holds old versions, so it cannot be removed.
+	// Ignore BucketNotEmpty: a versioned bucket still holds old versions, so it cannot be removed.
 	if err := x.core.RemoveBucket(ctx, bucket); code(err) != "BucketNotEmpty" {
 		return explain(err, "remove", bucket)
 	}

@@ -8,7 +8,7 @@ import (
 	"github.com/steading-dev/steading/test/bundles"
 )
 
-// TestManyObjectsAndALargeOneComeBackInLittleMemory uses the binary that runs in pods.
+// TestManyObjectsAndALargeOneComeBackInLittleMemory runs the real mover binary, as backup pods do.
 func TestManyObjectsAndALargeOneComeBackInLittleMemory(t *testing.T) {
 	d, from, to, ctx := bundles.New(t), start(t), start(t), t.Context()
 	program, err := bundles.BuildProgram(ctx, t.TempDir())

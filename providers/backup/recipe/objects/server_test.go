@@ -120,7 +120,7 @@ func TestARestoreStaysWithinItsPrefix(t *testing.T) {
 	}
 	s.want("shared", want)
 
-	// Neither a truncated archive nor an archive of another kind removes anything.
+	// Restoring a truncated archive, or an archive with a different scope, must not remove any object.
 	s.must(s.Write(ctx, "shared", "dev/later", "new"))
 	keys := slices.Sorted(maps.Keys(s.describe("shared")))
 	for name, tc := range map[string]struct {

@@ -31,7 +31,8 @@ var ErrNotReady = errors.New("it does not answer")
 type Config struct {
 	// Endpoint is a URL without a path. If Region is empty, it is queried from the server.
 	Endpoint, Region string
-	// Bucket is empty for all buckets of the server. Prefix is a folder of one bucket, with its final slash.
+	// Bucket selects one bucket, or all buckets of the server if it is empty. Prefix selects a folder of Bucket, and includes the trailing
+	// slash.
 	Bucket, Prefix                             string
 	AccessKeyID, SecretAccessKey, SessionToken string
 	// TLS and Proxy are optional.
@@ -39,7 +40,7 @@ type Config struct {
 	Proxy func(*http.Request) (*url.URL, error)
 }
 
-// A Store is all buckets of a server, or one folder of one bucket. It never touches another object.
+// A Store is a client for either all buckets of an S3 server, or one folder of one bucket. It never accesses objects outside that scope.
 type Store struct {
 	core           minio.Core
 	bucket, prefix string
@@ -69,7 +70,7 @@ func New(c Config) (*Store, error) {
 	return &Store{core: minio.Core{Client: client}, bucket: c.Bucket, prefix: c.Prefix}, nil
 }
 
-// Check lists the first object of each bucket.
+// Check verifies access by listing the first object of each bucket.
 func (s *Store) Check(ctx context.Context) error {
 	buckets, err := s.buckets(ctx)
 	for _, bucket := range buckets {
@@ -107,7 +108,7 @@ func (s *Store) list(ctx context.Context, bucket string) iter.Seq2[minio.ObjectI
 				return
 			}
 		}
-		if err := ctx.Err(); err != nil { // The library's iterator stops silently on cancellation.
+		if err := ctx.Err(); err != nil { // minio-go's iterator stops silently on cancellation.
 			yield(minio.ObjectInfo{}, err)
 		}
 	}

@@ -22,7 +22,7 @@ import (
 	"github.com/steading-dev/steading/test/databases"
 )
 
-// A component is a store as a unit sees it.
+// A component is a test fixture for a data store, with the settings that a backup pod would use for it.
 type component struct {
 	*bundles.Destination
 	order mover.Order
@@ -77,8 +77,8 @@ func (c component) waitsForItsServer(t *testing.T) {
 	}
 }
 
-// withLostConnections causes each of these clients to fail twice: first because its hostname cannot be resolved, then because the port is
-// closed. The hostname is too long for DNS, so no query is sent.
+// withLostConnections causes each of the named client binaries to fail twice. The first call fails because the hostname cannot be resolved,
+// and the second because the port is closed. The hostname is too long for DNS, so no query is sent.
 func (c component) withLostConnections(t *testing.T, clients ...string) component {
 	t.Helper()
 	const wrapper = `#!/bin/bash
@@ -117,7 +117,7 @@ func (c component) breakOff(t *testing.T, b *bundle.Bundle) {
 	}
 }
 
-// byHand pipes the artifact from Debian's age into a shell's command, as docs/reference/bundles.md does.
+// byHand decrypts the artifact with Debian's age binary and pipes it into a shell command, as docs/reference/bundles.md describes.
 func (c component) byHand(t *testing.T, b *bundle.Bundle, command string) string {
 	t.Helper()
 	databases.Install(t, map[string]string{"/usr/bin/age": "age"})

@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/test/databases"
 )
 
-// TestDovecot expects UIDs to come back too, so that no mail client has to fetch anything again.
+// TestDovecot checks that message UIDs are restored too, so that mail clients do not have to download messages again.
 func TestDovecot(t *testing.T) {
 	databases.Install(t, map[string]string{"/usr/bin/doveadm": "dovecot-core"})
 	d := bundles.New(t)

@@ -24,7 +24,7 @@ func (s httpServer) try(ctx context.Context, request, body string) (answer map[s
 	if err != nil {
 		return nil, err
 	}
-	_ = json.NewDecoder(response.Body).Decode(&answer) // Some answers are empty.
+	_ = json.NewDecoder(response.Body).Decode(&answer) // Ignore the error: some responses are empty.
 	if _ = response.Body.Close(); response.StatusCode >= http.StatusMultipleChoices {
 		return nil, fmt.Errorf("%s: %s: %v", request, response.Status, answer)
 	}

@@ -34,7 +34,7 @@ import (
 // documentedBucket is the bucket that the documented policy names.
 const documentedBucket = "acme-backups"
 
-// A minioServer has the documented bucket, with Object Lock.
+// A minioServer is a MinIO server that contains documentedBucket, with Object Lock enabled.
 type minioServer struct {
 	admin    *minio.Client
 	password string
@@ -71,7 +71,7 @@ func (s minioServer) credential() (credentials.Value, error) {
 	}).Retrieve()
 }
 
-// behind returns a destination that reaches the server through a proxy with rules.
+// behind returns a destination that connects to the MinIO server through a proxy that enforces the given S3 rules.
 func (s minioServer) behind(t *testing.T, rules s3rules.Rules, edit func(*bucket.Config)) (*bundles.Destination, *s3rules.Proxy) {
 	t.Helper()
 	if rules.Allowed == nil {
@@ -122,7 +122,7 @@ func wantError(t *testing.T, err error, words string) {
 	}
 }
 
-// TestMinIOWithTheRulesOfAWS uses a second real server, which enforces the documented policy itself.
+// TestMinIOWithTheRulesOfAWS runs against MinIO, a second real S3 server, which enforces the documented access policy itself.
 func TestMinIOWithTheRulesOfAWS(t *testing.T) {
 	s, o, ctx := startMinIO(t), fileOrder(t), t.Context()
 	t.Run("the documented policy is enough", func(t *testing.T) {
@@ -194,8 +194,8 @@ func (s minioServer) lockedBundleStays(t *testing.T, o mover.Order) {
 	check(t, b.Verify(t.Context()))
 }
 
-// issue points the process at a fake STS or node agent, which returns MinIO's temporary credentials. While brief is true, the fake reports
-// that they expire immediately.
+// issue configures the test process to get credentials from a fake STS or a fake EKS Pod Identity agent, which returns MinIO's temporary
+// credentials. While brief is true, the fake reports that the credentials expire immediately.
 func (s minioServer) issue(t *testing.T, kind string, brief *atomic.Bool) {
 	token := t.TempDir() + "/token"
 	check(t, os.WriteFile(token, []byte("the pod's token\n"), 0o600))
@@ -241,7 +241,7 @@ func (s minioServer) identityIsRenewed(t *testing.T, kind string, o mover.Order)
 		check(t, err)
 		renewed, err := mover.ParseOrder(file)
 		check(t, err)
-		// A restarted provider gets the next credential.
+		// Create a new Bucket to simulate a restart of the provider, which then fetches the next credential.
 		d.Bucket, err = bucket.New(d.Config)
 		check(t, err)
 		check(t, d.Bucket.Renew(ctx, &renewed, time.Hour))

@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/test/databases"
 )
 
-// personal appears in every name, address and phone number of the source data.
+// personal is a marker that appears in every name, address and phone number of the source data.
 const personal = "Lovelace"
 
 // hookOfThePage returns the documented command that removes personal data.
@@ -46,7 +46,7 @@ func holders(t *testing.T, dir string) (found []string) {
 			folder, _, _ := strings.Cut(name, "/")
 			found = append(found, folder)
 		}
-		if os.IsNotExist(err) { // The running server removes files.
+		if os.IsNotExist(err) { // The running server may have removed the file.
 			return nil
 		}
 		return err
@@ -61,7 +61,7 @@ func TestTheManualsHookLeavesNoPersonalData(t *testing.T) {
 		INSERT INTO customers (name, email, phone) SELECT 'Ada Lovelace', 'Lovelace' || i || '@example.com', 'Lovelace-' || i FROM generate_series(1, 500) i;
 		CREATE MATERIALIZED VIEW mailing AS SELECT email FROM customers`)
 	c.restore(t, c.dump(t))
-	// After a larger restore, the data is also in the statistics, and in WAL segments that await reuse.
+	// Simulate a larger restore, after which the personal data is also in the statistics, and in WAL segments that await reuse.
 	s.SQL(t, "app", "ANALYZE;"+strings.Repeat("UPDATE customers SET name = name; SELECT pg_switch_wal();", 4)+"CHECKPOINT")
 	dir, hook := s.SQL(t, "app", "SHOW data_directory"), hookOfThePage(t)
 	run := func(environment string) ([]byte, error) {

@@ -22,7 +22,7 @@ func TestPostgres(t *testing.T) {
 	from, to := newComponent(d, stores.Postgres, old.Host, old.Env...), newComponent(d, stores.Postgres, fresh.Host, fresh.Env...)
 	old.SQL(t, "app", read(t, "testdata/postgres.sql"))
 	fresh.SQL(t, "app", "CREATE ROLE later; CREATE DATABASE later OWNER later; CREATE TABLE later ()")
-	// A database with a subscription cannot be dropped.
+	// Add a subscription. The restore must drop it first, because a database with a subscription cannot be dropped.
 	fresh.SQL(t, "later", "CREATE SUBSCRIPTION feed CONNECTION 'dbname=none' PUBLICATION news WITH (connect = false)")
 	old.SQL(t, "app", "ALTER ROLE app NOCREATEDB CONNECTION LIMIT 50")
 	b := from.withLostConnections(t, "psql", "pg_dumpall", "pg_dump").dump(t)
@@ -64,7 +64,8 @@ func TestPostgres(t *testing.T) {
 	})
 	t.Run("a retry gives the same bytes", func(t *testing.T) {
 		to.restore(t, b)
-		// The login keeps the new chart's password, and each dump has a random key.
+		// Filter out the lines that are expected to differ: the login role keeps the new chart's password, and each dump has a random
+		// \restrict key.
 		const all = `pg_dumpall | grep -avE '^(ALTER ROLE app WITH|.(un)?restrict )'`
 		want := shell(t, old.ClientEnv, all)
 		if len(want) < 6e6 || !strings.Contains(want, "cluster dump complete") {

@@ -27,7 +27,7 @@ func TestValkey(t *testing.T) {
 	old.SQL(t, "7", "SADD seven a b")
 	fresh.SQL(t, "3", "SET later 1")
 	b := from.dump(t)
-	// The digest covers all databases, and whether a key expires.
+	// DEBUG DIGEST covers all databases, and includes whether each key has an expiry.
 	const state = "DEBUG DIGEST\nDBSIZE\nFCALL answer 0\nXINFO GROUPS stream"
 
 	t.Run("a server that starts is waited for", to.waitsForItsServer)

@@ -25,11 +25,11 @@ import (
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
-// awaitsVolumes is shared by several steps. Each new message changes the claim's status, which costs Crossplane three writes, so a step
-// that takes only milliseconds has no message of its own.
+// awaitsVolumes is a status message that several steps share. Each new message changes the Environment's status, which costs Crossplane
+// three writes, so a step that takes only milliseconds has no message of its own.
 const awaitsVolumes = "the bundle is intact; waiting for the environment's volumes"
 
-// A clone is the restore into a new environment, during one reconcile.
+// A clone holds the state of a restore into a new environment, during one reconcile.
 type clone struct {
 	*run.Run
 	origin *v1alpha1.Origin
@@ -70,8 +70,8 @@ func (c clone) observe(ctx context.Context) error {
 	return c.ReadTask(ctx)
 }
 
-// retryRefusal turns the rejection of a bundle into a retry instead of a final failure, because the claim, the Tenant or the bucket may
-// change.
+// retryRefusal turns the rejection of a backup bundle into a retry instead of a final failure, because the Environment, the Tenant or the
+// bucket may change.
 func (c clone) retryRefusal(err error) error {
 	reason := failure.Reason(err)
 	if reason == "" || c.Status.Bundle != "" {
@@ -98,7 +98,7 @@ func (c clone) accept(ctx context.Context) error {
 	return nil
 }
 
-// begin waits until the runtime and every component of the claim are deployed.
+// begin starts the restore once the runtime and every component of the Environment are deployed.
 func (c clone) begin(ctx context.Context, door *overwrite.Restorer) error {
 	id, releases := c.origin.Spec.ForProvider.Identity, &runtimev1.ReleaseList{}
 	err := c.Client.List(ctx, releases, client.InNamespace(names.SystemNamespace), client.MatchingLabels{names.LabelComposite: string(id.UID)})
@@ -116,17 +116,18 @@ func (c clone) begin(ctx context.Context, door *overwrite.Restorer) error {
 	return door.Begin(ctx)
 }
 
-// mark returns the value that the home's volume claim records while this Origin restores into it.
+// mark returns the value that is recorded on the home's PersistentVolumeClaim while this Origin restores into it.
 func (c clone) mark() string { return stores.Unfinished + string(c.origin.UID) }
 
-// markHome asks the Task to record the mark on the home. It finishes the restore instead if the existing data is older than the Origin.
+// markHome requests that the Task record [clone.mark] on the home's PersistentVolumeClaim. If the existing data is older than the Origin,
+// it finishes without restoring anything instead.
 func (c clone) markHome() error {
 	seen := c.Task.Seen()
 	adopted := c.Claim.Annotations[names.AnnotationAdoptFrom] != "" && seen.Inventory.HomeCreated.Before(&c.origin.CreationTimestamp)
 	switch {
 	case strings.HasPrefix(seen.RestoredFrom, stores.Unfinished):
-		// The owner may have accepted the unfinished restore and continued working, so the data is not overwritten.
-		c.origin.Status.Tried.Revision = "" // No change to the claim can fix this.
+		// Fail instead of overwriting the data: the owner may have accepted the earlier, unfinished restore and continued working.
+		c.origin.Status.Tried.Revision = "" // Disable retries: no change to the Environment can fix this.
 		return failure.New(steading.ReasonRestoreFailed,
 			"an earlier restore did not finish, and deleting the claim erases what is in the volumes now")
 	case !decide.Touched(c.Status.Stores) && (seen.RestoredFrom != "" || adopted):

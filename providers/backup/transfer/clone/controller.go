@@ -25,7 +25,7 @@ import (
 
 // Setup adds the controller.
 func Setup(mgr manager.Manager, p *run.Platform) error {
-	// waiting enqueues the unfinished Origins whose label matches the changed object.
+	// waiting returns a watch on kind that enqueues the unfinished Origins whose label matches the changed object.
 	waiting := func(kind client.Object, label string, value func(client.Object) string, when ...predicate.Predicate) source.Source {
 		return framework.Watch(mgr, kind, framework.Matching(p.Client, func(o *v1alpha1.Origin, changed client.Object) bool {
 			return !o.Status.AtProvider.Phase.Final() && o.Labels[label] == value(changed)
@@ -72,7 +72,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Origin) (framework.
 	return state, e.platform.DeleteTasks(ctx, v1alpha1.OriginKind, client.ObjectKey{Namespace: claim.Namespace, Name: mg.Name}, mg.UID, held)
 }
 
-// Apply takes the next step.
+// Apply runs the next step of the restore.
 func (e *external) Apply(ctx context.Context, mg *v1alpha1.Origin) error {
 	reopen(mg)
 	p, before := &mg.Status.AtProvider, mg.Status.AtProvider.DeepCopy()
@@ -84,7 +84,8 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.Origin) error {
 	case v1alpha1.Failed:
 		framework.MarkNotReady(mg, steading.ReasonRestoreFailed, p.Message)
 	default:
-		// Each status change runs the composition, so changes to only the byte and second counters are written twice a minute.
+		// Each status change runs the composition function. If only the byte and second counters have changed, update the status at most
+		// twice a minute.
 		if counting(*before, *p) && p.PausedSeconds-before.PausedSeconds < 30 {
 			*p = *before
 		}

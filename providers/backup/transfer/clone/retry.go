@@ -10,8 +10,8 @@ import (
 	"github.com/steading-dev/steading/providers/backup/transfer/load"
 )
 
-// A failed restore starts again once its claim has changed. The environment has never run, so only data from the same bundle is
-// overwritten.
+// A failed restore is retried once its Environment has changed. This is safe because the environment has never run, so only data from the
+// same bundle is overwritten.
 
 // startsAgain reports whether a failed restore is retried. It is false for a restore that failed before v0.5.0, which recorded no revision.
 func startsAgain(o *v1alpha1.Origin) bool {
@@ -31,8 +31,8 @@ func reopen(o *v1alpha1.Origin) {
 	}
 }
 
-// checkChange rejects a retry if the claim no longer fits the bundle, or no longer has a hook that an earlier attempt had. That hook may be
-// responsible for removing personal data from the copy.
+// checkChange rejects a retry if the Environment no longer fits the bundle, or no longer has an afterRestore hook that an earlier attempt
+// had. That hook may be responsible for removing personal data from the copy.
 func (c clone) checkChange(ctx context.Context) error {
 	tried, now := &c.origin.Status.Tried, afterRestore(c.Claim.Spec)
 	if c.Status.Attempts > 0 {

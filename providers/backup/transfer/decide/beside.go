@@ -9,12 +9,13 @@ import (
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
-// Limits on the number of additional stores whose pods start before the pause. The pods of the remaining stores start during the pause, one
-// after the other.
+// Limits on the number of data stores, besides the home volume, whose backup pods start before the pause. The pods of the remaining stores
+// start during the pause, one after the other.
 const (
-	// maxWithHome limits the volumes of the runtime and the services.
+	// maxWithHome is the maximum number of runtime and service volumes that are copied together with the home.
 	maxWithHome = 7
-	// maxAfterHome limits the stores that wait until the point in time of those volumes is fixed.
+	// maxAfterHome is the maximum number of data stores whose pods start early, and then wait until the point in time of the home and the
+	// volumes copied with it is fixed.
 	maxAfterHome = 3
 )
 
@@ -24,7 +25,7 @@ func ChooseWithHome(in Inventory, planned []v1alpha1.StoreProgress) []v1alpha1.S
 	for _, s := range planned {
 		switch found := *in.Find(s.StoreReference); {
 		case dumpedFirst(found):
-			return planned // The services that this server depends on run until it is dumped.
+			return planned // Mark none: the services that this server needs run until it is dumped.
 		case len(with) < maxWithHome && s.Component == names.RuntimeContainer && s.Name != "home" && found.Shared && len(found.Users) > 0:
 			s.WithHome = true
 			with = append(with, s)
@@ -41,7 +42,7 @@ func BesideHome(in Inventory, further []v1alpha1.StoreProgress) []v1alpha1.Store
 	for _, s := range further {
 		switch found := *in.Find(s.StoreReference); {
 		case dumpedFirst(found):
-			return nil // Different servers run during and after this dump, so the order matters.
+			return nil // Start none early: different servers run during and after this dump.
 		case s.WithHome:
 			with = append(with, s)
 		case len(after) < maxAfterHome && (found.Shared || knownToRun(in, found)):
@@ -51,7 +52,8 @@ func BesideHome(in Inventory, further []v1alpha1.StoreProgress) []v1alpha1.Store
 	return slices.Concat(with, after)
 }
 
-// knownToRun reports whether a store's server is known to be running. Only the Task's main step can wait for a server.
+// knownToRun reports whether a data store's server is known to be running. That is required for starting the store's pod early, because
+// only the Task's main step can wait for a server.
 func knownToRun(in Inventory, s runtimev1.FoundStore) bool {
 	ready := func(v runtimev1.FoundStore) bool { return v.CoveredBy == s.Workload && v.Shared }
 	return s.Declaration.External() || s.Host != "" && (s.Kind != stores.Command || slices.ContainsFunc(in.Stores, ready))

@@ -31,7 +31,7 @@ func SharedBucket(in Inventory, ofSource []string) *runtimev1.FoundStore {
 	return nil
 }
 
-// WithoutExternalBuckets omits the stores that lie outside the environment.
+// WithoutExternalBuckets splits the wanted data stores into those inside the environment, and omissions for the buckets outside it.
 func WithoutExternalBuckets(in Inventory, wanted []v1alpha1.StoreProgress) (kept []v1alpha1.StoreProgress, omitted []runtimev1.Omission) {
 	for _, s := range wanted {
 		if found := in.Find(s.StoreReference); found != nil && found.Declaration.External() {

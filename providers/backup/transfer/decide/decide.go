@@ -1,7 +1,7 @@
-// Package decide computes what a transfer does next: its step, its stores and their order, the servers that keep running, and when the
-// pause begins and ends. It does no I/O.
+// Package decide computes what a transfer (an export, restore or clone) does next: its step, its data stores and their order, the servers
+// that keep running, and when the pause begins and ends. It does no I/O.
 //
-// Steps are not stored. Each is derived from the transfer's status and its Task, so a transfer continues after a crash or an upgrade.
+// Steps are not stored. Each step is derived from the transfer's status and its Task, so a transfer continues after a crash or an upgrade.
 package decide
 
 import (
@@ -27,11 +27,11 @@ const (
 
 // Steps that write a bundle, for an export or for the safety copy of a restore.
 const (
-	// Plan names the bundle and chooses its stores.
+	// Plan assigns the backup bundle's ID, and chooses the data stores to copy.
 	Plan Step = "Plan"
 	// Copy pauses the environment, copies the stores, and seals the bundle.
 	Copy Step = "Copy"
-	// Resume follows Copy if the claim has hooks. It ends the pause, and seals the bundle once the hooks have finished.
+	// Resume follows Copy if the Environment has hooks. It ends the pause, and seals the bundle once the hooks have finished.
 	Resume Step = "Resume"
 	// Verify reads the bundle back.
 	Verify Step = "Verify"
@@ -39,21 +39,22 @@ const (
 
 // Steps that restore a bundle.
 const (
-	// Accept finds the bundle, compares it with the claim, and reads all of it.
+	// Accept finds the backup bundle, checks that it fits the Environment, and verifies it by reading all of it.
 	Accept Step = "Accept"
-	// MarkHome records on the home's volume claim that a restore into a clone is in progress.
+	// MarkHome records on the home's PersistentVolumeClaim that a restore into a new environment is in progress.
 	MarkHome Step = "MarkHome"
-	// Overwrite comprises the steps of the safety copy, followed by all steps below.
+	// Overwrite comprises the steps of the safety copy, followed by Load, Check and Hooks.
 	Overwrite Step = "Overwrite"
-	// Load replaces the data of the stores: a stack's volumes concurrently, and the other stores one at a time.
+	// Load replaces the data in the data stores. The volumes of the runtime and the services are restored concurrently, and the other
+	// stores one at a time.
 	Load Step = "Load"
 	// Check runs the checks of the restored stores, and goes on to Hooks.
 	Check Step = "Check"
-	// Hooks runs the claim's hooks, and records the restore.
+	// Hooks runs the Environment's hooks, and records the restore.
 	Hooks Step = "Hooks"
 )
 
-// Export returns the next step of an export. The Task is read only if [ExportHolds].
+// Export returns the next step of an export. task is used only if [ExportHolds] is true.
 func Export(p v1alpha1.Progress, task *runtimev1.Task) Step {
 	switch {
 	case p.Task == "":
@@ -73,7 +74,8 @@ func Export(p v1alpha1.Progress, task *runtimev1.Task) Step {
 	}
 }
 
-// ExportHolds reports whether an export has a Task. The environment resumes while the bundle is verified.
+// ExportHolds reports whether an export still needs its Task. It does not during verification, so the environment resumes while the bundle
+// is verified.
 func ExportHolds(p v1alpha1.Progress) bool { return p.Task != "" && p.Phase != v1alpha1.Verifying }
 
 // Restore returns the next step of a restore in place.
@@ -103,8 +105,8 @@ func Path(p v1alpha1.Progress, task *runtimev1.Task) Step {
 	return cmp.Or(untilListed(p, task), Load)
 }
 
-// Clone returns the next step of a restore into a new environment. mark is the value that the home's volume claim records during the
-// restore.
+// Clone returns the next step of a restore into a new environment. mark is the value that is recorded on the home's PersistentVolumeClaim
+// during the restore.
 func Clone(p v1alpha1.Progress, task *runtimev1.Task, mark string) Step {
 	if step := untilListed(p, task); step != "" {
 		return step
@@ -129,7 +131,7 @@ func untilListed(p v1alpha1.Progress, task *runtimev1.Task) Step {
 	}
 }
 
-// fill returns the next of the final steps that all restores share.
+// fill returns the next of the final steps that all restores share: Load, Check or Hooks.
 func fill(all []v1alpha1.StoreProgress, task *runtimev1.Task) Step {
 	switch {
 	case NextStore(all) != nil:
@@ -156,7 +158,7 @@ func Touched(all []v1alpha1.StoreProgress) bool {
 	return slices.ContainsFunc(all, func(s v1alpha1.StoreProgress) bool { return s.State != v1alpha1.StoreWaiting })
 }
 
-// Includes reports whether a store is among those of a transfer.
+// Includes reports whether all contains the data store that ref names.
 func Includes(all []v1alpha1.StoreProgress, ref runtimev1.StoreReference) bool {
 	return slices.ContainsFunc(all, func(s v1alpha1.StoreProgress) bool { return s.StoreReference == ref })
 }

@@ -17,8 +17,8 @@ type Dump struct {
 	NotIncluded []runtimev1.Omission
 }
 
-// ExportDump chooses the stores of an export. omitted holds the omissions already in the export's status: a server that has failed counts
-// as failed in all later attempts, and its volumes are copied instead of its dump.
+// ExportDump chooses the data stores of an export. omitted holds the omissions that are already in the export's status. A server that has
+// failed once counts as failed in all later attempts, and its volumes are copied instead of its dump.
 func ExportDump(in Inventory, omitted []runtimev1.Omission) Dump {
 	failed := slices.DeleteFunc(slices.Clone(omitted), func(o runtimev1.Omission) bool { return o.Reason != string(steading.ReasonServerBroken) })
 	var broken []string
@@ -54,8 +54,8 @@ func onlyAsDump(in Inventory, s runtimev1.FoundStore) bool {
 	return copyable < s.Capacity
 }
 
-// SafetyDump chooses the stores of a safety copy. It is a cold copy, which also works for a database that no longer starts. Only
-// the servers that would come back empty or sealed keep running, and are dumped.
+// SafetyDump chooses the data stores of a safety copy. A safety copy copies the volumes of stopped servers, which also works for a database
+// that no longer starts. Only the servers that would restart empty or sealed keep running, and are dumped.
 func SafetyDump(in Inventory, restored []v1alpha1.StoreProgress) Dump {
 	var running []string
 	for _, s := range in.Stores {
@@ -65,7 +65,7 @@ func SafetyDump(in Inventory, restored []v1alpha1.StoreProgress) Dump {
 		}
 	}
 	served := func(s runtimev1.FoundStore) bool {
-		if s.Declaration.External() { // It needs a copy only if the restore changes it.
+		if s.Declaration.External() { // An external bucket is saved only if the restore changes it.
 			return Includes(restored, s.StoreReference)
 		}
 		return slices.Contains(running, groupOf(s))
@@ -83,9 +83,10 @@ func BucketsDump(in Inventory, restored []v1alpha1.StoreProgress) (d Dump) {
 	return d
 }
 
-// planDump selects the dumps of the stores that are served and not broken, and the volumes that those dumps do not cover.
+// planDump selects the dumps of the data stores for which served returns true, except those whose group is in broken. It also selects the
+// volumes that those dumps do not cover.
 func planDump(in Inventory, failed []runtimev1.Omission, served func(runtimev1.FoundStore) bool, broken []string) Dump {
-	// A cold copy has the volumes of all replicas.
+	// Drop the FurtherReplica omissions for servers that are stopped, because their copy includes the volumes of all replicas.
 	omitted := slices.DeleteFunc(slices.Concat(failed, in.NotIncluded), func(o runtimev1.Omission) bool {
 		return o.Reason == stores.FurtherReplica && !slices.ContainsFunc(in.Stores, func(s runtimev1.FoundStore) bool {
 			return o.Name == "volume "+s.VolumeClaim && served(s)

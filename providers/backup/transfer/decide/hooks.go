@@ -8,10 +8,11 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Declared are a claim's hooks, by the name of their component or container.
+// Declared holds an Environment's hooks, by the name of their component or container.
 type Declared = map[string]steading.ComponentHooks
 
-// HooksBeforeBackup returns the hooks that run as the pause of an export begins. Servers come last, since an app's hook may need its database.
+// HooksBeforeBackup returns the hooks that run as the pause of an export begins. The hooks of servers come last, because an app's hook may
+// need its database.
 func HooksBeforeBackup(in Inventory, declared Declared) (calls []runtimev1.HookCall) {
 	for _, h := range slices.Backward(serversFirst(in)) {
 		if !in.Stopped && len(declared[h.Of].BeforeBackup) > 0 {

@@ -13,14 +13,14 @@ import (
 // NoVolume is the reason of an omission for a store that may lose its data when its server stops.
 const NoVolume = "NoVolume"
 
-// An Inventory is what a Task has found in an environment.
+// An Inventory holds the data stores and hooks that a Task has found in an environment.
 type Inventory struct {
 	runtimev1.Inventory
-	// Stopped is true if the environment does not run.
+	// Stopped is true if the environment is stopped.
 	Stopped bool
 }
 
-// Find returns a store, or nil.
+// Find returns the data store that ref names, or nil.
 func (in Inventory) Find(ref runtimev1.StoreReference) *runtimev1.FoundStore {
 	if i := slices.IndexFunc(in.Stores, func(s runtimev1.FoundStore) bool { return s.StoreReference == ref }); i >= 0 {
 		return &in.Stores[i]
@@ -55,8 +55,8 @@ func groupOf(s runtimev1.FoundStore) string {
 	return s.Component + "/" + cmp.Or(s.Workload, s.CoveredBy)
 }
 
-// affects reports whether restoring one store changes the data that another store's server or check uses. That is always true within a
-// component, but a service is affected only by its own dumps and volumes.
+// affects reports whether restoring the data store restored changes the data that the server or check of other uses. That is always true
+// within a component. A service is affected only by its own dumps and volumes.
 func affects(restored, other runtimev1.FoundStore) bool {
 	switch {
 	case restored.Component != other.Component:

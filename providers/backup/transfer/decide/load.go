@@ -9,8 +9,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
-// LoadOrder sorts the stores of a bundle, and omits those that the environment does not have. Stores that need no server come first.
-// Servers without a volume come last, since their data may be in another server.
+// LoadOrder sorts the data stores of a bundle into restore order, and omits those that the environment does not have. Stores that need no
+// server come first. Servers without a volume come last, since their data may be in another server.
 func LoadOrder(in Inventory, wanted []v1alpha1.StoreProgress) (sorted []v1alpha1.StoreProgress, omitted []runtimev1.Omission) {
 	var files, servers, last []v1alpha1.StoreProgress
 	for _, s := range wanted {
@@ -31,8 +31,8 @@ func LoadOrder(in Inventory, wanted []v1alpha1.StoreProgress) (sorted []v1alpha1
 // maxTogether is the number of volumes that are restored concurrently. Any others follow one at a time.
 const maxTogether = 8
 
-// LoadedTogether returns the volumes of the runtime and the services, if there are several. They are on one node, and need no server. A
-// component's volumes may be on any node.
+// LoadedTogether returns the volumes that are restored concurrently: those of the runtime and the services, if there are at least two.
+// These volumes are on one node, and need no server. A component's volumes are excluded, because they may be on any node.
 func LoadedTogether(wanted []v1alpha1.StoreProgress) (all []*v1alpha1.StoreProgress) {
 	for i, s := range wanted {
 		if s.Component == names.RuntimeContainer && s.Kind == stores.Volume && len(all) < maxTogether {
@@ -72,8 +72,9 @@ func StoresOf(in Inventory, server runtimev1.FoundStore, restored []v1alpha1.Sto
 // A StoreCheck is one check after a restore.
 type StoreCheck struct {
 	Store runtimev1.FoundStore
-	// Advisory is true for a server whose volumes were restored instead of a dump. A failure of its check is only a note, since a restore
-	// must also be able to bring back the cold copy of a broken database. In a rehearsal no check is advisory, so the rehearsal fails.
+	// Advisory is true for a server whose volumes were restored instead of a dump. A failed advisory check only adds a note, because it
+	// must be possible to restore the files of a broken database. In a rehearsal no check is advisory, so any failed check fails the
+	// rehearsal.
 	Advisory bool
 }
 

@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/mover"
 )
 
-// A Mover is the progress of the copy of one store.
+// A Mover holds the progress of the backup pod that copies one data store.
 type Mover struct {
 	// Ordered is true while the Task's spec requests the mover's pod.
 	Ordered bool
@@ -27,7 +27,7 @@ func (m Mover) needsPause() bool { return !m.Copied && m.Stage != mover.Fixed }
 // starting reports whether the mover has not yet reported that it is waiting for the pause.
 func (m Mover) starting() bool { return m.Ordered && !m.Exited && !m.Silent && m.Stage == "" }
 
-// mayWait reports whether the mover may be waiting for its turn.
+// mayWait reports whether the mover may be waiting for the signal to start its dump.
 func (m Mover) mayWait() bool {
 	return m.Ordered && !m.Exited && (m.Report == "" || m.Stage == mover.Waiting)
 }
@@ -38,9 +38,9 @@ func (m Mover) follows() bool { return m.needsPause() && m.ID != "" && !m.Exited
 // A LiveExport is the state of an export that copies the home while it is in use.
 type LiveExport struct {
 	Home Mover
-	// WithHome are volumes that are copied in the same way, at the same time.
+	// WithHome holds the movers of the volumes that are copied in the same way as the home, and at the same time.
 	WithHome []Mover
-	// Others are copied once the point in time of Home and WithHome is fixed.
+	// Others holds the movers of the data stores that are copied once the point in time of Home and WithHome is fixed.
 	Others []Mover
 	// Hold is the hold requested in the Task's spec, and Seen is the Task's observed status.
 	Hold *runtimev1.Hold
@@ -58,18 +58,19 @@ const (
 	Retry
 )
 
-// A Pause holds a live export's request to its Task, and the signal for its movers.
+// A Pause holds the change that a live export requests from its Task, and the signal for its movers.
 type Pause struct {
 	Action Action
-	// Freeze applies to the action Hold. If it is empty, the workloads are stopped.
+	// Freeze is the freeze mode if Action is Hold. If it is empty, the workloads are stopped instead of frozen.
 	Freeze runtimev1.Freeze
 	// Restarted is the reason for stopping the workloads. It is set when that decision is made.
 	Restarted string
-	// AtRest is true if the movers run their last pass as if everything were stopped. They wait until no process is running.
+	// AtRest is true if the movers run their last pass as if all workloads were stopped. The movers then wait until no process in the
+	// environment is running.
 	AtRest bool
 	// Postponed is true if the bundle's point in time is not fixed yet, even though the environment is frozen.
 	Postponed bool
-	// Signal for the movers, if there is one.
+	// Signal is the signal to send to the movers, or "" for none.
 	Signal string
 }
 
@@ -87,7 +88,8 @@ func (x LiveExport) Pause() Pause {
 	switch frozen := x.Seen.Still == runtimev1.RuntimeFrozen; {
 	case p.Action != Hold:
 	case !slices.ContainsFunc(live, Mover.needsPause):
-		// The other stores start only now, because the home could still have moved the point in time by requesting a stop.
+		// Signal the other data stores only now. Until the home was copied, its mover could have requested a stop, which would have moved
+		// the backup's point in time.
 		if slices.ContainsFunc(x.Others, Mover.mayWait) {
 			p.Signal = mover.Others
 		}
@@ -129,7 +131,7 @@ func (x LiveExport) hold(live []Mover) Pause {
 func (x LiveExport) restless() Pause {
 	freeze := ptr.Deref(x.Hold, runtimev1.Hold{}).Freeze
 	switch {
-	case len(x.WithHome) > 0: // A stop would move the point in time, which another volume may have fixed.
+	case len(x.WithHome) > 0: // Retry: a stop would move the point in time, which another volume may have fixed.
 		return Pause{Action: Retry}
 	case x.homeAlone() && (freeze == runtimev1.FreezeAll || freeze == runtimev1.FreezePossible && x.partlyFrozen()):
 		return Pause{Action: Hold, Freeze: runtimev1.FreezeAll, AtRest: true} // Only the pods with a running process are stopped.
@@ -140,7 +142,7 @@ func (x LiveExport) restless() Pause {
 
 func (x LiveExport) homeAlone() bool { return len(x.WithHome)+len(x.Others) == 0 }
 
-// partlyFrozen reports whether a process runs in a pod that is frozen.
+// partlyFrozen reports whether any frozen pod still has a running process.
 func (x LiveExport) partlyFrozen() bool {
 	return slices.ContainsFunc(x.Seen.Freezes(), func(f *runtimev1.FreezeObservation) bool { return f.Pod != "" && f.Running != "" })
 }

@@ -30,9 +30,9 @@ func ServersForDump(in Inventory, p v1alpha1.Progress) (workloads []string) {
 	var served []v1alpha1.StoreProgress
 	for _, s := range p.Stores {
 		switch found, copied := *in.Find(s.StoreReference), s.State == v1alpha1.StoreCopied; {
-		case WithoutVolume(found) && !copied: // Its data may be in any other server.
+		case WithoutVolume(found) && !copied: // This store's data may be in any other server.
 			return append(workloads, AllServers(in)...)
-		case stores.TraitsOf(s.Kind).Partial && copied && !WithoutVolume(found): // Its volumes are copied at rest.
+		case stores.TraitsOf(s.Kind).Partial && copied && !WithoutVolume(found): // Stop its server, so that its volumes are copied at rest.
 		default:
 			served = append(served, s)
 		}
@@ -44,7 +44,7 @@ func ServersForDump(in Inventory, p v1alpha1.Progress) (workloads []string) {
 // server that kept running during the safety copy is stopped only if files that it uses are replaced.
 func ServersForLoad(in Inventory, next runtimev1.FoundStore, saved, restored []v1alpha1.StoreProgress) []string {
 	switch {
-	case next.Host != "" && WithoutVolume(next): // Its database may have been restored as files.
+	case next.Host != "" && WithoutVolume(next): // The store's data may be in another server that was restored as files.
 		return AllServers(in)
 	case next.Host != "":
 		return serversOf(in, slices.Concat(saved, restored))

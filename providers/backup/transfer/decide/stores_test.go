@@ -180,7 +180,7 @@ func TestAServiceWithoutAVolumeOutlivesTheRestoreOfAnother(t *testing.T) {
 func TestAVolumeThatIsBeingDeletedNeedsItsDump(t *testing.T) {
 	for name, tc := range map[string]struct {
 		deleting, missing bool
-		// fails is the index of the store whose dump fails: 2 is the server, and 4 another of its component.
+		// fails is the index of the data store whose dump fails. Index 2 is the server, and index 4 is another store of the same component.
 		fails int
 	}{
 		"its dump fails":                {deleting: true, fails: 2, missing: true},

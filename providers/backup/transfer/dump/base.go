@@ -19,7 +19,8 @@ func chooseBases(ctx context.Context, r *run.Run, e *v1alpha1.EnvironmentExport)
 	if err != nil || last.Defect() != nil || last.EnvironmentUID != string(e.UID) || !slices.Equal(last.Recipients, r.Catalog.Recipients()) {
 		return
 	}
-	// A download includes the base, with files that were deleted before the environment was shared or handed over.
+	// Use no base if the set of users with access has changed. A download includes the base, which may contain files that were deleted
+	// before the environment was shared or handed over.
 	if !slices.Equal(catalog.PeopleOf(last.Manifest).Invited(), r.Claim.Spec.Invited()) {
 		return
 	}

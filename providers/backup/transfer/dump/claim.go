@@ -12,7 +12,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// restoringClaim returns the claim that a user applies to restore the environment. It omits the expiry date, which would have passed by
+// restoringClaim returns the Environment that a user applies to restore the backup. It omits spec.expireAt, which would have passed by
 // then. It contains the versions that updates have installed, since those versions wrote the data.
 func restoringClaim(claim *steading.Environment, export string) ([]byte, error) {
 	claim = claim.DeepCopy()
@@ -25,8 +25,9 @@ func restoringClaim(claim *steading.Environment, export string) ([]byte, error) 
 	})
 }
 
-// ofTools matches the labels and annotations that mark a tool's ownership of a claim, and the platform's own, which request one-time
-// actions. Argo CD would delete a restored claim that it considers its own and does not find in git.
+// ofTools matches the labels and annotations that are not saved in a backup. Some mark a tool's ownership of an Environment: Argo CD would
+// delete a restored Environment that it considers its own and does not find in git. The others are the platform's own, which request
+// one-time actions.
 var ofTools = regexp.MustCompile(`^app\.kubernetes\.io/(instance|managed-by)$|` +
 	`(^|\.)(kubectl\.kubernetes\.io|argoproj\.io|fluxcd\.io|helm\.sh|crossplane\.io|steading\.dev)/`)
 

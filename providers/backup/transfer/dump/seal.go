@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/transfer/versioncheck"
 )
 
-// seal adds the claim and the Secrets to the bundle, and writes its manifest.
+// seal adds the Environment claim and the Secrets to the bundle, and writes its manifest.
 func (w Writer) seal(ctx context.Context) error {
 	m := w.manifest()
 	for _, s := range w.Export.Stores {
@@ -81,7 +81,7 @@ func (w Writer) Verify(ctx context.Context) error {
 		if err := bundle.Delete(ctx, w.Catalog.Bucket, e.Bundle); err != nil {
 			return errors.Wrap(err, "cannot delete the damaged bundle")
 		}
-		if based { // The base may be at fault, and the next attempt uses no base.
+		if based { // Retry without a base: the base may be the damaged part.
 			e.Phase = v1alpha1.Running
 			return w.RetryInFull(err)
 		}

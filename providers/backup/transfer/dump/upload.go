@@ -10,11 +10,11 @@ import (
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
-// A timing selects when a store is copied. The zero value means after the previous store.
+// A timing selects when a data store is copied. With the zero value, the store is copied after the previous store.
 type timing int
 
 const (
-	// withHomePod starts the store's pod together with the home's, before the pause.
+	// withHomePod starts the data store's backup pod together with the home's backup pod, before the pause.
 	withHomePod timing = iota + 1
 	// aheadOfPause copies a volume while it is in use, as the base of a later copy.
 	aheadOfPause
@@ -72,7 +72,8 @@ func (u upload) take(ctx context.Context) (mover.Report, error) {
 	if err != nil {
 		return report, err
 	}
-	// An index is uploaded only for a full copy. A copy ahead of the pause is uploaded only if no earlier copy is suitable.
+	// Two uploads may stay empty, and are then aborted. The copy ahead of the pause is uploaded only if no earlier copy is suitable. The
+	// index is uploaded only for a full copy.
 	if err := u.complete(ctx, u.key(), string(secret[uploadKey]), report.Size, u.timing == aheadOfPause); err != nil {
 		return report, err
 	}

@@ -19,14 +19,14 @@ import (
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
-// These entries of an order's Secret hold the IDs of its uploads.
+// uploadKey and indexUploadKey are the entries of an order's Secret that hold the IDs of its multipart uploads.
 const uploadKey, indexUploadKey = "upload", "index-upload"
 
 // A Mode selects how a bundle is written.
 type Mode int
 
 const (
-	// Full copies each store in full, and at rest.
+	// Full copies each data store in full, while it is not in use.
 	Full Mode = iota
 	// Incremental copies volumes while they are in use, and stores only the changes since an earlier bundle.
 	Incremental
@@ -57,7 +57,8 @@ func (w Writer) Plan(ctx context.Context, export string, planned decide.Dump) {
 	}
 }
 
-// Indexed reports whether full copies get an index. Only a recipient can read an index, so the platform must be a recipient.
+// Indexed reports whether full copies get an index. That requires the platform to be among the bundle's recipients, because only a
+// recipient can decrypt an index.
 func (w Writer) Indexed() bool {
 	return w.Mode == Incremental && slices.Contains(w.Catalog.Recipients(), w.Catalog.Keys.Recipient())
 }
@@ -86,16 +87,17 @@ func (w Writer) RetryInFull(err error) error {
 	}
 }
 
-// Next copies the next store, or seals the bundle after the last.
+// Next copies the next data store, or seals the bundle once all stores are copied.
 func (w Writer) Next(ctx context.Context) error {
 	e := w.Export
 	if s := decide.NextStore(e.Stores); s != nil {
 		return w.copyStore(ctx, s)
 	}
 	if slices.ContainsFunc(e.Stores, w.IsLiveHome) {
-		_ = w.Catalog.Bucket.Delete(ctx, w.signalKey()) // A leftover signal is deleted with the bundle.
+		_ = w.Catalog.Bucket.Delete(ctx, w.signalKey()) // Ignore errors: a leftover signal is deleted with the bundle.
 	}
-	// Do not write the Secrets of a sealed bundle again, because its manifest pins the first copy.
+	// Seal the bundle only if it is not sealed yet. Sealing again would rewrite the Secrets artifact, whose digest is already recorded in
+	// the manifest.
 	_, err := w.Catalog.Bundle(ctx, e.Bundle)
 	if reason := bundle.ReasonOf(err); reason == bundle.BundleIncomplete || reason == bundle.BundleNotFound {
 		err = w.seal(ctx)

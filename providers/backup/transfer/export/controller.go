@@ -32,7 +32,7 @@ func Reconciler(p *run.Platform) reconcile.Func {
 	}
 }
 
-// advance takes a step for the first environment that is not finished.
+// advance runs one step for the first environment whose export is not finished.
 func advance(ctx context.Context, p *run.Platform, req reconcile.Request, owner *v1alpha1.TenantExport) (time.Duration, error) {
 	all, held := owner.Status.Environments, ""
 	i := slices.IndexFunc(all, func(e v1alpha1.EnvironmentExport) bool { return !e.Phase.Final() })

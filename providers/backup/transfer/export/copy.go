@@ -42,7 +42,7 @@ func (c copier) step(ctx context.Context) error {
 		c.hold("")
 		return c.Next(ctx)
 	}
-	// The home comes first, since its mover determines when the pause begins.
+	// Move the home to the front, because its mover determines when the pause begins.
 	home := e.Stores[i]
 	e.Stores = slices.Insert(slices.Delete(e.Stores, i, i+1), 0, home)
 	return c.copyLive(ctx)
@@ -68,7 +68,7 @@ func (c copier) notePause() {
 	for _, f := range seen.Freezes() {
 		e.FrozenMilliseconds = max(e.FrozenMilliseconds, f.Milliseconds)
 	}
-	if hold := c.Task.Want().Hold; hold == nil || hold.Freeze != "" { // Otherwise everything is stopped, for one reason.
+	if hold := c.Task.Want().Hold; hold == nil || hold.Freeze != "" { // Otherwise all workloads are stopped, and Restarted has the reason.
 		e.Restarted = framework.CleanMessage(decide.Restarts(*seen, len(c.Claim.Spec.Services) > 0))
 	}
 }
@@ -109,7 +109,7 @@ func (c copier) copyLive(ctx context.Context) error {
 	if err := c.apply(ctx, live.Pause()); err != nil {
 		return err
 	}
-	// Only the thaw confirms that the freeze was not interrupted.
+	// Wait for the thaw before sealing the bundle. Only the thaw confirms that the freeze was not interrupted.
 	if decide.NextStore(c.Export.Stores) == nil && live.Seen.Frozen() {
 		c.Status.Wait("thawing the environment")
 		return nil
@@ -146,7 +146,8 @@ func (c copier) apply(ctx context.Context, p decide.Pause) error {
 	return c.Signal(ctx, p.Signal)
 }
 
-// orderBeside orders additional movers together with the home's mover, and then keeps their URLs valid.
+// orderBeside starts additional movers together with the home's mover. Once the home's mover has been started, it renews their presigned
+// URLs instead.
 func (c copier) orderBeside(ctx context.Context, home decide.Mover) error {
 	if want := c.Task.Want(); home.Copied || home.Ordered {
 		for i := range want.Beside {

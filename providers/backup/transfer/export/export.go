@@ -22,7 +22,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
-// An export is the export of one environment, during one reconcile.
+// An export holds the state of one environment's export, during one reconcile.
 type export struct {
 	dump.Writer
 	owner *v1alpha1.TenantExport
@@ -92,8 +92,8 @@ func (x export) openCatalog(ctx context.Context) error {
 	return nil
 }
 
-// readEnvironment reads the claim, and adds back the components whose removal waits for this export. The bundle then contains their
-// Secrets, and a claim that matches their data.
+// readEnvironment reads the Environment, and adds back the components whose removal waits for this export. The bundle then contains the
+// Secrets of those components, and an Environment spec that matches their data.
 func (x export) readEnvironment(ctx context.Context) error {
 	if err := x.ReadEnvironment(ctx, x.Export.UID); err != nil || x.owner.Spec.Trigger != v1alpha1.TriggerDeletion {
 		return err
@@ -141,7 +141,7 @@ func (x export) runs(ctx context.Context) bool {
 	return x.Client.Get(ctx, x.Key(), runtime) == nil && runtime.Spec.ForProvider.Power != steading.PowerStopped
 }
 
-// forgetAttempt drops what an earlier attempt has copied, since the environment has run in between.
+// forgetAttempt clears the progress of an earlier attempt from the status, because the environment has run since then.
 func forgetAttempt(e *v1alpha1.EnvironmentExport) {
 	e.Bundle = ""
 	e.Stores = nil

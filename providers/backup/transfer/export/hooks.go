@@ -37,7 +37,8 @@ func (c copier) resume(ctx context.Context) error {
 	return c.Next(ctx)
 }
 
-// reportRunningHook shows the hook that the pause waits for in the status. The home's mover reports only its size during that time.
+// reportRunningHook sets the status message to the running beforeBackup hook, which the pause waits for. The home's mover reports only a
+// byte count during that time.
 func (c copier) reportRunningHook() {
 	for _, h := range c.Task.Seen().AllHooks() {
 		if h.Event == steading.BeforeBackup && h.State == runtimev1.HookRunning {
@@ -46,8 +47,8 @@ func (c copier) reportRunningHook() {
 	}
 }
 
-// omitHook records that the bundle is created without a hook. The pause still makes the bundle consistent, which is better than no backup.
-// The schedule does not count the bundle as good.
+// omitHook records that the bundle is created although a hook did not succeed. The export continues, because the pause still makes the
+// bundle consistent, and such a bundle is better than no backup. The schedule does not count the bundle as good.
 func (c copier) omitHook(hook runtimev1.HookReference, why string) {
 	o := runtimev1.Omission{Name: hook.Describe(), Reason: string(steading.ReasonHookFailed), Message: why + "; the data was copied without it"}
 	if !slices.Contains(c.Export.NotIncluded, o) {

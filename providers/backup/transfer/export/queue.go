@@ -18,18 +18,19 @@ import (
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
-// vacancies enqueues the exports that may be able to start because a Task is deleted.
+// vacancies returns a watch that enqueues waiting exports when a Task is deleted, because one of them may now be able to start.
 func vacancies(mgr manager.Manager, cache client.Reader) source.Source {
 	deleted := framework.Changed(func(before, now *runtimev1.Task) bool { return meta.WasDeleted(now) && !meta.WasDeleted(before) })
 	return framework.Watch(mgr, &runtimev1.Task{}, func(ctx context.Context, _ client.Object) []reconcile.Request {
 		l := &v1alpha1.TenantExportList{}
-		_ = cache.List(ctx, l) // Exports that wait also poll.
+		_ = cache.List(ctx, l) // Ignore the error: waiting exports also poll.
 		return nextInLine(l.Items)
 	}, predicate.Or(deleted, framework.Gone()))
 }
 
-// nextInLine returns the unfinished exports that have no Task, but at most two queued ones: each would query the API server and the
-// bucket for the one free slot. It picks the oldest of two different tenants, since one tenant may have used up its share.
+// nextInLine returns the unfinished exports that have no Task. Of the queued exports it returns at most two, because each would query the
+// API server and the bucket although only one slot is free. Those two are the oldest exports of two different tenants, because one tenant
+// may have reached its own limit.
 func nextInLine(exports []v1alpha1.TenantExport) (next []reconcile.Request) {
 	exports = slices.DeleteFunc(exports, func(x v1alpha1.TenantExport) bool {
 		return x.Status.Phase.Final() || slices.ContainsFunc(x.Status.Environments, func(e v1alpha1.EnvironmentExport) bool { return e.Task != "" })

@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
-// maxClaims bounds the bytes of claims in one status, which has to fit into etcd.
+// maxClaims is the maximum total size in bytes of the Environment claims in a TenantExport's status, which has to fit into etcd.
 const maxClaims = 512 << 10
 
 // Summarize derives an export's status from the first running environment, or else from the first failed environment.

@@ -21,13 +21,13 @@ import (
 const (
 	NoEnvironment xpv2.ConditionReason = "NoEnvironment"
 	NoData        xpv2.ConditionReason = "NoData"
-	// NotOnKubernetes skips an environment on a machine.
+	// NotOnKubernetes is the reason for skipping an environment that runs on a machine.
 	NotOnKubernetes xpv2.ConditionReason = "NotOnKubernetes"
 	ClaimDiffers    xpv2.ConditionReason = "ClaimDiffers"
 	NoPath          xpv2.ConditionReason = "NoPath"
-	// SharedBucket prevents a copy from using the objects of its source.
+	// SharedBucket is the reason for rejecting a copy of an environment that would use the same S3 objects as its source.
 	SharedBucket xpv2.ConditionReason = "SharedBucket"
-	// AnotherPerson denies a member access to an environment or a bundle.
+	// AnotherPerson is the reason for denying a member access to an environment or a backup.
 	AnotherPerson xpv2.ConditionReason = "AnotherPerson"
 )
 

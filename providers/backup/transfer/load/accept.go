@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
-// A Source is a bundle that has been read in full and is compatible with the claim.
+// A Source is a backup bundle that has been read in full and is compatible with the Environment.
 type Source struct {
 	*bundle.Bundle
 	// Wanted are the artifacts to restore.
@@ -34,7 +34,7 @@ type Selector func(bundle.Manifest) ([]bundle.Artifact, error)
 // Everything selects all artifacts.
 func Everything(m bundle.Manifest) ([]bundle.Artifact, error) { return m.Artifacts, nil }
 
-// Find returns a bundle once it has been compared with the claim and read in full. It returns nil until then.
+// Find returns a backup bundle once it has been checked against the Environment and read in full. It returns nil until then.
 func Find(ctx context.Context, r *run.Run, from steading.BackupSource, selector Selector) (*Source, error) {
 	from.Environment = cmp.Or(from.Environment, r.Claim.Name)
 	b, passedOver, err := r.Catalog.Choose(ctx, from)
@@ -58,14 +58,15 @@ func Find(ctx context.Context, r *run.Run, from steading.BackupSource, selector 
 		return nil, err
 	}
 	b.UnmarkDamage(ctx, r.Catalog.Buckets)
-	b, err = r.Catalog.Disclose(ctx, b, from.Requester) // ReadBack returns the whole bundle.
+	b, err = r.Catalog.Disclose(ctx, b, from.Requester) // Filter again: ReadBack returns the whole bundle.
 	if err != nil {
 		return nil, err
 	}
 	return &Source{Bundle: b, Wanted: wanted, Differences: differences, asked: from, passedOver: passedOver}, nil
 }
 
-// StillFits compares an accepted bundle with the claim again, for a later attempt of a clone.
+// StillFits checks again that an accepted bundle is compatible with the Environment. It is used for later attempts of a restore into a new
+// environment.
 func StillFits(ctx context.Context, r *run.Run, from steading.BackupSource) error {
 	b, err := r.Catalog.Bundle(ctx, r.Status.Bundle)
 	if err != nil {
@@ -81,7 +82,7 @@ func StillFits(ctx context.Context, r *run.Run, from steading.BackupSource) erro
 	return err
 }
 
-// Accept creates the missing Secrets that the claim names, and then writes the bundle and its stores into the status.
+// Accept creates the missing Secrets that the Environment refers to, and then records the bundle and its data stores in the status.
 func Accept(ctx context.Context, r *run.Run, from *Source) error {
 	if err := secrets.CreateNamed(ctx, r, from.Bundle, from.asked); err != nil {
 		return err

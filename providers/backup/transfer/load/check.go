@@ -25,7 +25,7 @@ func (l Loader) checks() []decide.StoreCheck {
 	return decide.Checks(l.Inventory(), l.Status.Stores, l.rehearsal())
 }
 
-// record records the bundle on the home's volume claim, and finishes the restore.
+// record records the bundle's ID on the home's PersistentVolumeClaim, and finishes the restore.
 func (l Loader) record(ctx context.Context) error {
 	l.Task.Want().RestoredFrom = l.Status.Bundle
 	if l.Task.Seen().RestoredFrom != l.Status.Bundle {

@@ -26,7 +26,7 @@ func SpecOf(m bundle.Manifest) (steading.EnvironmentSpec, error) {
 	return claim.Spec, nil
 }
 
-// Fits returns an error if the claim's runtime or components could not use the wanted artifacts of a bundle.
+// Fits returns an error if the runtime or components in the spec now could not use the wanted artifacts of a bundle.
 func Fits(m bundle.Manifest, wanted []bundle.Artifact, now steading.EnvironmentSpec) error {
 	then, err := SpecOf(m)
 	if err != nil {
@@ -49,7 +49,8 @@ func homeFits(a bundle.Artifact, then, now steading.EnvironmentSpec) error {
 		return failure.New(failure.ClaimDiffers, "the bundle has the home of %s, which %s would not find: set spec.runtime.image as it was",
 			cmp.Or(was.Image, "the default image"), cmp.Or(is.Image, "the default image"))
 	}
-	// Some storage classes let a volume hold more than its size, so a home that has not shrunk always passes.
+	// Reject only a home that is smaller than it was at backup time. Some storage classes let a volume hold more than its nominal size, so
+	// the data may exceed the size of an unchanged home.
 	if size := homeSize(is); size < homeSize(was) && size < wholeSize(a) {
 		return failure.New(failure.ClaimDiffers, "the bundle's home has %s, and this one takes %s: raise spec.runtime.home.size",
 			catalog.Size(wholeSize(a)), catalog.Size(size))

@@ -28,8 +28,8 @@ func (l Loader) hooksFit() error {
 	return nil
 }
 
-// Hooks runs the claim's hooks one after the other while the environment's URLs are closed, and then finishes the restore. An interrupted
-// attempt restores all data again, so afterRestore never sees its own changes.
+// Hooks runs the Environment's hooks one after the other while its URLs are closed, and then finishes the restore. After an interruption,
+// the next attempt restores all data again, so afterRestore never runs on data that it has already changed.
 func (l Loader) Hooks(ctx context.Context) error {
 	want := l.Task.Want()
 	var hooks []decide.RestoreHook

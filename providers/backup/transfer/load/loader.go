@@ -33,7 +33,8 @@ type Loader struct {
 	NoSafetyCopy bool
 }
 
-// Begin starts an attempt. A store that an earlier attempt has touched may hold partial data.
+// Begin starts an attempt. It marks each data store that an earlier attempt has touched as being copied, because that store may hold
+// partial data.
 func (l Loader) Begin(ctx context.Context) error {
 	var expected []runtimev1.StoreReference
 	for i := range l.Status.Stores {
@@ -56,7 +57,7 @@ func (l Loader) Sort() error {
 		sorted, outside = decide.WithoutExternalBuckets(l.Inventory(), sorted)
 	}
 	for _, o := range outside {
-		if l.rehearsal() { // This does not fail a rehearsal.
+		if l.rehearsal() { // Only add a note: an omission would fail the rehearsal.
 			l.Status.Note("%s is outside the environment, and is not rehearsed", o.Name)
 		} else {
 			omitted = append(omitted, o)
@@ -74,7 +75,8 @@ func (l Loader) Sort() error {
 	}
 }
 
-// ownsBuckets rejects a copy that would use the objects of its source. An environment that is restored in place already uses them.
+// ownsBuckets returns an error if a copy of an environment would use the same external S3 objects as its source. For a restore in place, it
+// does so only if that bucket is being restored, because the environment already uses those objects.
 func (l Loader) ownsBuckets(m bundle.Manifest) error {
 	same := m.Tenant == l.Tenant() && m.Environment == l.Claim.Name
 	s := decide.SharedBucket(l.Inventory(), m.ExternalBuckets)
@@ -98,11 +100,12 @@ func (l Loader) Prepare(ctx context.Context, writes bool) error {
 	}
 	noteAddress(l.Status.Progress, b.URL, in.URL)
 	var jobs []run.Job
-	if l.InPlace || writes { // A clone has no pause to waste, so its first store serves as the bucket test.
+	if l.InPlace || writes { // A clone has no pause to waste: its first download tests the bucket.
 		jobs = append(jobs, l.TryBucket(ctx, writes))
 	}
 	for _, s := range l.Status.Stores {
-		// For a broken server, this also verifies that its image and its variables are available.
+		// Run the Fit job for a broken server too, because the job verifies that the server's image and environment variables are
+		// available.
 		if found := in.Find(s.StoreReference); found.Host != "" && (stores.TraitsOf(s.Kind).Inspected || found.Broken != "") {
 			jobs = append(jobs, l.fetching(ctx, mover.Fit, found, "inspecting the dump of "+s.Describe()))
 		}
@@ -123,8 +126,8 @@ func (l Loader) Prepare(ctx context.Context, writes bool) error {
 	return secrets.HandToTask(ctx, l.Run, b)
 }
 
-// Load runs the next step for the volumes of a stack, or else for one store. It never waits for a damaged server, but restarts it on empty
-// volumes.
+// Load runs the next restore step, either for all volumes of the runtime and the services, or for one data store. It never waits for a
+// damaged server, but restarts that server on empty volumes.
 func (l Loader) Load(ctx context.Context) error {
 	if together := decide.LoadedTogether(l.Status.Stores); slices.ContainsFunc(together, isUnfinished) {
 		return l.loadTogether(ctx, together)
@@ -134,7 +137,7 @@ func (l Loader) Load(ctx context.Context) error {
 		return nil
 	}
 	if s.State == v1alpha1.StoreWaiting {
-		s.State = v1alpha1.StoreCopying // The status records this state before any data changes.
+		s.State = v1alpha1.StoreCopying // Return, so that this state is persisted before any data changes.
 		return nil
 	}
 	l.Task.Want().RestoreSecrets = l.InPlace
@@ -201,7 +204,7 @@ func (l Loader) fetching(ctx context.Context, action mover.Action, store *runtim
 	}}
 }
 
-// Download gives an order the URLs and the keys of an artifact and its base.
+// Download sets the presigned URLs and file keys of an artifact and its base in a mover's order.
 func Download(ctx context.Context, r *run.Run, b *bundle.Bundle, a bundle.Artifact, o *mover.Order) (err error) {
 	o.Key = b.KeyOf(a)
 	o.Download, err = r.Link(ctx, b, a)

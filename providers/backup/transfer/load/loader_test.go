@@ -23,7 +23,8 @@ import (
 	"github.com/steading-dev/steading/test/faults/lossy"
 )
 
-// loaderOf returns a Loader for an environment with these servers. It restores the dumps of an export, or a cold copy.
+// loaderOf returns a Loader for an environment with a server for each recipe. It restores the servers' dumps, or their volumes if cold is
+// true.
 func loaderOf(t *testing.T, cold bool, recipes ...string) Loader {
 	t.Helper()
 	c := apiserver.New(t, destination.Objects(t, s3memory.Start(t, (&lossy.Line{}).Write))...)

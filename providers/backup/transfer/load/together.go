@@ -15,7 +15,7 @@ func (l Loader) loadTogether(ctx context.Context, all []*v1alpha1.StoreProgress)
 	if slices.ContainsFunc(all, isWaiting) {
 		for _, s := range all {
 			if isWaiting(s) {
-				s.State = v1alpha1.StoreCopying // The status records this state before any data changes.
+				s.State = v1alpha1.StoreCopying // Persist this state before any data changes.
 			}
 		}
 		return nil
@@ -40,8 +40,8 @@ func (l Loader) loadTogether(ctx context.Context, all []*v1alpha1.StoreProgress)
 	return nil
 }
 
-// hasStepOf reports whether the Task's main step restores one of these stores. The other stores then run concurrently with it. The Task
-// delays the main step until the workloads have stopped.
+// hasStepOf reports whether the Task's main step restores one of these data stores. If so, the remaining stores are restored concurrently
+// with that step. The Task delays its main step until the workloads have stopped.
 func (l Loader) hasStepOf(all []*v1alpha1.StoreProgress) bool {
 	return slices.ContainsFunc(all, func(s *v1alpha1.StoreProgress) bool { return l.Task.IsStep(restoring(s)) })
 }

@@ -56,7 +56,8 @@ func describe(p bundle.Program) string {
 	return strings.TrimSpace(p.Chart + p.Image + " " + cmp.Or(p.Version, "of an unknown version"))
 }
 
-// writersOf returns the charts and images that wrote a bundle. A bundle from an earlier release records them only in its claim.
+// writersOf returns the charts and images that wrote a bundle's data. For a bundle from an earlier release, which does not list them, they
+// are derived from the saved Environment spec.
 func writersOf(m bundle.Manifest) []bundle.Program {
 	if spec, err := SpecOf(m); err == nil && len(m.Programs) == 0 {
 		return versioncheck.Of(&steading.Environment{Spec: spec})

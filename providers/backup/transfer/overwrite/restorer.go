@@ -22,7 +22,7 @@ import (
 // A Restorer runs the safety copy and then the restore, for a restore in place or a clone, during one reconcile.
 type Restorer struct {
 	*run.Run
-	// From holds the options that the owner has agreed to.
+	// From holds the restore options that the owner has set.
 	From steading.BackupSource
 	// InPlace is false for a clone.
 	InPlace bool
@@ -32,8 +32,8 @@ type Restorer struct {
 	SafetyExport string
 }
 
-// Begin starts an attempt. Each attempt creates its own safety copy, since the environment has run in between. SafetyExport continues to
-// name the last copy from before any data was changed.
+// Begin starts an attempt. Each attempt creates its own safety copy, because the environment has run since the previous attempt. Once any
+// data has been changed, SafetyExport continues to name the last safety copy from before that change.
 func (d *Restorer) Begin(ctx context.Context) error {
 	d.Safety = nil
 	if !decide.Touched(d.Status.Stores) {
@@ -42,7 +42,7 @@ func (d *Restorer) Begin(ctx context.Context) error {
 	return d.loader().Begin(ctx)
 }
 
-// Step takes the next step of [decide.Overwrite].
+// Step runs the next step of [decide.Overwrite].
 func (d *Restorer) Step(ctx context.Context) error {
 	loader := d.loader()
 	if err := loader.Sort(); err != nil {
@@ -83,7 +83,7 @@ func (d *Restorer) loader() load.Loader {
 	return load.Loader{Run: d.Run, InPlace: d.InPlace, ExternalBuckets: d.From.RestoreExternalBuckets, NoSafetyCopy: d.From.SkipSafetyCopy}
 }
 
-// atRisk returns the contents of the safety copy.
+// atRisk returns the data stores that the safety copy must contain.
 func (d *Restorer) atRisk() decide.Dump {
 	if d.InPlace {
 		return decide.SafetyDump(d.Inventory(), d.Status.Stores)
@@ -112,8 +112,8 @@ func (d *Restorer) save(ctx context.Context) error {
 	return err
 }
 
-// verify reads the safety copy back. It accepts a copy with a defect, because a lost volume has no data to save, and the restore is the way
-// to recover it.
+// verify reads the safety copy back. It accepts a copy with a defect, because a lost volume has no data to save, and a restore is how that
+// volume is recovered.
 func (d *Restorer) verify(ctx context.Context) error {
 	err := d.writer().Verify(ctx)
 	if failure.Reason(err) == mover.StoreRefused {
@@ -126,8 +126,8 @@ func (d *Restorer) verify(ctx context.Context) error {
 	return nil
 }
 
-// noteSafetyCopy adds a note if the safety copy is incomplete. It also adds a note that names a clone's safety copy, since owners cannot read
-// an Origin.
+// noteSafetyCopy adds a note to the status if the safety copy is incomplete. For a restore into a new environment, it also adds a note with
+// the safety copy's name, because owners cannot read the Origin that records it.
 func (d *Restorer) noteSafetyCopy() {
 	if d.Safety != nil && d.Safety.Defect != nil {
 		d.Status.Note("the safety copy is incomplete, since %s", d.Safety.Defect.Message)

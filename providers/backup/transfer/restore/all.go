@@ -56,7 +56,7 @@ func advanceAll(ctx context.Context, p *run.Platform, owner *v1alpha1.TenantRest
 	if e.Phase.Final() {
 		status.Safety = nil
 	}
-	if e.Phase == v1alpha1.Failed && e.Bundle == "" { // The restore was rejected before it started.
+	if e.Phase == v1alpha1.Failed && e.Bundle == "" { // Count a restore that was rejected before it started as skipped.
 		e.Phase = v1alpha1.Skipped
 	}
 	summarize(owner, &run.Status{Progress: &status.Progress, Now: p.Options.Clock.Now()})

@@ -60,7 +60,7 @@ func advance(ctx context.Context, p *run.Platform, req reconcile.Request, owner 
 	return advanceOne(ctx, p, owner), nil
 }
 
-// advanceOne takes a step of the restore of one environment.
+// advanceOne runs one step of the restore of one environment.
 func advanceOne(ctx context.Context, p *run.Platform, owner *v1alpha1.TenantRestore) time.Duration {
 	status := &owner.Status
 	r := p.Start(owner, v1alpha1.TenantRestoreKind, runtimev1.ClaimReference{Namespace: owner.Namespace, Name: owner.Spec.Environment}, &status.Progress)
@@ -100,7 +100,8 @@ func observe(ctx context.Context, r *run.Run, owner *v1alpha1.TenantRestore) err
 	if err := cmp.Or(r.CheckAccess(owner.Spec.From.Requester), r.CheckHasData()); err != nil && status.Attempts == 0 {
 		return err
 	}
-	// A restore that its user has given up on must not start days later. Without a config, the default limit applies.
+	// Fail a restore that has not started within maxRestore, so that it does not start days later, after its user has given up. Ignore the
+	// error: without a config, the default limit applies.
 	config, _ := framework.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, r.Client, owner)
 	if limit := cmp.Or(config.MaxRestore, "6h"); status.Task == "" && status.Now.Sub(owner.CreationTimestamp.Time) > limit.Duration() {
 		return failure.New(steading.ReasonWindowMissed, "it could not start within %s: %s", limit, cmp.Or(status.Message, "provider-backup did not run"))

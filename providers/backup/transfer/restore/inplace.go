@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/transfer/run"
 )
 
-// inPlace replaces stores of an environment.
+// inPlace holds the state of a restore that replaces data stores of an existing environment.
 type inPlace struct {
 	*run.Run
 	owner *v1alpha1.TenantRestore

@@ -48,7 +48,7 @@ func (r pathRestore) accept(ctx context.Context) error {
 	if found.Mounted && !r.spec.Overwrite {
 		return failure.New(failure.NoPath, "%s is a whole volume, so nothing can be put beside it: name a file or folder in it, or overwrite it", r.spec.Path)
 	}
-	// A single path needs neither room for the whole volume nor the same chart.
+	// Pass Fits an artifact without size and chart: a single path needs neither room for the whole volume nor the same chart.
 	m := found.Bundle.Manifest
 	if err := load.Fits(m, []bundle.Artifact{{Component: found.Artifact.Component, Name: found.Artifact.Name}}, r.Claim.Spec); err != nil {
 		return err
@@ -61,7 +61,8 @@ func (r pathRestore) accept(ctx context.Context) error {
 	return nil
 }
 
-// locate returns nil until the path is found. Once the status names a bundle, only that one is read.
+// locate searches the backups for the path in the background, and returns nil until the search has finished. Once the status names a
+// bundle, only that bundle is read.
 func (r pathRestore) locate(ctx context.Context) (*catalog.Location, error) {
 	c, id, from := r.Catalog, r.Status.Bundle, r.spec.From
 	from.Environment = cmp.Or(from.Environment, r.Claim.Name)

@@ -14,10 +14,10 @@ import (
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
-// A bundle stores the data of all services under the runtime's name. The bundle's claim identifies the data of each service, so this works
-// for the bundles of every release.
+// A bundle stores the data of all services under the runtime's component name. The functions in this file use the Environment spec saved in
+// the bundle to identify each service's data, so they work for bundles of every release.
 
-// serviceIn returns a service of a bundle's claim.
+// serviceIn returns the named service from the Environment spec that is saved in a bundle.
 func serviceIn(m bundle.Manifest, name string) (steading.Service, error) {
 	spec, err := load.SpecOf(m)
 	if err != nil {
@@ -44,7 +44,7 @@ func ofService(m bundle.Manifest, name string) ([]bundle.Artifact, error) {
 	if err != nil {
 		return nil, err
 	}
-	if len(s.Stores) > 0 { // Restoring a database that mounts a project script must not revert the whole project.
+	if len(s.Stores) > 0 { // Skip the synced project volume: restoring a database must not revert it.
 		s.Mounts = slices.DeleteFunc(s.Mounts, func(mount steading.Mount) bool { return isSynced(spec, mount) })
 	}
 	var wanted []bundle.Artifact

@@ -19,8 +19,8 @@ import (
 
 const listing = "listing volumes and databases"
 
-// Queued reports whether the transfer has to wait, because its environment has another Task or the limit of concurrent exports is
-// reached. A tenant leaves one slot free for the others, since its own clusters may be unreachable.
+// Queued reports whether the transfer has to wait, because its environment has another Task or the limit of concurrent exports is reached.
+// One tenant's exports always leave one slot free for other tenants, because they could be stuck on that tenant's unreachable clusters.
 func (r *Run) Queued(ctx context.Context, from client.Reader) (bool, error) {
 	tasks := &runtimev1.TaskList{}
 	if err := from.List(ctx, tasks, client.InNamespace(names.SystemNamespace)); err != nil {

@@ -8,7 +8,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// declaredStores returns the stores that a claim declares, by component.
+// declaredStores returns the data stores that an Environment declares, by component.
 func declaredStores(claim *steading.Environment, runtime runtimev1.ReleaseParameters) map[string][]steading.Store {
 	declared := map[string][]steading.Store{}
 	for _, c := range claim.Spec.Components {
@@ -22,7 +22,7 @@ func declaredStores(claim *steading.Environment, runtime runtimev1.ReleaseParame
 	return declared
 }
 
-// storesOf declares the stores of the runtime and the services, which share one release.
+// storesOf returns the data store declarations of the runtime and the services, which share one Helm release.
 func storesOf(tenant string, containers []steading.Container) (all []steading.Store) {
 	for _, c := range containers {
 		for _, store := range c.Stores {
@@ -48,7 +48,7 @@ func storesOf(tenant string, containers []steading.Container) (all []steading.St
 	return all
 }
 
-// declaredHooks returns the hooks that a claim declares, by the name of their component or container.
+// declaredHooks returns the hooks that an Environment declares, by the name of their component or container.
 func declaredHooks(claim *steading.Environment, runtime runtimev1.ReleaseParameters) map[string]steading.ComponentHooks {
 	tenant, declared := runtime.Identity.Tenant, map[string]steading.ComponentHooks{}
 	for _, c := range claim.Spec.Components {

@@ -32,7 +32,7 @@ func (r *Run) ReadRehearsal(ctx context.Context) error {
 	return err
 }
 
-// readSchedule returns the zero value for a tenant without a schedule.
+// readSchedule returns the observed status of the tenant's BackupSchedule, or the zero value if the tenant has none.
 func (p *Platform) readSchedule(ctx context.Context, namespace string) (*v1alpha1.BackupScheduleObservation, error) {
 	tenant, _ := names.TenantOf(namespace)
 	schedule := &v1alpha1.BackupSchedule{}

@@ -19,16 +19,17 @@ import (
 	"github.com/steading-dev/steading/providers/backup/transfer/failure"
 )
 
-// A Job is one run of the mover in a pod. The Task calls it a step.
+// A Job describes one run of the mover in a pod. The Task API calls it a step.
 type Job struct {
 	Action mover.Action
-	// Store is nil for a job that needs none.
+	// Store is the data store that the job works on. It is nil for a job that needs none.
 	Store *runtimev1.FoundStore
 	// Doing describes the job, and identifies it within its Task. A running transfer finds its jobs by this text after an upgrade.
 	Doing string
-	// Beside runs the job at the same time as the Task's step.
+	// Beside runs the job concurrently with the Task's main step.
 	Beside bool
-	// Sign adds presigned URLs to the order, and may add entries to the order's Secret. It is nil for a job without the bucket.
+	// Sign adds presigned URLs to the order, and may add entries to the order's Secret. It is nil for a job that does not access the
+	// bucket.
 	Sign func(order *mover.Order, secret map[string][]byte) error
 }
 
@@ -62,12 +63,12 @@ func (t *Task) Remaining(jobs []Job) []Job { return jobs[max(0, slices.IndexFunc
 // Observe returns a job's observed status and its stage. Both are zero before the job has started, and after another job has replaced it.
 func (t *Task) Observe(j Job) (runtimev1.StepObservation, mover.Stage) {
 	seen := ptr.Deref(t.Seen().StepOf(t.id(j)), runtimev1.StepObservation{})
-	report, _ := mover.ParseReport([]byte(seen.Report)) // Without a report, there is no stage.
+	report, _ := mover.ParseReport([]byte(seen.Report)) // Ignore the error: without a report, the stage is empty.
 	return seen, report.Stage
 }
 
-// Take orders a job, or checks its progress if it is already ordered, and returns its last report. It returns an error if the mover has
-// failed.
+// Take adds a job to the Task, or checks the job's progress if it was already added, and returns its last report. It returns an error if
+// the mover has failed.
 func (t *Task) Take(ctx context.Context, j Job) (mover.Report, error) {
 	t.Taken = j.Store
 	if !t.Ordered(j) {
@@ -96,9 +97,9 @@ func (t *Task) Take(ctx context.Context, j Job) (mover.Report, error) {
 	return report, nil
 }
 
-// Prepare runs the jobs that need no pause, in order, and reports whether all are done. [Run.TryBucket] comes first. If excuse is not nil,
-// it is called for each server that fails, and reports whether the failure is new. A new failure must be written to the status before the
-// next job is ordered.
+// Prepare runs the jobs that need no pause, in order, and reports whether all are done. The job from [Run.TryBucket], if any, must come
+// first. If excuse is not nil, it is called for each server that fails, and reports whether the failure is new. After a new failure,
+// Prepare returns, so that the failure is written to the status before the next job starts.
 func (t *Task) Prepare(ctx context.Context, jobs []Job, excuse func(runtimev1.FoundStore, error) bool) (bool, error) {
 	for _, j := range t.Remaining(jobs) {
 		switch report, err := t.Take(ctx, j); {

@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
-// signerKey is the entry of an order's Secret that names the credential of its URLs.
+// signerKey is the entry of an order's Secret that holds the access key ID that signed the order's URLs.
 const signerKey = "signer"
 
 // Order writes a job's order Secret, which is deleted with the Task, and adds the job to the Task's spec. It reuses an order that was
@@ -54,11 +54,11 @@ func (t *Task) orderData(j Job) (map[string][]byte, error) {
 	}
 	data := map[string][]byte{}
 	if j.Sign != nil {
-		// Record the credential first. If it changes while the URLs are being signed, they are renewed unnecessarily rather than not at
-		// all.
+		// Record the access key ID before signing. If the credential changes during signing, the URLs are then renewed unnecessarily. In
+		// the opposite order, they would not be renewed at all.
 		signers := map[*bucket.Bucket]string{}
 		for _, b := range t.catalog.Buckets {
-			signers[b], _ = b.Signer() // On an error, signing with this bucket fails too.
+			signers[b], _ = b.Signer() // Ignore the error: signing with this bucket would fail too.
 		}
 		if err := j.Sign(&order, data); err != nil {
 			return nil, err
@@ -83,7 +83,7 @@ func (t *Task) createOrder(ctx context.Context, step runtimev1.Step, data map[st
 	return client.IgnoreAlreadyExists(t.platform.Client.Create(ctx, secret))
 }
 
-// OrderSecret returns the entries of the Secret with a job's first order.
+// OrderSecret returns the entries of the Secret that holds the first revision of a job's order.
 func (t *Task) OrderSecret(ctx context.Context, j Job) (map[string][]byte, error) {
 	secret, err := t.platform.readOrder(ctx, t.Object, t.id(j), 0)
 	return secret.Data, err
@@ -105,7 +105,8 @@ func (t *Task) reviseOrder(ctx context.Context, step *runtimev1.Step) error {
 	if err != nil {
 		return err
 	}
-	// Reading an order with many parts takes time, and this runs often while the environment is frozen.
+	// Return before parsing the order if the credential is unchanged. Parsing an order with many parts takes time, and this function runs
+	// often while the environment is frozen.
 	if signer, err := t.catalog.Bucket.Signer(); err == nil && string(old.Data[signerKey]) == signer {
 		return nil
 	}

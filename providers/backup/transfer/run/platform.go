@@ -45,7 +45,7 @@ type Platform struct {
 	Readings *Readings
 	// admitting is held while Tasks are counted and a new Task is created.
 	admitting sync.Mutex
-	// written has the resource version of each object's last write.
+	// written holds the resource version of each object's last write, by UID.
 	written *utilcache.Expiring
 }
 
@@ -54,7 +54,8 @@ func NewPlatform(o framework.Options, c client.Client, uncached client.Reader, c
 	return &Platform{Options: o, Client: c, Uncached: uncached, Catalogs: catalogs, Readings: newReadings(), written: utilcache.NewExpiring()}
 }
 
-// Holders enqueues the object of the given kind that holds a Task, so that a Task that has outlived its holder is deleted.
+// Holders returns a watch on Tasks that enqueues the object of the given kind that holds the Task. This ensures that a Task is deleted even
+// if its holder no longer exists.
 func Holders(mgr manager.Manager, kind string) source.Source {
 	return framework.Watch(mgr, &runtimev1.Task{}, func(_ context.Context, obj client.Object) []reconcile.Request {
 		task, ok := obj.(*runtimev1.Task)

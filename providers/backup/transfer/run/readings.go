@@ -16,9 +16,10 @@ import (
 )
 
 const (
-	// maxReadings is how many bundles are read at a time, for each kind of holder.
+	// maxReadings is the number of bundles that are read concurrently for each kind of transfer object (TenantExport, TenantRestore or
+	// Origin).
 	maxReadings = 2
-	// readingPoll is the delay before a holder first polls for the result.
+	// readingPoll is the delay before a transfer first polls for the result of a read.
 	readingPoll = 300 * time.Millisecond
 	// readingLimit is the timeout for a read whose connection hangs.
 	readingLimit = 12 * time.Hour
@@ -62,7 +63,7 @@ func (r *Run) ReadBack(ctx context.Context, id string) (*bundle.Bundle, error) {
 }
 
 // InBackground runs read in the background. It returns the result once there is one, and nil until then. name distinguishes the reads of
-// one transfer. Results are cached, and rejections longest, because each new read downloads the whole bundle.
+// one transfer. Results are cached, because each new read downloads the whole bundle. Rejections are cached longest.
 func InBackground[T any](ctx context.Context, r *Run, name, doing string, read func(context.Context) (*T, error)) (*T, error) {
 	all, kind, key := r.Readings, r.Kind, string(r.Owner.GetUID())+name
 	all.mu.Lock()

@@ -37,7 +37,7 @@ type Run struct {
 
 	// Catalog is set by OpenCatalog.
 	Catalog *catalog.Catalog
-	// Claim and Runtime, the Release of the claim's runtime, are set by ReadEnvironment.
+	// Claim is the Environment, and Runtime is the Release of its runtime. ReadEnvironment sets both fields.
 	Claim   *steading.Environment
 	Runtime *runtimev1.Release
 	// Rehearsal is set by ReadRehearsal.
@@ -84,7 +84,7 @@ func (r *Run) Advance(ctx context.Context, step func(context.Context) error) tim
 
 func (r *Run) holder() steading.Holder { return steading.Holder{Kind: r.Kind, Name: r.Owner.GetName()} }
 
-// Key names the environment's objects in steading-system: its Task, its runtime's Release, and its FinalExport.
+// Key returns the object key that the environment's Task, runtime Release and FinalExport share in steading-system.
 func (r *Run) Key() client.ObjectKey {
 	tenant, _ := names.TenantOf(r.Environment.Namespace)
 	return client.ObjectKey{Namespace: names.SystemNamespace, Name: names.Environment(tenant, r.Environment.Name)}
@@ -102,7 +102,7 @@ func (r *Run) OpenCatalog(ctx context.Context) error {
 	return nil
 }
 
-// ReadEnvironment reads the claim, and the runtime's Release if there is one. If uid is set, the claim must have it.
+// ReadEnvironment reads the Environment, and its runtime's Release if there is one. If uid is set, the Environment must have that UID.
 func (r *Run) ReadEnvironment(ctx context.Context, uid types.UID) error {
 	r.Claim = &steading.Environment{}
 	r.Runtime = &runtimev1.Release{}
@@ -122,7 +122,8 @@ func (r *Run) ReadEnvironment(ctx context.Context, uid types.UID) error {
 	return client.IgnoreNotFound(r.Client.Get(ctx, r.Key(), r.Runtime))
 }
 
-// precedesDeletion reports whether a deletion waits for this transfer. The data of a deleted claim is retained only for such an export.
+// precedesDeletion reports whether a deletion waits for this transfer. The data of a deleted Environment is retained only for such an
+// export.
 func (r *Run) precedesDeletion() bool {
 	export, ok := r.Owner.(*v1alpha1.TenantExport)
 	return ok && export.Spec.Trigger == v1alpha1.TriggerDeletion

@@ -20,15 +20,16 @@ import (
 )
 
 const (
-	// lease is how long a Task outlives this process.
+	// lease is how long a Task remains valid without renewal, such as after the provider has stopped.
 	lease = 2 * time.Minute
-	// startLimit is how long a Task may take to begin its hold. A Task on an unreachable cluster then frees its slot.
+	// startLimit is how long a Task may take to begin its hold. After that time, a Task on an unreachable cluster fails and frees its slot
+	// among the concurrent exports.
 	startLimit = 10 * time.Minute
 )
 
 // A Task wraps the Task object of an attempt, during one reconcile.
 type Task struct {
-	// Object has the desired spec, and before is the Task as it was read.
+	// Object is the Task with the desired spec. before is the Task as it was read.
 	Object *runtimev1.Task
 	before *runtimev1.Task
 	// JobLimit is the time limit for a job that starts before the hold.
@@ -86,7 +87,7 @@ func (t *Task) renew() error {
 	if want.Step != nil && want.Step.Limit != nil {
 		allowed += want.Step.Limit.Duration
 	}
-	if want.Hold == nil && len(want.Hooks) > 0 { // The pause is over, and its hooks have limits of their own.
+	if want.Hold == nil && len(want.Hooks) > 0 { // After the pause, allow more time: hooks have their own limits.
 		allowed += t.catalog.Config.MaxRestore.Duration()
 	}
 	switch {

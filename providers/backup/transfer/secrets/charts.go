@@ -19,7 +19,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/chartsecrets"
 )
 
-// saveOfCharts adds the Secrets that the Task has found to a bundle.
+// saveOfCharts adds to a bundle the Secrets that Helm charts have rendered, as collected by the Task.
 func saveOfCharts(ctx context.Context, r *run.Run, m *bundle.Manifest) error {
 	if r.Task.Seen().Inventory.Secrets == 0 {
 		return nil
@@ -52,7 +52,8 @@ func readOfCharts(ctx context.Context, r *run.Run, b *bundle.Bundle) (chartsecre
 	return saved, nil
 }
 
-// HandToReleases writes a bundle's Secrets to the place where the Releases of a new environment read them before their charts first render.
+// HandToReleases copies a bundle's chart Secrets into the Secret named by names.OriginSecrets. The Releases of a new environment read them
+// from there before their charts are first rendered.
 func HandToReleases(ctx context.Context, r *run.Run, b *bundle.Bundle, origin *v1alpha1.Origin) error {
 	saved, err := readOfCharts(ctx, r, b)
 	if len(saved) == 0 {
@@ -63,7 +64,8 @@ func HandToReleases(ctx context.Context, r *run.Run, b *bundle.Bundle, origin *v
 	return errors.Wrap(err, "cannot hand over the components' Secrets")
 }
 
-// HandToTask writes the Secrets of the components whose data is replaced to the place where the Task reads them.
+// HandToTask copies a bundle's chart Secrets into the Secret named by names.SavedSecrets, from which the Task reads them. It copies only
+// the Secrets of components whose data is replaced.
 func HandToTask(ctx context.Context, r *run.Run, b *bundle.Bundle) error {
 	saved, err := readOfCharts(ctx, r, b)
 	saved = slices.DeleteFunc(saved, func(secret corev1.Secret) bool {

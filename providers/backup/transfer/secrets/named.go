@@ -28,7 +28,7 @@ import (
 // saved is a Secret or ConfigMap of the tenant's namespace, in a form that kubectl can apply.
 type saved = unstructured.Unstructured
 
-// named returns empty objects for the Secrets and ConfigMaps that a claim names.
+// named returns empty objects for the Secrets and ConfigMaps that an Environment refers to.
 func named(claim *steading.Environment) (all []*saved) {
 	add := func(kind, name string) {
 		obj := &saved{Object: map[string]any{"apiVersion": "v1", "kind": kind, "metadata": map[string]any{"name": name}}}
@@ -65,7 +65,7 @@ func copyContent(to, from *saved) {
 	}
 }
 
-// forNamed calls use for each Secret and ConfigMap that the claim names. The provider has access to the tenant's Secrets only
+// forNamed calls use for each Secret and ConfigMap that the Environment refers to. The provider has access to the tenant's Secrets only
 // during the call.
 func forNamed(ctx context.Context, r *run.Run, use func(*saved) error) error {
 	all := named(r.Claim)
@@ -106,15 +106,16 @@ func saveNamed(ctx context.Context, r *run.Run, m *bundle.Manifest) error {
 	return put(ctx, r, m, catalog.ClaimSecrets, plain)
 }
 
-// CreateNamed creates the missing Secrets and ConfigMaps that the claim names and the bundle contains. Existing objects are left unchanged.
-// For a member it creates only personal objects, so that objects that an owner has deleted stay deleted.
+// CreateNamed creates the missing Secrets and ConfigMaps that the Environment refers to and the bundle contains. Existing objects are left
+// unchanged. If a member requested the restore, it creates only that member's personal objects, so that objects that an owner has deleted
+// stay deleted.
 func CreateNamed(ctx context.Context, r *run.Run, b *bundle.Bundle, from steading.BackupSource) error {
 	plain, err := read(ctx, b, catalog.ClaimSecrets)
 	if err != nil || plain == nil {
 		return err
 	}
 	list := &unstructured.UnstructuredList{}
-	if list.UnmarshalJSON(plain) != nil { // Its error would quote the Secrets.
+	if list.UnmarshalJSON(plain) != nil { // Do not wrap the error: it would quote the Secrets.
 		return failure.New(xpv2.ConditionReason(bundle.BundleInvalid), "%s is no list of Secrets", bundle.Path(catalog.SecretsKind, "", catalog.ClaimSecrets))
 	}
 	return forNamed(ctx, r, func(obj *saved) error {
@@ -139,8 +140,9 @@ func isOf(person string, obj *saved) bool {
 	return person != "" && strings.HasPrefix(obj.GetName(), names.PersonalPrefix(person))
 }
 
-// withhold does not recreate another user's deleted Secret, since that user may have left. It fails a clone, which could not be installed
-// without the Secret.
+// withhold handles another user's personal Secret, which is not recreated if it was deleted, because that user may have left. If the Secret
+// is missing, a restore into a new environment fails, because the environment could not be installed without it. A restore in place only
+// adds a note.
 func withhold(ctx context.Context, r *run.Run, obj *saved) error {
 	err := r.Uncached.Get(ctx, client.ObjectKeyFromObject(obj), obj)
 	if !kerrors.IsNotFound(err) {

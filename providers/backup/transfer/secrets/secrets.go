@@ -1,4 +1,5 @@
-// Package secrets copies Secrets into and out of a bundle: the Secrets that a claim names, and the Secrets that charts have rendered.
+// Package secrets copies Secrets into and out of a backup bundle: the Secrets that an Environment refers to, and the Secrets that Helm
+// charts have rendered.
 package secrets
 
 import (
@@ -10,8 +11,8 @@ import (
 	"github.com/steading-dev/steading/providers/backup/transfer/run"
 )
 
-// Save adds the objects that the claim names to a bundle, and then the Secrets that charts have rendered. Earlier versions read only the
-// first of the two artifacts.
+// Save adds two artifacts to a bundle: first the Secrets and ConfigMaps that the Environment refers to, and then the Secrets that charts
+// have rendered. The order matters, because earlier versions read only the first artifact.
 func Save(ctx context.Context, r *run.Run, m *bundle.Manifest) error {
 	if err := saveNamed(ctx, r, m); err != nil {
 		return err
@@ -26,7 +27,7 @@ func put(ctx context.Context, r *run.Run, m *bundle.Manifest, name string, plain
 	return err
 }
 
-// read returns nil if the bundle has no such artifact.
+// read returns the content of the named Secrets artifact, or nil if the bundle has no such artifact.
 func read(ctx context.Context, b *bundle.Bundle, name string) ([]byte, error) {
 	i := slices.IndexFunc(b.Artifacts, func(a bundle.Artifact) bool { return a.Kind == catalog.SecretsKind && a.Name == name })
 	if i < 0 {

@@ -32,10 +32,10 @@ func Of(claim *steading.Environment) (all []bundle.Program) {
 		p := bundle.Program{Name: c.Name, Version: claim.Spec.Version}
 		if c.Image != "" {
 			name, build := steading.SplitImage(c.Image)
-			p.Image = path.Base(name) // The same image may come from a mirror.
+			p.Image = path.Base(name) // Drop the registry: the same image may come from a mirror.
 			p.Version = build.Version
 		}
-		if claim.Status.Rollback != nil { // The claim does not name the running version.
+		if claim.Status.Rollback != nil { // After a rollback, the spec does not name the running version.
 			p.Version = ""
 		}
 		all = append(all, p)
@@ -62,7 +62,8 @@ const (
 	NotOlder
 )
 
-// numbered matches a tag that begins with a version, such as 16, v1.2.3 or 8.4-alpine. A longer first number may be a commit or a date.
+// numbered matches a tag that begins with a version, such as 16, v1.2.3 or 8.4-alpine. The first number is limited to four digits, because
+// a longer one may be a commit or a date.
 var numbered = regexp.MustCompile(`^v?([0-9]{1,4}(?:\.[0-9]{1,9}){0,3})([-_+].*)?$`)
 
 // Compare compares the chart or image that runs now with the one that wrote the data.
@@ -80,7 +81,7 @@ func Compare(now, then bundle.Program) Order {
 }
 
 func compareCharts(now, then string) Order {
-	// A registry stores the plus sign of a chart's version as an underscore.
+	// Convert underscores back to plus signs: a registry stores the plus sign of a chart's version as an underscore.
 	is, err := semver.NewVersion(strings.ReplaceAll(now, "_", "+"))
 	was, failed := semver.NewVersion(strings.ReplaceAll(then, "_", "+"))
 	switch {
@@ -93,8 +94,8 @@ func compareCharts(now, then string) Order {
 	}
 }
 
-// compareTags compares the version numbers that both tags have. A tag such as 16 is a moving tag, so it is neither older nor newer than
-// 16.4.
+// compareTags compares two image tags by the version components that both have. A tag such as 16 is a moving tag, so it is neither older
+// nor newer than 16.4.
 func compareTags(now, then string) Order {
 	is, was := numbered.FindStringSubmatch(now), numbered.FindStringSubmatch(then)
 	if is == nil || was == nil {
@@ -114,7 +115,7 @@ func compareTags(now, then string) Order {
 
 func numbers(version string) (all []int) {
 	for part := range strings.SplitSeq(version, ".") {
-		n, _ := strconv.Atoi(part) // It has at most nine digits.
+		n, _ := strconv.Atoi(part) // Cannot fail: a part has at most nine digits.
 		all = append(all, n)
 	}
 	return all

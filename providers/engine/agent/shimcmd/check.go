@@ -15,14 +15,14 @@ import (
 // CheckTimeout is how long a check may take.
 const CheckTimeout = 10 * time.Second
 
-// A Check is a claim's ready check.
+// A Check is the readiness check from an Environment's spec.runtime.ready.
 type Check struct {
 	Port    int32    `json:"port,omitempty"`
 	Path    string   `json:"path,omitempty"`
 	Command []string `json:"command,omitempty"`
 }
 
-// run runs the check. The error message stays the same as long as the cause does, because it goes into a condition.
+// run runs the check. The error message stays the same as long as the cause does, because it is copied into a status condition.
 func (c Check) run(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, CheckTimeout)
 	defer cancel()
@@ -67,7 +67,7 @@ func (c Check) get(ctx context.Context, address string) error {
 	if err != nil {
 		return fmt.Errorf("%s is not the path of a URL", c.Path)
 	}
-	resp, err := (&http.Transport{DisableKeepAlives: true}).RoundTrip(req) // It neither uses a proxy nor follows a redirect.
+	resp, err := (&http.Transport{DisableKeepAlives: true}).RoundTrip(req) // RoundTrip uses no proxy and follows no redirect.
 	if err != nil {
 		return fmt.Errorf("port %d does not answer GET %s from outside the container", c.Port, c.Path)
 	}

@@ -17,12 +17,12 @@ import (
 type InspectRequest struct {
 	// Check to run, if any.
 	Check *Check `json:"check,omitempty"`
-	// Home is the path that the claim names, if any, and Volumes are the paths of all volumes.
+	// Home is spec.runtime.home.path, if it is set. Volumes are the mount paths of all volumes.
 	Home    string   `json:"home,omitempty"`
 	Volumes []string `json:"volumes,omitempty"`
 }
 
-// InspectResult are the response to a [InspectRequest].
+// InspectResult is the response to an [InspectRequest].
 type InspectResult struct {
 	Ports listening.Ports `json:"ports"`
 	// SettingUp is true while the set-up steps are running. The check does not run until they finish.
@@ -51,7 +51,8 @@ func inspect(ctx context.Context, question string, out io.Writer) (err error) {
 	}
 	dir, _ := os.Getwd() // A deleted directory needs no warning.
 	job := volumes.Job{Home: q.Home, Declared: q.Volumes, Account: volumes.OwnAccount(), WorkingDir: dir}
-	// A stop deletes a pod, but keeps a container on a machine.
+	// Reword the warning for machines. On a cluster, a stop deletes the pod and its files. On a machine, a stop keeps the container, so the
+	// files are lost only when it is replaced.
 	f.NotKept = strings.Replace(job.NotKept(), "at each stop", "whenever the container is replaced", 1)
 	return json.NewEncoder(out).Encode(f)
 }

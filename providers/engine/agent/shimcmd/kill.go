@@ -12,8 +12,8 @@ import (
 // maxRounds limits how often the process list is rescanned for newly started processes.
 const maxRounds = 100
 
-// kill kills the processes that have an environment variable, and their descendants. It sends SIGSTOP to all of them first, because the
-// children of a killed process could no longer be identified.
+// kill kills the processes that have the given environment variable, and their descendants. It sends SIGSTOP to all of them before killing
+// any, because the children of a killed process could no longer be identified.
 func kill(variable string) (err error) {
 	found := map[int]bool{}
 	defer func() {

@@ -29,7 +29,8 @@ import (
 const (
 	// Path of the agent in a container.
 	Path = agent.Path
-	// Version must be incremented when a command is added or changed, because containers keep their copy across upgrades of the provider.
+	// Version is the version of the agent's commands. It must be incremented when a command is added or changed, because containers keep
+	// their copy of the agent across upgrades of the provider.
 	Version = "3"
 	// IgnoresSignals is the output of the stop command if the first process is still running, and only SIGKILL can terminate it.
 	IgnoresSignals = "deaf"
@@ -83,7 +84,7 @@ func stop(ctx context.Context, seconds string) error {
 	if err := process.Stop(ctx, timeout); err != nil {
 		return err
 	}
-	// The kernel drops a signal to PID 1 unless the process handles or blocks it.
+	// Report if PID 1 neither handles nor blocks any signal, because the kernel then drops the stop signal.
 	status, err := os.ReadFile("/proc/1/status")
 	const none = ":\t0000000000000000\n"
 	if strings.Contains(string(status), "SigCgt"+none) && strings.Contains(string(status), "SigBlk"+none) && sleeps() {
@@ -92,7 +93,8 @@ func stop(ctx context.Context, seconds string) error {
 	return err
 }
 
-// sleeps reports whether the first process is a command that only waits. Any other command may be finishing its work without a signal.
+// sleeps reports whether PID 1 runs a command that only waits, and so will not exit by itself. Any other command may be about to finish its
+// work and exit without a signal.
 func sleeps() bool {
 	line, _ := os.ReadFile("/proc/1/cmdline") // On error, the result is false.
 	return process.WantsInit(strings.Split(strings.TrimSuffix(string(line), "\x00"), "\x00"))

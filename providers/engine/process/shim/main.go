@@ -28,8 +28,8 @@ func main() {
 		os.Exit(shimcmd.Main(context.Background(), os.Args[1:]))
 	}
 	syscall.Umask(0o022)
-	// Losing the session or the journal must not interrupt a step. The signals are handled instead of ignored, because children would
-	// inherit an ignored disposition.
+	// Catch SIGPIPE and SIGHUP, so that losing the SSH session or the journal does not interrupt an operation. The signals are handled
+	// instead of ignored, because child processes would inherit an ignored disposition.
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE, syscall.SIGHUP)
 	if err := run(os.Args[1:]); err != nil {
 		log.Fatal(err)

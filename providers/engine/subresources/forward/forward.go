@@ -17,8 +17,8 @@ const (
 	Refused   = "refused\n"
 )
 
-// linger is how long the server may keep sending after the input is closed. Docker does not terminate a command whose caller has
-// disconnected.
+// linger is how long the server in the container may keep sending after the input is closed. The limit is needed because Docker does not
+// terminate a command whose caller has disconnected.
 const linger = time.Minute
 
 // Run connects in and out to a port on the loopback interface, after writing [Connected] or [Refused] to out. A refused connection is not

@@ -19,7 +19,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/class"
 )
 
-// Nodes are read in pages until a suitable node is found. Kubernetes supports 5000 nodes.
+// pageSize and maxPages limit the search for a suitable node. Together they cover the 5000 nodes that Kubernetes supports.
 const pageSize, maxPages = 50, 100
 
 // findNode returns an error unless a node could run a pod of the class. It does not check whether the node currently has room.
@@ -59,7 +59,8 @@ func findNode(ctx context.Context, cluster client.Reader, s v1alpha1.ClassSettin
 	return fmt.Errorf("no %s suits: the first %s", nodes, first)
 }
 
-// tainted describes a taint that keeps the class's pods off a node, or returns "". The taints that Kubernetes itself sets are temporary.
+// tainted describes a taint that keeps the class's pods off a node, or returns "". It ignores the node.kubernetes.io/ taints, which
+// Kubernetes itself sets and which are temporary.
 func tainted(node *corev1.Node, tolerations []corev1.Toleration) string {
 	for _, taint := range node.Spec.Taints {
 		if taint.Effect == corev1.TaintEffectPreferNoSchedule || strings.HasPrefix(taint.Key, "node.kubernetes.io/") {
@@ -77,7 +78,7 @@ func tolerates(t corev1.Toleration, taint corev1.Taint) bool {
 		(t.Operator == corev1.TolerationOpExists || t.Value == taint.Value)
 }
 
-// missingResource describes an extended resource of which a node has less than the class, or returns "".
+// missingResource describes an extended resource of which a node has less than the class requires, or returns "".
 func missingResource(node *corev1.Node, s v1alpha1.ClassSettings) string {
 	for _, name := range slices.Sorted(maps.Keys(s.ExtendedResources)) {
 		if has := node.Status.Allocatable[corev1.ResourceName(name)]; has.Value() < s.ExtendedResources[name] {
@@ -87,8 +88,8 @@ func missingResource(node *corev1.Node, s v1alpha1.ClassSettings) string {
 	return ""
 }
 
-// missingRuntimeFeature describes a feature that is missing from a node's container runtime, or returns "". Older runtimes report no handlers, and
-// pass.
+// missingRuntimeFeature describes a feature that is missing from a node's container runtime, or returns "". Older container runtimes report
+// no handlers, and are assumed to have every feature.
 func missingRuntimeFeature(node *corev1.Node, handler string, userNamespace bool) string {
 	handlers := node.Status.RuntimeHandlers
 	i := slices.IndexFunc(handlers, func(h corev1.NodeRuntimeHandler) bool { return h.Name == handler })

@@ -13,24 +13,24 @@ import (
 
 // A Component holds the needs of a component's chart, as a ResourceQuota counts them.
 type Component struct {
-	// Pods that run at the same time.
+	// Pods holds the sets of pods that run at the same time.
 	Pods []Pods
-	// Hooks run in addition to Pods, one at a time.
+	// Hooks holds the pods of Helm hooks, which run in addition to Pods, one hook at a time.
 	Hooks []Pods
-	// Storage that its volume claims request.
+	// Storage is the total storage that the component's PersistentVolumeClaims request.
 	Storage resource.Quantity
 }
 
 // Pods describes a set of identical pods.
 type Pods struct {
 	Count int64
-	// Job is true if they run to completion.
+	// Job is true if the pods run to completion.
 	Job bool
 	// Containers that run at the same time.
 	Containers []Container
 	// Init containers, in start order.
 	Init []Init
-	// Whole is the pod-level limit, which replaces the containers' sum. Zero: none.
+	// Whole is the pod-level limit, which replaces the sum of the containers' limits. Zero means that there is no pod-level limit.
 	Whole steading.Resources
 	// Overhead is the pod's spec.overhead.
 	Overhead steading.Resources
@@ -49,12 +49,13 @@ type Init struct {
 	Sidecar bool
 }
 
-// Within returns the total needed in a namespace with these caps, which determine its default limits.
+// Within returns the total resources that the component needs in an environment of size caps. The size determines the namespace's default
+// limits.
 func (n *Component) Within(caps steading.Resources) steading.Resources {
 	return n.WithDefaultMemory(caps, nil)
 }
 
-// WithDefaultMemory is like Within, with own as the default memory limit in Deployments and StatefulSets.
+// WithDefaultMemory is like Within, but uses own, if it is not nil, as the default memory limit in Deployments and StatefulSets.
 func (n *Component) WithDefaultMemory(caps steading.Resources, own *resource.Quantity) steading.Resources {
 	sum := *steading.MustResources("0", "0", "0")
 	sum.Storage = n.Storage.DeepCopy()
@@ -107,8 +108,10 @@ func (n *Component) Extended() map[string]int64 {
 	return sum
 }
 
-// limits returns one pod's effective limits. Without pod-level limits, that is the maximum of the containers plus all sidecars, and of
-// each init container plus the sidecars started before it.
+// limits returns one pod's effective limits. Without pod-level limits, the result is the largest of these sums:
+//
+//   - all containers plus all sidecars
+//   - each init container plus the sidecars started before it
 func (p Pods) limits(cpu, memory resource.Quantity) steading.Resources {
 	zero := *steading.MustResources("0", "0", "0")
 	most, sidecars, together := zero, zero, zero

@@ -22,8 +22,8 @@ const (
 	grace = 10 * time.Second
 	// surveyEvery is the minimum interval between two node surveys for a stack that is not moved.
 	surveyEvery = 30 * time.Second
-	// minMoveDelay and maxMoveDelay bound the delay after a move. It doubles each time, so that a node limit that the survey cannot detect does not
-	// restart a stack continuously.
+	// minMoveDelay and maxMoveDelay bound the delay between two moves of a stack. The delay doubles with each move. Otherwise a node limit
+	// that the survey cannot detect would restart the stack continuously.
 	minMoveDelay, maxMoveDelay = 15 * time.Second, 30 * time.Minute
 	// lostAfter is how long a pod may exceed its grace period before its node is considered lost.
 	lostAfter = time.Minute
@@ -31,7 +31,7 @@ const (
 
 const (
 	labelInstance = "app.kubernetes.io/instance"
-	// annotationMoved of a pod template is the time of the last move.
+	// annotationMoved is the pod template annotation that holds the time of the last move.
 	annotationMoved = "steading.dev/moved"
 	// annotationAvoids marks a Deployment whose pods avoid nodes. It is needed because cached Deployments have no pod template.
 	annotationAvoids = "steading.dev/avoids-nodes"
@@ -49,7 +49,7 @@ type record struct {
 	problem string
 }
 
-// A Plan is the result of [Colocator.Observe].
+// A Plan holds the result of [Colocator.Observe].
 type Plan struct {
 	// Problem explains why pods are unscheduled, if the scheduler's message would be misleading.
 	Problem string
@@ -58,7 +58,7 @@ type Plan struct {
 
 	change []appsv1.Deployment
 	avoid  []string
-	// restarts is false for a stack that has no pods.
+	// restarts is true if applying the plan restarts pods. It is false for a stack that has no pods.
 	restarts bool
 }
 
@@ -91,7 +91,8 @@ func (g *Colocator) Observe(ctx context.Context, c Cluster, p v1alpha1.ReleasePa
 	if left := max(s.waitsSince().Add(grace).Sub(now), r.next.Sub(now)); left > 0 {
 		return Plan{Problem: r.problem, Again: left}, nil
 	}
-	// A pod that has no node yet may be waiting for its volume on one.
+	// Read again without the cache. Wait if no pod is scheduled and some are still being processed, because such a pod may be waiting for
+	// its volume on a node.
 	if s, err = read(ctx, c.Live, p, served); err != nil || len(s.waiting) == 0 || len(s.holding) > 0 || len(s.placed) == 0 && len(s.undecided) > 0 {
 		return Plan{Again: grace}, err
 	}
@@ -146,7 +147,8 @@ func read(ctx context.Context, from client.Reader, p v1alpha1.ReleaseParameters,
 	return s, nil
 }
 
-// Apply patches the Deployments, because the deployer may not delete pods.
+// Apply applies a plan by patching the stack's Deployments. It restarts pods through their template, because the deployer may not delete
+// pods.
 func (g *Colocator) Apply(ctx context.Context, deployer client.Writer, plan Plan, now time.Time) error {
 	patch := client.RawPatch(types.MergePatchType, plan.patch(now))
 	for i := range plan.change {

@@ -23,7 +23,7 @@ func (w *world) want(after time.Duration, placed string, moves int, problem stri
 	}
 }
 
-// See kubernetes/autoscaler#5238.
+// A single move must exclude all nodes that are too full for the stack. See kubernetes/autoscaler#5238.
 func TestOneMovePassesAllNodesThatAreNearlyFull(t *testing.T) {
 	w := newWorld(t)
 	for i := range 5 {
@@ -43,7 +43,7 @@ func TestOneMovePassesAllNodesThatAreNearlyFull(t *testing.T) {
 	}
 }
 
-// See kubernetes/kubernetes#141354.
+// After a drain, a stack must be scheduled again soon, although the scheduler delays its retry. See kubernetes/kubernetes#141354.
 func TestAStackComesBackSoonAfterADrain(t *testing.T) {
 	w := newWorld(t)
 	first := w.addNode("first", "a", 3)

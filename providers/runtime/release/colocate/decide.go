@@ -19,10 +19,11 @@ type decision struct {
 
 const moving = "the services share volumes, and are moving to a node that has room for all of them"
 
-// A choice lists the hostnames of the nodes that are suitable for a stack, split by whether they have enough capacity.
+// A choice holds the hostnames of the nodes that are suitable for a stack. The nodes in roomy have enough capacity, and the nodes in full
+// do not.
 type choice struct {
 	roomy, full []string
-	// own is the node of the scheduled pods, or nil.
+	// own is the node that the stack's scheduled pods are on, or nil.
 	own       *node
 	karpenter bool
 }
@@ -49,7 +50,7 @@ func decide(s *stack, found survey) decision {
 	need := requestsOf(s.movable()...)
 	c := choose(s, found, need)
 	switch {
-	case len(s.placed) > 0 && c.own == nil: // Kubernetes is about to delete the pods of a node that is gone.
+	case len(s.placed) > 0 && c.own == nil: // The stack's node is gone, and Kubernetes is about to delete its pods.
 		return decision{}
 	case len(c.roomy) == 0:
 		return awaitCapacity(s, c, need, len(found.volumes) > 0)
@@ -62,9 +63,9 @@ func decide(s *stack, found survey) decision {
 	}
 }
 
-// moveToOtherNode decides whether to move a stack from its node to one with capacity. The summed requests do not reflect every limit of a node, such
-// as the number of attached volumes. The stack therefore also leaves a node that seems to have capacity if the scheduler would accept
-// another, and avoids that node until all others have been tried.
+// moveToOtherNode decides whether to move a stack from its node to another node with capacity. The summed requests do not reflect every
+// limit of a node, such as the number of attached volumes. The stack therefore also leaves a node that seems to have capacity, if the
+// scheduler would accept another node. The stack then avoids the node that it left until all other nodes have been tried.
 func moveToOtherNode(s *stack, c choice) decision {
 	own := c.own.hostname()
 	others := without(c.roomy, own)
@@ -77,8 +78,8 @@ func moveToOtherNode(s *stack, c choice) decision {
 	return decision{move: true, avoid: without(distinct(c.full, c.roomy, []string{own}), others...), problem: moving}
 }
 
-// awaitCapacity handles a stack for which no node has capacity. It takes a starting stack off its node, so that an autoscaler sees the stack's
-// whole demand, and other stacks can use the capacity. A stack that is in use stays.
+// awaitCapacity returns the decision for a stack for which no node has capacity. A stack that is still starting is removed from its node,
+// so that an autoscaler sees the stack's whole demand and other stacks can use the capacity. A stack that is in use stays on its node.
 func awaitCapacity(s *stack, c choice, need corev1.ResourceList, zonal bool) decision {
 	nodes := "no node"
 	if zonal {
@@ -91,7 +92,7 @@ func awaitCapacity(s *stack, c choice, need corev1.ResourceList, zonal bool) dec
 	if c.own == nil {
 		d.move = s.refusedForAffinity() || c.karpenter && len(s.avoided()) > 0
 	} else {
-		// If even the empty node is too small, an autoscaler would keep adding nodes of the same size.
+		// Do not move if even the empty node is too small, because an autoscaler would keep adding nodes of the same size.
 		tooSmall := !c.own.holds(need)
 		d.move = !s.inUse() && !c.karpenter && !tooSmall
 	}

@@ -20,7 +20,7 @@ const pageSize = 200
 
 // A survey is a snapshot of a cluster's nodes and of one stack's volumes.
 type survey struct {
-	// nodes by name.
+	// nodes holds the cluster's nodes, keyed by name.
 	nodes map[string]*node
 	// volumes are the stack's volumes that have a node affinity.
 	volumes []corev1.PersistentVolume
@@ -48,7 +48,8 @@ func (n *node) suits(pod corev1.Pod, volumes []corev1.PersistentVolume) bool {
 	return !n.spec.Unschedulable && !tainted && !unreached && labels.SelectorFromSet(pod.Spec.NodeSelector).Matches(labels.Set(n.labels))
 }
 
-// holds reports whether the node has capacity for the sum of need and beside. Only the resources listed in need are checked.
+// holds reports whether the node has capacity for the resources in need plus the resources in the parameter beside. Only the resources
+// listed in need are checked.
 func (n *node) holds(need corev1.ResourceList, beside ...corev1.ResourceList) bool {
 	all := sum(append(beside, need)...)
 	for name, amount := range need {

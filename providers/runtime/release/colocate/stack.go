@@ -10,12 +10,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// A stack is the Deployments of an environment's runtime and services, and the pods that their pod affinity selects.
+// A stack holds the Deployments of an environment's runtime and services, and the pods that their pod affinity selects.
 type stack struct {
 	deployments []appsv1.Deployment
 	// placed are the scheduled pods, waiting are the unschedulable pods, and undecided are the pods that the scheduler is still processing.
 	placed, waiting, undecided []corev1.Pod
-	// holding are scheduled pods that cannot be moved, since they are terminating or belong to no Deployment.
+	// holding lists the scheduled pods that cannot be moved, because they are terminating or belong to no Deployment.
 	holding []corev1.Pod
 	// served is true if the stack was ready since its last start.
 	served bool
@@ -50,7 +50,7 @@ func condition(pod corev1.Pod, kind corev1.PodConditionType) corev1.PodCondition
 
 func (s *stack) movable() []corev1.Pod { return slices.Concat(s.waiting, s.placed, s.undecided) }
 
-// waitsSince returns when the first of the waiting pods became unschedulable. There must be at least one.
+// waitsSince returns the earliest time at which a waiting pod became unschedulable. s.waiting must not be empty.
 func (s *stack) waitsSince() time.Time {
 	var all []time.Time
 	for _, pod := range s.waiting {
@@ -59,8 +59,8 @@ func (s *stack) waitsSince() time.Time {
 	return slices.MinFunc(all, time.Time.Compare)
 }
 
-// refusedForAffinity reports whether a node rejected a waiting pod only because of its pod affinity. The scheduler checks the affinity
-// last.
+// refusedForAffinity reports whether a node rejected a waiting pod only because of the pod affinity. The scheduler checks the affinity
+// last, so a node that fails this check has passed all other checks.
 func (s *stack) refusedForAffinity() bool {
 	return slices.ContainsFunc(s.waiting, func(pod corev1.Pod) bool {
 		return strings.Contains(condition(pod, corev1.PodScheduled).Message, "didn't match pod affinity rules")

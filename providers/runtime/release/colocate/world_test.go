@@ -35,7 +35,7 @@ type world struct {
 	nodes       []*corev1.Node
 	deployments []*appsv1.Deployment
 	pods        []*corev1.Pod
-	// zones, served and problems are by namespace.
+	// zones, problems and served are keyed by namespace.
 	zones, problems map[string]string
 	served          map[string]bool
 	// hidden lowers a node's pod capacity in a way that only the scheduler can see.
@@ -156,7 +156,7 @@ func (w *world) schedule(p *corev1.Pod) {
 	mates := w.podsWhere(func(o *corev1.Pod) bool { return o.Namespace == p.Namespace && o.Spec.NodeName != "" })
 	refused := condition(*p, corev1.PodScheduled)
 	if refused.Message == notTogether && len(mates) == 0 {
-		return // The termination of the other pods does not requeue the pod.
+		return // As in the real scheduler, the termination of other pods does not requeue the pod.
 	}
 	avoided := (&stack{deployments: []appsv1.Deployment{{Spec: appsv1.DeploymentSpec{Template: corev1.PodTemplateSpec{Spec: p.Spec}}}}}).avoided()
 	var best *corev1.Node
@@ -182,7 +182,7 @@ func (w *world) schedule(p *corev1.Pod) {
 	p.Status.Conditions = []corev1.PodCondition{refused}
 }
 
-// placed returns the node of a stack and how many of its pods run there, and its number of services.
+// placed returns the node of a stack, the number of the stack's pods on that node, and the stack's number of services.
 func (w *world) placed(namespace string) (node string, pods, services int) {
 	for _, p := range w.podsWhere(func(p *corev1.Pod) bool {
 		return p.Namespace == namespace && p.Spec.NodeName != "" && p.DeletionTimestamp == nil

@@ -30,7 +30,7 @@ const (
 )
 
 // Keep stores the log of the newest unready pod that the selector matches, replacing the release's previously stored log. If there is no
-// log to read, it only deletes the previous one.
+// log to read, it only deletes the previously stored log.
 func Keep(ctx context.Context, core typed.CoreV1Interface, namespace, release, selector string) error {
 	maps, name := core.ConfigMaps(namespace), names.FailedLog(release)
 	if err := maps.Delete(ctx, name, metav1.DeleteOptions{}); err != nil && !kerrors.IsNotFound(err) {
@@ -41,14 +41,14 @@ func Keep(ctx context.Context, core typed.CoreV1Interface, namespace, release, s
 		return fmt.Errorf("cannot list the pods in namespace %s: %w", namespace, err)
 	}
 	slices.SortFunc(pods.Items, func(a, b corev1.Pod) int { return b.CreationTimestamp.Compare(a.CreationTimestamp.Time) })
-	// Try preparing pods last: a service that waits for the failing service is not ready either.
+	// Check pods that wait for another service last. Such a pod is not ready either, but is not the cause of the failure.
 	for _, pod := range slices.Concat(slices.DeleteFunc(slices.Clone(pods.Items), isPreparing), pods.Items) {
 		container := failing(pod)
 		if container == "" {
 			continue
 		}
 		v := podstate.Judge(&pod)
-		idles := v.Exhausted() && v.Container.Name == container && v.Container.State.Running != nil // The failed run is the previous one.
+		idles := v.Exhausted() && v.Container.Name == container && v.Container.State.Running != nil // The container has no retries left and idles, so the failed run is the previous one.
 		log, err := tail(ctx, core.Pods(namespace), pod.Name, &corev1.PodLogOptions{Container: container, Previous: idles, TailLines: new(int64(maxLines))})
 		if err != nil {
 			return fmt.Errorf("cannot read the log of container %s: %w", container, err)

@@ -14,8 +14,9 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
-// attempts returns the deployed revision and all later attempts, oldest first. Any of them may have objects on the cluster. Helm alone
-// would orphan some: an upgrade compares only with the deployed revision, and an uninstall reads only the last.
+// attempts returns the deployed revision and all later revisions, oldest first. Any of these revisions may have objects on the cluster.
+// Helm alone would orphan some of the objects: an upgrade compares only with the deployed revision, and an uninstall reads only the last
+// revision.
 func (c *Client) attempts() ([]*helmrelease.Release, error) {
 	rs, err := c.cfg.Releases.History(c.name)
 	if err != nil {
@@ -46,12 +47,12 @@ func (c *Client) attempts() ([]*helmrelease.Release, error) {
 	return tried, nil
 }
 
-// comparedWith returns a storage in which the deployed revision appears to include the objects of all failed attempts, so that an
-// upgrade cleans them up. The stored manifest is unchanged, because a rollback needs it.
+// comparedWith returns a Helm storage in which the deployed revision appears to include the objects of all failed attempts, so that an
+// upgrade deletes those objects. The stored manifest of the deployed revision is unchanged, because a rollback needs it.
 func (c *Client) comparedWith(tried []*helmrelease.Release) (*storage.Storage, error) {
 	from, failed := tried[0], tried[1:]
 	if from.Info.Status != helmrelease.StatusDeployed {
-		// Without a deployed revision, Helm compares with the last one.
+		// Without a deployed revision, Helm compares with the last revision, so merge all attempts into that revision.
 		return c.cfg.Releases, c.mergeIntoLast(tried)
 	}
 	if len(failed) == 0 {
@@ -67,8 +68,8 @@ func (c *Client) comparedWith(tried []*helmrelease.Release) (*storage.Storage, e
 	return storage.Init(manifestOverride{Driver: c.cfg.Releases.Driver, revision: from.Version, own: from.Manifest, shown: string(m)}), nil
 }
 
-// mergeIntoLast merges the revisions' manifests into the last revision's record, because Helm ignores the others. That revision must be failed or
-// about to be uninstalled.
+// mergeIntoLast merges the manifests of the revisions into the last revision's record, because Helm ignores the earlier revisions. The last
+// revision must be failed or about to be uninstalled.
 func (c *Client) mergeIntoLast(rs []*helmrelease.Release) error {
 	if len(rs) < 2 {
 		return nil

@@ -20,7 +20,7 @@ func (c *Client) manifestOf(t *testing.T, revision int) string {
 	return r.Manifest
 }
 
-// The next operation removes the objects of failed revisions, and the record to roll back to stays unchanged.
+// The next Helm operation removes the objects of failed revisions, and leaves the record of the rollback target unchanged.
 func TestNothingIsLeftOfWhatFailed(t *testing.T) {
 	back := func(e *Client) error {
 		return e.Rollback(1, map[string]string{LabelRequest: "r:1", LabelFailed: "r:2"}, "r:2 failed")
@@ -40,7 +40,7 @@ func TestNothingIsLeftOfWhatFailed(t *testing.T) {
 		reason string
 		// install is true if the release is installed first.
 		install bool
-		// tries are operations that run in order, and fail.
+		// tries lists operations that run in order, and are expected to fail.
 		tries []func(e *Client) error
 		do    func(e *Client) error
 	}{

@@ -16,8 +16,9 @@ const (
 	BypassRules  = "rules"
 )
 
-// removeBypasses removes the objects and rules that would bypass sign-in: routes, and network policy rules that open a port. Rejecting the
-// chart instead would leave its deployed version accessible. It also returns the types of bypass that it removed.
+// removeBypasses removes the objects and rules that would bypass sign-in: routes, and network policy rules that open a port. It returns the
+// remaining objects and the types of bypass that it removed. The chart is not rejected instead, because its already deployed version would
+// then stay accessible without sign-in.
 func (s stamp) removeBypasses(objs []*unstructured.Unstructured) (rest []*unstructured.Unstructured, closed []string) {
 	if !s.behindLogin {
 		return objs, nil
@@ -36,7 +37,7 @@ func (s stamp) removeBypasses(objs []*unstructured.Unstructured) (rest []*unstru
 		if len(kept) < len(rules) {
 			closed = []string{BypassRules}
 		}
-		_ = unstructured.SetNestedField(obj.Object, kept, "spec", "ingress") // Spec is a map, since it had the rules.
+		_ = unstructured.SetNestedField(obj.Object, kept, "spec", "ingress") // This cannot fail: spec is a map, since it contained the rules.
 	}
 	rest = slices.DeleteFunc(slices.Clone(objs), func(obj *unstructured.Unstructured) bool {
 		return gateconfig.IsRoute(obj.GroupVersionKind().GroupKind())

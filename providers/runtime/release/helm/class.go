@@ -19,7 +19,8 @@ func (s stamp) classify(obj *unstructured.Unstructured) error {
 	if s.class == nil {
 		return nil
 	}
-	// Admission accounts for the minimum volume size only for these volumes.
+	// Apply the class's minimum size only to the home volume and the volumes in spec.volumes, because admission accounts for the minimum
+	// only for these.
 	if s.component == "" && (obj.GetName() == names.HomeClaim(s.identity.Tenant) || obj.GetLabels()[names.LabelVolume] != "") {
 		if err := raiseClaim(obj, s.class.MinVolumeSize.Quantity()); err != nil {
 			return err
@@ -82,8 +83,8 @@ func (s stamp) annotatePod(obj *unstructured.Unstructured) error {
 	return nil
 }
 
-// giveExtended sets the extended resources of the runtime's container. It first removes existing amounts, which the manifest of a rollback
-// may contain.
+// giveExtended sets the extended resources of the runtime's container. It first removes existing amounts, because the manifest of an
+// earlier revision may contain them during a rollback.
 func (s stamp) giveExtended(container map[string]any) error {
 	for name := range s.class.ExtendedResources {
 		unstructured.RemoveNestedField(container, "resources", "limits", name)

@@ -35,7 +35,7 @@ func TestAClassIsAddedToWhatAChartHas(t *testing.T) {
 	want := statefulSetWith(t, `nodeSelector: {zone: a, pool: gpu}, tolerations: [{key: pool, operator: Exists}], hostUsers: false,
   runtimeClassName: gvisor, containers: [{name: devops, resources: {limits: {nvidia.com/gpu: "1"}}}],
   volumes: [{name: tmp, ephemeral: {volumeClaimTemplate: {spec: {storageClassName: fast}}}}]`, "storageClassName: fast")
-	for range 2 { // A rollback stamps a manifest again.
+	for range 2 { // Twice, because a rollback applies the class to a manifest again.
 		must(t, stamp{class: gpuClass}.classify(got))
 		if diff := cmp.Diff(want, got); diff != "" {
 			t.Errorf("-want, +got:\n%s", diff)

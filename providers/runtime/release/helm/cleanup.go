@@ -21,7 +21,7 @@ func (c *Client) cleanUp() error {
 	}
 	for _, r := range tried {
 		if _, ok := r.Labels[labelHooks]; !ok {
-			return nil // The first release of Steading left such an install running, so it may be in use.
+			return nil // Delete nothing: the first release of Steading left failed installs running, so this one may be in use.
 		}
 	}
 	m, err := mergeManifests(tried...)
@@ -31,7 +31,8 @@ func (c *Client) cleanUp() error {
 	return c.deleteAll(m, kindClaim, kindSecret)
 }
 
-// deleteHooks deletes the hook objects of these revisions. Helm leaves that to users, who lack the permission here.
+// deleteHooks deletes the hook objects of these revisions. Helm expects users to delete such objects, but an environment's users do not
+// have permission to.
 func (c *Client) deleteHooks(revisions []*helmrelease.Release) error {
 	var errs []error
 	for _, r := range revisions {
@@ -70,7 +71,7 @@ func (c *Client) deleteAll(m manifest, keptKinds ...string) error {
 	return errors.Join(errs...)
 }
 
-// takesVolumes reports whether Kubernetes deletes a StatefulSet's volume claims with it.
+// takesVolumes reports whether deleting a StatefulSet also deletes its PersistentVolumeClaims.
 func takesVolumes(obj *unstructured.Unstructured) bool {
 	policy, _, _ := unstructured.NestedString(obj.Object, "spec", "persistentVolumeClaimRetentionPolicy", "whenDeleted")
 	return policy == "Delete"

@@ -20,7 +20,7 @@ type Client struct {
 	cfg *action.Configuration
 	// renderer runs each chart in a child process.
 	renderer *render.Renderer
-	// rest serves the template function lookup. If it is nil, lookup finds nothing.
+	// rest is the REST config for Helm's template function "lookup". If it is nil, that function finds nothing.
 	rest *rest.Config
 	name string
 	// live reads existing objects, to check their owner.
@@ -33,10 +33,11 @@ type Client struct {
 	beforeUpdate func() error
 	// cluster is used to check the deployer's permissions. May be nil.
 	cluster kubernetes.Interface
-	// wait configures the wait for hooks. The error of a failed hook goes into failedHook.
+	// wait configures the wait for hooks. failedHook holds the error of a failed hook.
 	wait       HookWait
 	failedHook error
-	// keepSecrets preserves the Secrets of hooks: a volume may have been initialized with a generated password.
+	// keepSecrets is true if the Secrets of hooks must not be deleted, because a volume may have been initialized with a generated
+	// password.
 	keepSecrets bool
 	// quick is set by [Client.KeepQuickPods].
 	quick map[string]string
@@ -50,11 +51,11 @@ func New(p v1alpha1.ReleaseParameters, r *render.Renderer, m meta.RESTMapper, cf
 	return &Client{cfg: cfg, renderer: r, name: p.ReleaseName, live: none, rereads: &readCache{}, stamp: stampOf(p, m)}
 }
 
-// BeforeUpdate registers a function that an upgrade calls before it changes any object. Helm has written its record by then, so an
-// operation that is interrupted after the call is repeated.
+// BeforeUpdate registers a function that an upgrade calls before it changes any object. Helm has already written its record at that point,
+// so an upgrade that is interrupted after the call is repeated later.
 func (c *Client) BeforeUpdate(first func() error) { c.beforeUpdate = first }
 
-// OperationTimeout limits one Helm operation, without its hooks.
+// OperationTimeout limits the duration of one Helm operation, not counting its hooks.
 const OperationTimeout = 5 * time.Minute
 
 // ImageOf returns the image that a revision was deployed with.

@@ -237,7 +237,8 @@ func must(t *testing.T, err error) {
 	}
 }
 
-// A chart may render differently each time. Installs and rollbacks must use the checked output, including subcharts.
+// A chart may render differently each time. Installs and rollbacks must therefore apply exactly the output that was checked, including the
+// output of subcharts.
 func TestWhatIsRenderedIsWhatIsInstalled(t *testing.T) {
 	e, _ := newClient()
 	parent := fixture.Chart("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {random: {{ randAlphaNum 20 | quote }}}\n")

@@ -42,7 +42,7 @@ func Connect(ctx context.Context, t *clusterclient.Cluster, r *render.Renderer, 
 	g := getter{namespace: p.Namespace, config: cfg, cluster: t}
 	kc := kube.New(g)
 	kc.Namespace = p.Namespace
-	// Hooks may take longer than the context lasts. Each request has a timeout of its own.
+	// Detach the context, because hooks may run past its deadline. Each request has a timeout of its own.
 	ctx = context.WithoutCancel(ctx)
 	c := New(p, r, t.Mapper, &action.Configuration{
 		RESTClientGetter: g,
@@ -59,7 +59,8 @@ func Connect(ctx context.Context, t *clusterclient.Cluster, r *render.Renderer, 
 	return c, nil
 }
 
-// A getter connects Helm to a cluster as the deployer. Discovery needs no permissions, so it is shared.
+// A getter gives Helm its clients for a cluster, which act as the deployer. Discovery needs no permissions, so the cluster's discovery
+// client is shared.
 type getter struct {
 	namespace string
 	config    *rest.Config

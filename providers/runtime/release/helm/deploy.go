@@ -9,7 +9,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/chartsecrets"
 )
 
-// A Deployment is the input of an install or upgrade.
+// A Deployment holds the input of a Helm install or upgrade. It is unrelated to the Kubernetes kind.
 type Deployment struct {
 	// Chart returns the chart's archive.
 	Chart  func() ([]byte, error)
@@ -17,14 +17,14 @@ type Deployment struct {
 	Labels map[string]string
 	// Description goes into Helm's record.
 	Description string
-	// Saved returns the Secrets from a bundle, for a first install. It is optional.
+	// Saved returns the component's Secrets from a backup, for a first install. It may be nil.
 	Saved func() (chartsecrets.List, error)
 	Circumstances
 }
 
-// Circumstances are the inputs of a deployment that are not passed to the chart.
+// Circumstances holds the inputs of an install or upgrade that are not passed to the chart.
 type Circumstances struct {
-	// Content identifies the request without its power state. Hooks run once for each content.
+	// Content is a digest of the request without its power state. Hooks run once for each distinct value.
 	Content string
 	// Served is true if the release was ever ready. A failed install is then not cleaned up, even if Helm's records were lost.
 	Served bool
@@ -61,7 +61,7 @@ func (c *Client) Deploy(ctx context.Context, d Deployment) error {
 		return errors.Wrapf(err, "cannot upgrade Helm release %s", c.name)
 	}
 	if !d.Served && !errors.As(err, new(*transientError)) {
-		_ = c.cleanUp() // Report the install's error. The next attempt cleans up again.
+		_ = c.cleanUp() // Ignore this error and return the install's. The next attempt cleans up again.
 	}
 	return errors.Wrapf(err, "cannot install Helm release %s", c.name)
 }

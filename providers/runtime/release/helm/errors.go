@@ -28,7 +28,7 @@ func IsTransient(err error) bool {
 		kerrors.IsServiceUnavailable(err) || kerrors.IsTooManyRequests(err)
 }
 
-// immutable matches the struct dump in the API server's "field is immutable" error.
+// immutable matches the dump of a Go struct in the API server's "field is immutable" error.
 var immutable = regexp.MustCompile(`Invalid value: [\w.&]*\{.*?\}: (field is immutable)`)
 
 // Brief returns an error's text without the Go structs that the API server prints into it.

@@ -12,7 +12,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/task"
 )
 
-// restored reports whether the component's data was restored from a backup. Its install Jobs would then overwrite that data.
+// restored reports whether the component's data was restored from a backup. If so, the chart's install Jobs must not run, because they
+// would overwrite that data.
 func (c *Client) restored() (bool, error) {
 	home := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "v1", "kind": kindClaim}}
 	home.SetNamespace(c.namespace)
@@ -24,10 +25,12 @@ func (c *Client) restored() (bool, error) {
 	return slices.Contains(strings.Fields(found.GetAnnotations()[task.AnnotationRestoredComponents]), c.component), nil
 }
 
-// KeepSizes sets minimum sizes for PersistentVolumeClaims in later operations. Other claims get the size that the chart specifies.
+// KeepSizes sets minimum sizes for the named PersistentVolumeClaims in later operations. Other PersistentVolumeClaims get the size that the
+// chart specifies.
 func (c *Client) KeepSizes(byName map[string]*resource.Quantity) { c.sizes = byName }
 
-// keepSize raises a volume claim to its current size. Volumes cannot shrink, which a rollback might otherwise attempt.
+// keepSize raises the requested size of a PersistentVolumeClaim to its current size. Volumes cannot shrink, and a rollback might otherwise
+// try to shrink one.
 func (s stamp) keepSize(obj *unstructured.Unstructured) error {
 	return raiseClaim(obj, s.sizes[obj.GetName()])
 }

@@ -21,7 +21,7 @@ import (
 // hooksDue is the value of labelHooks while a release's install Jobs wait for its first start.
 const hooksDue = "due"
 
-// An origin is the starting point of a deployment: the last revision, and the last successful revision. Both may be nil.
+// An origin holds the starting point of an install or upgrade: the last revision, and the last successful revision. Both may be nil.
 type origin struct {
 	last, succeeded *helmrelease.Release
 	// restored is true if the release has never started and has data from a backup.
@@ -43,12 +43,13 @@ func (c *Client) origin() (origin, error) {
 	return o, errors.Wrapf(err, "cannot read Helm release %s", c.name)
 }
 
-// installs reports whether the chart is rendered as an install. Helm may still run an upgrade, as after a failed install.
+// installs reports whether the chart is rendered as an install. Helm may run an upgrade even then, for example after a failed install.
 func (o origin) installs() bool {
 	return o.succeeded == nil || o.succeeded.Labels[labelHooks] == hooksDue
 }
 
-// repeats reports whether the deployment continues an install, as its retry or its first start.
+// repeats reports whether the deployment continues an earlier install: either it retries that install, or it is the first start of a
+// release that was installed while stopped.
 func (o origin) repeats(content string) bool {
 	return o.last != nil && o.installs() && slices.Contains([]string{content, hooksDue}, o.last.Labels[labelHooks])
 }
@@ -58,7 +59,7 @@ func stoppedBy(labels map[string]string) bool {
 }
 
 // addHooks adds the checked hooks as the only templates of the chart that Helm receives, and decides whether and when they run. Helm treats
-// a stop or a start as an upgrade, but neither runs hooks.
+// stopping or starting an environment as an upgrade, but a stop or a start alone does not run upgrade hooks.
 func (p *prepared) addHooks(hooks []*unstructured.Unstructured, from origin, content string) error {
 	p.labels[labelHooks] = content
 	switch stopped := stoppedBy(p.labels); {
@@ -67,8 +68,8 @@ func (p *prepared) addHooks(hooks []*unstructured.Unstructured, from origin, con
 	case from.succeeded != nil:
 		p.labels[labelHooks] = cmp.Or(from.succeeded.Labels[labelHooks], Unset)
 	case len(hooks) > 0:
-		// Only Jobs are deferred to the first start. A restore starts the database earlier, and the database may need the other hooks'
-		// Secrets and volumes.
+		// The release is installed while stopped. Defer only the Job hooks to the first start. A restore starts the database before then,
+		// and the database may need the Secrets and volumes that the other hooks create.
 		p.labels[labelHooks], p.runHooks = hooksDue, true
 		hooks = slices.DeleteFunc(hooks, func(h *unstructured.Unstructured) bool { return h.GetKind() == kindJob })
 	}
@@ -76,7 +77,7 @@ func (p *prepared) addHooks(hooks []*unstructured.Unstructured, from origin, con
 		switch {
 		case from.last == nil:
 		case from.restored && h.GetKind() == kindJob:
-			postpone(h) // Helm sees an upgrade, so only the migrations run.
+			postpone(h) // Helm sees an upgrade, so only upgrade hooks such as migrations run.
 		case from.installs():
 			renameEvents(h, "install", "upgrade", "upgrade", "install")
 		case stoppedBy(from.succeeded.Labels):
@@ -91,15 +92,16 @@ func (p *prepared) addHooks(hooks []*unstructured.Unstructured, from origin, con
 	return nil
 }
 
-// addHook adds a hook as a file that a fixed template prints, so that this process never executes a tenant's template.
+// addHook adds a hook to the chart as a file that a fixed template prints, so that the provider's process never executes a tenant's
+// template.
 func (p *prepared) addHook(manifest []byte) {
 	name := fmt.Sprintf("hook-%04d.yaml", len(p.chart.Files))
 	p.chart.Files = append(p.chart.Files, &chart.File{Name: name, Data: manifest})
 	p.chart.Templates = append(p.chart.Templates, &chart.File{Name: "templates/" + name, Data: fmt.Appendf(nil, "{{ .Files.Get %q }}", name)})
 }
 
-// postpone turns a pre-upgrade hook into a post-upgrade hook that runs before the others, because a migration needs its database, which is
-// still stopped.
+// postpone turns a pre-upgrade hook into a post-upgrade hook that runs before the other post-upgrade hooks. A migration needs its database,
+// which is still stopped before the upgrade.
 func postpone(hook *unstructured.Unstructured) {
 	const ahead = 1 << 30
 	a := hook.GetAnnotations()
@@ -134,7 +136,7 @@ func (c *Client) hook(obj *unstructured.Unstructured) error {
 	// Keep a finished Job long enough to observe its result.
 	const leastTTL = int64(60)
 	if ttl, set, _ := unstructured.NestedInt64(obj.Object, "spec", "ttlSecondsAfterFinished"); set {
-		_ = unstructured.SetNestedField(obj.Object, max(ttl, leastTTL), "spec", "ttlSecondsAfterFinished") // It was just read.
+		_ = unstructured.SetNestedField(obj.Object, max(ttl, leastTTL), "spec", "ttlSecondsAfterFinished") // This cannot fail: the field was just read.
 	}
 	annotate(obj, rollout.ReleaseNameAnnotation, c.name)
 	annotate(obj, "meta.helm.sh/release-namespace", c.namespace)
@@ -142,7 +144,8 @@ func (c *Client) hook(obj *unstructured.Unstructured) error {
 	return nil
 }
 
-// runsDeleteHooks reports whether a release is running, and has hooks that would all still pass the checks.
+// runsDeleteHooks reports whether an uninstall should run the release's delete hooks. That requires that the release is deployed and not
+// stopped, and that all of its hooks still pass the checks.
 func (c *Client) runsDeleteHooks(last *helmrelease.Release) bool {
 	refused := func(h *helmrelease.Hook) bool {
 		objs, err := render.Objects([]byte(h.Manifest))

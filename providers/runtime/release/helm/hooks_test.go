@@ -35,7 +35,7 @@ var withHooks = []string{
 	jobWith("leave", "helm.sh/hook: pre-delete", ""),
 }
 
-// wantHooks checks that an operation runs these Jobs. A plus sign marks those that run while the server is scaled up.
+// wantHooks checks that an operation runs the hook Jobs in want. A plus sign marks the Jobs that run while the chart's server is scaled up.
 func (s site) wantHooks(t *testing.T, want string, operation func() error) {
 	t.Helper()
 	var ran []string

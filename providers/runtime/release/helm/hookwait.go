@@ -24,15 +24,16 @@ import (
 )
 
 const (
-	// hookTimeout is the default of the operator's setting.
+	// hookTimeout is the default for the operator's setting of the same name.
 	hookTimeout = 10 * time.Minute
-	// deleteHookTimeout is for all hooks of an uninstall together.
+	// deleteHookTimeout limits the total duration of all hooks of an uninstall.
 	deleteHookTimeout = time.Minute
 )
 
 // A HookWait configures the wait for hooks.
 type HookWait struct {
-	// Timeout limits a hook's duration, and Patience limits how long its pod may be unschedulable. Zero means the default.
+	// Timeout limits a hook's duration. Patience limits how long the hook's pod may be unschedulable. For both fields, zero means the
+	// default.
 	Timeout, Patience time.Duration
 	// Stuck is how long the hook's pod may be rejected, or unable to pull its image. Zero means a minute.
 	Stuck time.Duration
@@ -40,8 +41,8 @@ type HookWait struct {
 	Progress func(rollout.Progress) bool
 }
 
-// polls yields the elapsed time, frequently at first and then every five seconds. Polling is needed because the deployer's requests have a
-// timeout, so it cannot watch.
+// polls yields the elapsed time, frequently at first and then every five seconds. Polling is needed because the deployer's client has a
+// request timeout, which rules out watches.
 func polls() iter.Seq[time.Duration] {
 	return func(yield func(time.Duration) bool) {
 		for start := time.Now(); yield(time.Since(start)); {
@@ -59,7 +60,7 @@ type hookJob struct {
 	pods []corev1.Pod
 }
 
-// await waits for the Job to end. A failed Job is kept for its logs; an aborted one is deleted.
+// await waits for the Job to finish. A failed Job is retained for its logs. A Job that times out or is interrupted is deleted.
 func (j *hookJob) await(ctx context.Context) error {
 	jobs := j.cluster.BatchV1().Jobs(j.namespace)
 	timeout, patience := cmp.Or(j.Timeout, hookTimeout), cmp.Or(j.Patience, rollout.DefaultSchedulingTimeout)
@@ -103,7 +104,8 @@ func (j *hookJob) await(ctx context.Context) error {
 	return errors.New(why)
 }
 
-// outcome reports whether and how a Job ended. Pods only add detail to the error, so a failure to list them is ignored.
+// outcome reports whether a Job has finished, and returns an error if it failed. Pods only add detail to that error, so a failure to list
+// them is ignored.
 func (j *hookJob) outcome(ctx context.Context, job *batchv1.Job) (ended bool, err error) {
 	l, err := j.cluster.CoreV1().Pods(j.namespace).List(ctx, metav1.ListOptions{LabelSelector: metav1.FormatLabelSelector(job.Spec.Selector)})
 	if err == nil && len(l.Items) > 0 {
@@ -164,7 +166,7 @@ func (j *hookJob) lastOutput(ctx context.Context) string {
 	return ""
 }
 
-// logOf returns a container's last log lines. It never truncates a line, because a partial secret would escape redaction.
+// logOf returns a container's last log lines. It never truncates a line, because a partial secret could not be redacted.
 func (j *hookJob) logOf(ctx context.Context, pod, container string) string {
 	const maxRead, maxShown = 16 << 10, 600
 	stream, err := j.cluster.CoreV1().Pods(j.namespace).GetLogs(pod, &corev1.PodLogOptions{Container: container, TailLines: new(int64(5))}).Stream(ctx)

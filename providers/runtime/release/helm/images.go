@@ -9,7 +9,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
-// maxRepositories limits the size of the status.
+// maxRepositories is the maximum number of repositories that RepositoriesOf returns. It limits the size of the Release's status.
 const maxRepositories = 64
 
 // RepositoriesOf returns the repositories of the images in a revision's workloads and hooks, sorted. The result is never nil.
@@ -23,7 +23,7 @@ func (c *Client) RepositoriesOf(revision int64) ([]string, error) {
 		manifests = append(manifests, h.Manifest)
 	}
 	for _, m := range manifests {
-		objs, _ := render.Objects([]byte(m)) // This package wrote the manifest.
+		objs, _ := render.Objects([]byte(m)) // Ignore the error: this package wrote the manifest.
 		for _, obj := range objs {
 			pod := podIn(obj)
 			for _, container := range slices.Concat(mapsAt(pod, "initContainers"), mapsAt(pod, "containers")) {

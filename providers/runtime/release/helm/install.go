@@ -4,8 +4,8 @@ import (
 	"helm.sh/helm/v3/pkg/action"
 )
 
-// install and upgrade take no context. On cancellation Helm returns without stopping its work, and may mark a finished upgrade as
-// failed. Each request has its own timeout instead.
+// install installs the release. Like upgrade, it takes no context, and relies on the timeout of each request instead. On cancellation, Helm
+// would return without stopping its work, and might mark a finished upgrade as failed.
 func (c *Client) install(p prepared) error {
 	in := action.NewInstall(c.cfg)
 	in.ReleaseName, in.Namespace = c.name, c.namespace
@@ -18,7 +18,7 @@ func (c *Client) install(p prepared) error {
 	return c.failures.classify(err)
 }
 
-// withoutUnset drops the unset markers, which only an upgrade needs.
+// withoutUnset returns the labels without those whose value is Unset, which only an upgrade needs.
 func withoutUnset(labels map[string]string) map[string]string {
 	out := map[string]string{}
 	for k, v := range labels {

@@ -29,7 +29,8 @@ func (c *Client) keptKinds() []string {
 	return nil
 }
 
-// excludeRetained removes the retained kinds from the record that Helm uninstalls. A later release of the same name adopts their objects.
+// excludeRetained removes the objects of keptKinds from the record that Helm uninstalls, so that they are not deleted. A later release of
+// the same name adopts these objects.
 func (c *Client) excludeRetained(last *helmrelease.Release) error {
 	if !c.keepVolumes {
 		return nil

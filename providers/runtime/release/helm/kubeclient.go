@@ -26,7 +26,8 @@ type kubeClient struct {
 	await func(job string) error
 }
 
-// IsReachable always returns nil, which saves a request. Every operation has already read the release's records.
+// IsReachable always returns nil, which saves a request. The cluster is known to be reachable, because every operation has already read the
+// release's records.
 func (kubeClient) IsReachable() error { return nil }
 
 // Build disables client-side validation and leaves it to the API server. Otherwise Helm would download the cluster's schemas for hooks.
@@ -34,7 +35,7 @@ func (c kubeClient) Build(r io.Reader, _ bool) (kube.ResourceList, error) {
 	return c.Client.Build(r, false)
 }
 
-// hookIn returns the hook that Helm acts on, or nil.
+// hookIn returns the hook object if l consists of a single hook, and nil otherwise.
 func hookIn(l kube.ResourceList) *unstructured.Unstructured {
 	if len(l) == 1 {
 		if obj, ok := l[0].Object.(*unstructured.Unstructured); ok && obj.GetAnnotations()[helmrelease.HookAnnotation] != "" {
@@ -49,7 +50,8 @@ func (c kubeClient) keeps(hook *unstructured.Unstructured) bool {
 	return hook.GetKind() == kindClaim || hook.GetKind() == kindSecret && c.helm.keepSecrets
 }
 
-// Create replaces a hook's object from an earlier run regardless of its delete policy, because users cannot delete it.
+// Create creates the objects. If a hook's object exists from an earlier run, Create replaces it regardless of the hook's delete policy,
+// because users do not have permission to delete it.
 func (c kubeClient) Create(l kube.ResourceList) (*kube.Result, error) {
 	hook := hookIn(l)
 	if hook == nil {
@@ -118,8 +120,8 @@ func (c kubeClient) WatchUntilReady(l kube.ResourceList, _ time.Duration) error 
 	return nil
 }
 
-// Update replaces the Jobs whose pod template changes, which Kubernetes cannot update, and removes the fields that a restore added to
-// Deployments.
+// Update updates the objects, with two additions to Helm's behavior. It replaces each Job whose pod template changes, because Kubernetes
+// cannot update that template. It also removes the fields that a restore added to Deployments.
 func (c kubeClient) Update(original, target kube.ResourceList, force bool) (*kube.Result, error) {
 	if first := c.helm.beforeUpdate; first != nil {
 		if err := first(); err != nil {

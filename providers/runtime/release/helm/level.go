@@ -11,16 +11,16 @@ import (
 // UseLevel sets the SELinux level for the pods whose chart sets none. An empty level has no effect.
 func (c *Client) UseLevel(level string) { c.level = level }
 
-// spareRunning clears the SELinux level if the release's pods are running without it, to avoid a restart. They get the level at their next
-// stop.
+// spareRunning clears c.level if the release's pods are running without that SELinux level, to avoid restarting them. The pods get the
+// level after their next stop.
 func (c *Client) spareRunning(from origin) {
 	if r := from.succeeded; r != nil && !c.stopped && !stoppedBy(r.Labels) && !strings.Contains(r.Manifest, c.level) {
 		c.level = ""
 	}
 }
 
-// giveLevel sets the SELinux level on a workload's pods. It skips Jobs other than hooks, because a changed pod template would run them
-// again.
+// giveLevel sets the SELinux level on a workload's pods. It skips Jobs that are not hooks, because a changed pod template would run such a
+// Job again.
 func (s stamp) giveLevel(obj *unstructured.Unstructured) error {
 	pod := podIn(obj)
 	if s.level == "" || pod == nil || obj.GetKind() == kindJob && obj.GetAnnotations()[helmrelease.HookAnnotation] == "" {

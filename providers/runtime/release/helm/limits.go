@@ -11,8 +11,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// limit adds missing limits to a pod's containers. Many charts set only requests, and the pod would be invalid if those exceeded the
-// namespace's default limit. If defaultMemory is set, it is the smallest memory limit added.
+// limit adds missing limits to a pod's containers. Many charts set only requests, and the pod would be invalid if a request exceeded the
+// namespace's default limit. If defaultMemory is not nil, no added memory limit is lower than defaultMemory.
 func limit(pod map[string]any, defaultMemory *resource.Quantity) error {
 	if whole, _, _ := unstructured.NestedFieldNoCopy(pod, "spec", "resources", "limits", "memory"); whole != nil {
 		defaultMemory = nil
@@ -23,7 +23,7 @@ func limit(pod map[string]any, defaultMemory *resource.Quantity) error {
 		for _, c := range containers {
 			container, ok := c.(map[string]any)
 			if !ok {
-				continue // The API server reports the malformed entry.
+				continue // Skip the malformed entry: the API server rejects it.
 			}
 			if err := limitContainer(container, defaultMemory); err != nil {
 				return refuse("cannot limit a container to what it requests: %w", err)
@@ -55,7 +55,7 @@ func limitContainer(c map[string]any, defaultMemory *resource.Quantity) error {
 			return err
 		}
 		if l.Name == string(corev1.ResourceMemory) && memory.IsZero() {
-			// Without a request, Kubernetes would reserve the whole limit on the node.
+			// Add a small request. Without a request, Kubernetes would reserve the whole limit on the node.
 			if err := setNested(c, "128Mi", "resources", "requests", l.Name); err != nil {
 				return err
 			}

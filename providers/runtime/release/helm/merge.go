@@ -10,9 +10,12 @@ import (
 	"k8s.io/client-go/kubernetes/scheme"
 )
 
-// mergeObjects merges two versions of an object into the "old" side of Helm's patch, for when the live object may match either. The result
-// has the fields of both, so that the patch removes any that are missing from the next manifest. Conflicting values become nil, so that the
-// patch always sets them: for custom kinds, Helm does not compare with the live object.
+// mergeObjects merges two versions of an object, either of which the live object may match. The result is used as the "old" side of Helm's
+// patch.
+//
+// The result has the fields of both versions, so that the patch removes any field that is missing from the next manifest. A field with
+// conflicting values becomes nil, so that the patch always sets it. That matters for custom kinds, for which Helm does not compare with the
+// live object.
 func mergeObjects(a, b *unstructured.Unstructured) *unstructured.Unstructured {
 	if a.GroupVersionKind() != b.GroupVersionKind() {
 		return b

@@ -30,7 +30,7 @@ var versions = map[string]string{
 		containers: [{name: app, image: "a:3", args: [three], env: [{name: ONE, value: "3"}]}]}}}}`,
 }
 
-// Helm's patch must yield exactly the next version, whether the live object matches the deployed or the failed one.
+// Helm's patch must yield exactly the next version, whether the live object matches the deployed version or the failed version.
 func TestMergedObjectIsPatchedWhole(t *testing.T) {
 	before := mergeObjects(objectOf(t, versions["1"]), objectOf(t, versions["2"]))
 	for _, live := range []string{"1", "2"} {
@@ -69,7 +69,8 @@ func marshalled(t *testing.T, obj *unstructured.Unstructured) []byte {
 	return raw
 }
 
-// For custom kinds Helm compares only the two manifests, so they must differ wherever the live object might.
+// For custom kinds, Helm compares only the old and the new manifest. The merged old manifest must therefore differ from the new manifest in
+// every field in which the live object might differ.
 func TestMergeOfUnknownKind(t *testing.T) {
 	cases := map[string]struct {
 		reason     string

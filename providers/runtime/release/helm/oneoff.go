@@ -11,8 +11,9 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/legacychart"
 )
 
-// skipOneOffs prevents the one-off services of an earlier revision from running, because an old migration would run against the new schema.
-// The rollback is signaled to the agent through the service's Secret, so a pod that the failed change did not affect is not restarted.
+// skipOneOffs prevents the one-off services of an earlier revision from running during a rollback, because an old migration would run
+// against the new schema. It signals the rollback to the in-pod agent through the service's Secret instead of the pod template. A pod that
+// the failed change did not affect is therefore not restarted.
 func (c *Client) skipOneOffs(objs []*unstructured.Unstructured) error {
 	for _, obj := range objs {
 		var err error

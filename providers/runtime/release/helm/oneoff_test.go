@@ -23,7 +23,7 @@ spec: {template: {spec: {initContainers: [{name: prepare, command: [fill]}, {nam
 		fmt.Sprintf(oneOff, ""):                         "[fill] name:prepare] map[command:[/.steading/bin/agent check --]",
 	} {
 		objs, err := render.Objects([]byte(manifest))
-		for range 2 { // A rollback may be repeated from its own record.
+		for range 2 { // Twice, because a rollback may be repeated from its own record.
 			if err == nil {
 				err = new(Client).skipOneOffs(objs)
 			}

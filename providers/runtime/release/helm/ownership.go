@@ -15,11 +15,11 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
-// A live func returns the cluster's copy of a rendered object, or nil.
+// A live is a function that returns the cluster's copy of a rendered object, or nil.
 type live func(obj *unstructured.Unstructured) (metav1.Object, error)
 
-// liveIn returns a function that reads objects of the mapper's kinds, until ctx is done. It sends the same requests as Helm, so that
-// [readCache] can cache them for both.
+// liveIn returns a function that reads objects of the mapper's kinds, until ctx is done. The function sends the same requests as Helm, so
+// that Helm can reuse the responses from [readCache].
 func liveIn(ctx context.Context, objects dynamic.Interface, mapper meta.RESTMapper) live {
 	return func(obj *unstructured.Unstructured) (metav1.Object, error) {
 		gvk := obj.GroupVersionKind()
@@ -38,14 +38,15 @@ func liveIn(ctx context.Context, objects dynamic.Interface, mapper meta.RESTMapp
 	}
 }
 
-// owns reports whether an object exists and is the release's.
+// owns reports whether an object exists and belongs to the release.
 func (c *Client) owns(obj *unstructured.Unstructured) (bool, error) {
 	found, err := c.live(obj)
 	return err == nil && found != nil && found.GetAnnotations()[rollout.ReleaseNameAnnotation] == c.name, err
 }
 
-// disown removes other releases' objects from a record. An operation that lost a race for a name still lists that object. Helm checks
-// ownership only for unlisted objects, so it would later modify or delete this one.
+// disown removes other releases' objects from a Helm record. If two releases tried to create an object of the same name, the record of the
+// release that failed still lists the object. Helm checks ownership only for objects that the record does not list, so it would later
+// modify or delete the other release's object.
 func (c *Client) disown(r *helmrelease.Release) error {
 	objs, err := render.Objects([]byte(r.Manifest))
 	if err != nil {

@@ -23,7 +23,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
-// configMapOf returns a ConfigMap that the Helm release named by owns.
+// configMapOf returns a ConfigMap that belongs to the Helm release whose name is in the parameter by.
 func configMapOf(name, by string) *corev1.ConfigMap {
 	return &corev1.ConfigMap{
 		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "ConfigMap"},
@@ -48,7 +48,8 @@ items:
 - {apiVersion: v1, kind: ConfigMap, metadata: {name: gone, namespace: acme-dev}}
 `
 
-// A record may list another release's object after a lost race. Neither an upgrade nor an uninstall may touch it.
+// A Helm record may list another release's object if both releases tried to create it. Neither an upgrade nor an uninstall may touch that
+// object.
 func TestOthersObjectsAreLeft(t *testing.T) {
 	cases := map[string]struct {
 		reason string

@@ -18,11 +18,12 @@ import (
 
 const kindRoleBinding = "RoleBinding"
 
-// permissions are the deployer's permissions in its namespace. The API server enforces them; here they only serve to explain a rejection early.
+// permissions holds the deployer's permissions in its namespace. The API server enforces them. This package uses them only to explain a
+// rejection before anything is applied.
 type permissions []authorizationv1.ResourceRule
 
-// permissions queries the API server for the deployer's permissions, which an operator may have extended. It returns nil for the runtime, whose
-// chart is trusted, to save a request per environment.
+// permissions queries the API server for the deployer's permissions, which an operator may have extended. It returns nil for the runtime,
+// because the runtime chart is trusted and skipping the query saves a request per environment.
 func (c *Client) permissions(ctx context.Context) (permissions, error) {
 	if c.component == "" || c.cluster == nil {
 		return nil, nil
@@ -32,7 +33,7 @@ func (c *Client) permissions(ctx context.Context) (permissions, error) {
 	if err != nil {
 		return nil, errors.Wrap(err, "cannot ask what the deployer may do")
 	}
-	// The deployer has just listed Helm's Secrets, so a response without that permission is incomplete.
+	// Ignore a response that does not allow listing Secrets. It must be incomplete, because the deployer has just listed Helm's Secrets.
 	if r := permissions(answer.Status.ResourceRules); r.allow("list", secrets.GroupResource()) {
 		return r, nil
 	}
@@ -73,12 +74,12 @@ func (c *Client) permitted(ctx context.Context, r permissions, obj *unstructured
 	return nil
 }
 
-// missing lists the first few permissions of a Role that r does not include. It stops early, because the product of a rule's lists can be
-// huge.
+// missing lists the first few permissions of a Role that r does not include. It stops early, because a rule can have a huge number of
+// combinations of API group, resource and verb.
 func (r permissions) missing(obj *unstructured.Unstructured) (beyond []string) {
 	const most = 4
 	role := rbacv1.Role{}
-	_ = runtime.DefaultUnstructuredConverter.FromUnstructured(obj.Object, &role) // The API server reports a malformed Role.
+	_ = runtime.DefaultUnstructuredConverter.FromUnstructured(obj.Object, &role) // Ignore the error: the API server rejects a malformed Role when it is applied.
 	for _, rule := range role.Rules {
 		wanted, resources := distinct(rule.Verbs), distinct(rule.Resources)
 		if len(wanted) == 0 {
@@ -101,9 +102,9 @@ func (r permissions) missing(obj *unstructured.Unstructured) (beyond []string) {
 	return beyond
 }
 
-// danglingBindings returns the RoleBindings that reference a Role which is named after the release, but is neither rendered nor present in the
-// cluster. They would grant nothing, and only an administrator may create them. A Role with another name may still be created by another
-// component.
+// danglingBindings returns the RoleBindings that reference a Role which is named after the release, but is neither rendered nor present in
+// the cluster. Such RoleBindings would grant nothing, and only an administrator may create them. A RoleBinding to a Role with any other
+// name is not returned, because another component may still create that Role.
 func (c *Client) danglingBindings(ctx context.Context, rendered []*unstructured.Unstructured) map[*unstructured.Unstructured]bool {
 	roles, idle := map[string]bool{}, map[*unstructured.Unstructured]bool{}
 	for _, obj := range rendered {

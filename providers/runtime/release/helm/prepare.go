@@ -16,9 +16,10 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
-// A prepared deployment has been rendered and checked. Exactly that output is installed, because a second rendering could differ.
+// prepared holds a deployment whose chart has been rendered and checked. Exactly this output is installed, because a second rendering could
+// differ.
 type prepared struct {
-	// chart is what Helm records. The original templates are omitted.
+	// chart is the chart that Helm stores in its record. It does not contain the original templates.
 	chart    *chart.Chart
 	manifest manifest
 	runHooks bool

@@ -13,11 +13,13 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/skipinit"
 )
 
-// KeepQuickPods records the pods that are running after a quick start. The map contains the [skipinit.AnnotationTemplate] by service
-// name, with "" for the runtime. A rollback leaves these pods unchanged if it has the same template.
+// KeepQuickPods records the pods that are running after a quick start, which is a start without init containers. The map holds the value of
+// [skipinit.AnnotationTemplate] for each service name, with "" for the runtime. A rollback leaves such a pod unchanged if the target
+// revision has the same template.
 func (c *Client) KeepQuickPods(templates map[string]string) { c.quick = templates }
 
-// startInFull configures the pods of an earlier revision to prepare their volumes again, since a later image may have changed the volumes.
+// startInFull changes the Deployments of an earlier revision so that their pods prepare their volumes again, since a later image may have
+// changed the volumes.
 func (c *Client) startInFull(objs []*unstructured.Unstructured) error {
 	for _, obj := range objs {
 		template := obj.GetAnnotations()[skipinit.AnnotationTemplate]
@@ -31,8 +33,9 @@ func (c *Client) startInFull(objs []*unstructured.Unstructured) error {
 	return nil
 }
 
-// includeUndone adds to the previous revision's objects the fields that a restore put back into their Deployments. Helm removes only fields
-// that are in the previous manifest, so the init containers would otherwise survive the next quick start, with their old images and limits.
+// includeUndone adds to the previous revision's objects the fields that a restore of a backup put back into their Deployments, such as init
+// containers. Helm removes only fields that are in the previous manifest. Without this step, those init containers would survive the next
+// quick start, with their old images and limits.
 func includeUndone(original kube.ResourceList) error {
 	for _, before := range original {
 		quick, ok := before.Object.(*unstructured.Unstructured)
@@ -55,7 +58,7 @@ func includeUndone(original kube.ResourceList) error {
 	return nil
 }
 
-// undo is [skipinit.Undo] for a Deployment of an earlier revision.
+// undo applies [skipinit.Undo] to an unstructured Deployment of an earlier revision.
 func undo(obj *unstructured.Unstructured) error {
 	d := &appsv1.Deployment{}
 	err := runtime.DefaultUnstructuredConverter.FromUnstructured(obj.Object, d)

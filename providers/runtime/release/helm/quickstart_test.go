@@ -24,8 +24,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/skipinit"
 )
 
-// A restore puts the init containers back into a quick-start Deployment. If they survived the next change, the pod would request its old
-// share from the quota.
+// A restore puts the init containers back into a quick-start Deployment. The next change must remove them, or the pod would still count
+// against the quota with its old resource limits.
 func TestAChangeAfterARestoreLeavesNoOldInitContainers(t *testing.T) {
 	before := quickly(serviceWith("192Mi"))
 	for name, tc := range map[string]struct {

@@ -11,7 +11,7 @@ import (
 	"k8s.io/client-go/rest"
 )
 
-// maxCachedBytes is the maximum size in bytes of the responses that one upgrade caches. Further objects are read each time.
+// maxCachedBytes is the maximum total size in bytes of the responses that one upgrade caches. Further responses are not cached.
 const maxCachedBytes = 4 << 20
 
 // readCache caches the responses to an upgrade's repeated reads. Helm reads each object three times in a row, and lists its records five
@@ -20,8 +20,8 @@ type readCache struct {
 	mu sync.Mutex
 	// answers is nil outside of an upgrade.
 	answers map[read]cachedResponse
-	// written contains the paths that the upgrade has changed. They are never cached, since the upgrade may be waiting for an object's
-	// deletion.
+	// written holds the URL paths of the objects that the upgrade has changed. Responses for these paths are never cached, because the
+	// upgrade may be polling for an object's deletion.
 	written map[string]bool
 	size    int
 }
@@ -44,7 +44,7 @@ func (r *readCache) of(cfg *rest.Config) *rest.Config {
 	return cfg
 }
 
-// enable enables caching until forget is called.
+// enable turns caching on, and returns a function that turns it off again.
 func (r *readCache) enable() (forget func()) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -116,7 +116,7 @@ func (t cachingTransport) RoundTrip(req *http.Request) (*http.Response, error) {
 		return res, err
 	}
 	body, err := io.ReadAll(res.Body)
-	_ = res.Body.Close() // It has been read.
+	_ = res.Body.Close() // Ignore the error: the body has been read.
 	if err != nil {
 		return nil, err
 	}

@@ -20,11 +20,11 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
-// These labels are set on Helm's records, in addition to Helm's own labels and the identity.
+// These labels are set on Helm's records, in addition to Helm's own labels and the environment's identity labels.
 const (
 	// LabelRequest is the digest of the request that the revision was created for.
 	LabelRequest = "release.steading.dev/request"
-	// LabelFailed is the digest of the request that failed, on the revision that rolled it back.
+	// LabelFailed is set on a revision that was created by a rollback. It is the digest of the request that failed.
 	LabelFailed = "release.steading.dev/failed-request"
 	// LabelChoice and LabelReason record which image was chosen, and why.
 	LabelChoice = "release.steading.dev/image-choice"
@@ -42,7 +42,7 @@ const (
 	// labelClass is the digest of the class that the revision was deployed in.
 	labelClass = "release.steading.dev/class"
 
-	// labelHooks is the content that hooks last ran for.
+	// labelHooks is the value of Circumstances.Content for which hooks last ran.
 	labelHooks = "release.steading.dev/hooks"
 
 	// labelLeftOut lists the kinds that the chart rendered but that were not created, joined by dots.
@@ -51,7 +51,7 @@ const (
 	// labelClosed lists the types of sign-in bypass that were removed from the chart's objects, joined by dots.
 	labelClosed = "release.steading.dev/closed"
 
-	// labelPartlyChecked is "true" if parts of the chart's schema were in other documents, and so were not checked.
+	// labelPartlyChecked is "true" if the chart's values schema refers to other documents, so that the values were only partly validated.
 	labelPartlyChecked = "release.steading.dev/partly-checked"
 
 	// Unset is the value that tells Helm to remove a label of the previous revision.
@@ -61,7 +61,7 @@ const (
 // historyMax is the number of revisions that are retained.
 const historyMax = 3
 
-// A Record is a Helm revision, as read from its Secret's labels.
+// A Record holds the properties of a Helm revision, as read from the labels of its Secret.
 type Record struct {
 	Revision int64
 	Status   helmrelease.Status
@@ -80,13 +80,13 @@ type Record struct {
 	PartlyChecked bool
 	// Power is the power state that the revision was deployed in. It is empty for a runtime that an older provider deployed.
 	Power steading.Power
-	// Workloads counts its Deployments and StatefulSets.
+	// Workloads is the number of Deployments and StatefulSets in the revision.
 	Workloads int
 	Identity  v1alpha1.Identity
 	Created   time.Time
 }
 
-// Pending reports whether an operation began this revision and has not ended it.
+// Pending reports whether a Helm operation started this revision and has not finished.
 func (r Record) Pending() bool { return r.Status.IsPending() }
 
 // CreationTime returns the creation time in the type that a status uses.
@@ -101,8 +101,8 @@ func (r Record) Serves(d *v1alpha1.Deployed) bool {
 // A History is a release's records, oldest first.
 type History []Record
 
-// ChangeBegan returns when the newest record's request was first deployed. One request can have several revisions, for example when a pod
-// is missing a mount.
+// ChangeBegan returns when the newest record's request was first deployed. That may be in an earlier record, because one request can have
+// several revisions, for example when a pod is missing a mount.
 func (h History) ChangeBegan() (began time.Time) {
 	for i := len(h) - 1; i >= 0 && h[i].Request == h.Last().Request; i-- {
 		began = h[i].Created
@@ -127,7 +127,7 @@ func (h History) Get(revision int64) *Record {
 	return &h[i]
 }
 
-// Good returns the last earlier revision that worked, or nil if its record is gone.
+// Good returns the record of the last working revision before the newest revision, or nil if that record is gone.
 func (h History) Good(deployed *v1alpha1.Deployed) *Record {
 	last := h.Last()
 	if last == nil {
@@ -147,7 +147,8 @@ func (h History) Good(deployed *v1alpha1.Deployed) *Record {
 	return nil
 }
 
-// Stale returns the older revisions that are still marked deployed. Helm tries once to mark them superseded, and ignores a failure.
+// Stale returns the older revisions that are still marked as deployed. Such revisions can exist because Helm tries only once to mark them
+// as superseded, and ignores a failure.
 func (h History) Stale() []int64 {
 	last := h.Last()
 	if last == nil || last.Status != helmrelease.StatusDeployed {

@@ -6,8 +6,9 @@ import (
 	"helm.sh/helm/v3/pkg/storage/driver"
 )
 
-// repaired resolves an interrupted operation and returns the last revision, or nil. No other operation can be running: the caller
-// ensures that within this process, and the lease across processes.
+// repaired resolves an interrupted Helm operation and returns the last revision, or nil. A pending record always means an interruption,
+// because no other operation can be running. The caller ensures that within this provider process, and leader election ensures it across
+// processes.
 func (c *Client) repaired() (*helmrelease.Release, error) {
 	last, err := c.cfg.Releases.Last(c.name)
 	if errors.Is(err, driver.ErrReleaseNotFound) {
@@ -20,7 +21,7 @@ func (c *Client) repaired() (*helmrelease.Release, error) {
 	case status == helmrelease.StatusUninstalling || status == helmrelease.StatusUninstalled:
 		return nil, c.Uninstall()
 	case status.IsPending():
-		// Keep the record even of a first install, because nothing else lists the created objects.
+		// Mark the record as failed instead of deleting it, even for a first install, because nothing else lists the created objects.
 		last.SetStatus(helmrelease.StatusFailed, "interrupted")
 		return last, errors.Wrapf(c.cfg.Releases.Update(last), "cannot mark an operation on Helm release %s that was interrupted", c.name)
 	default:

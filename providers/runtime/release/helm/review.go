@@ -19,12 +19,12 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
-// monitors are the Prometheus Operator kinds that are skipped rather than rejected.
+// monitors lists the Prometheus Operator kinds that are left out if they cannot be created, instead of causing the chart to be rejected.
 var monitors = []string{"PodMonitor", "Probe", "PrometheusRule", "ServiceMonitor"}
 
 // A review collects all refusals of a rendered chart before anything is created.
 type review struct {
-	// objects and hooks are those that passed the checks, with the identity labels added.
+	// objects and hooks hold the objects and hooks that passed the checks, with the identity labels added.
 	objects, hooks []*unstructured.Unstructured
 	// leftOut lists the kinds of objects that cannot be created, and that the chart can run without.
 	leftOut []string
@@ -68,7 +68,8 @@ func (c *Client) review(ctx context.Context, rendered *render.Rendered) (*review
 	if r.hooks, err = r.filter(hooks, c.hook, permitted); err != nil || len(r.refusals) == 0 {
 		return r, err
 	}
-	// Predictions only add to an existing refusal, because the cluster may decide otherwise.
+	// The chart is already rejected, so add the rejections that the cluster would probably make too. A prediction alone never rejects a
+	// chart, because the cluster may decide otherwise.
 	for _, obj := range slices.Concat(r.objects, r.hooks) {
 		if why := c.predictRejection(ctx, obj); why != "" {
 			r.refuse(describe(obj), fmt.Sprintf("the cluster would refuse %s: %s", describe(obj), why))
@@ -77,12 +78,13 @@ func (c *Client) review(ctx context.Context, rendered *render.Rendered) (*review
 	return nil, r.err()
 }
 
-// filter returns the objects that pass both checks, and records the others.
+// filter returns the objects that pass the checks first and second, and records the other objects in r.
 func (r *review) filter(objs []*unstructured.Unstructured, first, second func(*unstructured.Unstructured) error) ([]*unstructured.Unstructured, error) {
 	var passed []*unstructured.Unstructured
 	for _, obj := range objs {
 		err := first(obj)
-		// Most DaemonSets also mount a hostPath. Advice about that would be misleading if the kind itself is rejected.
+		// For a DaemonSet, prefer the error of the second check, which may reject the kind itself. Most DaemonSets also mount a hostPath,
+		// and advice about that would be misleading.
 		if err == nil || obj.GetAPIVersion() == "apps/v1" && obj.GetKind() == "DaemonSet" {
 			err = cmp.Or(second(obj), err)
 		}
@@ -109,7 +111,7 @@ func (r *review) refuse(object, words string) {
 	r.refusals = append(r.refusals, refusal{reason: reason, words: words})
 }
 
-// err lists each reason once, to fit into a condition's message.
+// err returns an error that lists the refusals. It lists each reason once, so that the text fits into a condition's message.
 func (r *review) err() error {
 	all := make([]string, len(r.refusals))
 	for i, x := range r.refusals {

@@ -30,7 +30,7 @@ func (c *Client) Rollback(to int64, labels map[string]string, description string
 	if err := c.skipOneOffs(objs); err != nil {
 		return err
 	}
-	c.memory = nil // The revision's containers keep their original limits.
+	c.memory = nil // Add no default memory limit: the revision's containers keep their original limits.
 	objs, closed := c.removeBypasses(objs)
 	m, err := c.all(objs)
 	if err != nil {

@@ -27,7 +27,7 @@ type stamp struct {
 	component string
 	namespace string
 	mapper    meta.RESTMapper
-	// stopped scales the rendered workloads to zero.
+	// stopped is true if the rendered workloads are scaled to zero.
 	stopped bool
 	// keepVolumes retains a component's volumes when it is uninstalled.
 	keepVolumes bool
@@ -39,13 +39,13 @@ type stamp struct {
 	sizes map[string]*resource.Quantity
 	// memory is the default memory limit in Deployments and StatefulSets. If it is nil, the namespace's default applies.
 	memory *resource.Quantity
-	// class of the environment, or nil.
+	// class is the environment's class, or nil.
 	class *v1alpha1.GrantedClass
 	// level is set by [Client.UseLevel].
 	level string
 }
 
-// stampOf returns a release's stamp. It sets stopped only for components; the runtime chart has a value for that.
+// stampOf returns a release's stamp. It sets stopped only for components, because the runtime chart is stopped through its own Helm value.
 func stampOf(p v1alpha1.ReleaseParameters, m meta.RESTMapper) stamp {
 	s := stamp{identity: p.Identity, namespace: p.Namespace, mapper: m, privileged: p.Docker, behindLogin: p.BehindLogin, class: p.Class}
 	if p.Component != nil {
@@ -99,7 +99,7 @@ func (s stamp) object(obj *unstructured.Unstructured) error {
 	if gvk.Kind == "Service" && gateconfig.IsBackend(obj.GetName()) {
 		return refuse("the chart wants %s, a name that is kept for the gate; give it another", describe(obj))
 	}
-	// Helm decodes the object into its Go type, which parses these quantities.
+	// Reject out-of-bounds quantities now, before Helm parses them when it decodes the object into its Go type.
 	if err := quantitycheck.Check(obj.Object); err != nil {
 		return refuse("the chart wants %s with an amount that is out of bounds: %w", describe(obj), err)
 	}
@@ -114,7 +114,8 @@ func (s stamp) object(obj *unstructured.Unstructured) error {
 	}
 	obj.SetNamespace(s.namespace)
 	if obj.GetKind() == "NetworkPolicy" {
-		// Network policies are additive, so a chart's egress rule could only open what steading-egress blocks.
+		// Remove the chart's egress rules. Network policies are additive, so these rules could only allow traffic that steading-egress
+		// blocks.
 		unstructured.RemoveNestedField(obj.Object, "spec", "egress")
 	}
 	if s.stopped {
@@ -147,7 +148,7 @@ func secretType(obj *unstructured.Unstructured) corev1.SecretType {
 	return corev1.SecretType(of)
 }
 
-// mark checks, limits and labels an object and its nested pod templates.
+// mark checks an object and its nested pod templates, and adds missing resource limits and the identity labels to them.
 func (s stamp) mark(obj map[string]any) error {
 	for _, field := range []string{"serviceAccountName", "serviceAccount"} {
 		if account, _, _ := unstructured.NestedString(obj, "spec", field); names.OfSteading(account) {
@@ -178,8 +179,8 @@ func (s stamp) mark(obj map[string]any) error {
 	return nil
 }
 
-// podVolumes returns the volumes of a pod or pod template. Undecodable ones are ignored: they belong to another kind, or the API server
-// rejects them.
+// podVolumes returns the volumes of a pod or pod template. It returns nil if they cannot be decoded: in that case the object is of another
+// kind, or the API server rejects it.
 func podVolumes(obj map[string]any) []corev1.Volume {
 	all, _, _ := unstructured.NestedFieldNoCopy(obj, "spec", "volumes")
 	spec := corev1.PodSpec{}
@@ -189,8 +190,8 @@ func podVolumes(obj map[string]any) []corev1.Volume {
 	return spec.Volumes
 }
 
-// metadata adds the identity as labels and annotations. It leaves app.kubernetes.io/managed-by alone, which Helm needs to recognize
-// its objects.
+// metadata adds the environment's identity as labels and annotations. It does not change app.kubernetes.io/managed-by, which Helm needs to
+// recognize its objects.
 func (s stamp) metadata(obj map[string]any) error {
 	marks := IdentityLabels(s.identity)
 	if s.component != "" {
@@ -206,7 +207,8 @@ func (s stamp) metadata(obj map[string]any) error {
 	return nil
 }
 
-// setNested sets a nested field, replacing null parents. Templates often render a key with nothing under it.
+// setNested sets a nested field, and replaces any parent field that is null. Null parents are common, because templates often render a key
+// without a value.
 func setNested(obj map[string]any, value any, path ...string) error {
 	for i := 1; i < len(path); i++ {
 		if found, ok, _ := unstructured.NestedFieldNoCopy(obj, path[:i]...); ok && found == nil {
@@ -225,7 +227,8 @@ func IdentityLabels(id v1alpha1.Identity) map[string]string {
 	}
 }
 
-// stop scales a workload to zero or suspends a Job or CronJob. The runtime chart does that itself.
+// stop scales a Deployment or StatefulSet to zero, or suspends a Job or CronJob. It is used only for components, because the runtime chart
+// stops its own workloads.
 func stop(obj *unstructured.Unstructured) error {
 	var err error
 	switch obj.GroupVersionKind().GroupKind().String() {

@@ -90,8 +90,8 @@ data: {number: "9007199254740993"}
 	}
 }
 
-// Policies are additive, so a chart's egress rule would bypass steading-egress. Many charts include one, so the rest of the policy is
-// kept.
+// Network policies are additive, so a chart's egress rule would bypass steading-egress. Many charts include such a rule, so only the rule
+// is removed and the rest of the policy is kept.
 func TestNetworkPoliciesOpenNoEgress(t *testing.T) {
 	objs, err := render.Objects([]byte(`
 apiVersion: networking.k8s.io/v1
@@ -110,7 +110,7 @@ spec: {podSelector: {}, policyTypes: [Ingress, Egress], ingress: [{ports: [{port
 	}
 }
 
-// Anyone with access to a pod has the permissions of its ServiceAccount.
+// Pods must not run as one of Steading's ServiceAccounts, because anyone with access to a pod has the permissions of its ServiceAccount.
 func TestPodsDoNotRunAsSteading(t *testing.T) {
 	for manifest, refused := range map[string]bool{
 		"{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {serviceAccountName: steading-deployer}}":                                                      true,
@@ -129,8 +129,8 @@ func TestPodsDoNotRunAsSteading(t *testing.T) {
 	}
 }
 
-// A request above the namespace's default limit would make the pod invalid. The added limit must not depend on the environment's size,
-// because a Job's pod template is immutable.
+// A container that has only a request gets a limit, because a request above the namespace's default limit would make the pod invalid. The
+// added limit must not depend on the environment's size, because a Job's pod template is immutable.
 func TestRequestsAboveTheDefaultLimit(t *testing.T) {
 	objs, err := render.Objects([]byte(`
 apiVersion: apps/v1
@@ -158,7 +158,8 @@ spec:
 	}
 }
 
-// Pod Security's baseline allows volumes such as NFS, which would use the node's access and bypass volume claims.
+// Volumes such as NFS are rejected, although Pod Security's baseline level allows them. They would use the node's access and bypass
+// PersistentVolumeClaims.
 func TestPodsMountNoStorageServer(t *testing.T) {
 	const (
 		nfs   = "volumes: [{name: all, nfs: {server: 10.0.0.7, path: /}}]"
@@ -214,7 +215,8 @@ func TestStopScalesToZero(t *testing.T) {
 	}
 }
 
-// If two releases had an object of the same name, each would overwrite and delete the other's.
+// A component must not use an object name of the runtime. If two releases had an object of the same name, each would overwrite and delete
+// the other's object.
 func TestComponentsTakeNoNameOfTheRuntimes(t *testing.T) {
 	for name, refused := range map[string]bool{
 		"acme-devops": true, "acme-devops-home": true, "acme-mcp": true, "acme-edge": true,

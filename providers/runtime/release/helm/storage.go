@@ -15,8 +15,8 @@ import (
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 )
 
-// These limits protect against forged Helm records. Anybody who can write Secrets in the namespace can create one, and a megabyte can
-// unpack to a gigabyte.
+// These limits protect against forged Helm records. Anybody who can write Secrets in the namespace can forge a record, and a megabyte of
+// compressed data can unpack to a gigabyte.
 const (
 	// maxRecordBytes is the maximum unpacked size of a record. It is ample for a manifest of 4 MiB encoded as JSON.
 	maxRecordBytes = 16 << 20

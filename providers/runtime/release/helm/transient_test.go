@@ -11,7 +11,7 @@ import (
 	"k8s.io/client-go/rest"
 )
 
-// Helm flattens request errors to text.
+// A transient request failure must be recognized as such, although Helm flattens request errors to text.
 func TestHelmsTextHidesNoLostRequest(t *testing.T) {
 	cases := map[string]struct {
 		reason string

@@ -8,7 +8,7 @@ import (
 )
 
 func (c *Client) upgrade(p prepared) error {
-	if len(p.chart.Templates) == 0 { // Cache only without hooks, because waiting for a hook polls it.
+	if len(p.chart.Templates) == 0 { // Enable the read cache only without hooks, because waiting for a hook polls its Job.
 		defer c.rereads.enable()()
 	}
 	tried, err := c.attempts()
@@ -42,7 +42,7 @@ func (c *Client) Supersede(revisions []int64) error {
 		if err != nil {
 			return errors.Wrapf(err, "cannot read revision %d of Helm release %s", n, c.name)
 		}
-		// Keep the description, as Helm does.
+		// Change only the status and keep the description, as Helm does.
 		r.Info.Status = helmrelease.StatusSuperseded
 		if err := c.cfg.Releases.Update(r); err != nil {
 			return errors.Wrapf(err, "cannot mark revision %d of Helm release %s superseded", n, c.name)

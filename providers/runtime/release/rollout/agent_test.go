@@ -13,7 +13,8 @@ import (
 	"github.com/steading-dev/steading/apis/podstate"
 )
 
-// Package podstate may not import the agent, so it duplicates the agent's messages. This test keeps them in sync.
+// Package podstate may not import the in-pod agent's packages, so it duplicates the agent's messages. This test checks that the copies
+// match.
 func TestTheJudgeUnderstandsTheAgent(t *testing.T) {
 	report, err := json.Marshal(volumes.Report{Missing: []string{"/data"}})
 	if err != nil {

@@ -11,9 +11,9 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// ignores reports whether a service is excluded from the rollout's result. That is the case if the change has not replaced its pod, and the
-// service or one of its dependencies has no retries left. Such a failure would otherwise fail every later change. The service's status
-// still shows the failure.
+// ignores reports whether a service is excluded from the rollout's result. A service is excluded if the change has not replaced its pod,
+// and the service or one of its dependencies has no retries left. Otherwise that earlier failure would fail every later change. The
+// service's status still shows the failure.
 func (w Workloads) ignores(service string) bool {
 	d := w.deploymentOf(service)
 	if service == "" || d == nil || !w.keepsPod(d) {

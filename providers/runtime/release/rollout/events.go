@@ -17,8 +17,8 @@ import (
 // An EventReader returns the events of the object with this UID.
 type EventReader func(types.UID) ([]corev1.Event, error)
 
-// Explain completes a result of [Workloads.Evaluate] with information from events. It reads events only for a StatefulSet without pods and for
-// an unscheduled pod. Rejections older than since belong to an earlier revision.
+// Explain completes a result of [Workloads.Evaluate] with information from events. It reads events only for a StatefulSet without pods and
+// for an unscheduled pod. It ignores pod rejections from before the time since, because they belong to an earlier revision.
 func (w Workloads) Explain(r Progress, since time.Time, read EventReader) (Progress, error) {
 	var err error
 	if !r.Done && r.Reason == steading.ReasonRollingOut {
@@ -33,7 +33,7 @@ func (w Workloads) Explain(r Progress, since time.Time, read EventReader) (Progr
 
 // ListEvents lists the events of one object.
 func ListEvents(ctx context.Context, cs kubernetes.Interface, namespace string, of types.UID) ([]corev1.Event, error) {
-	const most = 100 // A chart's pods may write events.
+	const most = 100 // Limit the list, because a chart's pods may write any number of events.
 	found, err := cs.CoreV1().Events(namespace).List(ctx, metav1.ListOptions{FieldSelector: fields.Set{"involvedObject.uid": string(of)}.String(), Limit: most})
 	if err != nil {
 		return nil, errors.Wrapf(err, "cannot list events in namespace %s", namespace)

@@ -24,7 +24,8 @@ func OutOfMemory(pod corev1.Pod, c corev1.ContainerStatus) string {
 	if pod.Labels[names.LabelComponent] == "" {
 		return "it ran out of memory: with spec.runtime, a larger spec.size.memory gives it more"
 	}
-	// Cached pods have no spec, and older clusters report no resources in the status.
+	// Take the limit from the status or, if available, from the spec. Cached pods have no spec, and older clusters report no resources in
+	// the status.
 	limit := cmp.Or(c.Resources, &corev1.ResourceRequirements{}).Limits.Memory()
 	for _, spec := range slices.Concat(pod.Spec.InitContainers, pod.Spec.Containers) {
 		if spec.Name == c.Name {

@@ -15,7 +15,7 @@ import (
 
 const heldMessage = "its command waits for kubectl steading run"
 
-// anyIs reports whether one of the pods is in that state.
+// anyIs reports whether one of the pods is in the state s.
 func anyIs(pods []corev1.Pod, s podstate.State) bool {
 	return slices.ContainsFunc(pods, func(pod corev1.Pod) bool { return podstate.Judge(&pod).State == s })
 }
@@ -27,22 +27,23 @@ func isCurrent(d *appsv1.Deployment) bool {
 	return wantsPod(d) && d.Status.ObservedGeneration >= d.Generation && d.Status.UpdatedReplicas > 0
 }
 
-// finished reports whether the command of a service's newest pod has completed. The rollout does not wait while that container restarts.
+// finished reports whether the command of a service's newest pod has completed. The rollout then does not wait for the service, even while
+// its container restarts.
 func (w Workloads) finished(d *appsv1.Deployment) bool {
 	name := d.Labels[names.LabelService]
 	return isCurrent(d) && name != "" && anyIs(podsOf(w.upcoming(), name), podstate.Completed)
 }
 
-// exhausted reports whether a Deployment's newest pod has a command that failed and is not retried. The Deployment is still available,
-// since the container idles.
+// exhausted reports whether the command of a Deployment's newest pod has failed and is not retried. The Deployment's status does not show
+// this: the container idles, so the Deployment is still available.
 func (w Workloads) exhausted(d *appsv1.Deployment) bool {
 	name := d.Labels[names.LabelService]
 	return name != "" && wantsPod(d) &&
 		slices.ContainsFunc(podsOf(w.upcoming(), name), func(pod corev1.Pod) bool { return podstate.Judge(&pod).Exhausted() })
 }
 
-// heldPods detects pods that are held for a one-off command. It is checked before all failures, since a rollback would terminate that
-// command.
+// heldPods detects pods whose own command is delayed while a user runs a command with kubectl steading run. This check comes before all
+// checks for failures, because a rollback would terminate the user's command.
 func (w Workloads) heldPods(string, time.Time) (Progress, bool) {
 	return Progress{Reason: steading.ReasonRollingOut, Message: "waiting for kubectl steading run to end"}, anyIs(w.upcoming(), podstate.Held)
 }

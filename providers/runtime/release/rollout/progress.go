@@ -27,7 +27,7 @@ type Progress struct {
 	Done bool
 	// Pod is a running pod of a finished rollout, or nil.
 	Pod *corev1.Pod
-	// Running lists all running pods of the rollout. Services is the status of each service.
+	// Running lists all running pods of the rollout. Services holds the status of each service.
 	Running  []corev1.Pod
 	Services []steading.ServiceStatus
 	// Facts describe the image of Pod. They are set if the rollout is done.
@@ -40,7 +40,7 @@ type Progress struct {
 	Renew bool
 	// Failing is true if the rollout is unlikely to finish without intervention.
 	Failing bool
-	// Reason and Message are set unless it is done.
+	// Reason and Message are set unless Done is true.
 	Reason  xpv2.ConditionReason
 	Message string
 	// Recheck is the delay after which to evaluate again even if nothing changes, or zero.
@@ -90,8 +90,8 @@ func (w Workloads) evaluate(expected int, power steading.Power, now time.Time) (
 	return Progress{Reason: steading.ReasonRollingOut, Message: waiting}, nil
 }
 
-// waiting names the first unfinished workload, or returns "". It omits replica counts, because each status change causes writes up to
-// the claim.
+// waiting returns a message that names the first unfinished workload, or "". The message omits replica counts, because each change of the
+// message causes status writes on every object from the Release up to the Environment.
 func (w Workloads) waiting() (string, error) {
 	objs := make([]client.Object, 0, len(w.deployments)+len(w.statefulSets))
 	for i := range w.deployments {
@@ -130,15 +130,15 @@ func (w Workloads) waiting() (string, error) {
 	return "", nil
 }
 
-// stackQuotaGrace is how long the quota may reject a stack's pod before that counts as a failure. A new service's share is taken from other
-// services, whose pods have to terminate first, and its ReplicaSet retries after about 20, 41 and 82 seconds.
+// stackQuotaGrace is how long the quota may reject a pod of an environment with services before that counts as a failure. A new service
+// gets its resources from other services, whose pods have to terminate first. Its ReplicaSet retries after about 20, 41 and 82 seconds.
 const stackQuotaGrace = 90 * time.Second
 
-// sidecarQuotaGrace is how long the quota may reject a runtime's pod before that counts as a failure. The Boundary detects injected sidecars
-// from the rejection, and raises the quota.
+// sidecarQuotaGrace is how long the quota may reject a runtime's pod before that counts as a failure. This gives the Boundary controller
+// time to detect injected sidecars from the rejection, and to raise the quota.
 const sidecarQuotaGrace = 10 * time.Second
 
-// rejectedPods detects pods that admission rejected, for example by quota or Pod Security.
+// rejectedPods detects pods that the API server rejected, for example because of the quota or Pod Security.
 func (w Workloads) rejectedPods(_ string, now time.Time) (Progress, bool) {
 	for _, rs := range w.current() {
 		for _, c := range rs.Status.Conditions {

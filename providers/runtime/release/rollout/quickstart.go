@@ -46,7 +46,7 @@ func (w Workloads) failedQuickStarts(string, time.Time) (Progress, bool) {
 }
 
 // began returns the earliest time at which a running container's own command can have started. After a quick start, the container is
-// running while it still waits for its dependencies, and began returns false during that time.
+// already running while it still waits for its dependencies. During that wait, began returns false.
 func (w Workloads) began(c steading.Service, pod corev1.Pod, started time.Time) (time.Time, bool) {
 	if !podstate.IsQuick(&pod) {
 		return started, true

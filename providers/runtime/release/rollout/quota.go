@@ -15,7 +15,7 @@ import (
 // overQuota matches a rejection by the environment's ResourceQuota. The message lists only the exceeded resources.
 var overQuota = regexp.MustCompile(`exceeded quota: ` + names.Quota + `, requested: ([^ ]+), used: ([^ ]+), limited: `)
 
-// sizeOf maps quota resources to the claim's fields that set them.
+// sizeOf maps the resources of the ResourceQuota to the Environment fields that determine their limits.
 var sizeOf = map[string]string{"pods": "spec.size.cpu", "limits.cpu": "spec.size.cpu", "limits.memory": "spec.size.memory", "requests.storage": "spec.size.storage"}
 
 // overPriority appears in the rejection of a pod with a system priority class.
@@ -63,7 +63,7 @@ func WithRemedy(message string) string {
 	return message + ": raise " + strings.Join(sizes, " and ") + ", or have less run in the namespace"
 }
 
-// sum adds two quantities. It returns zero if one is unparsable, as after redaction.
+// sum adds two quantities. It returns zero if either cannot be parsed, for example because it was redacted.
 func sum(a, b string) resource.Quantity {
 	x, err := resource.ParseQuantity(a)
 	if err != nil {

@@ -8,7 +8,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// missingPodsRecheck is the requeue delay for a StatefulSet that creates no pods. A rejected pod causes no watch event.
+// missingPodsRecheck is the requeue delay for a StatefulSet that creates no pods. The requeue is needed because a rejected pod causes no
+// watch event.
 const missingPodsRecheck = 5 * time.Second
 
 // setsMissingPods returns the StatefulSets that have too few pods although all their existing pods are ready.
@@ -22,7 +23,8 @@ func (w Workloads) setsMissingPods() []appsv1.StatefulSet {
 	return out
 }
 
-// findRejection looks in events for the reason why a StatefulSet creates no pods. Unlike a ReplicaSet, it has no condition for that.
+// findRejection searches events for the reason why a StatefulSet creates no pods. Unlike a ReplicaSet, a StatefulSet has no condition that
+// reports the reason.
 func (w Workloads) findRejection(r Progress, since time.Time, read EventReader) (Progress, error) {
 	for _, s := range w.setsMissingPods() {
 		events, err := read(s.UID)
@@ -45,7 +47,7 @@ func latestRejection(events []corev1.Event, since time.Time) string {
 			message, latest = e.Message, at
 		}
 	}
-	// Keep only the cause; the condition supplies the context.
+	// Keep only the cause. The Release's condition supplies the context.
 	if _, cause, ok := strings.Cut(message, " failed error: "); ok {
 		message = cause
 	}

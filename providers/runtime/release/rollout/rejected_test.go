@@ -57,7 +57,7 @@ func TestAStatefulSetWithoutPodsSaysWhy(t *testing.T) {
 	}
 }
 
-// The latest rejection since the revision is used, without the controller's prefix.
+// The message of the latest rejection since the revision was deployed is used, without the StatefulSet controller's prefix.
 func TestRejectionIsTheLatest(t *testing.T) {
 	said := func(name, message string, ago time.Duration) *corev1.Event {
 		return &corev1.Event{

@@ -13,9 +13,10 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// RenewalOf returns the value of [names.AnnotationRenewal] for the next deployment of a service, or of the runtime if service is "". The
-// value changes if the pod of one of the service's leaders was replaced after the service's command started, for example by an eviction or
-// a backup.
+// RenewalOf returns the value of [names.AnnotationRenewal] for the next deployment of a service, or of the runtime if service is "". A
+// changed value restarts the service. The value changes if the pod of a leader was replaced after the service's command started, for
+// example by an eviction or a backup. Leaders are the containers that the service must restart with, as listed in
+// [names.AnnotationLeaders].
 func (w Workloads) RenewalOf(service string) string {
 	d := w.deploymentOf(service)
 	if d == nil {
@@ -27,7 +28,7 @@ func (w Workloads) RenewalOf(service string) string {
 	}
 	for leader := range strings.FieldsSeq(d.Annotations[names.AnnotationLeaders]) {
 		for _, pod := range podsOf(w.upcoming(), ServiceOf(steading.Container{Service: steading.Service{Name: leader}})) {
-			// Both times come from the same node's clock.
+			// The times are comparable, because both come from the same node's clock.
 			if started := pod.Status.StartTime; started != nil && started.After(since) {
 				renewal, since = string(pod.UID), started.Time
 			}
@@ -42,8 +43,9 @@ func (w Workloads) needsRenewal() bool {
 	})
 }
 
-// commandBegan returns a time by which a pod's command had started, after waiting for its dependencies. It returns zero if that is unknown,
-// and for held and simulated pods, which do not wait for dependencies.
+// commandBegan returns a time by which a pod's command had started, after waiting for its dependencies. It returns zero if that time is
+// unknown. It also returns zero for simulated pods and for pods that are held for kubectl steading run, because these do not wait for
+// dependencies.
 func commandBegan(pods []corev1.Pod) time.Time {
 	for _, pod := range pods {
 		for _, c := range pod.Status.ContainerStatuses {

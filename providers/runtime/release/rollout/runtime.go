@@ -25,7 +25,8 @@ func (w Workloads) FactsOf(service string) imageconfig.Facts {
 	return imageconfig.Of(d.Annotations).With(w.missingVolumes(service))
 }
 
-// missingVolumes returns the unmounted VOLUMEs that prevent a service's pod from starting. An empty service selects the runtime.
+// missingVolumes returns the image's VOLUMEs that are not mounted, and therefore prevent a service's pod from starting. If service is "",
+// it returns those of the runtime.
 func (w Workloads) missingVolumes(service string) []string {
 	var all []string
 	for _, pod := range podsOf(w.upcoming(), service) {
@@ -43,7 +44,7 @@ func (w Workloads) unmountedVolumes(waiting string, _ time.Time) (Progress, bool
 		if slices.ContainsFunc(missing, func(v string) bool { return !slices.Contains(known.Volumes, v) }) {
 			return Progress{Missing: true, Reason: steading.ReasonRollingOut, Message: "mounting the image's volumes " + strings.Join(missing, ", ")}, true
 		}
-		found = found || len(missing) > 0 // The pod is about to be replaced.
+		found = found || len(missing) > 0 // The Deployment already mounts them, so the pod is about to be replaced.
 	}
 	return Progress{Reason: steading.ReasonRollingOut, Message: waiting}, found
 }
@@ -63,14 +64,15 @@ func (w Workloads) uncheckedRuntime(_ string, now time.Time) (Progress, bool) {
 		if !hasBegun {
 			continue
 		}
-		// Most servers pass the check almost immediately, and reporting an intermediate state would only delay Ready.
+		// Delay reporting the wait for the check. Most applications pass it almost immediately, and writing an intermediate status would
+		// only delay Ready.
 		const moments = 2 * time.Second
 		ran, within := now.Sub(began), w.setup
 		if w.check != nil {
 			within += time.Duration(w.check.WithinSeconds) * time.Second
 		}
 		switch {
-		case ran >= moments && w.check == nil: // The agent enforces each step's timeout.
+		case ran >= moments && w.check == nil: // No deadline here: the in-pod agent enforces each step's timeout.
 			return Progress{Reason: steading.ReasonSettingUp, Message: "running the set-up steps"}, true
 		case ran >= moments && ran < within && w.setup > 0:
 			message := fmt.Sprintf("waiting for the set-up steps, and then for the ready check (%s)", describe(*w.check))

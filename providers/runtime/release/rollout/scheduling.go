@@ -20,9 +20,11 @@ const (
 	DefaultSchedulingTimeout = pods.NodeTimeout
 	// schedulingQuiet is how long an unschedulable pod goes unreported, since brief waits are common.
 	schedulingQuiet = 3 * time.Second
-	// volumeQuiet replaces schedulingQuiet or the scheduling timeout for a pod that waits for a volume, where a new node would not help.
+	// volumeQuiet is used instead of schedulingQuiet or the scheduling timeout for a pod that waits for a volume. A new node would not help
+	// such a pod.
 	volumeQuiet = time.Minute
-	// autoscalerAgain is how often the events of a waiting pod are read. They are not watched.
+	// autoscalerAgain is the interval at which the events of an unschedulable pod are read. Events must be polled, because they are not
+	// watched.
 	autoscalerAgain = 20 * time.Second
 )
 
@@ -86,8 +88,8 @@ var preemptionDetails = regexp.MustCompile(` (no new claims to deallocate|preemp
 
 var missingClaim = regexp.MustCompile(`persistentvolumeclaim "[^"]*" not found`)
 
-// checkAutoscaler fails the rollout early if an autoscaler reports that no node type fits. The sizes of the existing nodes are not
-// conclusive, because a larger node may be added.
+// checkAutoscaler marks the rollout as failing early if an autoscaler reports that no node type fits the pod. It does not judge by the
+// sizes of the existing nodes, because a larger node may be added.
 func (w Workloads) checkAutoscaler(r Progress, read EventReader) (Progress, error) {
 	events, err := read(w.unscheduled().UID)
 	r.Recheck = min(r.Recheck, autoscalerAgain)

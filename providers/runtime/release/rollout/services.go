@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
-// A serviceState is a service's status, together with its effect on the rollout if the service has failed or may fail.
+// A serviceState holds a service's status. If the service has failed or may fail, it also holds the resulting progress of the rollout.
 type serviceState struct {
 	steading.ServiceStatus
 	progress Progress
@@ -43,7 +43,8 @@ func (w Workloads) serviceStates(now time.Time) []serviceState {
 	for i, s := range w.services {
 		all[i] = w.serviceStateOf(s, w.deploymentOf(s.Name), podsOf(upcoming, s.Name), now)
 	}
-	// A pod's status shows only that it is being prepared. The other services' states show what it is waiting for.
+	// A pod's status shows only that the pod is being prepared. Derive what it is waiting for from the states of the services that it
+	// depends on.
 	for i, s := range w.services {
 		var awaited []string
 		for _, d := range s.DependsOn {
@@ -177,7 +178,7 @@ func (w Workloads) startingServices(_ string, now time.Time) (Progress, bool) {
 	return r, len(starting) > 0
 }
 
-// Running returns the pods that run, of the runtime and of all services.
+// Running returns the running pods of the runtime and of all services.
 func (w Workloads) Running() []corev1.Pod {
 	return slices.DeleteFunc(w.upcoming(), func(p corev1.Pod) bool { return p.Status.Phase != corev1.PodRunning })
 }

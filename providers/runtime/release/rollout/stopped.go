@@ -21,8 +21,9 @@ func alive(p corev1.Pod) bool {
 	return p.Status.Phase != corev1.PodFailed && p.Status.Phase != corev1.PodSucceeded
 }
 
-// needsStopped reports whether a Deployment depends on a stopped service. It may then wait or fail indefinitely, which is the expected
-// result of that stop. It therefore does not block the rollout, and the environment can still be ready and become idle.
+// needsStopped reports whether a Deployment depends on a stopped service. Such a Deployment may wait or fail indefinitely, which is the
+// expected result of stopping that service. The Deployment therefore does not block the rollout, and the environment can still be ready and
+// become idle.
 func (w Workloads) needsStopped(d *appsv1.Deployment) bool {
 	needs := strings.Fields(d.Annotations[names.AnnotationNeeds])
 	return slices.ContainsFunc(w.stopped, func(service string) bool {

@@ -11,11 +11,11 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// volumesQuiet is how long a volume may take before its events are read.
+// volumesQuiet is how long a pod may wait for its volumes before events are read to find the cause.
 const volumesQuiet = 20 * time.Second
 
-// ExplainVolumes reports a volume that cannot be provisioned, attached or mounted, which only events show. It changes only the message,
-// since Kubernetes retries, often successfully.
+// ExplainVolumes reports a volume that cannot be provisioned, attached or mounted, which only events show. It changes only the message and
+// does not mark the rollout as failing, because Kubernetes retries, often successfully.
 func (w Workloads) ExplainVolumes(r Progress, claims []corev1.PersistentVolumeClaim, now time.Time, read EventReader) (Progress, error) {
 	if r.Done || r.Missing || r.Reason != steading.ReasonRollingOut && r.Reason != steading.ReasonUnschedulable {
 		return r, nil
@@ -44,14 +44,14 @@ func (w Workloads) ExplainVolumes(r Progress, claims []corev1.PersistentVolumeCl
 	return r, nil
 }
 
-// hasSandbox is true once the kubelet has mounted a pod's volumes.
+// hasSandbox reports whether the pod's sandbox exists, which means that the kubelet has mounted the pod's volumes.
 func hasSandbox(pod corev1.Pod) bool {
 	return slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
 		return c.Type == corev1.PodReadyToStartContainers && c.Status == corev1.ConditionTrue
 	})
 }
 
-// mounts reports whether a pod mounts a claim. It always returns true for a cached pod, whose spec has no volumes.
+// mounts reports whether a pod mounts the named PersistentVolumeClaim. It always returns true for a cached pod, whose spec has no volumes.
 func mounts(pod corev1.Pod, claim string) bool {
 	return len(pod.Spec.Volumes) == 0 || slices.ContainsFunc(pod.Spec.Volumes, func(v corev1.Volume) bool {
 		return v.PersistentVolumeClaim != nil && v.PersistentVolumeClaim.ClaimName == claim

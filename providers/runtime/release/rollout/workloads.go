@@ -18,7 +18,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// ReleaseNameAnnotation is how Helm marks the release that owns an object.
+// ReleaseNameAnnotation is the annotation in which Helm records the release that owns an object.
 const ReleaseNameAnnotation = "meta.helm.sh/release-name"
 
 // Workloads holds a release's observed workloads.
@@ -30,7 +30,7 @@ type Workloads struct {
 	runtime      steading.Service
 	// check is the runtime's ready check, or nil.
 	check *steading.ReadyCheck
-	// services are those of the release.
+	// services holds the services of the release.
 	services []steading.Service
 	// stopped lists the services that are stopped individually while the others run.
 	stopped []string
@@ -44,7 +44,8 @@ type Workloads struct {
 	NoNode string
 }
 
-// Read lists a release's workloads. It lists pods only to explain a wait, to confirm a stop, or for a workspace.
+// Read lists a release's workloads. It also lists their pods, but only if the rollout is unfinished, the release is being stopped, or the
+// release has a workspace.
 func Read(ctx context.Context, r client.Reader, p v1alpha1.ReleaseParameters, power steading.Power) (Workloads, error) {
 	var (
 		deployments  appsv1.DeploymentList
@@ -109,7 +110,7 @@ func (w Workloads) owns(pod *corev1.Pod) bool {
 		slices.ContainsFunc(w.statefulSets, func(s appsv1.StatefulSet) bool { return metav1.IsControlledBy(pod, &s) })
 }
 
-// current returns each Deployment's newest ReplicaSet. The conditions of older ones are stale.
+// current returns each Deployment's newest ReplicaSet. Older ReplicaSets are omitted, because their conditions are stale.
 func (w Workloads) current() []appsv1.ReplicaSet {
 	var out []appsv1.ReplicaSet
 	for i := range w.deployments {

@@ -28,7 +28,7 @@ const (
 	tick = 50 * time.Millisecond
 )
 
-// A Stack is the runtime and the services of a Release.
+// A Stack holds what is needed to stop the runtime and the services of a Release in order.
 type Stack struct {
 	Release v1alpha1.ReleaseParameters
 	// Cache is used to read the pods.
@@ -43,8 +43,8 @@ func Required(p v1alpha1.ReleaseParameters) bool {
 	return p.Power == steading.PowerStopped && slices.ContainsFunc(all, func(c steading.Container) bool { return isNeeded(c, all, all) })
 }
 
-// StopDependents scales down dependent containers, and returns once no running container depends on another. The caller then stops the
-// rest.
+// StopDependents scales down the containers that depend on other containers, and returns once no running container depends on another. The
+// caller then stops the remaining containers.
 func (s Stack) StopDependents(ctx context.Context) error {
 	all, scaled := s.Release.Workspace.Containers(), map[string]bool{}
 	for deadline := time.Now().Add(Timeout); time.Now().Before(deadline); {

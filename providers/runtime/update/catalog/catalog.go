@@ -35,7 +35,7 @@ type Catalog struct {
 	clock clock.PassiveClock
 
 	mu sync.Mutex
-	// answers maps each question to an *answer. limits maps each caller to the time.Time at which its rate limit ends.
+	// answers maps each lookupKey to a *cacheEntry. limits maps each caller to the time.Time at which its rate limit ends.
 	answers, limits *cache.Expiring
 }
 
@@ -44,14 +44,18 @@ func New(c clock.Clock) *Catalog {
 	return &Catalog{clock: c, answers: cache.NewExpiringWithClock(c), limits: cache.NewExpiringWithClock(c)}
 }
 
-// A caller is a registry host and the digest of the credentials for it, which is the unit to which registries apply rate limits.
+// A caller holds a registry host and the digest of the credentials for that host. Registries apply rate limits to each such pair
+// separately.
 type caller struct {
 	host        string
 	credentials [sha256.Size]byte
 }
 
-// A lookupKey is the cache key of a lookup. It requests a tag's digest, or all tags if tag is empty. If tag is a digest, it requests the
-// compatibility of that chart.
+// A lookupKey is the cache key of a lookup. The field tag selects the type of lookup:
+//
+//   - If tag is empty, the lookup lists all tags.
+//   - If tag is a tag, the lookup resolves it to a digest.
+//   - If tag is a digest, the lookup checks whether that chart is compatible.
 type lookupKey struct {
 	caller
 	repository, tag string
@@ -152,7 +156,7 @@ func (r *Reader) endsAt(t time.Time) {
 	}
 }
 
-// entryFor returns the cache entry for a question, creating it if necessary. Entries that are no longer read expire.
+// entryFor returns the cache entry for a lookup, creating it if necessary. Entries that are no longer read expire.
 func (c *Catalog) entryFor(q lookupKey) *cacheEntry {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -18,12 +18,12 @@ import (
 	"github.com/steading-dev/steading/providers/internal/window"
 )
 
-// Facts are the inputs of a decision other than the Updater itself.
+// Facts holds the inputs of a decision other than the Updater itself.
 type Facts struct {
 	Now time.Time
-	// Offers are the registries' results, by target name. A target without a repository has none.
+	// Offers holds the registries' results, keyed by target name. A target without a repository has no entry.
 	Offers map[string]Offer
-	// Backups is whether the platform can export the environment.
+	// Backups is true if the platform can export a backup of the environment.
 	Backups bool
 	// Transfer is the progress of the export or restore for the attempt's current step.
 	Transfer Transfer
@@ -33,17 +33,17 @@ type Facts struct {
 type Offer struct {
 	// Digest is the digest that the running version's tag currently resolves to.
 	Digest string
-	// Newest is the newest build in the range, which may be the running build.
+	// Newest is the newest build within update.range. It may be the running build.
 	Newest steading.Build
 	// Problem is the reason why the other fields could not be determined.
 	Problem string
 }
 
-// A Transfer is an export or a restore.
+// A Transfer holds the progress of an export or a restore.
 type Transfer struct {
 	State   TransferState
 	Message string
-	// Safety names the export that contains the data which a restore replaced.
+	// Safety is the name of the export that preserves the data that a restore replaced.
 	Safety string
 }
 
@@ -59,7 +59,8 @@ const (
 	NoData
 )
 
-// Next returns an Updater's next status, and the time at which the status may change even if the facts do not. That time may be zero.
+// Next returns an Updater's next status, and the time at which the status may change even if f does not. That time is zero if no such
+// change is due.
 func Next(p v1alpha1.UpdaterParameters, before v1alpha1.UpdaterObservation, f Facts) (v1alpha1.UpdaterObservation, time.Time) {
 	d := &decision{p: p, st: *before.DeepCopy(), Facts: f}
 	if r := p.Report; r != nil && r.Step == before.StepID() {
@@ -82,7 +83,7 @@ type decision struct {
 	Facts
 	p  v1alpha1.UpdaterParameters
 	st v1alpha1.UpdaterObservation
-	// report is the report on the attempt's step before this decision, or the zero value.
+	// report is the composition function's report on the step that the attempt was in before this decision, or the zero value.
 	report v1alpha1.UpdateReport
 	again  time.Time
 }
@@ -99,8 +100,9 @@ func (d *decision) reached(t time.Time) bool {
 	return !t.After(d.Now)
 }
 
-// takeOffers maintains a part in the status for each target, and records the available builds. The claim takes precedence: if it specifies
-// a different version, the part is reset, and an attempt on it is canceled unless the attempt is being reverted.
+// takeOffers maintains an entry in the status's list of parts for each target, and records the available builds there. The Environment's
+// spec takes precedence: if it now specifies a different version, the target's entry is reset. An update attempt on that target is then
+// canceled, unless the attempt is being reverted.
 func (d *decision) takeOffers() {
 	var parts []v1alpha1.UpdatedPart
 	attempted := false
@@ -143,12 +145,13 @@ func (d *decision) takeOffer(t v1alpha1.UpdateTarget, part *v1alpha1.UpdatedPart
 	}
 }
 
-// Requests reports whether there is an unhandled update request. Handling it requires offers that are newer than the request.
+// Requests reports whether there is an unhandled update request. To handle the request, the caller must supply registry results that are
+// newer than the request.
 func Requests(p v1alpha1.UpdaterParameters, st v1alpha1.UpdaterObservation) bool {
 	return p.Request != "" && p.Request != st.Request
 }
 
-// attempts reports whether the attempt is on this target.
+// attempts reports whether the current update attempt is for the target t.
 func (d *decision) attempts(t v1alpha1.UpdateTarget) bool {
 	return d.st.Attempt != nil && d.st.Attempt.Name() == t.Name()
 }
@@ -175,7 +178,7 @@ func (d *decision) due(t v1alpha1.UpdateTarget) (until time.Time, _ bool) {
 		return time.Time{}, false
 	case part.Requested:
 		return time.Time{}, true
-	case d.Offers[t.Name()].Problem != "": // The pull would fail too, and the build would be blamed.
+	case d.Offers[t.Name()].Problem != "": // Wait for the registry: the pull would fail too, and the build would be marked as failed.
 		return time.Time{}, false
 	case t.Policy.Window == nil:
 		return time.Time{}, t.Policy.When == steading.UpdateImmediately

@@ -139,7 +139,7 @@ func TestAFailedUpdateGoesBackWithItsDataAndIsNotTriedAgain(t *testing.T) {
 
 func TestOnlyWhatWasTouchedIsRestored(t *testing.T) {
 	newWorld(t, steading.UpdateImmediately).trying().report(v1alpha1.OutcomeRefused).want("", old).says(steading.UpdateFailed, "was refused")
-	// The cluster sends no reports.
+	// Without reports on the new build, the attempt stays in step Trying.
 	newWorld(t, steading.UpdateImmediately).trying().after(48*time.Hour).want(v1alpha1.StepTrying, newer)
 	w := newWorld(t, steading.UpdateImmediately).trying().report(v1alpha1.OutcomeFailing).after(timeout - time.Second)
 	w.report(v1alpha1.OutcomeServes).after(minReadyTime).want("", newer)

@@ -10,7 +10,8 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// Newest returns the highest version among the tags that is in the range. It returns current unless one is higher.
+// Newest returns the highest version among the tags that is in the range within. It returns current if no such version is higher than
+// current.
 func Newest(source v1alpha1.UpdateSource, current, within string, tags []string) (string, error) {
 	allowed, err := semver.NewConstraint(within)
 	if err != nil {
@@ -38,8 +39,8 @@ func Newest(source v1alpha1.UpdateSource, current, within string, tags []string)
 
 var imageTag = regexp.MustCompile(`^(v?)([0-9]+(?:\.[0-9]+){0,2})([-_.].*)?$`)
 
-// imageVersion splits a tag into its version and its format. Text after the numbers is a variant, as in 16.2-alpine, and a tag with fewer
-// numbers is a moving tag. Only tags of the same format therefore replace each other, as in Renovate.
+// imageVersion splits an image tag into its version and its format. Text after the numbers is a variant, as in 16.2-alpine. A tag with
+// fewer numbers is a moving tag. An update therefore replaces a tag only with a tag of the same format, as Renovate does.
 func imageVersion(tag string) (_ *semver.Version, form string) {
 	parts := imageTag.FindStringSubmatch(tag)
 	if parts == nil {
@@ -49,8 +50,9 @@ func imageVersion(tag string) (_ *semver.Version, form string) {
 	return v, fmt.Sprint(parts[1], strings.Count(parts[2], "."), parts[3])
 }
 
-// chartVersion parses a tag as Helm does, which replaces "+" with "_" in tags. All versions of a chart have the same format.
+// chartVersion parses a chart's tag as a version. Helm stores "+" as "_" in tags, so this is reversed first. The returned format is always
+// empty, because all versions of a chart have the same format.
 func chartVersion(tag string) (_ *semver.Version, form string) {
-	v, _ := semver.NewVersion(strings.ReplaceAll(tag, "_", "+")) // Nil for a signature's tag.
+	v, _ := semver.NewVersion(strings.ReplaceAll(tag, "_", "+")) // Nil if the tag is not a version, as with a signature.
 	return v, ""
 }

@@ -15,11 +15,11 @@ import (
 const (
 	// minReadyTime is how long a new build has to be ready, so that a build that crashes immediately is not accepted.
 	minReadyTime = 10 * time.Second
-	// minReadyTimeWithCheck replaces steady for a component or a service if a container has a readiness check, because the kubelet needs three
-	// probes to detect a failure.
+	// minReadyTimeWithCheck is used instead of minReadyTime for a component or a service if a container has a readiness check. It is longer
+	// because the kubelet needs three probes to detect a failure.
 	minReadyTimeWithCheck = 45 * time.Second
-	// timeout is how long a new build may be failing before it is reverted. A Release rolls back sooner, and saves the failed container's
-	// log.
+	// timeout is how long a new build may be failing before the update is reverted. The Release controller rolls a failing build back
+	// sooner than this, and saves the failed container's log.
 	timeout = 90 * time.Second
 	// exportAgain is how long after a failed export the update is due again.
 	exportAgain = time.Hour
@@ -31,8 +31,8 @@ func (d *decision) advance() {
 	if a == nil {
 		return
 	}
-	// While the attempt is being reverted, the claim may have dropped the target or left nothing to update. The failure is then not
-	// recorded.
+	// While the attempt is being reverted, the target may have been removed from the Environment, or may have no update available any more.
+	// Empty values are used then, so the failure is not recorded.
 	t, part := v1alpha1.UpdateTarget{}, &v1alpha1.UpdatedPart{}
 	if i := slices.IndexFunc(d.p.Targets, d.attempts); i >= 0 {
 		t = d.p.Targets[i]
@@ -62,8 +62,8 @@ type step struct {
 	part   *v1alpha1.UpdatedPart
 }
 
-// wait starts the update once the environment is healthy, since a failure could not be attributed to the update otherwise. A requested
-// update also starts if the environment is running but unhealthy, because the update may fix it.
+// wait starts the update once the environment is healthy, because a later failure could not be attributed to the update otherwise. An
+// explicitly requested update also starts if the environment is running but unhealthy, because the update may fix it.
 func (s step) wait() {
 	until, due := s.due(s.target)
 	runs := s.report.Outcome != "" && s.report.Outcome != v1alpha1.OutcomeStopped
@@ -95,8 +95,8 @@ func (s step) export() {
 	}
 }
 
-// try evaluates the reports on the new build. It has no deadline of its own: an environment that cannot be observed may well be serving,
-// and a restore would discard its new data.
+// try evaluates the reports on the new build. It never reverts an update just because no report arrives: an environment that cannot be
+// observed may well be serving, and a restore would discard its new data.
 func (s step) try() {
 	if s.report.Outcome != v1alpha1.OutcomeServes {
 		s.ServesSince = nil
@@ -132,8 +132,8 @@ func (s step) minReadyTime() time.Duration {
 	return minReadyTime
 }
 
-// timeout returns how long a new build may be failing. On a machine it is the readiness check's own timeout, because a machine reports the
-// check as failing from the start.
+// timeout returns how long a new build may be failing. On a machine, it returns the readiness check's own timeout, because a machine
+// reports the check as failing from the moment the container starts.
 func (s step) timeout() time.Duration {
 	if s.p.OnMachine && s.p.ReadyWithinSeconds > 0 {
 		return time.Duration(s.p.ReadyWithinSeconds) * time.Second
@@ -180,8 +180,8 @@ func (s step) fail(message string) {
 	s.part.Requested, s.st.Attempt = false, nil
 }
 
-// attemptMessage returns the status message for the attempt's current step. It omits a transfer's progress, because each change of the message runs
-// the composition.
+// attemptMessage returns the status message for the attempt's current step. It omits the progress of an export or restore, because each
+// change of the message runs the composition function again.
 func (d *decision) attemptMessage(part *v1alpha1.UpdatedPart) string {
 	switch a := d.st.Attempt; a.Step {
 	case v1alpha1.StepExporting:

@@ -34,7 +34,8 @@ func (r *Reconciler) listDays(ctx context.Context, namespace, tenant string, sin
 	return dayList{namespace, list.Items}, errors.Wrapf(err, "cannot list the usage days of tenant %s", tenant)
 }
 
-// completeUntil returns the time from which copies may be missing, which is since at the latest.
+// completeUntil returns the time from which the tenant's copies of its UsageDays may be missing. The result is never later than the
+// parameter since.
 func (s dayList) completeUntil(tenant types.UID, since time.Time) time.Time {
 	found := false
 	for i := range s.days {
@@ -51,8 +52,8 @@ func (s dayList) completeUntil(tenant types.UID, since time.Time) time.Time {
 	return since
 }
 
-// write creates the new UsageDays before it updates the existing ones. The previously newest day thus stays marked as the newest until all
-// later days exist, and the work resumes there after a crash.
+// write creates the new UsageDays before it updates the existing ones. The previously newest UsageDay therefore stays marked as the newest
+// until all later days exist. After a crash, the work resumes from that day.
 func (r *Reconciler) write(ctx context.Context, s dayList, days []v1alpha1.UsageDay) error {
 	var changed []*v1alpha1.UsageDay
 	for _, want := range days {

@@ -41,8 +41,9 @@ func (r *Reconciler) prune(ctx context.Context, s *sources) (reconcile.Result, e
 	return reconcile.Result{RequeueAfter: pruneEvery}, nil
 }
 
-// prunable returns the events before a time, oldest first. An existing environment retains its last Provisioned event, from which its
-// Deleted event is derived. It also retains the events of the same second, without which its usage would be counted differently.
+// prunable returns the events before a time that may be deleted, oldest first. It excludes the last Provisioned event of an existing
+// environment, because the environment's Deleted event is derived from it. It also excludes that environment's other events of the same
+// second, because deleting them would change how its usage is counted.
 func (s *sources) prunable(before time.Time) (old []*v1alpha1.UsageEvent) {
 	provisioned := map[types.UID]int64{}
 	for i := range s.events.Items {

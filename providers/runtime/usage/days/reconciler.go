@@ -18,22 +18,23 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// uncountedWindow is how long after its creation an event may still be uncounted, although a later day exists.
+// uncountedWindow is how long after its creation an event may still be uncounted, even if a UsageDay for a later day exists.
 const uncountedWindow = time.Hour
 
-// keepRunners is how long a runner's sample is retained. After a crash, provider-forgejo tries to create the sample again, and must find
-// that it already exists.
+// keepRunners is how long the usage sample of a CI runner is retained. After a crash, provider-forgejo tries to create the sample again,
+// and must find that it already exists.
 const keepRunners = time.Hour
 
-// A Reconciler maintains the UsageDays of all tenants that have had a given name.
+// A Reconciler maintains the UsageDays for one tenant name at a time. That includes the UsageDays of deleted tenants that had the same
+// name.
 type Reconciler struct {
 	Client client.Client
-	// Uncached reads UsageDays. A year of them would not fit into a cache, and only the most recent are needed.
+	// Uncached reads UsageDays. They are not cached, because a year of them would not fit into a cache and only the most recent are needed.
 	Uncached client.Reader
 	Clock    clock.PassiveClock
 }
 
-// sources are the objects from which a tenant's UsageDays are computed. They belong to the cache, and must not be changed.
+// sources holds the objects from which a tenant's UsageDays are computed. The objects belong to the cache, and must not be changed.
 type sources struct {
 	// tenant is nil if no Tenant currently has the name.
 	tenant  *steading.Tenant
@@ -80,7 +81,8 @@ func (r *Reconciler) deleteSamples(ctx context.Context, s *sources) (kept bool, 
 
 func (r *Reconciler) read(ctx context.Context, tenant string) (*sources, error) {
 	s, placements := &sources{living: map[types.UID]bool{}}, &v1alpha1.PlacementList{}
-	// List events before Placements: an environment's Placement exists before its first event.
+	// List events before Placements. An environment's Placement exists before its first event, so a listed event without a listed Placement
+	// means a deleted environment.
 	for _, list := range []client.ObjectList{&s.events, &s.samples, placements} {
 		err := r.Client.List(ctx, list, client.InNamespace(names.SystemNamespace), client.MatchingLabels{names.LabelTenant: tenant}, client.UnsafeDisableDeepCopy)
 		if err != nil {
@@ -133,7 +135,8 @@ func (r *Reconciler) count(ctx context.Context, tenant string, s *sources) error
 	return err
 }
 
-// uncountedSince returns the earliest time that may be missing from the days. A recovery creates events that are months old.
+// uncountedSince returns the earliest time whose usage may be missing from the UsageDays. That time can be far in the past, because a
+// recovery creates events whose times are months old.
 func (s *sources) uncountedSince(now time.Time) time.Time {
 	recently := now.Add(-uncountedWindow)
 	since := recently

@@ -191,7 +191,7 @@ func TestAnOldEventThatIsRestoredIsCounted(t *testing.T) {
 	w.want(t, 108, 0)
 }
 
-// The runner ran from 23:30 until 01:00.
+// A runner that ran from 23:30 until 01:00 must be counted exactly once, whichever write fails.
 func TestARunnerCountsOnceWhicheverWriteFails(t *testing.T) {
 	for failAt := 1; ; failAt++ {
 		w := newWorld(t, "")

@@ -23,7 +23,7 @@ import (
 // batchDelay is the delay for batching events, so that a tenant's environments that stop together cause few writes.
 const batchDelay = time.Second
 
-// Setup adds the controller to the manager. Its requests name a tenant, which need not exist any more.
+// Setup adds the controller to the manager. The name in a reconcile request is the name of a tenant, which need not exist any more.
 func Setup(mgr manager.Manager, o framework.Options) error {
 	r := &Reconciler{Client: mgr.GetClient(), Uncached: mgr.GetAPIReader(), Clock: o.Clock}
 	soon := handler.Funcs{CreateFunc: func(ctx context.Context, e event.CreateEvent, q workqueue.TypedRateLimitingInterface[reconcile.Request]) {
@@ -44,7 +44,7 @@ func (r *Reconciler) tenantsToPrune(ctx context.Context, changed client.Object) 
 		return nil
 	}
 	events := &v1alpha1.UsageEventList{}
-	_ = r.Client.List(ctx, events, client.InNamespace(names.SystemNamespace), client.UnsafeDisableDeepCopy) // The cache fails only when the manager stops.
+	_ = r.Client.List(ctx, events, client.InNamespace(names.SystemNamespace), client.UnsafeDisableDeepCopy) // Ignore the error: the cache fails only when the manager stops.
 	for i := range events.Items {
 		all = append(all, framework.ToTenant(ctx, &events.Items[i])...)
 	}

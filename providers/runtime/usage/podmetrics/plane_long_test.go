@@ -39,7 +39,8 @@ func must(t *testing.T, err error) {
 	}
 }
 
-// withMetrics starts a proxy for a real API server. It serves the metrics of acme-dev to that namespace's deployer, if status is 200.
+// withMetrics starts a proxy for a real API server. While the parameter status is 200, the proxy serves the pod metrics of acme-dev to that
+// namespace's deployer.
 func withMetrics(t *testing.T, admin client.Client, cfg *rest.Config, status *atomic.Int64) *rest.Config {
 	t.Helper()
 	target, err := url.Parse(cfg.Host)

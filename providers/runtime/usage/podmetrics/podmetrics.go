@@ -97,7 +97,7 @@ func (m meter) measureCluster(ctx context.Context, name string, wanted []usagesa
 	return figures, failure
 }
 
-// podMetrics is the part of the API's PodMetrics that is needed.
+// podMetrics holds the fields of the metrics API's PodMetrics that this package needs.
 type podMetrics struct {
 	metav1.ObjectMeta `json:"metadata"`
 

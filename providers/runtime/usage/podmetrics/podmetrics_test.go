@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// items are in the units of metrics-server.
+// items holds pod metrics in the units that metrics-server uses.
 const items = `[
   {"metadata": {"name": "app"}, "window": "15.003s", "containers": [
     {"name": "a", "usage": {"cpu": "249000001n", "memory": "1024Ki"}}, {"name": "b", "usage": {"cpu": "0", "memory": "1Mi"}}]},

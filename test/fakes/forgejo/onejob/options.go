@@ -17,7 +17,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// Version that the runner declares.
+// Version is the version that the runner declares.
 const Version = "v12.8.0-fake"
 
 // Intervals and limits of the real runner.
@@ -32,11 +32,11 @@ const (
 	maxReports   = 10
 )
 
-// Options of a runner.
+// Options configures a runner.
 type Options struct {
-	// URL of Forgejo.
+	// URL is the URL of the Forgejo server.
 	URL string
-	// UUID and Token of the registration.
+	// UUID and Token are the credentials of the runner's registration.
 	UUID, Token string
 	// Labels are in the format of the command line: name:host.
 	Labels []string
@@ -46,21 +46,21 @@ type Options struct {
 	Wait bool
 	// ConfigFile is the file that the command line names. The caller reads it, and calls [Options.Configure].
 	ConfigFile string
-	// Timeout after which the runner cancels a job that sleeps. 0: three hours.
+	// Timeout is the time after which the runner cancels a sleeping job. Default: three hours.
 	Timeout time.Duration
 	// FetchInterval is the time between two fetches. Default: [FetchInterval].
 	FetchInterval time.Duration
-	// ReportInterval between two reports on a task. 0: [ReportInterval].
+	// ReportInterval is the time between two reports on a task. Default: [ReportInterval].
 	ReportInterval time.Duration
 	// RetryDelay is the delay before the final report is retried. It doubles each time. Default: [RetryDelay].
 	RetryDelay time.Duration
-	// MaxRetryDelay limits that delay. Zero means no limit.
+	// MaxRetryDelay limits the doubling of RetryDelay. Zero means no limit.
 	MaxRetryDelay time.Duration
 	// MaxReports is the total number of attempts to send the final report. Default: ten.
 	MaxReports int
 	// Clock measures intervals and sleeps. Default: the real clock.
 	Clock clock.WithTicker
-	// Log of the runner itself. Nil: none.
+	// Log receives the runner's own log. It may be nil.
 	Log io.Writer
 	// Stop is the equivalent of SIGTERM. When it is closed, polling ends successfully, and a running task ends as failed. It may be nil.
 	Stop <-chan struct{}
@@ -126,7 +126,8 @@ func (o *Options) valid() ([]string, error) {
 	return names, nil
 }
 
-// label parses a label of the form name:host. The real runner requires a docker socket for all other types except lxc.
+// label parses a label of the form name:host. It accepts no other label type, because the real runner requires a docker socket for all
+// other types except lxc.
 func label(l string) (string, error) {
 	l, _, _ = strings.Cut(l, "?")
 	name, schema, _ := strings.Cut(l, ":")

@@ -36,7 +36,7 @@ func ExitCode(err error) int {
 
 type runner struct {
 	Options
-	// key is the request key of the fetches, until one succeeds.
+	// key is the request key of the fetches. It stays the same until a fetch succeeds.
 	key string
 }
 
@@ -62,7 +62,7 @@ func Run(ctx context.Context, o Options) error {
 	}
 }
 
-// poll for a task.
+// poll fetches until it gets a task.
 func (r *runner) poll(ctx context.Context) (*wire.Task, error) {
 	for {
 		t, err := r.fetch(ctx)
@@ -102,5 +102,5 @@ func (r *runner) fetch(ctx context.Context) (*wire.Task, error) {
 }
 
 func (r *runner) say(format string, args ...any) {
-	_, _ = fmt.Fprintf(r.Log, format+"\n", args...) // A log that cannot be written is no reason to stop.
+	_, _ = fmt.Fprintf(r.Log, format+"\n", args...) // A failure to log must not stop the runner.
 }

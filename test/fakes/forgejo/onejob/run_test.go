@@ -262,7 +262,7 @@ func TestSilentRunnersDoNotReport(t *testing.T) {
 	select {
 	case err := <-done:
 		t.Fatalf("ended with %v", err)
-	case <-time.After(20 * time.Millisecond): // Twenty reports would have been made.
+	case <-time.After(20 * time.Millisecond): // Long enough for twenty reports.
 	}
 	if n := w.Calls()[forgejo.RouteUpdateTask]; n != 0 {
 		t.Errorf("reported %d times", n)

@@ -23,7 +23,7 @@ type payload struct {
 	sleep time.Duration
 }
 
-// Results of a payload.
+// The values of a payload's result.
 const (
 	success = "success"
 	failure = "failure"
@@ -92,7 +92,7 @@ func (r *runner) run(ctx context.Context, t *wire.Task) error {
 			if p.Result == silent {
 				continue
 			}
-			// A deleted runner is not notified: it only gets errors, and retries.
+			// Continue after an error. A deleted runner is not notified: it only gets errors, and retries.
 			told, err := rep.update(ctx, wire.Unspecified)
 			if err != nil {
 				r.say("failed to report: %v", err)
@@ -148,8 +148,8 @@ func (r *report) update(ctx context.Context, result wire.Result) (wire.Result, e
 	return res.State.Result, err
 }
 
-// finish sends the rest of the log and then the result, retrying both until the server accepts them. Whether it does has no effect on how
-// the runner exits.
+// finish sends the rest of the log and then the result, retrying both until the server accepts them. The runner's exit code does not depend
+// on whether the server accepted them.
 func (r *report) finish(ctx context.Context, result wire.Result) error {
 	delay := r.RetryDelay
 	for n := 1; ; n++ {

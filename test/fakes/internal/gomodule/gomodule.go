@@ -1,4 +1,4 @@
-// Package gomodule reads Go modules of other projects from Go's module cache, pinned and without requiring them.
+// Package gomodule reads pinned Go modules of other projects from Go's module cache, without adding them to go.mod.
 package gomodule
 
 import (
@@ -11,11 +11,11 @@ import (
 	"os/exec"
 )
 
-// A Module of another project.
+// A Module identifies a pinned Go module of another project.
 type Module struct {
-	// Path and version, as path@version.
+	// Path is the module's path@version.
 	Path string
-	// Sum is its checksum, as go.sum has it.
+	// Sum is the module's checksum, in the format of go.sum.
 	Sum string
 }
 

@@ -54,7 +54,7 @@ func runJob(ctx context.Context, what string, enqueue func(*systemd.Conn, chan<-
 	}
 }
 
-// properties of a unit, with the names and types of org.freedesktop.systemd1(5).
+// properties holds the properties of a systemd unit, with the names and types of org.freedesktop.systemd1(5).
 type properties map[string]any
 
 func (p properties) list() []systemd.Property {

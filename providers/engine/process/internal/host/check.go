@@ -19,7 +19,7 @@ import (
 var (
 	volumeName = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9_.-]*$`)
 	hugeNumber = regexp.MustCompile(`\d{5}`)
-	// The sandbox's own mounts would cover these.
+	// reservedPath matches the mount targets that are not allowed, because the sandbox's own mounts would hide them.
 	reservedPath = regexp.MustCompile(`^/($|(dev|proc|sys)($|/))`)
 )
 
@@ -47,8 +47,8 @@ func check(w *store.Workload, files ...engine.File) error {
 	return nil
 }
 
-// checkRoot rejects a workload that exists on the machine under another root directory. Under this root, it would start again with empty
-// volumes.
+// checkRoot returns an error if a workload already exists on the machine under another root directory. Otherwise it would be created again
+// under the current root, with empty volumes.
 func checkRoot(w *store.Workload) error {
 	if !store.Exists(w.Path("")) && (w.Active() || store.Exists(w.MetaCopy())) {
 		return fmt.Errorf("%w: the workload has its files below another root than %s: set spec.process.root of the provider config back", engine.ErrConflict, w.Root)
@@ -104,7 +104,7 @@ func checkLimits(l engine.Limits) error {
 	if !isNumberList(l.CPUSet) || !isNumberList(l.MemoryNodes) {
 		return invalid("write CPUs and memory nodes as in 0-2,5")
 	}
-	for device := range l.IO { // systemd would only log a missing device.
+	for device := range l.IO { // Check here, because systemd would only log a missing device.
 		if file, err := os.Stat(device); err != nil || file.Mode().Type() != fs.ModeDevice {
 			return invalid("the machine has no disk %s: lsblk --nodeps --paths lists its disks", device)
 		}
@@ -113,7 +113,7 @@ func checkLimits(l engine.Limits) error {
 }
 
 func isNumberList(list string) bool {
-	if hugeNumber.MatchString(list) { // The parser expands ranges.
+	if hugeNumber.MatchString(list) { // Reject huge numbers, because the parser expands ranges.
 		return false
 	}
 	_, err := cpuset.Parse(list)

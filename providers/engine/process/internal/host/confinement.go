@@ -6,12 +6,12 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// confinement returns the unit properties that restrict every unprivileged workload.
+// confinement returns the systemd unit properties that restrict every unprivileged workload.
 func confinement() properties {
 	return properties{
 		"DevicePolicy": "closed",
 		"DeviceAllow":  []struct{ Path, Access string }{{"/dev/net/tun", "rw"}},
-		// This is an allow list. It excludes user namespaces.
+		// RestrictNamespaces lists the namespace types that are allowed. User namespaces are not among them.
 		"RestrictNamespaces":      uint64(unix.CLONE_NEWCGROUP | unix.CLONE_NEWIPC | unix.CLONE_NEWNET | unix.CLONE_NEWNS | unix.CLONE_NEWPID | unix.CLONE_NEWUTS),
 		"RestrictAddressFamilies": filter{Allow: true, Names: []string{"AF_UNIX", "AF_INET", "AF_INET6", "AF_NETLINK", "AF_PACKET"}},
 		"SystemCallArchitectures": []string{"native"},
@@ -20,7 +20,7 @@ func confinement() properties {
 			"@keyring", "@module", "@obsolete", "@raw-io", "@reboot", "@swap",
 			"bpf", "io_uring_setup", "open_by_handle_at", "perf_event_open", "syslog", "userfaultfd",
 		}},
-		// The metadata services of clouds.
+		// Block access to the metadata services of cloud providers.
 		"IPAddressDeny": []network{
 			networkOf("169.254.0.0/16"), networkOf("fe80::/10"), networkOf("fd00:ec2::254/128"), networkOf("100.100.100.200/32"), networkOf("168.63.129.16/32"),
 		},

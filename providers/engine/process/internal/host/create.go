@@ -37,7 +37,7 @@ func create(ctx context.Context, w *store.Workload) error {
 }
 
 func createFiles(ctx context.Context, w *store.Workload) error {
-	unlock, err := w.Root.LockImages(ctx) // The lock is held until the record marks the image as in use.
+	unlock, err := w.Root.LockImages(ctx) // Hold the lock until the workload's record marks the image as in use.
 	if err != nil {
 		return err
 	}

@@ -62,7 +62,7 @@ func binds(w *store.Workload) []engine.Bind {
 func writeNetworkFiles(w *store.Workload) error {
 	hosts := fmt.Appendf(nil, "127.0.0.1 localhost\n::1 localhost\n%s %s\n", supervisor.Address, w.Hostname())
 	resolvers := []byte("nameserver " + supervisor.Resolver + "\n")
-	if !w.OwnNetwork() { // A host need not have these files.
+	if !w.OwnNetwork() { // Ignore errors: the host may not have these files.
 		hosts, _ = os.ReadFile("/etc/hosts")
 		resolvers, _ = os.ReadFile("/etc/resolv.conf")
 	}
@@ -78,7 +78,8 @@ func writeNetworkFiles(w *store.Workload) error {
 // pathOf returns a path for an open directory that stays valid even after it is unmounted.
 func pathOf(folder *os.File) string { return fmt.Sprintf("/proc/self/fd/%d", folder.Fd()) }
 
-// withFiles calls f with the workload's root. It holds no lock meanwhile, so that a slow copy cannot hold up Stop.
+// withFiles calls f with the path of the workload's root file system. It does not hold the workload's lock while f runs, so that a slow
+// copy cannot block Stop.
 func withFiles(ctx context.Context, w *store.Workload, f func(root string) error) error {
 	var root *os.File
 	err := locked(ctx, w.Root, w.ID, func(w *store.Workload) (err error) {

@@ -161,7 +161,8 @@ func removeImages(ctx context.Context, root store.Root, choose func(x store.Inde
 	return errors.Join(root.UpdateImages(ctx, func(x store.Index) error { return discardUnlisted(root, x) }), deletePartial(ctx, root))
 }
 
-// discardUnlisted moves the image directories that are not in the index to the partial directory. Deleting them here would block Create.
+// discardUnlisted moves the image directories that are not in the index to the "partial" directory, to be deleted later. Deleting them
+// here, while the index is locked, would block Create.
 func discardUnlisted(root store.Root, x store.Index) error {
 	listed := map[string]bool{}
 	for id := range x {

@@ -17,7 +17,7 @@ func inspect(root store.Root, ref engine.Ref) (engine.Workload, error) {
 	w, err := root.Workload(store.IDOf(ref))
 	if err == nil {
 		o, err := observe(w)
-		if o.State == engine.Stopped && lacksVolume(w) { // A start would mount an empty folder.
+		if o.State == engine.Stopped && lacksVolume(w) { // Report it as incomplete: a start would mount an empty directory.
 			return remains(w), err
 		}
 		return o, err
@@ -39,7 +39,7 @@ func lacksVolume(w *store.Workload) bool {
 // remains returns an incomplete workload with its remaining volumes.
 func remains(w *store.Workload) engine.Workload {
 	left := engine.Workload{State: engine.Incomplete, Volumes: map[string]string{}}
-	entries, _ := os.ReadDir(w.Volume("")) // Without the folder there are none.
+	entries, _ := os.ReadDir(w.Volume("")) // A missing directory means that there are no volumes.
 	for _, e := range entries {
 		left.Volumes[e.Name()] = ""
 	}

@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine/process/internal/wire"
 )
 
-// stopMargin is how long a supervisor may take beyond the grace period, before systemd terminates it.
+// stopMargin is how long a workload's supervisor may take to exit after the grace period, before its systemd unit is stopped.
 const stopMargin = 10 * time.Second
 
 func start(ctx context.Context, w *store.Workload) error {
@@ -47,7 +47,8 @@ func start(ctx context.Context, w *store.Workload) error {
 	})
 }
 
-// stop stops a workload. The supervisor times the grace period, so that it expires even if the provider has disconnected.
+// stop stops a workload. The workload's supervisor enforces the grace period, so that the workload is killed in time even if the provider
+// has disconnected.
 func stop(ctx context.Context, w *store.Workload, grace time.Duration) error {
 	if err := thaw(w); err != nil {
 		return err
@@ -67,8 +68,8 @@ func setRestart(w *store.Workload, restart bool) error {
 	return os.WriteFile(w.LastRunMark(), nil, 0o600)
 }
 
-// suspend freezes a workload by writing to the cgroup freezer directly. After systemctl freeze, some versions cannot stop or restart the
-// unit (systemd issue 37569).
+// suspend freezes a workload by writing to the cgroup freezer directly. It avoids systemctl freeze, after which some versions of systemd
+// cannot stop or restart the unit (systemd issue 37569).
 func suspend(ctx context.Context, w *store.Workload) error {
 	if err := require(w, "the workload does not run", engine.Running, engine.Suspended); err != nil {
 		return err

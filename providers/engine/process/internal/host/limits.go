@@ -13,7 +13,8 @@ import (
 	"github.com/steading-dev/steading/providers/engine/process/internal/store"
 )
 
-// limitsOf returns all limit properties, including empty ones, because an empty property clears an earlier value.
+// limitsOf returns the systemd properties for all of a workload's limits. It includes the limits that are not set, because their empty
+// values clear earlier values.
 func limitsOf(w *store.Workload) []systemd.Property {
 	l := w.Limits
 	all := properties{
@@ -29,7 +30,7 @@ func limitsOf(w *store.Workload) []systemd.Property {
 	return all
 }
 
-// A throttle is systemd's rate for one device.
+// A throttle is the rate limit of one device, in the format of systemd's IO properties.
 type throttle struct {
 	Device string
 	Rate   uint64
@@ -51,8 +52,8 @@ func throttlesOf(io map[string]engine.Rates) []systemd.Property {
 	}.list()
 }
 
-// reserveAbove sets the memory reservation of each ancestor slice to the sum of the reservations below it, because the kernel caps a
-// cgroup's protection at its parent's.
+// reserveAbove sets the memory reservation of each slice above a workload to the sum of the reservations below that slice. This is needed
+// because the kernel caps a cgroup's memory protection at its parent's.
 func reserveAbove(ctx context.Context, conn *systemd.Conn, w *store.Workload) error {
 	if w.Limits.MemoryReservation == 0 {
 		return nil

@@ -20,7 +20,7 @@ func logs(ctx context.Context, w *store.Workload, o engine.LogOptions, stream *w
 			return err
 		}
 	}
-	// Frames are buffered together, which keeps the order of the two streams.
+	// Buffer the stdout and stderr frames in one buffer, which preserves their order.
 	buffer := bufio.NewWriterSize(stream.Out, wire.Chunk)
 	buffered := &wire.Stream{Out: buffer}
 	late := func(t time.Time) bool { return !o.Until.IsZero() && t.After(o.Until) }

@@ -60,7 +60,8 @@ func preflight(ctx context.Context, root store.Root, systemd int) (missing []str
 	return missing
 }
 
-// tryOverlay mounts a test overlay, because there is no list of the file systems that support overlays.
+// tryOverlay checks that the file system at root supports overlays, by mounting a test overlay. There is no list of supported file systems
+// to check against.
 func tryOverlay(ctx context.Context, root store.Root) (err error) {
 	unlock, err := root.Lock(ctx, "trial")
 	if err != nil {

@@ -99,7 +99,7 @@ func change(ctx context.Context, w *store.Workload, r wire.Request) error {
 	}
 }
 
-// access handles the calls that may take a long time, and therefore hold no lock.
+// access handles the requests that may take a long time, such as logs, exec and copies. It does not hold the workload's lock for them.
 func access(ctx context.Context, root store.Root, r wire.Request, stream *wire.Stream) (any, error) {
 	w, err := root.Workload(r.ID)
 	if err != nil {
@@ -141,7 +141,7 @@ func locked(ctx context.Context, root store.Root, id string, f func(*store.Workl
 	return f(w)
 }
 
-// A session is a listener with one connection.
+// A session is a net.Listener that yields one connection: the standard input and output of the SSH session.
 type session struct {
 	conns   chan net.Conn
 	closing sync.Once

@@ -40,10 +40,10 @@ func startUnit(ctx context.Context, w *store.Workload) error {
 		"TasksMax":                 infinity,
 		"LimitNOFILE":              openFiles,
 		"LimitNOFILESoft":          openFiles,
-		// The supervisor counts against the workload's limits.
+		// Keep the supervisor's resource usage low, because it counts against the workload's limits.
 		"Environment": []string{"GOMAXPROCS=1", "GOGC=50"},
-		// A command that executes /proc/self/exe must get no way to overwrite the shim. This also gives the unit a mount
-		// namespace, without which the sandbox of slirp4netns would unmount the machine's filesystems.
+		// Make the shim read-only, so that a command that executes /proc/self/exe cannot overwrite it. This setting also gives the unit its
+		// own mount namespace. Without one, the sandbox of slirp4netns would unmount the machine's file systems.
 		"ReadOnlyPaths": []string{shim},
 	}
 	if !w.Spec.Once {
@@ -60,7 +60,7 @@ func startUnit(ctx context.Context, w *store.Workload) error {
 
 func stopUnit(ctx context.Context, w *store.Workload) error {
 	if w.Active() {
-		// systemd reports an error for a unit that has just exited.
+		// Ignore the error if the unit is no longer active: systemd reports an error for a unit that has just exited.
 		if err := stopByName(ctx, w.Unit()); err != nil && w.Active() {
 			return err
 		}
@@ -74,7 +74,8 @@ func stopByName(ctx context.Context, unit string) error {
 	})
 }
 
-// startSlice creates a transient slice, which systemd loads once and from one file. If the slice exists, only its limits are updated.
+// startSlice creates the workload's slice. The slice is transient, so that systemd loads it only once and from one file. If the slice
+// exists, only its limits are updated.
 func startSlice(ctx context.Context, w *store.Workload) error {
 	if store.Exists(w.Cgroup()) || store.Exists(dropIns(w)) {
 		return limitSlice(ctx, w)
@@ -83,7 +84,7 @@ func startSlice(ctx context.Context, w *store.Workload) error {
 	if err != nil {
 		return err
 	}
-	// The service's job waits for this one.
+	// Do not wait for this job: the job that starts the workload's service waits for it.
 	if _, err := conn.StartTransientUnitContext(ctx, w.Slice(), "fail", limitsOf(w), nil); err != nil {
 		return fmt.Errorf("cannot start %s: %w", w.Slice(), err)
 	}
@@ -110,6 +111,6 @@ func removeSlice(ctx context.Context, w *store.Workload) error {
 			return err
 		}
 	}
-	// systemctl revert would reload all units of the machine.
+	// Delete the drop-ins directly, because systemctl revert would reload all units of the machine.
 	return os.RemoveAll(dropIns(w))
 }

@@ -14,8 +14,8 @@ import (
 	"github.com/steading-dev/steading/providers/engine/process/internal/wire"
 )
 
-// watch reports changes without polling. It watches a workload's runtime directory and unit file for changes of its unit, and its
-// meta record for Create and Remove.
+// watch reports changes of workloads without polling. It watches each workload's runtime directory and unit file to detect changes of its
+// systemd unit, and its meta file to detect Create and Remove.
 func watch(ctx context.Context, root store.Root, stream *wire.Stream) error {
 	watcher, err := fsnotify.NewWatcher()
 	if err != nil {

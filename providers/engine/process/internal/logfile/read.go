@@ -26,7 +26,7 @@ type Reader struct {
 	offset int64
 }
 
-// Tail skips all but the last lines.
+// Tail advances the reader so that only the given number of lines remain to be read.
 func (r *Reader) Tail(lines int) error {
 	starts, inLine := []Reader{}, false
 	err := r.Each(func(record Record) error {

@@ -1,8 +1,8 @@
-// Package logfile stores a workload's output byte for byte. The journal is unsuitable, because it merges the streams, trims lines and drops
-// bursts.
+// Package logfile stores a workload's output byte for byte. The systemd journal is unsuitable for this, because it merges stdout and
+// stderr, trims lines and drops bursts.
 //
-// A log is a directory of numbered files. Each line is "nanoseconds stream tag text": the stream is 1 or 2, and the tag is F if a newline
-// followed the text, else P.
+// A log is a directory of numbered files. Each line has the format "nanoseconds stream tag text". The stream is 1 for stdout or 2 for
+// stderr. The tag is F if a newline followed the text, and otherwise P.
 package logfile
 
 import (
@@ -15,7 +15,7 @@ import (
 	"time"
 )
 
-// A Stream of output.
+// A Stream identifies stdout or stderr.
 type Stream byte
 
 // The two streams.
@@ -74,7 +74,7 @@ func (w *Writer) open() (err error) {
 	}
 	if w.size >= fileSize {
 		last, w.size = last+1, 0
-		_ = os.Remove(fileOf(w.Dir, last-files)) // A new log has no such file.
+		_ = os.Remove(fileOf(w.Dir, last-files)) // Ignore the error: a young log has no such file.
 	}
 	if w.file, err = os.OpenFile(fileOf(w.Dir, last), os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o600); err != nil {
 		return err
@@ -85,7 +85,7 @@ func (w *Writer) open() (err error) {
 
 func fileOf(dir string, number int) string { return filepath.Join(dir, strconv.Itoa(number)) }
 
-// numbers lists a log's files, the oldest first.
+// numbers returns the numbers of a log's files, oldest first.
 func numbers(dir string) []int {
 	entries, _ := os.ReadDir(dir) // A removed log is empty.
 	var all []int

@@ -34,7 +34,7 @@ func OpenRegular(name string) (engine.File, *os.File, error) {
 	if err != nil {
 		return engine.File{}, nil, err
 	}
-	info, err := content.Stat() // It may have been replaced.
+	info, err := content.Stat() // Check again: the file may have been replaced.
 	if err != nil || !info.Mode().IsRegular() {
 		return engine.File{}, nil, errors.Join(irregular, err, content.Close())
 	}

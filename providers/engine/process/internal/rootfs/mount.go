@@ -25,7 +25,7 @@ func Overlay(lower, dir string) error {
 
 // Unmount detaches all mounts at and below dir/merged. Once it succeeds, deleting dir cannot delete files in a bind mount.
 func Unmount(dir string) error {
-	_ = unix.Unmount(dir+"/merged", unix.MNT_DETACH) // If the mount remains, Rmdir fails below.
+	_ = unix.Unmount(dir+"/merged", unix.MNT_DETACH) // Ignore the error: if the mount remains, Rmdir fails below.
 	if err := unix.Rmdir(dir + "/merged"); err != nil && !errors.Is(err, unix.ENOENT) {
 		return fmt.Errorf("cannot unmount %s/merged: %w", dir, err)
 	}
@@ -57,7 +57,7 @@ func Attach(source *os.File, target string, readOnly bool) error {
 	if err == nil {
 		err = unix.MoveMount(int(source.Fd()), "", unix.AT_FDCWD, target, unix.MOVE_MOUNT_F_EMPTY_PATH|unix.MOVE_MOUNT_T_SYMLINKS)
 	}
-	if err == nil { // Otherwise mounts below it would propagate to the source.
+	if err == nil { // Make it private, or mounts below it propagate to the source.
 		err = unix.Mount("", target, "", unix.MS_PRIVATE, "")
 	}
 	if err == nil && readOnly {
@@ -83,6 +83,6 @@ func makeMountPoint(source *os.File, target string) error {
 	if info.IsDir() {
 		return MakeFolders(target)
 	}
-	_ = os.Remove(target) // Images often have a dangling symlink for resolv.conf.
+	_ = os.Remove(target) // Remove a dangling symlink, which images often have for resolv.conf.
 	return errors.Join(MakeFolders(path.Dir(target)), os.WriteFile(target, nil, 0o600))
 }

@@ -8,11 +8,12 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// The main thread cannot exit, so it must never change its root directory.
+// Keep the main goroutine on the main thread, so that Within never runs there. The main thread cannot exit, so a change of its root
+// directory would be permanent.
 func init() { runtime.LockOSThread() }
 
-// Within runs f on a thread whose root directory is root. The kernel then keeps every ".." and symlink inside, whatever a workload
-// renames meanwhile. Goroutines that f starts are not confined.
+// Within runs f on a thread whose root directory is root. The kernel then resolves every ".." and symlink inside root, even if a workload
+// renames files meanwhile. Goroutines that f starts are not confined.
 func Within(root string, f func() error) error {
 	done := make(chan error, 1)
 	go func() {

@@ -21,7 +21,7 @@ const (
 	capabilityRecord = "SCHILY.xattr." + capability
 )
 
-// Unpack applies a layer of an OCI image to root, and reads it to its end. Devices are left out.
+// Unpack applies a layer of an OCI image to root, and reads the layer until EOF. Device files are skipped.
 func Unpack(root string, layer io.Reader) error {
 	return Within(root, func() error {
 		archive, written := tar.NewReader(layer), map[string]bool{"/": true}
@@ -97,7 +97,7 @@ func create(name string, h *tar.Header, content io.Reader) (err error) {
 	if err != nil {
 		return err
 	}
-	// Chown clears setuid bits and capabilities, so it comes first.
+	// Call Chown first, because it clears setuid bits and capabilities.
 	err = errors.Join(os.Chown(name, h.Uid, h.Gid), os.Chmod(name, h.FileInfo().Mode()&^fs.ModeType), os.Chtimes(name, h.ModTime, h.ModTime))
 	if value, ok := h.PAXRecords[capabilityRecord]; ok && err == nil {
 		return unix.Setxattr(name, capability, []byte(value), 0)

@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-// capabilityNames are in the order of their numbers.
+// capabilityNames lists the Linux capabilities. The index of each name is the capability's number.
 var capabilityNames = strings.Fields(`CHOWN DAC_OVERRIDE DAC_READ_SEARCH FOWNER FSETID KILL SETGID SETUID SETPCAP LINUX_IMMUTABLE
 	NET_BIND_SERVICE NET_BROADCAST NET_ADMIN NET_RAW IPC_LOCK IPC_OWNER SYS_MODULE SYS_RAWIO SYS_CHROOT SYS_PTRACE SYS_PACCT SYS_ADMIN
 	SYS_BOOT SYS_NICE SYS_RESOURCE SYS_TIME SYS_TTY_CONFIG MKNOD LEASE AUDIT_WRITE AUDIT_CONTROL SETFCAP MAC_OVERRIDE MAC_ADMIN SYSLOG
@@ -64,7 +64,7 @@ func restrict(spec engine.Spec) error {
 			return fmt.Errorf("cannot drop capabilities: %w", err)
 		}
 	}
-	// Inheritable capabilities would get past the bounding set.
+	// Clear the inheritable capabilities, because they would bypass the bounding set.
 	header, sets := unix.CapUserHeader{Version: unix.LINUX_CAPABILITY_VERSION_3}, [2]unix.CapUserData{}
 	if err := unix.Capget(&header, &sets[0]); err != nil {
 		return err

@@ -68,7 +68,7 @@ func readTable(name string) string {
 		return ""
 	}
 	defer f.Close()                                    //nolint:errcheck // It was only read.
-	_ = f.SetReadDeadline(time.Now().Add(time.Second)) // It may be a link to a file in /proc that blocks.
+	_ = f.SetReadDeadline(time.Now().Add(time.Second)) // Set a deadline: it may be a symlink to a blocking file in /proc.
 	text, _ := io.ReadAll(io.LimitReader(f, 1<<20))
 	return string(text)
 }

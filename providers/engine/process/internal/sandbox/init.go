@@ -15,7 +15,7 @@ import (
 // Init is the first process of a sandbox. It execs the workload's command, or reports to [New] or [Sandbox.Release] why it cannot.
 func Init(w *store.Workload) error {
 	const descriptor = 3
-	runtime.LockOSThread() // Capabilities belong to a thread.
+	runtime.LockOSThread() // Capabilities are per thread, so stay on this one.
 	syscall.CloseOnExec(descriptor)
 	handshake := os.NewFile(descriptor, "handshake")
 	err := setUpAndExec(w, handshake)
@@ -25,7 +25,7 @@ func Init(w *store.Workload) error {
 
 func setUpAndExec(w *store.Workload, handshake *os.File) error {
 	if w.OwnNetwork() {
-		// Any user may listen on low ports, as with docker.
+		// Allow any user to listen on ports below 1024, as docker does.
 		err := os.WriteFile("/proc/sys/net/ipv4/ip_unprivileged_port_start", []byte("0"), 0o600)
 		if err := errors.Join(err, syscall.Sethostname([]byte(w.Hostname()))); err != nil {
 			return err

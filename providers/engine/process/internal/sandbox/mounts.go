@@ -16,7 +16,7 @@ import (
 
 const inert = unix.MS_NOSUID | unix.MS_NODEV | unix.MS_NOEXEC
 
-// The parts of /proc and /sys that would change or reveal the host.
+// Parts of /proc and /sys through which a workload could change or inspect the host. They are made read-only or hidden.
 var (
 	readOnly = []string{"/proc/bus", "/proc/fs", "/proc/irq", "/proc/sys", "/proc/sysrq-trigger"}
 	hidden   = []string{

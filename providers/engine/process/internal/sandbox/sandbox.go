@@ -1,5 +1,6 @@
-// Package sandbox runs a workload's processes in namespaces. A unit's RootDirectory is not sufficient: before version 257 systemd gives a
-// unit no PID namespace, it looks users up on the host, and it cannot add a command to a running unit.
+// Package sandbox runs a workload's processes in Linux namespaces. The RootDirectory setting of a systemd unit is not sufficient, for three
+// reasons. Before version 257, systemd gives a unit no PID namespace. It looks up users on the host. And it cannot add a command to a
+// running unit.
 package sandbox
 
 import (
@@ -29,7 +30,8 @@ type Sandbox struct {
 
 // New creates the namespaces and their first process, which waits for Release.
 func New(w *store.Workload, stdio [3]*os.File) (*Sandbox, error) {
-	// Between fork and exec, a command shares this process's memory and is already visible to the workload.
+	// Make this process non-dumpable, so that the workload cannot access its memory. Between fork and exec, a new command shares that
+	// memory and is already visible to the workload.
 	if err := unix.Prctl(unix.PR_SET_DUMPABLE, 0, 0, 0, 0); err != nil {
 		return nil, err
 	}
@@ -95,7 +97,8 @@ func join(pid int) error {
 	if err := unix.Unshare(unix.CLONE_FS); err != nil {
 		return err
 	}
-	// The unit's RestrictNamespaces requires an explicit type in each call. The mount namespace comes last, because it changes /proc.
+	// Pass the namespace type in each setns call, because the unit's RestrictNamespaces requires it. Join the mount namespace last, because
+	// that changes /proc.
 	types := []int{unix.CLONE_NEWIPC, unix.CLONE_NEWUTS, unix.CLONE_NEWNET, unix.CLONE_NEWPID, unix.CLONE_NEWNS}
 	for i, kind := range []string{"ipc", "uts", "net", "pid", "mnt"} {
 		fd, err := unix.Open(fmt.Sprintf("/proc/%d/ns/%s", pid, kind), unix.O_RDONLY|unix.O_CLOEXEC, 0)

@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-// lookUpUser resolves user or user:group in the text of /etc/passwd and /etc/group. A number needs no entry.
+// lookUpUser resolves user or user:group, given the content of /etc/passwd and /etc/group. A numeric ID does not need an entry there.
 func lookUpUser(spec, passwd, group string) (_ *syscall.Credential, home string, err error) {
 	uid, gid, _ := strings.Cut(spec, ":")
 	uid = cmp.Or(uid, "0")

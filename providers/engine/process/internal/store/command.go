@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine/process/internal/wire"
 )
 
-// RawFolder returns the directory in which a raw workload sees the files of its image.
+// RawFolder returns the directory in which a raw workload, which runs on the host's file system, finds the files of its image.
 func (w *Workload) RawFolder() string { return w.Runtime("files") }
 
 // Hostname returns the hostname of a workload that has its own network.
@@ -32,7 +32,7 @@ func (w *Workload) Main() wire.Command {
 	return w.Complete(wire.Command{Args: all, TTY: w.Spec.TTY})
 }
 
-// Complete fills in what a command inherits from the workload and its image.
+// Complete returns c with the environment variables, user and working directory that it inherits from the workload and its image.
 func (w *Workload) Complete(c wire.Command) wire.Command {
 	image := w.Image.Config
 	if w.Spec.Raw {

@@ -27,12 +27,12 @@ func (r Root) Images() (Index, error) {
 	return index, nil
 }
 
-// LockImages blocks changes to the index.
+// LockImages locks the image index, and blocks changes to it until unlock is called.
 func (r Root) LockImages(ctx context.Context) (unlock func(), err error) {
 	return r.Lock(ctx, "images")
 }
 
-// UpdateImages changes the index.
+// UpdateImages calls change with the image index while holding its lock, and then saves the index.
 func (r Root) UpdateImages(ctx context.Context, change func(Index) error) error {
 	unlock, err := r.LockImages(ctx)
 	if err != nil {
@@ -70,7 +70,7 @@ func (x Index) Find(name string) (*wire.Image, error) {
 	return nil, fmt.Errorf("image %s: %w", name, engine.ErrNotFound)
 }
 
-// Tag adds names and digests to the image with that ID. Other images lose these names.
+// Tag adds the names and digests of add to the image with the ID add.ID. It removes these names from all other images.
 func (x Index) Tag(add engine.Image) error {
 	image, err := x.Find(add.ID)
 	if err != nil {
@@ -81,7 +81,7 @@ func (x Index) Tag(add engine.Image) error {
 	return nil
 }
 
-// Untag removes names.
+// Untag removes the given names from all images.
 func (x Index) Untag(names ...string) {
 	for _, image := range x {
 		image.Names = slices.DeleteFunc(image.Names, func(n string) bool { return slices.Contains(names, n) })

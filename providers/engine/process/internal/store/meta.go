@@ -36,7 +36,8 @@ func (w *Workload) WriteMeta() error {
 	return errors.Join(replace(w.Path("meta.json"), text), replace(w.MetaCopy(), text))
 }
 
-// replace writes a file unless it already has that content. It does not sync, because the next start repairs the file after a crash.
+// replace atomically writes a file, unless it already has that content. It does not fsync, because the next start rewrites the file after a
+// crash.
 func replace(name string, text []byte) error {
 	if old, _ := os.ReadFile(name); bytes.Equal(old, text) { //nolint:gosec // The store builds the path.
 		return nil

@@ -23,13 +23,14 @@ const (
 // Killed is the exit code of a run whose exit was not recorded.
 const Killed = 137
 
-// Status is written by the supervisor while the unit is active, and by Start before that.
+// Status holds the state of a workload's current or last run. Start writes it first, and the supervisor updates it while the systemd unit
+// is active.
 type Status struct {
 	Phase     Phase     `json:"phase"`
 	StartedAt time.Time `json:"startedAt,omitzero"`
 	// Runs counts the runs since Start.
 	Runs int `json:"runs"`
-	// Backoff is the pause after the last run.
+	// Backoff is the delay between the last run and the next restart.
 	Backoff     time.Duration `json:"backoff,omitzero"`
 	ExitCode    int           `json:"exitCode"`
 	OutOfMemory bool          `json:"outOfMemory,omitzero"`

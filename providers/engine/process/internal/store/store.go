@@ -23,7 +23,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Folders that a reboot empties.
+// Directories below /run, whose content is lost at a reboot.
 const (
 	RuntimeFolder = "/run/steading"
 	UnitFolder    = "/run/systemd/transient"
@@ -68,7 +68,7 @@ func (r Root) Lock(ctx context.Context, name string) (unlock func(), err error) 
 	return func() { _ = f.Close() }, nil
 }
 
-// Poll waits for a condition that is cheap to read on the node.
+// Poll calls done until it returns true or an error. It polls at short intervals, so done must be cheap.
 func Poll(ctx context.Context, done func() (bool, error)) error {
 	for pause := time.Millisecond; ; pause = min(pause*3/2, 100*time.Millisecond) {
 		if ok, err := done(); ok || err != nil {

@@ -17,7 +17,8 @@ import (
 	"github.com/steading-dev/steading/providers/engine/process/internal/wire"
 )
 
-// IDOf returns a workload's id. The id is known before Create, so that a lost response leaks no workload.
+// IDOf returns a workload's ID. The ID is derived from the UID, so it is known before Create, and a lost response to Create does not leak a
+// workload.
 func IDOf(ref engine.Ref) string { return shortHash(ref.UID) }
 
 func shortHash(s string) string {
@@ -25,7 +26,7 @@ func shortHash(s string) string {
 	return hex.EncodeToString(sum[:16])
 }
 
-// A Workload is the record that Create writes last and Remove deletes first.
+// A Workload is the stored record of a workload. Create writes the record last, and Remove deletes it first.
 type Workload struct {
 	Root   Root          `json:"-"`
 	ID     string        `json:"-"`
@@ -83,8 +84,9 @@ func (w *Workload) Socket() string { return w.Runtime("control/socket") }
 // LastRunMark returns the path of a marker file that prevents a restart after the current run.
 func (w *Workload) LastRunMark() string { return w.Runtime("last-run") }
 
-// Active reports whether systemd runs the unit, or is about to restart it. It checks two files, because a stop between two runs leaves the
-// runtime directory behind, and the unit's file is removed with a short delay.
+// Active reports whether systemd is running the workload's unit, or is about to restart it. It checks both the runtime directory and the
+// unit file, because neither is reliable alone. A stop between two runs leaves the runtime directory behind, and the unit file is removed
+// with a short delay.
 func (w *Workload) Active() bool { return Exists(w.Runtime("")) && Exists(UnitFolder+"/"+w.Unit()) }
 
 // Announce notifies watchers that an active workload has changed.
@@ -108,7 +110,7 @@ func (w *Workload) group() string {
 	if len(name) > 63 || !plainName.MatchString(name) {
 		name = shortHash(name)
 	}
-	return "eru-" + strings.ReplaceAll(name, "-", "_") // A dash would nest slices.
+	return "eru-" + strings.ReplaceAll(name, "-", "_") // Replace dashes: systemd treats them as nesting.
 }
 
 // Event returns the value of a key in a cgroup file, such as frozen in cgroup.events. It returns "0" if the cgroup does not exist.
@@ -125,8 +127,8 @@ func (w *Workload) Event(file, key string) string {
 // OwnNetwork reports whether the workload gets a network namespace.
 func (w *Workload) OwnNetwork() bool { return !w.Spec.HostNetwork && !w.Spec.Raw }
 
-// NetworkFiles maps /etc/hosts and /etc/resolv.conf to their sources, unless the workload mounts its own. Only the sandbox mounts
-// them, because systemd loads several units for each mount that it sees.
+// NetworkFiles maps /etc/hosts and /etc/resolv.conf to their source files on the host, unless the workload mounts its own. They are mounted
+// only inside the sandbox, because systemd loads several units for each mount that is visible on the host.
 func (w *Workload) NetworkFiles() map[string]string {
 	if w.Spec.Raw {
 		return nil

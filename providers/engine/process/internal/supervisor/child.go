@@ -14,7 +14,8 @@ import (
 	"github.com/steading-dev/steading/providers/engine/process/internal/wire"
 )
 
-// A child is a command in the sandbox, with our ends of its pipes. A terminal is both stdin and stdout.
+// A child holds a command that runs in the sandbox, and the supervisor's ends of its pipes. With a terminal, stdin and stdout are the same
+// file.
 type child struct {
 	cmd                   *exec.Cmd
 	stdin, stdout, stderr *os.File
@@ -44,7 +45,7 @@ func (s *supervisor) spawn(c wire.Command) (*child, error) {
 	return p, err
 }
 
-// connect returns the command's stdin, stdout and stderr.
+// connect creates the command's pipes or terminal, and returns the command's ends for stdin, stdout and stderr.
 func (p *child) connect() (theirs [3]*os.File, err error) {
 	if p.terminal {
 		p.stdin, theirs[0], err = openTerminal()
@@ -86,7 +87,7 @@ func pump(to io.Writer, from *os.File) {
 		return
 	}
 	_ = control(from, func(fd int) error {
-		for left := 1 << 20; left > 0; { // No pipe holds more, and a daemon may write forever.
+		for left := 1 << 20; left > 0; { // Read at most a full pipe buffer: a daemon may write forever.
 			n, err := unix.Read(fd, buffer)
 			if n <= 0 {
 				return err
@@ -100,6 +101,6 @@ func pump(to io.Writer, from *os.File) {
 
 func closeAll(files ...*os.File) {
 	for _, f := range files {
-		_ = f.Close() // It may be nil, or closed already.
+		_ = f.Close() // Ignore the error: f may be nil, or already closed.
 	}
 }

@@ -35,7 +35,7 @@ func (s *supervisor) handle(conn net.Conn) {
 	switch r.Op {
 	case wire.Stop:
 		s.stops <- r.Grace
-		_, _ = io.Copy(io.Discard, conn) // The process's exit is the response.
+		_, _ = io.Copy(io.Discard, conn) // Never respond: the supervisor's exit closes the connection.
 	case wire.Attach:
 		if s.running() {
 			feed(s.main, stream)

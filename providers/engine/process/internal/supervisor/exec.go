@@ -57,7 +57,7 @@ func feed(p *child, stream *wire.Stream) {
 		case err != nil:
 			return
 		case kind == wire.Data:
-			_, _ = p.stdin.Write(payload) // A command need not read its input.
+			_, _ = p.stdin.Write(payload) // Ignore the error: a command need not read its input.
 		case kind == wire.End && p.terminal:
 			_, _ = io.WriteString(p.stdin, "\x04")
 		case kind == wire.End:

@@ -17,12 +17,12 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-// Every workload has its own private network, with the same addresses.
+// Every workload has its own private network. All of these networks use the same IP addresses.
 const (
 	subnet = "10.254.253.0/24"
-	// Address of the workload.
+	// Address is the workload's IP address in its private network.
 	Address = "10.254.253.100"
-	// Resolver forwards DNS queries to the host's resolver.
+	// Resolver is the IP address at which DNS queries are forwarded to the host's resolver.
 	Resolver = "10.254.253.3"
 )
 
@@ -84,7 +84,8 @@ func accept(l net.Listener, serve func(net.Conn)) {
 func (s *supervisor) forwardTo(ctx context.Context, port uint16) func(net.Conn) {
 	return func(outer net.Conn) {
 		var inner net.Conn
-		// Dialing a single address stays on the calling thread. It blocks only while the workload's listen backlog is full.
+		// Dial from the sandbox's thread. A dial to a single IP address stays on the calling thread, so it uses the workload's network
+		// namespace. It blocks that thread only while the workload's listen backlog is full.
 		err := s.sandbox.Inside(func() (err error) {
 			inner, err = (&net.Dialer{Timeout: 5 * time.Second}).DialContext(ctx, "tcp4", net.JoinHostPort(Address, strconv.Itoa(int(port))))
 			return err

@@ -12,7 +12,8 @@ import (
 // drainTimeout is how long to wait, after a process has exited, for a slow reader or for children that hold its output open.
 const drainTimeout = 2 * time.Second
 
-// output copies the main process's output to its log, and to the journal as long as that keeps up.
+// output copies the main process's output to the workload's log. It also copies the output to the systemd journal, but drops what the
+// journal is too slow to accept.
 type output struct {
 	log                 *logfile.Writer
 	journal             chan []byte

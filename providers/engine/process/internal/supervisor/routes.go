@@ -8,8 +8,9 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// blockHostAddresses blocks the workload's access to the host's IP addresses, and thereby to all published ports. It uses routes, because the unit's
-// IPAddressDeny would also block clients on the host.
+// blockHostAddresses blocks the workload's access to the host's IP addresses, and thereby to all published ports. It adds prohibit routes
+// in the workload's network namespace. The unit's IPAddressDeny is not used, because it would also block connections from clients on the
+// host.
 func (s *supervisor) blockHostAddresses() error {
 	addresses, err := net.InterfaceAddrs()
 	if err != nil {

@@ -26,11 +26,11 @@ import (
 )
 
 const (
-	// shutdownGrace applies when systemd stops the unit, as it does before a reboot.
+	// shutdownGrace is the workload's grace period when systemd stops the unit, as it does before a reboot.
 	shutdownGrace = 10 * time.Second
 	firstBackoff  = 100 * time.Millisecond
 	maxBackoff    = time.Minute
-	// A run of this length does not count as a crash loop.
+	// steadyAfter is the run time after which an exit does not count as a crash loop, and resets the backoff.
 	steadyAfter = 10 * time.Second
 )
 
@@ -42,7 +42,8 @@ type supervisor struct {
 	// started is closed once the command is running or has failed to start.
 	started chan struct{}
 	stops   chan time.Duration
-	// answering is read-locked by each command, so that the supervisor can wait for the last results before it exits.
+	// answering is read-locked while an Exec or WaitExec request is served, so that the supervisor can wait for the last results to be sent
+	// before it exits.
 	answering sync.RWMutex
 	execs     sync.Map // by ID: *execution
 
@@ -50,13 +51,13 @@ type supervisor struct {
 	status store.Status
 }
 
-// Run supervises one run. An error makes systemd start the next one.
+// Run supervises one run of a workload. If it returns an error, systemd starts the next run.
 func Run(ctx context.Context, w *store.Workload) error {
 	before, err := w.Status()
 	if err != nil {
 		return err
 	}
-	if w.Spec.Once && before.Phase != store.Starting { // The unit was restarted manually on the machine.
+	if w.Spec.Once && before.Phase != store.Starting { // Restarted by hand on the machine: do not run it again.
 		_, err := daemon.SdNotify(false, daemon.SdNotifyReady)
 		return err
 	}
@@ -68,7 +69,7 @@ func Run(ctx context.Context, w *store.Workload) error {
 	begun, kills := time.Now(), w.Event("memory.events", "oom_kill")
 	failure := s.start(ctx)
 	close(s.started)
-	if _, err := daemon.SdNotify(false, daemon.SdNotifyReady); err != nil { // The status reports a failed start.
+	if _, err := daemon.SdNotify(false, daemon.SdNotifyReady); err != nil { // Notify even after a failed start: the status reports that.
 		log.Printf("cannot notify systemd: %v", err)
 	}
 	code, stopped := cannotExecute, before.Runs == 0 // No restart after a failed first run: Start's caller decides.

@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-// openTerminal opens both ends of a new terminal. It avoids /dev/ptmx, which the workload can replace.
+// openTerminal opens both ends of a new pseudo-terminal. It uses /dev/pts/ptmx instead of /dev/ptmx, which the workload can replace.
 func openTerminal() (ours, theirs *os.File, err error) {
 	if ours, err = os.OpenFile("/dev/pts/ptmx", os.O_RDWR|unix.O_NOCTTY, 0); err != nil {
 		return nil, nil, err

@@ -10,8 +10,9 @@ import (
 // Greeting is the first line that the shim prints. It marks the end of any output from the user's login shell.
 const Greeting = "steading-shim is ready\n"
 
-// HTTP2 returns the HTTP/2 settings for both ends. Each call is an HTTP/2 stream within one SSH session, and can be canceled independently.
-// The connection's window is the sum of all stream windows, so that a stalled call blocks no other.
+// HTTP2 returns the HTTP/2 settings for the provider and the shim. Each call is an HTTP/2 stream within one SSH session, and can be
+// canceled independently. The connection's flow-control window is the sum of all stream windows, so that a stalled call does not block
+// other calls.
 func HTTP2() (*http.Protocols, *http.HTTP2Config) {
 	const calls, window = 1000, 1 << 20
 	protocols := &http.Protocols{}
@@ -22,7 +23,8 @@ func HTTP2() (*http.Protocols, *http.HTTP2Config) {
 	}
 }
 
-// Conn adapts a session's input and output to a net.Conn. It does not support deadlines, because HTTP/2 pings detect a dead peer.
+// Conn adapts an SSH session's input and output to a net.Conn. It does not support deadlines, which are not needed because HTTP/2 pings
+// detect a dead peer.
 func Conn(r io.Reader, w io.Writer, c io.Closer) net.Conn { return &conn{r, w, c} }
 
 type conn struct {

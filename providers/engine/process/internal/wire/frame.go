@@ -1,5 +1,5 @@
-// Package wire is the protocol between the provider and the shim on a node, and between the shim and a workload's supervisor.
-// Supervisors outlive upgrades, so frames and their JSON may only be extended.
+// Package wire defines the protocol between the provider and the shim on a node, and between the shim and a workload's supervisor. Running
+// supervisors are not replaced by an upgrade, so changes to frames and their JSON must be backward compatible.
 package wire
 
 import (
@@ -15,7 +15,8 @@ import (
 // A Kind is the type of a frame's payload.
 type Kind byte
 
-// A call is a Message with the request, any frames in both directions, and a Result.
+// Kinds of frames. A call starts with a Message frame that holds the request. Any number of frames in both directions follow, and a Result
+// frame ends the call.
 const (
 	Message Kind = iota // JSON
 	Data                // stdin, stdout, or part of a file
@@ -26,7 +27,7 @@ const (
 )
 
 const (
-	// maxFrame bounds what a node can make the provider allocate.
+	// maxFrame is the maximum payload size of a frame. It limits how much memory a node can make the provider allocate.
 	maxFrame = 8 << 20
 	// Chunk is the maximum payload size of a Data frame.
 	Chunk = 64 << 10
@@ -95,7 +96,7 @@ func (s *Stream) ReceiveJSON(value any) error {
 	return json.Unmarshal(payload, value)
 }
 
-// unexpected returns the error of a call that ended early.
+// unexpected returns the error for a frame of an unexpected kind. If the frame is an early Result with an error, it returns that error.
 func unexpected(kind Kind, payload []byte) error {
 	if kind == Result {
 		if err := decodeResult(payload, nil); err != nil {

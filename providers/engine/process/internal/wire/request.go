@@ -90,7 +90,7 @@ type Config struct {
 	Volumes    map[string]struct{} `json:"Volumes,omitempty"`
 }
 
-// A Blob describes content before it is sent.
+// A Blob holds the digest and size of content. It is sent before the content.
 type Blob struct {
 	Digest string `json:"digest"`
 	Size   int64  `json:"size"`

@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/test/fakes/forgejo"
 )
 
-// options may come from the environment, as in a container.
+// options holds the command's flags. They can also be set with environment variables, as in a container.
 type options struct {
 	Listen        string        `default:":3000" env:"FAKE_FORGEJO_LISTEN" help:"Address to serve."`
 	Version       string        `env:"FAKE_FORGEJO_VERSION" help:"Version to be."`

@@ -12,23 +12,24 @@ import (
 // Base is the path prefix of the procedures, relative to the server's URL.
 const Base = "/api/actions/runner.v1.RunnerService/"
 
-// Headers of every call but Register.
+// Headers of every call except Register.
 const (
 	HeaderUUID  = "X-Runner-Uuid"
 	HeaderToken = "X-Runner-Token"
-	// HeaderRequestKey stays the same until a fetch succeeds, so that a task is sent again if its response was lost.
+	// HeaderRequestKey is the header with the request key. The key stays the same until a fetch succeeds, so that the server sends a task
+	// again if its response was lost.
 	HeaderRequestKey = "X-Runner-Request-Key"
 )
 
-// Int64 is a number in a string, as protobuf has it in JSON.
+// Int64 is an integer that is encoded as a JSON string, as protobuf does.
 type Int64 int64
 
-// MarshalJSON writes a string.
+// MarshalJSON encodes the integer as a string.
 func (i Int64) MarshalJSON() ([]byte, error) {
 	return []byte(`"` + strconv.FormatInt(int64(i), 10) + `"`), nil
 }
 
-// UnmarshalJSON takes a string or a number.
+// UnmarshalJSON accepts a string or a number.
 func (i *Int64) UnmarshalJSON(raw []byte) error {
 	n, err := strconv.ParseInt(strings.Trim(string(raw), `"`), 10, 64)
 	if err != nil {
@@ -38,10 +39,10 @@ func (i *Int64) UnmarshalJSON(raw []byte) error {
 	return nil
 }
 
-// A Result of a task or a step.
+// A Result is the outcome of a task or a step.
 type Result string
 
-// The results.
+// The values of Result.
 const (
 	Unspecified Result = "RESULT_UNSPECIFIED"
 	Success     Result = "RESULT_SUCCESS"
@@ -50,10 +51,10 @@ const (
 	Skipped     Result = "RESULT_SKIPPED"
 )
 
-// Final reports whether it ends a task.
+// Final reports whether the result means that a task has finished.
 func (r Result) Final() bool { return r != "" && r != Unspecified }
 
-// An Error of a procedure.
+// An Error is the error response of a procedure.
 type Error struct {
 	Code    string `json:"code"`
 	Message string `json:"message"`
@@ -61,7 +62,7 @@ type Error struct {
 
 func (e *Error) Error() string { return e.Code + ": " + e.Message }
 
-// The codes of errors.
+// The values of Error.Code.
 const (
 	Unauthenticated = "unauthenticated"
 	Internal        = "internal"
@@ -90,12 +91,12 @@ type (
 		Labels    []string `json:"labels,omitempty"`
 		Ephemeral bool     `json:"ephemeral,omitempty"`
 	}
-	// FetchTaskRequest requests any task. The server skips the search if TasksVersion equals its own.
+	// FetchTaskRequest requests any task. The server skips the search if TasksVersion equals its own tasks version.
 	FetchTaskRequest struct {
 		TasksVersion Int64 `json:"tasksVersion,omitempty"`
 		TaskCapacity Int64 `json:"taskCapacity,omitempty"`
 	}
-	// FetchTaskResponse has a task, or none.
+	// FetchTaskResponse contains a task, or nil if there is none.
 	FetchTaskResponse struct {
 		Task         *Task `json:"task,omitempty"`
 		TasksVersion Int64 `json:"tasksVersion,omitempty"`
@@ -105,9 +106,9 @@ type (
 		TasksVersion Int64  `json:"tasksVersion,omitempty"`
 		Handle       string `json:"handle,omitempty"`
 	}
-	// FetchSingleTaskResponse has the task, or none.
+	// FetchSingleTaskResponse contains the requested task, or nil if it is not available.
 	FetchSingleTaskResponse = FetchTaskResponse
-	// Task to run.
+	// Task is an attempt of a job that the server assigns to a runner.
 	Task struct {
 		ID              Int64             `json:"id"`
 		WorkflowPayload []byte            `json:"workflowPayload,omitempty"`
@@ -115,7 +116,7 @@ type (
 		Secrets         map[string]string `json:"secrets,omitempty"`
 		Vars            map[string]string `json:"vars,omitempty"`
 	}
-	// StepState of a task.
+	// StepState is the state of one step of a task.
 	StepState struct {
 		ID        Int64      `json:"id"`
 		Result    Result     `json:"result,omitempty"`
@@ -124,7 +125,7 @@ type (
 		LogIndex  Int64      `json:"logIndex,omitempty"`
 		LogLength Int64      `json:"logLength,omitempty"`
 	}
-	// TaskState of a task.
+	// TaskState is the state of a task.
 	TaskState struct {
 		ID        Int64       `json:"id"`
 		Result    Result      `json:"result,omitempty"`
@@ -132,7 +133,7 @@ type (
 		StoppedAt *time.Time  `json:"stoppedAt,omitempty"`
 		Steps     []StepState `json:"steps,omitempty"`
 	}
-	// UpdateTaskRequest reports on a task. A final result ends it.
+	// UpdateTaskRequest reports the state of a task. A final result completes the task.
 	UpdateTaskRequest struct {
 		State   TaskState         `json:"state"`
 		Outputs map[string]string `json:"outputs,omitempty"`
@@ -142,19 +143,19 @@ type (
 		State       TaskState `json:"state"`
 		SentOutputs []string  `json:"sentOutputs,omitempty"`
 	}
-	// LogRow is a line.
+	// LogRow is a line of a task's log.
 	LogRow struct {
 		Time    time.Time `json:"time"`
 		Content string    `json:"content"`
 	}
-	// UpdateLogRequest appends rows from an index on.
+	// UpdateLogRequest appends log rows, starting at an index.
 	UpdateLogRequest struct {
 		TaskID Int64    `json:"taskId"`
 		Index  Int64    `json:"index"`
 		Rows   []LogRow `json:"rows,omitempty"`
 		NoMore bool     `json:"noMore,omitempty"`
 	}
-	// UpdateLogResponse has how many rows there are.
+	// UpdateLogResponse contains the number of log rows that the server has stored.
 	UpdateLogResponse struct {
 		AckIndex Int64 `json:"ackIndex"`
 	}

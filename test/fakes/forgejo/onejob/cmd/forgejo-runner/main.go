@@ -1,4 +1,4 @@
-// Command forgejo-runner takes the one-job command line of Forgejo's runner, and does what package onejob does.
+// Command forgejo-runner is a fake of Forgejo's runner. It accepts the real one-job command line, and runs package onejob.
 package main
 
 import (
