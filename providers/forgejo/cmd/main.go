@@ -37,7 +37,7 @@ type flags struct {
 
 func main() {
 	f := flags{}
-	k := kong.Parse(&f, kong.Name(name), kong.Description("Makes Steading's runner pools true."), kong.UsageOnError())
+	k := kong.Parse(&f, kong.Name(name), kong.Description("Reconciles Steading's runner pools."), kong.UsageOnError())
 	k.FatalIfErrorf(provider(f).Run(ctrl.SetupSignalHandler(), f.Flags, f.Logger(os.Stderr, name)), "%s", name)
 }
 

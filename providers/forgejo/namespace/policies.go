@@ -109,7 +109,7 @@ func (g *Policies) Ensure(ctx context.Context, r *v1alpha1.Runner) error {
 	want := verification{namespace: uid, most: users.most[ns], engines: users.onEngines(ns), at: g.clock.Now()}
 	if !t.recentlyVerified(ns, want, users) {
 		if err := g.applyAll(ctx, tenant, ns, users); err != nil {
-			return errors.Wrapf(err, "cannot hold runners in in namespace %s", ns)
+			return errors.Wrapf(err, "cannot confine runners in namespace %s", ns)
 		}
 		t.verified[ns] = want
 	}

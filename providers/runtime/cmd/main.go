@@ -61,7 +61,7 @@ func main() {
 	// Discard the standard log: Helm quotes conflicting chart values there, and those values may come from a Secret.
 	log.SetOutput(io.Discard)
 	f, r := providermain.Flags{}, flags{}
-	k := kong.Parse(&f, kong.Embed(&r), kong.Name(name), kong.Description("Makes Steading's tenants and environments true."), kong.UsageOnError())
+	k := kong.Parse(&f, kong.Embed(&r), kong.Name(name), kong.Description("Reconciles Steading's tenants and environments."), kong.UsageOnError())
 	k.FatalIfErrorf(provider(r).Run(ctrl.SetupSignalHandler(), f, f.Logger(os.Stderr, name)), "%s", name)
 }
 
