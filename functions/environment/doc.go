@@ -15,6 +15,6 @@
 //
 // Restarting one service and stopping one service are also requested through annotations, which the function passes to the Release. A
 // stopped service keeps its share of the size. None of these annotations counts as a change that can be rolled back. Until admission has
-// decided on a change of the services, the Release keeps its earlier annotations, so that no container is started with the command that is
-// being replaced.
+// decided on a change of the services, the Release keeps its earlier annotations, and a stopped Release stays stopped, so that no container
+// is started with the settings that are being replaced.
 package environment

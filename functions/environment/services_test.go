@@ -87,3 +87,31 @@ func TestARestartThatComesWithAChangeWaitsForItsAdmission(t *testing.T) {
 		t.Errorf("the Release has the restarts %+v for %+v", p.Restarts, p.Workspace.GetStack())
 	}
 }
+
+func TestAStartThatComesWithAChangeWaitsForItsAdmission(t *testing.T) {
+	spec := steading.EnvironmentSpec{Type: steading.TypeRuntime, State: steading.StateStopped, Services: []steading.Service{{Name: "tests", Image: "shop:1"}}}
+	l := begin(t, spec)
+	grant := func(p *runtimev1.Placement) {
+		exposable(p)
+		p.Status.AtProvider.Grant.Workspace = &runtimev1.GrantedWorkspace{Digest: p.Spec.ForProvider.Request.Workspace.Digest}
+	}
+	edit(t, l.in, placement, grant)
+	l.run()
+	edit(t, l.in, boundary, func(b *runtimev1.Boundary) { ready(b) })
+	edit(t, l.in, release, func(r *runtimev1.Release) { deployed(r) })
+
+	spec.State = steading.StateRunning
+	spec.Services = []steading.Service{{Name: "tests", Image: "shop:2"}}
+	l.in.Composite = composite(t, spec, l.run().status())
+	if p := l.run().parameters(); p.Power != steading.PowerStopped {
+		t.Errorf("%s is started before the change is admitted", p.Workspace.GetStack().Services[0].Image)
+	}
+	status := l.status()
+	if c := status.GetCondition(steading.ConditionDeployed); c.Reason != steading.ReasonRollingOut {
+		t.Errorf("while the start waits, Deployed is %+v", c)
+	}
+	edit(t, l.in, placement, grant)
+	if p := l.run().parameters(); p.Power != steading.PowerRunning || p.Workspace.GetStack().Services[0].Image != "shop:2" {
+		t.Errorf("the Release is %s with %+v", p.Power, p.Workspace.GetStack())
+	}
+}

@@ -23,6 +23,9 @@ func (r Releases) emitRuntime(out *compose.Output) error {
 	if e.Release == nil && (!known || out.Children[observed.ChildBoundary].Object == nil) {
 		return nil
 	}
+	// A start or restart that is requested together with a change waits until admission has decided on the change. Otherwise the
+	// containers would run once more with their previous settings.
+	mayStart := !r.Workspace.Undecided() || e.Refusal() != nil
 	var p runtimev1.ReleaseParameters
 	if known {
 		p = r.shared(names.Release(e.ID.Tenant), *g.Chart)
@@ -34,7 +37,9 @@ func (r Releases) emitRuntime(out *compose.Output) error {
 		// The current workspace is not granted, so keep the Release's parameters. Update only the power state, the idle period and the
 		// exposure.
 		p = *e.Release.Spec.ForProvider.DeepCopy()
-		p.Power = r.Power
+		if mayStart || r.Power == steading.PowerStopped {
+			p.Power = r.Power
+		}
 		p.StopAfterIdle = ""
 		p.BehindLogin = r.Exposure.BehindLogin()
 	}
@@ -42,9 +47,7 @@ func (r Releases) emitRuntime(out *compose.Output) error {
 	p.Addresses = edge.Variables(e, r.Exposure, p.Chart)
 	if p.Workspace != nil {
 		p.Workspace.Exposed = r.Exposure.Ports
-		// If a restart is requested together with a change, pass on the restart only after admission has decided on the change. Otherwise
-		// the container would run its previous command once more.
-		if !r.Workspace.Undecided() || e.Refusal() != nil {
+		if mayStart {
 			p.Restarts = restartsOf(e.Annotations, p.Workspace.Containers())
 		}
 		p.RollbackNotBefore = rollbackNotBefore(e.Annotations)
