@@ -98,7 +98,8 @@ func (c clone) ensure(ctx context.Context) error {
 	missing := errors.Is(err, fs.ErrNotExist)
 	if inside, err := os.ReadDir(c.folder); missing || err == nil && len(inside) == 0 {
 		if err := c.create(ctx); err != nil {
-			if err = c.statusError(err, "cannot clone %s", c.text); !missing {
+			err = c.statusError(err, "cannot clone %s", c.text)
+			if !missing {
 				return NonFatalError{err}
 			}
 			return err

@@ -106,7 +106,8 @@ func (s *shop) at(t *testing.T, url string) {
 	t.Helper()
 	githost.Write(t, string(s.secret), keyURL, url)
 	var err error
-	if s.repoURL, err = parseRepoURL(url); err != nil {
+	s.repoURL, err = parseRepoURL(url)
+	if err != nil {
 		t.Fatal(err)
 	}
 }

@@ -54,7 +54,8 @@ func parseSSH(args []string) (server repoURL, command string, err error) {
 		}
 	}
 	if len(args) >= 2 {
-		if server, err = parseRepoURL("ssh://" + args[0] + ":" + port); err == nil {
+		server, err = parseRepoURL("ssh://" + args[0] + ":" + port)
+		if err == nil {
 			return server, strings.Join(args[1:], " "), nil
 		}
 	}

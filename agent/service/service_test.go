@@ -166,7 +166,8 @@ func TestAHoldLastsWhileACommandRuns(t *testing.T) {
 	check(t, errors.Join(err, visitor.Start()))
 	check(t, os.WriteFile(filepath.Join(h.Folder, oneOffMarkerPrefix+strconv.Itoa(visitor.Process.Pid)), nil, 0o600))
 	patient := h
-	if patient.Grace = time.Hour; patient.Await(over) == nil || countOneOffs(h.Folder) != 1 {
+	patient.Grace = time.Hour
+	if patient.Await(over) == nil || countOneOffs(h.Folder) != 1 {
 		t.Error("the hold has ended beside a command")
 	}
 	check(t, errors.Join(input.Close(), visitor.Wait()))

@@ -49,7 +49,8 @@ func (a Author) SetAsDefault() (err error) {
 	config := a.config(os.Getenv(systemConfig))
 	for _, dir := range []string{os.TempDir(), "/dev/shm"} {
 		name := filepath.Join(dir, fmt.Sprintf(".steading-gitconfig-%d-%.8x", os.Getuid(), sha256.Sum256([]byte(config))))
-		if err = writeAtomically(name, config); err == nil {
+		err = writeAtomically(name, config)
+		if err == nil {
 			return os.Setenv(systemConfig, name)
 		}
 	}

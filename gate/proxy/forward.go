@@ -145,7 +145,8 @@ func appCookies(lines []string) string {
 	var kept []string
 	for _, line := range lines {
 		for pair := range strings.SplitSeq(line, ";") {
-			if pair = strings.TrimSpace(pair); pair != "" && !httpproto.OurCookie(pair) {
+			pair = strings.TrimSpace(pair)
+			if pair != "" && !httpproto.OurCookie(pair) {
 				kept = append(kept, pair)
 			}
 		}

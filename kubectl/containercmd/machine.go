@@ -32,7 +32,8 @@ func (m machine) port(ctx context.Context, service, port string) (localport.Carr
 	}
 	var known []string
 	for _, p := range runtimePorts(m.visit.Env) {
-		if known = append(known, p.Name); p.Name == service {
+		known = append(known, p.Name)
+		if p.Name == service {
 			port = cmp.Or(port, strconv.Itoa(int(p.Port)))
 		}
 	}

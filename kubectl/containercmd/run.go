@@ -89,7 +89,8 @@ So this also works before the first up, and for a service behind a profile.`,
 			o.Streams = cmdline.Streams(cmd)
 			o.tty = !noTTY && terminal.Is(o.Out)
 			o.ownEntrypoint = cmd.Flags().Changed("entrypoint")
-			if o.Entrypoint, err = shellwords.Parse(entrypoint); err != nil {
+			o.Entrypoint, err = shellwords.Parse(entrypoint)
+			if err != nil {
 				return terminal.UsageError("--entrypoint has an open quote")
 			}
 			o.Env, err = withOwnValues(cmd.Context(), &prepare.Files, s.Project, o.Env)
@@ -242,13 +243,15 @@ func (o *oneOff) complete(ctx context.Context, n *namespace, spec steading.Conta
 		if err != nil {
 			return err
 		}
-		if entrypoint = image.Entrypoint; len(args) == 0 {
+		entrypoint = image.Entrypoint
+		if len(args) == 0 {
 			args = image.Cmd
 		}
 	case len(args) == 0 && !commandIsEntrypoint: // The claim's command holds no entrypoint, only the full command line.
 		entrypoint, args = nil, entrypoint
 	}
-	if o.Entrypoint = entrypoint; len(o.command) == 0 {
+	o.Entrypoint = entrypoint
+	if len(o.command) == 0 {
 		o.Entrypoint = slices.Concat(entrypoint, args)
 	}
 	for _, v := range spec.Env {

@@ -108,7 +108,8 @@ func (s *server) enter(ctx context.Context, at containerInput) (*steading.Enviro
 	if err != nil {
 		return nil, nil, err
 	}
-	if e, err = s.ensureRunning(ctx, e); err != nil {
+	e, err = s.ensureRunning(ctx, e)
+	if err != nil {
 		return nil, nil, err
 	}
 	if c := s.connections.get(to); c != nil {

@@ -227,14 +227,16 @@ func (f *Folder) put(c *filesync.Client, name string, here file, p *terminal.Met
 		return nil
 	case filesync.Link:
 		var target string
-		if target, failed = here.target(); failed == nil {
+		target, failed = here.target()
+		if failed == nil {
 			c.PutLink(name, target)
 		}
 	case filesync.File:
 		failed = errChanging
 		for attempt := 0; attempt < 3 && errors.Is(failed, errChanging); attempt++ {
 			var err error
-			if failed, err = f.putFile(c, name, here, p); err != nil {
+			failed, err = f.putFile(c, name, here, p)
+			if err != nil {
 				return err
 			}
 		}

@@ -91,7 +91,8 @@ func Follow(ctx context.Context, c *client.Client, ref client.Ref, show func(*Ch
 			return err
 		}
 		r := read(ctx, c, claim)
-		if r.Behind, err = isBehind(ctx, c, claim); err != nil {
+		r.Behind, err = isBehind(ctx, c, claim)
+		if err != nil {
 			return err
 		}
 		if err := ctx.Err(); err != nil || show(&r.Chain) {

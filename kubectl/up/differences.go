@@ -19,7 +19,8 @@ func (f *projectFolder) scanBothSides(ctx context.Context, c *connection) ([]syn
 
 func (f *projectFolder) remoteChanges(ctx context.Context, c *connection) (changes []syncdir.Change, _ error) {
 	err := c.attempt(ctx, func() (err error) {
-		if changes, err = f.RemoteChanges(ctx, c.client, nil); err != nil {
+		changes, err = f.RemoteChanges(ctx, c.client, nil)
+		if err != nil {
 			return fmt.Errorf("cannot tell what has changed in the environment: %w", err)
 		}
 		return nil

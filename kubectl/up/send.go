@@ -177,7 +177,8 @@ func (o *Options) deliver(ctx context.Context, c *connection) (r syncdir.Result,
 	if err == nil {
 		r, err = o.folder.deliver(ctx, c, nil)
 	}
-	if o.simulated = containercmd.Simulated(err); o.simulated {
+	o.simulated = containercmd.Simulated(err)
+	if o.simulated {
 		terminal.Say(o.Err, "This cluster only simulates pods, so no files are sent")
 	}
 	if o.simulated || errors.Is(err, errNoReceiver) {

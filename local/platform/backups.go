@@ -28,7 +28,8 @@ func (p *Platform) StartBackups(ctx context.Context) error {
 		return err
 	}
 	address := net.JoinHostPort(cmp.Or(p.Plane.Address(), "127.0.0.1"), "0")
-	if p.Store, err = s3.Start(ctx, s3.Options{Dir: filepath.Join(p.dir, "s3"), Address: address, Progress: p.logDetail}); err != nil {
+	p.Store, err = s3.Start(ctx, s3.Options{Dir: filepath.Join(p.dir, "s3"), Address: address, Progress: p.logDetail})
+	if err != nil {
 		return err
 	}
 	type fields = map[string]any

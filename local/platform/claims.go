@@ -79,7 +79,8 @@ func (p *Platform) applyAll(ctx context.Context, todo []*unstructured.Unstructur
 	said := map[string]string{}
 	for {
 		var obstacle error
-		if todo, obstacle = p.applyNext(ctx, todo); isPermanent(obstacle) {
+		todo, obstacle = p.applyNext(ctx, todo)
+		if isPermanent(obstacle) {
 			return p.states(ctx, claims, nil), obstacle
 		}
 		claims = p.states(ctx, claims, obstacle)

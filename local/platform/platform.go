@@ -216,7 +216,8 @@ func (p *Platform) start(ctx context.Context) error {
 	if p.Registry, err = local.StartRegistry(filepath.Join(p.dir, "registry")); err != nil {
 		return err
 	}
-	if p.tools, err = toolchain.Get(ctx, toolchain.Options{FixedPorts: p.options.FixedPorts, Progress: p.logDetail}, local.AllTools...); err != nil {
+	p.tools, err = toolchain.Get(ctx, toolchain.Options{FixedPorts: p.options.FixedPorts, Progress: p.logDetail}, local.AllTools...)
+	if err != nil {
 		return err
 	}
 	var built built

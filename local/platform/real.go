@@ -58,7 +58,8 @@ func (p *Platform) startReal(ctx context.Context) error {
 func (p *Platform) publishAndStartEdge(ctx context.Context, plane *local.Plane) error {
 	p.Registry = plane.Registry()
 	steps := []func() error{func() (err error) {
-		if p.base, err = p.Registry.PushPrograms(ctx, p.logDetail, "local/base:1"); err == nil {
+		p.base, err = p.Registry.PushPrograms(ctx, p.logDetail, "local/base:1")
+		if err == nil {
 			_, err = p.PublishPackages(ctx)
 		}
 		return err

@@ -24,7 +24,8 @@ var privateCA *testca.Authority
 
 func init() {
 	var err error
-	if privateCA, err = testca.New("private CA"); err != nil {
+	privateCA, err = testca.New("private CA")
+	if err != nil {
 		panic(err)
 	}
 	registryCA = privateCA.PEM()

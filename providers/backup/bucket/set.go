@@ -92,7 +92,8 @@ func (s Set) SignerOf(o wire.Order) *Bucket {
 
 func (b *Bucket) has(ctx context.Context, key string) (bool, error) {
 	_, err := b.core.StatObject(ctx, b.name, b.prefix+key, minio.StatObjectOptions{})
-	if err = b.wrapError(err, "read", key); errors.Is(err, fs.ErrNotExist) {
+	err = b.wrapError(err, "read", key)
+	if errors.Is(err, fs.ErrNotExist) {
 		return false, nil
 	}
 	return err == nil, err

@@ -32,7 +32,8 @@ func TryBucket(ctx context.Context, config func() (*rest.Config, error)) error {
 	ctx, cancel := context.WithTimeout(ctx, tryTimeout)
 	defer cancel()
 	// List the folder "no-tenant". No tenant has this name, so the response is small.
-	if _, err = d.Bucket.List(ctx, "no-tenant"); err != nil && !errors.Is(err, bucket.ErrServer) {
+	_, err = d.Bucket.List(ctx, "no-tenant")
+	if err != nil && !errors.Is(err, bucket.ErrServer) {
 		return fmt.Errorf("%w: %w", ErrCannotCheckLocally, err)
 	}
 	return err

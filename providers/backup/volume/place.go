@@ -107,7 +107,8 @@ func replaceEntries(root *os.Root, folder string) error {
 	}
 	all, err := staged.Readdirnames(0)
 	for _, name := range all {
-		if name = path.Join(folder, name); err == nil && name != staging { // Skip a staging folder that the backup contains from an earlier restore.
+		name = path.Join(folder, name)
+		if err == nil && name != staging { // Skip a staging folder that the backup contains from an earlier restore.
 			err = replace(root, name)
 		}
 	}

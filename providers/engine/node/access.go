@@ -69,7 +69,8 @@ func (e *Engines) accessWith(ctx context.Context, n *v1alpha1.EngineNode, secret
 	if a.config, err = ConfigOf(ctx, e.client, n); err != nil {
 		return a, err
 	}
-	if a.policy.Allowed, err = addressfilter.ParseAllowed(a.policy.AllowedBy, a.config.AllowedEndpoints); err != nil {
+	a.policy.Allowed, err = addressfilter.ParseAllowed(a.policy.AllowedBy, a.config.AllowedEndpoints)
+	if err != nil {
 		return a, err
 	}
 	a.policy.ControlPlane, err = addressfilter.Of(ctx, e.controlPlane)

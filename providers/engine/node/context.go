@@ -35,7 +35,8 @@ func tenantOf(n *v1alpha1.EngineNode) string {
 }
 
 func (e *tenantNode) Observe(ctx context.Context, n *v1alpha1.EngineNode) (_ framework.State, err error) {
-	if e.kept, err = e.keeper.Read(ctx, contextOf(n)); err != nil {
+	e.kept, err = e.keeper.Read(ctx, contextOf(n))
+	if err != nil {
 		return framework.Unknown, err
 	}
 	if meta.WasDeleted(n) {

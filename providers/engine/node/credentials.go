@@ -72,7 +72,8 @@ func (e *tenantNode) renew(ctx context.Context, n *v1alpha1.EngineNode) error {
 	c := contextOf(n)
 	of, refused := e.readCredential(ctx, n)
 	if refused == nil && (e.kept == nil || !maps.EqualFunc(of.Data, e.kept.Data, bytes.Equal)) {
-		if refused = e.testCredential(ctx, n, of); refused == nil {
+		refused = e.testCredential(ctx, n, of)
+		if refused == nil {
 			return e.keeper.Keep(ctx, c, e.kept, of)
 		}
 	}

@@ -76,12 +76,14 @@ func (e ofEnvironment) queryAgent(ctx context.Context, w *v1alpha1.Workload, v *
 	defer cancel()
 	of := w.Spec.ForProvider.Environment
 	found, err := e.container().Inspect(ctx, e.inspectRequest(w))
-	if v.failure = found.Failure; err == nil {
+	v.failure = found.Failure
+	if err == nil {
 		v.findings = &found
 	} else {
 		v.failure = fmt.Sprintf("it cannot run (%v)", err)
 	}
-	if v.failures++; v.failure == "" {
+	v.failures++
+	if v.failure == "" {
 		v.failures = 0
 	}
 	pause := portsPause
@@ -112,7 +114,8 @@ func (e ofEnvironment) inspectRequest(w *v1alpha1.Workload) shimcmd.InspectReque
 // recordFindings copies the findings into the status. It does not report a closed port during the container's first seconds.
 func (e ofEnvironment) recordFindings(w *v1alpha1.Workload, found shimcmd.InspectResult) {
 	p, seen := w.Spec.ForProvider, &w.Status.AtProvider
-	if seen.NotKept = ""; ownImage(p) {
+	seen.NotKept = ""
+	if ownImage(p) {
 		seen.NotKept = framework.CleanMessage(found.NotKept)
 	}
 	switch problem := found.Ports.Problem(declared(p.Environment)); {

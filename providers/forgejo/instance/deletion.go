@@ -86,7 +86,8 @@ func (e *external) left(ctx context.Context, mg *v1alpha1.RunnerInstance) (remai
 		return r, errors.Wrapf(err, "cannot read what the runner runs in, %s", child.Key(mg))
 	}
 	secret, err := e.children.credentials(ctx, mg)
-	if err = e.ignoreIfNamespaceTerminating(ctx, mg, err); err != nil {
+	err = e.ignoreIfNamespaceTerminating(ctx, mg, err)
+	if err != nil {
 		return r, err
 	}
 	r.credentials = secret != nil

@@ -205,7 +205,8 @@ func (e *external) determineResult(ctx context.Context, mg *v1alpha1.RunnerInsta
 		return runnerResult{again: idleConfirmation}, err
 	}
 	if v.reason == v1alpha1.Drained {
-		if v, err = e.checkTargetJob(ctx, s, mg, v); err != nil {
+		v, err = e.checkTargetJob(ctx, s, mg, v)
+		if err != nil {
 			return v, err
 		}
 	}

@@ -182,7 +182,8 @@ func (s *Servers) policy(ctx context.Context, kind steading.ForgeKind) (addressf
 	if client.IgnoreNotFound(err) != nil {
 		return p, err
 	}
-	if p.Allowed, err = addressfilter.ParseAllowed(allowedBy, config.AllowedServers); err != nil {
+	p.Allowed, err = addressfilter.ParseAllowed(allowedBy, config.AllowedServers)
+	if err != nil {
 		return p, err
 	}
 	p.ControlPlane, err = addressfilter.Of(ctx, s.o.ControlPlane)

@@ -38,7 +38,8 @@ func (r *reconciler) issueTicket(ctx context.Context, id v1alpha1.Identity, q v1
 	issued := &v1alpha1.IssuedToken{ExpiresAt: metav1.Unix(p.Expires, 0)}
 	var address *url.URL
 	if q.Ticket.Service != "" {
-		if address, err = r.serviceURL(ctx, id, q.Ticket.Service); err != nil {
+		address, err = r.serviceURL(ctx, id, q.Ticket.Service)
+		if err != nil {
 			return nil, err
 		}
 		p.Kind, p.Host, p.ID = ticket.Ticket, address.Hostname(), rand.Text()

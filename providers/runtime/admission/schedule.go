@@ -60,7 +60,8 @@ func (t *Timetable) Decide() (*steading.ScheduleStatus, time.Time) {
 			Message: "expired at " + end.UTC().Format(time.RFC3339) + "; for a new, empty environment, delete the claim and apply it again",
 		}, time.Time{}
 	}
-	if s.Expiring = end.Sub(t.Now) <= expiryNotice; !s.Expiring {
+	s.Expiring = end.Sub(t.Now) <= expiryNotice
+	if !s.Expiring {
 		end = end.Add(-expiryNotice)
 	}
 	return s, Earliest(next, end)

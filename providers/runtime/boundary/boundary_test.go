@@ -376,7 +376,8 @@ func TestDeletionWaits(t *testing.T) {
 	if !slices.Contains(w.calls, "delete acme-dev") {
 		t.Errorf("got %v, want the namespace deleted", w.calls)
 	}
-	if obs, err = w.e.Observe(context.Background(), b); err != nil || obs != framework.Missing {
+	obs, err = w.e.Observe(context.Background(), b)
+	if err != nil || obs != framework.Missing {
 		t.Errorf("got %+v, %v, want it gone once the namespace is", obs, err)
 	}
 }

@@ -24,7 +24,8 @@ import (
 func (e *external) readTask(ctx context.Context, cache client.Reader, mg *v1alpha1.Boundary) error {
 	t := &v1alpha1.Task{}
 	err := cache.Get(ctx, client.ObjectKeyFromObject(mg), t)
-	if e.hasTask = err == nil && t.Status.AtProvider.Ended == nil; e.hasTask {
+	e.hasTask = err == nil && t.Status.AtProvider.Ended == nil
+	if e.hasTask {
 		e.unitImage, e.beside = t.Spec.ForProvider.UnitImage, len(t.Spec.ForProvider.Beside)
 		e.taskMessage = t.GetCondition(xpv2.TypeReady).Message
 	}

@@ -89,7 +89,8 @@ func (c *connector) policy(ctx context.Context, mg *v1alpha1.Cluster) (addressfi
 	if client.IgnoreNotFound(err) != nil {
 		return p, err
 	}
-	if p.Allowed, err = addressfilter.ParseAllowed(p.AllowedBy, config.AllowedTargets); err != nil {
+	p.Allowed, err = addressfilter.ParseAllowed(p.AllowedBy, config.AllowedTargets)
+	if err != nil {
 		return p, err
 	}
 	p.ControlPlane, err = addressfilter.Of(ctx, c.controlPlane)

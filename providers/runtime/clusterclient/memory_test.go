@@ -107,7 +107,8 @@ func TestATenantsContextsShareWhatTheyMayTake(t *testing.T) {
 	if over != nil {
 		t.Error(over)
 	}
-	if _, over = reading(b, maxAnswers/3*2); over != errConcurrentLimit {
+	_, over = reading(b, maxAnswers/3*2)
+	if over != errConcurrentLimit {
 		t.Errorf("two answers together: %v", over)
 	}
 	if _, over = reading(other, maxAnswers/3*2); over != nil {

@@ -162,7 +162,8 @@ func (e *external) certificateProblem(ctx context.Context, p v1alpha1.EdgeParame
 		return nil, err
 	}
 	message := "cert-manager is having the certificate issued"
-	if why = append([]string{ready.text()}, why...); strings.Join(why, "") != "" {
+	why = append([]string{ready.text()}, why...)
+	if strings.Join(why, "") != "" {
 		message += ": " + strings.Join(why, "; ")
 	}
 	return &problem{steading.ReasonIssuing, message}, nil

@@ -74,7 +74,8 @@ func (e *external) rivals(ctx context.Context, mg *v1alpha1.Edge) ([]v1alpha1.Ed
 	var all []v1alpha1.Edge
 	if routed(mg) {
 		var err error
-		if all, err = sharing(ctx, e.cache, conflictKeys(mg)); err != nil {
+		all, err = sharing(ctx, e.cache, conflictKeys(mg))
+		if err != nil {
 			return nil, err
 		}
 	} else {

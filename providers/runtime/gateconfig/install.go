@@ -74,7 +74,8 @@ func Inspect(ctx context.Context, cluster client.Reader, image Image, ports addr
 	}
 	in := Installation{}
 	// Create the cookie key only if it is missing. Replacing the key would sign out all users.
-	if _, exists, err = ensure.Find(ctx, cluster, cookieKey()); err != nil {
+	_, exists, err = ensure.Find(ctx, cluster, cookieKey())
+	if err != nil {
 		return in, err
 	}
 	if !exists {
@@ -86,7 +87,8 @@ func Inspect(ctx context.Context, cluster client.Reader, image Image, ports addr
 	}
 	in.Changes = append(in.Changes, changes...)
 	// Ignore Forbidden: a Context's credential may predate the gate's PodDisruptionBudget, and have no permission for that kind.
-	if changes, err = ensure.Diff(ctx, cluster, budget()); err != nil && !kerrors.IsForbidden(err) {
+	changes, err = ensure.Diff(ctx, cluster, budget())
+	if err != nil && !kerrors.IsForbidden(err) {
 		return in, err
 	}
 	in.Changes = append(in.Changes, changes...)

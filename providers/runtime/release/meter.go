@@ -63,7 +63,8 @@ func (e *external) measure(ctx context.Context, mg *v1alpha1.Release, r *rollout
 		return before
 	}
 	var err error
-	switch m.sample, err = e.cluster.sample(ctx, pod, names.RuntimeContainer, activity.InternalTraffic{}); {
+	m.sample, err = e.cluster.sample(ctx, pod, names.RuntimeContainer, activity.InternalTraffic{})
+	switch {
 	case err != nil:
 		m.problem = notSampled
 		if before.problem == "" {

@@ -231,7 +231,8 @@ func (e *external) rollout(ctx context.Context, mg *v1alpha1.Release, history he
 		}
 		w.Patience = e.patience
 		w.ChangeBegan = history.ChangeBegan()
-		if r, err = w.Evaluate(last.Workloads, power, now); err != nil {
+		r, err = w.Evaluate(last.Workloads, power, now)
+		if err != nil {
 			return nil, err
 		}
 		if !r.Missing {
@@ -244,7 +245,8 @@ func (e *external) rollout(ctx context.Context, mg *v1alpha1.Release, history he
 	}
 	if e.gathering.Problem != "" {
 		w.NoNode = e.gathering.Problem
-		if r, err = w.Evaluate(last.Workloads, power, now); err != nil {
+		r, err = w.Evaluate(last.Workloads, power, now)
+		if err != nil {
 			return nil, err
 		}
 	}

@@ -46,7 +46,8 @@ func inspect(ctx context.Context, question string, out io.Writer) (err error) {
 			f.Failure = err.Error()
 		}
 	}
-	if f.Ports, err = listening.Listening("/proc"); err != nil {
+	f.Ports, err = listening.Listening("/proc")
+	if err != nil {
 		return err
 	}
 	dir, _ := os.Getwd() // A deleted directory needs no warning.

@@ -62,10 +62,12 @@ func (c *Client) review(ctx context.Context, rendered *render.Rendered) (*review
 	}
 	permitted := func(obj *unstructured.Unstructured) error { return c.permitted(ctx, allowed, obj) }
 	objs, r.closed = c.removeBypasses(objs)
-	if r.objects, err = r.filter(objs, c.object, permitted); err != nil {
+	r.objects, err = r.filter(objs, c.object, permitted)
+	if err != nil {
 		return nil, err
 	}
-	if r.hooks, err = r.filter(hooks, c.hook, permitted); err != nil || len(r.refusals) == 0 {
+	r.hooks, err = r.filter(hooks, c.hook, permitted)
+	if err != nil || len(r.refusals) == 0 {
 		return r, err
 	}
 	// The chart is already rejected, so add the rejections that the cluster would probably make too. A prediction alone never rejects a

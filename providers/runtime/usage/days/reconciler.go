@@ -106,7 +106,8 @@ func (r *Reconciler) count(ctx context.Context, tenant string, s *sources) error
 	var copies dayList
 	if s.tenant != nil {
 		var err error
-		if copies, err = r.listDays(ctx, names.TenantNamespace(tenant), tenant, since); err != nil {
+		copies, err = r.listDays(ctx, names.TenantNamespace(tenant), tenant, since)
+		if err != nil {
 			return err
 		}
 		since = copies.completeUntil(s.tenant.UID, since)
