@@ -106,8 +106,7 @@ func TestAStartThatComesWithAChangeWaitsForItsAdmission(t *testing.T) {
 	if p := l.run().parameters(); p.Power != steading.PowerStopped {
 		t.Errorf("%s is started before the change is admitted", p.Workspace.GetStack().Services[0].Image)
 	}
-	status := l.status()
-	if c := status.GetCondition(steading.ConditionDeployed); c.Reason != steading.ReasonRollingOut {
+	if c := condition(l.out, steading.ConditionDeployed); c.Reason != steading.ReasonRollingOut {
 		t.Errorf("while the start waits, Deployed is %+v", c)
 	}
 	edit(t, l.in, placement, grant)
