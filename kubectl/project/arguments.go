@@ -83,7 +83,7 @@ func namedWithout(ctx context.Context, c *client.Client, args []string, unread e
 	case errors.Is(unread, compose.ErrNoFile), len(args) > 1:
 		return s, err
 	case errors.As(err, new(*client.NotFoundError)):
-		return Subject{}, fmt.Errorf("%w\nIf it is a service: %w", err, UnreadError{unread})
+		return Subject{}, fmt.Errorf("%w\nIf you meant an environment: %w", UnreadError{unread}, err)
 	case err == nil && c.Colleague(ctx, s.Environment) != "":
 		return Subject{}, fmt.Errorf("%s may be a service of this project: correct its files, or write %s for that environment: %w",
 			args[0], client.NameOf(s.Environment), unread)
