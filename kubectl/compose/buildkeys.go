@@ -16,7 +16,8 @@ var insteadOfBuildKeys = map[string]string{
 
 // build reports findings for the keys image and build.
 func (s *service) build() {
-	given := s.options.Images[s.in.Name] != ""
+	built := slices.Contains(s.options.Built, s.in.Name)
+	given := s.options.Images[s.in.Name] != "" && !built
 	switch builder, _ := s.project.builderOf(s.in); {
 	case s.in.Image != "" && given:
 		s.changed("image", "--image takes its place")
@@ -25,7 +26,7 @@ func (s *service) build() {
 	case s.in.Image != "" && s.in.Build != nil:
 		s.changed("image", "what is built goes to the tenant's registry, and does not get this name")
 	}
-	if s.in.Build == nil {
+	if s.in.Build == nil || built {
 		return
 	}
 	if given {

@@ -20,6 +20,8 @@ type Options struct {
 	// Images overrides the images of services, by service name. An entry for a service with a build key also applies to the services that
 	// run its image. A service that has a build key and no entry here gets no image.
 	Images map[string]string
+	// Built lists the services whose entry in Images is the result of their own build, and so does not replace that build.
+	Built []string
 	// Runtime names the service that becomes spec.runtime. The caller is responsible for providing that service's source tree. Default:
 	// none.
 	Runtime string

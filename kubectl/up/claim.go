@@ -2,6 +2,7 @@ package up
 
 import (
 	"errors"
+	"maps"
 	"slices"
 	"strings"
 
@@ -19,7 +20,7 @@ func (o *Options) translate(p *project.Project, e *steading.Environment, images 
 	case p.Compose != nil:
 		stack = compose.Translate(p.Compose, compose.Options{
 			Tenant: client.TenantOf(e), Name: e.Name, Images: images, Runtime: p.Runtime(), Expose: o.Expose, Forwarded: o.Watch || o.InCI, Inspect: o.inspect,
-			OwnImages: o.Build.OwnImages,
+			OwnImages: o.Build.OwnImages, Built: slices.DeleteFunc(slices.Collect(maps.Keys(images)), o.isImageGiven),
 		})
 	case len(o.Expose) > 0:
 		return nil, errors.New("--expose names a service, and there is no compose file")

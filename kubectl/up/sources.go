@@ -3,8 +3,6 @@ package up
 import (
 	"encoding/json"
 	"path/filepath"
-	"slices"
-	"strings"
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -47,9 +45,8 @@ func (o *Options) recordSources(e *steading.Environment, p *project.Project, sta
 	}
 	for written, name := range stack.Names {
 		if _, exists := all[name]; exists && o.selection.has(name) {
-			given := slices.ContainsFunc(o.Images, func(text string) bool { return strings.HasPrefix(text, written+"=") })
 			postponed := lacksCorrection(containerOf(e, name).Service, containerIn(stack, name).Service)
-			all[name] = source{Files: filesOf(p), ImageGiven: given, BaseImage: baseImageOf(p, written), Postponed: postponed}
+			all[name] = source{Files: filesOf(p), ImageGiven: o.isImageGiven(written), BaseImage: baseImageOf(p, written), Postponed: postponed}
 		}
 	}
 	text, _ := json.Marshal(all) //nolint:errchkjson // It holds only text and booleans.

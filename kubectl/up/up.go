@@ -3,6 +3,7 @@
 package up
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -81,6 +82,8 @@ type Options struct {
 	watching, simulated bool
 	// leavesFiles is true for a rebuild that sends no files, because the watch continues to send them concurrently.
 	leavesFiles bool
+	// keptImages holds the current images of the services that a rebuild does not build, by their names in the compose files.
+	keptImages map[string]string
 	// selection is nil if up changes the whole project. forRun is true if up was called by the run command, and adds the selected services
 	// without starting them.
 	selection *selection
@@ -138,6 +141,9 @@ func (o *Options) run(ctx context.Context, p *project.Project) error {
 	o.allowInspection(ctx, p, e)
 	o.bind(ctx, p, e)
 	o.warnOfUnsentFiles(p, images)
+	for service, image := range o.keptImages {
+		images[service] = cmp.Or(images[service], image)
+	}
 	if err := o.keepBuiltImages(p, e, images); err != nil {
 		return err
 	}
@@ -220,4 +226,9 @@ func (o *Options) givenImages(p *project.Project) (map[string]string, error) {
 		images[service] = image
 	}
 	return images, nil
+}
+
+// isImageGiven reports whether --image names a service.
+func (o *Options) isImageGiven(service string) bool {
+	return slices.ContainsFunc(o.Images, func(text string) bool { return strings.HasPrefix(text, service+"=") })
 }

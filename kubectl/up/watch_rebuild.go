@@ -104,7 +104,7 @@ func rebuild(ctx context.Context, o *Options, e *steading.Environment, services 
 	if err := stored.reload(ctx); err != nil {
 		return rebuilt{err: err}
 	}
-	o.Images = append(o.otherImages(p, stored.env, services), o.Images...)
+	o.keptImages = o.otherImages(p, stored.env, services)
 	o.Build.Afresh = false
 	o.Build.Never = false
 	err = o.run(ctx, p)
@@ -134,12 +134,13 @@ func (o *Options) recipesOf(p *project.Project, services []string) (all []build.
 	return all
 }
 
-// otherImages returns the current images of the built services that are not being rebuilt, in the SERVICE=IMAGE format of --image.
-func (o *Options) otherImages(p *project.Project, e *steading.Environment, services []string) (images []string) {
+// otherImages returns the current images of the built services that are not being rebuilt, by service.
+func (o *Options) otherImages(p *project.Project, e *steading.Environment, services []string) map[string]string {
+	images := map[string]string{}
 	for _, b := range p.Builds() {
 		i := slices.IndexFunc(e.Spec.Services, func(s steading.Service) bool { return s.Name == o.serviceNames[b.Service] })
 		if i >= 0 && !o.servesAny(b, services) {
-			images = append(images, b.Service+"="+e.Spec.Services[i].Image)
+			images[b.Service] = e.Spec.Services[i].Image
 		}
 	}
 	return images

@@ -23,6 +23,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/build"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 const mountingFile = `services: {web: {image: x, volumes: [".:/app"]}}`
@@ -149,6 +150,13 @@ func TestARebuildChangesOnlyTheImageOfItsService(t *testing.T) {
 	}
 	if code, _ := os.ReadFile(filepath.Join(s.there, "src/code")); string(code) != "one" {
 		t.Errorf("it has sent an edit, which the watch's rules would then miss:\n%s", s.printed())
+	}
+
+	o.leavesFiles = false // A rebuild prints its report only after a change of the compose files.
+	o.DryRun = client.DryRunClient
+	s.must(rebuild(t.Context(), o, s.env, []string{"web"}).err)
+	if out := s.printed(); !strings.Contains(out, "compose.yaml") || strings.Contains(out, "--image") {
+		t.Errorf("want a report that does not mention --image:\n%s", out)
 	}
 }
 
