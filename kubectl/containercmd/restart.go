@@ -29,7 +29,12 @@ type RestartOptions struct {
 	// DryRun only validates the request on the API server.
 	DryRun   bool
 	Progress io.Writer
+	// Enough optionally ends the wait for a new pod that exists but is not ready yet, by returning true.
+	Enough func() bool
 }
+
+// A StartError means that an awaited pod has failed, or that a service which the pod waits for has failed.
+type StartError struct{ error }
 
 // Restart replaces the pods of the given services. One-off services among them run again.
 func Restart(ctx context.Context, c *client.Client, env *steading.Environment, o RestartOptions) error {
@@ -60,7 +65,7 @@ func Restart(ctx context.Context, c *client.Client, env *steading.Environment, o
 	if !o.Wait || o.DryRun {
 		return nil
 	}
-	return v.awaitRestart(ctx, containers, asked, o.Timeout)
+	return v.awaitRestart(ctx, containers, asked, o)
 }
 
 // AwaitRestart waits for the new pods of o.Services, as [Restart] does. The caller must have set their restart annotations to the timestamp
@@ -70,22 +75,23 @@ func AwaitRestart(ctx context.Context, c *client.Client, env *steading.Environme
 	if err != nil {
 		return err
 	}
-	return v.awaitRestart(ctx, o.Services, asked, o.Timeout)
+	return v.awaitRestart(ctx, o.Services, asked, o)
 }
 
-func (v *visit) awaitRestart(ctx context.Context, containers []string, asked string, timeout time.Duration) error {
+func (v *visit) awaitRestart(ctx context.Context, containers []string, asked string, o RestartOptions) error {
 	n, err := v.inNamespace(ctx)
 	if err != nil {
 		return err
 	}
+	done := func(p pod) bool { return p.isReady() || o.Enough != nil && o.Enough() }
 	for _, name := range dependenciesFirst(v.Env.Spec, containers) {
 		n.Sayf("Waiting for the new pod of %s", name)
-		if _, err := n.awaitPod(ctx, name, timeout, func(p pod) bool { return p.restartedAt(asked) }, pod.isReady); err != nil {
+		if _, err := n.awaitPod(ctx, name, o.Timeout, func(p pod) bool { return p.restartedAt(asked) }, done); err != nil {
 			return err
 		}
 	}
 	for _, f := range power.Followers(v.Env, containers) {
-		if _, err := n.awaitPod(ctx, f.Name, timeout, func(pod) bool { return true }, pod.isReady); err != nil {
+		if _, err := n.awaitPod(ctx, f.Name, o.Timeout, func(pod) bool { return true }, done); err != nil {
 			return err
 		}
 	}
@@ -136,11 +142,11 @@ func (n *namespace) awaitPod(ctx context.Context, container string, timeout time
 		slow.Stop()
 		switch v := podstate.Judge(&p.Pod); {
 		case v.Exhausted():
-			return false, fmt.Errorf("service %s: %s: run kubectl steading logs %s %[1]s", container, v.Problem(), n.Name())
+			return false, StartError{fmt.Errorf("service %s: %s: run kubectl steading logs %s %[1]s", container, v.Problem(), n.Name())}
 		case done(p):
 			return true, nil
 		case v.Failing():
-			return false, fmt.Errorf("%s does not start (%s): run kubectl steading logs %s %[1]s", container, v.Reason, n.Name())
+			return false, StartError{fmt.Errorf("%s does not start (%s): run kubectl steading logs %s %[1]s", container, v.Reason, n.Name())}
 		case p.Annotations[names.AnnotationHeld] != "", p.runs(n.containerOf(p)) && !podstate.IsQuick(&p.Pod): // The pod is not waiting for a dependency.
 			return false, nil
 		default:
@@ -175,8 +181,8 @@ func (n *namespace) checkDependencies(ctx context.Context, container string) err
 	if failed == "" {
 		return nil
 	}
-	return fmt.Errorf("%s waits for %s, which has failed (%s). Read kubectl steading logs %s %[2]s, correct the cause, and restart %[2]s",
-		container, failed, problem, n.Name())
+	return StartError{fmt.Errorf("%s waits for %s, which has failed (%s). Read kubectl steading logs %s %[2]s, correct the cause, and restart %[2]s",
+		container, failed, problem, n.Name())}
 }
 
 func (p pod) restartedAt(asked string) bool {

@@ -2,7 +2,10 @@ package up_test
 
 import (
 	"encoding/json"
+	"net/http"
+	"path"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -53,5 +56,58 @@ func TestUpStopsAFailingServiceThatWouldRollItsChangeBack(t *testing.T) {
 		c.edit(setState("api", steading.ServiceFailed))
 		c.want("up web", "shop: api web")
 		c.want("up web --image web=web:2", "shop: (api) web", "Stopping api, which keeps failing")
+	}
+}
+
+func TestUpWaitsForTheRetryOfAFailedStart(t *testing.T) {
+	for name, tc := range map[string]struct {
+		power      steading.Power
+		failsAgain bool
+	}{
+		"the first start":  {},
+		"a later start":    {power: steading.PowerStopped},
+		"a second failure": {failsAgain: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := newJobsCluster(t)
+			c.want("up", "shop: db seed tests")
+			running := c.shop().Status
+			fail := func() {
+				c.edit(setState("tests", steading.ServiceFailed))
+				c.edit(func(e *steading.Environment) { e.Status.Power = tc.power })
+				c.setFailure(steading.EnvironmentFailed, "ContainerCrashing")
+			}
+			fail()
+			// The status shows the earlier failure until up has requested the pod of the retried service.
+			var retried atomic.Bool
+			c.intercept = func(_ http.ResponseWriter, r *http.Request) bool {
+				if path.Base(r.URL.Path) == "pods" && strings.Contains(r.URL.Query().Get("labelSelector"), "=tests") {
+					retried.Store(true)
+				}
+				if retried.Load() && !tc.failsAgain {
+					c.edit(func(e *steading.Environment) { e.Status = *running.DeepCopy() })
+				} else {
+					fail()
+				}
+				return false
+			}
+			if tc.failsAgain {
+				c.exits["tests"] = 1
+				c.wantExit("up", 1, "Waiting for the new pod of tests", "The environment stays")
+				return
+			}
+			c.wantExit("up", 0, "Waiting for the new pod of tests")
+		})
+	}
+}
+
+func TestAnUnreadableProjectIsReportedBeforeAMissingEnvironment(t *testing.T) {
+	c := newJobsCluster(t)
+	c.write(map[string]string{"broken.yaml": "services: {db: {imgae: x}}"})
+	for _, line := range []string{"logs --file broken.yaml db", "run --env-file missing.env db -- true"} {
+		out := c.wantExit(line, 1, `environment "db" not found`)
+		if first, _, _ := strings.Cut(out, "\n"); !strings.Contains(first, "cannot read the compose file") {
+			t.Errorf("%s: want the cause in the first line:\n%s", line, out)
+		}
 	}
 }

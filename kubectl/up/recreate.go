@@ -73,21 +73,44 @@ func mayExit(c steading.Container) bool { return c.Once || c.Restart == steading
 // awaitRestarts waits for the new pods if only annotations have changed, since the claim's status then does not show whether the platform
 // has acted on them.
 func (o *Options) awaitRestarts(ctx context.Context, stored, e *steading.Environment) error {
-	if len(o.restarts.containers) == 0 || stored.Status.Power != steading.PowerRunning || len(changedContainers(stored, e)) > 0 {
+	wait := containercmd.RestartOptions{Services: o.restarts.containers, Timeout: o.ChangeTimeout(), Progress: o.Err}
+	failureCleared := func() (bool, error) {
+		now, err := client.Get[steading.Environment](ctx, o.Caller, client.RefOf(e))
+		return err == nil && !o.restarts.anyFailed(now), err
+	}
+	retriesStart := o.retriesStart(stored, e)
+	switch {
+	case retriesStart:
+		// Once the status describes the new attempt, awaitServices takes over, because only the status reports an overdue ready check.
+		wait.Enough = func() bool {
+			cleared, _ := failureCleared() // Ignore the error: the next poll reads the claim again.
+			return cleared
+		}
+	case len(o.restarts.containers) == 0, stored.Status.Power != steading.PowerRunning, len(changedContainers(stored, e)) > 0:
 		return nil
 	}
-	err := containercmd.AwaitRestart(ctx, o.Caller, e, o.restarts.asked, containercmd.RestartOptions{
-		Services: o.restarts.containers, Timeout: o.ChangeTimeout(), Progress: o.Err,
-	})
+	err := containercmd.AwaitRestart(ctx, o.Caller, e, o.restarts.asked, wait)
+	if retriesStart && errors.As(err, new(containercmd.StartError)) { // awaitServices reports the failure, with the new pod's log.
+		return nil
+	}
 	if err != nil {
 		return err
 	}
-	err = client.Poll(ctx, statusLag, func() (bool, error) {
-		now, err := client.Get[steading.Environment](ctx, o.Caller, client.RefOf(e))
-		return err == nil && !slices.ContainsFunc(o.restarts.containers, func(name string) bool { return power.StateOf(now, name) == steading.ServiceFailed }), err
-	})
+	err = client.Poll(ctx, statusLag, failureCleared)
 	if errors.Is(err, client.ErrTimeout) { // The new pod failed too; the wait for the services reports that.
 		return nil
 	}
 	return err
+}
+
+// retriesStart reports whether this up repeats a failed start of the environment with the same pods. Such an environment has pods, although
+// status.power becomes Running only after a start has succeeded.
+func (o *Options) retriesStart(stored, e *steading.Environment) bool {
+	startFailed := stored.Spec.State == steading.StateRunning && stored.Status.Power != steading.PowerRunning && o.restarts.anyFailed(stored)
+	return startFailed && !changesPods(stored, e) && !refusesChange(stored)
+}
+
+// anyFailed reports whether the claim's status shows any of the containers as failed.
+func (r restarts) anyFailed(e *steading.Environment) bool {
+	return slices.ContainsFunc(r.containers, func(name string) bool { return power.StateOf(e, name) == steading.ServiceFailed })
 }
