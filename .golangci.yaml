@@ -2,7 +2,7 @@
 #   //nolint:gosec // Not a secret.
 version: "2"
 run:
-  timeout: 20m
+  timeout: 40m
 linters:
   default: none
   enable:

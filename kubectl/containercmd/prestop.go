@@ -57,7 +57,7 @@ func watchPods(ctx context.Context, c *client.Client, e *steading.Environment, s
 	if err != nil {
 		return nil, err
 	}
-	pods := client.Ref{Resource: client.Pods, Namespace: s.visit.Namespace()}
+	pods := client.Ref{Resource: client.Pods, Namespace: s.Namespace()}
 	return api.Get().AbsPath(pods.Path()).Param("watch", "true").Stream(ctx)
 }
 

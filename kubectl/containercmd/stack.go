@@ -193,7 +193,7 @@ func (s *Stack) containers(ctx context.Context) (all []container, _ error) {
 	if err != nil {
 		return nil, err
 	}
-	pods, err := client.List[corev1.Pod](ctx, c, client.Ref{Resource: client.Pods, Namespace: s.visit.Namespace(), Labels: names.LabelService + ",!" + names.LabelComponent})
+	pods, err := client.List[corev1.Pod](ctx, c, client.Ref{Resource: client.Pods, Namespace: s.Namespace(), Labels: names.LabelService + ",!" + names.LabelComponent})
 	for _, p := range pods {
 		for _, status := range slices.Concat(p.Status.InitContainerStatuses, p.Status.ContainerStatuses) {
 			if status.Name == names.ServiceContainer && p.DeletionTimestamp == nil {

@@ -86,7 +86,7 @@ func (o *Install) withLoginPullSecret(release step) step {
 		}()
 		if err := release.do(ctx); err != nil {
 			cancel()
-			<-created
+			<-created //nolint:errcheck // The Secret was canceled, so only the error of the release matters.
 			return err
 		}
 		return <-created

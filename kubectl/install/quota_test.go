@@ -75,6 +75,7 @@ func (c *quotaController) count(created []byte) {
 }
 
 func TestAnUpgradeWaitsUntilQuotasCountNewKinds(t *testing.T) {
+	t.Parallel()
 	const never = 1 << 30
 	for name, tc := range map[string]struct {
 		cluster answers

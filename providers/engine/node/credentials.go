@@ -26,7 +26,7 @@ import (
 const (
 	// storedCredentialType is the type of the Secrets that store the last working credential. It is the only type of Secret that this provider may
 	// write.
-	storedCredentialType corev1.SecretType = "steading.dev/machine-credential"
+	storedCredentialType corev1.SecretType = "steading.dev/machine-credential" //nolint:gosec // The name of a type, not a credential.
 	// tryTimeout is the timeout for testing a new credential. It leaves the reconcile enough time to fall back to the last working
 	// credential.
 	tryTimeout = 20 * time.Second

@@ -3,7 +3,7 @@
 //
 // A full start inspects the image, populates the volumes, clones the repository, and copies the agent to the home volume. [Observe] creates
 // a [Record] of that work, which is stored on the Deployment while it is stopped. As long as the image's digest, the volumes and the work
-// of the init containers stay the same, a later pod need not repeat it. [SkipInitContainers] then removes the init containers, pins the image to that
+// of the init containers stay the same, a later pod need not repeat it. [Apply] then removes the init containers, pins the image to that
 // digest, and wraps the command in the agent, which waits for other services.
 //
 // Code that cannot guarantee the state of the volumes calls [Undo]: a restore, a rollback, and a deployment after a failed quick start.

@@ -21,7 +21,7 @@ const annotationLeftOut = "steading.dev/left-out"
 // maxLeftOut is the maximum size of annotationLeftOut. It is far below the limit of 256 KiB for all annotations.
 const maxLeftOut = 64 << 10
 
-// leftOut contains the parts of the pod that [SkipInitContainers] removes and [Undo] restores.
+// leftOut contains the parts of the pod that [Apply] removes and [Undo] restores.
 type leftOut struct {
 	InitContainers []corev1.Container `json:"initContainers"`
 	// Main is the pod's first container. Undo does not restore its resources, because the environment's class adds to them after this copy
@@ -40,9 +40,9 @@ type Settings struct {
 	StartupProbe *corev1.Probe
 }
 
-// SkipInitContainers configures a Deployment's pods for a quick start. It leaves them unchanged if their init containers are too large to be saved for
+// Apply configures a Deployment's pods for a quick start. It leaves them unchanged if their init containers are too large to be saved for
 // [Undo].
-func SkipInitContainers(d *appsv1.Deployment, s Settings) {
+func Apply(d *appsv1.Deployment, s Settings) {
 	pod := &d.Spec.Template.Spec
 	full, _ := json.Marshal(leftOut{InitContainers: pod.InitContainers, Main: pod.Containers[0]}) //nolint:errchkjson // They are of the Kubernetes API.
 	if len(full) > maxLeftOut {

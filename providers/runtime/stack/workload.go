@@ -169,5 +169,5 @@ func (p *pod) shorten(d *appsv1.Deployment, r skipinit.Record) {
 	if len(start.Wait) > 0 && p.Ready == nil && !p.Once {
 		short.StartupProbe = commandStartedProbe()
 	}
-	skipinit.SkipInitContainers(d, short)
+	skipinit.Apply(d, short)
 }

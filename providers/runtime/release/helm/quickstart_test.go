@@ -73,7 +73,7 @@ func serviceWith(memory string) *appsv1.Deployment {
 }
 
 func quickly(d *appsv1.Deployment) *appsv1.Deployment {
-	skipinit.SkipInitContainers(d, skipinit.Settings{Command: []string{"start", "serve"}})
+	skipinit.Apply(d, skipinit.Settings{Command: []string{"start", "serve"}})
 	d.Spec.Template.Spec.InitContainers = nil // Match the result of decoding JSON.
 	return d
 }
