@@ -18,7 +18,7 @@ var (
 	ErrNotOurs = errors.New("it was not created for this Workload")
 	// ErrConflict means that the current state does not allow the call. For example, the workload already exists, is running or is not
 	// running, or the image is in use.
-	ErrConflict = errors.New("its state does not allow that")
+	ErrConflict = errors.New("the operation is not allowed in the current state")
 	// ErrInvalid means that an argument is malformed.
 	ErrInvalid = errors.New("invalid argument")
 	// ErrPortInUse means that something else listens on a port of [Spec.Publish].
@@ -26,7 +26,7 @@ var (
 	// ErrUnsupported means that the node is missing something that workloads need.
 	ErrUnsupported = errors.New("the node cannot run workloads")
 	// ErrNotImplemented means that this kind of engine does not support a call or a setting. No engine silently ignores a setting.
-	ErrNotImplemented = errors.New("this kind of node does not offer that")
+	ErrNotImplemented = errors.New("not supported on this node")
 	// ErrHostKey means that the node presented a host key that is not pinned. The message includes that key.
 	ErrHostKey = errors.New("the host key is not pinned")
 )

@@ -44,7 +44,7 @@ func BuildContext(files map[string]string) (io.Reader, error) {
 	w := tar.NewWriter(archive)
 	for _, name := range slices.Sorted(maps.Keys(files)) {
 		if !fs.ValidPath(name) || name == "." {
-			return nil, fmt.Errorf("%w: %q is not a path within the build's context", ErrInvalid, name)
+			return nil, fmt.Errorf("%w: %q is not a path within the build context", ErrInvalid, name)
 		}
 		err := w.WriteHeader(&tar.Header{Name: name, Size: int64(len(files[name])), Mode: 0o644})
 		if err == nil {

@@ -130,7 +130,7 @@ func (c Container) exec(ctx context.Context, user string, args ...string) (strin
 	code, err := c.Engine.Exec(ctx, c.ID, command, engine.Streams{Stdout: out, Stderr: problem})
 	if err == nil && code != 0 {
 		why := cmp.Or(problem.String(), "the container may be out of memory or processes")
-		err = fmt.Errorf("%s exits with code %d: %s", shimcmd.Path, code, why)
+		err = fmt.Errorf("%s exited with code %d: %s", shimcmd.Path, code, why)
 	}
 	return out.String(), err
 }

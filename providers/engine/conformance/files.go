@@ -30,7 +30,7 @@ func copies(ctx context.Context, t *trial) {
 	t.unreadable(ctx, w, "/absent", engine.ErrNotFound)
 	t.unreadable(ctx, w, "/new", engine.ErrInvalid)
 	if t.Engine.CopyTo(ctx, w.id, engine.File{Path: "/short", Size: 10, Mode: 0o600}, strings.NewReader("x")) == nil {
-		t.Error("content that ends early was taken")
+		t.Error("truncated content was accepted")
 	}
 }
 

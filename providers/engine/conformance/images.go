@@ -14,11 +14,11 @@ func images(ctx context.Context, t *trial) {
 	t.must(err)
 	digest, err := e.RemoteDigest(ctx, t.Image, t.Logins)
 	if t.offers(Digests, err) {
-		equal(t, "it has the registry's digest", slices.Contains(image.Digests, digest), true)
+		equal(t, "the image has the registry's digest", slices.Contains(image.Digests, digest), true)
 	}
 	all, err := e.ListImages(ctx)
 	t.must(err)
-	equal(t, "it is listed", slices.ContainsFunc(all, func(i engine.Image) bool { return i.ID == image.ID && slices.Contains(i.Names, t.Image) }), true)
+	equal(t, "the image is listed", slices.ContainsFunc(all, func(i engine.Image) bool { return i.ID == image.ID && slices.Contains(i.Names, t.Image) }), true)
 	for _, name := range []string{"", "..", "../images", hostile} {
 		t.fails("image "+name, errOf(e.Image(ctx, name)), engine.ErrInvalid)
 		t.fails("pulling "+name, e.Pull(ctx, name, nil), engine.ErrInvalid)

@@ -19,14 +19,14 @@ func stops(ctx context.Context, t *trial) {
 		code    int
 	}{{"sleep", time.Minute, 0}, {"stubborn", time.Second, 137}, {"stubborn", 0, 137}} {
 		w := t.start(ctx, t.spec(c.command))
-		t.await(ctx, "it handles signals", func() bool { return t.log(ctx, w, engine.LogOptions{}) != "" })
+		t.await(ctx, "the workload handles signals", func() bool { return t.log(ctx, w, engine.LogOptions{}) != "" })
 		if c.grace == 0 {
 			brief, cancel := context.WithTimeout(ctx, 500*time.Millisecond)
-			t.fails("a stop that is cancelled during its grace", t.Engine.Stop(brief, w.id, time.Hour), context.DeadlineExceeded)
+			t.fails("a stop that is cancelled during its grace period", t.Engine.Stop(brief, w.id, time.Hour), context.DeadlineExceeded)
 			cancel()
 		}
 		t.must(t.Engine.Stop(ctx, w.id, c.grace))
-		equal(t, fmt.Sprintf("exit code of %s with a grace of %s", c.command, c.grace), t.wait(ctx, w), c.code)
+		equal(t, fmt.Sprintf("exit code of %s with a grace period of %s", c.command, c.grace), t.wait(ctx, w), c.code)
 	}
 	spec := t.spec()
 	spec.Command = []string{"/absent"}
@@ -38,12 +38,12 @@ func stops(ctx context.Context, t *trial) {
 func lastRun(ctx context.Context, t *trial) {
 	restarter, ok := t.Engine.(engine.Restarter)
 	if !ok {
-		t.Fatal("an engine with real processes has to be a Restarter, for the stop of an environment")
+		t.Fatal("an engine with real processes must implement Restarter, so that environments can be stopped")
 	}
 	w := t.start(ctx, t.spec("await", "/end"))
 	t.must(restarter.SetRestart(ctx, w.id, false))
 	t.write(ctx, w, "/end", "now")
-	t.await(ctx, "it stays stopped", func() bool { return t.inspect(ctx, w).State == engine.Stopped })
+	t.await(ctx, "the workload stays stopped", func() bool { return t.inspect(ctx, w).State == engine.Stopped })
 	equal(t, "restarts", t.inspect(ctx, w).Restarts, 0)
 }
 
@@ -58,7 +58,7 @@ func lostVolume(ctx context.Context, t *trial) {
 	spec.Volumes["lost"], spec.Existing = "/lost", []string{"data", "lost"}
 	t.fails("a workload whose volume is lost", errOf(t.Engine.Create(ctx, w.ref, spec, t.limits(1))), engine.ErrNotFound)
 	_, made := t.inspect(ctx, w).Volumes["lost"]
-	equal(t, "the lost volume is made anew", made, false)
+	equal(t, "the lost volume is recreated", made, false)
 }
 
 func confinement(ctx context.Context, t *trial) {
@@ -69,8 +69,8 @@ func confinement(ctx context.Context, t *trial) {
 	t.must(t.Engine.CopyTo(ctx, w.id, engine.File{Path: "/data", UID: 1234, GID: 5678, Mode: fs.ModeDir | 0o755}, nil))
 	t.must(t.Engine.Start(ctx, w.id))
 	equal(t, "user in Inspect", t.inspect(ctx, w).User, spec.User)
-	equal(t, "user and folder", t.run(ctx, w, "id"), "1234 5678 /data")
-	equal(t, "those of a command", t.output(ctx, w, engine.Command{Args: argv("id"), User: "7:8", WorkingDir: "/"}), "7 8 /")
+	equal(t, "user and working directory", t.run(ctx, w, "id"), "1234 5678 /data")
+	equal(t, "a command's user and working directory", t.output(ctx, w, engine.Command{Args: argv("id"), User: "7:8", WorkingDir: "/"}), "7 8 /")
 	t.run(ctx, w, "append", "/data/own", "own")
 	equal(t, "what the user wrote to the volume", t.read(ctx, w, "/data/own"), "own")
 	equal(t, "the size of /dev/shm", strings.Contains(t.run(ctx, w, "read", "/proc/self/mounts"), "size=98304k"), true)
@@ -105,7 +105,7 @@ func terminal(ctx context.Context, t *trial) {
 		w = t.start(ctx, spec)
 		resized("the main terminal", func(s engine.Streams) error { return t.Engine.Attach(ctx, w.id, s) })
 		t.wait(ctx, w)
-		equal(t, "its log", t.log(ctx, w, engine.LogOptions{}), "33x111\r\n")
+		equal(t, "the workload's log", t.log(ctx, w, engine.LogOptions{}), "33x111\r\n")
 	}
 }
 
@@ -115,7 +115,7 @@ func health(ctx context.Context, t *trial) {
 	w := t.start(ctx, spec)
 	equal(t, "unhealthy at first", t.inspect(ctx, w).Unhealthy, true)
 	t.write(ctx, w, "/well", "yes")
-	t.await(ctx, "it is healthy", func() bool { return !t.inspect(ctx, w).Unhealthy })
+	t.await(ctx, "the workload is healthy", func() bool { return !t.inspect(ctx, w).Unhealthy })
 }
 
 func ports(ctx context.Context, t *trial) {

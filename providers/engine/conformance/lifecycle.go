@@ -31,7 +31,7 @@ func lifecycle(ctx context.Context, t *trial) {
 	if seen.ID != w.id || seen.State != engine.Stopped || seen.Revision != spec.Revision || !seen.Limits.Equal(t.limits(1)) || !seen.StartedAt.IsZero() {
 		t.Errorf("a new workload: %+v", seen)
 	}
-	t.fails("creating it again", errOf(e.Create(ctx, w.ref, spec, t.limits(1))), engine.ErrConflict)
+	t.fails("creating the workload again", errOf(e.Create(ctx, w.ref, spec, t.limits(1))), engine.ErrConflict)
 	namesake := engine.Ref{Namespace: w.ref.Namespace, Name: w.ref.Name, UID: string(uuid.NewUUID())}
 	if _, err := e.Inspect(ctx, namesake); !errors.Is(err, engine.ErrNotFound) { // Not found is fine too: names need not be unique on a node.
 		t.fails("a namesake", err, engine.ErrNotOurs)
@@ -50,20 +50,20 @@ func lifecycle(ctx context.Context, t *trial) {
 		seen = t.inspect(ctx, w)
 		equal(t, "state after "+what, seen.State, want)
 	}
-	step("a needless stop", e.Stop(ctx, w.id, 0), engine.Stopped)
+	step("a redundant stop", e.Stop(ctx, w.id, 0), engine.Stopped)
 	step("start", e.Start(ctx, w.id), engine.Running)
 	began, larger := seen.StartedAt, t.limits(2)
 	t.offers(Raw, errOf(e.Raw(ctx, w.id, "vm-get-vnc-port", nil)))
-	t.fails("removing it while it runs", e.Remove(ctx, w.ref, engine.RemoveOptions{}), engine.ErrConflict)
-	step("a needless start", e.Start(ctx, w.id), engine.Running)
+	t.fails("removing a running workload", e.Remove(ctx, w.ref, engine.RemoveOptions{}), engine.ErrConflict)
+	step("a redundant start", e.Start(ctx, w.id), engine.Running)
 	step("resizing", e.SetLimits(ctx, w.id, larger), engine.Running)
 	step("suspend", e.Suspend(ctx, w.id), engine.Suspended)
 	step("resume", e.Resume(ctx, w.id), engine.Running)
-	equal(t, "it is the same run", !began.IsZero() && seen.StartedAt.Equal(began), true)
+	equal(t, "the start time is unchanged", !began.IsZero() && seen.StartedAt.Equal(began), true)
 	t.must(e.Suspend(ctx, w.id))
 	step("a stop while suspended", e.Stop(ctx, w.id, time.Second), engine.Stopped)
 	step("a second start", e.Start(ctx, w.id), engine.Running)
-	equal(t, "limits after that", fmt.Sprint(seen.Limits), fmt.Sprint(larger))
+	equal(t, "limits after the second start", fmt.Sprint(seen.Limits), fmt.Sprint(larger))
 	t.must(e.Suspend(ctx, w.id))
 	t.must(e.Remove(ctx, w.ref, engine.RemoveOptions{Force: true}))
 	t.fails("starting a removed workload", e.Start(ctx, w.id), engine.ErrNotFound)
@@ -73,9 +73,9 @@ func restarts(ctx context.Context, t *trial) {
 	spec := t.spec("exit", "0")
 	spec.Once = false
 	w := t.start(ctx, spec)
-	t.await(ctx, "it is restarted after a clean exit", func() bool { return t.inspect(ctx, w).Restarts > 0 })
+	t.await(ctx, "the workload is restarted after a clean exit", func() bool { return t.inspect(ctx, w).Restarts > 0 })
 	t.must(t.Engine.Stop(ctx, w.id, 0))
-	t.await(ctx, "it is stopped", func() bool { return t.inspect(ctx, w).State == engine.Stopped })
+	t.await(ctx, "the workload is stopped", func() bool { return t.inspect(ctx, w).State == engine.Stopped })
 }
 
 func exitCode(ctx context.Context, t *trial) {
@@ -93,7 +93,7 @@ func exitCode(ctx context.Context, t *trial) {
 	if seen := t.inspect(ctx, w); seen.State != engine.Stopped || seen.ExitCode != 7 || seen.StartedAt.IsZero() || seen.Restarts != 0 {
 		t.Errorf("after its run: %+v", seen)
 	}
-	t.await(ctx, "the watch reports it", reported.Load)
+	t.await(ctx, "the watch reports the workload", reported.Load)
 	stop()
 	t.fails("the watch", <-ended, context.Canceled)
 

@@ -90,8 +90,8 @@ func variables(ctx context.Context, t *trial) {
 		return
 	}
 	t.must(t.Engine.Start(ctx, w.id))
-	equal(t, "the workload's in a command", t.run(ctx, w, "env", "TEXT"), hostile)
-	equal(t, "the command's own", t.output(ctx, w, engine.Command{Args: argv("env", "TEXT"), Env: map[string]string{"TEXT": "own"}}), "own")
+	equal(t, "the workload's variable in a command", t.run(ctx, w, "env", "TEXT"), hostile)
+	equal(t, "the command's own variable", t.output(ctx, w, engine.Command{Args: argv("env", "TEXT"), Env: map[string]string{"TEXT": "own"}}), "own")
 	spec.Args = []string{"env", "TEXT"}
 	equal(t, "in the main process", t.log(ctx, t.start(ctx, spec), engine.LogOptions{Follow: true}), hostile+"\n")
 }
@@ -118,5 +118,5 @@ func cancelled(ctx context.Context, t *trial) {
 	t.fails("Pull", e.Pull(over, t.Image, t.Logins), context.Canceled)
 	t.fails("Stop", e.Stop(over, w.id, 0), context.Canceled)
 	t.fails("Remove", e.Remove(over, w.ref, engine.RemoveOptions{Force: true}), context.Canceled)
-	equal(t, "state after all that", t.inspect(ctx, w).State, engine.Running)
+	equal(t, "final state", t.inspect(ctx, w).State, engine.Running)
 }

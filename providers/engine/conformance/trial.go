@@ -71,7 +71,7 @@ func (t *trial) await(ctx context.Context, what string, done func() bool) {
 	t.Helper()
 	for !done() {
 		if time.Sleep(100 * time.Millisecond); ctx.Err() != nil {
-			t.Fatalf("waited in vain until %s", what)
+			t.Fatalf("timed out waiting until %s", what)
 		}
 	}
 }

@@ -95,7 +95,7 @@ func (e *Engine) Commit(ctx context.Context, id string, names []string) error {
 	}
 	for _, name := range names[1:] {
 		if _, err := e.api.ImageTag(ctx, moby.ImageTagOptions{Source: image.ID, Target: name}); err != nil {
-			return failure(ctx, err, "name the image "+name)
+			return failure(ctx, err, "tag the image as "+name)
 		}
 	}
 	return nil

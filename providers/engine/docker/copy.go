@@ -51,7 +51,7 @@ func (e *Engine) CopyFrom(ctx context.Context, id, name string) (engine.File, io
 	r := tar.NewReader(got.Content)
 	h, err := r.Next()
 	if err == nil && h.Typeflag != tar.TypeReg {
-		err = fmt.Errorf("%w: it is not a regular file", engine.ErrInvalid)
+		err = fmt.Errorf("%w: the path is not a regular file", engine.ErrInvalid)
 	}
 	if err != nil {
 		_ = got.Content.Close()

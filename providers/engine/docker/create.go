@@ -63,7 +63,7 @@ func (e *Engine) Check(ctx context.Context, scratch engine.Ref, spec engine.Spec
 
 func checkSpec(spec engine.Spec) error {
 	if spec.Raw {
-		return fmt.Errorf("%w: only a process node runs workloads on its own filesystem", engine.ErrNotImplemented)
+		return fmt.Errorf("%w: only a process node can run raw workloads, which use the host's filesystem", engine.ErrNotImplemented)
 	}
 	_, err := imagename.Parse(spec.Image)
 	return err

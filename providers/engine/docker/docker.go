@@ -63,14 +63,14 @@ func (e *Engine) Node(ctx context.Context) (engine.Node, error) {
 	got, err := e.api.Info(ctx, moby.InfoOptions{})
 	if e.podman.Load() {
 		return engine.Node{}, fmt.Errorf(
-			"%w: it runs Podman, which is not supported: install Docker Engine, or connect it as process:// over SSH", engine.ErrUnsupported)
+			"%w: the machine runs Podman, which is not supported: install Docker Engine, or connect to the machine over SSH with a process:// endpoint", engine.ErrUnsupported)
 	}
 	if err != nil {
 		return engine.Node{}, failure(ctx, err, "reach docker")
 	}
 	info := got.Info
 	if !info.MemoryLimit || !info.CPUCfsQuota || !info.PidsLimit { // Docker would drop the limits with a warning.
-		return engine.Node{}, fmt.Errorf("%w: docker cannot limit memory, CPU and processes there: enable these cgroup controllers", engine.ErrUnsupported)
+		return engine.Node{}, fmt.Errorf("%w: docker cannot limit memory, CPU and processes on the machine: enable these cgroup controllers", engine.ErrUnsupported)
 	}
 	return engine.Node{
 		Type: "docker", Version: info.ServerVersion, CPUs: int64(info.NCPU), Memory: info.MemTotal,
@@ -99,7 +99,7 @@ func (e *Engine) Watch(ctx context.Context, started func(), changed func(engine.
 		case m := <-stream.Messages:
 			changed(refOf(m.Actor.Attributes))
 		case err := <-stream.Err:
-			return failure(ctx, err, "follow docker's events")
+			return failure(ctx, err, "watch docker's events")
 		}
 	}
 }

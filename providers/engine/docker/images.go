@@ -107,11 +107,11 @@ func (e *Engine) RemoveImage(ctx context.Context, name string) error {
 	return failure(ctx, err, "remove image "+name)
 }
 
-// Prune removes dangling images and the cache of builds.
+// Prune removes dangling images and the build cache.
 func (e *Engine) Prune(ctx context.Context) error {
 	if _, err := e.api.ImagePrune(ctx, moby.ImagePruneOptions{}); err != nil {
 		return failure(ctx, err, "prune images")
 	}
 	_, err := e.api.BuildCachePrune(ctx, moby.BuildCachePruneOptions{All: true})
-	return failure(ctx, err, "prune the cache of builds")
+	return failure(ctx, err, "prune the build cache")
 }

@@ -61,7 +61,7 @@ func (e *Engine) FindUID(ctx context.Context, namespace, name string) (string, e
 func (e *Engine) find(ctx context.Context, ref engine.Ref) (container.InspectResponse, error) {
 	c, err := e.inspect(ctx, nameOf(ref))
 	if err == nil && refOf(c.Config.Labels) != ref {
-		err = fmt.Errorf("container %s exists, and %w: remove or rename it on the node", nameOf(ref), engine.ErrNotOurs)
+		err = fmt.Errorf("container %s exists, but %w: remove or rename it on the node", nameOf(ref), engine.ErrNotOurs)
 	}
 	return c, err
 }
@@ -70,7 +70,7 @@ func (e *Engine) inspect(ctx context.Context, id string) (container.InspectRespo
 	got, err := e.api.ContainerInspect(ctx, id, moby.ContainerInspectOptions{})
 	c := got.Container
 	if err == nil && (c.Config == nil || c.State == nil || c.HostConfig == nil || c.NetworkSettings == nil) {
-		err = errors.New("docker's answer is incomplete")
+		err = errors.New("docker's response is incomplete")
 	}
 	return c, failure(ctx, err, "inspect the container")
 }

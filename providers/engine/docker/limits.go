@@ -48,7 +48,7 @@ func (e *Engine) SetLimits(ctx context.Context, id string, limits engine.Limits)
 		return err
 	}
 	if h := c.HostConfig; (limits.CPUSet == "" && h.CpusetCpus != "") || (limits.MemoryNodes == "" && h.CpusetMems != "") {
-		return fmt.Errorf("%w: docker cannot unbind a container from CPUs or NUMA nodes: list all of them", engine.ErrNotImplemented)
+		return fmt.Errorf("%w: docker cannot unbind a container from CPUs or NUMA nodes: list all of the machine's CPUs or NUMA nodes instead", engine.ErrNotImplemented)
 	}
 	_, err = e.api.ContainerUpdate(ctx, id, moby.ContainerUpdateOptions{Resources: new(update(c.HostConfig.Resources, limits))})
 	if err != nil || maps.Equal(ratesOf(c.HostConfig.Resources), limits.IO) {
@@ -56,7 +56,7 @@ func (e *Engine) SetLimits(ctx context.Context, id string, limits engine.Limits)
 	}
 	// Read the IO limits back, because most daemons report success but ignore them: moby/moby#52650.
 	if c, err = e.inspect(ctx, id); err == nil && !maps.Equal(ratesOf(c.HostConfig.Resources), limits.IO) {
-		err = fmt.Errorf("%w: this docker sets IO limits only on a new container: set host.io back, or replace the container by changing a variable",
+		err = fmt.Errorf("%w: this docker version sets IO limits only on a new container: revert host.io, or change an environment variable so that the container is replaced",
 			engine.ErrNotImplemented)
 	}
 	return err

@@ -70,7 +70,7 @@ func (e *Engine) reconnect(ctx context.Context, id string) error {
 	}
 	if attached != nil {
 		if _, err := e.api.NetworkDisconnect(ctx, own, moby.NetworkDisconnectOptions{Container: id, Force: true}); ignoreNotFound(err) != nil {
-			return failure(ctx, err, "detach the container from its lost network")
+			return failure(ctx, err, "detach the container from its deleted network")
 		}
 	}
 	if err := e.createNetwork(ctx, ref); err != nil {

@@ -46,10 +46,10 @@ func (j *jsonBound) Read(p []byte) (int, error) {
 	n, err := j.ReadCloser.Read(p)
 	for _, c := range p[:n] {
 		if j.scan(c); j.commas > maxUntrustedValues {
-			return 0, fmt.Errorf("docker's answer has more than %d values", maxUntrustedValues)
+			return 0, fmt.Errorf("docker's response has more than %d values", maxUntrustedValues)
 		}
 		if j.size > maxUntrustedResponse {
-			return 0, errors.New("docker's answer is too large")
+			return 0, errors.New("docker's response is too large")
 		}
 	}
 	return n, err

@@ -49,7 +49,7 @@ func (e *Engine) Attach(ctx context.Context, id string, s engine.Streams) error 
 	case !c.State.Running:
 		return fmt.Errorf("cannot attach to a stopped container: %w", engine.ErrConflict)
 	case s.Stdin != nil && !c.Config.OpenStdin:
-		return fmt.Errorf("%w: the container was created without input", engine.ErrInvalid)
+		return fmt.Errorf("%w: the container was created without stdin", engine.ErrInvalid)
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -106,7 +106,7 @@ func split(from io.Reader, tty bool, stdout, stderr io.Writer) error {
 		size := int64(binary.BigEndian.Uint32(header[4:]))
 		if to[header[0]] == nil {
 			text, _ := io.ReadAll(io.LimitReader(from, min(size, 1024)))
-			return fmt.Errorf("docker ended the stream: %q", text)
+			return fmt.Errorf("docker closed the stream: %q", text)
 		}
 		if _, err := io.CopyN(to[header[0]], from, size); err != nil {
 			return fmt.Errorf("the output is incomplete: %w", err)

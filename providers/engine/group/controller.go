@@ -65,7 +65,7 @@ func (e *external) Observe(ctx context.Context, g *v1alpha1.EngineGroup) (framew
 	e.RequeueAfter(min(pruneAfter(g), 10*time.Minute))
 	switch {
 	case len(members) == 0:
-		framework.MarkNotReady(g, v1alpha1.ReasonNoNodes, "no node is ready and Active: set one to Active, or add "+g.Name+" to the groups of an EngineNode")
+		framework.MarkNotReady(g, v1alpha1.ReasonNoNodes, "no node is ready and Active: set a node's availability to Active, or add "+g.Name+" to the groups of an EngineNode")
 	case errors.Is(problem, pull.ErrInProgress):
 		framework.MarkNotReady(g, v1alpha1.ReasonPulling, problem.Error())
 	case problem != nil:

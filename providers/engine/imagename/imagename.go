@@ -14,7 +14,7 @@ import (
 func Parse(name string) (reference.Named, error) {
 	named, err := reference.ParseDockerRef(name)
 	if err != nil {
-		return nil, fmt.Errorf("%w: %q is not the name of an image: %w", engine.ErrInvalid, name, err)
+		return nil, fmt.Errorf("%w: %q is not a valid image name: %w", engine.ErrInvalid, name, err)
 	}
 	return named, nil
 }

@@ -58,7 +58,7 @@ func (e *Engine) Inspect(ctx context.Context, ref engine.Ref) (seen engine.Workl
 		case e.volumes[ref.UID] != nil:
 			return nil
 		case w != nil:
-			return fmt.Errorf("workload %s exists, and %w", nameOf(ref), engine.ErrNotOurs)
+			return fmt.Errorf("workload %s exists, but %w", nameOf(ref), engine.ErrNotOurs)
 		default:
 			return engine.ErrNotFound
 		}
@@ -129,7 +129,7 @@ func (e *Engine) Remove(ctx context.Context, ref engine.Ref, o engine.RemoveOpti
 	return e.locked(ctx, func() error {
 		if w := e.byName[nameOf(ref)]; w != nil && w.ref == ref {
 			if w.State != engine.Stopped && !o.Force {
-				return fmt.Errorf("workload %s runs: %w", nameOf(ref), engine.ErrConflict)
+				return fmt.Errorf("workload %s is running: %w", nameOf(ref), engine.ErrConflict)
 			}
 			e.end(w, killed)
 			delete(e.byID, w.ID)

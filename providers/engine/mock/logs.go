@@ -62,7 +62,7 @@ func (e *Engine) Attach(ctx context.Context, id string, s engine.Streams) error 
 	since := time.Now()
 	err := e.with(ctx, id, func(w *workload) error {
 		if w.State == engine.Stopped {
-			return fmt.Errorf("workload %s does not run: %w", id, engine.ErrConflict)
+			return fmt.Errorf("workload %s is not running: %w", id, engine.ErrConflict)
 		}
 		if input := w.main.input; input != nil && s.Stdin != nil {
 			go func() {

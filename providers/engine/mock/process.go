@@ -82,7 +82,7 @@ func (e *Engine) Exec(ctx context.Context, id string, c engine.Command, s engine
 	defer close(p.done)
 	err := e.with(ctx, id, func(w *workload) error {
 		if w.State != engine.Running {
-			return fmt.Errorf("workload %s does not run: %w", id, engine.ErrConflict)
+			return fmt.Errorf("workload %s is not running: %w", id, engine.ErrConflict)
 		}
 		execID = e.newID()
 		maps.Copy(env, w.spec.Env)

@@ -21,7 +21,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
-var errGone = errors.New("an operator has declared the machine gone: delete its remaining Workloads, and then the node")
+var errGone = errors.New("an operator has set the node's availability to Gone: delete the remaining Workloads, and then the EngineNode")
 
 // report sets a node's Reachable and Ready conditions from the connection error. Workloads check Reachable instead of Ready, because they
 // still have to use a node that is being deleted, whose Ready reason is Deleting.
@@ -51,8 +51,8 @@ func drainProgress(n *v1alpha1.EngineNode) string {
 	case usage.Workloads == 0:
 		return "the node is drained"
 	default:
-		return fmt.Sprintf("draining, %d left: a Workload moves once its group has room elsewhere; "+
-			"one that names this node, runs once, is a virtual machine, or has volumes or mounts stays until it is deleted", usage.Workloads)
+		return fmt.Sprintf("draining, %d left: a Workload moves when another node in its group has capacity. "+
+			"A Workload must be deleted instead if it is pinned to this node, runs once, is a virtual machine, or has volumes or mounts", usage.Workloads)
 	}
 }
 
@@ -78,6 +78,6 @@ func explain(err error, endpoint string) (xpv2.ConditionReason, string) {
 		return steading.ReasonTargetUnreachable, ""
 	default:
 		// Also point to the client certificate: with TLS 1.3, a rejected certificate may look like any other closed connection.
-		return steading.ReasonTargetUnreachable, "check that the daemon runs, and accepts the Secret's tls.crt: "
+		return steading.ReasonTargetUnreachable, "check that the daemon is running and accepts the Secret's tls.crt: "
 	}
 }

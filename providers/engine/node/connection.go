@@ -62,7 +62,7 @@ func (c *connection) follow(ctx context.Context, turned func(), changed func(eng
 	}
 }
 
-var errNoResponse = errors.New("the node does not answer")
+var errNoResponse = errors.New("the node does not respond")
 
 // watch watches the node's events until the watch or a ping fails. The ping is needed because a hung node, like an idle one, sends no
 // events.

@@ -60,7 +60,7 @@ func (e *tenantNode) Observe(ctx context.Context, n *v1alpha1.EngineNode) (_ fra
 		return framework.Current, err
 	}
 	_, advice := explain(refused, n.Spec.ForProvider.Endpoint)
-	return framework.Unknown, fmt.Errorf("what the claim says now does not work, so the last good credential stays in use: %s%w", advice, refused)
+	return framework.Unknown, fmt.Errorf("the Context's current settings do not work, so the last good credential stays in use: %s%w", advice, refused)
 }
 
 // remains returns Current if the stored credential or the RoleBinding of a deleted node still exists, and Missing otherwise.
@@ -100,8 +100,8 @@ func (e *tenantNode) waitForEnvironments(ctx context.Context, n *v1alpha1.Engine
 	}
 	if len(staying) == 0 {
 		framework.MarkDeletionUnblocked(n)
-		return e.claims.WaitingFor(ctx, claimOf(n), "waiting for the deletion of the environments on it: "+all.String())
+		return e.claims.WaitingFor(ctx, claimOf(n), "waiting for the deletion of the environments on this context: "+all.String())
 	}
 	return e.claims.DeletionBlocked(ctx, n, claimOf(n), steading.ReasonWaitingForDependents,
-		fmt.Sprintf("the context is kept while environments are on it: %s; delete them first", staying))
+		fmt.Sprintf("the context cannot be deleted while environments are on it: %s; delete them first", staying))
 }

@@ -32,7 +32,7 @@ func Setup(mgr manager.Manager, o framework.Options) (*Engines, error) {
 	}
 	m, err := metadata.NewForConfigAndClient(mgr.GetConfig(), mgr.GetHTTPClient())
 	if err != nil {
-		return nil, errors.Wrap(err, "cannot make a metadata client")
+		return nil, errors.Wrap(err, "cannot create a metadata client")
 	}
 	secrets := tenantrefs.NewWatches(m, engines.nodes.Enqueue)
 	if err := mgr.Add(secrets); err != nil {
@@ -128,7 +128,7 @@ func describe(ctx context.Context, c *connection, n *v1alpha1.EngineNode) error 
 		return err
 	}
 	if seen.Rootless && n.Spec.ForProvider.Firewalled {
-		return fmt.Errorf("%w: docker runs rootless there, out of the firewall's reach: run it as root, or remove firewalled",
+		return fmt.Errorf("%w: docker runs rootless, so the firewall does not apply to its containers: run docker as root, or remove spec.forProvider.firewalled",
 			engine.ErrUnsupported)
 	}
 	o := &n.Status.AtProvider

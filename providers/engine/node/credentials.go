@@ -112,7 +112,7 @@ func (e *tenantNode) readCredential(ctx context.Context, n *v1alpha1.EngineNode)
 	}
 	maps.DeleteFunc(of.Data, func(key string, _ []byte) bool { return !slices.Contains(keys, key) })
 	if missing := slices.DeleteFunc(keys, func(key string) bool { return len(of.Data[key]) > 0 }); len(missing) > 0 {
-		return of, credential.Problem(steading.ReasonCredentialMissing, "%s lacks what this endpoint needs: add %s", of.From, strings.Join(missing, ", "))
+		return of, credential.Problem(steading.ReasonCredentialMissing, "%s is missing keys that this endpoint requires: add %s", of.From, strings.Join(missing, ", "))
 	}
 	return of, nil
 }

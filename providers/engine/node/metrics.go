@@ -19,11 +19,11 @@ import (
 const scrapeTimeout = 5 * time.Second
 
 var (
-	nodeUp  = prometheus.NewDesc("steading_engine_node_up", "Whether an engine node answers.", []string{"node"}, nil)
+	nodeUp  = prometheus.NewDesc("steading_engine_node_up", "Whether an engine node is reachable.", []string{"node"}, nil)
 	cpuUsed = prometheus.NewDesc("steading_workload_cpu_seconds_total",
 		"CPU time that the workloads of a docker or process node have used between scrapes.", []string{"node"}, nil)
 	memoryUsed = prometheus.NewDesc("steading_workload_memory_bytes",
-		"Working set of the running workloads of a docker or process node.", []string{"node"}, nil)
+		"Memory working set of the running workloads of a docker or process node.", []string{"node"}, nil)
 )
 
 // usageCollector is a Prometheus collector that queries the nodes at each scrape. Storing these values in a status would cost a write for each

@@ -92,7 +92,7 @@ func (a access) openVirt() (_ engine.Engine, err error) {
 func (a access) serverTLS() (*tls.Config, error) {
 	roots := x509.NewCertPool()
 	if !roots.AppendCertsFromPEM(a.secret["ca.crt"]) {
-		return nil, fmt.Errorf("%w: the Secret's ca.crt needs the PEM certificate of the daemon's CA", errCredential)
+		return nil, fmt.Errorf("%w: the Secret's ca.crt must contain the PEM certificate of the daemon's CA", errCredential)
 	}
 	return &tls.Config{RootCAs: roots, MinVersion: tls.VersionTLS12}, nil
 }
@@ -104,12 +104,12 @@ func (a access) mutualTLS() (*tls.Config, error) {
 	}
 	for _, key := range []string{corev1.TLSCertKey, corev1.TLSPrivateKeyKey} {
 		if len(a.secret[key]) == 0 {
-			return nil, fmt.Errorf("%w: the Secret has no key %s: add the client's as --from-file=%[2]s=FILE", errCredential, key)
+			return nil, fmt.Errorf("%w: the Secret has no key %s: add the TLS client's file with --from-file=%[2]s=FILE", errCredential, key)
 		}
 	}
 	pair, err := tls.X509KeyPair(a.secret[corev1.TLSCertKey], a.secret[corev1.TLSPrivateKeyKey])
 	if err != nil {
-		return nil, fmt.Errorf("%w: the Secret's tls.crt and tls.key need a PEM client certificate and its key: %w", errCredential, err)
+		return nil, fmt.Errorf("%w: the Secret's tls.crt and tls.key must contain a PEM client certificate and its key: %w", errCredential, err)
 	}
 	config.Certificates = []tls.Certificate{pair}
 	return config, nil

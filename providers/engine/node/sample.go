@@ -91,7 +91,7 @@ func measureWorkload(ctx context.Context, c clock.Clock, meter engine.Meter, id 
 		return runtimev1.Use{}, err
 	}
 	if now.CPUSeconds < before.CPUSeconds {
-		return runtimev1.Use{}, errors.New("it stopped while it was measured")
+		return runtimev1.Use{}, errors.New("the container stopped while its usage was being measured")
 	}
 	cores := (now.CPUSeconds - before.CPUSeconds) / c.Since(began).Seconds()
 	return runtimev1.Use{MilliCPU: int64(math.Round(1000 * cores)), Memory: int64(min(now.Memory, math.MaxInt64))}, nil

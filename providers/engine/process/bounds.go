@@ -39,7 +39,7 @@ func (t smallManifests) RoundTrip(r *http.Request) (*http.Response, error) {
 		return nil, err
 	}
 	if len(text) > maxManifest {
-		return nil, fmt.Errorf("its manifest exceeds %d bytes", maxManifest)
+		return nil, fmt.Errorf("the image manifest exceeds %d bytes", maxManifest)
 	}
 	answer.Body = io.NopCloser(bytes.NewReader(text))
 	return answer, nil

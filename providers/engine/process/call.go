@@ -75,7 +75,7 @@ func (e *Engine) open(ctx context.Context, r wire.Request, send upload) (*call, 
 		if ctx.Err() != nil {
 			return context.Cause(ctx)
 		}
-		return fmt.Errorf("the connection to the node broke: %w", err)
+		return fmt.Errorf("the connection to the node was lost: %w", err)
 	}
 	request, err := http.NewRequestWithContext(ctx, http.MethodPost, "http://shim/", requestBody(ctx, r, send, fail))
 	if err != nil {

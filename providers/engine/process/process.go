@@ -69,10 +69,10 @@ var (
 )
 
 // ErrPrivateKey means that the private key is missing or unusable.
-var ErrPrivateKey = errors.New("ssh-privatekey has to be a private key without a passphrase")
+var ErrPrivateKey = errors.New("ssh-privatekey must be a private key without a passphrase")
 
 // ErrLogin means that the machine does not accept the private key.
-var ErrLogin = errors.New("the node refuses the login")
+var ErrLogin = errors.New("the node rejected the SSH login")
 
 // plainPath matches paths that need no escaping for systemd or overlayfs.
 var plainPath = regexp.MustCompile(`^(/\w[\w.-]*)+$`)
@@ -87,7 +87,7 @@ func VolumeFolder(root string, ref engine.Ref, name string) string {
 // New checks the options, and returns an engine.
 func New(o Options) (*Engine, error) {
 	if o.Root = cmp.Or(o.Root, defaultRoot); !plainPath.MatchString(o.Root) {
-		return nil, fmt.Errorf("%w: the root %q has to be an absolute path of letters, digits, dots and dashes", engine.ErrInvalid, o.Root)
+		return nil, fmt.Errorf("%w: the root directory %q must be an absolute path of letters, digits, dots and dashes", engine.ErrInvalid, o.Root)
 	}
 	login, err := newLogin(o)
 	if err != nil {
@@ -132,7 +132,7 @@ func (*Engine) Raw(context.Context, string, string, []byte) ([]byte, error) {
 
 // Build is not implemented.
 func (*Engine) Build(context.Context, engine.Build, io.Writer) error {
-	return fmt.Errorf("%w: Dockerfiles are built on docker nodes", engine.ErrNotImplemented)
+	return fmt.Errorf("%w: building a Dockerfile requires a docker node", engine.ErrNotImplemented)
 }
 
 var errNoNetworks = fmt.Errorf("%w: a process node has no networks to join", engine.ErrNotImplemented)

@@ -70,7 +70,7 @@ func readConfig(image v1.Image, config v1.Descriptor, architecture string) (wire
 		return wire.Config{}, nil
 	}
 	if config.Size < 0 || config.Size > maxConfig {
-		return wire.Config{}, fmt.Errorf("its configuration exceeds %d bytes", maxConfig)
+		return wire.Config{}, fmt.Errorf("the image configuration exceeds %d bytes", maxConfig)
 	}
 	text, err := image.RawConfigFile()
 	if err != nil {
@@ -78,10 +78,10 @@ func readConfig(image v1.Image, config v1.Descriptor, architecture string) (wire
 	}
 	var c imageConfig
 	if err := json.Unmarshal(text, &c); err != nil {
-		return wire.Config{}, fmt.Errorf("cannot read its configuration: %w", err)
+		return wire.Config{}, fmt.Errorf("cannot read the image configuration: %w", err)
 	}
 	if c.Architecture != "" && c.Architecture != architecture {
-		return wire.Config{}, fmt.Errorf("it is built for %q, and the node is %s", c.Architecture, architecture)
+		return wire.Config{}, fmt.Errorf("it is built for %q, but the node's architecture is %s", c.Architecture, architecture)
 	}
 	return c.Config, nil
 }

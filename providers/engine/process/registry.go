@@ -31,7 +31,7 @@ type tlsOnly struct {
 
 func (t tlsOnly) RoundTrip(r *http.Request) (*http.Response, error) {
 	if r.URL.Scheme != "https" && !slices.Contains(t.except, r.URL.Host) {
-		return nil, fmt.Errorf("%s is not among the provider config's process.plainHTTPRegistries", r.URL.Host)
+		return nil, fmt.Errorf("%s is not listed in the provider config's process.plainHTTPRegistries", r.URL.Host)
 	}
 	return t.next.RoundTrip(r)
 }

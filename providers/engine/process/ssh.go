@@ -42,7 +42,7 @@ func newLogin(o Options) (*ssh.ClientConfig, error) {
 			if slices.Contains(pinned, keyText(key)) {
 				return nil
 			}
-			return fmt.Errorf("%w: the node shows %q: add it to hostKeys only if the machine has it in /etc/ssh", engine.ErrHostKey, keyText(key))
+			return fmt.Errorf("%w: the node presented %q: add it to hostKeys only if it matches a host key in the machine's /etc/ssh", engine.ErrHostKey, keyText(key))
 		},
 	}, nil
 }

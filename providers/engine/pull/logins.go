@@ -26,11 +26,11 @@ func Logins(ctx context.Context, r client.Reader, namespace string, secrets ...s
 		}
 		secret, key := &corev1.Secret{}, client.ObjectKey{Namespace: namespace, Name: name}
 		if err := r.Get(ctx, key, secret); err != nil {
-			return nil, errors.Wrapf(err, "cannot read the registry logins in Secret %s", key)
+			return nil, errors.Wrapf(err, "cannot read the registry credentials in Secret %s", key)
 		}
 		logins, err := pullsecret.Parse(secret.Data[corev1.DockerConfigJsonKey])
 		if err != nil {
-			return nil, errors.Errorf("Secret %s has no valid key %s: make it with kubectl create secret docker-registry", key, corev1.DockerConfigJsonKey)
+			return nil, errors.Errorf("Secret %s has no valid key %s: create the Secret with kubectl create secret docker-registry", key, corev1.DockerConfigJsonKey)
 		}
 		all = logins.Over(all)
 	}

@@ -38,7 +38,7 @@ func (t targets) prepareBuild(ctx context.Context, obj *v1alpha1.ImageBuild) (jo
 		return nil, err
 	}
 	if config.Build == nil {
-		return nil, errors.New("images have no place to go: set spec.build of the provider config")
+		return nil, errors.New("no registry is configured for built images: set spec.build of the provider config")
 	}
 	b, p := build{}, obj.Spec.ForProvider
 	for _, tag := range p.Tags {
@@ -99,9 +99,9 @@ func (b build) run(ctx context.Context, obj *v1alpha1.ImageBuild, output io.Writ
 func (b build) produce(ctx context.Context, p v1alpha1.ImageBuildParameters, output io.Writer) error {
 	switch {
 	case b.on.node.Spec.ForProvider.Context != nil:
-		return errors.New("the workload is on a tenant's machine, which must not get the registry's credentials")
+		return errors.New("the workload is on a tenant's machine, which must not receive the registry's credentials")
 	case slices.ContainsFunc(b.on.workload.Spec.ForProvider.Files, func(f v1alpha1.File) bool { return f.SecretKeyRef != nil }):
-		return errors.New("the workload has files from Secrets, which would be published: use one without")
+		return errors.New("the workload has files from Secrets, which would be published in the image: use a workload without such files")
 	case p.Workload != "":
 		return b.on.engine.Commit(ctx, b.on.id, b.names)
 	}

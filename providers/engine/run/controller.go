@@ -30,7 +30,7 @@ const (
 	abortTimeout = 2 * time.Minute
 )
 
-var errInterrupted = errors.New("the provider restarted meanwhile, so the outcome is unknown: create another one to repeat it")
+var errInterrupted = errors.New("the provider restarted during the operation, so the outcome is unknown: recreate this resource to try again")
 
 // A job performs the action of an Execution, ImageBuild or RawOperation. It records the results in the status of its own copy of the
 // object.
@@ -119,7 +119,7 @@ func (e *external[T]) Apply(ctx context.Context, obj T) error {
 	framework.MarkNotReady(obj, v1alpha1.ReasonRunning, "")
 	if err := e.client.Status().Update(ctx, obj); err != nil {
 		e.kind.record(obj).StartedAt = nil
-		return errors.Wrap(err, "cannot record the start")
+		return errors.Wrap(err, "cannot record the start of the operation")
 	}
 	e.launch(ctx, obj, e.next)
 	return nil
@@ -149,14 +149,14 @@ func (e *external[T]) launch(ctx context.Context, obj T, work job[T]) {
 // timedOut returns the error for a job whose context is done. It aborts the job first, unless a deletion canceled the context.
 func (k kind[T]) timedOut(ctx context.Context, obj T, limit time.Duration) error {
 	if k.abort == nil || !errors.Is(ctx.Err(), context.DeadlineExceeded) {
-		return errors.Errorf("it did not end within %s", limit)
+		return errors.Errorf("the operation did not finish within %s", limit)
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), abortTimeout)
 	defer cancel()
 	if err := k.abort(ctx, obj); err != nil {
-		return errors.Errorf("it did not end within %s, and may still run (%w): stop its Workload to end it", limit, err)
+		return errors.Errorf("the operation did not finish within %s, and may still be running (%w): stop the Workload to terminate it", limit, err)
 	}
-	return errors.Errorf("it did not end within %s, and was killed: raise timeoutSeconds if it needs longer", limit)
+	return errors.Errorf("the operation did not finish within %s, and was killed: raise timeoutSeconds to allow more time", limit)
 }
 
 func (e *external[T]) finish(obj T, err error) {

@@ -79,7 +79,7 @@ func (t targets) killExecution(ctx context.Context, x *v1alpha1.Execution) error
 		return err
 	}
 	if !in.killable() {
-		return errors.New("nothing kills a command in a virtual machine or a raw workload")
+		return errors.New("a command in a virtual machine or a raw workload cannot be killed")
 	}
 	return agent.Container{Engine: in.engine, ID: in.id}.Kill(ctx, x.Spec.ForProvider.User, executionVariable, string(x.UID))
 }

@@ -103,14 +103,14 @@ func (s *server) ofOperators(ctx context.Context, _, name string) (*v1alpha1.Wor
 		return nil, err
 	}
 	if node.NameOf(w) == "" {
-		return nil, kerrors.NewBadRequest(fmt.Sprintf("Workload %s is on no node: see its conditions", name))
+		return nil, kerrors.NewBadRequest(fmt.Sprintf("Workload %s is not assigned to a node: see its conditions", name))
 	}
 	return w, nil
 }
 
 func (c container) running() error {
 	if c.State != engine.Running {
-		return kerrors.NewBadRequest("the container does not run: its log may say why")
+		return kerrors.NewBadRequest("the container is not running: check its log for the cause")
 	}
 	return nil
 }

@@ -19,17 +19,17 @@ func (s *server) serveExec(w http.ResponseWriter, r *http.Request, c container) 
 	query := r.URL.Query()
 	command := engine.Command{Args: query["command"], TTY: query.Get("tty") == "true"}
 	if len(command.Args) == 0 {
-		return kerrors.NewBadRequest("the parameter command is missing")
+		return kerrors.NewBadRequest("the command parameter is missing")
 	}
 	if err := c.running(); err != nil {
 		return err
 	}
 	if slices.Equal(command.Args, session.SSHCommand()) {
 		if c.raw {
-			return kerrors.NewBadRequest("a raw workload has the files of its host, where Steading puts no agent: copy with scp")
+			return kerrors.NewBadRequest("a raw workload uses the host's filesystem, where Steading does not install its agent: copy files with scp")
 		}
 		if err := s.install(r.Context(), c); err != nil {
-			return fmt.Errorf("cannot put Steading's agent into the container: %w", err)
+			return fmt.Errorf("cannot copy Steading's agent into the container: %w", err)
 		}
 	}
 	relay.Stream(w, r, func(ctx context.Context, to relay.Streams) error {

@@ -30,7 +30,7 @@ const (
 // Logs writes the guest's /var/log/syslog.
 func (e *Engine) Logs(ctx context.Context, id string, o engine.LogOptions, stdout, _ io.Writer) error {
 	if o != (engine.LogOptions{Tail: o.Tail}) {
-		return notImplemented("following a log, or selecting it by time")
+		return notImplemented("following a log, or filtering it by time")
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -55,7 +55,7 @@ func receive(to io.Writer, chunks grpc.ServerStreamingClient[yavirt.Chunk], limi
 			return err
 		}
 	}
-	return fmt.Errorf("it has more than %d bytes", limit)
+	return fmt.Errorf("the content has more than %d bytes", limit)
 }
 
 // failedCommand matches the error with which yavirtd reports a non-zero exit code.
@@ -64,7 +64,7 @@ var failedCommand = regexp.MustCompile(`(?s)return (\d{1,3}); stdout: (.*); stde
 // Exec runs a command as root through the guest's agent. All output is written to stdout after the command has finished.
 func (e *Engine) Exec(ctx context.Context, id string, c engine.Command, s engine.Streams) (code int, _ error) {
 	if len(c.Env) > 0 || c.User != "" || c.WorkingDir != "" || c.TTY || s.Stdin != nil {
-		return 0, notImplemented("a command in a virtual machine has no variables, user, folder, input or terminal")
+		return 0, notImplemented("environment variables, a user, a working directory, stdin or a terminal for a command in a virtual machine")
 	}
 	if c.Record != nil {
 		if err := c.Record(rand.Text()); err != nil {
@@ -85,7 +85,7 @@ func (e *Engine) Exec(ctx context.Context, id string, c engine.Command, s engine
 
 // WaitExec always returns [engine.ErrNotFound], because yavirtd identifies a command only in the response to it.
 func (*Engine) WaitExec(context.Context, string, string) (int, error) {
-	return 0, fmt.Errorf("the result of an interrupted command: %w", engine.ErrNotFound)
+	return 0, fmt.Errorf("cannot read the result of an interrupted command: %w", engine.ErrNotFound)
 }
 
 // CopyTo writes a file. It accepts only yavirtd's default owner and mode, because yavirtd cannot set them.
@@ -114,7 +114,7 @@ func (e *Engine) CopyTo(ctx context.Context, id string, f engine.File, content i
 
 func checkFile(f engine.File) error {
 	if f.UID != 0 || f.GID != 0 || f.Mode != 0o644 || f.Size > maxFile {
-		return notImplemented("a file in a virtual machine belongs to root, has mode 0644, and at most 16Mi")
+		return notImplemented("a file in a virtual machine must be owned by root, have mode 0644 and be at most 16Mi")
 	}
 	return nil
 }

@@ -20,7 +20,7 @@ func (e *Engine) Inspect(ctx context.Context, ref engine.Ref) (engine.Workload, 
 		return engine.Workload{}, err
 	}
 	if len(guests) == 0 {
-		return engine.Workload{}, fmt.Errorf("the guest of %s: %w", ref.Name, engine.ErrNotFound)
+		return engine.Workload{}, fmt.Errorf("cannot find the virtual machine of %s: %w", ref.Name, engine.ErrNotFound)
 	}
 	g := guests[0]
 	w := engine.Workload{
@@ -70,7 +70,7 @@ func (e *Engine) guestsOf(ctx context.Context, ref engine.Ref) ([]*yavirt.Guest,
 func (e *Engine) guests(ctx context.Context, wanted func(engine.Ref) bool) ([]*yavirt.Guest, error) {
 	list, err := e.api.GetGuestIDList(ctx, &yavirt.Nothing{})
 	if err != nil {
-		return nil, e.failed(ctx, "list the guests", err)
+		return nil, e.failed(ctx, "list the virtual machines", err)
 	}
 	var all []*yavirt.Guest
 	for _, id := range slices.Sorted(slices.Values(list.GetIds())) {
@@ -90,7 +90,7 @@ func (e *Engine) guests(ctx context.Context, wanted func(engine.Ref) bool) ([]*y
 func (e *Engine) guest(ctx context.Context, id string) (*yavirt.Guest, error) {
 	g, err := e.api.GetGuest(ctx, &yavirt.GuestID{Id: id})
 	if err != nil {
-		return nil, e.failed(ctx, "read guest "+id, err)
+		return nil, e.failed(ctx, "read virtual machine "+id, err)
 	}
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -127,7 +127,7 @@ func (e *Engine) Watch(ctx context.Context, started func(), changed func(engine.
 	defer cancel()
 	events, err := e.api.Events(ctx, &yavirt.Nothing{})
 	if err != nil {
-		return e.failed(ctx, "watch the guests", err)
+		return e.failed(ctx, "watch the virtual machines", err)
 	}
 	// Ping before reporting the watch as started. yavirtd does not confirm a watch, and a ping on the same connection is the best evidence
 	// that it has started.
@@ -137,7 +137,7 @@ func (e *Engine) Watch(ctx context.Context, started func(), changed func(engine.
 	for started(); ; {
 		event, err := events.Recv()
 		if err != nil {
-			return e.failed(ctx, "watch the guests", err)
+			return e.failed(ctx, "watch the virtual machines", err)
 		}
 		ref, known := e.owner(event.GetId())
 		if !known {

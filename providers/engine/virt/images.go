@@ -19,7 +19,7 @@ var imageName = regexp.MustCompile(`^(\w[\w.-]*/)?\w[\w.-]*(:\w[\w.-]*)?$`)
 func fullName(name string) (string, error) {
 	switch {
 	case !imageName.MatchString(name):
-		return "", fmt.Errorf("%w: %q is not the name of a yavirt image: write [user/]name[:tag]", engine.ErrInvalid, name)
+		return "", fmt.Errorf("%w: %q is not a valid yavirt image name: use the format [user/]name[:tag]", engine.ErrInvalid, name)
 	case strings.Contains(name, ":"):
 		return name, nil
 	default:
@@ -68,7 +68,7 @@ func (e *Engine) RemoveImage(ctx context.Context, name string) error {
 	}
 	guests, err := e.guests(ctx, func(engine.Ref) bool { return true })
 	if err != nil || slices.ContainsFunc(guests, func(g *yavirt.Guest) bool { return g.GetImage() == image.ID }) {
-		return cmp.Or(err, fmt.Errorf("a guest uses image %s: %w", name, engine.ErrConflict))
+		return cmp.Or(err, fmt.Errorf("a virtual machine uses image %s: %w", name, engine.ErrConflict))
 	}
 	_, err = e.api.RemoveImage(ctx, &yavirt.Image{Name: image.ID})
 	return e.failed(ctx, "remove "+name, err)

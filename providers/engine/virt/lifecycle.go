@@ -23,7 +23,7 @@ func (e *Engine) Create(ctx context.Context, ref engine.Ref, spec engine.Spec, l
 		return "", err
 	}
 	if guests, err := e.guestsOf(ctx, ref); err != nil || len(guests) > 0 {
-		return "", cmp.Or(err, fmt.Errorf("the guest exists: %w", engine.ErrConflict))
+		return "", cmp.Or(err, fmt.Errorf("the virtual machine already exists: %w", engine.ErrConflict))
 	}
 	created, err := e.api.CreateGuest(ctx, &yavirt.NewGuest{
 		Cpus: limits.MilliCPU / 1000, Memory: limits.Memory, Resources: resourcesOf(limits), Image: image.ID,
@@ -31,7 +31,7 @@ func (e *Engine) Create(ctx context.Context, ref engine.Ref, spec engine.Spec, l
 			names.LabelWorkloadNamespace: ref.Namespace, names.LabelWorkload: ref.Name, names.LabelWorkloadUID: ref.UID, names.LabelRevision: spec.Revision,
 		},
 	})
-	return created.GetId(), e.failed(ctx, "create the guest", err)
+	return created.GetId(), e.failed(ctx, "create the virtual machine", err)
 }
 
 // Check rejects the settings that a guest does not support.
@@ -49,7 +49,7 @@ func checkSpec(spec engine.Spec) error {
 	for field, value := range reflect.ValueOf(spec).Fields() {
 		empty := value.IsZero() || (value.Kind() == reflect.Map || value.Kind() == reflect.Slice) && value.Len() == 0
 		if !empty && !slices.Contains([]string{"Revision", "Group", "Image"}, field.Name) {
-			return notImplemented("a virtual machine takes only an image, files and resources, but " + field.Name + " is set")
+			return notImplemented("a virtual machine supports only an image, files and resources, but " + field.Name + " is set")
 		}
 	}
 	return nil
@@ -58,9 +58,9 @@ func checkSpec(spec engine.Spec) error {
 func checkLimits(l engine.Limits) error {
 	switch {
 	case l.MilliCPU < 1000 || l.MilliCPU%1000 != 0 || l.Memory <= 0:
-		return fmt.Errorf("%w: a virtual machine needs memory, and a whole number of CPUs", engine.ErrInvalid)
+		return fmt.Errorf("%w: a virtual machine requires a memory size and a whole number of CPUs", engine.ErrInvalid)
 	case !l.Equal(engine.Limits{MilliCPU: l.MilliCPU, Memory: l.Memory, Tasks: engine.DefaultTasks}):
-		return notImplemented("a virtual machine has no maxTasks, cpuSet, memoryNodes, cpuWeight, memoryReservation or io")
+		return notImplemented("a virtual machine cannot use maxTasks, cpuSet, memoryNodes, cpuWeight, memoryReservation or io")
 	default:
 		return nil
 	}
@@ -77,7 +77,7 @@ func (e *Engine) SetLimits(ctx context.Context, id string, limits engine.Limits)
 		return err
 	}
 	_, err := e.api.ResizeGuest(ctx, &yavirt.Resize{Id: id, Cpus: limits.MilliCPU / 1000, Memory: limits.Memory, Resources: resourcesOf(limits)})
-	return e.failed(ctx, "resize the guest", err)
+	return e.failed(ctx, "resize the virtual machine", err)
 }
 
 // Start boots a guest.
@@ -133,7 +133,7 @@ func on(g *yavirt.Guest) bool { return stateOf(g) == engine.Running || stateOf(g
 func (e *Engine) Remove(ctx context.Context, ref engine.Ref, o engine.RemoveOptions) error {
 	guests, err := e.guestsOf(ctx, ref)
 	if !o.Force && slices.ContainsFunc(guests, on) {
-		return fmt.Errorf("the guest runs: %w", engine.ErrConflict)
+		return fmt.Errorf("the virtual machine is running: %w", engine.ErrConflict)
 	}
 	for _, g := range guests {
 		err = cmp.Or(err, e.control(ctx, g.GetId(), "destroy", true)) // Without force, yavirtd does not destroy a guest that never ran.
@@ -143,5 +143,5 @@ func (e *Engine) Remove(ctx context.Context, ref engine.Ref, o engine.RemoveOpti
 
 func (e *Engine) control(ctx context.Context, id, operation string, force bool) error {
 	_, err := e.api.ControlGuest(ctx, &yavirt.Control{Id: id, Operation: operation, Force: force})
-	return e.failed(ctx, operation+" the guest", err)
+	return e.failed(ctx, operation+" the virtual machine", err)
 }

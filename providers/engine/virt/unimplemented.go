@@ -10,14 +10,14 @@ import (
 
 var (
 	// yavirtd has calls to join and leave networks, but they do nothing.
-	errNetworks = notImplemented("further networks")
+	errNetworks = notImplemented("additional networks")
 	// yavirtd uses its own image hub, and reports no digests from it.
 	errRegistry = notImplemented("images in registries")
 )
 
 // Attach is not implemented.
 func (*Engine) Attach(context.Context, string, engine.Streams) error {
-	return notImplemented("a main process")
+	return notImplemented("attaching to a main process")
 }
 
 // ListNetworks is not implemented.

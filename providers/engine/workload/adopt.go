@@ -36,8 +36,8 @@ func (e *external) find(ctx context.Context, w *v1alpha1.Workload) (engine.Workl
 		return have, err
 	}
 	if allowed == "" {
-		return have, fmt.Errorf("the machine has the container of an earlier environment of this name, and %w: "+
-			"an operator adopts it and its home with the annotation %s: %s on the Environment", engine.ErrNotOurs, names.AnnotationAdoptFrom, uid)
+		return have, fmt.Errorf("the machine still has the container of an earlier environment with the same name (%w): "+
+			"to adopt the container and its home, ask an operator to set the annotation %s: %s on the Environment", engine.ErrNotOurs, names.AnnotationAdoptFrom, uid)
 	}
 	w.Status.AtProvider.AdoptedUID = uid
 	return e.engine.Inspect(ctx, refOf(w))

@@ -219,7 +219,7 @@ func (e *external) unprepared(w *v1alpha1.Workload, why error) (framework.State,
 		return framework.Unknown, why
 	}
 	w.Status.AtProvider.State = v1alpha1.WorkloadStopped
-	w.SetConditions(xpv2.Available().WithObservedGeneration(w.Generation).WithMessage("its next start has to wait: " + why.Error()))
+	w.SetConditions(xpv2.Available().WithObservedGeneration(w.Generation).WithMessage("the workload's next start is blocked: " + why.Error()))
 	return framework.Current, nil
 }
 
@@ -270,7 +270,7 @@ func (e *external) Delete(ctx context.Context, w *v1alpha1.Workload) error {
 		return err
 	}
 	if e.pace.next(w) > atOnce {
-		return errors.New("the node confirms each removal, but still reports the container")
+		return errors.New("the container still exists, although the node reported that it was removed")
 	}
 	return nil
 }

@@ -79,7 +79,7 @@ func (e ofEnvironment) unready(ctx context.Context, w *v1alpha1.Workload, before
 			return "", ""
 		}
 		return steading.ReasonCheckFailing, framework.CleanMessage(fmt.Sprintf(
-			"spec.runtime.ready does not pass, because %.400s: wait if it is starting, or %s", v.failure, termsFor(w).log))
+			"spec.runtime.ready does not pass, because %.400s: wait if the application is still starting, or %s", v.failure, termsFor(w).log))
 	case !wasReady && ran.Abs() < minReady: // Abs, because the node's clock may be ahead.
 		e.RequeueAfter(minReady - ran)
 		return v1alpha1.ReasonUpdating, "the container is starting"
@@ -125,6 +125,6 @@ func (e ofEnvironment) Delete(ctx context.Context, w *v1alpha1.Workload) error {
 
 func (e ofEnvironment) blocked(ctx context.Context, w *v1alpha1.Workload, why error) error {
 	return e.claims.DeletionBlocked(ctx, w, claimOf(w), steading.ReasonTargetUnreachable, fmt.Sprintf(
-		"the container cannot be removed (%.500s). If the machine is gone for good, an operator sets the annotation %s: %s on the Environment",
+		"the container cannot be removed (%.500s). If the machine is permanently gone, ask an operator to set the annotation %s: %s on the Environment",
 		why, names.AnnotationAbandon, w.Spec.ForProvider.Environment.Identity.UID))
 }

@@ -31,7 +31,7 @@ func termsFor(w *v1alpha1.Workload) messageTerms {
 // logOf returns a hint on where to find the log of a Workload without an environment. The relay does not serve the logs of runners.
 func logOf(w *v1alpha1.Workload) string {
 	if w.Namespace != names.SystemNamespace {
-		return "see its log on the node"
+		return "see the container's log on the node"
 	}
 	return "see kubectl steading logs workload/" + w.Name
 }
@@ -44,7 +44,7 @@ func (s messageTerms) afterExit(have engine.Workload) string {
 	case have.OutOfMemory:
 		return "raise " + s.memory + ", or " + s.log
 	case have.ExitCode == 127: // A shell or the init did not find the command.
-		return "check that the image has the program of " + s.field("command") + ", and " + s.log
+		return "check that the image contains the executable in " + s.field("command") + ", and " + s.log
 	default:
 		return s.log
 	}
@@ -58,7 +58,7 @@ type advice struct {
 }
 
 func (s messageTerms) onFullDisk() advice {
-	return advice{[]string{"no space left on device"}, "the machine's disk is full: have its owner make room"}
+	return advice{[]string{"no space left on device"}, "the machine's disk is full: ask the machine's owner to free disk space"}
 }
 
 func (s messageTerms) onSteps() []advice {
@@ -66,32 +66,32 @@ func (s messageTerms) onSteps() []advice {
 		s.onFullDisk(),
 		{
 			[]string{"non-overlapping IPv4 address pool", "address pools have been fully subnetted"},
-			"docker has no network left on the machine: have its owner set default-address-pools in daemon.json",
+			"docker has run out of subnets on the machine: ask the machine's owner to set default-address-pools in daemon.json",
 		},
 		{
 			[]string{"cannot assign requested address"},
-			"the machine does not have " + s.address + ": bring that address up there, or register the machine with one that it has",
+			"the machine does not have " + s.address + ": assign that IP address to the machine, or register the machine with one of its own IP addresses",
 		},
 		{
 			[]string{"port is already allocated", "address already in use"},
-			"another program on the machine has taken a published port: end that program, or publish no port and then publish it again",
+			"another process on the machine is using a published port: stop that process, or remove all published ports and then add them again",
 		},
 		{
 			[]string{"executable file not found", `exec: "`, "cannot execute", "No command specified", "no command specified", "names no command"},
-			"the container's command cannot run: name a program of the image in " + s.field("command"),
+			"the container's command cannot run: specify an executable from the image in " + s.field("command"),
 		},
-		{[]string{"exec format error"}, "the image is not built for the machine's processor: name another in " + s.field("image")},
+		{[]string{"exec format error"}, "the image is not built for the machine's CPU architecture: specify another image in " + s.field("image")},
 		{
 			[]string{"unable to find user", "unable to find group"},
-			"the container's user is not in the image's /etc/passwd: give the user by number",
+			"the container's user is not in the image's /etc/passwd: use a numeric user ID",
 		},
 		{
 			[]string{"memory.limit_in_bytes", "memory.memsw.limit_in_bytes", "unable to set memory limit"},
-			"the container uses more memory than it is to get: free some, stop it first, or raise " + s.memory,
+			"the container uses more memory than its new limit: free some memory, stop the container first, or raise " + s.memory,
 		},
 		{
 			[]string{"error setting rlimit"},
-			"docker may not give a container 65,535 open files: have the machine's owner raise LimitNOFILE of containerd",
+			"docker cannot set the container's open file limit to 65,535: ask the machine's owner to raise LimitNOFILE of containerd",
 		},
 	}
 }
@@ -99,14 +99,14 @@ func (s messageTerms) onSteps() []advice {
 func (s messageTerms) onPulls() []advice {
 	return []advice{
 		s.onFullDisk(),
-		{[]string{"toomanyrequests", "answers 429"}, "the registry limits the machine's pulls: wait, or put a login into " + s.login},
+		{[]string{"toomanyrequests", "answers 429"}, "the registry is rate-limiting the machine's pulls: wait, or add registry credentials to " + s.login},
 		{
 			[]string{"unauthorized", "denied", "no basic auth credentials", "answers 401", "answers 403"},
-			"the registry has no such image or wants a login: correct " + s.field("image") + ", or put a login into " + s.login,
+			"the registry has no such image or requires authentication: correct " + s.field("image") + ", or add registry credentials to " + s.login,
 		},
 		{
 			[]string{"no matching manifest", "it is built for"},
-			"the image is not built for the machine's processor: name another in " + s.field("image"),
+			"the image is not built for the machine's CPU architecture: specify another image in " + s.field("image"),
 		},
 		{
 			[]string{"manifest unknown", "not found", engine.ErrNotFound.Error()},
@@ -114,11 +114,11 @@ func (s messageTerms) onPulls() []advice {
 		},
 		{
 			[]string{"x509:", "HTTP response to HTTPS client"},
-			"the registry has no certificate that is trusted: give it one, or have its CA installed",
+			"the registry has no trusted TLS certificate: configure a trusted certificate, or have the registry's CA installed",
 		},
 		{
 			[]string{"no such host", "connection refused", "i/o timeout", "network is unreachable", "Client.Timeout"},
-			"the registry cannot be reached: check its name in " + s.field("image") + ", and the way to it",
+			"the registry cannot be reached: check its hostname in " + s.field("image") + ", and the network connection to the registry",
 		},
 	}
 }
@@ -134,8 +134,8 @@ func explainPull(w *v1alpha1.Workload, image string, err error) error {
 	}
 	// The pinned digest may never have been in a registry: Docker 29 also assigns a digest to an image that was built on the machine, and
 	// drops that digest when the tag is rebuilt.
-	return fmt.Errorf("the machine no longer has the image that this tag first named, and cannot pull it: "+
-		"wait if the registry is away, or else name another tag in %s (%w)", s.field("image"), err)
+	return fmt.Errorf("the machine no longer has the image that this tag originally resolved to, and cannot pull it: "+
+		"wait if the registry is temporarily unavailable, or specify another tag in %s (%w)", s.field("image"), err)
 }
 
 func advise(known []advice, err error) error {

@@ -33,7 +33,7 @@ func (e *external) addInit(ctx context.Context, w *v1alpha1.Workload, spec *engi
 	case errors.Is(err, agent.ErrAbsent) && p.Init == nil:
 		return nil
 	case errors.Is(err, agent.ErrAbsent), spec.Raw:
-		return fmt.Errorf("no init can run in this container on %s: remove %s", e.nodeName(), termsFor(w).field("init"))
+		return fmt.Errorf("an init process cannot run in this container on %s: remove %s", e.nodeName(), termsFor(w).field("init"))
 	case err != nil:
 		return err
 	}

@@ -80,7 +80,7 @@ func (e ofEnvironment) queryAgent(ctx context.Context, w *v1alpha1.Workload, v *
 	if err == nil {
 		v.findings = &found
 	} else {
-		v.failure = fmt.Sprintf("it cannot run (%v)", err)
+		v.failure = fmt.Sprintf("the check cannot run (%v)", err)
 	}
 	v.failures++
 	if v.failure == "" {

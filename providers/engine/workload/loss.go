@@ -65,8 +65,8 @@ func (e *external) loss(w *v1alpha1.Workload) string {
 		accept = fmt.Sprintf("run kubectl annotate --overwrite environment %s -n %s %s=%s",
 			of.Claim.Name, of.Claim.Namespace, names.AnnotationAcceptLoss, value)
 	}
-	return fmt.Sprintf("the machine has lost the files in %.300s, as after docker system prune --volumes. "+
-		"Restore %.300s there, or to go on without them %s", strings.Join(paths, ", "), e.placesOf(w, lost), accept)
+	return fmt.Sprintf("the machine has lost the files in %.300s, as can happen after docker system prune --volumes. "+
+		"Restore %.300s on the machine. To continue without the files instead, %s", strings.Join(paths, ", "), e.placesOf(w, lost), accept)
 }
 
 // placesOf returns the volumes' names or directories as they appear on the machine.
@@ -75,7 +75,7 @@ func (e *external) placesOf(w *v1alpha1.Workload, volumes []string) string {
 	for _, name := range volumes {
 		place := "volume " + names.ContainerVolume(refOf(w).UID, name)
 		if e.node.Status.AtProvider.Type == "process" {
-			place = "folder " + process.VolumeFolder(e.config.Process.Root, refOf(w), name)
+			place = "directory " + process.VolumeFolder(e.config.Process.Root, refOf(w), name)
 		}
 		all = append(all, place)
 	}

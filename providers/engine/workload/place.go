@@ -57,7 +57,7 @@ func (e *external) reserve(ctx context.Context, w *v1alpha1.Workload) (string, e
 	}
 	tenant, ofTenant := w.Labels[names.LabelTenant], w.Namespace != names.SystemNamespace
 	if ofTenant && !g.Spec.ForProvider.OpenTo.Admits(tenant, w.Namespace) {
-		return "", waiting(v1alpha1.ReasonGroupClosed, "EngineGroup %s is not open to tenant %q in namespace %s: an operator sets its openTo", g.Name, tenant, w.Namespace)
+		return "", waiting(v1alpha1.ReasonGroupClosed, "EngineGroup %s is not open to tenant %q in namespace %s: ask an operator to set the group's openTo field", g.Name, tenant, w.Namespace)
 	}
 	active, err := node.Active(ctx, e.client, g.Name)
 	if err != nil {
@@ -74,11 +74,11 @@ func (e *external) reserve(ctx context.Context, w *v1alpha1.Workload) (string, e
 	case to != "":
 		return to, nil
 	case len(active) == 0:
-		return "", waiting(v1alpha1.ReasonUnplaced, "EngineGroup %s has no node that is ready and Active: an operator adds or repairs one", g.Name)
+		return "", waiting(v1alpha1.ReasonUnplaced, "EngineGroup %s has no node that is ready and Active: ask an operator to add or repair a node", g.Name)
 	case len(capacities) == 0:
-		return "", waiting(v1alpha1.ReasonUnplaced, "EngineGroup %s has no node for tenants: an operator installs the firewall on one, and sets firewalled", g.Name)
+		return "", waiting(v1alpha1.ReasonUnplaced, "EngineGroup %s has no node for tenants: ask an operator to install the firewall on a node and set the node's firewalled field", g.Name)
 	default:
-		return "", waiting(v1alpha1.ReasonUnplaced, "no node of EngineGroup %s has %s free: wait, ask for less, or have a node added", g.Name, need)
+		return "", waiting(v1alpha1.ReasonUnplaced, "no node of EngineGroup %s has %s free: wait, request fewer resources, or have a node added", g.Name, need)
 	}
 }
 
@@ -86,7 +86,7 @@ func (e *external) groupOf(ctx context.Context, w *v1alpha1.Workload) (*v1alpha1
 	g, name := &v1alpha1.EngineGroup{}, w.Spec.ForProvider.Group
 	err := e.client.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: name}, g)
 	if kerrors.IsNotFound(err) || meta.WasDeleted(g) {
-		return nil, waiting(v1alpha1.ReasonGroupClosed, "EngineGroup %s does not exist, or is being deleted: name another", name)
+		return nil, waiting(v1alpha1.ReasonGroupClosed, "EngineGroup %s does not exist, or is being deleted: use another group", name)
 	}
 	return g, errors.Wrap(err, "cannot read the EngineGroup")
 }
@@ -102,7 +102,7 @@ func (e *external) grant(ctx context.Context, w *v1alpha1.Workload) error {
 	if p.Group != "" && held.Max(need) != held {
 		g, err := e.groupOf(ctx, w)
 		if err == nil && e.engines.Ledger.Place(client.ObjectKeyFromObject(w), need, map[string]ledger.Amount{seen.Node: node.Capacity(&e.node, g)}) == "" {
-			err = waiting(v1alpha1.ReasonUnplaced, "EngineNode %s has no room for %s, so the workload keeps %s: ask for less, or make room", seen.Node, need, held)
+			err = waiting(v1alpha1.ReasonUnplaced, "EngineNode %s has insufficient capacity for %s, so the workload keeps %s: request fewer resources, or free capacity on the node", seen.Node, need, held)
 		}
 		if err != nil {
 			e.want.limits.MilliCPU, e.want.limits.Memory = held.MilliCPU, held.Memory
@@ -154,7 +154,7 @@ func (e *external) leaveGone(ctx context.Context, w *v1alpha1.Workload) error {
 		e.exited(w, lost, "EngineNode "+e.node.Name+" is gone")
 		return nil
 	default:
-		return waiting(v1alpha1.ReasonNodeNotReady, "EngineNode %s is gone, and the workload cannot move: delete it", e.node.Name)
+		return waiting(v1alpha1.ReasonNodeNotReady, "EngineNode %s is gone, and the workload cannot move: delete the Workload", e.node.Name)
 	}
 }
 

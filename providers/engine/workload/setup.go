@@ -26,7 +26,7 @@ func (e *external) addSetup(ctx context.Context, w *v1alpha1.Workload, spec *eng
 		return nil
 	}
 	if _, err := agent.Find(ctx, e.engine); errors.Is(err, agent.ErrAbsent) {
-		return fmt.Errorf("no set-up can run in this container on %s: remove spec.runtime.setup", e.nodeName())
+		return fmt.Errorf("set-up steps cannot run in this container on %s: remove spec.runtime.setup", e.nodeName())
 	} else if err != nil {
 		return err
 	}
@@ -35,7 +35,7 @@ func (e *external) addSetup(ctx context.Context, w *v1alpha1.Workload, spec *eng
 		return err
 	}
 	if len(command) == 0 {
-		return errors.New("the image has no command to run after the set-up: set spec.runtime.command")
+		return errors.New("the image has no command to run after the set-up steps: set spec.runtime.command")
 	}
 	spec.Command, spec.Args = agent.WithSetup(command, plan), nil
 	return nil

@@ -76,7 +76,7 @@ func (e *external) readSources(ctx context.Context, w *v1alpha1.Workload) (_ *so
 		maps.Copy(s.env, values)
 	}
 	if sizeOf(s.env) > maxEnvFrom {
-		return nil, waiting(v1alpha1.ReasonSourceMissing, "envFrom takes more than 256 KiB from Secrets and ConfigMaps; the largest is %s: make them smaller", largest)
+		return nil, waiting(v1alpha1.ReasonSourceMissing, "envFrom loads more than 256 KiB from Secrets and ConfigMaps; the largest is %s: reduce their size", largest)
 	}
 	for _, v := range p.Env {
 		if s.env[v.Name], err = e.valueOf(ctx, w, v.Value, v.SecretKeyRef); err != nil {

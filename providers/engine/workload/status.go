@@ -33,7 +33,7 @@ func report(w *v1alpha1.Workload, want wanted, have engine.Workload, now time.Ti
 	case next != nothing && synced.Reason == xpv2.ReasonReconcileError: // Copy the error: runners and environments show only Ready.
 		framework.MarkNotReady(w, v1alpha1.ReasonUpdating, synced.Message)
 	case next != nothing:
-		framework.MarkNotReady(w, v1alpha1.ReasonUpdating, "the container has to be "+string(next))
+		framework.MarkNotReady(w, v1alpha1.ReasonUpdating, "waiting for the container to be "+string(next))
 	case have.State == engine.Restarting:
 		framework.MarkNotReady(w, steading.ReasonContainerCrashing, exitMessage(have)+": "+termsFor(w).afterExit(have))
 	case have.State == engine.Running && have.Restarts > 0 && ran.Abs() < steadyAfter: // Abs, because the node's clock may be ahead.

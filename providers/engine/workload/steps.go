@@ -19,7 +19,7 @@ import (
 
 func (e *external) create(ctx context.Context, w *v1alpha1.Workload) error {
 	if meta.WasDeleted(&e.node) {
-		return errors.Errorf("EngineNode %s is being deleted and takes no new container: use another node", e.node.Name)
+		return errors.Errorf("EngineNode %s is being deleted and does not accept new containers: use another node", e.node.Name)
 	}
 	at, err := netip.ParseAddr(e.node.Spec.ForProvider.Address)
 	if err != nil {
@@ -40,7 +40,7 @@ func (e *external) create(ctx context.Context, w *v1alpha1.Workload) error {
 		spec.DNS = []netip.Addr{at}
 	}
 	if err := e.checkReplacement(ctx, w, spec); err != nil {
-		return errors.Wrap(err, "cannot apply the change, so the container stays as it is")
+		return errors.Wrap(err, "cannot apply the change, so the container is left unchanged")
 	}
 	if err := e.remove(ctx, w, engine.RemoveOptions{KeepVolumes: true}); err != nil {
 		return err

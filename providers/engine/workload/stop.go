@@ -22,7 +22,7 @@ const (
 )
 
 // errStopping means that a stop is still in progress in the background.
-var errStopping = errors.New("the container's processes are ending")
+var errStopping = errors.New("the container's processes are terminating")
 
 func (e *external) stopTimeout(w *v1alpha1.Workload) time.Duration {
 	switch p := w.Spec.ForProvider; {

@@ -15,7 +15,7 @@ import (
 const maxDepth = 3
 
 // errBelowServer means that the URL points to a page below the server's base URL, such as a repository.
-var errBelowServer = fmt.Errorf("%w: the address has more than the server in it", ErrNotForgejo)
+var errBelowServer = fmt.Errorf("%w: the URL is not the server's base URL", ErrNotForgejo)
 
 // pages lists the first URL path segments that Forgejo and Gitea reserve, so no user or organization has these names.
 var pages = []string{"-", "admin", "api", "explore", "issues", "notifications", "org", "pulls", "repo", "user"}
@@ -32,7 +32,7 @@ func (c *Client) locate(ctx context.Context, err error) error {
 	for depth := min(len(parts)-1, maxDepth); depth >= 0; depth-- {
 		server := strings.Join(append([]string{u.Scheme + "://" + u.Host}, parts[:depth]...), "/")
 		if c.answersAt(ctx, server) {
-			return failed(errBelowServer, "the address has more than the server in it: set %s.url to %s%s", c.forge.kind().Field(), server, c.scopeAdvice(parts[depth:]))
+			return failed(errBelowServer, "the URL is not the server's base URL: set %s.url to %s%s", c.forge.kind().Field(), server, c.scopeAdvice(parts[depth:]))
 		}
 	}
 	return err

@@ -19,9 +19,9 @@ func TestRefusalsNameTheirCause(t *testing.T) {
 	token, err := w.AddToken("ann", "all")
 	must(t, err)
 	for want, c := range map[string]*api.Client{
-		"admin rights of a collaborator are not enough": w.client(t, api.Repository("acme", "private"), "bob", "all"),
-		"Actions is switched off":                       w.client(t, api.Repository("acme", "web"), "ann", "all"),
-		"still base64":                                  newClient(t, api.Config{URL: w.url, Token: base64.StdEncoding.EncodeToString([]byte(token)), Scope: api.User()}),
+		"a collaborator's admin permissions are not enough": w.client(t, api.Repository("acme", "private"), "bob", "all"),
+		"has Actions disabled":                              w.client(t, api.Repository("acme", "web"), "ann", "all"),
+		"still base64":                                      newClient(t, api.Config{URL: w.url, Token: base64.StdEncoding.EncodeToString([]byte(token)), Scope: api.User()}),
 	} {
 		if _, err := c.Runners(t.Context(), account()); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("have %v, want %q", err, want)
@@ -52,7 +52,7 @@ func TestAnAddressFromTheBrowserSaysAllThatIsToChange(t *testing.T) {
 		w.url + "/acme/web/src/branch/main/a/b/": "url to " + w.url + repository,
 		w.url + "/user/login":                    "url to " + w.url,
 		below.URL + "/git/acme/web":              "url to " + below.URL + "/git" + repository,
-		below.URL + "/wiki":                      "what stands in front of it",
+		below.URL + "/wiki":                      "any proxy in front of the server",
 	} {
 		_, err := newClient(t, api.Config{URL: address, Token: token, Scope: api.Organization("acme")}).Runners(t.Context(), account())
 		if !errors.Is(err, api.ErrNotForgejo) || !strings.HasSuffix(err.Error(), ending) {

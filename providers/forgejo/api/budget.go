@@ -42,7 +42,7 @@ func (a *Account) backTo(held int64) {
 func (a *Account) take(n int) error {
 	a.held += int64(n)
 	if a.budget.used.Add(int64(n)) > maxHeld {
-		return failed(ErrUnavailable, "the jobs and runners that the servers of all pools of the tenant list would take more than %d MiB of memory here: see which of them lists so many", maxHeld>>20)
+		return failed(ErrUnavailable, "the job and runner lists of the tenant's pools need more than %d MiB of memory in the provider: check which pool's server returns very long lists", maxHeld>>20)
 	}
 	return nil
 }

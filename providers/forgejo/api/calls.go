@@ -35,7 +35,7 @@ func (c *Client) User(ctx context.Context) (int64, error) {
 		return decodeUser(body, &id)
 	}})
 	if err != nil {
-		return 0, c.wrap("read the id", c.locate(ctx, settle(err)))
+		return 0, c.wrap("read the ID", c.locate(ctx, settle(err)))
 	}
 	return id, nil
 }
@@ -77,7 +77,7 @@ func (c *Client) Runner(ctx context.Context, id int64) (Runner, error) {
 	}})
 	switch {
 	case err == nil && r.ID != id:
-		return Runner{}, c.wrap(doing, failed(ErrNotForgejo, "it answers with runner %d", r.ID))
+		return Runner{}, c.wrap(doing, failed(ErrNotForgejo, "the server returned runner %d instead", r.ID))
 	case err == nil:
 		return r, nil
 	case !errors.Is(err, errAbsent):
@@ -137,11 +137,11 @@ func (c *Client) explain(ctx context.Context, err error) error {
 		return c.Supports(v)
 	case errors.Is(err, errAbsent) && unknown != nil:
 		// Without the version, the 404 does not prove that the scope is gone.
-		return failed(ErrUnavailable, "it says that %s is not there, and not which version it is", c.scope)
+		return failed(ErrUnavailable, "the server reports that %s does not exist, but the server's version cannot be read to rule out an unsupported API", c.scope)
 	case errors.Is(err, errAbsent) && c.scope.group == repository:
-		return failed(ErrScopeGone, "%s is not there, or the token's user may not see it, or Actions is switched off in its settings", c.scope)
+		return failed(ErrScopeGone, "%s does not exist, is not visible to the token's user, or has Actions disabled in its settings", c.scope)
 	case errors.Is(err, errAbsent) && c.scope.mayBeAbsent():
-		return failed(ErrScopeGone, "%s is not there, or the token's user may not see it", c.scope)
+		return failed(ErrScopeGone, "%s does not exist, or is not visible to the token's user", c.scope)
 	default:
 		return settle(err)
 	}

@@ -384,12 +384,12 @@ func TestErrorsSayWhatTheyAre(t *testing.T) {
 			return newClient(t, api.Config{URL: w.url, Token: "nobody", Scope: api.Instance()})
 		}, api.ErrUnauthorized, "admin"},
 		"NoScope":      {"A token that may do other things.", func(t *testing.T) *api.Client { return w.client(t, api.Instance(), "root", "write:user") }, api.ErrForbidden, "admin"},
-		"NoAdmin":      {"A token of a user without power.", func(t *testing.T) *api.Client { return w.client(t, api.Instance(), "ann", "all") }, api.ErrForbidden, "of an administrator of Forgejo"},
-		"NoOwner":      {"A token of one who owns nothing.", func(t *testing.T) *api.Client { return w.client(t, api.Organization("acme"), "bob", "all") }, api.ErrForbidden, "organization, of an owner"},
-		"NotTheirs":    {"A repository that is another's.", func(t *testing.T) *api.Client { return w.client(t, api.Repository("acme", "web"), "bob", "all") }, api.ErrForbidden, "repository, of the repository's owner"},
-		"NoSuchOrg":    {"An organization that is not there.", func(t *testing.T) *api.Client { return w.client(t, api.Organization("none"), "ann", "all") }, api.ErrScopeGone, "organization none is not there"},
-		"Forbidden":    {"The API refuses.", fault(forgejo.Fault{Kind: forgejo.FaultForbidden}), api.ErrForbidden, "organization, of an owner"},
-		"Unauthorized": {"The API refuses the token.", fault(forgejo.Fault{Kind: forgejo.FaultUnauthorized}), api.ErrUnauthorized, "make a new one"},
+		"NoAdmin":      {"A token of a user without power.", func(t *testing.T) *api.Client { return w.client(t, api.Instance(), "ann", "all") }, api.ErrForbidden, "created by an administrator of Forgejo"},
+		"NoOwner":      {"A token of one who owns nothing.", func(t *testing.T) *api.Client { return w.client(t, api.Organization("acme"), "bob", "all") }, api.ErrForbidden, "organization, created by an owner"},
+		"NotTheirs":    {"A repository that is another's.", func(t *testing.T) *api.Client { return w.client(t, api.Repository("acme", "web"), "bob", "all") }, api.ErrForbidden, "repository, created by the repository's owner"},
+		"NoSuchOrg":    {"An organization that is not there.", func(t *testing.T) *api.Client { return w.client(t, api.Organization("none"), "ann", "all") }, api.ErrScopeGone, "organization none does not exist"},
+		"Forbidden":    {"The API refuses.", fault(forgejo.Fault{Kind: forgejo.FaultForbidden}), api.ErrForbidden, "organization, created by an owner"},
+		"Unauthorized": {"The API refuses the token.", fault(forgejo.Fault{Kind: forgejo.FaultUnauthorized}), api.ErrUnauthorized, "create a new token"},
 		"Unavailable":  {"The server is in trouble.", fault(forgejo.Fault{Kind: forgejo.FaultUnavailable}), api.ErrUnavailable, "503"},
 		"Busy":         {"The server has enough.", fault(forgejo.Fault{Kind: forgejo.FaultUnavailable, Status: http.StatusTooManyRequests}), api.ErrUnavailable, "429"},
 		"Lost":         {"The connection is cut.", fault(forgejo.Fault{Kind: forgejo.FaultLost}), api.ErrUnavailable, "cannot"},
@@ -397,7 +397,7 @@ func TestErrorsSayWhatTheyAre(t *testing.T) {
 		"PageRefuses":  {"A proxy refuses, and not Forgejo.", fault(forgejo.Fault{Kind: forgejo.FaultHTML, Status: http.StatusForbidden}), api.ErrNotForgejo, "not Forgejo's API"},
 		"PageNotFound": {"A web page that was not found.", fault(forgejo.Fault{Kind: forgejo.FaultHTML, Status: http.StatusNotFound}), api.ErrNotForgejo, "not Forgejo's API"},
 		"Redirect":     {"Redirects are not followed.", fault(forgejo.Fault{Kind: forgejo.FaultRedirect}), api.ErrNotForgejo, "redirects"},
-		"Old":          {"The server is too old.", func(*testing.T) *api.Client { w.SetVersion("14.0.2+gitea-1.22.0"); return known }, api.ErrUnsupported, "14.0.2+gitea-1.22.0, and runners take Forgejo 15"},
+		"Old":          {"The server is too old.", func(*testing.T) *api.Client { w.SetVersion("14.0.2+gitea-1.22.0"); return known }, api.ErrUnsupported, "14.0.2+gitea-1.22.0, but runners require Forgejo 15"},
 		"Ancient":      {"Nor has it the jobs.", func(*testing.T) *api.Client { w.SetVersion("11.0.9"); return known }, api.ErrUnsupported, "15"},
 	}
 	calls := map[string]func(context.Context, *api.Client) error{

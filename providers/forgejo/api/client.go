@@ -88,7 +88,7 @@ func New(cfg Config) (*Client, error) {
 	}
 	c := &Client{forge: forgeOf(cfg.Kind), base: base + "/api/v1", token: strings.TrimSpace(cfg.Token), scope: cfg.Scope, timeout: cfg.Timeout, observe: cfg.Observe}
 	if c.token == "" || strings.ContainsFunc(c.token, func(r rune) bool { return r <= ' ' || r > '~' }) {
-		return nil, failed(ErrUnauthorized, "cannot use the token: it is empty, or has characters that no token has, such as white space: store nothing beside it")
+		return nil, failed(ErrUnauthorized, "cannot use the token: it is empty or contains invalid characters, such as white space: store only the token in the Secret's key")
 	}
 	if c.timeout == 0 {
 		c.timeout = Timeout
@@ -116,7 +116,7 @@ func address(raw string) (string, error) {
 	case u.Scheme != "https" && u.Scheme != "http":
 		return "", fmt.Errorf("cannot use the URL: its scheme is %q: use https or http", u.Scheme)
 	case u.Hostname() == "" || u.User != nil || u.RawQuery != "" || u.Fragment != "":
-		return "", errors.New("cannot use the URL: it has to be https://host[:port][/path], without user, query and fragment")
+		return "", errors.New("cannot use the URL: it must have the form https://host[:port][/path], without a user, query or fragment")
 	}
 	return strings.TrimRight(u.String(), "/"), nil
 }
@@ -184,7 +184,7 @@ func (c *Client) roundTrip(ctx context.Context, k call) error {
 	case errors.As(err, new(*failure)):
 		return err
 	case err != nil:
-		return c.transportError(ctx, fmt.Errorf("its answer broke off: %w", err))
+		return c.transportError(ctx, fmt.Errorf("the response was interrupted: %w", err))
 	}
 	switch {
 	case res.StatusCode != k.want:
@@ -203,7 +203,7 @@ func (c *Client) roundTrip(ctx context.Context, k call) error {
 	case !isJSON(res):
 		return c.notFromAPI(ErrNotForgejo, res)
 	default:
-		return failed(ErrNotForgejo, "its answer cannot be read: %s", c.redact(Shorten(wrong.Error())))
+		return failed(ErrNotForgejo, "the response cannot be parsed: %s", c.redact(Shorten(wrong.Error())))
 	}
 }
 
@@ -215,7 +215,7 @@ func (k call) read(res *http.Response) ([]byte, error) {
 	}
 	body, err := io.ReadAll(io.LimitReader(from, most+1))
 	if int64(len(body)) > most {
-		err = failed(errTooLong, "its answer has more than %d KiB", most>>10)
+		err = failed(errTooLong, "the response has more than %d KiB", most>>10)
 	}
 	return body, err
 }

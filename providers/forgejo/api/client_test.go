@@ -72,7 +72,7 @@ func answer(t *testing.T, start func(http.Handler) *httptest.Server, h http.Hand
 func TestCertificateIsVerified(t *testing.T) {
 	srv, n := answer(t, httptest.NewTLSServer, func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write([]byte("null")) })
 	cfg := api.Config{URL: srv.URL, Token: "secret", Scope: api.Instance()}
-	if _, err := jobsOf(t.Context(), newClient(t, cfg), nil); !errors.Is(err, api.ErrUnavailable) || !strings.Contains(err.Error(), "give the CA") {
+	if _, err := jobsOf(t.Context(), newClient(t, cfg), nil); !errors.Is(err, api.ErrUnavailable) || !strings.Contains(err.Error(), "set caBundle to the CA") {
 		t.Errorf("a certificate that nobody knows: %v", err)
 	}
 	if n.Load() != 0 {
@@ -346,7 +346,7 @@ func TestPlainServerIsNoForgejo(t *testing.T) {
 	srv := httptest.NewServer(http.NotFoundHandler())
 	t.Cleanup(srv.Close)
 	c := newClient(t, api.Config{URL: strings.Replace(srv.URL, "http:", "https:", 1), Token: "secret", Scope: api.Instance()})
-	if _, err := c.Version(t.Context()); !errors.Is(err, api.ErrNotForgejo) || !strings.Contains(err.Error(), "does not speak TLS") {
+	if _, err := c.Version(t.Context()); !errors.Is(err, api.ErrNotForgejo) || !strings.Contains(err.Error(), "does not use TLS") {
 		t.Errorf("have %v", err)
 	}
 }

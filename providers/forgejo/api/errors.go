@@ -19,13 +19,13 @@ var (
 	// ErrGone means that the scope exists and has no such runner.
 	ErrGone = errors.New("there is no such runner")
 	// ErrScopeGone means that the organization or repository does not exist, or is hidden from the token.
-	ErrScopeGone = errors.New("the scope is not there")
+	ErrScopeGone = errors.New("the scope does not exist")
 	// ErrUnauthorized means that the server does not recognize the token.
 	ErrUnauthorized = errors.New("the token is refused")
 	// ErrForbidden means that the token does not have the required permission. The message names the permission.
-	ErrForbidden = errors.New("the token may not do that")
+	ErrForbidden = errors.New("the token has insufficient permissions")
 	// ErrNotForgejo means that the response is not from the server's API: a web page, a redirect or an undecodable body.
-	ErrNotForgejo = errors.New("that is not the answer of a Forgejo")
+	ErrNotForgejo = errors.New("the response is not from the Forgejo or Gitea API")
 	// ErrUnavailable means that the request is worth retrying: 5xx, 429, a timeout or a broken connection.
 	ErrUnavailable = errors.New("the server is unavailable")
 	// ErrUnsupported means that the server is too old, or is Gitea where Forgejo is configured (or the reverse).
@@ -35,7 +35,7 @@ var (
 )
 
 // errTooLong means that a response exceeds its size limit.
-var errTooLong = fmt.Errorf("%w: its answer is too long", ErrUnavailable)
+var errTooLong = fmt.Errorf("%w: the response is too long", ErrUnavailable)
 
 // errAbsent is a 404 from the API. It may mean that either the runner or the scope does not exist.
 var errAbsent = errors.New("not found")
@@ -102,9 +102,9 @@ func (c *Client) statusError(res *http.Response, body []byte, permission string)
 	status := statusOf(res)
 	switch code := res.StatusCode; {
 	case code >= 500, code == http.StatusTooManyRequests, code == http.StatusRequestTimeout:
-		return failed(ErrUnavailable, "it answers %s", status)
+		return failed(ErrUnavailable, "the server returned %s", status)
 	case code >= 300 && code < 400:
-		return failed(ErrNotForgejo, "it redirects, and redirects are not followed: set the address that %s has now, and check whether the organization or repository was renamed", c.forge)
+		return failed(ErrNotForgejo, "the server returned a redirect, and redirects are not followed: use the current URL of %s, and check whether the organization or repository was renamed", c.forge)
 	case code == http.StatusMethodNotAllowed, code == http.StatusNotFound && !ours:
 		return c.notFromAPI(errAnyRoute, res)
 	case !ours:
@@ -112,13 +112,13 @@ func (c *Client) statusError(res *http.Response, body []byte, permission string)
 	case code == http.StatusUnauthorized && base64hint.Applies(c.token):
 		return failed(ErrUnauthorized, "the token is refused: %s", base64hint.Advice)
 	case code == http.StatusUnauthorized:
-		return failed(ErrUnauthorized, "the token is refused: make a new one with %s", permission)
+		return failed(ErrUnauthorized, "the token is refused: create a new token with %s", permission)
 	case code == http.StatusForbidden:
-		return failed(ErrForbidden, "the token may not do that: it has to have %s (it says: %s)", permission, said)
+		return failed(ErrForbidden, "the token has insufficient permissions: use a token with %s (server response: %s)", permission, said)
 	case code == http.StatusNotFound:
-		return failed(errAbsent, "it says: %s", said)
+		return failed(errAbsent, "the server reports: %s", said)
 	default:
-		return failed(ErrRefused, "it answers %s: %s", status, said)
+		return failed(ErrRefused, "the server returned %s: %s", status, said)
 	}
 }
 
@@ -128,7 +128,7 @@ func statusOf(res *http.Response) string {
 
 // notFromAPI returns the error for a response that came from something other than the API, such as a proxy.
 func (c *Client) notFromAPI(kind error, res *http.Response) error {
-	return failed(kind, "%s comes from something that is not %s's API: check the address, and what stands in front of it", statusOf(res), c.forge)
+	return failed(kind, "the response %s is not from %s's API: check the URL and any proxy in front of the server", statusOf(res), c.forge)
 }
 
 func isJSON(res *http.Response) bool {
@@ -164,11 +164,11 @@ func (c *Client) transportError(ctx context.Context, err error) error {
 	)
 	switch {
 	case errors.As(err, &timeout) && timeout.Timeout():
-		return failed(ErrUnavailable, "it does not answer within %s", c.timeout)
+		return failed(ErrUnavailable, "the server did not respond within %s", c.timeout)
 	case errors.Is(err, http.ErrSchemeMismatch), errors.As(err, new(tls.RecordHeaderError)):
-		return failed(ErrNotForgejo, "it does not speak TLS: check the address")
+		return failed(ErrNotForgejo, "the server does not use TLS: check the URL")
 	case errors.As(err, &certificate):
-		return failed(ErrUnavailable, "its certificate is not trusted: %s: give the CA that signed it as caBundle", certificate.Err)
+		return failed(ErrUnavailable, "the server's certificate is not trusted: %s: set caBundle to the CA that signed the certificate", certificate.Err)
 	case errors.As(err, &network):
 		return failed(ErrUnavailable, "cannot %s: %s", network.Op, network.Err)
 	case errors.As(err, &wrapped):

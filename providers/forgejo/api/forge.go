@@ -32,5 +32,5 @@ func forgeOf(kind steading.ForgeKind) forge {
 
 // otherForge returns the error for a server whose actual product (is) differs from the one that the pool configures (named).
 func otherForge(is, named forge, v Version) error {
-	return failed(ErrUnsupported, "it is %s %s, not %s: write %s in place of %s", is, v.Text, named, is.kind().Field(), named.kind().Field())
+	return failed(ErrUnsupported, "the server is %s %s, not %s: use %s instead of %s", is, v.Text, named, is.kind().Field(), named.kind().Field())
 }

@@ -25,7 +25,7 @@ func (f forgejo) supports(v Version) error {
 	case v.Major == 1:
 		return otherForge(gitea{}, f, v)
 	case v.Major < firstForgejo:
-		return failed(ErrUnsupported, "it is version %s, and runners take Forgejo %d or later: upgrade it", v.Text, firstForgejo)
+		return failed(ErrUnsupported, "the server is version %s, but runners require Forgejo %d or later: upgrade the server", v.Text, firstForgejo)
 	default:
 		return nil
 	}
@@ -36,7 +36,7 @@ func (forgejo) jobs(ctx context.Context, c *Client, labels []string, a *Account)
 	if labels != nil {
 		for _, l := range labels {
 			if strings.Contains(l, ",") {
-				return nil, fmt.Errorf("the label %q cannot be asked for: labels have no commas", l)
+				return nil, fmt.Errorf("the label %q is invalid: labels must not contain commas", l)
 			}
 		}
 		path += "?" + url.Values{"labels": {strings.Join(labels, ",")}}.Encode()

@@ -31,7 +31,7 @@ func (g gitea) supports(v Version) error {
 	case strings.Contains(v.Text, "+gitea-"): // Forgejo's version names the Gitea version that it is based on.
 		return otherForge(forgejo{}, g, v)
 	case v.Major <= 1 && minor < firstGitea:
-		return failed(ErrUnsupported, "it is version %s, and runners take Gitea 1.%d or later: upgrade it", v.Text, firstGitea)
+		return failed(ErrUnsupported, "the server is version %s, but runners require Gitea 1.%d or later: upgrade the server", v.Text, firstGitea)
 	default:
 		return nil
 	}
@@ -130,7 +130,7 @@ func (gitea) registrationToken(ctx context.Context, c *Client) (string, error) {
 	err := c.do(ctx, call{operation: OperationRegistrationToken, method: http.MethodPost, path: path, want: http.StatusOK, decode: func(body []byte) error {
 		// The decoding error is dropped, because it could quote the token.
 		if json.Unmarshal(body, &answer) != nil || answer.Token == "" {
-			return errors.New("it has no registration token")
+			return errors.New("the registration token is missing")
 		}
 		return nil
 	}})

@@ -20,7 +20,7 @@ func TestGiteasClientNamesAnotherOrAnOlderServer(t *testing.T) {
 	must(t, err)
 	c := newClient(t, api.Config{Kind: steading.ForgeGitea, URL: w.url, Token: token, Scope: api.Instance()})
 	for version, want := range map[string]string{
-		"15.0.2+gitea-1.22.0": "write spec.forgejo in place of spec.gitea",
+		"15.0.2+gitea-1.22.0": "use spec.forgejo instead of spec.gitea",
 		"1.24.7":              "Gitea 1.25 or later",
 	} {
 		w.SetVersion(version)

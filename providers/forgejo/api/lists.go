@@ -15,7 +15,7 @@ func collect[T validated](a *Account, into *[]T) func(T) error {
 	*into = []T{}
 	return func(v T) error {
 		if len(*into) == maxListed {
-			return failed(errTooLong, "it lists more than %d at once", maxListed)
+			return failed(errTooLong, "the response lists more than %d items", maxListed)
 		}
 		if err := v.valid(); err != nil {
 			return err
@@ -38,7 +38,7 @@ func each[T any](list []byte, do func(T) error) error {
 func eachCounted[T any](object []byte, key string, do func(T) error) (total int, err error) {
 	d := json.NewDecoder(bytes.NewReader(object))
 	if start, err := d.Token(); err != nil || start != json.Delim('{') {
-		return 0, errors.New("it is no object")
+		return 0, errors.New("expected a JSON object")
 	}
 	found := false
 	for d.More() {
@@ -58,7 +58,7 @@ func eachCounted[T any](object []byte, key string, do func(T) error) (total int,
 		}
 	}
 	if _, err := d.Token(); err != nil || !found {
-		return 0, fmt.Errorf("it has no whole list of %s", key)
+		return 0, fmt.Errorf("the list of %s is missing or incomplete", key)
 	}
 	return total, ended(d)
 }
@@ -69,7 +69,7 @@ func elements[T any](d *json.Decoder, do func(T) error) error {
 	case err == nil && start == nil:
 		return nil
 	case err != nil, start != json.Delim('['):
-		return errors.New("it is no list")
+		return errors.New("expected a JSON array")
 	}
 	for d.More() {
 		var v T
@@ -86,7 +86,7 @@ func elements[T any](d *json.Decoder, do func(T) error) error {
 
 func ended(d *json.Decoder) error {
 	if _, after := d.Token(); !errors.Is(after, io.EOF) {
-		return errors.New("it does not end where the list does")
+		return errors.New("unexpected data after the list")
 	}
 	return nil
 }

@@ -53,7 +53,7 @@ func (c *Client) Runners(ctx context.Context, a *Account) ([]Runner, error) {
 			}
 		}
 		if at-fresh >= maxStale {
-			return nil, c.wrap("list the runners", failed(ErrNotForgejo, "its pages repeat: check what stands in front of it"))
+			return nil, c.wrap("list the runners", failed(ErrNotForgejo, "the server returns the same page of results repeatedly: check any proxy in front of the server"))
 		}
 	}
 	return all, nil

@@ -74,13 +74,13 @@ func (s Scope) permission(of forge) string {
 	const right = "write:"
 	switch s.group {
 	case organization:
-		return right + string(s.group) + ", of an owner of the organization"
+		return right + string(s.group) + ", created by an owner of the organization"
 	case user:
 		return right + string(s.group)
 	case repository:
-		return right + string(s.group) + ", of the repository's owner or an owner of its organization; admin rights of a collaborator are not enough"
+		return right + string(s.group) + ", created by the repository's owner or an owner of its organization; a collaborator's admin permissions are not enough"
 	default:
-		return right + string(s.group) + ", of an administrator of " + of.String()
+		return right + string(s.group) + ", created by an administrator of " + of.String()
 	}
 }
 
@@ -96,14 +96,14 @@ func (s Scope) valid() error {
 	case repository:
 		return errors.Join(segment("owner", s.owner), segment("repository", s.name))
 	default:
-		return errors.New("it has no scope: one of the instance, an organization, the user, a repository")
+		return errors.New("no scope is set: choose instance, organization, user or repository")
 	}
 }
 
 // segment rejects names that would change the URL's path.
 func segment(what, name string) error {
 	if name == "" || name == "." || name == ".." {
-		return fmt.Errorf("%q is not the name of any %s", name, what)
+		return fmt.Errorf("%q is not a valid %s name", name, what)
 	}
 	return nil
 }

@@ -48,15 +48,15 @@ func allowed(j *batchv1.Job, namespaceLabels map[string]string) error {
 	t := j.Spec.Template
 	docker := slices.ContainsFunc(t.Spec.InitContainers, func(c corev1.Container) bool { return c.Name == dockerName })
 	if docker && p.Enforce.Level != psa.LevelPrivileged {
-		return refused("spec.pod.docker", "the daemon is privileged, and the job namespace enforces Pod Security %s: ask an operator for one with the label %s: privileged",
+		return refused("spec.pod.docker", "the Docker daemon is privileged, but the job namespace enforces Pod Security %s: ask an operator for a job namespace with the label %s: privileged",
 			p.Enforce.Level, psa.EnforceLevelLabel)
 	}
 	r := policy.AggregateCheckResults(e.EvaluatePod(p.Enforce, &t.ObjectMeta, &t.Spec))
 	if !r.Allowed {
-		return refused(podField, "the job namespace enforces Pod Security %s, which it does not meet: %s", p.Enforce.Level, strings.TrimSpace(r.ForbiddenDetail()))
+		return refused(podField, "the job namespace enforces Pod Security %s, which the pod does not meet: %s", p.Enforce.Level, strings.TrimSpace(r.ForbiddenDetail()))
 	}
 	if v := pods.NonClaimVolumes(t.Spec.Volumes); v != "" && p.Enforce.Level != psa.LevelPrivileged {
-		return refused(podField+".spec.volumes", "%s, for which the job namespace would have to enforce Pod Security privileged: use a PersistentVolumeClaim", v)
+		return refused(podField+".spec.volumes", "%s, which is allowed only if the job namespace's Pod Security level is privileged: use a PersistentVolumeClaim", v)
 	}
 	return nil
 }

@@ -199,7 +199,7 @@ func TestTemplatesAreRefusedByField(t *testing.T) {
 		"NotAPod": {
 			reason: "what is no pod is told by its field",
 			of:     instance(t, pod(t, "spec: {containers: [{name: job, image: 7}]}")),
-			want:   "spec.pod.template: it is no template of a pod: json: cannot unmarshal number into Go struct field Container.spec.containers.image of type string",
+			want:   "spec.pod.template: not a valid pod template: json: cannot unmarshal number into Go struct field Container.spec.containers.image of type string",
 		},
 		"Amount": {
 			reason: "to read it takes hours",
@@ -209,17 +209,17 @@ func TestTemplatesAreRefusedByField(t *testing.T) {
 		"Long": {
 			reason: "each runner has copies of it",
 			of:     instance(t, pod(t, "spec: {containers: [{name: job, image: "+strings.Repeat("x", 64<<10)+"}]}")),
-			want:   "spec.pod.template: it is 65587 bytes long, and 65536 are allowed, since each runner has copies of it: put what is long into an image",
+			want:   "spec.pod.template: the template is 65587 bytes long, but the limit is 65536 because it is copied for each runner: move large content into an image",
 		},
 		"LongMachine": {
 			reason: "so have machines",
 			of:     instance(t, vm(t, "metadata: {annotations: {a: "+strings.Repeat("x", 64<<10)+"}}\n"+plainVM)),
-			want:   "spec.vm.template: it is 65705 bytes long, and 65536 are allowed, since each runner has copies of it: put what is long into an image",
+			want:   "spec.vm.template: the template is 65705 bytes long, but the limit is 65536 because it is copied for each runner: move large content into an image",
 		},
 		"NotAnAmount": {
 			reason: "the one that is none has to be found",
 			of:     instance(t, pod(t, "spec: {containers: [{name: job, resources: {requests: {cpu: 1, memory: 2 GB}}}]}")),
-			want:   "spec.pod.template.spec.containers[0].resources.requests.memory: it is no amount: write digits and a unit, such as 500m or 2Gi",
+			want:   "spec.pod.template.spec.containers[0].resources.requests.memory: invalid quantity: use a number and a unit, such as 500m or 2Gi",
 		},
 		"UnknownField": {
 			reason: "a field that is spelled wrongly would be dropped",
@@ -229,67 +229,67 @@ func TestTemplatesAreRefusedByField(t *testing.T) {
 		"NoJobContainer": {
 			reason: "the runner has to run somewhere",
 			of:     instance(t, pod(t, "spec: {containers: [{name: main}]}")),
-			want:   "spec.pod.template.spec.containers: none is called job, which spec.pod.jobContainer says the runner is in",
+			want:   "spec.pod.template.spec.containers: no container is named job, the name set in spec.pod.jobContainer",
 		},
 		"Command": {
 			reason: "a command would be lost",
 			of:     instance(t, pod(t, "spec: {containers: [{name: job, command: [sh]}]}")),
-			want:   "spec.pod.template.spec.containers[job]: it has a command or args, and the runner is what it runs: leave them out",
+			want:   "spec.pod.template.spec.containers[job]: command and args are not allowed, because Steading starts the runner in this container: remove them",
 		},
 		"Restart": {
 			reason: "a credential is for one run",
 			of:     instance(t, pod(t, "spec: {restartPolicy: OnFailure, containers: [{name: job}]}")),
-			want:   "spec.pod.template.spec.restartPolicy: it is OnFailure and has to be Never: the credential of a runner that ran is spent",
+			want:   "spec.pod.template.spec.restartPolicy: the value is OnFailure but must be Never, because a runner's credential can be used only once",
 		},
 		"Priority": {
 			reason: "others would be evicted for it",
 			of:     instance(t, pod(t, "spec: {priorityClassName: system-node-critical, containers: [{name: job}]}")),
-			want:   "spec.pod.template.spec.priorityClassName: system-node-critical is for what the cluster itself cannot do without: use another, or none",
+			want:   "spec.pod.template.spec.priorityClassName: system-node-critical is reserved for critical system pods: use another priority class, or none",
 		},
 		"MachinePriority": {
 			reason: "and for a machine",
 			of:     instance(t, vm(t, "spec: {template: {spec: {priorityClassName: system-cluster-critical, domain: {devices: {}}}}}")),
-			want:   "spec.vm.template.spec.template.spec.priorityClassName: system-cluster-critical is for what the cluster itself cannot do without: use another, or none",
+			want:   "spec.vm.template.spec.template.spec.priorityClassName: system-cluster-critical is reserved for critical system pods: use another priority class, or none",
 		},
 		"VolumeName": {
 			reason: "it is added",
 			of:     instance(t, pod(t, "spec: {volumes: [{name: a}, {name: steading-credentials}], containers: [{name: job}]}")),
-			want:   "spec.pod.template.spec.volumes[1].name: steading-credentials is the name of a volume that is added",
+			want:   "spec.pod.template.spec.volumes[1].name: the name steading-credentials is reserved for a volume that Steading adds",
 		},
 		"ContainerName": {
 			reason: "it is added",
 			of:     instance(t, pod(t, "spec: {initContainers: [{name: steading-runner}], containers: [{name: job}]}")),
-			want:   "spec.pod.template.spec.initContainers[0].name: steading-runner is the name of a container that is added",
+			want:   "spec.pod.template.spec.initContainers[0].name: the name steading-runner is reserved for a container that Steading adds",
 		},
 		"SidecarWithTheCredential": {
 			reason: "nothing but the job's container is given the credential",
 			of:     instance(t, pod(t, "spec: {containers: [{name: job}, {name: spy, volumeMounts: [{name: steading-credentials, mountPath: /x}]}]}")),
-			want:   "spec.pod.template.spec.containers[1].volumeMounts[0].name: steading-credentials is for the container of the job alone",
+			want:   "spec.pod.template.spec.containers[1].volumeMounts[0].name: volume steading-credentials is reserved for Steading's own mounts in the job container",
 		},
 		"InTheRunnersPlace": {
 			reason: "the program would be hidden, or another",
 			of:     instance(t, pod(t, "spec: {containers: [{name: job, volumeMounts: [{name: a, mountPath: /steading/../steading/bin}]}]}")),
-			want:   "spec.pod.template.spec.containers[0].volumeMounts[0].mountPath: /steading/../steading/bin is where the runner is put: use another folder",
+			want:   "spec.pod.template.spec.containers[0].volumeMounts[0].mountPath: /steading/../steading/bin overlaps the directory in which the runner is installed: use another directory",
 		},
 		"ReservedLabel": {
 			reason: "it would count for another runner",
 			of:     instance(t, pod(t, "metadata: {labels: {steading.dev/runner: x}}\nspec: {containers: [{name: job}]}")),
-			want:   "spec.pod.template.metadata.labels: steading.dev/runner is a label that is added: leave it out",
+			want:   "spec.pod.template.metadata.labels: the label steading.dev/runner is reserved for Steading: remove it",
 		},
 		"Finalizer": {
 			reason: "pods would stay for ever",
 			of:     instance(t, pod(t, "metadata: {finalizers: [example.com/stay]}\nspec: {containers: [{name: job}]}")),
-			want:   "spec.pod.template.metadata: finalizers and ownerReferences keep a runner from being deleted, or have it deleted: leave them out",
+			want:   "spec.pod.template.metadata: finalizers and ownerReferences are not allowed, because they can block or trigger a runner's deletion: remove them",
 		},
 		"VMFinalizer": {
 			reason: "machines would stay for ever",
 			of:     instance(t, vm(t, "metadata: {finalizers: [example.com/stay]}\n"+plainVM)),
-			want:   "spec.vm.template.metadata: finalizers and ownerReferences keep a runner from being deleted, or have it deleted: leave them out",
+			want:   "spec.vm.template.metadata: finalizers and ownerReferences are not allowed, because they can block or trigger a runner's deletion: remove them",
 		},
 		"Privileged": {
 			reason: "a namespace that says nothing enforces baseline",
 			of:     instance(t, pod(t, "spec: {containers: [{name: job, securityContext: {privileged: true}}]}")),
-			want:   "spec.pod.template: the job namespace enforces Pod Security baseline, which it does not meet: privileged (container \"job\" must not set securityContext.privileged=true)",
+			want:   "spec.pod.template: the job namespace enforces Pod Security baseline, which the pod does not meet: privileged (container \"job\" must not set securityContext.privileged=true)",
 		},
 		"PrivilegedWhereItIsAllowed": {
 			reason: "the namespace's labels decide",
@@ -299,7 +299,7 @@ func TestTemplatesAreRefusedByField(t *testing.T) {
 		"StorageServer": {
 			reason: "baseline lets pods mount any storage server that the nodes reach, as if there were no claims",
 			of:     instance(t, pod(t, "spec: {containers: [{name: job}], volumes: [{name: a}, {name: all, nfs: {server: 10.0.0.7, path: /}}]}")),
-			want:   `spec.pod.template.spec.volumes: volume "all" uses restricted volume type "nfs", for which the job namespace would have to enforce Pod Security privileged: use a PersistentVolumeClaim`,
+			want:   `spec.pod.template.spec.volumes: volume "all" uses restricted volume type "nfs", which is allowed only if the job namespace's Pod Security level is privileged: use a PersistentVolumeClaim`,
 		},
 		"StorageServerWhereItIsAllowed": {
 			reason: "the namespace's labels decide",
@@ -314,7 +314,7 @@ func TestTemplatesAreRefusedByField(t *testing.T) {
 			reason: "the namespace's labels decide, and what is added is not what fails",
 			of:     instance(t, pod(t, plainPod)),
 			labels: map[string]string{"pod-security.kubernetes.io/enforce": "restricted"},
-			want: "spec.pod.template: the job namespace enforces Pod Security restricted, which it does not meet: " +
+			want: "spec.pod.template: the job namespace enforces Pod Security restricted, which the pod does not meet: " +
 				`allowPrivilegeEscalation != false (container "job" must set securityContext.allowPrivilegeEscalation=false), ` +
 				`unrestricted capabilities (container "job" must set securityContext.capabilities.drop=["ALL"]), ` +
 				`runAsNonRoot != true (pod or container "job" must set securityContext.runAsNonRoot=true), ` +
@@ -324,7 +324,7 @@ func TestTemplatesAreRefusedByField(t *testing.T) {
 			reason: "what admission cannot read it takes for the strictest",
 			of:     instance(t, pod(t, "spec: {hostNetwork: true, containers: [{name: job}]}")),
 			labels: map[string]string{"pod-security.kubernetes.io/enforce": "lax"},
-			want: "spec.pod.template: the job namespace enforces Pod Security restricted, which it does not meet: " +
+			want: "spec.pod.template: the job namespace enforces Pod Security restricted, which the pod does not meet: " +
 				`host namespaces (hostNetwork=true), allowPrivilegeEscalation != false (container "job" must set securityContext.allowPrivilegeEscalation=false), ` +
 				`unrestricted capabilities (container "job" must set securityContext.capabilities.drop=["ALL"]), ` +
 				`runAsNonRoot != true (pod or container "job" must set securityContext.runAsNonRoot=true), ` +
@@ -334,62 +334,62 @@ func TestTemplatesAreRefusedByField(t *testing.T) {
 		"MachineNotAnAmount": {
 			reason: "the one that is none has to be found",
 			of:     instance(t, vm(t, "spec: {template: {spec: {domain: {memory: {guest: lots}}}}}")),
-			want:   "spec.vm.template.spec.template.spec.domain.memory.guest: it is no amount: write digits and a unit, such as 500m or 2Gi",
+			want:   "spec.vm.template.spec.template.spec.domain.memory.guest: invalid quantity: use a number and a unit, such as 500m or 2Gi",
 		},
 		"NotAVM": {
 			reason: "what is no machine is told by its field",
 			of:     instance(t, vm(t, "spec: {template: []}")),
-			want:   "spec.vm.template: it is no VirtualMachine: json: cannot unmarshal array into Go struct field VirtualMachineSpec.spec.template of type v1.VirtualMachineInstanceTemplateSpec",
+			want:   "spec.vm.template: not a valid VirtualMachine: json: cannot unmarshal array into Go struct field VirtualMachineSpec.spec.template of type v1.VirtualMachineInstanceTemplateSpec",
 		},
 		"Status": {
 			reason: "a template is no machine that exists",
 			of:     instance(t, vm(t, plainVM+"\nstatus: {ready: true}")),
-			want:   "spec.vm.template.status: a template has metadata and spec only",
+			want:   "spec.vm.template.status: a template may contain only metadata and spec",
 		},
 		"NoTemplate": {
 			reason: "there is nothing to boot",
 			of:     instance(t, vm(t, "spec: {runStrategy: Once}")),
-			want:   "spec.vm.template.spec.template: it is missing: it has to have the machine's instance",
+			want:   "spec.vm.template.spec.template: the field is required: set it to the template of the VirtualMachineInstance",
 		},
 		"Running": {
 			reason: "it starts a machine again",
 			of:     instance(t, vm(t, "spec: {running: true, template: {spec: {domain: {devices: {}}}}}")),
-			want:   "spec.vm.template.spec.running: leave it out: a runner's machine is started once",
+			want:   "spec.vm.template.spec.running: the field is not allowed, because a runner's virtual machine is started only once: remove it",
 		},
 		"RunStrategy": {
 			reason: "a credential is for one run",
 			of:     instance(t, vm(t, "spec: {runStrategy: Always, template: {spec: {domain: {devices: {}}}}}")),
-			want:   "spec.vm.template.spec.runStrategy: it is Always and has to be Once: the credential of a runner that ran is spent",
+			want:   "spec.vm.template.spec.runStrategy: the value is Always but must be Once, because a runner's credential can be used only once",
 		},
 		"CredentialsVolume": {
 			reason: "it is added",
 			of:     instance(t, vm(t, "spec: {template: {spec: {domain: {devices: {}}, volumes: [{name: forgejo-runner, emptyDisk: {capacity: 1Gi}}]}}}")),
-			want:   "spec.vm.template.spec.template.spec.volumes[0].name: forgejo-runner is the volume of the credentials, which is added: name another in spec.vm.credentialsDisk",
+			want:   "spec.vm.template.spec.template.spec.volumes[0].name: the name forgejo-runner is reserved for the credentials volume that Steading adds: set another name in spec.vm.credentialsDisk",
 		},
 		"CredentialsDisk": {
 			reason: "a guest mounts a CDROM",
 			of:     instance(t, vm(t, "spec: {template: {spec: {domain: {devices: {disks: [{name: forgejo-runner, disk: {bus: virtio}}]}}}}}")),
-			want:   "spec.vm.template.spec.template.spec.domain.devices.disks[forgejo-runner]: it is the disk of the credentials, and has to be a cdrom",
+			want:   "spec.vm.template.spec.template.spec.domain.devices.disks[forgejo-runner]: the credentials disk must be a cdrom",
 		},
 		"HostDisk": {
 			reason: "files of the node are no tenant's",
 			of:     instance(t, vm(t, "spec: {template: {spec: {domain: {devices: {}}, volumes: [{name: a, hostDisk: {path: /etc/shadow, type: Disk}}]}}}")),
-			want:   "spec.vm.template.spec.template.spec.volumes[0].hostDisk: it is a file of the node, which runners have no business with",
+			want:   "spec.vm.template.spec.template.spec.volumes[0].hostDisk: runners are not allowed to access files on the node",
 		},
 		"VMLabel": {
 			reason: "it would count for another runner",
 			of:     instance(t, vm(t, "spec: {template: {metadata: {labels: {steading.dev/pool: x}}, spec: {domain: {devices: {}}}}}")),
-			want:   "spec.vm.template.spec.template.metadata.labels: steading.dev/pool is a label that is added: leave it out",
+			want:   "spec.vm.template.spec.template.metadata.labels: the label steading.dev/pool is reserved for Steading: remove it",
 		},
 		"PodNetwork": {
 			reason: "a network of another namespace is another tenant's",
 			of:     instance(t, pod(t, "metadata: {annotations: {k8s.v1.cni.cncf.io/networks: 'own, tenant-other/lan@eth1'}}\nspec: {containers: [{name: job, image: alpine}]}")),
-			want:   "spec.pod.template.metadata.annotations[k8s.v1.cni.cncf.io/networks]: the network lan@eth1 is of namespace tenant-other: use one of the job namespace",
+			want:   "spec.pod.template.metadata.annotations[k8s.v1.cni.cncf.io/networks]: the network lan@eth1 is in namespace tenant-other: use a network in the job namespace",
 		},
 		"PodNetworkInJSON": {
 			reason: "in the other way to write it",
 			of:     instance(t, pod(t, `metadata: {annotations: {v1.multus-cni.io/default-network: '[{"name": "lan", "namespace": "tenant-other", "mac": "02:00:00:00:00:01"}]'}}`+"\nspec: {containers: [{name: job, image: alpine}]}")),
-			want:   "spec.pod.template.metadata.annotations[v1.multus-cni.io/default-network]: the network lan is of namespace tenant-other: use one of the job namespace",
+			want:   "spec.pod.template.metadata.annotations[v1.multus-cni.io/default-network]: the network lan is in namespace tenant-other: use a network in the job namespace",
 		},
 		"OwnPodNetworks": {
 			reason: "those of the job namespace may be named with it",
@@ -398,32 +398,32 @@ func TestTemplatesAreRefusedByField(t *testing.T) {
 		"MachineNetwork": {
 			reason: "a machine is no other",
 			of:     instance(t, vm(t, "spec: {template: {spec: {domain: {devices: {}}, networks: [{name: a, multus: {networkName: acme-ci/a}}, {name: b, multus: {networkName: tenant-other/lan}}]}}}")),
-			want:   "spec.vm.template.spec.template.spec.networks[1].multus.networkName: the network lan is of namespace tenant-other: use one of the job namespace",
+			want:   "spec.vm.template.spec.template.spec.networks[1].multus.networkName: the network lan is in namespace tenant-other: use a network in the job namespace",
 		},
 		"MachinesPodNetwork": {
 			reason: "nor is the pod that it runs in",
 			of:     instance(t, vm(t, "spec: {template: {metadata: {annotations: {k8s.v1.cni.cncf.io/networks: tenant-other/lan}}, spec: {domain: {devices: {}}}}}")),
-			want:   "spec.vm.template.spec.template.metadata.annotations[k8s.v1.cni.cncf.io/networks]: the network lan is of namespace tenant-other: use one of the job namespace",
+			want:   "spec.vm.template.spec.template.metadata.annotations[k8s.v1.cni.cncf.io/networks]: the network lan is in namespace tenant-other: use a network in the job namespace",
 		},
 		"DiskPriority": {
 			reason: "the pod that fills a disk evicts others, too",
 			of:     instance(t, vm(t, "spec: {dataVolumeTemplates: [{metadata: {name: a}}, {spec: {priorityClassName: system-node-critical}}], template: {spec: {domain: {devices: {}}}}}")),
-			want:   "spec.vm.template.spec.dataVolumeTemplates[1].spec.priorityClassName: system-node-critical is for what the cluster itself cannot do without: use another, or none",
+			want:   "spec.vm.template.spec.dataVolumeTemplates[1].spec.priorityClassName: system-node-critical is reserved for critical system pods: use another priority class, or none",
 		},
 		"DiskPriorityInAnAnnotation": {
 			reason: "this is how the importer of disks is told",
 			of:     instance(t, vm(t, "spec: {dataVolumeTemplates: [{metadata: {annotations: {cdi.kubevirt.io/storage.pod.priorityclassname: system-node-critical}}}], template: {spec: {domain: {devices: {}}}}}")),
-			want:   "spec.vm.template.spec.dataVolumeTemplates[0].metadata.annotations[cdi.kubevirt.io/storage.pod.priorityclassname]: system-node-critical is for what the cluster itself cannot do without: use another, or none",
+			want:   "spec.vm.template.spec.dataVolumeTemplates[0].metadata.annotations[cdi.kubevirt.io/storage.pod.priorityclassname]: system-node-critical is reserved for critical system pods: use another priority class, or none",
 		},
 		"DiskNetwork": {
 			reason: "the pod that fills a disk could read what is on another tenant's network",
 			of:     instance(t, vm(t, "spec: {dataVolumeTemplates: [{metadata: {annotations: {k8s.v1.cni.cncf.io/networks: tenant-other/lan}}}], template: {spec: {domain: {devices: {}}}}}")),
-			want:   "spec.vm.template.spec.dataVolumeTemplates[0].metadata.annotations[k8s.v1.cni.cncf.io/networks]: the network lan is of namespace tenant-other: use one of the job namespace",
+			want:   "spec.vm.template.spec.dataVolumeTemplates[0].metadata.annotations[k8s.v1.cni.cncf.io/networks]: the network lan is in namespace tenant-other: use a network in the job namespace",
 		},
 		"VolumeNetwork": {
 			reason: "volumes of pods are filled the same way",
 			of:     instance(t, pod(t, "spec: {containers: [{name: job}], volumes: [{name: a, ephemeral: {volumeClaimTemplate: {metadata: {annotations: {k8s.v1.cni.cncf.io/networks: tenant-other/lan}}}}}]}")),
-			want:   "spec.pod.template.spec.volumes[0].ephemeral.volumeClaimTemplate.metadata.annotations[k8s.v1.cni.cncf.io/networks]: the network lan is of namespace tenant-other: use one of the job namespace",
+			want:   "spec.pod.template.spec.volumes[0].ephemeral.volumeClaimTemplate.metadata.annotations[k8s.v1.cni.cncf.io/networks]: the network lan is in namespace tenant-other: use a network in the job namespace",
 		},
 		"PlainVM": {reason: "it is all right", of: instance(t, vm(t, plainVM))},
 	}

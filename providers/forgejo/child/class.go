@@ -13,7 +13,7 @@ func classify(t *corev1.PodTemplateSpec, c v1alpha1.RunnerConfig) error {
 		return nil
 	}
 	if err := class.Pod(c.Class, &t.Spec); err != nil {
-		return refused(podField+".spec", "it asks for %s: leave that out, or ask an operator for a job namespace of another class", err)
+		return refused(podField+".spec", "the pod requests %s: remove that setting, or ask an operator for a job namespace of another class", err)
 	}
 	t.Annotations = union(t.Annotations, c.Class.PodAnnotations)
 	return nil

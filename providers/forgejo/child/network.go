@@ -29,7 +29,7 @@ func ownNetworks(field string, annotations map[string]string, namespace string) 
 }
 
 func refusedNetwork(field string, n network) error {
-	return refused(field, "the network %s is of namespace %s: use one of the job namespace", n.Name, n.Namespace)
+	return refused(field, "the network %s is in namespace %s: use a network in the job namespace", n.Name, n.Namespace)
 }
 
 // networksOf parses a JSON list or a comma-separated list. It ignores invalid JSON, which Multus rejects.

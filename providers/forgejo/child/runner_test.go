@@ -142,14 +142,14 @@ func TestTheCDROMHasABusThatTheArchitectureHas(t *testing.T) {
 
 func TestATemplateWithoutSpecSaysWhatToWrite(t *testing.T) {
 	_, err := Of(instance(t, pod(t, "containers: [{name: job, image: node}]")), sample.UUID)
-	if err == nil || !strings.Contains(err.Error(), "write it as {spec: {containers:") {
+	if err == nil || !strings.Contains(err.Error(), "write the template as {spec: {containers:") {
 		t.Error(err)
 	}
 }
 
 func TestDockerNeedsAPrivilegedNamespace(t *testing.T) {
 	c := instance(t, pod(t, plainPod), withCacheAndDocker).Spec.ForProvider.Config
-	if err := Check(c, nil); err == nil || !strings.Contains(err.Error(), "spec.pod.docker: the daemon is privileged") {
+	if err := Check(c, nil); err == nil || !strings.Contains(err.Error(), "spec.pod.docker: the Docker daemon is privileged") {
 		t.Errorf("without the operator's label: %v", err)
 	}
 	if err := Check(c, map[string]string{"pod-security.kubernetes.io/enforce": "privileged"}); err != nil {

@@ -74,13 +74,13 @@ func OfJob(j *batchv1.Job, all []corev1.Pod, container string) State {
 		s.Phase, s.ExitedZero = Ended, true
 	case failed != nil:
 		if s.Phase != Ended {
-			s.Message = sentence("its Job failed", failed.Message)
+			s.Message = sentence("the runner's Job failed", failed.Message)
 		}
 		s.Phase = Ended
 	case j.DeletionTimestamp != nil:
-		s.Phase, s.Message = Ended, "its Job was deleted"
+		s.Phase, s.Message = Ended, "the runner's Job was deleted"
 	case j.Spec.Suspend != nil && *j.Spec.Suspend:
-		s.Phase, s.Message = Ended, "its Job is suspended"
+		s.Phase, s.Message = Ended, "the runner's Job is suspended"
 	default:
 		// A Job that has not finished is never Quiet. If it has no pods, it is about to create one.
 		s.Settling, s.Quiet, s.Podless = s.Quiet && s.Phase == Ended, false, len(all) == 0
@@ -95,19 +95,19 @@ func OfJob(j *batchv1.Job, all []corev1.Pod, container string) State {
 	return s
 }
 
-const podDeleted = "its pod was deleted"
+const podDeleted = "the runner's pod was deleted"
 
 // eviction describes how a runner's pod was evicted or deleted, or returns "". The exit code does not reveal this, because a runner exits
 // with 0 on SIGTERM.
 func eviction(p *corev1.Pod) string {
 	for _, c := range p.Status.Conditions {
 		if c.Type == corev1.DisruptionTarget && c.Status == corev1.ConditionTrue {
-			return sentence("its pod was evicted", cmp.Or(c.Message, c.Reason))
+			return sentence("the runner's pod was evicted", cmp.Or(c.Message, c.Reason))
 		}
 	}
 	switch {
 	case p.Status.Reason == "Evicted": // The kubelet sets no condition for a pod that exceeds its own storage limit.
-		return sentence("its pod was evicted", p.Status.Message)
+		return sentence("the runner's pod was evicted", p.Status.Message)
 	case p.DeletionTimestamp != nil:
 		return podDeleted
 	default:
@@ -150,14 +150,14 @@ func (s *State) observePod(p *corev1.Pod, container string) {
 		}
 	}
 	if over {
-		s.Phase, s.Message = Ended, sentence("its pod failed", cmp.Or(sentence(p.Status.Reason, p.Status.Message), waitsFor(p)))
+		s.Phase, s.Message = Ended, sentence("the runner's pod failed", cmp.Or(sentence(p.Status.Reason, p.Status.Message), waitsFor(p)))
 		return
 	}
 	s.Message = waitsFor(p)
 }
 
 func ending(t *corev1.ContainerStateTerminated) string {
-	msg := fmt.Sprintf("it ended with exit code %d", t.ExitCode)
+	msg := fmt.Sprintf("the container terminated with exit code %d", t.ExitCode)
 	if t.Reason != "" && t.Reason != "Error" && t.Reason != "Completed" {
 		msg += " (" + t.Reason + ")"
 	}
@@ -167,7 +167,7 @@ func ending(t *corev1.ContainerStateTerminated) string {
 // waitsFor describes what prevents a pod from starting, or returns "" if nothing does.
 func waitsFor(p *corev1.Pod) string {
 	if v := podstate.Judge(p); v.State == podstate.Unscheduled {
-		return sentence("no node takes its pod", v.Detail)
+		return sentence("the runner's pod cannot be scheduled", v.Detail)
 	}
 	if v := podstate.JudgeContainers(p); v.Failing() || v.State == podstate.Retrying {
 		return v.Message()
@@ -182,7 +182,7 @@ func OfMachine(vm *kubevirtv1.VirtualMachine, vmi *kubevirtv1.VirtualMachineInst
 	off := staysOff(vm)
 	switch {
 	case vmi == nil && (off || ran != ""):
-		s.Phase, s.Quiet, s.Message = Ended, off, "its virtual machine was stopped"
+		s.Phase, s.Quiet, s.Message = Ended, off, "the runner's virtual machine was stopped"
 		return s
 	case vmi == nil:
 		s.Message = machineWaitsFor(vm)
@@ -191,7 +191,7 @@ func OfMachine(vm *kubevirtv1.VirtualMachine, vmi *kubevirtv1.VirtualMachineInst
 	if ran != "" && vmi.UID != ran {
 		// Treat a different instance as ended. KubeVirt creates a new instance when one is deleted, but the first instance has already used
 		// the credential.
-		s.Phase, s.Message = Ended, "the instance of its virtual machine was deleted, and started again"
+		s.Phase, s.Message = Ended, "the runner's virtual machine instance was deleted and recreated"
 		return s
 	}
 	s.StartTime = entered(vmi, kubevirtv1.Running)
@@ -202,10 +202,10 @@ func OfMachine(vm *kubevirtv1.VirtualMachine, vmi *kubevirtv1.VirtualMachineInst
 	s.Quiet, s.Finished = vmi.IsFinal() && off, vmi.IsFinal() && vmi.DeletionTimestamp == nil
 	switch vmi.Status.Phase {
 	case kubevirtv1.Succeeded:
-		s.Phase, s.ExitedZero, s.Message = Ended, true, "its guest shut down"
+		s.Phase, s.ExitedZero, s.Message = Ended, true, "the runner's guest OS shut down"
 		if vmi.DeletionTimestamp != nil {
 			// Do not count this as a clean exit: KubeVirt also reports Succeeded for a guest that was destroyed without a grace period.
-			s.ExitedZero, s.Message = false, "its virtual machine was stopped"
+			s.ExitedZero, s.Message = false, "the runner's virtual machine was stopped"
 		}
 	case kubevirtv1.Failed:
 		s.Phase, s.Message = Ended, sentence(failure(s.StartTime), vmi.Status.Reason)
@@ -226,9 +226,9 @@ func staysOff(vm *kubevirtv1.VirtualMachine) bool {
 
 func failure(ran time.Time) string {
 	if ran.IsZero() {
-		return "its virtual machine failed before its guest ran"
+		return "the runner's virtual machine failed before the guest OS started"
 	}
-	return "its virtual machine failed"
+	return "the runner's virtual machine failed"
 }
 
 // blockers are the conditions that, when false, explain why an instance does not start, most specific first. KubeVirt copies them
@@ -237,8 +237,8 @@ var blockers = []struct {
 	kind kubevirtv1.VirtualMachineConditionType
 	what string
 }{
-	{kubevirtv1.VirtualMachineConditionType(kubevirtv1.VirtualMachineInstanceSynchronized), "its virtual machine cannot be started"},
-	{kubevirtv1.VirtualMachineConditionType(corev1.PodScheduled), "no node takes its virtual machine"},
+	{kubevirtv1.VirtualMachineConditionType(kubevirtv1.VirtualMachineInstanceSynchronized), "the runner's virtual machine cannot be started"},
+	{kubevirtv1.VirtualMachineConditionType(corev1.PodScheduled), "the runner's virtual machine cannot be scheduled"},
 }
 
 // machineWaitsFor describes what a machine waits for, using KubeVirt's own messages.
@@ -248,7 +248,7 @@ func machineWaitsFor(vm *kubevirtv1.VirtualMachine) string {
 		by[c.Type] = c
 	}
 	if c := by[kubevirtv1.VirtualMachineFailure]; c.Status == corev1.ConditionTrue {
-		return sentence("its virtual machine cannot be started", sentence(c.Reason, c.Message))
+		return sentence("the runner's virtual machine cannot be started", sentence(c.Reason, c.Message))
 	}
 	for _, w := range blockers {
 		if c := by[w.kind]; c.Status == corev1.ConditionFalse {
@@ -258,10 +258,10 @@ func machineWaitsFor(vm *kubevirtv1.VirtualMachine) string {
 	switch st := vm.Status.PrintableStatus; st {
 	case "", kubevirtv1.VirtualMachineStatusStopped, kubevirtv1.VirtualMachineStatusStarting, kubevirtv1.VirtualMachineStatusRunning:
 	default:
-		return "its virtual machine is " + string(st)
+		return "the runner's virtual machine is " + string(st)
 	}
 	if c := by[kubevirtv1.VirtualMachineReady]; c.Status == corev1.ConditionFalse && c.Reason != noInstance {
-		return sentence("its virtual machine is not ready", c.Message)
+		return sentence("the runner's virtual machine is not ready", c.Message)
 	}
 	return ""
 }

@@ -72,7 +72,7 @@ func TestStateOfAJob(t *testing.T) {
 			job:    jobOf(), pods: []corev1.Pod{{Status: corev1.PodStatus{Phase: corev1.PodPending, Conditions: []corev1.PodCondition{
 				{Type: corev1.PodScheduled, Status: corev1.ConditionFalse, Reason: "Unschedulable", Message: "0/1 nodes are available"},
 			}}}},
-			want: State{Phase: Starting, Message: "no node takes its pod: 0/1 nodes are available"},
+			want: State{Phase: Starting, Message: "the runner's pod cannot be scheduled: 0/1 nodes are available"},
 		},
 		"NoProgram": {
 			reason: "the init container found no program to copy",
@@ -89,12 +89,12 @@ func TestStateOfAJob(t *testing.T) {
 		"EndedBesideASidecar": {
 			reason: "the runner ended, though its pod runs on",
 			job:    jobOf(), pods: []corev1.Pod{podOf(corev1.PodRunning, runs("cache"), ran(0))},
-			want: State{Phase: Ended, ExitedZero: true, StartTime: started, Message: "it ended with exit code 0"},
+			want: State{Phase: Ended, ExitedZero: true, StartTime: started, Message: "the container terminated with exit code 0"},
 		},
 		"PodSucceeded": {
 			reason: "the Job's controller has not seen it yet, and makes no other pod",
 			job:    jobOf(), pods: []corev1.Pod{podOf(corev1.PodSucceeded, ran(0))},
-			want: State{Phase: Ended, ExitedZero: true, Settling: true, StartTime: started, Message: "it ended with exit code 0"},
+			want: State{Phase: Ended, ExitedZero: true, Settling: true, StartTime: started, Message: "the container terminated with exit code 0"},
 		},
 		"Complete": {
 			reason: "the pod may be collected by then",
@@ -104,12 +104,12 @@ func TestStateOfAJob(t *testing.T) {
 		"Failed": {
 			reason: "the pod tells more than the Job",
 			job:    jobOf(with(batchv1.JobFailed, "Job has reached the specified backoff limit")), pods: []corev1.Pod{podOf(corev1.PodFailed, ran(137))},
-			want: State{Phase: Ended, Quiet: true, StartTime: started, Message: "it ended with exit code 137"},
+			want: State{Phase: Ended, Quiet: true, StartTime: started, Message: "the container terminated with exit code 137"},
 		},
 		"Evicted": {
 			reason: "the pod says why it has no containers",
 			job:    jobOf(with(batchv1.JobFailureTarget, "")), pods: []corev1.Pod{{Status: corev1.PodStatus{Phase: corev1.PodFailed, Reason: "Evicted", Message: "the node was low on memory"}}},
-			want: State{Phase: Ended, Quiet: true, Evicted: "its pod was evicted: the node was low on memory", Message: "its pod failed: Evicted: the node was low on memory"},
+			want: State{Phase: Ended, Quiet: true, Evicted: "the runner's pod was evicted: the node was low on memory", Message: "the runner's pod failed: Evicted: the node was low on memory"},
 		},
 		"InitContainerFailed": {
 			reason: "only that container's log has the cause",
@@ -117,7 +117,7 @@ func TestStateOfAJob(t *testing.T) {
 			pods: []corev1.Pod{{Status: corev1.PodStatus{Phase: corev1.PodFailed, InitContainerStatuses: []corev1.ContainerStatus{
 				{Name: "steading-runner", State: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{ExitCode: 1}}},
 			}}}},
-			want: State{Phase: Ended, Quiet: true, Message: "its pod failed: container steading-runner ended with exit code 1"},
+			want: State{Phase: Ended, Quiet: true, Message: "the runner's pod failed: container steading-runner ended with exit code 1"},
 		},
 		"PodDeleted": {
 			reason: "a pod that is being deleted still runs, and holds its slot (actions-runner-controller#4148)",
@@ -125,17 +125,17 @@ func TestStateOfAJob(t *testing.T) {
 				ObjectMeta: metav1.ObjectMeta{DeletionTimestamp: ptr.To(metav1.NewTime(started))},
 				Status:     corev1.PodStatus{Phase: corev1.PodRunning, ContainerStatuses: []corev1.ContainerStatus{runs("job")}},
 			}},
-			want: State{Phase: Ended, Evicted: podDeleted, Message: "its Job failed: a pod was deleted"},
+			want: State{Phase: Ended, Evicted: podDeleted, Message: "the runner's Job failed: a pod was deleted"},
 		},
 		"Suspended": {
 			reason: "it was stopped",
 			job:    jobOf(func(j *batchv1.Job) { j.Spec.Suspend = ptr.To(true) }),
-			want:   State{Phase: Ended, Quiet: true, Evicted: podDeleted, Message: "its Job is suspended"},
+			want:   State{Phase: Ended, Quiet: true, Evicted: podDeleted, Message: "the runner's Job is suspended"},
 		},
 		"BeingDeleted": {
 			reason: "somebody takes it away",
 			job:    jobOf(func(j *batchv1.Job) { j.DeletionTimestamp = ptr.To(metav1.NewTime(started)) }), pods: []corev1.Pod{podOf(corev1.PodRunning, runs("job"))},
-			want: State{Phase: Ended, StartTime: started, Message: "its Job was deleted"},
+			want: State{Phase: Ended, StartTime: started, Message: "the runner's Job was deleted"},
 		},
 	}
 	for name, tc := range cases {
@@ -195,30 +195,30 @@ func TestStateOfAMachine(t *testing.T) {
 		}), want: State{Phase: Starting}},
 		"Disk": {reason: "it waits for its disk", vm: vmOf(func(vm *kubevirtv1.VirtualMachine) {
 			vm.Status.PrintableStatus = kubevirtv1.VirtualMachineStatusProvisioning
-		}), want: State{Phase: Starting, Message: "its virtual machine is Provisioning"}},
+		}), want: State{Phase: Starting, Message: "the runner's virtual machine is Provisioning"}},
 		"Scheduled": {reason: "the guest does not run yet", vm: vmOf(), vmi: vmiOf(kubevirtv1.Scheduling), want: State{Phase: Starting}},
 		"NotReady": {
 			reason: "KubeVirt's own word",
 			vm: vmOf(func(vm *kubevirtv1.VirtualMachine) {
 				vm.Status.Conditions = []kubevirtv1.VirtualMachineCondition{{Type: kubevirtv1.VirtualMachineReady, Status: corev1.ConditionFalse, Message: "Guest VM is not reported as running"}}
 			}),
-			vmi: vmiOf(kubevirtv1.Scheduling), want: State{Phase: Starting, Message: "its virtual machine is not ready: Guest VM is not reported as running"},
+			vmi: vmiOf(kubevirtv1.Scheduling), want: State{Phase: Starting, Message: "the runner's virtual machine is not ready: Guest VM is not reported as running"},
 		},
 		"Runs":      {reason: "since it came to run", vm: vmOf(), vmi: vmiOf(kubevirtv1.Scheduling, kubevirtv1.Running), want: State{Phase: Running, StartTime: started.Add(time.Second)}},
-		"Succeeded": {reason: "the guest shut down", vm: vmOf(), vmi: vmiOf(kubevirtv1.Running, kubevirtv1.Succeeded), want: State{Phase: Ended, ExitedZero: true, Finished: true, StartTime: started, EndTime: ended, Message: "its guest shut down"}},
-		"Failed":    {reason: "the machine crashed", vm: vmOf(), vmi: vmiOf(kubevirtv1.Running, kubevirtv1.Failed), want: State{Phase: Ended, Finished: true, StartTime: started, EndTime: ended, Message: "its virtual machine failed"}},
+		"Succeeded": {reason: "the guest shut down", vm: vmOf(), vmi: vmiOf(kubevirtv1.Running, kubevirtv1.Succeeded), want: State{Phase: Ended, ExitedZero: true, Finished: true, StartTime: started, EndTime: ended, Message: "the runner's guest OS shut down"}},
+		"Failed":    {reason: "the machine crashed", vm: vmOf(), vmi: vmiOf(kubevirtv1.Running, kubevirtv1.Failed), want: State{Phase: Ended, Finished: true, StartTime: started, EndTime: ended, Message: "the runner's virtual machine failed"}},
 		"FailedEarly": {
 			reason: "its launcher ended, and the guest never ran", vm: vmOf(), vmi: vmiOf(kubevirtv1.Scheduling, kubevirtv1.Failed),
-			want: State{Phase: Ended, Finished: true, EndTime: ended, Message: "its virtual machine failed before its guest ran"},
+			want: State{Phase: Ended, Finished: true, EndTime: ended, Message: "the runner's virtual machine failed before the guest OS started"},
 		},
 		"Destroyed": {
 			reason: "KubeVirt says of a guest that it destroyed without a grace period that it succeeded, which says nothing of a job", vm: vmOf(),
-			vmi: deleted(vmiOf(kubevirtv1.Running, kubevirtv1.Succeeded)), want: State{Phase: Ended, StartTime: started, EndTime: ended, Message: "its virtual machine was stopped"},
+			vmi: deleted(vmiOf(kubevirtv1.Running, kubevirtv1.Succeeded)), want: State{Phase: Ended, StartTime: started, EndTime: ended, Message: "the runner's virtual machine was stopped"},
 		},
 		"StartedAgain": {
 			reason: "somebody deleted the instance, and KubeVirt made another, by the run strategy Once, too", vm: vmOf(),
 			vmi: vmiOf(kubevirtv1.Running), ran: "vmi-0",
-			want: State{Phase: Ended, Message: "the instance of its virtual machine was deleted, and started again"},
+			want: State{Phase: Ended, Message: "the runner's virtual machine instance was deleted and recreated"},
 		},
 		"RunsOn": {
 			reason: "the instance is the one that was seen to run", vm: vmOf(), vmi: vmiOf(kubevirtv1.Running), ran: "vmi-1",
@@ -228,13 +228,13 @@ func TestStateOfAMachine(t *testing.T) {
 			reason: "the scheduler's word, which KubeVirt passes on, and not that the guest does not run",
 			vm: vmOf(says(kubevirtv1.VirtualMachineReady, "GuestNotRunning", "Guest VM is not reported as running"), says("PodScheduled", "Unschedulable", "0/3 nodes are available"),
 				printed(kubevirtv1.VirtualMachineStatusUnschedulable)),
-			vmi: vmiOf(kubevirtv1.Scheduling), want: State{Phase: Starting, Message: "no node takes its virtual machine: Unschedulable: 0/3 nodes are available"},
+			vmi: vmiOf(kubevirtv1.Scheduling), want: State{Phase: Starting, Message: "the runner's virtual machine cannot be scheduled: Unschedulable: 0/3 nodes are available"},
 		},
 		"NoImage": {
 			reason: "the kubelet's word",
 			vm: vmOf(says(kubevirtv1.VirtualMachineReady, "GuestNotRunning", "Guest VM is not reported as running"), says("Synchronized", "ErrImagePull", "not found"),
 				printed(kubevirtv1.VirtualMachineStatusErrImagePull)),
-			vmi: vmiOf(kubevirtv1.Scheduling), want: State{Phase: Starting, Message: "its virtual machine cannot be started: ErrImagePull: not found"},
+			vmi: vmiOf(kubevirtv1.Scheduling), want: State{Phase: Starting, Message: "the runner's virtual machine cannot be started: ErrImagePull: not found"},
 		},
 		"NoInstance": {
 			reason: "the machine has no instance, and says why",
@@ -243,19 +243,19 @@ func TestStateOfAMachine(t *testing.T) {
 					Type: kubevirtv1.VirtualMachineFailure, Status: corev1.ConditionTrue, Reason: "FailedCreate", Message: "admission webhook denied the request",
 				})
 			}),
-			want: State{Phase: Starting, Message: "its virtual machine cannot be started: FailedCreate: admission webhook denied the request"},
+			want: State{Phase: Starting, Message: "the runner's virtual machine cannot be started: FailedCreate: admission webhook denied the request"},
 		},
 		"NoDisk": {
 			reason: "that there is no instance says nothing, and the printed status does",
 			vm:     vmOf(says(kubevirtv1.VirtualMachineReady, "VMINotExists", "VMI does not exist"), printed(kubevirtv1.VirtualMachineStatusDataVolumeError)),
-			want:   State{Phase: Starting, Message: "its virtual machine is DataVolumeError"},
+			want:   State{Phase: Starting, Message: "the runner's virtual machine is DataVolumeError"},
 		},
-		"Vanished": {reason: "an instance that ran and is gone was deleted, and KubeVirt is about to make another", vm: vmOf(), ran: "vmi-0", want: State{Phase: Ended, Message: "its virtual machine was stopped"}},
+		"Vanished": {reason: "an instance that ran and is gone was deleted, and KubeVirt is about to make another", vm: vmOf(), ran: "vmi-0", want: State{Phase: Ended, Message: "the runner's virtual machine was stopped"}},
 		"Kept": {
 			reason: "whoever deletes its instance does not start it again", vm: vmOf(func(vm *kubevirtv1.VirtualMachine) { vm.Spec.RunStrategy = ptr.To(kubevirtv1.RunStrategyManual) }),
-			vmi: vmiOf(kubevirtv1.Running, kubevirtv1.Succeeded), want: State{Phase: Ended, ExitedZero: true, Quiet: true, Finished: true, StartTime: started, EndTime: ended, Message: "its guest shut down"},
+			vmi: vmiOf(kubevirtv1.Running, kubevirtv1.Succeeded), want: State{Phase: Ended, ExitedZero: true, Quiet: true, Finished: true, StartTime: started, EndTime: ended, Message: "the runner's guest OS shut down"},
 		},
-		"Halted":  {reason: "it was stopped", vm: vmOf(func(vm *kubevirtv1.VirtualMachine) { vm.Spec.RunStrategy = ptr.To(kubevirtv1.RunStrategyHalted) }), want: State{Phase: Ended, Quiet: true, Message: "its virtual machine was stopped"}},
+		"Halted":  {reason: "it was stopped", vm: vmOf(func(vm *kubevirtv1.VirtualMachine) { vm.Spec.RunStrategy = ptr.To(kubevirtv1.RunStrategyHalted) }), want: State{Phase: Ended, Quiet: true, Message: "the runner's virtual machine was stopped"}},
 		"Halting": {reason: "it runs until its instance is gone", vm: vmOf(func(vm *kubevirtv1.VirtualMachine) { vm.Spec.RunStrategy = ptr.To(kubevirtv1.RunStrategyHalted) }), vmi: vmiOf(kubevirtv1.Running), want: State{Phase: Running, StartTime: started}},
 	}
 	for name, tc := range cases {

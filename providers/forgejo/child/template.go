@@ -28,10 +28,10 @@ func podTemplate(p *steading.RunnerPod) (*corev1.PodTemplateSpec, error) {
 	t := &corev1.PodTemplateSpec{}
 	strict, err := json.UnmarshalStrict(p.Template.Raw, t)
 	if err != nil {
-		return nil, unreadable(podField, "template of a pod", p.Template.Raw, err)
+		return nil, unreadable(podField, "pod template", p.Template.Raw, err)
 	}
 	if len(strict) > 0 && len(t.Spec.Containers) == 0 {
-		return nil, refused(podField, "%s: write it as {spec: {containers: [{name: %s, image: ...}]}}", strict[0], p.JobContainer)
+		return nil, refused(podField, "%s: write the template as {spec: {containers: [{name: %s, image: ...}]}}", strict[0], p.JobContainer)
 	}
 	if len(strict) > 0 {
 		return nil, refused(podField, "%s", strict[0])
@@ -48,7 +48,7 @@ const maxTemplate = 64 << 10
 // checkTemplate checks the size and the quantities before typed decoding. It leaves invalid JSON for that decoder to report.
 func checkTemplate(field string, raw []byte) error {
 	if len(raw) > maxTemplate {
-		return refused(field, "it is %d bytes long, and %d are allowed, since each runner has copies of it: put what is long into an image", len(raw), maxTemplate)
+		return refused(field, "the template is %d bytes long, but the limit is %d because it is copied for each runner: move large content into an image", len(raw), maxTemplate)
 	}
 	var template any
 	if err := json.UnmarshalCaseSensitivePreserveInts(raw, &template); err != nil {
@@ -65,10 +65,10 @@ func unreadable(field, what string, raw []byte, err error) error {
 	var template any
 	if errors.Is(err, resource.ErrFormatWrong) && json.UnmarshalCaseSensitivePreserveInts(raw, &template) == nil {
 		if at := quantitycheck.Invalid(template); at != "" {
-			return refused(field+"."+at, "it is no amount: write digits and a unit, such as 500m or 2Gi")
+			return refused(field+"."+at, "invalid quantity: use a number and a unit, such as 500m or 2Gi")
 		}
 	}
-	return refused(field, "it is no %s: %s", what, err)
+	return refused(field, "not a valid %s: %s", what, err)
 }
 
 // usable rejects a pod spec that cannot host a runner.
@@ -76,18 +76,18 @@ func usable(s *corev1.PodSpec, jobContainer string) error {
 	main := container(s, jobContainer)
 	switch {
 	case main == nil:
-		return refused(podField+".spec.containers", "none is called %s, which spec.pod.jobContainer says the runner is in", jobContainer)
+		return refused(podField+".spec.containers", "no container is named %s, the name set in spec.pod.jobContainer", jobContainer)
 	case len(main.Command) > 0 || len(main.Args) > 0:
-		return refused(podField+".spec.containers["+jobContainer+"]", "it has a command or args, and the runner is what it runs: leave them out")
+		return refused(podField+".spec.containers["+jobContainer+"]", "command and args are not allowed, because Steading starts the runner in this container: remove them")
 	case s.RestartPolicy != "" && s.RestartPolicy != corev1.RestartPolicyNever:
-		return refused(podField+".spec.restartPolicy", "it is %s and has to be Never: the credential of a runner that ran is spent", s.RestartPolicy)
+		return refused(podField+".spec.restartPolicy", "the value is %s but must be Never, because a runner's credential can be used only once", s.RestartPolicy)
 	}
 	if err := usablePriority(podField+".spec.priorityClassName", s.PriorityClassName); err != nil {
 		return err
 	}
 	for i, v := range s.Volumes {
 		if reservedVolume(v.Name) {
-			return refused(fmt.Sprintf("%s.spec.volumes[%d].name", podField, i), "%s is the name of a volume that is added", v.Name)
+			return refused(fmt.Sprintf("%s.spec.volumes[%d].name", podField, i), "the name %s is reserved for a volume that Steading adds", v.Name)
 		}
 	}
 	if err := usableContainers(podField+".spec.initContainers", s.InitContainers); err != nil {
@@ -99,24 +99,24 @@ func usable(s *corev1.PodSpec, jobContainer string) error {
 // usablePriority rejects the system- priority classes, which would preempt other tenants' pods.
 func usablePriority(field, class string) error {
 	if strings.HasPrefix(class, "system-") {
-		return refused(field, "%s is for what the cluster itself cannot do without: use another, or none", class)
+		return refused(field, "%s is reserved for critical system pods: use another priority class, or none", class)
 	}
 	return nil
 }
 
-// usableContainers rejects containers that use a reserved name, mount over the runner's folder, or mount its credential.
+// usableContainers rejects containers that use a reserved name, mount over the runner's directory, or mount its credential.
 func usableContainers(field string, all []corev1.Container) error {
 	for i, c := range all {
 		if c.Name == programVolume || c.Name == dockerName {
-			return refused(fmt.Sprintf("%s[%d].name", field, i), "%s is the name of a container that is added", c.Name)
+			return refused(fmt.Sprintf("%s[%d].name", field, i), "the name %s is reserved for a container that Steading adds", c.Name)
 		}
 		for j, m := range c.VolumeMounts {
 			at := fmt.Sprintf("%s[%d].volumeMounts[%d]", field, i, j)
 			if reservedVolume(m.Name) {
-				return refused(at+".name", "%s is for the container of the job alone", m.Name)
+				return refused(at+".name", "volume %s is reserved for Steading's own mounts in the job container", m.Name)
 			}
 			if p := path.Clean(m.MountPath); p == "/" || p == reservedFolder || strings.HasPrefix(p, reservedFolder+"/") {
-				return refused(at+".mountPath", "%s is where the runner is put: use another folder", m.MountPath)
+				return refused(at+".mountPath", "%s overlaps the directory in which the runner is installed: use another directory", m.MountPath)
 			}
 		}
 	}
@@ -132,11 +132,11 @@ func reservedVolume(name string) bool {
 func checkMetadata(field string, m metav1.ObjectMeta) error {
 	for k := range m.Labels {
 		if k == names.LabelManagedBy || strings.HasPrefix(k, names.LabelPrefix) {
-			return refused(field+".labels", "%s is a label that is added: leave it out", k)
+			return refused(field+".labels", "the label %s is reserved for Steading: remove it", k)
 		}
 	}
 	if len(m.Finalizers) > 0 || len(m.OwnerReferences) > 0 {
-		return refused(field, "finalizers and ownerReferences keep a runner from being deleted, or have it deleted: leave them out")
+		return refused(field, "finalizers and ownerReferences are not allowed, because they can block or trigger a runner's deletion: remove them")
 	}
 	return nil
 }

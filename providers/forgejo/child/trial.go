@@ -40,7 +40,7 @@ func (t Trial) Try(ctx context.Context, mg *v1alpha1.RunnerInstance) (taken bool
 	case kerrors.IsInvalid(err):
 		return false, refused(field, "%s", message(err))
 	case kerrors.IsForbidden(err) && !strings.Contains(err.Error(), "exceeded quota"):
-		return false, errors.Wrapf(err, "the provider may not make runners in namespace %s", o.GetNamespace())
+		return false, errors.Wrapf(err, "the provider does not have permission to create runners in namespace %s", o.GetNamespace())
 	default:
 		return false, nil
 	}

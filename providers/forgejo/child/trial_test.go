@@ -39,7 +39,7 @@ func TestATemplateIsTried(t *testing.T) {
 		"Forbidden": {
 			reason: "without the right to make runners none is registered",
 			answer: kerrors.NewForbidden(machines, "x", errors.New("no right")),
-			wrong:  `the provider may not make runners in namespace acme-ci: virtualmachines.kubevirt.io "x" is forbidden: no right`,
+			wrong:  `the provider does not have permission to create runners in namespace acme-ci: virtualmachines.kubevirt.io "x" is forbidden: no right`,
 		},
 		"Quota": {reason: "there may be room in a moment", answer: kerrors.NewForbidden(machines, "x", errors.New("exceeded quota: small"))},
 		"NoDryRun": {

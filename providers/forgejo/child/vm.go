@@ -37,7 +37,7 @@ func virtualMachine(mg *v1alpha1.RunnerInstance) (*unstructured.Unstructured, er
 		return nil, err
 	}
 	if err := m.merge(mg); err != nil {
-		return nil, errors.Wrap(err, "cannot make a virtual machine of its template")
+		return nil, errors.Wrap(err, "cannot build a virtual machine from the template")
 	}
 	u := &unstructured.Unstructured{Object: m.all}
 	u.SetGroupVersionKind(VirtualMachine)
@@ -59,11 +59,11 @@ func machineOf(vm *steading.RunnerVM) (*machine, error) {
 		return nil, unreadable(vmField, "VirtualMachine", vm.Template.Raw, err)
 	}
 	if err := json.UnmarshalCaseSensitivePreserveInts(vm.Template.Raw, &m.all); err != nil {
-		return nil, refused(vmField, "it is no VirtualMachine: %s", err)
+		return nil, refused(vmField, "not a valid VirtualMachine: %s", err)
 	}
 	for k := range m.all {
 		if k != "metadata" && k != "spec" {
-			return nil, refused(vmField+"."+k, "a template has metadata and spec only")
+			return nil, refused(vmField+"."+k, "a template may contain only metadata and spec")
 		}
 	}
 	return m, m.usable(vm.CredentialsDisk)
@@ -74,11 +74,11 @@ func (m *machine) usable(disk string) error {
 	s := m.Spec
 	switch {
 	case s.Template == nil:
-		return refused(vmField+".spec.template", "it is missing: it has to have the machine's instance")
+		return refused(vmField+".spec.template", "the field is required: set it to the template of the VirtualMachineInstance")
 	case s.Running != nil:
-		return refused(vmField+".spec.running", "leave it out: a runner's machine is started once")
+		return refused(vmField+".spec.running", "the field is not allowed, because a runner's virtual machine is started only once: remove it")
 	case s.RunStrategy != nil && *s.RunStrategy != kubevirtv1.RunStrategyOnce:
-		return refused(vmField+".spec.runStrategy", "it is %s and has to be Once: the credential of a runner that ran is spent", *s.RunStrategy)
+		return refused(vmField+".spec.runStrategy", "the value is %s but must be Once, because a runner's credential can be used only once", *s.RunStrategy)
 	}
 	if err := usablePriority(vmField+".spec.template.spec.priorityClassName", s.Template.Spec.PriorityClassName); err != nil {
 		return err
@@ -96,14 +96,14 @@ func (m *machine) usableVolumes(disk string) error {
 	for i, v := range m.Spec.Template.Spec.Volumes {
 		field := fmt.Sprintf("%s.spec.template.spec.volumes[%d]", vmField, i)
 		if v.Name == disk {
-			return refused(field+".name", "%s is the volume of the credentials, which is added: name another in spec.vm.credentialsDisk", disk)
+			return refused(field+".name", "the name %s is reserved for the credentials volume that Steading adds: set another name in spec.vm.credentialsDisk", disk)
 		}
 		if v.HostDisk != nil {
-			return refused(field+".hostDisk", "it is a file of the node, which runners have no business with")
+			return refused(field+".hostDisk", "runners are not allowed to access files on the node")
 		}
 	}
 	if d := m.disk(disk); d != nil && d.CDRom == nil {
-		return refused(vmField+".spec.template.spec.domain.devices.disks["+disk+"]", "it is the disk of the credentials, and has to be a cdrom")
+		return refused(vmField+".spec.template.spec.domain.devices.disks["+disk+"]", "the credentials disk must be a cdrom")
 	}
 	return nil
 }

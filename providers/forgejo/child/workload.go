@@ -66,18 +66,18 @@ func OfWorkload(w *enginev1.Workload) State {
 		code := ptr.Deref(seen.ExitCode, -1)
 		s.Quiet, s.ExitedZero, s.Message = true, code == 0, ready.Message
 		if s.Message == "" {
-			s.Message = fmt.Sprintf("it ended with exit code %d", code)
+			s.Message = fmt.Sprintf("the container terminated with exit code %d", code)
 		}
 	case w.DeletionTimestamp != nil:
-		s.Quiet, s.Message = !runs, "its Workload was deleted"
+		s.Quiet, s.Message = !runs, "the runner's Workload was deleted"
 	case w.Spec.ForProvider.State == enginev1.WorkloadStopped:
-		s.Quiet, s.Message = !runs, "its Workload was stopped"
+		s.Quiet, s.Message = !runs, "the runner's Workload was stopped"
 	case runs:
 		s.Phase = Running
 	case synced.Status == corev1.ConditionFalse:
 		s.Phase, s.Message = Starting, synced.Message
 	case len(w.Status.Conditions) == 0:
-		s.Phase, s.Message = Starting, "provider-engine has not reconciled its Workload yet"
+		s.Phase, s.Message = Starting, "provider-engine has not reconciled the runner's Workload yet"
 	default:
 		s.Phase, s.Message = Starting, ready.Message
 	}

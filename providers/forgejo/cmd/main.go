@@ -32,7 +32,7 @@ const name = names.ProviderForgejo
 type flags struct {
 	providermain.Flags `embed:""`
 
-	DeregisterFor time.Duration `help:"How long to try to deregister a runner that is deleted. Then it is let go, and an event on its pool's claim says what may be left." default:"2m" env:"DEREGISTER_FOR"`
+	DeregisterFor time.Duration `help:"How long to retry deregistering a deleted runner. After this timeout the deletion completes, and an event on the RunnerPool lists possible leftovers." default:"2m" env:"DEREGISTER_FOR"`
 }
 
 func main() {
@@ -56,13 +56,13 @@ func provider(f flags) providermain.Provider {
 func setup(mgr manager.Manager, o framework.Options, f flags) error {
 	d, err := discovery.NewDiscoveryClientForConfigAndClient(mgr.GetConfig(), mgr.GetHTTPClient())
 	if err != nil {
-		return errors.Wrap(err, "cannot make a discovery client")
+		return errors.Wrap(err, "cannot create a discovery client")
 	}
 	servers := server.New(server.Options{
 		Reader: mgr.GetClient(), Uncached: mgr.GetAPIReader(), ControlPlane: mgr.GetConfig().Host, Clock: o.Clock, Log: o.Log.WithValues("controller", "servers"),
 	})
 	if err := mgr.Add(servers); err != nil {
-		return errors.Wrap(err, "cannot add the sessions with servers to the manager")
+		return errors.Wrap(err, "cannot add the server sessions to the manager")
 	}
 	policies := namespace.New(mgr.GetClient(), mgr.GetAPIReader(), o.Clock, o.APIServerPorts...)
 	err = pool.Setup(mgr, pool.Options{

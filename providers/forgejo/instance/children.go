@@ -48,7 +48,7 @@ func (c children) state(ctx context.Context, mg *v1alpha1.RunnerInstance) (child
 	case err != nil && c.namespaceTerminating(ctx, mg):
 		return child.Gone(), nil
 	case err != nil:
-		return child.State{}, errors.Wrapf(err, "cannot read what the runner runs in, %s", child.Key(mg))
+		return child.State{}, errors.Wrapf(err, "cannot read the runner's Job, VirtualMachine or Workload %s", child.Key(mg))
 	}
 	if made := mg.Status.AtProvider.Child; made != nil && s.Phase != child.Missing && s.UID != made.UID {
 		// The child was recreated under the same name, so the runner's own child is gone.
@@ -186,7 +186,7 @@ func (c children) stop(ctx context.Context, mg *v1alpha1.RunnerInstance, s child
 		// Ignore a conflict: the object has a different UID, so it is not the runner's.
 		return nil
 	}
-	return errors.Wrapf(err, "cannot stop what the runner ran in, %s", child.Key(mg))
+	return errors.Wrapf(err, "cannot stop the runner's Job, VirtualMachine or Workload %s", child.Key(mg))
 }
 
 func (c children) delete(ctx context.Context, mg *v1alpha1.RunnerInstance) error {
@@ -199,7 +199,7 @@ func (c children) delete(ctx context.Context, mg *v1alpha1.RunnerInstance) error
 		// Ignore a conflict: the object has a different UID, so it is not the runner's.
 		return nil
 	}
-	return errors.Wrapf(err, "cannot delete what the runner runs in, %s", child.Key(mg))
+	return errors.Wrapf(err, "cannot delete the runner's Job, VirtualMachine or Workload %s", child.Key(mg))
 }
 
 // credentials returns the runner's Secret, or nil if it is missing or has another owner.

@@ -30,13 +30,13 @@ const soon = 20 * time.Millisecond
 // provider crashes before it stores the ID. The pool uses the end time to determine which polls should list the runner.
 func (e *external) create(ctx context.Context, mg *v1alpha1.RunnerInstance) error {
 	if err := e.noteTime(ctx, mg, xpmeta.SetExternalCreatePending); err != nil {
-		return errors.Wrap(err, "cannot record that the runner is being made")
+		return errors.Wrap(err, "cannot record that the runner is being created")
 	}
 	if err := e.attempt(ctx, mg); err != nil {
 		_ = e.noteTime(ctx, mg, xpmeta.SetExternalCreateFailed) // Ignore this error, and return the attempt's.
 		return err
 	}
-	return errors.Wrap(e.noteTime(ctx, mg, xpmeta.SetExternalCreateSucceeded), "cannot record that the runner was made")
+	return errors.Wrap(e.noteTime(ctx, mg, xpmeta.SetExternalCreateSucceeded), "cannot record that the runner was created")
 }
 
 // attempt registers the runner, records the registration, verifies that it is ephemeral, writes the credential and creates the
@@ -97,16 +97,16 @@ func (e *external) register(ctx context.Context, s Server, mg *v1alpha1.RunnerIn
 	st := &mg.Status.AtProvider
 	st.Phase, st.State, st.Registration = v1alpha1.RunnerPending, v1alpha1.StateOffline, &v1alpha1.Registration{ID: r.ID, UUID: r.UUID, OwnerID: user}
 	if err := e.children.client.Status().Update(ctx, mg); err != nil {
-		return errors.Wrap(err, "cannot record what the runner is registered as")
+		return errors.Wrap(err, "cannot record the runner's registration")
 	}
 	back, err := s.Runner(ctx, r.ID)
 	switch {
 	case err == nil && !isOwn(mg, back):
-		return errors.New("cannot make sure that the runner is registered for one job: its number is another one's")
+		return errors.New("cannot verify that the runner is registered for only one job: the registration ID belongs to another runner")
 	case err != nil:
-		return errors.Wrap(err, "cannot make sure that the runner is registered for one job")
+		return errors.Wrap(err, "cannot verify that the runner is registered for only one job")
 	case !back.Ephemeral:
-		return e.fail(ctx, mg, errors.New("the server registered it for any number of jobs, though it was asked for one only: upgrade it"))
+		return e.fail(ctx, mg, errors.New("the server ignored the ephemeral flag and registered the runner for any number of jobs: upgrade the server"))
 	}
 	return e.writeCredentials(ctx, mg, r)
 }
@@ -170,13 +170,13 @@ func (e *external) writeCredentials(ctx context.Context, mg *v1alpha1.RunnerInst
 			return err
 		}
 		if old == nil {
-			return e.fail(ctx, mg, errors.Errorf("Secret %s exists and is not the runner's: delete it", child.CredentialsKey(mg)))
+			return e.fail(ctx, mg, errors.Errorf("Secret %s already exists and does not belong to the runner: delete it", child.CredentialsKey(mg)))
 		}
 		if err := client.IgnoreNotFound(e.children.client.Delete(ctx, old, client.Preconditions{UID: ptr.To(old.UID)})); err != nil {
 			return errors.Wrap(err, "cannot delete the credential of an earlier registration")
 		}
 	}
-	return errors.Errorf("cannot write the runner's credential %s: somebody else does", child.CredentialsKey(mg))
+	return errors.Errorf("cannot write the runner's credential %s: another client is writing the same Secret", child.CredentialsKey(mg))
 }
 
 func (e *external) makeChild(ctx context.Context, mg *v1alpha1.RunnerInstance) error {
@@ -190,14 +190,14 @@ func (e *external) makeChild(ctx context.Context, mg *v1alpha1.RunnerInstance) e
 		return nil
 	}
 	if !kerrors.IsAlreadyExists(err) {
-		return e.final(ctx, mg, errors.Wrapf(err, "cannot make what the runner runs in, %s", child.Key(mg)))
+		return e.final(ctx, mg, errors.Wrapf(err, "cannot create the runner's Job, VirtualMachine or Workload %s", child.Key(mg)))
 	}
 	have := empty(mg)
 	if err := e.children.uncached.Get(ctx, child.Key(mg), have); err != nil {
-		return errors.Wrapf(err, "cannot read what the runner runs in, %s", child.Key(mg))
+		return errors.Wrapf(err, "cannot read the runner's Job, VirtualMachine or Workload %s", child.Key(mg))
 	}
 	if !child.Ours(mg, have) {
-		return e.fail(ctx, mg, errors.Errorf("%s %s exists and is not the runner's: delete it", child.KindOf(mg.Spec.ForProvider.Config).Kind, child.Key(mg)))
+		return e.fail(ctx, mg, errors.Errorf("%s %s already exists and does not belong to the runner: delete it", child.KindOf(mg.Spec.ForProvider.Config).Kind, child.Key(mg)))
 	}
 	return nil
 }

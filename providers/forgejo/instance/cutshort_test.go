@@ -128,8 +128,8 @@ func TestARunnerWhosePodIsTakenIsEvicted(t *testing.T) {
 		must(w.t, w.Status().Update(w.t.Context(), p))
 	}
 	for want, take := range map[string]func(*world){
-		"its job was cut short: its pod was deleted":                             deleted,
-		"its job was cut short: its pod was evicted: The node was low on memory": pressed,
+		"the job was interrupted: the runner's pod was deleted":                             deleted,
+		"the job was interrupted: the runner's pod was evicted: The node was low on memory": pressed,
 	} {
 		for _, reports := range []bool{true, false} {
 			w := newWorld(t)

@@ -83,7 +83,7 @@ func (e *external) left(ctx context.Context, mg *v1alpha1.RunnerInstance) (remai
 		r.child = child.Ours(mg, o) && (st.Child == nil || st.Child.UID == o.GetUID())
 		r.childGoes = o.GetDeletionTimestamp() != nil
 	case !absent(err) && !e.children.namespaceTerminating(ctx, mg):
-		return r, errors.Wrapf(err, "cannot read what the runner runs in, %s", child.Key(mg))
+		return r, errors.Wrapf(err, "cannot read the runner's Job, VirtualMachine or Workload %s", child.Key(mg))
 	}
 	secret, err := e.children.credentials(ctx, mg)
 	err = e.ignoreIfNamespaceTerminating(ctx, mg, err)
@@ -105,7 +105,7 @@ func (e *external) Delete(ctx context.Context, mg *v1alpha1.RunnerInstance) erro
 		return err
 	}
 	if err := e.deregister(ctx, mg); err != nil {
-		mg.Status.AtProvider.Message = framework.CleanMessage(fmt.Sprintf("%s; it is tried for %s", err, e.letGoAfter))
+		mg.Status.AtProvider.Message = framework.CleanMessage(fmt.Sprintf("%s; retrying for up to %s", err, e.letGoAfter))
 		return nil
 	}
 	if !e.childGoes {
@@ -129,7 +129,7 @@ func (e *external) letGo(ctx context.Context, mg *v1alpha1.RunnerInstance, left 
 	}
 	e.o.Claims.Event(ctx, claimOf(mg), event.Event{
 		Type: event.TypeWarning, Reason: reasonLetGo,
-		Message: fmt.Sprintf("runner %s is deleted, and may leave behind: %s. Delete by hand what still exists", mg.Name, strings.Join(what, ", ")),
+		Message: fmt.Sprintf("runner %s was deleted, but may have left behind: %s. Delete any leftovers manually", mg.Name, strings.Join(what, ", ")),
 	})
 	e.forget(mg)
 }

@@ -115,7 +115,7 @@ func TestDeletionDoesNotWaitForEver(t *testing.T) {
 			if w.job() != nil || w.secret() != nil {
 				t.Errorf("%s: what has power waits: Job %v, Secret %v", tc.reason, w.job(), w.secret())
 			}
-			if st := w.status(); !strings.Contains(st.Message, "it is tried for 2m0s") {
+			if st := w.status(); !strings.Contains(st.Message, "retrying for up to 2m0s") {
 				t.Errorf("%s: it says %q", tc.reason, st.Message)
 			}
 			tc.lets(w)
@@ -136,7 +136,7 @@ func (w *world) wantLetGo(want bool, what string) {
 	w.t.Helper()
 	select {
 	case e := <-w.events.Events:
-		if !want || !strings.HasPrefix(e, "Warning RunnerLetGo runner "+name+" is deleted, and may leave behind: ") || !strings.Contains(e, what) {
+		if !want || !strings.HasPrefix(e, "Warning RunnerLetGo runner "+name+" was deleted, but may have left behind: ") || !strings.Contains(e, what) {
 			w.t.Errorf("event %q", e)
 		}
 	default:

@@ -38,7 +38,7 @@ func TestVerdictsOnRunners(t *testing.T) {
 				w.later(time.Second)
 				w.later(10 * time.Second)
 			},
-			want: v1alpha1.RegistrationLost, message: "its registration was deleted before the server had ever heard of it", stopped: true,
+			want: v1alpha1.RegistrationLost, message: "the registration was deleted before the runner connected to the server", stopped: true,
 		},
 		"DeletedWhileIdle": {
 			reason: "somebody deleted it on the server, and it never had a job",
@@ -48,7 +48,7 @@ func TestVerdictsOnRunners(t *testing.T) {
 				w.later(time.Second)
 				w.later(exit)
 			},
-			want: v1alpha1.RegistrationLost, message: "its registration was deleted before it was seen to have a job", stopped: true,
+			want: v1alpha1.RegistrationLost, message: "the registration was deleted before the runner was seen running a job", stopped: true,
 		},
 		"ShortJobAndSlowEnd": {
 			reason: "no reading saw its job, and its exit takes a moment to show",
@@ -60,7 +60,7 @@ func TestVerdictsOnRunners(t *testing.T) {
 				w.podEnds(0)
 				w.converge()
 			},
-			want: v1alpha1.RunnerConsumed, message: "it took a job and reported it",
+			want: v1alpha1.RunnerConsumed, message: "the runner ran a job and reported the result",
 		},
 		"JobCancelledWhileItWaits": {
 			reason: "its pool drains it, and jobs that it cannot take do not delay that",
@@ -71,7 +71,7 @@ func TestVerdictsOnRunners(t *testing.T) {
 				w.othersTakeAJob()
 				w.later(idleConfirmation)
 			},
-			want: v1alpha1.JobGone, message: "job 7 was cancelled, or another runner was through with it, before this one could take it", stopped: true,
+			want: v1alpha1.JobGone, message: "job 7 was cancelled, or finished by another runner, before this runner could take it", stopped: true,
 		},
 		"ShortJob": {
 			reason: "it came, took its job and was gone between two looks",
@@ -86,13 +86,13 @@ func TestVerdictsOnRunners(t *testing.T) {
 				w.podEnds(0)
 				w.converge()
 			},
-			want: v1alpha1.RunnerConsumed, message: "it took a job and reported it",
+			want: v1alpha1.RunnerConsumed, message: "the runner ran a job and reported the result",
 		},
 		"RunnerExited": {
 			reason:  "it crashed before it took a job",
 			story:   func(w *world) { w.ready(); w.podEnds(1); w.converge() },
 			want:    v1alpha1.RunnerExited,
-			message: "it ended without having reported a job: it ended with exit code 1",
+			message: "the runner exited without reporting a job: the container terminated with exit code 1",
 		},
 		"JobCancelled": {
 			reason: "the only job that it could take was cancelled before it came (actions-runner-controller#4091)",
@@ -102,7 +102,7 @@ func TestVerdictsOnRunners(t *testing.T) {
 				w.podEnds(2)
 				w.converge()
 			},
-			want: v1alpha1.JobGone, message: "job 7 was cancelled, or another runner was through with it, before this one could take it",
+			want: v1alpha1.JobGone, message: "job 7 was cancelled, or finished by another runner, before this runner could take it",
 		},
 		"JobStolen": {
 			reason: "a spare took the only job that it could take",
@@ -113,7 +113,7 @@ func TestVerdictsOnRunners(t *testing.T) {
 				w.converge()
 				must(w.t, w.forgejo.DeleteRunner(thief))
 			},
-			want: v1alpha1.JobGone, message: "job 7 was taken by another runner before this one could",
+			want: v1alpha1.JobGone, message: "job 7 was taken by another runner first",
 		},
 		"JobWaits": {
 			reason: "it crashed, and its job waits still",
@@ -122,7 +122,7 @@ func TestVerdictsOnRunners(t *testing.T) {
 				w.podEnds(2)
 				w.converge()
 			},
-			want: v1alpha1.RunnerExited, message: "it ended without having reported a job: it ended with exit code 2",
+			want: v1alpha1.RunnerExited, message: "the runner exited without reporting a job: the container terminated with exit code 2",
 		},
 		"JobUnknown": {
 			reason: "while the queue cannot be read there is no verdict, and then there is the right one",
@@ -139,7 +139,7 @@ func TestVerdictsOnRunners(t *testing.T) {
 				w.forgejo.UnsetFaults("", "")
 				w.converge()
 			},
-			want: v1alpha1.RunnerExited, message: "it ended without having reported a job: it ended with exit code 2",
+			want: v1alpha1.RunnerExited, message: "the runner exited without reporting a job: the container terminated with exit code 2",
 		},
 		"JobDeleted": {
 			reason: "its Job was deleted by hand (actions-runner-controller#4203)",
@@ -148,7 +148,7 @@ func TestVerdictsOnRunners(t *testing.T) {
 				must(w.t, w.Delete(w.t.Context(), w.job()))
 				w.converge()
 			},
-			want: v1alpha1.RunnerExited, message: "it ended without having reported a job: what it ran in was deleted",
+			want: v1alpha1.RunnerExited, message: "the runner exited without reporting a job: the runner's Job, VirtualMachine or Workload was deleted",
 		},
 		"OthersJob": {
 			reason: "somebody made another Job of its name, which is not its own",
@@ -160,7 +160,7 @@ func TestVerdictsOnRunners(t *testing.T) {
 				must(w.t, w.Create(w.t.Context(), other))
 				w.converge()
 			},
-			want: v1alpha1.RunnerExited, message: "it ended without having reported a job: what it ran in was deleted",
+			want: v1alpha1.RunnerExited, message: "the runner exited without reporting a job: the runner's Job, VirtualMachine or Workload was deleted",
 		},
 		"RunnerLost": {
 			reason: "it died with a job in hand: the server goes on to list it",
@@ -175,7 +175,7 @@ func TestVerdictsOnRunners(t *testing.T) {
 				}
 				w.later(10 * time.Second)
 			},
-			want: v1alpha1.RunnerLost, message: "it ended during a job: it ended with exit code 137",
+			want: v1alpha1.RunnerLost, message: "the runner exited during a job: the container terminated with exit code 137",
 		},
 		"LastReport": {
 			reason: "its last report arrives after its pod was seen to have ended",
@@ -188,7 +188,7 @@ func TestVerdictsOnRunners(t *testing.T) {
 				w.report(task, "RESULT_SUCCESS")
 				w.later(10 * time.Second)
 			},
-			want: v1alpha1.RunnerConsumed, message: "it took a job and reported it",
+			want: v1alpha1.RunnerConsumed, message: "the runner ran a job and reported the result",
 		},
 		"JobTimeout": {
 			reason: "it is wedged, and stopped (actions-runner-controller#4307)",
@@ -198,7 +198,7 @@ func TestVerdictsOnRunners(t *testing.T) {
 				w.later(time.Second)
 				w.later(2 * time.Minute)
 			},
-			want: v1alpha1.JobTimeout, message: "it had its job for longer than jobTimeoutSeconds, 120", stopped: true,
+			want: v1alpha1.JobTimeout, message: "the job ran for longer than jobTimeoutSeconds (120)", stopped: true,
 		},
 		"JobTakenLate": {
 			reason: "the time of its job begins when it takes it, however long it waited for one",
@@ -219,7 +219,7 @@ func TestVerdictsOnRunners(t *testing.T) {
 				}
 				w.later(time.Second)
 			},
-			want: v1alpha1.JobTimeout, message: "it had its job for longer than jobTimeoutSeconds, 3600", stopped: true,
+			want: v1alpha1.JobTimeout, message: "the job ran for longer than jobTimeoutSeconds (3600)", stopped: true,
 		},
 		"JobTakenAtTheEnd": {
 			reason: "it took a job right before its time was over, and the server calls it idle still: the job is its own",
@@ -240,7 +240,7 @@ func TestVerdictsOnRunners(t *testing.T) {
 				w.podEnds(0)
 				w.converge()
 			},
-			want: v1alpha1.RunnerConsumed, message: "it took a job and reported it",
+			want: v1alpha1.RunnerConsumed, message: "the runner ran a job and reported the result",
 		},
 		"NoJobInTime": {
 			reason: "it says twice that it is idle, when its time is over",
@@ -254,7 +254,7 @@ func TestVerdictsOnRunners(t *testing.T) {
 				}
 				w.later(time.Second)
 			},
-			want: v1alpha1.JobTimeout, message: "it lived longer than jobTimeoutSeconds, 3600, without a job", stopped: true,
+			want: v1alpha1.JobTimeout, message: "the runner waited for a job for longer than jobTimeoutSeconds (3600)", stopped: true,
 		},
 		"NeverCertain": {
 			reason: "others take jobs all the time that it could have taken, for as long as it may have had the last of them",
@@ -270,7 +270,7 @@ func TestVerdictsOnRunners(t *testing.T) {
 				}
 				w.later(12 * time.Minute)
 			},
-			want: v1alpha1.JobTimeout, message: "it lived longer than jobTimeoutSeconds, 3600, without a job", stopped: true,
+			want: v1alpha1.JobTimeout, message: "the runner waited for a job for longer than jobTimeoutSeconds (3600)", stopped: true,
 		},
 		"StartupTimeout": {
 			reason: "its image cannot be pulled (actions-runner-controller#4654)",
@@ -285,7 +285,7 @@ func TestVerdictsOnRunners(t *testing.T) {
 				w.later(10 * time.Minute)
 			},
 			want:    v1alpha1.StartupTimeout,
-			message: "the server has not heard of it within startupTimeoutSeconds, 600: container job: cannot pull image node:22: not found", stopped: true,
+			message: "the runner did not connect to the server within startupTimeoutSeconds (600): container job: cannot pull image node:22: not found", stopped: true,
 		},
 		"NoPod": {
 			reason: "a quota lets no pod in, which the Job tells by an event",
@@ -306,7 +306,7 @@ func TestVerdictsOnRunners(t *testing.T) {
 				w.later(10 * time.Minute)
 			},
 			want:    v1alpha1.StartupTimeout,
-			message: "the server has not heard of it within startupTimeoutSeconds, 600: exceeded quota: limits", stopped: true,
+			message: "the runner did not connect to the server within startupTimeoutSeconds (600): exceeded quota: limits", stopped: true,
 		},
 		"CredentialsLost": {
 			reason: "its Secret was deleted before its pod had read it",
@@ -316,7 +316,7 @@ func TestVerdictsOnRunners(t *testing.T) {
 				must(w.t, w.Delete(w.t.Context(), w.secret()))
 				w.later(recheck)
 			},
-			want: v1alpha1.CredentialsLost, message: "the Secret with its credential was deleted before it had started", stopped: true,
+			want: v1alpha1.CredentialsLost, message: "the Secret with the runner's credential was deleted before the runner started", stopped: true,
 		},
 		"DrainedAsItTakesAJob": {
 			reason: "it took a job right before it is asked the second time, and the server calls it idle still: the job is its own",
@@ -338,17 +338,17 @@ func TestVerdictsOnRunners(t *testing.T) {
 				w.podEnds(0)
 				w.converge()
 			},
-			want: v1alpha1.RunnerConsumed, message: "it took a job and reported it",
+			want: v1alpha1.RunnerConsumed, message: "the runner ran a job and reported the result",
 		},
 		"DrainedUnregistered": {
 			reason: "its pool changed its mind at once",
 			story:  func(w *world) { w.runner(); w.drain(); w.converge() },
-			want:   v1alpha1.Drained, message: "its pool did not want it any more before it was registered",
+			want:   v1alpha1.Drained, message: "the pool no longer needed the runner, which was not yet registered",
 		},
 		"DrainedUnseen": {
 			reason: "nobody ever saw it, so it has no job",
 			story:  func(w *world) { w.runner(); w.converge(); w.drain(); w.converge() },
-			want:   v1alpha1.Drained, message: "its pool did not want it any more", stopped: true,
+			want:   v1alpha1.Drained, message: "the pool no longer needed the runner", stopped: true,
 		},
 		"DrainedIdle": {
 			reason: "it says twice that it is idle",
@@ -363,7 +363,7 @@ func TestVerdictsOnRunners(t *testing.T) {
 				}
 				w.later(time.Second)
 			},
-			want: v1alpha1.Drained, message: "its pool did not want it any more", stopped: true,
+			want: v1alpha1.Drained, message: "the pool no longer needed the runner", stopped: true,
 		},
 		"DrainedTooLate": {
 			reason: "it took a job before it could be drained, and finishes it",
@@ -381,7 +381,7 @@ func TestVerdictsOnRunners(t *testing.T) {
 				w.podEnds(0)
 				w.later(time.Second)
 			},
-			want: v1alpha1.RunnerConsumed, message: "it took a job and reported it",
+			want: v1alpha1.RunnerConsumed, message: "the runner ran a job and reported the result",
 		},
 	}
 	for name, tc := range cases {
@@ -609,43 +609,43 @@ func TestCreateFails(t *testing.T) {
 		"Template": {
 			reason:  "its template makes no runner: nobody hears of it",
 			runner:  func(mg *v1alpha1.RunnerInstance) { mg.Spec.ForProvider.Config.Pod.JobContainer = "other" },
-			message: "spec.pod.template.spec.containers: none is called other, which spec.pod.jobContainer says the runner is in",
+			message: "spec.pod.template.spec.containers: no container is named other, the name set in spec.pod.jobContainer",
 		},
 		"Invalid": {
 			reason:  "the API server knows better than the template's check",
 			world:   refuse(kerrors.NewInvalid(schema.GroupKind{Group: "batch", Kind: "Job"}, name, nil)),
-			message: `cannot make what the runner runs in, acme-ci/` + name + `: Job.batch "` + name + `" is invalid`,
+			message: `cannot create the runner's Job, VirtualMachine or Workload acme-ci/` + name + `: Job.batch "` + name + `" is invalid`,
 		},
 		"NoNamespace": {
 			reason:  "its job namespace was deleted",
 			world:   refuse(kerrors.NewNotFound(schema.GroupResource{Resource: "namespaces"}, "acme-ci")),
-			message: `cannot make what the runner runs in, acme-ci/` + name + `: namespaces "acme-ci" not found`,
+			message: `cannot create the runner's Job, VirtualMachine or Workload acme-ci/` + name + `: namespaces "acme-ci" not found`,
 		},
 		"Quota": {
 			reason:  "a quota counts Jobs",
 			world:   refuse(kerrors.NewForbidden(jobs, name, errors.New("exceeded quota: jobs"))),
-			message: `cannot make what the runner runs in, acme-ci/` + name + `: jobs.batch "` + name + `" is forbidden: exceeded quota: jobs`,
+			message: `cannot create the runner's Job, VirtualMachine or Workload acme-ci/` + name + `: jobs.batch "` + name + `" is forbidden: exceeded quota: jobs`,
 		},
 		"NotEphemeral": {
 			reason: "a runner of any number of jobs would leak from one to the next (actions/runner#510)",
 			world: func(w *world) {
 				must(w.t, w.forgejo.SetFault(forgejo.Fault{Kind: forgejo.FaultIgnoreEphemeral}))
 			},
-			message: "the server registered it for any number of jobs, though it was asked for one only: upgrade it",
+			message: "the server ignored the ephemeral flag and registered the runner for any number of jobs: upgrade the server",
 		},
 		"OthersJob": {
 			reason: "what has its name is not its own",
 			world: func(w *world) {
 				must(w.t, w.Create(w.t.Context(), &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: "acme-ci", Name: name}}))
 			},
-			message: "Job acme-ci/" + name + " exists and is not the runner's: delete it",
+			message: "Job acme-ci/" + name + " already exists and does not belong to the runner: delete it",
 		},
 		"OthersSecret": {
 			reason: "what has its name is not its own",
 			world: func(w *world) {
 				must(w.t, w.Create(w.t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "acme-ci", Name: name + "-credentials"}}))
 			},
-			message: "Secret acme-ci/" + name + "-credentials exists and is not the runner's: delete it",
+			message: "Secret acme-ci/" + name + "-credentials already exists and does not belong to the runner: delete it",
 		},
 	}
 	for name, tc := range cases {

@@ -51,7 +51,7 @@ func (m *machines) Start(ctx context.Context) error {
 			DeleteFunc: func(any) { m.end(resource) },
 		})
 		if err != nil {
-			return errors.Wrapf(err, "cannot watch for the definition %s", definition)
+			return errors.Wrapf(err, "cannot watch for the CustomResourceDefinition %s", definition)
 		}
 		go informer.RunWithContext(ctx)
 	}

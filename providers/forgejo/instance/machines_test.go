@@ -146,7 +146,7 @@ func TestAMachineThatIsStartedAgainIsNotTheRunner(t *testing.T) {
 			}
 			w.vmi.UID, w.vmi.CreationTimestamp = "vmi-2", metav1.NewTime(w.clock.Now())
 			w.converge()
-			if st := w.status(); st.Reason != v1alpha1.RunnerExited || !strings.HasSuffix(st.Message, "was deleted, and started again") {
+			if st := w.status(); st.Reason != v1alpha1.RunnerExited || !strings.HasSuffix(st.Message, "was deleted and recreated") {
 				t.Errorf("judged %q: %s", st.Reason, st.Message)
 			}
 		})

@@ -66,7 +66,7 @@ func (e *external) observeUndecided(ctx context.Context, mg *v1alpha1.RunnerInst
 	p, st := mg.Spec.ForProvider, &mg.Status.AtProvider
 	if st.Registration == nil {
 		if p.Drain {
-			return e.conclude(ctx, mg, runnerResult{reason: v1alpha1.Drained, message: "its pool did not want it any more before it was registered"})
+			return e.conclude(ctx, mg, runnerResult{reason: v1alpha1.Drained, message: "the pool no longer needed the runner, which was not yet registered"})
 		}
 		if v := e.unregistered(ctx, mg); v.reason != "" {
 			return e.conclude(ctx, mg, v)
@@ -115,7 +115,7 @@ func (e *external) unregistered(ctx context.Context, mg *v1alpha1.RunnerInstance
 	if _, polled := s.Listed(0); polled.IsZero() || e.o.Clock.Now().Before(excused(s, startup)) {
 		return runnerResult{}
 	}
-	msg := fmt.Sprintf("it was not registered within startupTimeoutSeconds, %d", limit)
+	msg := fmt.Sprintf("the runner was not registered within startupTimeoutSeconds (%d)", limit)
 	return runnerResult{reason: v1alpha1.StartupTimeout, message: explain(msg, strings.TrimPrefix(tried.Message, "create failed: "))}
 }
 
@@ -172,7 +172,7 @@ func (e *external) determineResult(ctx context.Context, mg *v1alpha1.RunnerInsta
 	st := &mg.Status.AtProvider
 	s, err := e.session(ctx, mg)
 	if err != nil {
-		return runnerResult{}, errors.Wrap(err, "cannot ask the server about the runner")
+		return runnerResult{}, errors.Wrap(err, "cannot query the server for the runner's state")
 	}
 	s.Track(st.Registration.ID, client.ObjectKeyFromObject(mg))
 	if st.StartTime != nil || st.OnlineTime != nil { // Watch the registration: the runner may take a job at any time now.
@@ -212,7 +212,7 @@ func (e *external) determineResult(ctx context.Context, mg *v1alpha1.RunnerInsta
 	}
 	// Deregister before recording the result, so that the runner cannot take a job in between.
 	if err := s.Deregister(ctx, st.Registration.ID); err != nil {
-		return runnerResult{}, errors.Wrap(err, "cannot retire the runner")
+		return runnerResult{}, errors.Wrap(err, "cannot deregister the idle runner")
 	}
 	st.State = v1alpha1.StateGone
 	return v, nil
@@ -232,7 +232,7 @@ func (e *external) checkTargetJob(ctx context.Context, s Server, mg *v1alpha1.Ru
 	}
 	status, err := s.Job(ctx, handle, mg.Spec.ForProvider.Config.Labels, e.memory.ended)
 	if err != nil {
-		return runnerResult{}, errors.Wrap(err, "cannot judge the runner by its job")
+		return runnerResult{}, errors.Wrap(err, "cannot read the status of the runner's job")
 	}
 	return v.excused(mg.Spec.ForProvider.Job.ID, status), nil
 }
@@ -245,7 +245,7 @@ func (e *external) readRegistration(ctx context.Context, s Server, mg *v1alpha1.
 	case errors.Is(err, api.ErrGone), err == nil && !isOwn(mg, r):
 		st.State = v1alpha1.StateGone
 	case err != nil:
-		return errors.Wrap(err, "cannot judge the runner")
+		return errors.Wrap(err, "cannot read the runner's registration")
 	default:
 		e.recordServerState(mg, r)
 	}
@@ -262,7 +262,7 @@ func (e *external) free(ctx context.Context, s Server, mg *v1alpha1.RunnerInstan
 	}
 	jobs, all, err := s.Jobs(ctx, mg.Spec.ForProvider.Config.Labels)
 	if err != nil {
-		return false, errors.Wrap(err, "cannot tell whether the runner has a job")
+		return false, errors.Wrap(err, "cannot determine whether the runner has a job")
 	}
 	before, free := e.memory.tasks, all
 	e.memory.tasks = map[int64]bool{}
@@ -353,7 +353,7 @@ func (e *external) conclude(ctx context.Context, mg *v1alpha1.RunnerInstance, v 
 	st.Phase, st.Reason, st.Message, st.CompletionTime = v.phase(), v.reason, framework.CleanMessage(v.message), &now
 	framework.MarkNotReady(mg, xpv2.ConditionReason(v.reason), st.Message)
 	if err := e.children.client.Status().Update(ctx, mg); err != nil {
-		return framework.Unknown, errors.Wrap(err, "cannot write the verdict down")
+		return framework.Unknown, errors.Wrap(err, "cannot record the runner's result")
 	}
 	return framework.Differs, nil
 }

@@ -19,7 +19,7 @@ func TestARegistrationThatIsRefused(t *testing.T) {
 	if st.Reason != v1alpha1.CreateFailed || !st.Released {
 		t.Fatalf("got %+v, want a runner that is given up", st)
 	}
-	if want := "the token may not do that: it has to have write:admin"; !strings.Contains(st.Message, want) {
+	if want := "the token has insufficient permissions: use a token with write:admin"; !strings.Contains(st.Message, want) {
 		t.Errorf("message %q does not say %q", st.Message, want)
 	}
 }
@@ -50,7 +50,7 @@ func TestARunnerThatIsNeverRegistered(t *testing.T) {
 	if st.Reason != v1alpha1.StartupTimeout || !st.Released {
 		t.Fatalf("got %+v, want a runner that is given up", st)
 	}
-	if want := "it was not registered within startupTimeoutSeconds, 600: cannot register runner"; !strings.Contains(st.Message, want) {
+	if want := "the runner was not registered within startupTimeoutSeconds (600): cannot register runner"; !strings.Contains(st.Message, want) {
 		t.Errorf("message %q does not say %q", st.Message, want)
 	}
 }

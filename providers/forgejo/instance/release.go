@@ -96,7 +96,7 @@ func deregisterIfSame(ctx context.Context, s Server, mg *v1alpha1.RunnerInstance
 	case errors.Is(err, api.ErrGone), errors.Is(err, api.ErrScopeGone), err == nil && !isOwn(mg, r):
 		return nil
 	case err != nil:
-		return errors.Wrap(err, "cannot make sure that the registration is the runner's")
+		return errors.Wrap(err, "cannot verify that the registration belongs to the runner")
 	}
 	return s.Deregister(ctx, known.ID)
 }

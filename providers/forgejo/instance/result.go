@@ -91,18 +91,18 @@ func (s evidence) gone() (runnerResult, bool) {
 	case s.online && s.child.Evicted != "", s.active && s.child.Phase == child.Missing:
 		return s.evicted(), true
 	case s.child.ExitedZero, s.active && s.over():
-		return runnerResult{reason: v1alpha1.RunnerConsumed, message: "it took a job and reported it"}, true
+		return runnerResult{reason: v1alpha1.RunnerConsumed, message: "the runner ran a job and reported the result"}, true
 	case !s.over() && s.goneFor < wait:
 		return runnerResult{again: wait - s.goneFor}, true
 	case s.active && s.inPod:
-		return runnerResult{reason: v1alpha1.JobCancelled, message: "it went on after the server had ended its job, so it is stopped"}, true
+		return runnerResult{reason: v1alpha1.JobCancelled, message: "the runner was stopped because it kept running after the server had cancelled its job"}, true
 	case s.active:
 		// Assume that the job was reported: a guest that is slow to shut down cannot be distinguished from one whose job was canceled.
-		return runnerResult{reason: v1alpha1.RunnerConsumed, message: "its job has ended on the server, so it is stopped"}, true
+		return runnerResult{reason: v1alpha1.RunnerConsumed, message: "the runner was stopped because its job has finished on the server"}, true
 	case s.online:
-		return runnerResult{reason: v1alpha1.RegistrationLost, message: explain("its registration was deleted before it was seen to have a job", s.child.Message)}, true
+		return runnerResult{reason: v1alpha1.RegistrationLost, message: explain("the registration was deleted before the runner was seen running a job", s.child.Message)}, true
 	default:
-		return runnerResult{reason: v1alpha1.RegistrationLost, message: explain("its registration was deleted before the server had ever heard of it", s.child.Message)}, true
+		return runnerResult{reason: v1alpha1.RegistrationLost, message: explain("the registration was deleted before the runner connected to the server", s.child.Message)}, true
 	}
 }
 
@@ -122,7 +122,7 @@ func (s evidence) exitWait() time.Duration {
 func (s evidence) over() bool { return s.child.Phase == child.Ended || s.child.Phase == child.Missing }
 
 func (s evidence) evicted() runnerResult {
-	return runnerResult{reason: v1alpha1.RunnerEvicted, message: explain("its job was cut short", cmp.Or(s.child.Evicted, s.ending()))}
+	return runnerResult{reason: v1alpha1.RunnerEvicted, message: explain("the job was interrupted", cmp.Or(s.child.Evicted, s.ending()))}
 }
 
 // ended evaluates a runner that exited but is still registered, and so reported no job.
@@ -131,15 +131,15 @@ func (s evidence) ended() (runnerResult, bool) {
 	case !s.over(), s.state == "":
 		return runnerResult{}, false
 	case !s.active && s.drain:
-		return runnerResult{reason: v1alpha1.Drained, message: "it ended without a job when its pool did not want it any more", free: true}, true
+		return runnerResult{reason: v1alpha1.Drained, message: "the runner was no longer needed and exited without running a job", free: true}, true
 	case !s.active:
-		return runnerResult{reason: v1alpha1.RunnerExited, message: explain("it ended without having reported a job", s.ending())}, true
+		return runnerResult{reason: v1alpha1.RunnerExited, message: explain("the runner exited without reporting a job", s.ending())}, true
 	case s.endedFor < grace:
 		return runnerResult{again: grace - s.endedFor}, true
 	case s.child.Evicted != "", s.child.Phase == child.Missing:
 		return s.evicted(), true
 	default:
-		return runnerResult{reason: v1alpha1.RunnerLost, message: explain("it ended during a job", s.ending())}, true
+		return runnerResult{reason: v1alpha1.RunnerLost, message: explain("the runner exited during a job", s.ending())}, true
 	}
 }
 
@@ -149,15 +149,15 @@ func (v runnerResult) excused(job int64, status api.JobStatus) runnerResult {
 	case api.JobWaiting:
 		return v
 	case api.JobRunning:
-		return runnerResult{reason: v1alpha1.JobGone, message: fmt.Sprintf("job %d was taken by another runner before this one could", job)}
+		return runnerResult{reason: v1alpha1.JobGone, message: fmt.Sprintf("job %d was taken by another runner first", job)}
 	default:
-		return runnerResult{reason: v1alpha1.JobGone, message: fmt.Sprintf("job %d was cancelled, or another runner was through with it, before this one could take it", job)}
+		return runnerResult{reason: v1alpha1.JobGone, message: fmt.Sprintf("job %d was cancelled, or finished by another runner, before this runner could take it", job)}
 	}
 }
 
 func (s evidence) ending() string {
 	if s.child.Phase == child.Missing {
-		return "what it ran in was deleted"
+		return "the runner's Job, VirtualMachine or Workload was deleted"
 	}
 	return s.child.Message
 }
@@ -169,11 +169,11 @@ func (s evidence) tooOld() (runnerResult, bool) {
 	case s.state == "":
 		return runnerResult{}, false
 	case s.active && s.now.Sub(s.job) >= s.lifetime:
-		return runnerResult{reason: v1alpha1.JobTimeout, message: fmt.Sprintf("it had its job for longer than jobTimeoutSeconds, %d", seconds(s.lifetime))}, true
+		return runnerResult{reason: v1alpha1.JobTimeout, message: fmt.Sprintf("the job ran for longer than jobTimeoutSeconds (%d)", seconds(s.lifetime))}, true
 	case s.active, !s.expired(), s.drain && s.idle():
 		return runnerResult{}, false
 	case s.idle(), s.age() >= maxLifetimes*s.lifetime:
-		msg := fmt.Sprintf("it lived longer than jobTimeoutSeconds, %d, without a job", seconds(s.lifetime))
+		msg := fmt.Sprintf("the runner waited for a job for longer than jobTimeoutSeconds (%d)", seconds(s.lifetime))
 		return runnerResult{reason: v1alpha1.JobTimeout, message: msg, free: s.age() < maxLifetimes*s.lifetime}, true
 	default:
 		return runnerResult{}, false
@@ -198,11 +198,11 @@ func (s evidence) neverStarted() (runnerResult, bool) {
 	case s.online || s.state == "":
 		return runnerResult{}, false
 	case s.credentialsLost && s.child.Phase == child.Starting:
-		return runnerResult{reason: v1alpha1.CredentialsLost, message: "the Secret with its credential was deleted before it had started"}, true
+		return runnerResult{reason: v1alpha1.CredentialsLost, message: "the Secret with the runner's credential was deleted before the runner started"}, true
 	case s.age() < s.startup, s.now.Before(s.excused):
 		return runnerResult{}, false
 	default:
-		msg := fmt.Sprintf("the server has not heard of it within startupTimeoutSeconds, %d", seconds(s.startup))
+		msg := fmt.Sprintf("the runner did not connect to the server within startupTimeoutSeconds (%d)", seconds(s.startup))
 		return runnerResult{reason: v1alpha1.StartupTimeout, message: explain(msg, s.child.Message)}, true
 	}
 }
@@ -213,7 +213,7 @@ func (s evidence) drained() (runnerResult, bool) {
 	case s.active || s.state == "" || !s.drain && !s.expired():
 		return runnerResult{}, false
 	case s.drain && s.idle():
-		return runnerResult{reason: v1alpha1.Drained, message: "its pool did not want it any more", free: true}, true
+		return runnerResult{reason: v1alpha1.Drained, message: "the pool no longer needed the runner", free: true}, true
 	default:
 		return runnerResult{again: min(idleConfirmation-s.idleFor, s.deadline())}, true
 	}

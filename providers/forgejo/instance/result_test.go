@@ -14,7 +14,7 @@ func TestVerdicts(t *testing.T) {
 	starting := child.State{Phase: child.Starting}
 	running := child.State{Phase: child.Running}
 	exited := child.State{Phase: child.Ended, ExitedZero: true, Quiet: true}
-	crashed := child.State{Phase: child.Ended, Quiet: true, Message: "it ended with exit code 1"}
+	crashed := child.State{Phase: child.Ended, Quiet: true, Message: "the container terminated with exit code 1"}
 	cases := map[string]struct {
 		reason   string
 		evidence evidence
@@ -38,7 +38,7 @@ func TestVerdicts(t *testing.T) {
 		"Consumed": {
 			reason:   "a runner that is gone and exits has reported its job",
 			evidence: evidence{state: v1alpha1.StateGone, online: true, active: true, child: exited},
-			want:     runnerResult{reason: v1alpha1.RunnerConsumed, message: "it took a job and reported it"},
+			want:     runnerResult{reason: v1alpha1.RunnerConsumed, message: "the runner ran a job and reported the result"},
 		},
 		"ConsumedOrCancelled": {
 			reason:   "only its exit tells which",
@@ -53,17 +53,17 @@ func TestVerdicts(t *testing.T) {
 		"ConsumedUnseen": {
 			reason:   "nobody saw a short job's runner online, but it ended as one does that reported",
 			evidence: evidence{state: v1alpha1.StateGone, child: exited},
-			want:     runnerResult{reason: v1alpha1.RunnerConsumed, message: "it took a job and reported it"},
+			want:     runnerResult{reason: v1alpha1.RunnerConsumed, message: "the runner ran a job and reported the result"},
 		},
 		"ConsumedWhileDrained": {
 			reason:   "gone is gone: it had a job after all",
 			evidence: evidence{state: v1alpha1.StateGone, online: true, active: true, drain: true, child: exited},
-			want:     runnerResult{reason: v1alpha1.RunnerConsumed, message: "it took a job and reported it"},
+			want:     runnerResult{reason: v1alpha1.RunnerConsumed, message: "the runner ran a job and reported the result"},
 		},
 		"ConsumedAndCrashed": {
 			reason:   "how the process ended says nothing of the job",
 			evidence: evidence{state: v1alpha1.StateGone, online: true, active: true, child: crashed},
-			want:     runnerResult{reason: v1alpha1.RunnerConsumed, message: "it took a job and reported it"},
+			want:     runnerResult{reason: v1alpha1.RunnerConsumed, message: "the runner ran a job and reported the result"},
 		},
 		"GoneUnseen": {
 			reason:   "a runner that still runs may have had a short job, and gets a moment to end",
@@ -73,27 +73,27 @@ func TestVerdicts(t *testing.T) {
 		"GoneUnseenForLong": {
 			reason:   "it was deleted by somebody",
 			evidence: evidence{state: v1alpha1.StateGone, child: running, goneFor: 10 * time.Second},
-			want:     runnerResult{reason: v1alpha1.RegistrationLost, message: "its registration was deleted before the server had ever heard of it"},
+			want:     runnerResult{reason: v1alpha1.RegistrationLost, message: "the registration was deleted before the runner connected to the server"},
 		},
 		"GoneAndCrashed": {
 			reason:   "it was deleted by somebody, and the runner noticed",
 			evidence: evidence{state: v1alpha1.StateGone, child: crashed},
-			want:     runnerResult{reason: v1alpha1.RegistrationLost, message: "its registration was deleted before the server had ever heard of it: it ended with exit code 1"},
+			want:     runnerResult{reason: v1alpha1.RegistrationLost, message: "the registration was deleted before the runner connected to the server: the container terminated with exit code 1"},
 		},
 		"Exited": {
 			reason:   "it is listed still, so it reported nothing",
 			evidence: evidence{state: v1alpha1.StateIdle, online: true, child: exited},
-			want:     runnerResult{reason: v1alpha1.RunnerExited, message: "it ended without having reported a job"},
+			want:     runnerResult{reason: v1alpha1.RunnerExited, message: "the runner exited without reporting a job"},
 		},
 		"ChildDeleted": {
 			reason:   "an operator or a node took it (actions-runner-controller#4203)",
 			evidence: evidence{state: v1alpha1.StateOffline, child: child.Gone()},
-			want:     runnerResult{reason: v1alpha1.RunnerExited, message: "it ended without having reported a job: what it ran in was deleted"},
+			want:     runnerResult{reason: v1alpha1.RunnerExited, message: "the runner exited without reporting a job: the runner's Job, VirtualMachine or Workload was deleted"},
 		},
 		"ExitedWhileDrained": {
 			reason:   "nobody wanted it: that it ended fails nothing",
 			evidence: evidence{state: v1alpha1.StateIdle, online: true, child: exited, drain: true},
-			want:     runnerResult{reason: v1alpha1.Drained, message: "it ended without a job when its pool did not want it any more", free: true},
+			want:     runnerResult{reason: v1alpha1.Drained, message: "the runner was no longer needed and exited without running a job", free: true},
 		},
 		"EndedWhileActive": {
 			reason:   "its last report may be under way",
@@ -103,12 +103,12 @@ func TestVerdicts(t *testing.T) {
 		"LostItsJob": {
 			reason:   "it is listed still, so the job was not reported; by now the server calls it idle",
 			evidence: evidence{state: v1alpha1.StateIdle, online: true, active: true, child: crashed, endedFor: 10 * time.Second},
-			want:     runnerResult{reason: v1alpha1.RunnerLost, message: "it ended during a job: it ended with exit code 1"},
+			want:     runnerResult{reason: v1alpha1.RunnerLost, message: "the runner exited during a job: the container terminated with exit code 1"},
 		},
 		"JobTooOld": {
 			reason:   "it is wedged, with a job",
 			evidence: evidence{state: v1alpha1.StateActive, online: true, active: true, job: start.Add(time.Minute), child: running, now: start.Add(61 * time.Minute)},
-			want:     runnerResult{reason: v1alpha1.JobTimeout, message: "it had its job for longer than jobTimeoutSeconds, 3600"},
+			want:     runnerResult{reason: v1alpha1.JobTimeout, message: "the job ran for longer than jobTimeoutSeconds (3600)"},
 		},
 		"JobTakenLate": {
 			reason:   "a job that was taken late has its time",
@@ -123,22 +123,22 @@ func TestVerdicts(t *testing.T) {
 		"TooOldStill": {
 			reason:   "a job would have shown by now",
 			evidence: evidence{state: v1alpha1.StateIdle, online: true, child: running, now: start.Add(time.Hour + idleConfirmation), idleFor: idleConfirmation},
-			want:     runnerResult{reason: v1alpha1.JobTimeout, message: "it lived longer than jobTimeoutSeconds, 3600, without a job", free: true},
+			want:     runnerResult{reason: v1alpha1.JobTimeout, message: "the runner waited for a job for longer than jobTimeoutSeconds (3600)", free: true},
 		},
 		"TooOldAndDrained": {
 			reason:   "nobody wanted it: that its time was over fails nothing",
 			evidence: evidence{state: v1alpha1.StateIdle, online: true, child: running, now: start.Add(time.Hour + idleConfirmation), idleFor: idleConfirmation, drain: true},
-			want:     runnerResult{reason: v1alpha1.Drained, message: "its pool did not want it any more", free: true},
+			want:     runnerResult{reason: v1alpha1.Drained, message: "the pool no longer needed the runner", free: true},
 		},
 		"TooOldForAnyJob": {
 			reason:   "had it taken a job at the end of its time, that had its time too",
 			evidence: evidence{state: v1alpha1.StateIdle, online: true, child: running, now: start.Add(2 * time.Hour), idleFor: time.Second},
-			want:     runnerResult{reason: v1alpha1.JobTimeout, message: "it lived longer than jobTimeoutSeconds, 3600, without a job"},
+			want:     runnerResult{reason: v1alpha1.JobTimeout, message: "the runner waited for a job for longer than jobTimeoutSeconds (3600)"},
 		},
 		"NeverStarted": {
 			reason:   "the pod says why",
-			evidence: evidence{state: v1alpha1.StateOffline, child: child.State{Phase: child.Starting, Message: "no node takes its pod"}, now: start.Add(10 * time.Minute)},
-			want:     runnerResult{reason: v1alpha1.StartupTimeout, message: "the server has not heard of it within startupTimeoutSeconds, 600: no node takes its pod"},
+			evidence: evidence{state: v1alpha1.StateOffline, child: child.State{Phase: child.Starting, Message: "the runner's pod cannot be scheduled"}, now: start.Add(10 * time.Minute)},
+			want:     runnerResult{reason: v1alpha1.StartupTimeout, message: "the runner did not connect to the server within startupTimeoutSeconds (600): the runner's pod cannot be scheduled"},
 		},
 		"OfflineLater": {
 			reason:   "a runner that was there has no startup to time out",
@@ -148,7 +148,7 @@ func TestVerdicts(t *testing.T) {
 		"CredentialsLost": {
 			reason:   "the pod will wait for its Secret for ever",
 			evidence: evidence{state: v1alpha1.StateOffline, child: starting, credentialsLost: true},
-			want:     runnerResult{reason: v1alpha1.CredentialsLost, message: "the Secret with its credential was deleted before it had started"},
+			want:     runnerResult{reason: v1alpha1.CredentialsLost, message: "the Secret with the runner's credential was deleted before the runner started"},
 		},
 		"CredentialsLostTooLate": {
 			reason:   "it has read them",
@@ -158,7 +158,7 @@ func TestVerdicts(t *testing.T) {
 		"DrainedUnseen": {
 			reason:   "one that nobody ever saw has no job",
 			evidence: evidence{state: v1alpha1.StateOffline, child: starting, drain: true},
-			want:     runnerResult{reason: v1alpha1.Drained, message: "its pool did not want it any more", free: true},
+			want:     runnerResult{reason: v1alpha1.Drained, message: "the pool no longer needed the runner", free: true},
 		},
 		"DrainIdle": {
 			reason:   "it may have taken a job within the last second",
@@ -168,7 +168,7 @@ func TestVerdicts(t *testing.T) {
 		"DrainIdleStill": {
 			reason:   "a job would have shown by now",
 			evidence: evidence{state: v1alpha1.StateIdle, online: true, child: running, drain: true, idleFor: 12 * time.Second},
-			want:     runnerResult{reason: v1alpha1.Drained, message: "its pool did not want it any more", free: true},
+			want:     runnerResult{reason: v1alpha1.Drained, message: "the pool no longer needed the runner", free: true},
 		},
 		"DrainActive": {
 			reason:   "one with a job in hand finishes it",

@@ -39,7 +39,7 @@ func Outside() []client.Object { return []client.Object{&batchv1.Job{}, &corev1.
 func Setup(mgr ctrl.Manager, o Options) error {
 	m, err := metadata.NewForConfig(mgr.GetConfig())
 	if err != nil {
-		return errors.Wrap(err, "cannot make a client that watches virtual machines")
+		return errors.Wrap(err, "cannot create a client that watches virtual machines")
 	}
 	vms := newMachines(m)
 	if err := mgr.Add(vms); err != nil {

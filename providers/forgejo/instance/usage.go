@@ -37,7 +37,7 @@ func (e *external) recordUsage(ctx context.Context, mg *v1alpha1.RunnerInstance,
 	}
 	e.o.Claims.Event(ctx, claimOf(mg), event.Event{
 		Type: event.TypeWarning, Reason: reasonNotCounted,
-		Message: fmt.Sprintf("runner %s is missing from the usage: %s. Ask the operator to apply this release's manifests", mg.Name, framework.Clean(err)),
+		Message: fmt.Sprintf("runner %s is missing from the usage records: %s. Ask the operator to apply this release's manifests", mg.Name, framework.Clean(err)),
 	})
 	return nil
 }

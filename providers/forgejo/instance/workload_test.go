@@ -27,7 +27,7 @@ func TestVerdictsOnWorkloads(t *testing.T) {
 		want  v1alpha1.RunnerReason
 		story func(*world)
 	}{
-		"it took a job": {v1alpha1.RunnerConsumed, func(w *world) {
+		"the runner ran a job": {v1alpha1.RunnerConsumed, func(w *world) {
 			w.connect()
 			w.report(w.take(), "RESULT_SUCCESS")
 			w.container(enginev1.WorkloadExited, 0, "")
@@ -40,7 +40,7 @@ func TestVerdictsOnWorkloads(t *testing.T) {
 		"exit code 1":                        {v1alpha1.RunnerExited, func(w *world) { w.container(enginev1.WorkloadExited, 1, "") }},
 		"no node has room":                   {v1alpha1.StartupTimeout, func(w *world) { w.container("", 0, "no node has room"); w.later(10 * time.Minute) }},
 		"provider-engine has not reconciled": {v1alpha1.StartupTimeout, func(w *world) { w.later(10 * time.Minute) }},
-		"did not want it": {v1alpha1.Drained, func(w *world) {
+		"no longer needed": {v1alpha1.Drained, func(w *world) {
 			w.drain()
 			w.container(enginev1.WorkloadRunning, 0, "")
 			w.later(grace)

@@ -113,7 +113,7 @@ func (g *Policies) applyAll(ctx context.Context, tenant, ns string, u *users) er
 		}
 		if _, right := r.(*rbacv1.RoleBinding); right && made &&
 			!tenantrefs.AwaitPermission(ctx, g.uncached, client.ObjectKey{Namespace: ns, Name: names.RunnerGuard}, &corev1.ResourceQuota{}) {
-			return errors.New("the provider may not make runners there yet")
+			return errors.New("the provider does not yet have permission to create runners in the job namespace")
 		}
 	}
 	if !u.onEngines(ns) {
@@ -130,7 +130,7 @@ func (g *Policies) put(ctx context.Context, tenant string, object client.Object)
 		return false, err
 	}
 	if have := changes[0].Have; have != nil && !ours(have, tenant) {
-		return false, errors.Errorf("%s exists and was not made for the runners of tenant %s, so it is not changed: ask an operator to delete it", ensure.Describe(object), tenant)
+		return false, errors.Errorf("%s exists and was not created for the runners of tenant %s, so it is not changed: ask an operator to delete it", ensure.Describe(object), tenant)
 	}
 	return true, changes[0].Write(ctx, g.client)
 }

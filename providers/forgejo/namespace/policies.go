@@ -109,7 +109,7 @@ func (g *Policies) Ensure(ctx context.Context, r *v1alpha1.Runner) error {
 	want := verification{namespace: uid, most: users.most[ns], engines: users.onEngines(ns), at: g.clock.Now()}
 	if !t.recentlyVerified(ns, want, users) {
 		if err := g.applyAll(ctx, tenant, ns, users); err != nil {
-			return errors.Wrapf(err, "cannot confine runners in namespace %s", ns)
+			return errors.Wrapf(err, "cannot apply the quota and policies for runners in namespace %s", ns)
 		}
 		t.verified[ns] = want
 	}
@@ -168,19 +168,19 @@ func (g *Policies) given(ctx context.Context, tenant, name string) (types.UID, e
 	to, labelled := ns.Labels[names.LabelRunnersFor]
 	switch {
 	case kerrors.IsNotFound(err):
-		return "", refused("namespace %s of spec.jobNamespace does not exist: ask an operator to make it, with the label %s: %s", name, names.LabelRunnersFor, tenant)
+		return "", refused("namespace %s of spec.jobNamespace does not exist: ask an operator to create it with the label %s: %s", name, names.LabelRunnersFor, tenant)
 	case err != nil:
 		return "", errors.Wrapf(err, "cannot read namespace %s", name)
 	case !labelled && ofTheCluster(name):
-		return "", refused("namespace %s of spec.jobNamespace is one of the cluster's own: ask an operator to make one for runners, with the label %s: %s", name, names.LabelRunnersFor, tenant)
+		return "", refused("namespace %s of spec.jobNamespace is a Kubernetes system namespace: ask an operator to create a namespace for runners, with the label %s: %s", name, names.LabelRunnersFor, tenant)
 	case ns.DeletionTimestamp != nil:
 		return "", refused("namespace %s of spec.jobNamespace is being deleted", name)
 	case ns.Labels[names.LabelManagedBy] == names.ManagedBy:
-		return "", refused("namespace %s of spec.jobNamespace is one of Steading's own: use one that is only for runners", name)
+		return "", refused("namespace %s of spec.jobNamespace is managed by Steading: use a namespace that is only for runners", name)
 	case !labelled:
-		return "", refused("namespace %s of spec.jobNamespace is not for runners: ask an operator to label it %s: %s", name, names.LabelRunnersFor, tenant)
+		return "", refused("namespace %s of spec.jobNamespace is not labelled for runners: ask an operator to label it %s: %s", name, names.LabelRunnersFor, tenant)
 	case to != tenant:
-		return "", refused("namespace %s of spec.jobNamespace was not given to the runners of tenant %s: ask an operator for one that is labelled %s: %s", name, tenant, names.LabelRunnersFor, tenant)
+		return "", refused("namespace %s of spec.jobNamespace is not assigned to the runners of tenant %s: ask an operator for a namespace that is labelled %s: %s", name, tenant, names.LabelRunnersFor, tenant)
 	default:
 		return ns.UID, nil
 	}
@@ -290,7 +290,7 @@ func (g *Policies) tidy(ctx context.Context, tenant string, u *users) error {
 	l := &metav1.PartialObjectMetadataList{}
 	l.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("NamespaceList"))
 	if err := g.cached.List(ctx, l, client.MatchingLabels{names.LabelRunnersFor: tenant}); err != nil {
-		return errors.Wrapf(err, "cannot list the namespaces of the runners of tenant %s", tenant)
+		return errors.Wrapf(err, "cannot list the job namespaces of tenant %s", tenant)
 	}
 	for _, ns := range l.Items {
 		if down, ok := g.of(tenant).down[ns.Name]; u.any(ns.Name) || ok && down == ns.UID {

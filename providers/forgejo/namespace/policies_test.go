@@ -246,13 +246,13 @@ func TestNamespacesAreRefused(t *testing.T) {
 		ns     *corev1.Namespace
 		want   string
 	}{
-		"None":    {"there is nothing to run in", ci("other"), "namespace acme-ci of spec.jobNamespace does not exist: ask an operator to make it, with the label steading.dev/runners-for: acme"},
-		"Nobodys": {"a tenant does not choose", ci("acme-ci", func(ns *corev1.Namespace) { ns.Labels = nil }), "namespace acme-ci of spec.jobNamespace is not for runners: ask an operator to label it steading.dev/runners-for: acme"},
+		"None":    {"there is nothing to run in", ci("other"), "namespace acme-ci of spec.jobNamespace does not exist: ask an operator to create it with the label steading.dev/runners-for: acme"},
+		"Nobodys": {"a tenant does not choose", ci("acme-ci", func(ns *corev1.Namespace) { ns.Labels = nil }), "namespace acme-ci of spec.jobNamespace is not labelled for runners: ask an operator to label it steading.dev/runners-for: acme"},
 		"Others": {
 			"another tenant's is another tenant's, and is not named", ci("acme-ci", func(ns *corev1.Namespace) { ns.Labels[names.LabelRunnersFor] = "globex" }),
-			"namespace acme-ci of spec.jobNamespace was not given to the runners of tenant acme: ask an operator for one that is labelled steading.dev/runners-for: acme",
+			"namespace acme-ci of spec.jobNamespace is not assigned to the runners of tenant acme: ask an operator for a namespace that is labelled steading.dev/runners-for: acme",
 		},
-		"Steadings":   {"an environment is held in otherwise", ci("acme-ci", func(ns *corev1.Namespace) { ns.Labels[names.LabelManagedBy] = names.ManagedBy }), "namespace acme-ci of spec.jobNamespace is one of Steading's own: use one that is only for runners"},
+		"Steadings":   {"an environment is held in otherwise", ci("acme-ci", func(ns *corev1.Namespace) { ns.Labels[names.LabelManagedBy] = names.ManagedBy }), "namespace acme-ci of spec.jobNamespace is managed by Steading: use a namespace that is only for runners"},
 		"Terminating": {"nothing can be made in it", ci("acme-ci", terminating), "namespace acme-ci of spec.jobNamespace is being deleted"},
 	}
 	for name, tc := range cases {
@@ -275,7 +275,7 @@ func TestNamespacesAreRefused(t *testing.T) {
 func TestNobodyIsAskedForTheClustersNamespaces(t *testing.T) {
 	for _, name := range []string{"kube-system", "kube-public", "default", "crossplane-system"} {
 		w := newWorld(t, ci(name, func(ns *corev1.Namespace) { ns.Labels = nil }))
-		want := "namespace " + name + " of spec.jobNamespace is one of the cluster's own: ask an operator to make one for runners, with the label steading.dev/runners-for: acme"
+		want := "namespace " + name + " of spec.jobNamespace is a Kubernetes system namespace: ask an operator to create a namespace for runners, with the label steading.dev/runners-for: acme"
 		if err := w.g.Ensure(t.Context(), pool("linux", name, 1)); !errors.As(err, new(*RefusedError)) || err.Error() != want {
 			t.Errorf("%s: %v", name, err)
 		}
@@ -294,7 +294,7 @@ func TestOthersObjectsAreRefused(t *testing.T) {
 				}
 				w := newWorld(t, ci("acme-ci"), theirs)
 				err := w.g.Ensure(t.Context(), pool("linux", "acme-ci", 1))
-				if err == nil || errors.As(err, new(*RefusedError)) || !strings.Contains(err.Error(), kind+" acme-ci/"+theirs.GetName()+" exists and was not made for the runners of tenant acme") {
+				if err == nil || errors.As(err, new(*RefusedError)) || !strings.Contains(err.Error(), kind+" acme-ci/"+theirs.GetName()+" exists and was not created for the runners of tenant acme") {
 					t.Errorf("error %v", err)
 				}
 				must(t, w.g.Release(t.Context(), pool("linux", "acme-ci", 1)))

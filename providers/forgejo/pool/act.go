@@ -55,7 +55,7 @@ func (p *reconciliation) spawn(ctx context.Context) error {
 		p.memory.read = false
 		p.session.Again()
 	}
-	return errors.Wrapf(err, "cannot make %d of %d runners", failed, len(p.decision.Spawn))
+	return errors.Wrapf(err, "cannot create %d of %d runners", failed, len(p.decision.Spawn))
 }
 
 // instance builds a RunnerInstance. It has its finalizer from the start, so no registration can outlive it unnoticed.
@@ -88,7 +88,7 @@ func (p *reconciliation) drain(ctx context.Context) error {
 		before := i.DeepCopy()
 		i.Spec.ForProvider.Drain = true
 		if err := p.client.Patch(ctx, i, client.MergeFrom(before)); client.IgnoreNotFound(err) != nil {
-			errs = append(errs, errors.Wrapf(err, "cannot retire RunnerInstance %s", i.Name))
+			errs = append(errs, errors.Wrapf(err, "cannot drain RunnerInstance %s", i.Name))
 		}
 	}
 	return errors.Join(errs...)

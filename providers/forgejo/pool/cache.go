@@ -48,7 +48,7 @@ func (p *reconciliation) ensureCache(ctx context.Context, config forgejov1.Runne
 	ready, err := p.cacheIn(config.JobNamespace).Ensure(ctx, config)
 	*last = cacheCheck{config: &config, ready: ready, at: p.now}
 	if err != nil {
-		return refusal(reasonOf(err), errors.Wrap(err, "cannot make the cache of spec.pod.cache"))
+		return refusal(reasonOf(err), errors.Wrap(err, "cannot create the cache for spec.pod.cache"))
 	}
 	return nil
 }
@@ -59,7 +59,7 @@ func (p *reconciliation) cacheTrouble() string {
 	if last.config == nil || last.ready {
 		return ""
 	}
-	return fmt.Sprintf("the cache does not run yet, so jobs do without it: see Deployment %s/%s", last.config.JobNamespace, names.RunnerCache(p.key.Name))
+	return fmt.Sprintf("the cache is not running yet, so jobs run without it: see Deployment %s/%s", last.config.JobNamespace, names.RunnerCache(p.key.Name))
 }
 
 // noteCache remembers the namespace of an object that a sweep has found, if it belongs to a cache of the pool.

@@ -35,7 +35,7 @@ func (p *reconciliation) checkSettings(ctx context.Context, config *forgejov1.Ru
 			field = "spec.engine.runnerImage"
 		}
 		_, setting := defaultImage(forgejov1.ProviderConfigSpec{}, p.pool.Spec.ForProvider.Settings.Forge().Kind)
-		image = &Gate{Reason: steading.ReasonRunnerImageMissing, Message: "no image holds the runner's program: set " + field + ", or ask the operator to set " + setting + " of the ClusterProviderConfig"}
+		image = &Gate{Reason: steading.ReasonRunnerImageMissing, Message: "no image is configured for the runner binary: set " + field + ", or ask the operator to set " + setting + " of the ClusterProviderConfig"}
 		config = new(configOf(p.pool.Spec.ForProvider.Settings, ""))
 	}
 	if g := together(image, p.checkKinds(ctx, *config), p.checkNamespace(ctx, *config, id)); g != nil {

@@ -28,7 +28,7 @@ func (p *reconciliation) closedGroup(ctx context.Context, c forgejov1.RunnerConf
 	case client.IgnoreNotFound(err) != nil:
 		err = errors.Wrapf(err, "cannot read EngineGroup %s", c.Engine.Group)
 	case group.DeletionTimestamp != nil, !group.Spec.ForProvider.OpenTo.Admits(tenant, c.JobNamespace):
-		err = errors.Errorf("no EngineGroup %s is open to this pool: check spec.engine.group, or ask an operator to give it openTo: {tenant: %s, namespaces: [%s]}",
+		err = errors.Errorf("no EngineGroup %s is open to this pool: check spec.engine.group, or ask an operator to configure the group with openTo: {tenant: %s, namespaces: [%s]}",
 			c.Engine.Group, tenant, c.JobNamespace)
 	default:
 		return nil

@@ -79,7 +79,7 @@ func (p *reconciliation) deleteRunners(ctx context.Context) (framework.Standing,
 
 // reportRemaining names the remaining runners in the Runner's status. After deletionTimeout, it also names them in the RunnerPool's status.
 func (p *reconciliation) reportRemaining(ctx context.Context, standing framework.Standing) error {
-	message := fmt.Sprintf("waiting until the runners %s are gone", standing)
+	message := fmt.Sprintf("waiting for the runners %s to be deleted", standing)
 	leaving := xpv2.Deleting().WithMessage(message).WithObservedGeneration(p.pool.Generation)
 	if !p.pool.GetCondition(leaving.Type).Equal(leaving) {
 		p.pool.SetConditions(leaving)
@@ -102,12 +102,12 @@ func (p *reconciliation) sweepLast(ctx context.Context) {
 	p.session = p.memory.session
 	if listing, _ := p.listing(); listing != nil {
 		if err := p.sweepRegistrations(ctx, listing); err != nil {
-			p.log.Info("Cannot sweep the registrations of a pool that goes", "pool", p.key.Name, "error", framework.Clean(err))
+			p.log.Info("Cannot clean up the registrations of a deleted pool", "pool", p.key.Name, "error", framework.Clean(err))
 		}
 	}
 	for _, namespace := range p.pool.JobNamespaces() {
 		if _, err := p.sweepNamespace(ctx, namespace); err != nil {
-			p.log.Info("Cannot sweep a job namespace of a pool that goes", "pool", p.key.Name, "namespace", namespace, "error", framework.Clean(err))
+			p.log.Info("Cannot clean up a job namespace of a deleted pool", "pool", p.key.Name, "namespace", namespace, "error", framework.Clean(err))
 		}
 	}
 }

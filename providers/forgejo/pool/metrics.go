@@ -16,7 +16,7 @@ var (
 
 	waitingGauge = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "steading_runners_waiting_jobs",
-		Help: "Jobs assigned to a pool at its last poll, and not taken since. Absent while polls fail.",
+		Help: "Jobs assigned to a pool at its last poll that no runner has taken yet. Absent while polls fail.",
 	}, byPool)
 	oldestWait = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "steading_runners_oldest_wait_seconds",
@@ -24,7 +24,7 @@ var (
 	}, byPool)
 	liveRunners = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "steading_runners_live",
-		Help: "Unfinished runners, which maxRunners limits.",
+		Help: "Unfinished runners, which count toward maxRunners.",
 	}, byPool)
 	availableRunners = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "steading_runners_available",
@@ -36,7 +36,7 @@ var (
 	}, byPool)
 	resultsTotal = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: "steading_runners_verdicts_total",
-		Help: "Runners that ended.",
+		Help: "Runners that have finished, by reason.",
 	}, []string{"tenant", "pool", "reason"})
 	spawnSeconds = prometheus.NewHistogram(prometheus.HistogramOpts{
 		Name:    "steading_runners_spawn_seconds",
@@ -45,7 +45,7 @@ var (
 	})
 	runnerSeconds = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: "steading_runners_runner_seconds_total",
-		Help: "Time from the start of runners' Jobs or virtual machines until they ended.",
+		Help: "Total running time of runners' Jobs or virtual machines.",
 	}, byPool)
 )
 

@@ -32,7 +32,7 @@ func (p *reconciliation) readNamespace(ctx context.Context) jobNamespace {
 	switch class := n.labels[names.LabelClass]; {
 	case class == "":
 	case settings.Pod == nil:
-		n.err = errors.Errorf("the job namespace has the class %s, which only pods can keep to: use spec.pod, or a namespace without a class", class)
+		n.err = errors.Errorf("the job namespace has the class %s, which supports only pods: use spec.pod, or a namespace without a class", class)
 	default:
 		n.class, n.err = p.readClass(ctx, class)
 	}

@@ -66,7 +66,7 @@ func (p *reconciliation) isThere(ctx context.Context, m madeRunner) (bool, error
 		return true, nil
 	}
 	err := p.uncached.Get(ctx, client.ObjectKeyFromObject(&m.instance), &forgejov1.RunnerInstance{})
-	return err == nil, errors.Wrapf(client.IgnoreNotFound(err), "cannot look for RunnerInstance %s", m.instance.Name)
+	return err == nil, errors.Wrapf(client.IgnoreNotFound(err), "cannot look up RunnerInstance %s", m.instance.Name)
 }
 
 // list returns the pool's instances, without those of an earlier pool of the same name.

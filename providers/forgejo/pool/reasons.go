@@ -33,7 +33,7 @@ func reasons(s State, d Decision, unserved map[string]int) []string {
 		all = append(all, "held back by the server, most likely by a concurrency group: "+jobsWait(n))
 	}
 	if s.Listing != nil && !s.Listing.All {
-		all = append(all, "the server lists more jobs than a poll reads: some may get no runner. Cancel those that nobody needs")
+		all = append(all, "the server lists more jobs than one poll can read, so some jobs may get no runner. Cancel the jobs that are not needed")
 	}
 	switch {
 	case d.Unserved == 0:
@@ -105,7 +105,7 @@ func gateOf(settings steading.RunnerPoolSpec, t Backoff, now time.Time) *Gate {
 
 func tries(n int32) string {
 	if n == 1 {
-		return "the last try"
+		return "the last attempt"
 	}
-	return fmt.Sprintf("the last %d tries", n)
+	return fmt.Sprintf("the last %d attempts", n)
 }

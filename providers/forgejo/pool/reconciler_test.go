@@ -260,7 +260,7 @@ func TestSixFruitlessRunnersBackOff(t *testing.T) {
 		if c := r.GetCondition(steading.ConditionRunnersMade); c.Reason != steading.ReasonBackingOff || r.GetCondition(xpv2.TypeReady).Status != corev1.ConditionTrue {
 			t.Errorf("the conditions are %+v", r.Status.Conditions)
 		}
-		if c := r.GetCondition(steading.ConditionRunnersMade); !strings.Contains(c.Message, "the last one, "+live.Name+", is StartupTimeout") {
+		if c := r.GetCondition(steading.ConditionRunnersMade); !strings.Contains(c.Message, "most recently, runner "+live.Name+" failed with StartupTimeout") {
 			t.Errorf("it does not say why the last one failed: %s", c.Message)
 		}
 		if len(r.Status.AtProvider.Reasons) != 1 || !strings.HasPrefix(r.Status.AtProvider.Reasons[0], "backing off until") {
@@ -495,7 +495,7 @@ func TestAllThatIsWrongIsSaidAtOnce(t *testing.T) {
 			edit:    func(s *steading.RunnerPoolSpec) { s.Pod.RunnerImage = "" },
 			spoil:   func(w *world) { w.policies.err = refusedNamespaceError{} },
 			watched: steading.ReasonPolled, want: steading.ReasonRunnerImageMissing,
-			says: "no image holds the runner's program: set spec.pod.runnerImage, or ask the operator to set spec.runnerImage of the ClusterProviderConfig; not for you",
+			says: "no image is configured for the runner binary: set spec.pod.runnerImage, or ask the operator to set spec.runnerImage of the ClusterProviderConfig; not for you",
 		},
 	}
 	for name, tc := range cases {
@@ -787,7 +787,7 @@ func TestWhatCannotBeSweptKeepsNothingElse(t *testing.T) {
 	w.must(w.forgejo.SetFault(forgejo.Fault{Route: forgejo.RouteDeregister, Kind: forgejo.FaultUnavailable, Times: 1}))
 	w.clock.Step(sweepInterval)
 	w.looks()
-	if _, err := w.r.Reconcile(context.Background(), reconcile.Request{NamespacedName: linux}); err == nil || !strings.Contains(err.Error(), "cannot sweep the registration of runner acme-linux-00000001") {
+	if _, err := w.r.Reconcile(context.Background(), reconcile.Request{NamespacedName: linux}); err == nil || !strings.Contains(err.Error(), "cannot delete the orphaned registration of runner acme-linux-00000001") {
 		t.Errorf("error %v", err)
 	}
 	var left []string
@@ -804,11 +804,11 @@ func TestWhatCannotBeSweptKeepsNothingElse(t *testing.T) {
 	}
 	w.have(1)
 	r := w.get()
-	if c := r.GetCondition(xpv2.TypeSynced); c.Status != corev1.ConditionFalse || !strings.Contains(c.Message, "cannot sweep") {
+	if c := r.GetCondition(xpv2.TypeSynced); c.Status != corev1.ConditionFalse || !strings.Contains(c.Message, "cannot delete the orphaned") {
 		t.Errorf("Synced is %+v", c)
 	}
 	made := r.GetCondition(steading.ConditionRunnersMade)
-	if made.Status != corev1.ConditionTrue || !strings.Contains(made.Message, "cannot sweep") || r.GetCondition(xpv2.TypeReady).Status != corev1.ConditionTrue {
+	if made.Status != corev1.ConditionTrue || !strings.Contains(made.Message, "cannot delete the orphaned") || r.GetCondition(xpv2.TypeReady).Status != corev1.ConditionTrue {
 		t.Errorf("the conditions are %+v", r.Status.Conditions)
 	}
 	w.reconcile() // The failed sweep is retried.
@@ -982,7 +982,7 @@ func TestAPoolGoesAfterItsRunners(t *testing.T) {
 	if len(w.policies.released) > 0 || w.isGone() {
 		t.Fatal("it goes before its runners")
 	}
-	if c := w.get().GetCondition(xpv2.TypeReady); c.Reason != xpv2.ReasonDeleting || !strings.Contains(c.Message, "waiting until the runners") {
+	if c := w.get().GetCondition(xpv2.TypeReady); c.Reason != xpv2.ReasonDeleting || !strings.Contains(c.Message, "waiting for the runners") {
 		t.Errorf("Ready is %+v", c)
 	}
 	for _, i := range w.instances() {

@@ -31,7 +31,7 @@ func (p *reconciliation) countResults(ctx context.Context) error {
 			continue
 		}
 		if client.IgnoreNotFound(err) != nil {
-			return errors.Wrapf(err, "cannot mark the verdict of RunnerInstance %s as counted", i.Name)
+			return errors.Wrapf(err, "cannot mark the result of RunnerInstance %s as counted", i.Name)
 		}
 		p.backoff, p.memory.backoff = next, next
 		p.remember(i)

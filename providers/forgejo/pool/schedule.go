@@ -17,10 +17,10 @@ func minimumAt(s steading.RunnerPoolSpec, now time.Time) (int, error) {
 	for n, w := range s.Schedule {
 		hours, err := window.Parse(steading.Window{Start: w.Start, DurationSeconds: w.DurationSeconds, TimeZone: w.TimeZone})
 		if err == nil && hours.Next(now).IsZero() {
-			err = fmt.Errorf("start %q never comes", w.Start)
+			err = fmt.Errorf("start %q does not match any future date", w.Start)
 		}
 		if err != nil {
-			errs = append(errs, fmt.Errorf("spec.schedule[%d] is left out: %w", n, err))
+			errs = append(errs, fmt.Errorf("spec.schedule[%d] is ignored: %w", n, err))
 			continue
 		}
 		if _, open := hours.Open(now); open && !found {

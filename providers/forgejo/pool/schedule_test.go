@@ -55,7 +55,7 @@ func TestScheduleIsRefusedByWhatIsWrong(t *testing.T) {
 		"0 8 0 * *":        "below minimum",
 		"@reboot":          "or @daily",
 		"@every 2h":        "no fixed start",
-		"0 8 30 2 *":       "never comes",
+		"0 8 30 2 *":       "does not match any future date",
 		"TZ=UTC 0 8 * * *": "timeZone",
 	} {
 		open := steading.ScheduledMinimum{Start: "* * * * *", DurationSeconds: 60}
@@ -88,7 +88,7 @@ func TestABadWindowStopsOnlyItself(t *testing.T) {
 	if c := r.GetCondition(steading.ConditionRunnersMade); c.Status != "True" || c.Reason != steading.ReasonScheduleRefused {
 		t.Errorf("RunnersMade is %+v", c)
 	}
-	for _, want := range []string{"spec.schedule[0] is left out", "spec.schedule[2] is left out", "such as Europe/Berlin"} {
+	for _, want := range []string{"spec.schedule[0] is ignored", "spec.schedule[2] is ignored", "such as Europe/Berlin"} {
 		if have := r.Status.AtProvider.Reasons; len(have) != 1 || !strings.Contains(have[0], want) {
 			t.Errorf("the reasons are %q, want %q", have, want)
 		}

@@ -40,7 +40,7 @@ type Options struct {
 func Setup(mgr manager.Manager, o Options) error {
 	watcher, err := metadata.NewForConfig(mgr.GetConfig())
 	if err != nil {
-		return errors.Wrap(err, "cannot make a client that watches tokens")
+		return errors.Wrap(err, "cannot create a client that watches token Secrets")
 	}
 	if err := metrics.Registry.Register(o.Servers); err != nil {
 		return errors.Wrap(err, "cannot register the metric of the last poll")
@@ -54,7 +54,7 @@ func Setup(mgr manager.Manager, o Options) error {
 	})
 	pools.watches = tokens
 	if err := mgr.Add(tokens); err != nil {
-		return errors.Wrap(err, "cannot add the watches of tokens to the manager")
+		return errors.Wrap(err, "cannot add the watches of token Secrets to the manager")
 	}
 	watches := []source.Source{
 		trigger,

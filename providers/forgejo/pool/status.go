@@ -135,7 +135,7 @@ func (p *reconciliation) watched(failed error) xpv2.Condition {
 	case p.session == nil && failed != nil:
 		return condition(steading.ConditionQueueWatched, false, steading.ReasonPendingDecision, failed.Error())
 	case p.session == nil:
-		return condition(steading.ConditionQueueWatched, false, steading.ReasonPendingDecision, "the queue was not polled yet")
+		return condition(steading.ConditionQueueWatched, false, steading.ReasonPendingDecision, "the queue has not been polled yet")
 	}
 	switch poll := p.session.Poll(); poll.Outcome {
 	case steading.PollSucceeded:
@@ -143,7 +143,7 @@ func (p *reconciliation) watched(failed error) xpv2.Condition {
 	case steading.PollFailed:
 		return condition(steading.ConditionQueueWatched, false, server.ReasonOf(poll.Err), poll.Err.Error())
 	default:
-		return condition(steading.ConditionQueueWatched, false, steading.ReasonPendingDecision, "the queue was not polled yet")
+		return condition(steading.ConditionQueueWatched, false, steading.ReasonPendingDecision, "the queue has not been polled yet")
 	}
 }
 
@@ -175,7 +175,7 @@ func lastFailure(ended []steading.EndedRunner) string {
 	if e == nil {
 		return ""
 	}
-	return strings.TrimSuffix(fmt.Sprintf("; the last one, %s, is %s: %s", e.Name, e.Reason, e.Message), ": ")
+	return strings.TrimSuffix(fmt.Sprintf("; most recently, runner %s failed with %s: %s", e.Name, e.Reason, e.Message), ": ")
 }
 
 // lastFailed returns the most recent failed runner, or nil. ended is sorted newest first.

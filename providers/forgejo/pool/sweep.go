@@ -106,9 +106,9 @@ func (p *reconciliation) sweepRegistration(ctx context.Context, id int64, name s
 		return err
 	}
 	if err := p.session.Client().Deregister(ctx, id); err != nil {
-		return errors.Wrapf(err, "cannot sweep the registration of runner %s", name)
+		return errors.Wrapf(err, "cannot delete the orphaned registration of runner %s", name)
 	}
-	p.log.Info("Swept a registration that no record accounts for", "pool", p.key.Name, "runner", name, "id", id)
+	p.log.Info("Deleted an orphaned registration that has no RunnerInstance", "pool", p.key.Name, "runner", name, "id", id)
 	return nil
 }
 
@@ -120,7 +120,7 @@ func (p *reconciliation) isLeft(ctx context.Context, name string) (bool, error) 
 		}
 	}
 	err := p.uncached.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: name}, &forgejov1.RunnerInstance{})
-	return kerrors.IsNotFound(err), errors.Wrapf(client.IgnoreNotFound(err), "cannot look for RunnerInstance %s", name)
+	return kerrors.IsNotFound(err), errors.Wrapf(client.IgnoreNotFound(err), "cannot look up RunnerInstance %s", name)
 }
 
 // sweepNamespace deletes the pool's leftovers in a namespace, and returns how many of the pool's objects it found.
@@ -134,7 +134,7 @@ func (p *reconciliation) sweepNamespace(ctx context.Context, namespace string) (
 			// Skip the kind. Either it is not served, or the provider has no permissions in this namespace and therefore no objects.
 			continue
 		}
-		errs = append(errs, errors.Wrapf(err, "cannot list the kind %s in namespace %s", kind.Kind, namespace))
+		errs = append(errs, errors.Wrapf(err, "cannot list %s objects in namespace %s", kind.Kind, namespace))
 		for n := range l.Items {
 			if l.Items[n].Labels[names.LabelComposite] == string(p.pool.Spec.ForProvider.Identity.UID) {
 				found++
@@ -162,9 +162,9 @@ func (p *reconciliation) sweepObject(ctx context.Context, kind schema.GroupVersi
 	o.SetGroupVersionKind(kind)
 	err = p.client.Delete(ctx, o, client.Preconditions{UID: &o.UID}, client.PropagationPolicy(metav1.DeletePropagationBackground))
 	if client.IgnoreNotFound(err) != nil {
-		return errors.Wrapf(err, "cannot sweep %s %s/%s", kind.Kind, o.Namespace, o.Name)
+		return errors.Wrapf(err, "cannot delete the orphaned %s %s/%s", kind.Kind, o.Namespace, o.Name)
 	}
-	p.log.Info("Swept an object that no record accounts for", "pool", p.key.Name, "runner", name, "kind", kind.Kind)
+	p.log.Info("Deleted an orphaned object that has no RunnerInstance", "pool", p.key.Name, "runner", name, "kind", kind.Kind)
 	return nil
 }
 

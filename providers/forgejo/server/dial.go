@@ -58,7 +58,7 @@ func (d *dialer) mayBePlain(to string) error {
 	if slices.ContainsFunc(d.policy.Allowed, func(p netip.Prefix) bool { return p.Contains(a.Addr().Unmap().WithZone("")) }) {
 		return nil
 	}
-	return problem(steading.ReasonAddressRefused, "%s is not an address where a token may be sent without TLS: set %s to an https:// URL, or ask the operator to add the address to %s of the ClusterProviderConfig",
+	return problem(steading.ReasonAddressRefused, "the token must not be sent to %s without TLS: set %s to an https:// URL, or ask the operator to add the address to %s of the ClusterProviderConfig",
 		a.Addr(), d.policy.Setting, allowedBy)
 }
 
@@ -76,7 +76,7 @@ func (d *dialer) note(err error) {
 	case errors.As(err, &plain):
 		why = plain
 	case errors.As(err, &dns) && dns.IsNotFound:
-		why = problem(steading.ReasonServerUnreachable, "the name %s does not resolve: check %s", dns.Name, d.policy.Setting)
+		why = problem(steading.ReasonServerUnreachable, "the hostname %s does not resolve: check %s", dns.Name, d.policy.Setting)
 	default:
 		d.refusal.Store(nil)
 		return

@@ -20,7 +20,7 @@ var requests = prometheus.NewCounterVec(prometheus.CounterOpts{
 // pollAge describes the metric for the time since the last successful poll. It is computed at scrape time, because it must keep growing
 // when no poll happens.
 var pollAge = prometheus.NewDesc("steading_runners_poll_age_seconds",
-	"Time since the last successful poll, or else since polling began.", []string{"tenant", "pool"}, nil)
+	"Time since the last successful poll, or since polling began if no poll has succeeded.", []string{"tenant", "pool"}, nil)
 
 // Describe implements prometheus.Collector.
 func (s *Servers) Describe(ch chan<- *prometheus.Desc) { ch <- pollAge }

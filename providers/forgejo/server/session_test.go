@@ -211,7 +211,7 @@ func TestAScopeThatIsNotThereIsSaid(t *testing.T) {
 	must(t, w.forgejo.DeleteOwner("acme"))
 	w.clock.Step(30 * time.Second)
 	w.until("the look fails", func() bool { return s.Poll().Outcome == steading.PollFailed })
-	if err := s.Poll().Err; ReasonOf(err) != steading.ReasonScopeGone || !strings.Contains(err.Error(), "organization acme is not there") {
+	if err := s.Poll().Err; ReasonOf(err) != steading.ReasonScopeGone || !strings.Contains(err.Error(), "organization acme does not exist") {
 		t.Errorf("the reason is %s: %v", ReasonOf(err), err)
 	}
 }

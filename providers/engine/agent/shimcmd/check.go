@@ -54,7 +54,7 @@ func (c Check) execute(ctx context.Context) error {
 	case err == nil:
 		return nil
 	case ctx.Err() != nil:
-		return fmt.Errorf("the command does not end within %s", CheckTimeout)
+		return fmt.Errorf("the command does not finish within %s", CheckTimeout)
 	case exited:
 		return fmt.Errorf("the command exits with code %d", exit.ExitCode())
 	default:
@@ -65,11 +65,11 @@ func (c Check) execute(ctx context.Context) error {
 func (c Check) get(ctx context.Context, address string) error {
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+address+c.Path, nil)
 	if err != nil {
-		return fmt.Errorf("%s is not the path of a URL", c.Path)
+		return fmt.Errorf("%s is not a valid URL path", c.Path)
 	}
 	resp, err := (&http.Transport{DisableKeepAlives: true}).RoundTrip(req) // RoundTrip uses no proxy and follows no redirect.
 	if err != nil {
-		return fmt.Errorf("port %d does not answer GET %s from outside the container", c.Port, c.Path)
+		return fmt.Errorf("port %d does not respond to GET %s from outside the container", c.Port, c.Path)
 	}
 	defer resp.Body.Close() //nolint:errcheck // Only the status counts.
 	if resp.StatusCode < http.StatusOK || resp.StatusCode >= http.StatusBadRequest {
@@ -83,7 +83,7 @@ func (c Check) get(ctx context.Context, address string) error {
 func outerAddress() (string, error) {
 	all, err := net.InterfaceAddrs()
 	if err != nil {
-		return "", fmt.Errorf("cannot list the container's addresses: %w", err)
+		return "", fmt.Errorf("cannot list the container's IP addresses: %w", err)
 	}
 	for _, a := range all {
 		if n, ok := a.(*net.IPNet); ok && n.IP.To4() != nil && !n.IP.IsLoopback() {

@@ -36,7 +36,7 @@ type InspectResult struct {
 func inspect(ctx context.Context, question string, out io.Writer) (err error) {
 	var q InspectRequest
 	if err := json.Unmarshal([]byte(question), &q); err != nil {
-		return fmt.Errorf("cannot read the question: %w", err)
+		return fmt.Errorf("cannot parse the inspect request: %w", err)
 	}
 	f := InspectResult{SettingUp: setup.Pending("/proc")}
 	if f.SettingUp {

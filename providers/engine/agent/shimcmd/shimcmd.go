@@ -73,7 +73,7 @@ func run(ctx context.Context, args []string) (int, error) {
 	case len(args) == 1 && args[0] == "sshd":
 		return 0, session.ServeSSH(ctx)
 	}
-	return 0, errors.New("the agent has no such command; it is for Steading's own use")
+	return 0, errors.New("the agent has no such command; this binary is only for Steading's internal use")
 }
 
 func stop(ctx context.Context, seconds string) error {

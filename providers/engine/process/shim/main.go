@@ -41,7 +41,7 @@ func run(args []string) error {
 		return host.Serve(store.Root(args[1]))
 	}
 	if len(args) != 3 || args[0] != "supervise" && args[0] != "init" {
-		return errors.New("this program belongs to Steading's provider-engine, which starts it")
+		return errors.New("this binary is started by Steading's provider-engine and is not meant to be run directly")
 	}
 	w, err := store.Root(args[1]).Workload(args[2])
 	if err != nil {

@@ -42,7 +42,7 @@ func check(w *store.Workload, files ...engine.File) error {
 		return err
 	}
 	if w.Image = *image; len(w.Main().Args) == 0 {
-		return invalid("the image names no command: give one")
+		return invalid("the image names no command: specify a command")
 	}
 	return nil
 }
@@ -51,7 +51,7 @@ func check(w *store.Workload, files ...engine.File) error {
 // under the current root, with empty volumes.
 func checkRoot(w *store.Workload) error {
 	if !store.Exists(w.Path("")) && (w.Active() || store.Exists(w.MetaCopy())) {
-		return fmt.Errorf("%w: the workload has its files below another root than %s: set spec.process.root of the provider config back", engine.ErrConflict, w.Root)
+		return fmt.Errorf("%w: the workload was created under a root directory other than %s: revert spec.process.root of the provider config", engine.ErrConflict, w.Root)
 	}
 	return nil
 }
@@ -60,7 +60,7 @@ func checkSpec(w *store.Workload) error {
 	spec := w.Spec
 	switch {
 	case !w.OwnNetwork() && len(spec.Publish) > 0:
-		return invalid("a workload that is raw or in the host's network listens there by itself: remove publish")
+		return invalid("a workload that is raw or uses the host network listens directly on the host's ports: remove publish")
 	case spec.Raw && spec.ShmSize != 0:
 		return invalid("a raw workload uses the host's /dev/shm: remove shmSize")
 	case spec.Raw && len(spec.DNS) > 0:
@@ -68,22 +68,22 @@ func checkSpec(w *store.Workload) error {
 	}
 	for port, at := range spec.Publish {
 		if !at.IsValid() || at.Port() == 0 {
-			return invalid("port %d needs an address and a port on the node", port)
+			return invalid("port %d needs an IP address and a port on the node", port)
 		}
 	}
 	for name, value := range spec.Env {
 		if name == "" || strings.ContainsAny(name, "=\x00") || strings.Contains(value, "\x00") {
-			return invalid("variable %q needs a name without =, and must hold no zero byte", name)
+			return invalid("variable %q must have a name without = and must not contain a NUL byte", name)
 		}
 	}
 	for name := range spec.Volumes {
 		if !volumeName.MatchString(name) {
-			return invalid("%q is not the name of a volume", name)
+			return invalid("%q is not a valid volume name", name)
 		}
 	}
 	for _, b := range binds(w) {
 		if !path.IsAbs(b.Source) || !path.IsAbs(b.Target) || reservedPath.MatchString(path.Clean(b.Target)) {
-			return invalid("cannot mount at %q: give absolute paths, and a target outside /dev, /proc and /sys", b.Target)
+			return invalid("cannot mount at %q: use absolute paths, and a target outside /dev, /proc and /sys", b.Target)
 		}
 	}
 	_, err := sandbox.Capabilities(spec)
@@ -92,21 +92,21 @@ func checkSpec(w *store.Workload) error {
 
 func checkFile(w *store.Workload, f engine.File) error {
 	if _, ok := w.NetworkFiles()[path.Join("/", f.Path)]; ok {
-		return invalid("the node writes %s itself: choose another path", f.Path)
+		return invalid("the file %s is managed by the node: choose another path", f.Path)
 	}
 	return nil
 }
 
 func checkLimits(l engine.Limits) error {
 	if l.MilliCPU < 0 || l.Memory < 0 || l.Tasks < 0 || l.CPUWeight < 0 || l.MemoryReservation < 0 {
-		return invalid("a limit is negative")
+		return invalid("resource limits must not be negative")
 	}
 	if !isNumberList(l.CPUSet) || !isNumberList(l.MemoryNodes) {
-		return invalid("write CPUs and memory nodes as in 0-2,5")
+		return invalid("CPUs and memory nodes must be lists such as 0-2,5")
 	}
 	for device := range l.IO { // Check here, because systemd would only log a missing device.
 		if file, err := os.Stat(device); err != nil || file.Mode().Type() != fs.ModeDevice {
-			return invalid("the machine has no disk %s: lsblk --nodeps --paths lists its disks", device)
+			return invalid("the machine has no disk %s: list its disks with lsblk --nodeps --paths", device)
 		}
 	}
 	return nil

@@ -22,7 +22,7 @@ func create(ctx context.Context, w *store.Workload) error {
 	}
 	defer unlock()
 	if store.Exists(w.Record()) {
-		return fmt.Errorf("the workload exists: %w", engine.ErrConflict)
+		return fmt.Errorf("the workload already exists: %w", engine.ErrConflict)
 	}
 	if err := checkRoot(w); err != nil {
 		return err
@@ -109,7 +109,7 @@ func remove(ctx context.Context, root store.Root, id string, o engine.RemoveOpti
 
 func removeUnits(ctx context.Context, w *store.Workload, force bool) error {
 	if !force {
-		if err := require(w, "the workload runs", engine.Stopped); err != nil {
+		if err := require(w, "the workload is running", engine.Stopped); err != nil {
 			return err
 		}
 	}

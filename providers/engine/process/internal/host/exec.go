@@ -16,7 +16,7 @@ import (
 func dialSupervisor(ctx context.Context, w *store.Workload, r wire.Request) (*wire.Stream, error) {
 	conn, err := (&net.Dialer{}).DialContext(ctx, "unix", w.Socket())
 	if err != nil {
-		return nil, fmt.Errorf("the workload does not run: %w", engine.ErrConflict)
+		return nil, fmt.Errorf("the workload is not running: %w", engine.ErrConflict)
 	}
 	context.AfterFunc(ctx, func() { _ = conn.Close() })
 	supervisor := &wire.Stream{In: conn, Out: conn}
@@ -25,9 +25,9 @@ func dialSupervisor(ctx context.Context, w *store.Workload, r wire.Request) (*wi
 
 func execute(ctx context.Context, w *store.Workload, r wire.Request, caller *wire.Stream) (int, error) {
 	if len(r.Command.Args) == 0 {
-		return 0, invalid("there is no command")
+		return 0, invalid("the command is empty")
 	}
-	if err := require(w, "the workload does not run", engine.Running); err != nil {
+	if err := require(w, "the workload is not running", engine.Running); err != nil {
 		return 0, err
 	}
 	return relay(ctx, w, r, caller)

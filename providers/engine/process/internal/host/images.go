@@ -72,7 +72,7 @@ func syncFilesystem(folder string) error {
 // secrets.
 func commit(ctx context.Context, w *store.Workload, names []string) error {
 	if w.Spec.Raw {
-		return fmt.Errorf("%w: an image of a raw workload", engine.ErrNotImplemented)
+		return fmt.Errorf("%w: creating an image from a raw workload", engine.ErrNotImplemented)
 	}
 	if err := mount(w); err != nil {
 		return err

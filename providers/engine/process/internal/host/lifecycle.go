@@ -40,7 +40,7 @@ func start(ctx context.Context, w *store.Workload) error {
 		case status.Failure != nil:
 			return true, status.Failure
 		case !active && status.StartedAt.Equal(o.StartedAt):
-			return true, fmt.Errorf("the unit ended before the command began: see journalctl -u %s on the node", w.Unit())
+			return true, fmt.Errorf("the systemd unit exited before the command started: see journalctl -u %s on the node", w.Unit())
 		default:
 			return !active || status.Phase != store.Starting, err
 		}
@@ -71,7 +71,7 @@ func setRestart(w *store.Workload, restart bool) error {
 // suspend freezes a workload by writing to the cgroup freezer directly. It avoids systemctl freeze, after which some versions of systemd
 // cannot stop or restart the unit (systemd issue 37569).
 func suspend(ctx context.Context, w *store.Workload) error {
-	if err := require(w, "the workload does not run", engine.Running, engine.Suspended); err != nil {
+	if err := require(w, "the workload is not running", engine.Running, engine.Suspended); err != nil {
 		return err
 	}
 	defer w.Announce()
@@ -85,7 +85,7 @@ func suspend(ctx context.Context, w *store.Workload) error {
 }
 
 func resume(w *store.Workload) error {
-	if err := require(w, "the workload does not run", engine.Running, engine.Suspended); err != nil {
+	if err := require(w, "the workload is not running", engine.Running, engine.Suspended); err != nil {
 		return err
 	}
 	return thaw(w)

@@ -42,7 +42,7 @@ func logs(ctx context.Context, w *store.Workload, o engine.LogOptions, stream *w
 }
 
 func attach(ctx context.Context, w *store.Workload, stream *wire.Stream) error {
-	if err := require(w, "the workload does not run", engine.Running); err != nil {
+	if err := require(w, "the workload is not running", engine.Running); err != nil {
 		return err
 	}
 	now := time.Now()

@@ -44,7 +44,7 @@ func preflight(ctx context.Context, root store.Root, systemd int) (missing []str
 			missing = append(missing, fmt.Sprintf(format, args...))
 		}
 	}
-	need(systemd >= oldestSystemd, "systemd %d or later as its init", oldestSystemd)
+	need(systemd >= oldestSystemd, "systemd %d or later as its init system", oldestSystemd)
 	controllers, err := os.ReadFile("/sys/fs/cgroup/cgroup.controllers")
 	need(err == nil, "cgroup v2 (boot with systemd.unified_cgroup_hierarchy=1)")
 	for _, name := range []string{"cpu", "cpuset", "memory", "pids"} {
@@ -54,9 +54,9 @@ func preflight(ctx context.Context, root store.Root, systemd int) (missing []str
 	need(err == nil, "the package slirp4netns")
 	need(store.Exists("/dev/net/tun"), "/dev/net/tun (modprobe tun)")
 	enforcing, _ := os.ReadFile("/sys/fs/selinux/enforce")
-	need(string(enforcing) != "1", "SELinux in permissive mode, since workloads' files have no labels")
+	need(string(enforcing) != "1", "SELinux in permissive mode, since workloads' files have no SELinux labels")
 	err = tryOverlay(ctx, root)
-	need(err == nil, "Linux 5.2 or later, and a filesystem at %s that overlays can use (%v)", root, err)
+	need(err == nil, "Linux 5.2 or later, and a filesystem at %s that supports overlay mounts (%v)", root, err)
 	return missing
 }
 

@@ -23,7 +23,7 @@ func watch(ctx context.Context, root store.Root, stream *wire.Stream) error {
 	}
 	defer watcher.Close() //nolint:errcheck // It was only read.
 	if err := errors.Join(watcher.Add(store.RuntimeFolder), watcher.Add(store.UnitFolder), watcher.Add(store.MetaFolder)); err != nil {
-		return fmt.Errorf("cannot watch the units: %w", err)
+		return fmt.Errorf("cannot watch the systemd units: %w", err)
 	}
 	all, err := root.Workloads()
 	if err != nil {
@@ -38,7 +38,7 @@ func watch(ctx context.Context, root store.Root, stream *wire.Stream) error {
 		case <-ctx.Done():
 			return ctx.Err()
 		case err := <-watcher.Errors:
-			return fmt.Errorf("changes were lost: %w", err)
+			return fmt.Errorf("the watch missed events: %w", err)
 		case event := <-watcher.Events:
 			id := strings.TrimPrefix(strings.TrimSuffix(filepath.Base(event.Name), filepath.Ext(event.Name)), "eru-")
 			ref, ours := known[id]

@@ -72,7 +72,7 @@ func Attach(source *os.File, target string, readOnly bool) error {
 func makeMountPoint(source *os.File, target string) error {
 	if existing, err := os.Stat(target); err == nil {
 		if root, err := os.Stat("/"); err != nil || os.SameFile(root, existing) {
-			return errors.Join(errors.New("it is the root"), err)
+			return errors.Join(errors.New("the target is the root directory"), err)
 		}
 		return nil
 	}

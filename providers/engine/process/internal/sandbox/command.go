@@ -21,7 +21,7 @@ import (
 // Command resolves a command's binary and user. It must be called inside the sandbox.
 func Command(c wire.Command) (*exec.Cmd, error) {
 	if len(c.Args) == 0 {
-		return nil, fmt.Errorf("%w: there is no command", engine.ErrInvalid)
+		return nil, fmt.Errorf("%w: the command is empty", engine.ErrInvalid)
 	}
 	user, home, err := lookUpUser(c.User, readTable("/etc/passwd"), readTable("/etc/group"))
 	if err != nil {

@@ -63,7 +63,7 @@ func enterRoot(w *store.Workload) (err error) {
 		}
 	}
 	if err := pivot(w.Merged()); err != nil {
-		return fmt.Errorf("cannot change the root: %w", err)
+		return fmt.Errorf("cannot change the root directory: %w", err)
 	}
 	for target, file := range files {
 		err = errors.Join(err, rootfs.Attach(file, target, false), file.Close())
@@ -88,7 +88,7 @@ func mount(source, target string, flags uintptr, options string) error {
 		return err
 	}
 	if info, err := os.Lstat(target); err != nil || !info.IsDir() {
-		return fmt.Errorf("%s has to be a folder", target)
+		return fmt.Errorf("%s must be a directory", target)
 	}
 	if err := unix.Mount(source, target, source, flags, options); err != nil {
 		return fmt.Errorf("cannot mount %s: %w", target, err)

@@ -29,7 +29,7 @@ func lookUpUser(spec, passwd, group string) (_ *syscall.Credential, home string,
 	c.Uid, userOK = number(uid)
 	c.Gid, groupOK = number(cmp.Or(gid, "0"))
 	if !userOK || !groupOK {
-		return nil, "", fmt.Errorf("%w: the image has no user or group %q: give a number", engine.ErrInvalid, spec)
+		return nil, "", fmt.Errorf("%w: the image has no user or group %q: use a numeric ID", engine.ErrInvalid, spec)
 	}
 	c.Groups = append(c.Groups, c.Gid)
 	return c, cmp.Or(home, "/"), nil

@@ -50,6 +50,6 @@ func (s *supervisor) handle(conn net.Conn) {
 			stream.Finish(s.waitExec(r.Command.ID))
 		}
 	default:
-		stream.Finish(nil, fmt.Errorf("%w before the workload is stopped and started: %s", engine.ErrNotImplemented, r.Op))
+		stream.Finish(nil, fmt.Errorf("%w until the workload is stopped and started again: %s", engine.ErrNotImplemented, r.Op))
 	}
 }

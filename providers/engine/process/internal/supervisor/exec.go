@@ -25,13 +25,13 @@ type execution struct {
 // exec runs a command. If the caller disconnects, the command keeps running with its input closed and its output discarded.
 func (s *supervisor) exec(c wire.Command, stream *wire.Stream) (int, error) {
 	if !s.running() {
-		return 0, fmt.Errorf("the workload does not run: %w", engine.ErrConflict)
+		return 0, fmt.Errorf("the workload is not running: %w", engine.ErrConflict)
 	}
 	e := &execution{done: make(chan struct{}), code: cannotExecute}
 	defer close(e.done)
 	if c.ID != "" {
 		if _, known := s.execs.LoadOrStore(c.ID, e); known {
-			return 0, fmt.Errorf("the command was started before: %w", engine.ErrConflict)
+			return 0, fmt.Errorf("the command was already started: %w", engine.ErrConflict)
 		}
 		defer time.AfterFunc(keepResults, func() { s.execs.Delete(c.ID) })
 	}

@@ -45,7 +45,7 @@ func (s *supervisor) connectNetwork(ctx context.Context) error {
 		return fmt.Errorf("slirp4netns cannot connect the workload's network: see journalctl -u %s on the node", s.workload.Unit())
 	}
 	go func() {
-		log.Printf("slirp4netns exited with code %d, which ends the workload", exitCode(cmd))
+		log.Printf("slirp4netns exited with code %d, which terminates the workload", exitCode(cmd))
 		_ = main.Kill()
 	}()
 	return s.blockHostAddresses()

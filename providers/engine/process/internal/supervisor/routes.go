@@ -20,7 +20,7 @@ func (s *supervisor) blockHostAddresses() error {
 		for _, address := range addresses {
 			if a, ok := address.(*net.IPNet); ok && a.IP.To4() != nil && !a.IP.IsLoopback() {
 				if err := prohibit([4]byte(a.IP.To4())); err != nil {
-					return fmt.Errorf("cannot close the route to %s: %w", a.IP, err)
+					return fmt.Errorf("cannot block the route to %s: %w", a.IP, err)
 				}
 			}
 		}
