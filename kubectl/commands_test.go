@@ -39,7 +39,7 @@ func TestMistakesSayWhatToDo(t *testing.T) {
 		"start":                       "See 'kubectl steading start --help'",
 		"why":                         "name an environment, or run this in a folder",
 		"stop pool/linux":             "is for environments",
-		"stop acme/web -n tenant-b":   "leave -n out",
+		"stop acme/web -n tenant-b":   "omit -n",
 		"plan -f " + os.DevNull:       "give exactly one",
 		"create acme/shop":            "--image or --version",
 		create + "--memory 4GB":       "512Mi or 4Gi",

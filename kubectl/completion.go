@@ -28,10 +28,10 @@ func completionCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "completion kubectl|bash|zsh|fish|powershell",
 		Short: "Set up shell completion",
-		Example: `  # Let kubectl's own completion cover this plugin: writes ` + completer + ` beside it
+		Example: `  # Enable kubectl's completion for this plugin, by writing ` + completer + ` next to the plugin
   kubectl steading completion kubectl
 
-  # Complete kubectl-steading where you call it directly
+  # Enable completion for running kubectl-steading directly
   source <(kubectl steading completion bash)`,
 		ValidArgs: []string{"kubectl", "bash", "zsh", "fish", "powershell"},
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -52,7 +52,7 @@ func completionCommand() *cobra.Command {
 			}
 		},
 	}
-	cmd.Flags().StringVar(&dir, "dir", "", "Folder on your PATH for "+completer+" (default: the plugin's)")
+	cmd.Flags().StringVar(&dir, "dir", "", "Directory on your PATH for "+completer+" (default: the plugin's directory)")
 	return cmd
 }
 
@@ -60,13 +60,13 @@ func writeCompleter(cmd *cobra.Command, dir string) error {
 	if dir == "" {
 		plugin, err := exec.LookPath(cmd.Root().Name())
 		if err != nil {
-			return errors.New("kubectl-steading is not on your PATH: add its folder")
+			return errors.New("kubectl-steading is not on your PATH: add its directory to PATH")
 		}
 		dir = filepath.Dir(plugin)
 	}
 	file := filepath.Join(dir, completer)
 	if err := os.WriteFile(file, []byte(completerScript), 0o755); err != nil { //nolint:gosec // kubectl executes it.
-		return fmt.Errorf("%w: choose another folder on your PATH with --dir", err)
+		return fmt.Errorf("%w: choose another directory on your PATH with --dir", err)
 	}
 	terminal.Say(cmd.OutOrStdout(), "wrote "+file)
 	return nil

@@ -45,5 +45,5 @@ func roleAdvice(message string) string {
 	if !ok {
 		return ""
 	}
-	return fmt.Sprintf("\nYou have no role in the tenant %s that allows this. Ask one of its owners to do it, or an operator for another role.", tenant)
+	return fmt.Sprintf("\nYou have no role in the tenant %s that allows this. Ask one of its owners to do it, or ask an operator for another role.", tenant)
 }

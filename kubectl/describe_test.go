@@ -15,7 +15,7 @@ import (
 func TestARefusalEndsWithWhatToDo(t *testing.T) {
 	const rbac = `User "vic" cannot patch resource "environments" in API group "steading.dev" in the namespace `
 	for name, tc := range map[string]struct{ cause, ending string }{
-		"RoleInATenant": {rbac + `"tenant-acme"`, "tenant acme that allows this. Ask one of its owners to do it, or an operator for another role."},
+		"RoleInATenant": {rbac + `"tenant-acme"`, "tenant acme that allows this. Ask one of its owners to do it, or ask an operator for another role."},
 		"RoleElsewhere": {rbac + `"default"`, `in the namespace "default"`},
 		"Policy":        {"ValidatingAdmissionPolicy 'a' with binding 'b' denied request: ask ann", "is forbidden: ask ann"},
 	} {

@@ -47,7 +47,7 @@ func Command(pluginVersion string) *cobra.Command {
 	root := &cobra.Command{
 		Use:   "kubectl-steading",
 		Short: "Run development and preview environments on Steading, with your own kubeconfig.",
-		Example: `  # See everything that is yours, then one environment
+		Example: `  # Show the status of all your resources, then of one environment
   kubectl steading status
   kubectl steading status globex/web`,
 		Annotations:   map[string]string{cobra.CommandDisplayNameAnnotation: "kubectl steading"},

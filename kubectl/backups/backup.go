@@ -26,21 +26,21 @@ func backupCommand(c *client.Client) *cobra.Command {
 	o := &backup{caller: c}
 	cmd := &cobra.Command{
 		Use:   "backup [[TENANT/]NAME]",
-		Short: "Make an encrypted, incremental backup of an environment",
-		Example: `  # Back it up, and wait until the backup is verified
+		Short: "Create an encrypted, incremental backup of an environment",
+		Example: `  # Back up an environment, and wait until the backup is verified
   kubectl steading backup web
 
-  # With a name, for two weeks
+  # Name the backup, and keep it for two weeks
   kubectl steading backup web --name before-upgrade --keep-for 14d
 
-  # So that not even the platform can open it
+  # Encrypt with a passphrase, so that the platform cannot decrypt the backup
   kubectl steading backup web --passphrase`,
 		Args: oneName, ValidArgsFunction: cmdline.CompleteEnvironment(c), RunE: o.run,
 	}
-	cmd.Flags().StringVar(&o.name, "name", "", "Name of the backup (default: the environment's, with the time in UTC)")
-	cmd.Flags().StringVar(&o.keepFor, "keep-for", "", "Delete the backup after this long, such as 14d (default: it stays)")
-	cmd.Flags().BoolVar(&o.wait, "wait", true, "Print progress until it is done")
-	cmd.Flags().DurationVar(&o.timeout, "timeout", 0, "How long to wait; the backup goes on after that (default: no limit)")
+	cmd.Flags().StringVar(&o.name, "name", "", "Name of the backup (default: the environment's name and the time in UTC)")
+	cmd.Flags().StringVar(&o.keepFor, "keep-for", "", "Delete the backup after this long, such as 14d (default: never)")
+	cmd.Flags().BoolVar(&o.wait, "wait", true, "Print progress until the backup is complete")
+	cmd.Flags().DurationVar(&o.timeout, "timeout", 0, "How long to wait; the backup continues after a timeout (default: no limit)")
 	o.lock.flags(cmd, "passphrase-file")
 	return project.InFolder(c, cmd)
 }
@@ -48,7 +48,7 @@ func backupCommand(c *client.Client) *cobra.Command {
 func (o *backup) run(cmd *cobra.Command, args []string) error {
 	ctx, stderr := cmd.Context(), cmd.ErrOrStderr()
 	if o.keepFor != "" && steading.Period(o.keepFor).Duration() == 0 {
-		return usageError(cmd, "--keep-for takes one number and one of s, m, h, d, such as 14d")
+		return usageError(cmd, "--keep-for takes one number and a unit (s, m, h or d), such as 14d")
 	}
 	e, err := o.caller.Environment(ctx, args[0])
 	if err != nil {
@@ -63,7 +63,7 @@ func (o *backup) run(cmd *cobra.Command, args []string) error {
 		return err
 	}
 	if !o.wait {
-		terminal.Sayf(cmd.OutOrStdout(), "Backup %s has begun", ref.Name)
+		terminal.Sayf(cmd.OutOrStdout(), "Backup %s has started", ref.Name)
 		return nil
 	}
 	ctx, cancel := client.WithTimeout(ctx, o.timeout)

@@ -22,7 +22,7 @@ func Commands(c *client.Client) []*cobra.Command {
 
 // FromFlag adds the flag --from, whose shell completion lists the backups of the environment in the command's first argument.
 func FromFlag(cmd *cobra.Command, c *client.Client, export *string, otherwise string) {
-	cmd.Flags().StringVar(export, "from", "", "The backup to use, as kubectl steading backups names it (default: "+otherwise+")")
+	cmd.Flags().StringVar(export, "from", "", "The backup to use, as listed by kubectl steading backups (default: "+otherwise+")")
 	utilruntime.Must(cmd.RegisterFlagCompletionFunc("from", func(cmd *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
 		var offers []string
 		all, _ := listFor(cmd.Context(), c, args) // Shell completion cannot show errors.
@@ -41,7 +41,7 @@ type selection struct{ backupv1.Selection }
 func (s *selection) flags(cmd *cobra.Command, component, path string) {
 	cmd.Flags().StringVar(&s.Component, "component", "", component)
 	cmd.Flags().StringVar(&s.Path, "path", "", path)
-	cmd.Flags().StringVar(&s.Volume, "volume", "", "The volume that has the path, if the component has several")
+	cmd.Flags().StringVar(&s.Volume, "volume", "", "The volume that contains the path, if the component has several")
 }
 
 // check rejects empty flag values, so that a script with an unset variable does not restore everything. It also rejects the flags in

@@ -16,10 +16,10 @@ type Consent struct {
 
 // Flags adds a flag to cmd for each option of c.
 func (c *Consent) Flags(cmd *cobra.Command) {
-	cmd.Flags().BoolVar(&c.SkipVersionCheck, "skip-version-check", false, "Restore data also under an older chart or image than the one that wrote it")
+	cmd.Flags().BoolVar(&c.SkipVersionCheck, "skip-version-check", false, "Restore data even if the chart or image is older than the version that wrote the data")
 	cmd.Flags().BoolVar(&c.ExternalBuckets, "restore-external-buckets", false, "Also replace the objects of buckets outside the environment, within their prefixes")
-	cmd.Flags().BoolVar(&c.PersonalSecrets, "restore-personal-secrets", false, "Also bring back the deleted personal Secrets of other people that the claim names")
-	cmd.Flags().BoolVar(&c.SkipSafetyCopy, "skip-safety-copy", false, "Replace data without saving it first, as when the bucket is full; this cannot be undone")
+	cmd.Flags().BoolVar(&c.PersonalSecrets, "restore-personal-secrets", false, "Also restore other users' deleted personal Secrets that the claim references")
+	cmd.Flags().BoolVar(&c.SkipSafetyCopy, "skip-safety-copy", false, "Replace data without backing it up first, for example if the bucket is full; this cannot be undone")
 }
 
 // Apply returns a copy of from with the options of c set.

@@ -40,13 +40,13 @@ func downloadCommand(c *client.Client) *cobra.Command {
 		Short: "Download a backup as one file that you can open with age and tar",
 		Long: `Download a backup as one file that you can open with age and tar.
 
-The file is encrypted to your key or passphrase alone. It has the environment's Secrets, also those that charts generated.
-If the environment is shared with you only for copies, the Secrets that its claim names are left out.
-It comes straight from the platform's bucket, which this machine has to reach.`,
-		Example: `  # The newest backup, for a passphrase
+Only your key or passphrase can decrypt the file. It contains the environment's Secrets, including Secrets that charts generated.
+If the environment is shared with you only for copying, the Secrets that its claim references are omitted.
+The file is downloaded directly from the platform's bucket, which must be reachable from this computer.`,
+		Example: `  # Download the newest backup, encrypted with a passphrase
   kubectl steading download web --passphrase
 
-  # Another one, for your age key
+  # Download a specific backup, encrypted to your age key
   kubectl steading download web --from before-upgrade --recipient age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p`,
 		Args: oneName, ValidArgsFunction: cmdline.CompleteEnvironment(c), RunE: o.run,
 	}
@@ -72,17 +72,17 @@ func (o *download) run(cmd *cobra.Command, args []string) error {
 	}
 	spec.Encryption = cmp.Or(spec.Encryption, b.Status.Encryption)
 	if spec.Encryption == nil {
-		return usageError(cmd, "say who can open the file, with --passphrase, --new-passphrase-file or --recipient")
+		return usageError(cmd, "specify who can open the file: pass --passphrase, --new-passphrase-file or --recipient")
 	}
 	name := cmp.Or(o.file, b.Export+".tar")
 	file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600) //nolint:gosec // The user names it.
 	if err != nil {
-		return fmt.Errorf("%w; choose another with --file", err)
+		return fmt.Errorf("%w; choose another file with --file", err)
 	}
 	var saved answer.Answer
 	err = requestBundle(cmd, o.caller, e, b, &o.key, spec, func(a answer.Answer) error {
 		if saved = a; a.Download == nil {
-			return errors.New("the platform's answer has no file")
+			return errors.New("the platform's response contains no file")
 		}
 		return fetch(cmd.Context(), *a.Download, file, cmd.ErrOrStderr())
 	})
@@ -91,13 +91,13 @@ func (o *download) run(cmd *cobra.Command, args []string) error {
 	}
 	terminal.Sayf(cmd.OutOrStdout(), "%s has %s: %s", name, client.DescribeBackup(saved.Export, saved.AsOf), terminal.Bytes(saved.Download.Size))
 	if saved.Download.SecretsWithheld {
-		terminal.Say(cmd.ErrOrStderr(), "The file does not have the Secrets that the claim names, because the environment is shared with you only for copies.")
+		terminal.Say(cmd.ErrOrStderr(), "The file does not have the Secrets that the claim references, because the environment is shared with you only for copying.")
 	}
 	identity := "YOUR-KEY"
 	if spec.Encryption.LockedIdentity != "" {
 		identity = "identity.locked"
 	}
-	terminal.Sayf(cmd.ErrOrStderr(), "Unpack it with tar. Then, for the home, after its _base if there is one:")
+	terminal.Sayf(cmd.ErrOrStderr(), "Unpack the file with tar. Then extract the home volume with this command (if there is a _base archive, extract that archive first):")
 	terminal.Sayf(cmd.ErrOrStderr(), "  mkdir home && age -d -i %s volumes/devops_home.tar.gz.age | tar -xzG -C home", identity)
 	return nil
 }
@@ -121,9 +121,9 @@ func fetch(ctx context.Context, d answer.Download, file io.Writer, out io.Writer
 	case ctx.Err() != nil:
 		return ctx.Err()
 	case got.n < d.Size:
-		return fmt.Errorf("cannot fetch the file from the platform's bucket, which this machine has to reach: %w", cmp.Or(err, io.ErrUnexpectedEOF))
+		return fmt.Errorf("cannot download the file from the platform's bucket, which must be reachable from this computer: %w", cmp.Or(err, io.ErrUnexpectedEOF))
 	case hex.EncodeToString(digest.Sum(nil)) != d.SHA256:
-		return errors.New("the file that arrived differs from the one that the platform wrote: try again")
+		return errors.New("the downloaded file differs from the file that the platform wrote: try again")
 	default:
 		return nil
 	}
@@ -144,7 +144,7 @@ func transportFor(d answer.Download) *http.Transport {
 func get(ctx context.Context, bucket *http.Client, address string, offset int64, to io.Writer) error {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address, nil)
 	if err != nil {
-		return errors.New("the platform's answer has no valid URL")
+		return errors.New("the platform's response contains no valid URL")
 	}
 	request.Header.Set("Range", fmt.Sprintf("bytes=%d-", offset))
 	response, err := bucket.Do(request)

@@ -38,9 +38,9 @@ type encryptionFlags struct {
 }
 
 func (l *encryptionFlags) flags(cmd *cobra.Command, fileFlag string) {
-	cmd.Flags().StringArrayVarP(&l.recipients, "recipient", "r", nil, "Encrypt to this age public key, and not to the platform's; can be repeated")
-	cmd.Flags().BoolVarP(&l.ask, "passphrase", "p", false, "Ask for a passphrase, and encrypt to that and not to the platform's key")
-	cmd.Flags().StringVar(&l.passphraseFile, fileFlag, "", "Like --passphrase, from the first line of this file; - is standard input")
+	cmd.Flags().StringArrayVarP(&l.recipients, "recipient", "r", nil, "Encrypt to this age public key instead of the platform's key (repeatable)")
+	cmd.Flags().BoolVarP(&l.ask, "passphrase", "p", false, "Prompt for a passphrase, and encrypt with it instead of the platform's key")
+	cmd.Flags().StringVar(&l.passphraseFile, fileFlag, "", "Like --passphrase, but read the passphrase from the first line of this file; - is standard input")
 }
 
 // encryption returns the encryption that the flags request, or nil if they request none.
@@ -48,7 +48,7 @@ func (l *encryptionFlags) encryption(cmd *cobra.Command) (*backupv1.Encryption, 
 	for i, text := range l.recipients {
 		// The error omits the value, because users paste private keys by mistake.
 		if parsed, err := age.ParseRecipients(strings.NewReader(text)); err != nil || len(parsed) != 1 {
-			return nil, fmt.Errorf("--recipient %d is no public key of age: age-keygen -y prints one, which begins with age1", i+1)
+			return nil, fmt.Errorf("--recipient %d is not an age public key: run age-keygen -y to print your public key, which begins with age1", i+1)
 		}
 	}
 	if !l.ask && l.passphraseFile == "" {
@@ -57,7 +57,7 @@ func (l *encryptionFlags) encryption(cmd *cobra.Command) (*backupv1.Encryption, 
 		}
 		return &backupv1.Encryption{Recipients: l.recipients}, nil
 	}
-	secret, err := passphrase(cmdline.Streams(cmd), l.passphraseFile, "New passphrase: ", "Once more: ")
+	secret, err := passphrase(cmdline.Streams(cmd), l.passphraseFile, "New passphrase: ", "Confirm passphrase: ")
 	if err != nil {
 		return nil, err
 	}
@@ -99,7 +99,7 @@ func unlock(locked, passphrase string) ([]byte, error) {
 		return nil, errors.New("the passphrase is wrong")
 	}
 	if err != nil {
-		return nil, fmt.Errorf("cannot read the backup's locked key: %w", err)
+		return nil, fmt.Errorf("cannot read the backup's passphrase-protected key: %w", err)
 	}
 	return io.ReadAll(plain)
 }
@@ -115,7 +115,7 @@ func passphrase(streams terminal.Streams, file string, prompts ...string) (secre
 		return secret, err
 	}
 	if !terminal.Is(streams.In) {
-		return "", terminal.UsageError("there is no terminal to ask for a passphrase on: give it in a file")
+		return "", terminal.UsageError("there is no terminal to prompt for a passphrase: provide the passphrase in a file")
 	}
 	for i, prompt := range prompts {
 		_, _ = fmt.Fprint(streams.Err, prompt)
@@ -151,8 +151,8 @@ type Key struct{ identityFile, passphraseFile string }
 
 // Flags adds --identity and --passphrase-file.
 func (k *Key) Flags(cmd *cobra.Command) {
-	cmd.Flags().StringVarP(&k.identityFile, "identity", "i", "", "File with the age private key of a backup that needs one")
-	cmd.Flags().StringVar(&k.passphraseFile, "passphrase-file", "", "File with the passphrase of a backup that needs one (default: ask)")
+	cmd.Flags().StringVarP(&k.identityFile, "identity", "i", "", "File with the age private key that decrypts the backup")
+	cmd.Flags().StringVar(&k.passphraseFile, "passphrase-file", "", "File with the passphrase that decrypts the backup (default: prompt if needed)")
 }
 
 // identity returns the private key that a backup needs, or nil.
@@ -161,13 +161,13 @@ func (k *Key) identity(streams terminal.Streams, b client.Backup) ([]byte, error
 	case k.identityFile != "" && (b.NeedsKey || unlisted):
 		text, err := readKeyFile(streams, k.identityFile)
 		if _, invalid := age.ParseIdentities(bytes.NewReader(text)); err == nil && invalid != nil {
-			err = fmt.Errorf("%s has no age private key, as age-keygen writes it", k.identityFile)
+			err = fmt.Errorf("%s has no age private key in the format that age-keygen writes", k.identityFile)
 		}
 		return text, err
 	case !b.NeedsKey:
 		return nil, nil
 	case b.Status.Encryption.LockedIdentity == "":
-		return nil, fmt.Errorf("the platform cannot open backup %s: pass --identity with the private key of %s",
+		return nil, fmt.Errorf("the platform cannot decrypt backup %s: pass --identity with the private key of %s",
 			b.Export, strings.Join(b.Status.Encryption.Recipients, " or "))
 	}
 	secret, err := passphrase(streams, k.passphraseFile, "Passphrase of backup "+b.Export+": ")
@@ -201,7 +201,7 @@ func (k *Key) Upload(ctx context.Context, streams terminal.Streams, c *client.Cl
 		return c.Create(ctx, ref, secret)
 	})
 	if err != nil {
-		return TemporaryKey{}, fmt.Errorf("cannot hand the key to the platform: %w", err)
+		return TemporaryKey{}, fmt.Errorf("cannot send the key to the platform: %w", err)
 	}
 	ref.Name = secret.Name
 	return TemporaryKey{Secret: &steading.LocalSecretReference{Name: secret.Name}, caller: c, ref: ref, notes: streams.Err}, nil
@@ -213,6 +213,6 @@ func (l TemporaryKey) Delete(ctx context.Context) { l.DeleteIf(ctx, true) }
 // DeleteIf deletes the Secret if the operation has finished. Otherwise it prints the command to delete the Secret later.
 func (l TemporaryKey) DeleteIf(ctx context.Context, ended bool) {
 	if l.Secret != nil && (!ended || l.caller.Discard(ctx, l.ref) != nil) {
-		terminal.Sayf(l.notes, "The platform still has your key. When the work has ended: kubectl delete secret %s -n %s", l.ref.Name, l.ref.Namespace)
+		terminal.Sayf(l.notes, "The platform still has your key. Delete the key when the operation has finished: kubectl delete secret %s -n %s", l.ref.Name, l.ref.Namespace)
 	}
 }

@@ -29,21 +29,21 @@ func listCommand(c *client.Client) *cobra.Command {
 	o := &listing{caller: c}
 	cmd := &cobra.Command{
 		Use:   "backups [[TENANT/]NAME]",
-		Short: "List backups, or the files in one",
-		Example: `  # All your backups, also those of deleted environments
+		Short: "List backups, or the files in a backup",
+		Example: `  # List all your backups, including backups of deleted environments
   kubectl steading backups
 
-  # The home, as the newest backup has it
+  # List the files of the home volume in the newest backup
   kubectl steading backups web --path .
 
-  # Look for a file in an older one
+  # Look for a file in an older backup
   kubectl steading backups web --from before-upgrade --path src --recursive`,
 		Args: o.args, ValidArgsFunction: cmdline.CompleteEnvironment(c), RunE: o.run,
 	}
 	cmdline.OutputFlag(cmd, &o.format)
-	FromFlag(cmd, c, &o.from, "the newest that has the path")
-	o.flags(cmd, "List a volume of this component instead of the home", "List the files at this path: absolute, or from the home")
-	cmd.Flags().BoolVarP(&o.recursive, "recursive", "R", false, "List the path's subfolders too")
+	FromFlag(cmd, c, &o.from, "the newest backup that contains the path")
+	o.flags(cmd, "List a volume of this component instead of the home", "List the files at this path: absolute, or relative to the home")
+	cmd.Flags().BoolVarP(&o.recursive, "recursive", "R", false, "List subdirectories too")
 	o.key.Flags(cmd)
 	return project.InFolder(c, cmd)
 }
@@ -123,7 +123,7 @@ func (o *listing) show(cmd *cobra.Command, a answer.Answer) error {
 	terminal.Sayf(cmd.ErrOrStderr(), "In %s:", client.DescribeBackup(a.Export, a.AsOf))
 	err := terminal.WriteTable(cmd.OutOrStdout(), fileRows(a.Files))
 	if a.More > 0 {
-		terminal.Sayf(cmd.ErrOrStderr(), "%d more are not shown: give a longer --path", a.More)
+		terminal.Sayf(cmd.ErrOrStderr(), "%d more files are not shown: pass a more specific --path", a.More)
 	}
 	return err
 }

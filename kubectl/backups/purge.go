@@ -21,8 +21,8 @@ import (
 func purgeCommand(c *client.Client) *cobra.Command {
 	return project.InFolder(c, &cobra.Command{
 		Use:   "purge [[TENANT/]NAME] COMPONENT|VOLUME...",
-		Short: "Delete persistent volumes that were kept after you removed their component or entry",
-		Example: `  # All that the component db has left; status lists it
+		Short: "Delete persistent volumes that were kept after you removed their component or spec.volumes entry",
+		Example: `  # Delete all volumes of the removed component db; status lists the kept volumes
   kubectl steading purge web db`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if len(args) < 2 {
@@ -71,9 +71,9 @@ func keptVolumes(e *steading.Environment, words []string) (found []steading.Kept
 	}
 	switch {
 	case len(all) == 0:
-		return nil, fmt.Errorf("environment %s keeps no removed volumes", e.Name)
+		return nil, fmt.Errorf("environment %s has no kept volumes to purge", e.Name)
 	case len(unused) > 0:
-		return nil, fmt.Errorf("environment %s keeps nothing called %s; it keeps %s", e.Name, unused[0], strings.Join(all, ", "))
+		return nil, fmt.Errorf("environment %s has no kept volume or removed component named %s; you can purge %s", e.Name, unused[0], strings.Join(all, ", "))
 	default:
 		return found, nil
 	}
@@ -96,7 +96,7 @@ func purge(ctx context.Context, c *client.Client, e *steading.Environment, doome
 		return err == nil && !slices.ContainsFunc(now.Status.KeptVolumes, func(v steading.KeptVolume) bool { return slices.Contains(uids, string(v.UID)) }), err
 	})
 	if errors.Is(err, client.ErrTimeout) {
-		return fmt.Errorf("the volumes are not gone after %s; the platform keeps trying: kubectl steading why %s", limit, client.NameOf(e))
+		return fmt.Errorf("the volumes are still not deleted after %s; the platform keeps trying: kubectl steading why %s", limit, client.NameOf(e))
 	}
 	if err != nil {
 		return err

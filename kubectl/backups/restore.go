@@ -38,30 +38,30 @@ func restoreCommand(c *client.Client) *cobra.Command {
 		Short: "Restore a file, a service, a component or a whole environment from a backup",
 		Long: `Restore a file, a service, a component or a whole environment from a backup.
 
-With --path the environment keeps running. A missing file is restored in its place. An existing file stays, and the
-backup's version is put beside it. Without --path the environment is paused, a safety copy is made, and the data is replaced.`,
-		Example: `  # One deleted file, from the newest backup that has it
+With --path, the environment keeps running. A missing file is restored to its original path. An existing file is kept, and the
+backup's version is written next to it. Without --path, the environment is paused, a safety copy is taken, and the data is replaced.`,
+		Example: `  # Restore a deleted file from the newest backup that contains it
   kubectl steading restore web --path src/main.go
 
-  # One database, whether it still starts or not
+  # Restore one database, even if it no longer starts
   kubectl steading restore web --component db
 
-  # One service, such as the database of a compose file
+  # Restore one service, such as the database of a compose file
   kubectl steading restore web --service db
 
-  # Everything, as it was in one backup
+  # Restore the whole environment from a specific backup
   kubectl steading restore web --from before-upgrade
 
-  # Each environment of the tenant acme, from its newest good backup
+  # Restore each environment of the tenant acme from its newest usable backup
   kubectl steading restore --all acme`,
 		Args: o.args, ValidArgsFunction: cmdline.CompleteEnvironment(c), RunE: o.run,
 	}
-	FromFlag(cmd, c, &o.from, "the newest good one")
-	o.flags(cmd, "Restore only this component's data; devops is the home with all services", "Restore only this file or folder: absolute, or from the home")
+	FromFlag(cmd, c, &o.from, "the newest usable backup")
+	o.flags(cmd, "Restore only this component's data; devops selects the home and all services", "Restore only this file or directory: absolute, or relative to the home")
 	cmd.Flags().StringVar(&o.service, "service", "", "Restore only this service's dumps, and the volumes that it writes to")
-	cmd.Flags().BoolVar(&o.overwrite, "overwrite", false, "Replace what is at the path now, without a safety copy")
-	cmd.Flags().BoolVar(&o.all, "all", false, "Restore all environments of the tenant that NAME names, one after the other")
-	cmd.Flags().DurationVar(&o.timeout, "timeout", 0, "How long to wait at each step; the restore goes on after that (default: no limit)")
+	cmd.Flags().BoolVar(&o.overwrite, "overwrite", false, "Overwrite existing files at the path, without a safety copy")
+	cmd.Flags().BoolVar(&o.all, "all", false, "Treat NAME as a tenant, and restore all of its environments one at a time")
+	cmd.Flags().DurationVar(&o.timeout, "timeout", 0, "How long to wait at each step; the restore continues after a timeout (default: no limit)")
 	o.consent.Flags(cmd)
 	o.key.Flags(cmd)
 	return cmd
@@ -85,7 +85,7 @@ func (o *restore) run(cmd *cobra.Command, args []string) error {
 		return o.runAll(cmd, args[0])
 	}
 	if o.service != "" && o.Component+o.Path != "" {
-		return usageError(cmd, "--service restores a whole service, so it takes neither --component nor --path")
+		return usageError(cmd, "--service restores a whole service, so it cannot be combined with --component or --path")
 	}
 	name, err := project.Named(cmd.Context(), o.caller, args)
 	if err != nil {
@@ -99,7 +99,7 @@ func (o *restore) run(cmd *cobra.Command, args []string) error {
 		return fmt.Errorf("environment %s was deleted; to create it again from a backup: kubectl steading clone %s %[1]s", e.Name, client.NameOf(e))
 	}
 	if e.Status.Phase == steading.EnvironmentExpired {
-		return fmt.Errorf("environment %s has expired; to get its data into a new one: kubectl steading clone %s NEW", e.Name, client.NameOf(e))
+		return fmt.Errorf("environment %s has expired; to restore its data into a new environment: kubectl steading clone %s NEW", e.Name, client.NameOf(e))
 	}
 	o.caller.Announce(cmd.Context(), cmd.ErrOrStderr(), e)
 	b, err := chooseIfRequired(cmd.Context(), o.caller, e, o.from)
@@ -129,14 +129,14 @@ func (o *restore) carryOut(cmd *cobra.Command, e *steading.Environment, from ste
 	if r.Status.Phase == backupv1.Complete {
 		ctx, cancel := client.WithTimeout(cmd.Context(), o.timeout)
 		defer cancel()
-		o.caller.AwaitResumed(ctx, e, steading.Holder{Kind: "TenantRestore", Name: r.Name}, "the data is back", lines)
+		o.caller.AwaitResumed(ctx, e, steading.Holder{Kind: "TenantRestore", Name: r.Name}, "the data is restored", lines)
 	}
 	return &r.Status, err
 }
 
 func (o *restore) report(cmd *cobra.Command, e *steading.Environment, status backupv1.TenantRestoreStatus) error {
 	if status.Reason == reasonNoPath && o.Component == "" {
-		return fmt.Errorf("cannot restore %s: %s; to see the files: kubectl steading backups %s --path FOLDER", e.Name, status.Message, client.NameOf(e))
+		return fmt.Errorf("cannot restore %s: %s; to see the files: kubectl steading backups %s --path DIRECTORY", e.Name, status.Message, client.NameOf(e))
 	}
 	if status.Phase != backupv1.Complete {
 		return fmt.Errorf("cannot restore %s: %s", e.Name, status.Message)
@@ -144,7 +144,8 @@ func (o *restore) report(cmd *cobra.Command, e *steading.Environment, status bac
 	terminal.Sayf(cmd.OutOrStdout(), "%s: %s", client.NameOf(e), strings.TrimSuffix(status.Message, "; "+strings.Join(status.Notes, "; ")))
 	client.PrintNotes(cmd.ErrOrStderr(), status.Progress)
 	if steading.SyncedVolume(e.Spec.Volumes) != nil && o.service+o.Component+o.Path == "" {
-		terminal.Sayf(cmd.ErrOrStderr(), "It has the backup's copy of the project's folder too. A running watch sends yours again, and so does kubectl steading sync %s", client.NameOf(e))
+		terminal.Sayf(cmd.ErrOrStderr(), "The synced project directory was also restored from the backup. "+
+			"To upload your local files again, keep watch running or run kubectl steading sync %s", client.NameOf(e))
 	}
 	if status.SafetyExport != "" {
 		o.printUndo(cmd.ErrOrStderr(), client.NameOf(e), status.SafetyExport)

@@ -21,10 +21,10 @@ import (
 // runAll restores all environments of the tenant that the argument names.
 func (o *restore) runAll(cmd *cobra.Command, tenant string) error {
 	if o.Component+o.Path+o.service != "" {
-		return usageError(cmd, "--all restores whole environments, so it takes neither --component, --service nor --path")
+		return usageError(cmd, "--all restores whole environments, so it cannot be combined with --component, --service or --path")
 	}
 	if name, err := client.ParseEnvironment(tenant); err != nil || name.Name != tenant {
-		return usageError(cmd, "with --all, name a tenant and no environment")
+		return usageError(cmd, "with --all, name a tenant, not an environment")
 	}
 	ctx := cmd.Context()
 	scope, err := o.caller.ScopeOf(ctx, tenant)
@@ -61,7 +61,7 @@ func (o *restore) runAll(cmd *cobra.Command, tenant string) error {
 	for _, restored := range r.Status.Environments {
 		if restored.Attempts > 0 {
 			e := &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: restored.Name}}
-			o.caller.AwaitResumed(ctx, e, steading.Holder{Kind: "TenantRestore", Name: r.Name}, "the restore of "+e.Name+" has ended", lines)
+			o.caller.AwaitResumed(ctx, e, steading.Holder{Kind: "TenantRestore", Name: r.Name}, "the restore of "+e.Name+" has finished", lines)
 		}
 	}
 	return o.reportAll(cmd.OutOrStdout(), cmd.ErrOrStderr(), tenant, r.Status)
@@ -72,7 +72,7 @@ func (o *restore) runAll(cmd *cobra.Command, tenant string) error {
 func newestCreation(ctx context.Context, c *client.Client, namespace string) (newest metav1.Time, _ error) {
 	all, err := client.List[steading.Environment](ctx, c, client.Ref{Resource: client.Environments, Namespace: namespace})
 	if err == nil && len(all) == 0 {
-		err = errors.New("there is no environment in namespace " + namespace + ": kubectl steading clone NAME NAME creates one from its backup")
+		err = errors.New("there is no environment in namespace " + namespace + ": kubectl steading clone NAME NAME recreates an environment from its backup")
 	}
 	for _, e := range all {
 		if e.CreationTimestamp.After(newest.Time) {

@@ -36,7 +36,7 @@ func (t *Target) RequestToken(ctx context.Context, spec runtimev1.AccessRequestS
 		return Token{}, err
 	}
 	if answer.Token == nil {
-		return Token{}, errors.New("the platform's answer has no token")
+		return Token{}, errors.New("the platform's response contains no token")
 	}
 	bearer, err := decrypt(answer.Token.Ciphertext)
 	return Token{IssuedToken: *answer.Token, Bearer: string(bearer)}, err
@@ -54,7 +54,7 @@ func (t *Target) requestEncrypted(ctx context.Context, spec runtimev1.AccessRequ
 	return answer, func(ciphertext []byte) ([]byte, error) {
 		plain, err := age.Decrypt(bytes.NewReader(ciphertext), key)
 		if err != nil {
-			return nil, fmt.Errorf("cannot decrypt the platform's answer: %w", err)
+			return nil, fmt.Errorf("cannot decrypt the platform's response: %w", err)
 		}
 		return io.ReadAll(plain)
 	}, err
@@ -84,7 +84,7 @@ func requestAccess(ctx context.Context, c *Client, namespace, subject string, sp
 		return !QuotaIsBusy(err), nil
 	})
 	if err != nil {
-		return nil, fmt.Errorf("cannot ask for access to %s: %w", subject, err)
+		return nil, fmt.Errorf("cannot request access to %s: %w", subject, err)
 	}
 	ref.Name = q.Name
 	timeout := ProviderTimeout
@@ -100,7 +100,7 @@ func requestAccess(ctx context.Context, c *Client, namespace, subject string, sp
 	}
 	switch {
 	case errors.Is(err, ErrTimeout):
-		return nil, fmt.Errorf("provider-runtime did not answer within %s: ask the platform's operator whether it runs", timeout)
+		return nil, fmt.Errorf("provider-runtime did not respond within %s: ask the platform's operator to check that the provider is running", timeout)
 	case err != nil:
 		return nil, err
 	case q.Status.Refusal != "" && spec.Image != nil:
@@ -120,7 +120,7 @@ func RequestImage(ctx context.Context, c *Client, builder *steading.Environment,
 		return runtimev1.BuiltImage{}, err
 	}
 	if answer.Image == nil {
-		return runtimev1.BuiltImage{}, errors.New("the platform's answer has no image")
+		return runtimev1.BuiltImage{}, errors.New("the platform's response contains no image")
 	}
 	return *answer.Image, nil
 }

@@ -22,7 +22,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/internal/display"
 )
 
-var errNoBackups = errors.New("this platform makes no backups: ask its operator to install provider-backup")
+var errNoBackups = errors.New("backups are not available on this platform: ask its operator to install provider-backup")
 
 // safetyName matches the names of safety copies. It identifies those that an earlier version of the platform listed without the safetyOf
 // field.
@@ -173,7 +173,7 @@ func (c *Client) ChooseBackup(ctx context.Context, e *steading.Environment, expo
 		return Backup{}, fmt.Errorf("environment %s has no backup that can be used: kubectl steading backups %s lists all attempts", e.Name, NameOf(e))
 	}
 	if i > 0 {
-		display.Sayf(progress, "Passing over a newer backup, since %s", all[0].DescribeDefect())
+		display.Sayf(progress, "Skipping a newer backup, because %s", all[0].DescribeDefect())
 	}
 	return all[i], nil
 }

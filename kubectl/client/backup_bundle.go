@@ -46,7 +46,7 @@ func (c *Client) RequestBundle(ctx context.Context, e *steading.Environment, spe
 		err = json.NewDecoder(plain).Decode(&a)
 	}
 	if err != nil {
-		return fmt.Errorf("cannot read the platform's answer: %w", err)
+		return fmt.Errorf("cannot read the platform's response: %w", err)
 	}
 	return use(a)
 }

@@ -47,10 +47,10 @@ func (c *Client) Clone(ctx context.Context, source *steading.Environment, name s
 		return nil, err
 	}
 	if b.AsOf.IsZero() {
-		return nil, fmt.Errorf("environment %s has no backup %s: kubectl steading backups %s lists them", source.Name, b.Export, NameOf(source))
+		return nil, fmt.Errorf("environment %s has no backup %s: kubectl steading backups %s lists its backups", source.Name, b.Export, NameOf(source))
 	}
 	if !b.Complete() && (o.Export == "" || b.state() == stateLost) {
-		return nil, fmt.Errorf("backup %s; to copy another: kubectl steading backups %s, and --from", b.DescribeDefect(), NameOf(source))
+		return nil, fmt.Errorf("backup %s; to clone from another backup, find it with kubectl steading backups %s and pass --from", b.DescribeDefect(), NameOf(source))
 	}
 	e, err := claimOfCopy(source, b, name)
 	return &Clone{Environment: e, Export: b.Export, AsOf: b.AsOf, Backup: b}, err
@@ -78,7 +78,7 @@ func claimOfCopy(source *steading.Environment, b Backup, name string) (*steading
 			return nil, fmt.Errorf("cannot read the claim in backup %s; kubectl steading may be older than the platform: %w", b.Export, err)
 		}
 	case source.UID == "":
-		return nil, fmt.Errorf("backup %s does not show the claim of %s: write one with spec.from", b.Export, source.Name)
+		return nil, fmt.Errorf("the claim of %s is not available from backup %s: write a new claim with spec.from", source.Name, b.Export)
 	}
 	saved := maps.Clone(e.Annotations)
 	maps.DeleteFunc(e.Labels, isSourceMark)

@@ -24,7 +24,7 @@ func (c *Client) StartBackup(ctx context.Context, e *steading.Environment, name 
 	x.Name = cmp.Or(name, names.RequestedExport(e.Name, time.Now()))
 	err := c.createBackupObject(ctx, ref, x, &x.Spec.Requester)
 	if kerrors.IsAlreadyExists(err) && name != "" {
-		return ref, fmt.Errorf("there is a backup %s already: choose another --name", name)
+		return ref, fmt.Errorf("backup %s already exists: choose another --name", name)
 	}
 	if kerrors.IsAlreadyExists(err) { // Two backups were requested in the same second.
 		x.Name, x.GenerateName = "", x.Name+"-"
@@ -46,7 +46,7 @@ func (c *Client) AwaitBackup(ctx context.Context, ref Ref, out io.Writer) (Backu
 		err = errors.Join(err, c.Discard(ctx, ref))
 	}
 	if ctx.Err() != nil {
-		display.Sayf(out, "The backup goes on. To stop it: kubectl delete tenantexport %s -n %s", ref.Name, ref.Namespace)
+		display.Sayf(out, "The backup continues in the background. To stop it: kubectl delete tenantexport %s -n %s", ref.Name, ref.Namespace)
 	}
 	if err != nil {
 		return Backup{}, fmt.Errorf("backup %s: %w", ref.Name, err)

@@ -29,7 +29,7 @@ var (
 
 	amounts = regexp.MustCompile(`: [0-9.]+[KMGTPE]i\b.*`)
 	// errNotBegun means that a backup or restore cannot start, for a reason that only the platform's operator can fix.
-	errNotBegun = errors.New("it cannot begin")
+	errNotBegun = errors.New("the operation cannot start")
 )
 
 // follow rereads an object on every change until it reaches a final phase. It prints a line for each step.
@@ -63,7 +63,7 @@ func follow[T any](ctx context.Context, c *Client, ref Ref, lines Steps, progres
 func checkBegun(p backupv1.Progress, waited time.Duration) error {
 	switch {
 	case p.Phase == "" && waited > ProviderTimeout:
-		return fmt.Errorf("%w: provider-backup did not answer within %s; ask the platform's operator whether it runs", errNotBegun, ProviderTimeout)
+		return fmt.Errorf("%w: provider-backup did not respond within %s; ask the platform's operator to check that the provider is running", errNotBegun, ProviderTimeout)
 	case p.Phase == backupv1.Pending && p.Reason == steading.ReasonNoDestination:
 		return fmt.Errorf("%w: %s", errNotBegun, p.Message)
 	default:

@@ -46,7 +46,7 @@ func (c *Client) Restore(ctx context.Context, namespace, name string, spec backu
 	case errors.Is(err, errNotBegun): // Delete the restore, so that it cannot replace the data later.
 		return &backupv1.TenantRestore{}, errors.Join(fmt.Errorf("restore of %s: %w", name, err), c.Discard(ctx, ref))
 	case err != nil:
-		display.Sayf(o.Progress, "The restore may go on. To follow it: kubectl get tenantrestore %s -n %s --watch", ref.Name, ref.Namespace)
+		display.Sayf(o.Progress, "The restore may still be running. To follow it: kubectl get tenantrestore %s -n %s --watch", ref.Name, ref.Namespace)
 		return nil, err
 	default:
 		return r, nil

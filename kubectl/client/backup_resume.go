@@ -36,7 +36,7 @@ func (c *Client) AwaitResumed(ctx context.Context, e *steading.Environment, hold
 	case err != nil:
 		display.Sayf(lines.out, "The environment may still be paused: kubectl steading why %s", NameOf(e))
 	case restored && stopped && !isReady(last):
-		display.Sayf(lines.out, "The environment does not run yet: kubectl steading why %s", NameOf(e))
+		display.Sayf(lines.out, "The environment is not running yet: kubectl steading why %s", NameOf(e))
 	}
 }
 

@@ -59,7 +59,7 @@ func TestABackupOutlastsItsTimeout(t *testing.T) {
 	defer cancel()
 	out := &strings.Builder{}
 	_, err := For(&rest.Config{Host: server.URL}, dev.Namespace).AwaitBackup(ctx, Ref{Resource: TenantExports, Namespace: dev.Namespace, Name: "slow"}, out)
-	if !errors.Is(err, ErrTimeout) || !strings.Contains(out.String(), "The backup goes on") {
+	if !errors.Is(err, ErrTimeout) || !strings.Contains(out.String(), "The backup continues") {
 		t.Errorf("got %v, and %q", err, out)
 	}
 }
@@ -69,7 +69,7 @@ func TestTheRestoreOfALostVolumeWaitsForTheStart(t *testing.T) {
 	lost.Status.SetConditions(xpv2.Condition{Type: steading.ConditionDataKept, Reason: steading.ReasonVolumeLost})
 	for status, want := range map[string]string{
 		`"phase": "Provisioning"`: "back; waiting",
-		`"phase": "Failed"`:       "does not run yet",
+		`"phase": "Failed"`:       "is not running yet",
 		`"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]`: "",
 	} {
 		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {

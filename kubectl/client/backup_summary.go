@@ -65,6 +65,6 @@ func LastBackup(all []Backup) string {
 	case newest.Phase == backupv1.Failed:
 		return line + "; " + newest.Export + " has failed: " + newest.Message
 	default:
-		return line + "; " + newest.Export + " is under way"
+		return line + "; " + newest.Export + " is in progress"
 	}
 }

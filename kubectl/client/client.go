@@ -42,7 +42,7 @@ func New(flags *pflag.FlagSet) *Client {
 	c.client = sync.OnceValues(c.connect)
 
 	flags.StringVar(&c.rules.ExplicitPath, "kubeconfig", "", "Path to the kubeconfig file")
-	flags.BoolVarP(&c.allNamespaces, "all-namespaces", "A", false, "Look in all your tenants, whichever namespace the kubeconfig names")
+	flags.BoolVarP(&c.allNamespaces, "all-namespaces", "A", false, "Search all your tenants, regardless of the kubeconfig's namespace")
 	kubectl := clientcmd.RecommendedConfigOverrideFlags("")
 	kubectl.ClusterOverrideFlags.APIServer.ShortName = "s"
 	clientcmd.BindOverrideFlags(&c.overrides, flags, kubectl)

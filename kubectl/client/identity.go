@@ -15,7 +15,7 @@ import (
 func (c *Client) User(ctx context.Context) (authenticationv1.UserInfo, error) {
 	review := &authenticationv1.SelfSubjectReview{}
 	if err := c.Create(ctx, Ref{Resource: authenticationv1.SchemeGroupVersion.WithResource("selfsubjectreviews")}, review); err != nil {
-		return authenticationv1.UserInfo{}, fmt.Errorf("cannot ask the API server who you are: %w", err)
+		return authenticationv1.UserInfo{}, fmt.Errorf("cannot get your identity from the API server: %w", err)
 	}
 	c.user.Store(&review.Status.UserInfo)
 	return review.Status.UserInfo, nil

@@ -114,13 +114,13 @@ func (r *LogReader) Copy(ctx context.Context, services []string, o LogOptions, o
 func (r *LogReader) copyFromMachine(ctx context.Context, o LogOptions, out io.Writer) error {
 	switch name := r.target.Env.Name; {
 	case o.Hook:
-		return fmt.Errorf("environment %s is on a machine, where no hooks run: leave out --hook", name)
+		return fmt.Errorf("environment %s is on a machine, where no hooks run: omit --hook", name)
 	case o.RolledBack:
-		return fmt.Errorf("environment %s is on a machine, which keeps no log of a replaced container: leave out --rolled-back", name)
+		return fmt.Errorf("environment %s is on a machine, which keeps no log of a replaced container: omit --rolled-back", name)
 	case o.Timestamps:
-		return fmt.Errorf("environment %s is on a machine, whose log has no times: leave out --timestamps", name)
+		return fmt.Errorf("environment %s is on a machine, where logs have no timestamps: omit --timestamps", name)
 	case o.Previous:
-		return fmt.Errorf("environment %s is on a machine, where the log includes earlier runs: leave out --previous", name)
+		return fmt.Errorf("environment %s is on a machine, where the log includes earlier runs: omit --previous", name)
 	default:
 		return r.machine.Logs(ctx, o, out)
 	}

@@ -41,7 +41,7 @@ func ParseName(text string) (Name, error) {
 		n.Resource, parts = resource, parts[1:]
 	}
 	if len(parts) > 2 || slices.ContainsFunc(parts, func(p string) bool { return !isLabel(p) }) {
-		return Name{}, fmt.Errorf("%q is not a name: write NAME or TENANT/NAME in lower-case letters, digits and hyphens", text)
+		return Name{}, fmt.Errorf("%q is not a valid name: write NAME or TENANT/NAME in lower-case letters, digits and hyphens", text)
 	}
 	n.Name = parts[len(parts)-1]
 	if len(parts) == 2 || n.Resource == Tenants {
@@ -54,7 +54,7 @@ func ParseName(text string) (Name, error) {
 func ParseEnvironment(text string) (Name, error) {
 	n, err := ParseName(text)
 	if err == nil && !n.Resource.Empty() && n.Resource != Environments {
-		err = fmt.Errorf("this command is for environments, and %s is none", text)
+		err = fmt.Errorf("this command is for environments, and %s is not an environment", text)
 	}
 	n.Resource = Environments
 	return n, err
@@ -111,7 +111,7 @@ func (c *Client) Environment(ctx context.Context, name string) (*steading.Enviro
 }
 
 // ErrWhichTenant means that a name does not include a tenant, and the caller has several tenants.
-var ErrWhichTenant = errors.New("say which tenant it is for")
+var ErrWhichTenant = errors.New("the tenant is ambiguous")
 
 // NewEnvironment returns an empty Environment with the name in text, without creating it. If text names no tenant, the caller's scope must
 // contain exactly one tenant, which is then used.

@@ -47,7 +47,7 @@ func (t *Target) FindPod(ctx context.Context, selector string) (corev1.Pod, *Cli
 		return corev1.Pod{}, nil, err
 	}
 	if len(all) == 0 {
-		return corev1.Pod{}, nil, t.Missing("pod to enter")
+		return corev1.Pod{}, nil, t.Missing("pod to connect to")
 	}
 	p := podlog.Best(all)
 	if podlog.IsSimulated(&p) {

@@ -18,7 +18,7 @@ import (
 // readPodLog writes the log of one container, for a caller who has access to the environment's namespace.
 func readPodLog(ctx context.Context, t *Target, o LogOptions, out io.Writer) error {
 	if o.Hook {
-		return t.readStoredLog(ctx, names.HookLog, "a hook that has failed", o, out)
+		return t.readStoredLog(ctx, names.HookLog, "a failed hook", o, out)
 	}
 	if o.RolledBack {
 		release := names.Release(t.Tenant)
@@ -33,7 +33,7 @@ func readPodLog(ctx context.Context, t *Target, o LogOptions, out io.Writer) err
 	}
 	container := t.ContainerIn(&p)
 	if first := podlog.BlockingContainer(&p, container); t.Container == "" && first != container {
-		t.Sayf("Container %s has not started. This is the log of %s, which runs before it.", container, first)
+		t.Sayf("Container %s has not started. Showing the log of init container %s.", container, first)
 		container = first
 	}
 	o.Previous = o.Previous || IsIdle(&p, container) // An idle container's output is in the previous log.

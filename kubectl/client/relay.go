@@ -102,7 +102,7 @@ func (r *Relay) Await(ctx context.Context) error {
 	if err := Poll(ctx, ProviderTimeout, served); !errors.Is(err, ErrTimeout) {
 		return err
 	}
-	return fmt.Errorf("the platform does not serve %s: ask its operator whether the API server reaches the provider's port 9443", r.group)
+	return fmt.Errorf("the platform does not serve %s: ask its operator to check that the API server can reach the provider's port 9443", r.group)
 }
 
 // Carrier returns a carrier that forwards each connection as the input and output of a stream.

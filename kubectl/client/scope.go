@@ -14,7 +14,7 @@ import (
 )
 
 // ErrNoTenant means that the caller has a role in no tenant.
-var ErrNoTenant = errors.New("you own no tenant on this cluster: ask an operator to add you to a Tenant's spec.owners, or name one with -n tenant-NAME")
+var ErrNoTenant = errors.New("you own no tenant on this cluster: ask an operator to add you to a Tenant's spec.owners, or select a tenant with -n tenant-NAME")
 
 // A Scope is the set of tenants that a command operates on.
 type Scope struct {
@@ -51,7 +51,7 @@ func (c *Client) Scope(ctx context.Context) (Scope, error) {
 		return Scope{Namespaces: []string{namespace}}, nil
 	}
 	if c.flaggedNamespace() != "" {
-		return Scope{}, fmt.Errorf("namespace %q is not a tenant's: write -n tenant-NAME, or leave -n out", namespace)
+		return Scope{}, fmt.Errorf("namespace %q does not belong to a tenant: write -n tenant-NAME, or omit -n", namespace)
 	}
 	if all, err := c.seesAll(ctx); all || err != nil {
 		return Scope{All: all}, err
@@ -66,7 +66,7 @@ func (c *Client) ScopeOf(ctx context.Context, tenant string) (Scope, error) {
 	}
 	namespace := names.TenantNamespace(tenant)
 	if flagged := c.flaggedNamespace(); flagged != "" && flagged != namespace {
-		return Scope{}, fmt.Errorf("tenant %s is not in namespace %q: leave -n out", tenant, flagged)
+		return Scope{}, fmt.Errorf("tenant %s is not in namespace %q: omit -n", tenant, flagged)
 	}
 	return Scope{Namespaces: []string{namespace}}, nil
 }

@@ -69,7 +69,7 @@ func (t *Target) SelectedService() (steading.Service, error) {
 // the only long-running service if there is no runtime. For the runtime, the result's Name is empty.
 func ServiceOf(env *steading.Environment, name string) (steading.Service, error) {
 	if name != "" && len(env.Spec.Services) == 0 {
-		return steading.Service{}, fmt.Errorf("environment %s has no services: name none", env.Name)
+		return steading.Service{}, fmt.Errorf("environment %s has no services: omit the service name", env.Name)
 	}
 	t := &Target{Selector: Selector{Service: name}, Env: env}
 	if err := t.resolveService(); err != nil {

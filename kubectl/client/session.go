@@ -60,8 +60,8 @@ func (t *Target) NewTokenSession(ctx context.Context) (*TokenSession, error) {
 		s.Server = rest.AnonymousClientConfig(own)
 		err = s.check(ctx, ProviderTimeout)
 		if kerrors.IsUnauthorized(err) {
-			err = fmt.Errorf("%s refuses the tokens of service accounts, as proxies like Rancher's do: ask the platform's operator to turn on "+
-				"JWT Authentication for the cluster, or use a kubeconfig with the API server's own address: %w", own.Host, err)
+			err = fmt.Errorf("%s rejects service account tokens, which is typical of proxies such as Rancher: ask the platform's operator to enable "+
+				"JWT Authentication for the cluster, or use a kubeconfig with the API server's direct URL: %w", own.Host, err)
 		}
 		return s, err
 	}
@@ -71,7 +71,7 @@ func (t *Target) NewTokenSession(ctx context.Context) (*TokenSession, error) {
 		if answered := errors.As(err, new(*kerrors.StatusError)); err == nil || answered || ctx.Err() != nil {
 			return s, err
 		}
-		t.Sayf("%s cannot be reached from here, so the platform relays.", token.Server)
+		t.Sayf("%s is not reachable from this computer, so the platform relays the connection.", token.Server)
 	}
 	if err := s.useRelay(ctx); err != nil {
 		return nil, err
@@ -122,7 +122,7 @@ func (t *Target) RenewToken(ctx context.Context, uid string) (Token, error) {
 		return Token{}, err
 	}
 	if string(now.UID) != uid {
-		return Token{}, fmt.Errorf("environment %s was deleted and created again: connect to the new one", t.Env.Name)
+		return Token{}, fmt.Errorf("environment %s was deleted and created again: connect to the new environment", t.Env.Name)
 	}
 	return t.RequestToken(ctx, runtimev1.AccessRequestSpec{Type: runtimev1.AccessToken})
 }
@@ -162,7 +162,7 @@ func (s *TokenSession) useRelay(ctx context.Context) error {
 	}
 	go func() {
 		if err := localport.Forward(ctx, l, r.Carrier(nil), t.Progress); err != nil {
-			t.Sayf("The relay has ended: %v", err)
+			t.Sayf("The relay connection was closed: %v", err)
 		}
 	}()
 	s.Server.Host, s.Server.ServerName, s.Relayed = "https://"+l.Addr().String(), server.Hostname(), true

@@ -45,7 +45,7 @@ func (t *Target) requestLog(ctx context.Context, q runtimev1.LogRequest) (logExc
 		return logExcerpt{}, err
 	}
 	if answer.Log == nil {
-		return logExcerpt{}, errors.New("the platform's answer has no log")
+		return logExcerpt{}, errors.New("the platform's response contains no log")
 	}
 	text, err := decrypt(answer.Log.Ciphertext)
 	return logExcerpt{LogExcerpt: *answer.Log, text: text}, err
@@ -60,7 +60,7 @@ type sharedLogs struct {
 
 func (s *sharedLogs) read(ctx context.Context, t *Target, o LogOptions, out io.Writer) error {
 	if o.Hook { // A hook's output can contain the data of a backup.
-		return fmt.Errorf("environment %s shares only the logs of its containers with you, not the output of backup hooks: leave out --hook", t.Env.Name)
+		return fmt.Errorf("environment %s shares only the logs of its containers with you, not the output of backup hooks: omit --hook", t.Env.Name)
 	}
 	q := runtimev1.LogRequest{
 		Component: t.Component, Container: t.Container, RolledBack: o.RolledBack, Previous: o.Previous, Timestamps: o.Timestamps,
@@ -115,7 +115,7 @@ func (s *sharedLogs) follow(ctx context.Context, t *Target, q runtimev1.LogReque
 			return err
 		}
 		if !log.Running {
-			t.Sayf("The container has stopped, and a shared log does not continue with the next one. To follow that, run the command again.")
+			t.Sayf("The container has stopped, and a shared log does not continue across restarts. To follow the next container, run the command again.")
 			return nil
 		}
 		lines.To.To = out
@@ -126,7 +126,7 @@ func (s *sharedLogs) follow(ctx context.Context, t *Target, q runtimev1.LogReque
 
 func (log logExcerpt) explain(t *Target) {
 	if log.InitContainer != "" {
-		t.Sayf("The container has not started. This is the log of %s, which runs before it.", log.InitContainer)
+		t.Sayf("The container has not started. Showing the log of init container %s.", log.InitContainer)
 	}
 	if log.Truncated {
 		t.Sayf("Earlier lines are omitted: the platform returns only the end of a shared log.")

@@ -15,8 +15,8 @@ import (
 )
 
 // ErrSimulated means that the cluster only simulates pods.
-var ErrSimulated = errors.New("this cluster only simulates pods, so there is nothing to enter: " +
-	"run make down and make up NODE=containerd; there, create environments with --on platform, since edge is always simulated")
+var ErrSimulated = errors.New("this cluster only simulates pods, so there is no container to connect to: " +
+	"run make down and make up NODE=containerd; then create environments with --on platform, because the context edge is always simulated")
 
 // A MissingError means that the requested pod or container does not currently exist in the environment.
 type MissingError struct{ error }
@@ -49,10 +49,10 @@ func (c *Client) Target(env *steading.Environment, s Selector, progress io.Write
 		return nil, err
 	}
 	if env.Status.Context == nil {
-		return nil, t.Missing("place to run")
+		return nil, t.Missing("cluster or machine assigned")
 	}
 	if paused := env.Status.GetCondition(steading.ConditionPaused); paused.Status == corev1.ConditionTrue {
-		t.Sayf("Environment %s is %s. Its programs may not answer until then.", env.Name, paused.Message)
+		t.Sayf("Environment %s is %s. Its processes may not respond during the pause.", env.Name, paused.Message)
 	}
 	return t, nil
 }
@@ -87,7 +87,7 @@ func (t *Target) machineRelay(ctx context.Context) (*Relay, error) {
 		return nil, err
 	}
 	if t.Component != "" || t.Container != "" && t.Container != names.RuntimeContainer {
-		return nil, fmt.Errorf("environment %s is one container on a machine: leave out --component and --container", t.Env.Name)
+		return nil, fmt.Errorf("environment %s is one container on a machine: omit --component and --container", t.Env.Name)
 	}
 	return t.relayTo(names.MachineRelay, "environments/"+t.Env.Name), nil
 }

@@ -19,7 +19,7 @@ import (
 
 // errNoSession means that the agent in the container did not respond, so the command has not run. The agent may be too old to support
 // sessions.
-var errNoSession = errors.New("the agent serves no session")
+var errNoSession = errors.New("the agent did not start a session")
 
 func (p pod) hasAgent(container string) bool {
 	return slices.ContainsFunc(slices.Concat(p.Spec.InitContainers, p.Spec.Containers), func(c corev1.Container) bool {

@@ -32,7 +32,7 @@ type UserCommand struct {
 type Around func(ctx context.Context, c UserCommand, run func(terminal.Streams) error) error
 
 func addBackFlag(cmd *cobra.Command) {
-	cmd.Flags().Bool("back", false, "Afterwards fetch the project's files that the command has made or changed (default: at a terminal)")
+	cmd.Flags().Bool("back", false, "Afterwards, download the project files that the command created or changed (default: enabled in a terminal)")
 }
 
 // call invokes a for the command run or exec, and passes on the value of cmd's --back flag.

@@ -38,12 +38,12 @@ func attachCommand(c *client.Client) *cobra.Command {
 	)
 	cmd := &cobra.Command{
 		Use:   "attach [ENVIRONMENT] [SERVICE]",
-		Short: "Attach to a service's own input and output, as for a debugger's prompt",
-		Long: `Attach to the input and output of a service's own command, as docker compose attach does.
+		Short: "Attach to the input and output of a service's main process, for example to use a debugger",
+		Long: `Attach to the input and output of a service's main process, as docker compose attach does.
 
-The service takes input if it has stdin_open or tty in its compose file, or terminal in the claim.
-Ctrl-P and then Ctrl-Q leaves it running. Ctrl-C goes to its command.`,
-		Example: `  # Answer the debugger that waits in web
+The service accepts input if it has stdin_open or tty in its compose file, or terminal in the claim.
+Press Ctrl-P and then Ctrl-Q to detach and leave the process running. Ctrl-C is sent to the process.`,
+		Example: `  # Attach to a debugger that is waiting in the service web
   kubectl steading attach web`,
 		Args:              cobra.MaximumNArgs(2),
 		ValidArgsFunction: completeService(c),
@@ -51,7 +51,7 @@ Ctrl-P and then Ctrl-Q leaves it running. Ctrl-C goes to its command.`,
 			a.Streams = cmdline.Streams(cmd)
 			keys, err := term.ToBytes(a.detachKeys)
 			if err != nil {
-				return terminal.UsageError("write --detach-keys as letters and keys with Ctrl, as in ctrl-x,x")
+				return terminal.UsageError("--detach-keys must be a list of letters and Ctrl combinations, such as ctrl-x,x")
 			}
 			s, err := subjectOf(cmd, c, &files, args)
 			if err != nil {
@@ -66,13 +66,13 @@ Ctrl-P and then Ctrl-Q leaves it running. Ctrl-C goes to its command.`,
 			}
 			n, ok := p.(*namespace)
 			if !ok {
-				return fmt.Errorf("environment %s is on a machine, whose container cannot be attached to: use logs and exec", s.Environment.Name)
+				return fmt.Errorf("environment %s is on a machine, where attach is not supported: use logs and exec", s.Environment.Name)
 			}
 			return n.whileAllowed(cmd.Context(), recheck, func(ctx context.Context) error { return a.run(ctx, n, keys) })
 		},
 	}
 	ch.addContainerFlags(cmd)
-	cmd.Flags().StringVar(&a.detachKeys, "detach-keys", "ctrl-p,ctrl-q", "`KEYS` that end attach, and leave the command running")
+	cmd.Flags().StringVar(&a.detachKeys, "detach-keys", "ctrl-p,ctrl-q", "`KEYS` that detach and leave the command running")
 	cmd.Flags().BoolVar(&a.noStdin, "no-stdin", false, "Only show the output")
 	files.AddFlags(cmd)
 	return cmd
@@ -95,9 +95,9 @@ func (a attachment) run(ctx context.Context, n *namespace, keys []byte) error {
 	switch {
 	case a.noStdin:
 	case !all[i].Stdin:
-		n.Sayf("%s takes no input, so this only shows its output. For a prompt, give it stdin_open: true and tty: true, and run up.", shown)
+		n.Sayf("%s does not accept input, so only its output is shown. To enable input, set stdin_open: true and tty: true for the service, and run up.", shown)
 	default:
-		n.Sayf("Attached to %s. If you see no prompt, press Enter. %s leaves it running.", shown, a.detachKeys)
+		n.Sayf("Attached to %s. If you see no prompt, press Enter. To detach, press %s.", shown, a.detachKeys)
 		in := a.In
 		if all[i].TTY && terminal.Is(in) {
 			in = terminal.Keyboard(in, runtime.GOOS)
@@ -109,7 +109,7 @@ func (a attachment) run(ctx context.Context, n *namespace, keys []byte) error {
 	case errors.Is(context.Cause(attached), errDetached):
 		return nil
 	case err == nil:
-		n.Sayf("The command of %s has ended, or the connection has.", shown)
+		n.Sayf("The command of %s has exited, or the connection was closed.", shown)
 	}
 	return unlessDone(ctx, err)
 }

@@ -67,7 +67,7 @@ func projectServices(cmd *cobra.Command, prefix string) []string {
 // checkLongRunning rejects a one-off service, which has no running container to exec into.
 func (v *visit) checkLongRunning() error {
 	if s, _ := client.FindService(v.Env, v.Service); s.Once {
-		return fmt.Errorf("service %s runs once and ends, so it cannot be entered: run kubectl steading logs %s %[1]s, or kubectl steading run %[2]s %[1]s -- COMMAND", s.Name, v.Name())
+		return fmt.Errorf("service %s runs once and exits, so you cannot connect to it: run kubectl steading logs %s %[1]s, or kubectl steading run %[2]s %[1]s -- COMMAND", s.Name, v.Name())
 	}
 	return nil
 }
@@ -80,7 +80,7 @@ func serviceTarget(env *steading.Environment, service, port string) (name, numbe
 			return len(env.Spec.Services) > 1 && !slices.ContainsFunc(s.Ports, func(p int32) bool { return strconv.Itoa(int(p)) == port })
 		})
 		if len(having) != 1 {
-			return "", "", fmt.Errorf("environment %s has no runtime: write SERVICE:%s, with one of %s", env.Name, port, display.List(client.ServiceNames(env)))
+			return "", "", fmt.Errorf("environment %s has no runtime: write SERVICE:%s, where SERVICE is one of %s", env.Name, port, display.List(client.ServiceNames(env)))
 		}
 		m, found = having[0], true
 	}

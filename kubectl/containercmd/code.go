@@ -28,19 +28,19 @@ func codeCommand(c *client.Client) *cobra.Command {
 		editor string
 	)
 	cmd := &cobra.Command{
-		Use:   "code [ENVIRONMENT | SERVICE] [FOLDER]",
+		Use:   "code [ENVIRONMENT | SERVICE] [DIRECTORY]",
 		Short: "Open an environment's repository in VS Code, over SSH",
-		Example: `  # Open the clone
+		Example: `  # Open the cloned repository
   kubectl steading code dev
 
-  # Open another folder, in an editor that is built on VS Code
+  # Open another directory, in an editor that is built on VS Code
   kubectl steading code dev /srv --editor cursor`,
 		Args:              environmentAndPart,
 		ValidArgsFunction: cmdline.CompleteEnvironment(c),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			program, err := exec.LookPath(editor)
 			if err != nil {
-				return fmt.Errorf("%s is not on your PATH: let the editor install its shell command, or name another with --editor", editor)
+				return fmt.Errorf("%s is not on your PATH: install the editor's shell command, or choose another editor with --editor", editor)
 			}
 			s, err := subjectWithPart(cmd, c, args)
 			if err != nil {
@@ -61,17 +61,17 @@ func codeCommand(c *client.Client) *cobra.Command {
 				return err
 			}
 			if startsOnWindows(program, os.Getenv("WSL_DISTRO_NAME")) {
-				v.Sayf("Warning: %s starts the editor of Windows, which does not read the SSH settings of WSL. If it cannot find the host, "+
+				v.Sayf("Warning: %s starts the Windows editor, which does not read the SSH config of WSL. If the editor cannot find the host, "+
 					"install the plugin on Windows too, and run kubectl steading config-ssh there.", editor)
 			}
-			v.Sayf("Opening %s on %s. The editor needs its extension Remote - SSH.", folder, v.host(f.suffix))
+			v.Sayf("Opening %s on %s. The editor needs the Remote - SSH extension.", folder, v.host(f.suffix))
 			return runInForeground(context.WithoutCancel(cmd.Context()), cmd, []string{program, "--folder-uri", folderURI(v.host(f.suffix), folder)})
 		},
 	}
 	ch.addRelayFlag(cmd)
 	ch.addServiceFlag(cmd)
 	f.addFlags(cmd)
-	cmd.Flags().StringVar(&editor, "editor", "code", "Run this program, such as code-insiders, codium or cursor")
+	cmd.Flags().StringVar(&editor, "editor", "code", "Editor command to run, such as code-insiders, codium or cursor")
 	return cmd
 }
 

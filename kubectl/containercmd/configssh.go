@@ -14,7 +14,7 @@ type sshFiles struct{ config, suffix string }
 
 func (f *sshFiles) addFlags(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&f.config, "ssh-config", "", "Use this file in place of ~/.ssh/config")
-	cmd.Flags().StringVar(&f.suffix, "suffix", sshconfig.DefaultSuffix, "End of the host names; give each platform its own")
+	cmd.Flags().StringVar(&f.suffix, "suffix", sshconfig.DefaultSuffix, "Suffix of the SSH hostnames; use a different suffix for each platform")
 }
 
 func configSSHCommand(c *client.Client) *cobra.Command {
@@ -25,14 +25,14 @@ func configSSHCommand(c *client.Client) *cobra.Command {
 	)
 	cmd := &cobra.Command{
 		Use:   "config-ssh",
-		Short: "Make every environment a host for ssh, scp, rsync, git and editors",
+		Short: "Configure every environment as an SSH host for ssh, scp, rsync, git and editors",
 		Example: `  # Afterwards, ssh globex.shop.steading logs in to the environment shop of the tenant globex
   kubectl steading config-ssh
 
   # Add a second platform, whose hosts end in .test
   kubectl steading config-ssh --context test --suffix test
 
-  # Undo it
+  # Remove the hosts from the SSH config
   kubectl steading config-ssh --remove`,
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
@@ -68,7 +68,7 @@ func (ch *choice) addHosts(cmd *cobra.Command, c *client.Client, config sshconfi
 	if dryRun {
 		return hosts.Section()
 	}
-	return fmt.Sprintf("Wrote %s, which %s includes.\nNow this logs in: ssh TENANT.ENVIRONMENT.%s\n", config.Own, config.User, suffix),
+	return fmt.Sprintf("Wrote %s, which %s includes.\nTo log in, run: ssh TENANT.ENVIRONMENT.%s\n", config.Own, config.User, suffix),
 		config.Add(hosts)
 }
 

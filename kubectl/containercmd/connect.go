@@ -30,7 +30,7 @@ func connectCommand(c *client.Client) *cobra.Command {
 		Example: `  # Run a command against the cluster that the environment is on
   kubectl steading connect dev -- kubectl get pods
 
-  # Keep a kubeconfig; it holds no secret, and renews its token with your login
+  # Save a kubeconfig; it contains no secret, and renews its token with your login
   kubectl steading connect dev > dev.kubeconfig`,
 		Args:              environmentAndCommand,
 		ValidArgsFunction: cmdline.CompleteEnvironment(c),
@@ -69,12 +69,12 @@ func (v *visit) connect(cmd *cobra.Command, command []string) error {
 		return runWith(ctx, cmd, config, command)
 	}
 	if s.Relayed && !cmd.Flags().Changed("relay") { // Without --relay, fail instead of blocking, so that a script does not hang.
-		return errors.New("this computer does not reach the cluster: add -- COMMAND, or --relay for a kubeconfig that works until you press Ctrl-C")
+		return errors.New("this computer cannot reach the cluster: add -- COMMAND, or --relay for a kubeconfig that works until you press Ctrl-C")
 	}
 	if _, err := cmd.OutOrStdout().Write(config); err != nil || !s.Relayed {
 		return err
 	}
-	v.Sayf("This kubeconfig works while this command runs. Ctrl-C ends it.")
+	v.Sayf("This kubeconfig works while this command runs. Press Ctrl-C to stop.")
 	<-ctx.Done()
 	return nil
 }

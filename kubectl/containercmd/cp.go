@@ -26,20 +26,20 @@ func cpCommand(c *client.Client) *cobra.Command {
 	)
 	cmd := &cobra.Command{
 		Use:   "cp SOURCE... DESTINATION",
-		Short: "Copy files and folders to or from an environment",
-		Example: `  # Copy a folder into the home
+		Short: "Copy files and directories to or from an environment",
+		Example: `  # Copy a directory into the home
   kubectl steading cp ./data dev:
 
-  # Copy what a folder holds
+  # Copy the contents of a directory
   kubectl steading cp ./public/. dev:/srv/www
 
   # Fetch a file
   kubectl steading cp globex/dev:/var/log/app.log .
 
-  # In the project's folder, fetch a file of the service db
+  # In the project directory, fetch a file from the service db
   kubectl steading cp db:/tmp/dump.sql .
 
-  # As an operator, fetch a file of a Workload
+  # As an operator, fetch a file from a Workload
   kubectl steading cp workload/cache:/data/dump.rdb .`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			o, err := parseCopy(args)
@@ -125,7 +125,7 @@ func copyFiles(cmd *cobra.Command, o copyArgs, quiet bool, connect func(context.
 	defer client.Close() //nolint:errcheck // Every file was closed.
 	remote, err := sftp.NewClient(client)
 	if err != nil {
-		return fmt.Errorf("cannot reach the files of %s: %w", o.environment, err)
+		return fmt.Errorf("cannot access the files of %s: %w", o.environment, err)
 	}
 	job := filecopy.Job{From: filecopy.Remote{Client: remote}, To: filecopy.Local{System: runtime.GOOS}, Sources: o.sources, Destination: o.destination}
 	if o.upload {

@@ -101,7 +101,7 @@ func loginFlags(flags *pflag.FlagSet) (args []string, err error) {
 		}
 		switch f.Name {
 		case clientcmd.FlagBearerToken, clientcmd.FlagPassword:
-			err = errors.Join(err, fmt.Errorf("--%s would end up in a file or on a command line: put it into your kubeconfig instead", f.Name))
+			err = errors.Join(err, fmt.Errorf("--%s would be exposed in a file or on a command line: set the value in your kubeconfig instead", f.Name))
 		case clientcmd.RecommendedConfigPathFlag, clientcmd.FlagCertFile, clientcmd.FlagKeyFile, clientcmd.FlagCAFile:
 			values[0] = absolute(values[0])
 		}

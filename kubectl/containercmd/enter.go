@@ -56,7 +56,7 @@ type entryOptions struct {
 }
 
 func (ch *choice) addRelayFlag(cmd *cobra.Command) {
-	cmd.Flags().BoolVar(&ch.ForceRelay, "relay", false, "Reach a Context's cluster through the platform, without trying directly first")
+	cmd.Flags().BoolVar(&ch.ForceRelay, "relay", false, "Connect to a Context's cluster through the platform, without trying a direct connection first")
 }
 
 func (ch *choice) addPodFlags(cmd *cobra.Command) {

@@ -22,8 +22,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-var errNoSettings = errors.New("-u, -w and -e need the agent of a service or runtime on a cluster, of chart 0.4.0 or later: " +
-	"leave them out, and put env or sh -c before the command")
+var errNoSettings = errors.New("-u, -w and -e need the agent, in a service or runtime on a cluster with runtime chart 0.4.0 or later: " +
+	"omit these flags, and put env or sh -c before the command")
 
 var shell = []string{"sh", "-c", "if command -v bash >/dev/null; then exec bash; fi; exec sh"}
 
@@ -36,23 +36,23 @@ func execCommand(c *client.Client, around Around) *cobra.Command {
 	)
 	cmd := &cobra.Command{
 		Use:   "exec [ENVIRONMENT] [SERVICE] [-- COMMAND...]",
-		Short: "Start a shell or run a command in an environment; it starts if it is idle",
+		Short: "Start a shell or run a command in an environment; an idle environment is started first",
 		Example: `  # Start a shell
   kubectl steading exec dev
 
   # Run a command in the service web
   kubectl steading exec shop web -- rake db:seed
 
-  # The same in the project's folder, with input and a terminal as under docker compose
+  # Do the same from the project directory, with stdin and a terminal as in docker compose
   kubectl steading exec web -- rake db:seed
 
-  # As root, in another folder
+  # Run as root, in another directory
   kubectl steading exec -u root -w /etc web -- ls
 
   # Feed a file to a command in the component db
   kubectl steading exec dev --component db -i -- psql < schema.sql
 
-  # As an operator, in a Workload
+  # As an operator, run a command in a Workload
   kubectl steading exec workload/cache -- redis-cli ping`,
 		ValidArgsFunction: completeService(c),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -93,15 +93,15 @@ func execCommand(c *client.Client, around Around) *cobra.Command {
 			}
 			err = around.call(cmd, c, files, s, func(streams terminal.Streams) error { return execute(ctx, streams, p, command, stdin, tty && !noTTY) })
 			if isShell && err != nil && strings.Contains(err.Error(), "executable file not found") {
-				return fmt.Errorf("the image has no shell: name one of its programs, as in kubectl steading exec %s -- PROGRAM", strings.Join(args, " "))
+				return fmt.Errorf("the image has no shell: specify a binary in the image, as in kubectl steading exec %s -- COMMAND", strings.Join(args, " "))
 			}
 			return err
 		},
 	}
 	ch.addContainerFlags(cmd)
 	cmd.Flags().BoolVarP(&stdin, "stdin", "i", false, "Pass input to the command")
-	cmd.Flags().BoolVarP(&tty, "tty", "t", false, "Give the command a terminal, if the input is one; implies --stdin")
-	cmd.Flags().BoolVarP(&noTTY, "no-tty", "T", false, "Give the command no terminal, as with docker compose exec -T")
+	cmd.Flags().BoolVarP(&tty, "tty", "t", false, "Allocate a terminal if standard input is a terminal; implies --stdin")
+	cmd.Flags().BoolVarP(&noTTY, "no-tty", "T", false, "Do not allocate a terminal, as with docker compose exec -T")
 	addBackFlag(cmd)
 	ch.addUserFlag(cmd)
 	addSettingsFlags(cmd, &settings)
@@ -110,8 +110,8 @@ func execCommand(c *client.Client, around Around) *cobra.Command {
 }
 
 func addSettingsFlags(cmd *cobra.Command, o *service.OneOff) {
-	cmd.Flags().StringArrayVarP(&o.Env, "env", "e", nil, "Extra environment variable, as `NAME=VALUE`, or as NAME for its value in the shell or in .env (repeatable)")
-	cmd.Flags().StringVarP(&o.WorkingDir, "workdir", "w", "", "`FOLDER` in which the command starts (default: the service's)")
+	cmd.Flags().StringArrayVarP(&o.Env, "env", "e", nil, "Extra environment variable, as `NAME=VALUE`, or as NAME to take the value from the shell or .env (repeatable)")
+	cmd.Flags().StringVarP(&o.WorkingDir, "workdir", "w", "", "Working `DIRECTORY` of the command (default: the service's working directory)")
 }
 
 // An executor runs commands in a container of an environment or of a Workload.

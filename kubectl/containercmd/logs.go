@@ -31,7 +31,7 @@ func logsCommand(c *client.Client) *cobra.Command {
   # Print the last lines of the service web
   kubectl steading logs shop web --tail 20
 
-  # In the project's folder, follow two services
+  # In the project directory, follow two services
   kubectl steading logs -f web worker
 
   # See why the component db crashed
@@ -63,10 +63,10 @@ func logsCommand(c *client.Client) *cobra.Command {
 	ch.addContainerFlags(cmd)
 	cmd.Flags().BoolVarP(&o.Follow, "follow", "f", false, "Stream the log until the container stops; for services, continue across restarts until all have stopped")
 	cmd.Flags().BoolVarP(&o.Previous, "previous", "p", false, "Print the log of the container's previous run")
-	cmd.Flags().BoolVarP(&o.Timestamps, "timestamps", "t", false, "Begin each line with its time")
-	cmd.Flags().BoolVar(&o.NoPrefix, "no-log-prefix", false, "Do not begin each line of several logs with its service's name")
+	cmd.Flags().BoolVarP(&o.Timestamps, "timestamps", "t", false, "Prefix each line with its timestamp")
+	cmd.Flags().BoolVar(&o.NoPrefix, "no-log-prefix", false, "Do not prefix lines with the service name when printing several logs")
 	cmd.Flags().BoolVar(&o.RolledBack, "rolled-back", false, "Print the end of the log of the last version that was rolled back")
-	cmd.Flags().BoolVar(&o.Hook, "hook", false, "Print the end of the output of the last backup or restore hook that has failed")
+	cmd.Flags().BoolVar(&o.Hook, "hook", false, "Print the end of the output of the last failed backup or restore hook")
 	cmd.Flags().IntVar(&tail, "tail", -1, "Number of lines to print from the end of the log; -1 prints all")
 	cmd.Flags().DurationVar(&since, "since", 0, "Print only lines newer than this, such as 10m")
 	for _, other := range []string{"follow", "previous", "since", "container", "timestamps"} {
@@ -127,7 +127,7 @@ func (n *namespace) followServices(ctx context.Context, named []string, o client
 		return false, err
 	}
 	if !seen.started {
-		n.Sayf("No container has started yet. Waiting for one.")
+		n.Sayf("No container has started yet. Waiting for the first container.")
 	}
 	for !seen.Settled && err == nil {
 		client.Sleep(ctx, pollInterval)

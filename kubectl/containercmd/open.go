@@ -43,7 +43,7 @@ func openCommand(c *client.Client) *cobra.Command {
 				return err
 			}
 			if len(s.Rest) > 1 {
-				return fmt.Errorf("write the port behind a colon: kubectl steading open %s:%s", s.Rest[0], s.Rest[1])
+				return fmt.Errorf("write the port after a colon: kubectl steading open %s:%s", s.Rest[0], s.Rest[1])
 			}
 			v, err := ch.visitOf(c, s.Environment, cmd.ErrOrStderr())
 			if err != nil {
@@ -57,15 +57,15 @@ func openCommand(c *client.Client) *cobra.Command {
 		},
 	}
 	ch.addPodFlags(cmd)
-	cmd.Flags().BoolVar(&forward, "forward", false, "Forward a port even to a service that has an address behind a login")
-	cmd.Flags().BoolVar(&ch.byAgent, "by-agent", false, "Go through the runtime's agent, for sandboxes in which port-forward fails")
-	cmd.Flags().Uint16Var(&localPort, "port", 0, "Listen on this port of 127.0.0.1 instead of a free one")
+	cmd.Flags().BoolVar(&forward, "forward", false, "Forward a port even if the service has a URL that requires sign-in")
+	cmd.Flags().BoolVar(&ch.byAgent, "by-agent", false, "Forward through the runtime's agent, for sandboxes in which port-forward fails")
+	cmd.Flags().Uint16Var(&localPort, "port", 0, "Listen on this port of 127.0.0.1 instead of a random free port")
 	return cmd
 }
 
 func (v *visit) open(cmd *cobra.Command, target string, localPort uint16) error {
 	if target == "" {
-		return fmt.Errorf("environment %s declares no port: name one, as in kubectl steading open %s 8080", v.Env.Name, v.Name())
+		return fmt.Errorf("environment %s declares no port: specify a port, as in kubectl steading open %s 8080", v.Env.Name, v.Name())
 	}
 	service, port, err := parseTarget(target)
 	if err != nil {

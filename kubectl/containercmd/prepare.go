@@ -39,7 +39,7 @@ type preparation struct {
 // s.Environment may be nil. The returned definition is nil if the command should run with the settings in the claim.
 func (p preparation) run(ctx context.Context, w applyenv.Writer, s project.Subject) (_ *steading.Environment, _ *Definition, err error) {
 	if p.Build && (!s.InFolder || len(s.Rest) == 0) {
-		return nil, nil, errors.New("--build is for a service of the project in this folder: name only the service")
+		return nil, nil, errors.New("--build works only for a service of the project in this directory: name only the service")
 	}
 	p.Service = cmp.Or(s.Rest...)
 	if p.Service != "" && s.InFolder && (s.Environment == nil || p.Build || !project.HasService(s.Environment, p.Service)) {

@@ -126,7 +126,7 @@ func (v *visit) inNamespace(ctx context.Context) (*namespace, error) {
 // pod waits for fails.
 func (n *namespace) awaitPod(ctx context.Context, container string, timeout time.Duration, expected, done func(pod) bool) (p pod, _ error) {
 	slow := time.AfterFunc(client.ProviderTimeout, func() {
-		n.Sayf("Still waiting for a new pod of %s: see kubectl steading why %s. A platform before v0.4.0 makes none.", container, n.Name())
+		n.Sayf("Still waiting for a new pod of %s: see kubectl steading why %s. A platform before v0.4.0 does not create the pod.", container, n.Name())
 	})
 	defer slow.Stop()
 	err := client.Poll(ctx, timeout, func() (_ bool, err error) {
@@ -146,7 +146,7 @@ func (n *namespace) awaitPod(ctx context.Context, container string, timeout time
 		case done(p):
 			return true, nil
 		case v.Failing():
-			return false, StartError{fmt.Errorf("%s does not start (%s): run kubectl steading logs %s %[1]s", container, v.Reason, n.Name())}
+			return false, StartError{fmt.Errorf("%s cannot start (%s): run kubectl steading logs %s %[1]s", container, v.Reason, n.Name())}
 		case p.Annotations[names.AnnotationHeld] != "", p.runs(n.containerOf(p)) && !podstate.IsQuick(&p.Pod): // The pod is not waiting for a dependency.
 			return false, nil
 		default:
@@ -181,7 +181,7 @@ func (n *namespace) checkDependencies(ctx context.Context, container string) err
 	if failed == "" {
 		return nil
 	}
-	return StartError{fmt.Errorf("%s waits for %s, which has failed (%s). Read kubectl steading logs %s %[2]s, correct the cause, and restart %[2]s",
+	return StartError{fmt.Errorf("%s waits for %s, which has failed (%s). Check kubectl steading logs %s %[2]s, correct the cause, and restart %[2]s",
 		container, failed, problem, n.Name())}
 }
 

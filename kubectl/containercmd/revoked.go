@@ -13,7 +13,7 @@ import (
 // recheck is the interval between access checks, and so the longest time that a connection outlives its user's access.
 const recheck = time.Minute
 
-var errRevoked = errors.New("your access has ended")
+var errRevoked = errors.New("your access was revoked")
 
 // whileAllowed runs a stream, and closes it once the caller is no longer allowed to open it. The platform itself closes connections when a
 // Tenant or a claim changes. This check covers a member who was removed from a group at the identity provider, which only a new request

@@ -59,22 +59,22 @@ func runCommand(c *client.Client, provide Provide, define Define, around Around)
 	)
 	cmd := &cobra.Command{
 		Use:   "run [ENVIRONMENT] SERVICE [-- COMMAND...]",
-		Short: "Run a one-off command in a service, even in one that crashes or has ended",
-		Long: `Run a one-off command behind a service's entrypoint, with its image, user, variables and mounts, as docker compose run does.
+		Short: "Run a one-off command in a service, even if the service is crashing or has exited",
+		Long: `Run a one-off command with a service's entrypoint, image, user, variables and mounts, as docker compose run does.
 
-The command runs in the service's own container, and so within its part of the size. A service that crashes, waits or has ended gets a new pod
-whose own command waits meanwhile, and which is replaced afterwards.
+The command runs in the service's container and shares its resources. If the service is crashing, waiting or has exited, it gets a temporary pod
+in which the service's own command is not started. That pod is replaced afterwards.
 
-In a project's folder, the command gets the variables, entrypoint, user and working directory that the compose files, --env-file and the shell
-define now. If the image or the mounts differ from the last up, or a service that it depends on does, the command does not run.
-If you name the environment and no files, it gets the settings of the last up.
+In a project directory, the command gets the variables, entrypoint, user and working directory that the compose files, --env-file and the shell
+currently define. The command does not run if the image, the mounts or a dependency of the service has changed since the last up.
+If you name the environment and no files, the command gets the settings of the last up.
 
-The services that it depends on are started. In a project's folder, a service that the environment lacks is added first, and stays stopped.
-So this also works before the first up, and for a service behind a profile.`,
-		Example: `  # In the project's folder
+The service's dependencies are started. In a project directory, a service that is missing from the environment is added first, and stays stopped.
+You can therefore use run before the first up, and for a service whose profile is not enabled.`,
+		Example: `  # Run a command from the project directory
   kubectl steading run web -- python manage.py makemigrations
 
-  # A shell in the image of a task, without its entrypoint
+  # Start a shell in the image of a task, without its entrypoint
   kubectl steading run shop migrate --entrypoint= -- sh`,
 		ValidArgsFunction: completeService(c),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -91,7 +91,7 @@ So this also works before the first up, and for a service behind a profile.`,
 			o.ownEntrypoint = cmd.Flags().Changed("entrypoint")
 			o.Entrypoint, err = shellwords.Parse(entrypoint)
 			if err != nil {
-				return terminal.UsageError("--entrypoint has an open quote")
+				return terminal.UsageError("--entrypoint has an unclosed quote")
 			}
 			o.Env, err = withOwnValues(cmd.Context(), &prepare.Files, s.Project, o.Env)
 			if err != nil {
@@ -118,13 +118,13 @@ So this also works before the first up, and for a service behind a profile.`,
 		},
 	}
 	f := cmd.Flags()
-	f.StringVar(&entrypoint, "entrypoint", "", "`PROGRAM` in place of the service's entrypoint; an empty one leaves it out")
+	f.StringVar(&entrypoint, "entrypoint", "", "`PROGRAM` that overrides the service's entrypoint; an empty value disables the entrypoint")
 	addSettingsFlags(cmd, &o.OneOff)
 	f.StringArrayVar(&envFiles, "env-from-file", nil, "`FILE` of extra environment variables for the command; -e takes precedence (repeatable)")
 	ch.addUserFlag(cmd)
-	f.BoolVar(&prepare.NoDeps, "no-deps", false, "Do not start the services that it depends on")
-	f.BoolVar(&prepare.Build, "build", false, "Build its image and bring it up to date first, as up --build SERVICE does")
-	f.BoolVarP(&noTTY, "no-tty", "T", false, "Give the command no terminal")
+	f.BoolVar(&prepare.NoDeps, "no-deps", false, "Do not start the service's dependencies")
+	f.BoolVar(&prepare.Build, "build", false, "Build the image and update the service first, as up --build SERVICE does")
+	f.BoolVarP(&noTTY, "no-tty", "T", false, "Do not allocate a terminal")
 	addBackFlag(cmd)
 	ch.addRelayFlag(cmd)
 	prepare.Files.AddFlags(cmd)
@@ -163,7 +163,7 @@ func (o *oneOff) run(ctx context.Context, v *visit) error {
 		container = n.containerOf(p)
 	}
 	if !hasNone && !p.takesSettings(container) {
-		return fmt.Errorf("environment %s runs without an agent that can do this: use exec, or if it has services, stop and start it once", v.Env.Name)
+		return fmt.Errorf("environment %s has no agent that supports run: use exec, or if the environment has services, stop and start it once", v.Env.Name)
 	}
 	if err := o.takeSettings(ctx, n, spec); err != nil {
 		return err
@@ -171,10 +171,10 @@ func (o *oneOff) run(ctx context.Context, v *visit) error {
 	switch status := p.status(container); {
 	case p.takesCommands(container, spec, v.Env.Annotations[names.AnnotationHoldOf(spec.Name)]):
 		if v.Env.Status.Rollback != nil {
-			v.Sayf("The last change was rolled back, so this runs in the version before it.")
+			v.Sayf("The last change was rolled back, so the command runs in the previous version.")
 		}
 	case spec.Once && status.State.Running != nil && status.RestartCount == 0 && p.Annotations[names.AnnotationHeld] == "":
-		return fmt.Errorf("the task %s is running, and would be interrupted: wait until it has ended", spec.Name)
+		return fmt.Errorf("the task %s is running, and would be interrupted: wait until it has finished", spec.Name)
 	default:
 		defer n.release(ctx, spec.Name)
 		p, err = n.hold(ctx, spec.Name)
@@ -284,7 +284,7 @@ func (n *namespace) imageOf(ctx context.Context, spec steading.Container) (i ima
 		return i, err
 	}
 	if json.Unmarshal([]byte(d.Annotations[names.AnnotationImageFacts]), &i) != nil || i.Digest == "" {
-		n.Sayf("The registry has not told the image's entrypoint, so the command runs without it: --entrypoint names one.")
+		n.Sayf("The image's entrypoint could not be read from the registry, so the command runs without an entrypoint. To set one, pass --entrypoint.")
 	}
 	return i, nil
 }
@@ -296,7 +296,7 @@ func (n *namespace) hold(ctx context.Context, name string) (pod, error) {
 	if err := n.annotate(ctx, map[string]*string{names.AnnotationHoldOf(name): &since}, false); err != nil {
 		return pod{}, err
 	}
-	n.Sayf("%s does not run, so it gets a new pod for this command.", name)
+	n.Sayf("%s is not running, so a new pod is created for this command.", name)
 	power.SayFollowers(n.Progress, n.Env, []string{name})
 	held := func(p pod) bool { return p.Annotations[names.AnnotationHeld] == since }
 	p, err := n.awaitPod(ctx, name, holdTimeout, held, func(p pod) bool {
@@ -304,7 +304,7 @@ func (n *namespace) hold(ctx context.Context, name string) (pod, error) {
 		return status.State.Running != nil || status.State.Terminated != nil
 	})
 	if err == nil && !p.runs(n.containerOf(p)) {
-		return p, fmt.Errorf("%s cannot wait, since the registry has not told its image's command: give the service a command or an entrypoint", name)
+		return p, fmt.Errorf("cannot keep a pod of %s running, because its image's command could not be read from the registry: give the service a command or an entrypoint", name)
 	}
 	return p, err
 }
@@ -315,7 +315,7 @@ func (n *namespace) release(ctx context.Context, name string) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), client.ProviderTimeout)
 	defer cancel()
 	if err := n.annotate(ctx, map[string]*string{names.AnnotationHoldOf(name): nil}, false); err != nil {
-		n.Sayf("Warning: %s goes on only in a minute, since its annotation %s stays: %v", name, names.AnnotationHoldOf(name), err)
+		n.Sayf("Warning: %s will take a minute to resume, because its annotation %s could not be removed: %v", name, names.AnnotationHoldOf(name), err)
 	}
 }
 
@@ -328,7 +328,7 @@ type inPod struct {
 func (in inPod) exec(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error {
 	err := in.chosen.execByAgent(ctx, in.containerOf(in.chosen), in.user, query["command"], s)
 	if errors.Is(err, errNoSession) {
-		return errors.New("the container has ended before the command began: run it again")
+		return errors.New("the container exited before the command started: run the command again")
 	}
 	return err
 }

@@ -65,7 +65,7 @@ func (n *namespace) findService(ctx context.Context, name string) (corev1.Servic
 }
 
 func noService(name string, known []string) error {
-	return fmt.Errorf("the environment has no service %s; it has %s: name one, or a port by its number", name, display.List(known))
+	return fmt.Errorf("the environment has no service %s; it has %s: specify one of these services or a port number", name, display.List(known))
 }
 
 // targetPort returns the container port that the Service port wanted forwards to. If wanted is empty, it uses port 80 or the port named
@@ -94,5 +94,5 @@ func targetPort(s corev1.Service, wanted string, of corev1.PodSpec) (string, err
 			}
 		}
 	}
-	return "", fmt.Errorf("the Service %s leads to the port %s, which its pod does not have", s.Name, target.StrVal)
+	return "", fmt.Errorf("the Service %s targets the port %s, which its pod does not have", s.Name, target.StrVal)
 }

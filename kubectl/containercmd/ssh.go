@@ -29,14 +29,14 @@ func sshCommand(c *client.Client) *cobra.Command {
 	)
 	cmd := &cobra.Command{
 		Use:   "ssh [ENVIRONMENT] [SERVICE] [-- SSH_OPTIONS... COMMAND...]",
-		Short: "Log in to an environment with OpenSSH; it starts if it is idle",
+		Short: "Log in to an environment with OpenSSH; an idle environment is started first",
 		Example: `  # Start a login shell
   kubectl steading ssh dev
 
-  # Lend it your ssh-agent for one command
+  # Forward your ssh-agent for one command
   kubectl steading ssh dev -- -A git -C shop push
 
-  # Let it reach port 5432 of this computer
+  # Let the environment reach port 5432 of this computer
   kubectl steading ssh dev -- -N -R 5432:localhost:5432`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if stdio { // The hostname follows "--", so that it is never parsed as a flag.
@@ -62,7 +62,7 @@ func sshCommand(c *client.Client) *cobra.Command {
 		},
 	}
 	ch.addRelayFlag(cmd)
-	cmd.Flags().BoolVar(&stdio, "stdio", false, "Speak SSH on standard input and output, as a ProxyCommand")
+	cmd.Flags().BoolVar(&stdio, "stdio", false, "Carry the SSH connection over standard input and output, for use as a ProxyCommand")
 	return cmd
 }
 

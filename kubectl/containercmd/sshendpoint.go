@@ -90,8 +90,8 @@ func (n *namespace) sshEndpointOf(p pod) (sshEndpoint, error) {
 	case !p.runs(container) || p.DeletionTimestamp != nil:
 		return sshEndpoint{}, n.Missing("running container " + cmp.Or(n.Container, n.Service, container))
 	case !p.hasAgent(container):
-		return sshEndpoint{}, fmt.Errorf("environment %s runs without Steading's agent, which serves ssh and files: "+
-			"set its spec.stopAfterIdle, spec.runtime or spec.repository, which restarts it once", n.Env.Name)
+		return sshEndpoint{}, fmt.Errorf("environment %s runs without Steading's agent, which is required for ssh and file transfer: "+
+			"set its spec.stopAfterIdle, spec.runtime or spec.repository, which restarts the environment once", n.Env.Name)
 	}
 	return sshEndpoint{n.visit, func(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error {
 		query.Set("container", container)
@@ -114,10 +114,10 @@ func (d sshEndpoint) carry(ctx context.Context, in io.Reader, out io.Writer) err
 	case !exited:
 		return err
 	case strings.HasPrefix(said.text, "usage: agent"), strings.Contains(said.text, "no such command"):
-		return fmt.Errorf("environment %s has the agent of an earlier release, which serves no ssh: "+
-			"run kubectl steading stop %s, and then start", d.visit.Env.Name, d.visit.Name())
+		return fmt.Errorf("environment %s has the agent of an earlier release, which does not support ssh: "+
+			"run kubectl steading stop %s, and then start the environment", d.visit.Env.Name, d.visit.Name())
 	default:
-		return fmt.Errorf("the agent of environment %s ended with code %d. %s", d.visit.Env.Name, exit.Code, said.text)
+		return fmt.Errorf("the agent of environment %s exited with code %d. %s", d.visit.Env.Name, exit.Code, said.text)
 	}
 }
 

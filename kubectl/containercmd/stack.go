@@ -45,7 +45,7 @@ func OpenStack(ctx context.Context, c *client.Client, e *steading.Environment, s
 	}
 	n, ok := p.(*namespace)
 	if !ok {
-		return nil, fmt.Errorf("environment %s is on a machine, which runs no services", e.Name)
+		return nil, fmt.Errorf("environment %s is on a machine, where services are not supported", e.Name)
 	}
 	return &Stack{namespace: *n}, nil
 }
@@ -98,7 +98,7 @@ func (s *Stack) Sync(ctx context.Context) (io.ReadWriteCloser, error) {
 		return nil, err
 	}
 	if !p.runs(names.SyncContainer) || p.DeletionTimestamp != nil {
-		return nil, s.Missing("running pod that receives files")
+		return nil, s.Missing("running pod to sync files to")
 	}
 	p.session = s.Client.Session(ctx)
 	return p.execConn(ctx, names.SyncContainer, p.syncCommand(ctx)), nil
@@ -118,7 +118,7 @@ func (p pod) execConn(ctx context.Context, container string, command []string) i
 		if errors.As(err, new(exec.CodeExitError)) { // Replace it, or the plugin would exit silently with the agent's code.
 			err = errors.New(cmp.Or(strings.TrimSpace(said.text), err.Error()))
 		}
-		err = cmp.Or(err, errors.New("the connection has ended"))
+		err = cmp.Or(err, errors.New("the connection was closed"))
 		_ = input.CloseWithError(err) // Closing a pipe cannot fail.
 		output.CloseWithError(err)
 	}()

@@ -29,17 +29,17 @@ func tokenCommand(c *client.Client) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "token [ENVIRONMENT]",
 		Short: "Print an access token, so that a script can call a URL behind single sign-on (SSO)",
-		Example: `  # Call an address that is behind a login
+		Example: `  # Call a URL that requires sign-in
   curl -H "` + httpproto.HeaderToken + `: $(kubectl steading token dev)" https://web.acme-dev.example.com
 
-  # Get one for a whole day
+  # Get a token that is valid for 24 hours
   kubectl steading token dev --duration 24h`,
 		Args:              cobra.MaximumNArgs(1),
 		ValidArgsFunction: cmdline.CompleteEnvironment(c),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			life, err := time.ParseDuration(lasts)
 			if err != nil || life < time.Second || life > longestToken {
-				return fmt.Errorf("a token cannot last %s: give --duration between 1s and 24h, such as 90m", lasts)
+				return fmt.Errorf("invalid token lifetime %s: pass a --duration between 1s and 24h, such as 90m", lasts)
 			}
 			v, err := new(choice).visit(cmd, c, args)
 			if err != nil {
@@ -50,13 +50,13 @@ func tokenCommand(c *client.Client) *cobra.Command {
 				return err
 			}
 			if !v.Env.Status.Access.NeedsLogin() {
-				v.Sayf("Environment %s is not behind a login, so its addresses need no token.", v.Env.Name)
+				v.Sayf("Environment %s does not require sign-in, so its URLs need no token.", v.Env.Name)
 			}
 			_, err = fmt.Fprintln(cmd.OutOrStdout(), t)
 			return err
 		},
 	}
-	cmd.Flags().StringVar(&lasts, "duration", "1h", "How long the token lasts, at most 24h")
+	cmd.Flags().StringVar(&lasts, "duration", "1h", "How long the token is valid, at most 24h")
 	return cmd
 }
 
@@ -108,7 +108,7 @@ func (v *visit) ticket(ctx context.Context, service string, life time.Duration) 
 	}
 	// Detect that the platform has shortened the lifetime. Allow one minute for clock skew.
 	if left := time.Until(t.ExpiresAt.Time); left < life-time.Minute && left < guestLife+time.Minute {
-		v.Sayf("You are not an owner of tenant %s, so this lasts ten minutes.", v.Tenant)
+		v.Sayf("You are not an owner of tenant %s, so your access expires after ten minutes.", v.Tenant)
 	}
 	return t.Bearer, nil
 }

@@ -13,7 +13,7 @@ import (
 
 // addUserFlag adds docker compose's -u. Its long name is --container-user, because kubectl uses --user for a kubeconfig user.
 func (ch *choice) addUserFlag(cmd *cobra.Command) {
-	cmd.Flags().StringVarP(&ch.user, "container-user", "u", "", "`USER[:GROUP]` of the image who runs the command, by name or number (default: the service's)")
+	cmd.Flags().StringVarP(&ch.user, "container-user", "u", "", "`USER[:GROUP]` to run the command as, by name or numeric ID (default: the service's user)")
 }
 
 // asUser wraps an agent command line so that it runs as the given user. It clears [service.UserVariable], so that the agent does not switch
@@ -47,10 +47,10 @@ func withoutValues(line []string) []string {
 func explainUser(user, said string) error {
 	switch {
 	case strings.Contains(said, "does not know user"):
-		return fmt.Errorf("the image has no user %s: name one of its /etc/passwd, or write a number", user)
+		return fmt.Errorf("the image has no user %s: specify a user from its /etc/passwd, or a numeric ID", user)
 	case strings.Contains(said, "cannot become user"):
-		return fmt.Errorf("cannot become %s, since the container has not started as root, and Kubernetes lets no command gain rights. "+
-			"Write the service's usual user by name in the compose file, as in user: node, and run up: it then starts as root, and goes on as that user", user)
+		return fmt.Errorf("cannot become %s, because the container did not start as root and privilege escalation is not allowed. "+
+			"Set the service's user by name in the compose file, as in user: node, and run up: the container then starts as root and switches to that user", user)
 	default:
 		return fmt.Errorf("cannot run a command as %s: %s", user, strings.TrimSpace(said))
 	}

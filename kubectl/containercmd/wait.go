@@ -29,9 +29,9 @@ func waitCommand(c *client.Client) *cobra.Command {
 		Short: "Wait until services exit, and return the exit code",
 		Long: `Wait until the command of each service has exited, as docker compose wait does.
 
-The exit code is that of the last service that failed, or 0. A service that has exited already counts with its exit code, and one that is
-stopped meanwhile with 143.`,
-		Example: `  # In the project's folder, wait for the service tests
+The exit code is that of the last service that failed, or 0. For a service that has already exited, its exit code is used. A service that is
+stopped during the wait counts as exit code 143.`,
+		Example: `  # In the project directory, wait for the service tests
   kubectl steading wait tests
 
   # Stop the environment afterwards
@@ -49,7 +49,7 @@ stopped meanwhile with 143.`,
 			return waitForServices(cmd.Context(), w, s, down)
 		},
 	}
-	cmd.Flags().BoolVar(&down, "down-project", false, "Stop the environment afterwards, as down does; it keeps its volumes")
+	cmd.Flags().BoolVar(&down, "down-project", false, "Stop the environment afterwards, as down does; volumes are kept")
 	cmd.Flags().DurationVar(&w.Timeout, "timeout", 0, "How long to wait; 0 is no limit")
 	files.AddFlags(cmd)
 	return cmd

@@ -81,7 +81,7 @@ func (v *visit) awaitSSHEndpoint(ctx context.Context, wake bool) (sshEndpoint, e
 // wake requests the start of an environment that is stopped because it is idle or outside its scheduled hours. It never writes spec.state,
 // so an environment that was stopped by a user or through git stays stopped.
 func (v *visit) wake(ctx context.Context) error {
-	why := "outside its hours"
+	why := "outside its working hours"
 	if v.Env.Status.Schedule.Is(steading.ScheduleIdle) {
 		why = "idle"
 	}
@@ -90,7 +90,7 @@ func (v *visit) wake(ctx context.Context) error {
 		return fmt.Errorf("environment %s is %s, and cannot be started: %w", v.Env.Name, why, err)
 	}
 	until := patch.Metadata.Annotations.AwakeUntil
-	v.Sayf("Starting environment %s, which is %s. Hours and idleness apply again from %s.", v.Env.Name, why, until)
+	v.Sayf("Starting environment %s, which is %s. Working hours and the idle timeout apply again from %s.", v.Env.Name, why, until)
 	return nil
 }
 

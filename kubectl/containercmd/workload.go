@@ -49,15 +49,15 @@ func workloadNamed(ctx context.Context, c *client.Client, args []string) (name s
 func inWorkload(cmd *cobra.Command, c *client.Client, name string, use func(workload) error) error {
 	for _, flag := range forEnvironments {
 		if cmd.Flags().Changed(flag) {
-			return terminal.UsageError(fmt.Sprintf("--%s is for environments: leave it out for a Workload", flag))
+			return terminal.UsageError(fmt.Sprintf("--%s is for environments: omit it for a Workload", flag))
 		}
 	}
 	_, err := client.Get[metav1.PartialObjectMetadata](cmd.Context(), c, client.Ref{Resource: workloads, Namespace: names.SystemNamespace, Name: name})
 	switch {
 	case kerrors.IsForbidden(err):
-		return errors.New("only operators enter Workloads: name an environment, as kubectl steading status lists them")
+		return errors.New("only operators can access Workloads: name an environment from kubectl steading status instead")
 	case kerrors.IsNotFound(err):
-		return fmt.Errorf("there is no Workload %s: kubectl get %s -n %s lists them", name, workloads.GroupResource(), names.SystemNamespace)
+		return fmt.Errorf("there is no Workload %s: kubectl get %s -n %s lists the Workloads", name, workloads.GroupResource(), names.SystemNamespace)
 	case err != nil:
 		return err
 	}
@@ -77,7 +77,7 @@ func (w workload) ssh(ctx context.Context) (*ssh.Client, error) {
 		query["command"] = agent.SSHCommand()
 		err := w.exec(ctx, query, s)
 		if exit, exited := errors.AsType[exec.CodeExitError](err); exited {
-			return fmt.Errorf("the agent in the Workload ended with code %d. %s", exit.Code, said.text)
+			return fmt.Errorf("the agent in the Workload exited with code %d. %s", exit.Code, said.text)
 		}
 		return err
 	})

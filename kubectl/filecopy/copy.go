@@ -54,7 +54,7 @@ func (j Job) Run(ctx context.Context) error {
 		terminal.Sayf(j.Progress, "Copied %s, %s, in %.1fs", count(c.progress.Files.Load()), terminal.Bytes(c.progress.Bytes.Load()), time.Since(began).Seconds())
 	}
 	if more := len(c.skipped) - maxNamed; more > 0 {
-		c.skipped = append(c.skipped[:maxNamed], fmt.Errorf("%d more are not copied", more))
+		c.skipped = append(c.skipped[:maxNamed], fmt.Errorf("%d more files are not copied", more))
 	}
 	return errors.Join(append(c.skipped, err)...)
 }
@@ -126,9 +126,9 @@ func (c *copying) folder(name string) (isNew bool, _ error) {
 	}
 	switch there, missing := c.To.Lstat(name); {
 	case missing != nil:
-		return false, fmt.Errorf("cannot create the folder %s: %w", name, Cause(err))
+		return false, fmt.Errorf("cannot create the directory %s: %w", name, Cause(err))
 	case !there.IsDir():
-		return false, fmt.Errorf("cannot copy a folder to %s, which is a file or a link: remove it, or choose another destination", name)
+		return false, fmt.Errorf("cannot copy a directory to %s, which is a file or a link: remove it, or choose another destination", name)
 	default:
 		return false, nil
 	}

@@ -62,9 +62,9 @@ func TestCopiesInBothDirections(t *testing.T) {
 		"several files":               {args: "src/big src/none there", check: "cmp src/big there/big; ls -A there", want: "big none"},
 		"onto a link":                 {before: "ln -s there/big to", args: "src/big to", check: "cmp src/big there/big; test -L to"},
 		"a missing source":            {args: "nothing there", err: "cannot read nothing"},
-		"a missing folder":            {args: "src/big new/", err: "there is no folder new/"},
-		"a missing parent":            {args: "src/big no/new", err: "there is no folder no/ to copy into"},
-		"a pattern":                   {args: "src/b* there", err: "cp expands no patterns"},
+		"a missing folder":            {args: "src/big new/", err: "there is no directory new/"},
+		"a missing parent":            {args: "src/big no/new", err: "there is no directory no/ to copy into"},
+		"a pattern":                   {args: "src/b* there", err: "cp does not expand wildcards"},
 		"a folder onto a file":        {args: "src there/big", err: "is a file or a link", check: "cat there/big", want: "old"},
 		"a pipe is named":             {before: "mkfifo src/pipe", args: "src new", err: "src/pipe is not copied", check: "cmp src/big new/big"},
 		"a link below is replaced": {
@@ -157,7 +157,7 @@ func TestAFaultySourceHarmsNothing(t *testing.T) {
 	for _, to := range []Side{Local{}, serve(t)} {
 		ctx, interrupt := context.WithCancel(t.Context())
 		job := Job{From: faulty{opened: interrupt}, To: to, Sources: []string{"src/."}, Destination: "there", Progress: io.Discard}
-		if err := job.Run(ctx); err == nil || !strings.Contains(err.Error(), "no file can have that name") {
+		if err := job.Run(ctx); err == nil || !strings.Contains(err.Error(), "the file name is not valid") {
 			t.Errorf("a name that leads elsewhere: %v", err)
 		}
 		job.Sources = []string{"src/file"}

@@ -47,7 +47,7 @@ func (j Job) plan(ctx context.Context) (*plan, error) {
 func (j Job) top(source string, intoFolder bool) (item, error) {
 	info, err := j.From.Stat(source)
 	if errors.Is(err, fs.ErrNotExist) && strings.ContainsAny(source, "*?") {
-		return item{}, fmt.Errorf("there is no file %s, and cp expands no patterns: copy the folder, or use scp", source)
+		return item{}, fmt.Errorf("there is no file %s, and cp does not expand wildcards: copy the directory, or use scp", source)
 	}
 	if err != nil {
 		return item{}, fmt.Errorf("cannot read %s: %w", source, Cause(err))
@@ -60,7 +60,7 @@ func (j Job) top(source string, intoFolder bool) (item, error) {
 	parent, named := j.To.split(j.Destination)
 	if !intoFolder && named != "" && parent != "" {
 		if _, err := j.To.Stat(parent); errors.Is(err, fs.ErrNotExist) {
-			return top, fmt.Errorf("there is no folder %s to copy into: create it first", parent)
+			return top, fmt.Errorf("there is no directory %s to copy into: create it first", parent)
 		}
 	}
 	switch {
@@ -69,7 +69,7 @@ func (j Job) top(source string, intoFolder bool) (item, error) {
 	case intoFolder:
 		top.to = j.To.Join(j.Destination, base)
 	case len(j.Sources) > 1, named == "" && !info.IsDir():
-		return top, fmt.Errorf("there is no folder %s to copy into: create it first", j.Destination)
+		return top, fmt.Errorf("there is no directory %s to copy into: create it first", j.Destination)
 	case !info.IsDir():
 		there, err := j.To.Lstat(j.Destination)
 		top.inPlace = err == nil && !there.Mode().IsRegular()
@@ -94,7 +94,7 @@ func (j Job) walk(ctx context.Context, p *plan, it item) error {
 	}
 	for _, e := range entries {
 		if !j.To.isValidName(e.Name()) {
-			p.skipped = append(p.skipped, fmt.Errorf("%q in %s is not copied: no file can have that name here", e.Name(), it.from))
+			p.skipped = append(p.skipped, fmt.Errorf("%q in %s is not copied: the file name is not valid at the destination", e.Name(), it.from))
 		} else if err := j.walk(ctx, p, item{from: j.From.Join(it.from, e.Name()), to: j.To.Join(it.to, e.Name()), info: e}); err != nil {
 			return err
 		}

@@ -38,7 +38,7 @@ type Clone struct {
 func (o *Clone) Run(ctx context.Context) error {
 	switch {
 	case o.IsDryRun() && o.From == "":
-		return terminal.UsageError("--dry-run makes no backup: name one with --from")
+		return terminal.UsageError("--dry-run does not create a backup: select an existing backup with --from")
 	case o.Format != "" && len(o.Copies) > 1:
 		return terminal.UsageError("-o prints one manifest: name one copy")
 	}
@@ -80,7 +80,7 @@ func (o *Clone) freeNames(ctx context.Context, source *steading.Environment, tex
 			return nil, err
 		}
 		if tenant := client.TenantOf(source); cmp.Or(name.Tenant, tenant) != tenant {
-			return nil, fmt.Errorf("a copy stays in tenant %s: write %s without a tenant", tenant, name.Name)
+			return nil, fmt.Errorf("a copy must be in tenant %s: write %s without a tenant", tenant, name.Name)
 		}
 		e := &steading.Environment{
 			ObjectMeta: metav1.ObjectMeta{Namespace: source.Namespace, Name: name.Name}, Spec: steading.EnvironmentSpec{Type: steading.TypeRuntime},
@@ -89,7 +89,7 @@ func (o *Clone) freeNames(ctx context.Context, source *steading.Environment, tex
 		ref.DryRun = true
 		err = o.Caller.CreateOwn(ctx, e, func() error { return o.Caller.Create(ctx, ref, manifest.Of(e)) })
 		if kerrors.IsAlreadyExists(err) || slices.Contains(free, name.Name) {
-			return nil, fmt.Errorf("the name %s is taken in tenant %s: choose another, or replace its data with kubectl steading restore",
+			return nil, fmt.Errorf("the name %s is taken in tenant %s: choose another name, or replace that environment's data with kubectl steading restore",
 				name.Name, client.TenantOf(source))
 		}
 		if err != nil {

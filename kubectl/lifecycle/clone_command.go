@@ -17,21 +17,21 @@ func CloneCommand(c *client.Client) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "clone [[TENANT/]NAME] NEW...",
 		Short: "Create copies of an environment, with its data",
-		Long: `Create copies of an environment, with its data, and wait until they run.
+		Long: `Create copies of an environment, with its data, and wait until they are running.
 
-Without --from the environment is backed up first, and that backup is kept for 7 days. The copies share it.
-An environment that was deleted or has expired is copied from its newest backup, also under its old name.`,
-		Example: `  # A copy of the present state
+Without --from the environment is backed up first, and that backup is kept for 7 days. All copies use the same backup.
+An environment that was deleted or has expired is copied from its newest backup. The copy can reuse the old name.`,
+		Example: `  # Copy the current state
   kubectl steading clone web web-debug
 
-  # Three copies of an earlier one
+  # Create three copies from an earlier backup
   kubectl steading clone web try-1 try-2 try-3 --from before-upgrade
 
-  # Only write the manifest, to change it first
+  # Only print the manifest, so that you can edit it first
   kubectl steading clone web small --from before-upgrade --dry-run=client -o yaml`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) < 2 {
-				return terminal.UsageError("name an environment, and then its copy")
+				return terminal.UsageError("specify the source environment, and then a name for the copy")
 			}
 			return nil
 		},
@@ -43,8 +43,8 @@ An environment that was deleted or has expired is copied from its newest backup,
 			return o.Run(cmd.Context())
 		},
 	}
-	backups.FromFlag(cmd, c, &o.From, "a new one")
-	cmd.Flags().StringVar(&o.On, "on", "", "The context that the copies run on (default: as the claim says)")
+	backups.FromFlag(cmd, c, &o.From, "a new backup")
+	cmd.Flags().StringVar(&o.On, "on", "", "The context that the copies run on (default: the context in the source's claim)")
 	o.Consent.Flags(cmd)
 	o.Key.Flags(cmd)
 	o.AddFlags(cmd)

@@ -21,7 +21,7 @@ type Create struct {
 // Run creates the environment, and waits until it runs.
 func (o *Create) Run(ctx context.Context) error {
 	if !o.Settings.NamesImage() {
-		return terminal.UsageError("say what to run, with --image or --version")
+		return terminal.UsageError("specify what to run, with --image or --version")
 	}
 	e, err := o.Caller.NewEnvironment(ctx, o.Name)
 	if err != nil {
@@ -54,14 +54,14 @@ func (o *Create) Run(ctx context.Context) error {
 		terminal.Say(o.Err, "Address: "+a.URL+" ("+trace.Audience(seen.Spec.People, a)+")")
 	}
 	if len(trace.Addresses(seen)) == 0 && seen.Status.GetCondition(steading.ConditionExposed).Reason == steading.ReasonExposing {
-		terminal.Say(o.Err, "It is getting an address, which is "+comingAudience(seen)+": kubectl steading status "+client.NameOf(e))
+		terminal.Say(o.Err, "The environment's URL is not ready yet. It will "+comingAudience(seen)+". To see the URL, run kubectl steading status "+client.NameOf(e))
 	}
 	return nil
 }
 
 func comingAudience(e *steading.Environment) string {
 	if e.Status.Access.NeedsLogin() {
-		return "behind the login"
+		return "require sign-in"
 	}
-	return "public"
+	return "be public"
 }

@@ -13,21 +13,21 @@ func CreateCommand(c *client.Client) *cobra.Command {
 	o := &Create{Writer: applyenv.Writer{Caller: c}}
 	cmd := &cobra.Command{
 		Use:   "create [TENANT/]NAME --image IMAGE [flags] [-- COMMAND...]",
-		Short: "Create an environment, and wait until it runs",
-		Long: `Create an environment, and wait until it runs.
+		Short: "Create an environment, and wait until it is running",
+		Long: `Create an environment, and wait until it is running.
 
-Without --cpu, --memory and --storage it gets the most that the tenant allows one environment.
-With some of them, the others are 1 CPU, 1Gi and 5Gi, or 4, 16Gi and 5Gi for --version alone.`,
+Without --cpu, --memory and --storage, the environment gets the maximum size that the tenant allows per environment.
+If you set only some of these flags, the rest default to 1 CPU, 1Gi and 5Gi (with --version alone: 4 CPUs, 16Gi and 5Gi).`,
 		Example: `  # A small web server
   kubectl steading create globex/shop --image nginx:1.27 --port 80 --memory 512Mi
 
   # A workspace with your code and variables, on the context edge
   kubectl steading create dev --image node:22 --on edge --repository https://git.example.com/acme/shop --env-file .env
 
-  # One that runs on working days, and stops when nobody uses it
+  # An environment that runs on weekdays, and stops when it is idle
   kubectl steading create dev --image node:22 --hours 'Mon-Fri 8:00-20:00' --stop-after-idle 2h
 
-  # Only write the manifest, for git
+  # Only write the manifest, to commit it to git
   kubectl steading create globex/shop --image nginx:1.27 --dry-run=client -o yaml > shop.yaml`,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: func(cmd *cobra.Command, args []string) error {

@@ -74,7 +74,7 @@ func (o *Delete) delete(ctx context.Context, e *steading.Environment) error {
 		return err
 	}
 	if o.BacksUp(e) && !o.IsDryRun() {
-		terminal.Sayf(o.Err, "%s gets a last backup, which stays for %s.", client.NameOf(e), e.Status.KeepDeleted)
+		terminal.Sayf(o.Err, "%s gets a final backup, which is kept for %s.", client.NameOf(e), e.Status.KeepDeleted)
 	}
 	return nil
 }
@@ -85,10 +85,10 @@ func (o *Delete) printRestoreCommand(ctx context.Context, e *steading.Environmen
 	switch {
 	case o.IsDryRun():
 	case !o.Wait && o.BacksUp(e):
-		terminal.Say(o.Err, "To get it back once it is gone: "+clone)
+		terminal.Say(o.Err, "To restore the environment after deletion: "+clone)
 	default:
 		if b, err := o.Caller.NewestBackup(ctx, e.Namespace, e.Name); err == nil {
-			terminal.Sayf(o.Err, "To get it back from %s: %s --from %s", b, clone, b.Export)
+			terminal.Sayf(o.Err, "To restore the environment from %s: %s --from %s", b, clone, b.Export)
 		}
 	}
 }
@@ -101,10 +101,10 @@ func (o *Delete) find(ctx context.Context) ([]*steading.Environment, error) {
 		case err != nil:
 			return nil, err
 		case e.DeletionTimestamp == nil && e.Annotations[names.AnnotationProtected] == "true":
-			return nil, fmt.Errorf("cannot delete %s: it is protected. To lift that: kubectl annotate environment %s -n %s %s-",
+			return nil, fmt.Errorf("cannot delete %s: it is protected. To remove the protection: kubectl annotate environment %s -n %s %s-",
 				client.NameOf(e), e.Name, e.Namespace, names.AnnotationProtected)
 		case !o.Force && e.DeletionTimestamp == nil && argocd.Tracks(e):
-			return nil, fmt.Errorf("cannot delete %s: git has it, and Argo CD would create it again without its data. "+
+			return nil, fmt.Errorf("cannot delete %s: it is managed in git, and Argo CD would recreate it without its data. "+
 				"Remove it from git, or pass --force", client.NameOf(e))
 		case !slices.ContainsFunc(all, func(other *steading.Environment) bool { return other.UID == e.UID }):
 			all = append(all, e)

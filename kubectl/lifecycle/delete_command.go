@@ -13,12 +13,12 @@ func DeleteCommand(c *client.Client) *cobra.Command {
 	o := &Delete{Writer: applyenv.Writer{Caller: c}}
 	cmd := &cobra.Command{
 		Use:   "delete [TENANT/]NAME...",
-		Short: "Delete environments with their data, and wait until they are gone",
-		Long: `Delete environments with their data, and wait until they are gone.
+		Short: "Delete environments with their data, and wait until the deletion is complete",
+		Long: `Delete environments with their data, and wait until the deletion is complete.
 
-On a terminal it asks first. If a name is wrong, it deletes nothing.
-If the Tenant has backup.keepDeleted, each gets a last backup first, from which clone brings it back.`,
-		Example: `  # Delete it
+In a terminal, the command asks for confirmation. If any name is wrong, nothing is deleted.
+If the Tenant sets backup.keepDeleted, each environment gets a final backup first, which you can restore with clone.`,
+		Example: `  # Delete an environment
   kubectl steading delete web
 
   # In a script that may run twice
@@ -32,10 +32,10 @@ If the Tenant has backup.keepDeleted, each gets a last backup first, from which 
 			return o.Run(cmd.Context())
 		},
 	}
-	cmd.Flags().BoolVarP(&o.Yes, "yes", "y", false, "Do not ask")
-	cmd.Flags().BoolVar(&o.Force, "force", false, "Delete it even if GitOps manages it")
-	cmd.Flags().BoolVar(&o.IgnoreNotFound, "ignore-not-found", false, "Count an environment that does not exist as deleted")
-	cmd.Flags().BoolVar(&o.SkipBackup, "skip-backup", false, "Make no last backup, or stop waiting for one")
+	cmd.Flags().BoolVarP(&o.Yes, "yes", "y", false, "Do not ask for confirmation")
+	cmd.Flags().BoolVar(&o.Force, "force", false, "Delete the environment even if GitOps manages it")
+	cmd.Flags().BoolVar(&o.IgnoreNotFound, "ignore-not-found", false, "Treat an environment that does not exist as deleted")
+	cmd.Flags().BoolVar(&o.SkipBackup, "skip-backup", false, "Skip the final backup, or stop waiting for it")
 	o.AddFlags(cmd)
 	o.AddWaitFlag(cmd)
 	return cmd

@@ -102,7 +102,7 @@ func (o *Power) change(ctx context.Context, e *steading.Environment, services []
 	case !stops:
 		return o.Switch(ctx, e, o.To, power.Starting(e, services))
 	case slices.Contains(services, names.RuntimeContainer):
-		return false, fmt.Errorf("the runtime stops only with its environment: run kubectl steading stop %s", client.NameOf(e))
+		return false, fmt.Errorf("the runtime cannot be stopped separately from its environment: run kubectl steading stop %s", client.NameOf(e))
 	default:
 		return o.Stop(ctx, e, services)
 	}
@@ -115,7 +115,7 @@ func (o *Power) check(e *steading.Environment) error {
 	case o.Force, o.IsDryRun():
 		return nil
 	default:
-		return fmt.Errorf("%w. Commit this, or pass --force:\n\n spec:\n-  state: %s\n+  state: %s", err, e.Spec.State, o.To.State)
+		return fmt.Errorf("%w. Commit this change, or pass --force:\n\n spec:\n-  state: %s\n+  state: %s", err, e.Spec.State, o.To.State)
 	}
 }
 

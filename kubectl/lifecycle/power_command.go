@@ -15,14 +15,14 @@ func StopCommand(c *client.Client) *cobra.Command {
 	o := &Power{Writer: applyenv.Writer{Caller: c}, To: power.Change{State: steading.StateStopped}}
 	return powerCommand(o, &cobra.Command{
 		Use:   "stop [[TENANT/]NAME] [SERVICE...]",
-		Short: "Stop an environment, or some of its services; it keeps its persistent volumes",
-		Example: `  # Stop it, and wait until it is down
+		Short: "Stop an environment, or some of its services; persistent volumes are kept",
+		Example: `  # Stop an environment, and wait until it has stopped
   kubectl steading stop web
 
-  # In the project's folder, stop one service. It keeps its part of the size
+  # In the project directory, stop one service. Its resources stay reserved
   kubectl steading stop worker
 
-  # Only print the changed manifest, for git
+  # Only print the changed manifest, to commit it to git
   kubectl steading stop web --dry-run=client -o yaml`,
 	})
 }
@@ -32,17 +32,17 @@ func StartCommand(c *client.Client) *cobra.Command {
 	o := &Power{Writer: applyenv.Writer{Caller: c}, To: power.Change{State: steading.StateRunning}}
 	cmd := powerCommand(o, &cobra.Command{
 		Use:   "start [[TENANT/]NAME] [SERVICE...]",
-		Short: "Start an environment that is stopped, idle or outside its hours, or some of its services",
-		Example: `  # Start it, and wait until it runs
+		Short: "Start an environment that is stopped, idle or outside its working hours, or some of its services",
+		Example: `  # Start an environment, and wait until it is running
   kubectl steading start web
 
-  # In the project's folder, start one service and those that it depends on
+  # In the project directory, start one service and its dependencies
   kubectl steading start worker
 
-  # Keep it running for the evening, whatever its hours say
+  # Keep an environment running for five hours, regardless of its working hours
   kubectl steading start web --for 5h`,
 	})
-	cmd.Flags().DurationVar(&o.To.Awake, "for", 0, "Keep it running for this long, whatever its hours and idleness say (default 2h, if they have stopped it)")
+	cmd.Flags().DurationVar(&o.To.Awake, "for", 0, "Keep the environment running for this long, ignoring its working hours and idle timeout (default 2h, if they have stopped it)")
 	cmdline.WaitTimeoutFlag(cmd, &o.WaitTimeout)
 	return cmd
 }
@@ -52,19 +52,19 @@ func RestartCommand(c *client.Client) *cobra.Command {
 	o := &Power{Writer: applyenv.Writer{Caller: c}, To: power.Change{State: steading.StateRunning, Restart: true}}
 	return powerCommand(o, &cobra.Command{
 		Use:   "restart [[TENANT/]NAME] [SERVICE...]",
-		Short: "Restart an environment, or some of its services; it keeps its persistent volumes",
-		Long: `Stop an environment and start it again, with its components. It keeps its persistent volumes, and gets changed variables.
+		Short: "Restart an environment, or some of its services; persistent volumes are kept",
+		Long: `Stop an environment and start it again, with its components. Persistent volumes are kept, and changed variables take effect.
 Each container is replaced, so files outside its volumes are lost, such as a package that was installed by hand.
-With services, only they get new pods, and a task among them runs again.
+If you name services, only those services get new pods, and any one-off task among them runs again.
 
-The platform carries the restart out, so it completes even if you do not wait. An environment that is stopped is started.`,
-		Example: `  # Restart it, and wait until it runs
+The platform performs the restart, so it completes even if you do not wait. An environment that is stopped is started.`,
+		Example: `  # Restart an environment, and wait until it is running
   kubectl steading restart web
 
   # Restart one service
   kubectl steading restart shop worker
 
-  # In the project's folder, run the task migrate again
+  # In the project directory, run the task migrate again
   kubectl steading restart migrate`,
 	})
 }

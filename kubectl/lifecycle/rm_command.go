@@ -22,7 +22,7 @@ func RemoveCommand(c *client.Client, global *pflag.FlagSet) *cobra.Command {
 		Short: "Remove the containers of services, as docker compose rm does; all volumes are kept",
 		Long: `Remove the containers of services. A stopped service has no container, so rm changes nothing unless you pass --stop.
 To delete an environment, use delete or down --volumes.`,
-		Example: `  # In the project's folder, stop one service and remove its container
+		Example: `  # In the project directory, stop one service and remove its container
   kubectl steading rm --stop worker`,
 		ValidArgsFunction: cmdline.CompleteEnvironment(c),
 		RunE: func(cmd *cobra.Command, args []string) error {

@@ -76,17 +76,17 @@ func (o *Update) Run(ctx context.Context) error {
 func canUpdate(e *steading.Environment) error {
 	switch {
 	case e.DeletionTimestamp != nil:
-		return errors.New("it is being deleted")
+		return errors.New("the environment is being deleted")
 	case !e.Spec.Updates() && e.Spec.ServicesAlone():
-		return errors.New("it has no update policy. To follow a service's tag, add `update: {}` to that service in spec.services; " +
+		return errors.New("the environment has no update policy. To follow a service's tag, add `update: {}` to that service in spec.services; " +
 			"to follow versions, add `update: {range: 1.x}` there or to a component")
 	case !e.Spec.Updates():
-		return errors.New("it has no update policy. To follow its image's tag, add `update: {}` to the spec; " +
+		return errors.New("the environment has no update policy. To follow its image's tag, add `update: {}` to the spec; " +
 			"to follow versions, add `update: {range: 1.x}` there, to a service or to a component")
 	case e.Status.Power == "", e.Spec.State == steading.StatePlanned:
-		return errors.New("nothing of it runs, or it is Planned; see kubectl steading status")
+		return errors.New("the environment is not deployed, or its state is Planned; see kubectl steading status")
 	case e.Status.Power == steading.PowerStopped && !isUpdating(e.Status.Updates):
-		return errors.New("it is stopped, so an update could not be judged; start it first")
+		return errors.New("the environment is stopped, so an update cannot be verified; start it first")
 	default:
 		return nil
 	}
@@ -117,7 +117,7 @@ func updatesAreOver(e *steading.Environment, request string) bool {
 func updateResult(before, now *steading.UpdatesStatus) (lines []string, verb string, err error) {
 	verb = "unchanged"
 	if len(now.Parts) == 0 {
-		return nil, verb, errors.New("no registry was asked, since the image or the charts are not admitted; see kubectl steading why")
+		return nil, verb, errors.New("no registry was queried, because the image or the charts are not admitted; see kubectl steading why")
 	}
 	for _, p := range now.Parts {
 		switch was := before.Part(p.Name()); {
@@ -128,7 +128,7 @@ func updateResult(before, now *steading.UpdatesStatus) (lines []string, verb str
 		case p.State == steading.UpdateAvailable:
 			err = errors.Join(err, fmt.Errorf("%s: %s", p.Subject(), p.Message))
 		default:
-			lines = append(lines, fmt.Sprintf("Nothing is newer for %s than %s", p.Subject(), p.Build))
+			lines = append(lines, fmt.Sprintf("No update for %s: %s is the newest allowed version", p.Subject(), p.Build))
 		}
 	}
 	return lines, verb, err

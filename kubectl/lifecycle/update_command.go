@@ -15,14 +15,14 @@ func UpdateCommand(c *client.Client) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "update [[TENANT/]NAME]",
 		Short: "Update an environment to the newest images and charts that its policies allow",
-		Long: `Ask the registries now, and take the newest images and charts that the environment's update policies allow, even outside their hours.
+		Long: `Query the registries now, and deploy the newest images and charts that the environment's update policies allow, even outside the policies' hours.
 
-Where backups are set up, each update follows a backup. A failed update is rolled back, with its data. The platform carries this out, so it
-completes even if you do not wait. The spec is not changed, so this also works for a claim that git owns.`,
+If backups are set up, a backup is taken before each update. A failed update is rolled back, with its data. The platform performs the update, so it
+completes even if you do not wait. The spec is not changed, so this also works for a claim that is managed in git.`,
 		Example: `  # Run the image that was just pushed under the same tag
   kubectl steading update web
 
-  # Only see what is available
+  # Only show the available updates
   kubectl steading status web`,
 		Args:              cmdline.OneName,
 		ValidArgsFunction: cmdline.CompleteEnvironment(c),

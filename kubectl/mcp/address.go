@@ -20,14 +20,14 @@ const maxForwards = 64
 
 type portQuery struct {
 	containerInput
-	Port uint16 `json:"port,omitempty" jsonschema:"The TCP port in the container; its program may listen on localhost. Default: its first."`
+	Port uint16 `json:"port,omitempty" jsonschema:"The TCP port in the container; the process may listen on localhost. Default: the first declared port."`
 }
 
 type address struct {
-	URL            string `json:"url" jsonschema:"It works on your user's computer, for as long as this server runs."`
-	Listening      bool   `json:"listening" jsonschema:"Whether a program accepts connections on the port now."`
-	OutsideURL     string `json:"outside_url,omitempty" jsonschema:"The address for other people, if it has one."`
-	OutsideProblem string `json:"outside_problem,omitempty" jsonschema:"Why that address does not answer, such as a program that listens on localhost only."`
+	URL            string `json:"url" jsonschema:"A URL that works on your user's computer while this MCP server is running."`
+	Listening      bool   `json:"listening" jsonschema:"Whether a process accepts connections on the port now."`
+	OutsideURL     string `json:"outside_url,omitempty" jsonschema:"The external URL for other users, if the port is exposed."`
+	OutsideProblem string `json:"outside_problem,omitempty" jsonschema:"Why the external URL does not respond, for example because the process listens only on localhost."`
 }
 
 func (s *server) address(ctx context.Context, in portQuery) (address, error) {

@@ -20,18 +20,18 @@ func Command(c *client.Client) *cobra.Command {
 	s := specflags.Settings{CPU: "1", Memory: "1Gi", Storage: "5Gi", StopAfterIdle: "30m", ExpireAfter: "7d", Isolated: true}
 	cmd := &cobra.Command{
 		Use:   "mcp [[TENANT/]NAME...] [flags] [-- COMMAND...]",
-		Short: "Give a coding agent environments, as an MCP server on standard input and output",
-		Long: `Give a coding agent environments, as an MCP server on standard input and output.
+		Short: "Run an MCP server on standard input and output that lets a coding agent use environments",
+		Long: `Run an MCP server on standard input and output that lets a coding agent use environments.
 
-The agent acts with your rights, but only on the environments that it made, and on those that you name here.
-The flags are those of create, and describe the environments that it makes. These get an address outside only with --access.`,
+The agent acts with your permissions, but only on environments that it created or that you pass as arguments.
+The flags are the same as for create, and configure the environments that the agent creates. These get an external URL only with --access.`,
 		Example: `  # The command for your agent's list of MCP servers
   kubectl steading mcp
 
   # Larger environments, with your code
   kubectl steading mcp --image golang:1.26 --memory 4Gi --repository https://git.example.com/acme/shop
 
-  # Let it work in your environment dev, and make none
+  # Let the agent work in your environment dev, but not create environments
   kubectl steading mcp globex/dev --max-environments 0`,
 		ValidArgsFunction: cmdline.CompleteEnvironment(c),
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
@@ -59,7 +59,7 @@ The flags are those of create, and describe the environments that it makes. Thes
 			return Serve(cmd.Context(), c, o, &sdk.StdioTransport{})
 		},
 	}
-	cmd.Flags().StringVar(&o.Agent, "agent", "", "`NAME` under which the agent finds its environments again (default: the current folder)")
+	cmd.Flags().StringVar(&o.Agent, "agent", "", "`NAME` that identifies the agent's environments across sessions (default: the current directory)")
 	cmd.Flags().IntVar(&o.MaxEnvironments, "max-environments", 5, "How many environments the agent may have")
 	s.AddFlags(cmd, c)
 	return cmd

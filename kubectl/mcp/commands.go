@@ -85,14 +85,14 @@ func (c *command) kill(ctx context.Context) error {
 		if id := c.group.id.Load(); id != 0 && c.running() {
 			line := fmt.Sprintf("kill -s %s -- -%d || kill -%[1]s -%[2]d", signal, id) // BusyBox's kill accepts only the form without -s.
 			if _, err := session.Run(ctx, c.connection, session.Command{Args: []string{"sh", "-c", line}, Stdout: io.Discard, Stderr: io.Discard}); err != nil {
-				return fmt.Errorf("cannot end the command: %w", err)
+				return fmt.Errorf("cannot terminate the command: %w", err)
 			}
 		}
 		if c.wait(ctx, grace) {
 			return nil
 		}
 	}
-	return errors.New("a process that has left the command's process group still holds its output: find it with ps, and kill it")
+	return errors.New("a process that has left the command's process group still has the output open: find the process with ps, and kill it")
 }
 
 // commands holds the shell commands that tool calls have started, oldest first.
@@ -106,7 +106,7 @@ func (cs *commands) add(c *command) error {
 	defer cs.mu.Unlock()
 	ended := slices.DeleteFunc(slices.Clone(cs.all), (*command).running)
 	if len(cs.all)-len(ended) >= maxRunning {
-		return fmt.Errorf("%d commands are running, which is the limit: list_environments has their handles for stop_command", maxRunning)
+		return fmt.Errorf("%d commands are running, which is the limit: get their handles from list_environments, and call stop_command", maxRunning)
 	}
 	forgotten := ended[:max(0, len(ended)-maxRunning)]
 	cs.all = append(slices.DeleteFunc(cs.all, func(c *command) bool { return slices.Contains(forgotten, c) }), c)
@@ -119,7 +119,7 @@ func (cs *commands) find(handle string) (*command, error) {
 	if i := slices.IndexFunc(cs.all, func(c *command) bool { return c.Handle == handle }); i >= 0 {
 		return cs.all[i], nil
 	}
-	return nil, fmt.Errorf("no command has the handle %.40q: it ended long ago, or with an earlier server", handle)
+	return nil, fmt.Errorf("no command has the handle %.40q: the command exited long ago, or belonged to an earlier MCP server process", handle)
 }
 
 func (cs *commands) runningIn(environment types.UID) []runningCommand {
@@ -135,7 +135,7 @@ func (cs *commands) runningIn(environment types.UID) []runningCommand {
 }
 
 type waitInput struct {
-	WaitSeconds *uint16 `json:"wait_seconds,omitempty" jsonschema:"How long to wait for the command's end, from 0 to 600. Many clients give a call up after 60: wait at most 50, and again with read_output. Default: 30."`
+	WaitSeconds *uint16 `json:"wait_seconds,omitempty" jsonschema:"Seconds to wait for the command to exit, from 0 to 600. Many clients time out after 60: wait at most 50, then continue with read_output. Default: 30."`
 }
 
 func (w waitInput) limit() time.Duration {
@@ -147,21 +147,21 @@ func (w waitInput) limit() time.Duration {
 
 type runInput struct {
 	containerInput
-	Command string `json:"command" jsonschema:"A line or a script for bash, or for sh if the image lacks bash. It has no terminal."`
-	Folder  string `json:"folder,omitempty" jsonschema:"Where it starts. Default: the clone, or else the image's working folder or the home."`
-	Input   string `json:"input,omitempty" jsonschema:"Its standard input."`
+	Command string `json:"command" jsonschema:"A command line or script. It runs without a terminal in bash, or in sh if the image does not have bash."`
+	Folder  string `json:"folder,omitempty" jsonschema:"The working directory. Default: the cloned repository, or else the image's working directory or the home."`
+	Input   string `json:"input,omitempty" jsonschema:"The command's standard input."`
 	waitInput
 }
 
 type result struct {
-	Output   string `json:"output" jsonschema:"Standard output and standard error. A long one is cut in the middle."`
+	Output   string `json:"output" jsonschema:"Standard output and standard error. Long output is truncated in the middle."`
 	ExitCode *int   `json:"exit_code,omitempty" jsonschema:"Absent while the command runs."`
 	Handle   string `json:"handle,omitempty" jsonschema:"Present while the command runs, for read_output and stop_command."`
 }
 
 func (s *server) run(ctx context.Context, in runInput) (result, error) {
 	if strings.ContainsRune(in.Command+in.Folder, 0) {
-		return result{}, errors.New("a command and its folder cannot contain NUL: pass such data as input")
+		return result{}, errors.New("command and folder cannot contain NUL: pass such data as input")
 	}
 	_, conn, err := s.enter(ctx, in.containerInput)
 	if err != nil {
@@ -198,9 +198,9 @@ func (c *command) result() (result, error) {
 	case c.err == nil:
 		return result{Output: c.output.take(false), ExitCode: &c.code}, nil
 	case strings.Contains(c.err.Error(), "executable file not found"):
-		return result{}, errors.New("the image has no shell: choose one that has sh. read_file and write_file work without one")
+		return result{}, errors.New("the image has no shell: choose an image that has sh. read_file and write_file work without a shell")
 	default:
-		return result{}, fmt.Errorf("%w. Its last output was:\n%s", c.err, c.output.take(false))
+		return result{}, fmt.Errorf("%w. The command's last output was:\n%s", c.err, c.output.take(false))
 	}
 }
 

@@ -21,7 +21,7 @@ import (
 // A containerInput is the tool input that selects a container. Every tool that works in a container takes one.
 type containerInput struct {
 	target
-	Service string `json:"service,omitempty" jsonschema:"One of the environment's services, as list_environments names them. Default: its main program, or its only service."`
+	Service string `json:"service,omitempty" jsonschema:"One of the environment's services, as listed by list_environments. Default: the main container, or the only service."`
 }
 
 // A container identifies the runtime or a service of an environment. It is the resolved form of a [containerInput].
@@ -35,7 +35,7 @@ type container struct {
 func containerOf(e *steading.Environment, service string) (container, error) {
 	s, err := client.ServiceOf(e, service)
 	if err == nil && s.Once {
-		err = fmt.Errorf("service %s runs once and ends, so it cannot be entered: read_logs has its output", s.Name)
+		err = fmt.Errorf("service %s runs once and exits, so you cannot connect to it: call read_logs for its output", s.Name)
 	}
 	return container{environment: e.UID, service: s.Name}, err
 }
@@ -117,7 +117,7 @@ func (s *server) enter(ctx context.Context, at containerInput) (*steading.Enviro
 	}
 	c, err := s.connect(ctx, e, to)
 	if err != nil {
-		return nil, nil, fmt.Errorf("cannot get into environment %s, which is %s: %w", client.NameOf(e), state(e), err)
+		return nil, nil, fmt.Errorf("cannot connect to environment %s, which is %s: %w", client.NameOf(e), state(e), err)
 	}
 	return e, s.connections.keep(to, c), nil
 }

@@ -58,7 +58,7 @@ func TestACallFindsItsContainerAndItsPort(t *testing.T) {
 		"OnlyService":    {steading.EnvironmentSpec{Services: []steading.Service{web, seed}}, "", "<web> 8080"},
 		"Runtime":        {steading.EnvironmentSpec{Runtime: runtime, Services: stack.Services}, "", "<> 3000"},
 		"BesideARuntime": {steading.EnvironmentSpec{Runtime: runtime, Services: stack.Services}, "db", "<db> 5432"},
-		"NoServices":     {steading.EnvironmentSpec{Runtime: runtime}, "db", "has no services: name none"},
+		"NoServices":     {steading.EnvironmentSpec{Runtime: runtime}, "db", "has no services: omit the service name"},
 	} {
 		e := &steading.Environment{Spec: tc.spec}
 		found, err := containerOf(e, tc.service)

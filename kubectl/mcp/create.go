@@ -22,23 +22,24 @@ import (
 // A createInput holds all the settings that the coding agent may choose. The size, network, exposure and Secrets are chosen by the user who
 // runs the MCP server.
 type createInput struct {
-	Name       string            `json:"name,omitempty" jsonschema:"NAME or TENANT/NAME, in lower-case letters, digits and hyphens. Default: a new one."`
+	Name       string            `json:"name,omitempty" jsonschema:"NAME or TENANT/NAME, in lower-case letters, digits and hyphens. Default: a generated name."`
 	Image      string            `json:"image,omitempty" jsonschema:"The container image, such as node:22."`
-	Command    []string          `json:"command,omitempty" jsonschema:"Replaces the image's program and its arguments. It has to keep running."`
+	Command    []string          `json:"command,omitempty" jsonschema:"Overrides the image's command and arguments. The command must keep running."`
 	Repository string            `json:"repository,omitempty" jsonschema:"The https URL of a git repository to clone. Commands start in the clone."`
 	Ref        string            `json:"ref,omitempty" jsonschema:"The repository's branch, tag or commit."`
 	Variables  map[string]string `json:"variables,omitempty" jsonschema:"Environment variables. They are not secret."`
-	Port       uint16            `json:"port,omitempty" jsonschema:"The port to expose. It gets an outside address only if your user allows that."`
+	Port       uint16            `json:"port,omitempty" jsonschema:"The port to expose. It gets an external URL only if your user allows that."`
 }
 
 func (s *server) createDescription() string {
 	t := s.Template
-	text := fmt.Sprintf("Make an environment, and wait up to %s for it to run; other tools wait for the rest. You may have %d.", callTimeout, s.MaxEnvironments)
+	text := fmt.Sprintf("Create an environment, and wait up to %s for it to start; if it takes longer, other tools wait for it. "+
+		"You may have up to %d environments.", callTimeout, s.MaxEnvironments)
 	if t.Size != nil {
-		text += " Each has " + size(t.Size) + "."
+		text += " Each environment has " + size(t.Size) + "."
 	}
 	if t.Network != nil && t.Network.Isolated {
-		text += " It reaches the internet, but neither other environments nor private networks."
+		text += " An environment can reach the internet, but not other environments or private networks."
 	}
 	if t.Runtime.Image != "" {
 		text += " The default image is " + t.Runtime.Image + "."
@@ -90,7 +91,7 @@ func (in createInput) applyTo(spec steading.EnvironmentSpec) (steading.Environme
 	}
 	switch {
 	case r.Image+spec.Version == "":
-		return spec, errors.New("say what to run: set image, as in node:22")
+		return spec, errors.New("no image is specified: set image, as in node:22")
 	case spec.Repository != nil:
 		spec.Repository.Ref = cmp.Or(in.Ref, spec.Repository.Ref)
 	case in.Ref != "":
@@ -101,7 +102,7 @@ func (in createInput) applyTo(spec steading.EnvironmentSpec) (steading.Environme
 
 type cloneInput struct {
 	Environment string `json:"environment" jsonschema:"The name of the environment to copy."`
-	Name        string `json:"name,omitempty" jsonschema:"The copy's name, in lower-case letters, digits and hyphens. Default: a new one."`
+	Name        string `json:"name,omitempty" jsonschema:"The copy's name, in lower-case letters, digits and hyphens. Default: a generated name."`
 }
 
 func (s *server) clone(ctx context.Context, in cloneInput) (environment, error) {
@@ -114,7 +115,7 @@ func (s *server) clone(ctx context.Context, in cloneInput) (environment, error) 
 		return environment{}, err
 	}
 	if tenant := client.TenantOf(source); cmp.Or(name.Tenant, tenant) != tenant {
-		return environment{}, fmt.Errorf("a copy stays in the tenant %s: leave the tenant out of its name", tenant)
+		return environment{}, fmt.Errorf("a copy must be in the tenant %s: omit the tenant from its name", tenant)
 	}
 	if err := s.checkLimit(ctx); err != nil { // Check before the slow backup.
 		return environment{}, err
@@ -168,7 +169,7 @@ func (s *server) submit(ctx context.Context, e *steading.Environment) error {
 	s.caller.AnnotateCreator(ctx, e)
 	err := s.caller.CreateOwn(ctx, e, func() error { return s.caller.Create(ctx, client.RefOf(e), e) })
 	if kerrors.IsAlreadyExists(err) {
-		return fmt.Errorf("the name %s is taken: choose another, or leave it out", client.NameOf(e))
+		return fmt.Errorf("the name %s is taken: choose another name, or omit the name", client.NameOf(e))
 	}
 	return err
 }
@@ -180,7 +181,7 @@ func (s *server) checkLimit(ctx context.Context) error {
 	}
 	own = slices.DeleteFunc(own, func(e *steading.Environment) bool { return e.DeletionTimestamp != nil })
 	if len(own) >= s.MaxEnvironments {
-		return fmt.Errorf("you may have %d environments, and have %d: delete one, or ask your user to raise --max-environments", s.MaxEnvironments, len(own))
+		return fmt.Errorf("you may have %d environments, and already have %d: delete an environment, or ask your user to raise --max-environments", s.MaxEnvironments, len(own))
 	}
 	return nil
 }

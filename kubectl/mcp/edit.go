@@ -16,7 +16,7 @@ const maxEdit = 8 << 20
 type editInput struct {
 	location
 	Old string `json:"old" jsonschema:"The text to replace, exactly as it is in the file."`
-	New string `json:"new" jsonschema:"The text to put in its place."`
+	New string `json:"new" jsonschema:"The replacement text."`
 	All bool   `json:"all,omitempty" jsonschema:"Replace each occurrence."`
 }
 
@@ -46,7 +46,7 @@ func readWhole(files *sftp.Client, name string) (string, error) {
 	case err != nil:
 		return "", err
 	case !info.Mode().IsRegular():
-		return "", errors.New("it is no regular file")
+		return "", errors.New("not a regular file")
 	}
 	f, err := files.Open(name)
 	if err != nil {
@@ -54,7 +54,7 @@ func readWhole(files *sftp.Client, name string) (string, error) {
 	}
 	data, err := io.ReadAll(io.LimitReader(f, maxEdit+1))
 	if len(data) > maxEdit {
-		err = fmt.Errorf("it is larger than %d MiB; use run_command", maxEdit>>20)
+		err = fmt.Errorf("the file is larger than %d MiB; use run_command", maxEdit>>20)
 	}
 	return string(data), errors.Join(err, f.Close())
 }
@@ -62,13 +62,13 @@ func readWhole(files *sftp.Client, name string) (string, error) {
 func (in editInput) apply(text string) (string, error) {
 	switch n := strings.Count(text, in.Old); {
 	case in.Old == "":
-		return "", errors.New("old is empty: use write_file to write or append")
+		return "", errors.New("the argument old is empty: use write_file to write or append")
 	case n == 0:
-		return "", errors.New("old does not occur in it: read the file, and copy the text with its spaces")
+		return "", errors.New("the text in old does not occur in the file: read the file, and copy the text exactly, including whitespace")
 	case n > 1 && !in.All:
-		return "", fmt.Errorf("old occurs %d times: add the lines around it, or set all", n)
+		return "", fmt.Errorf("the text in old occurs %d times: include the surrounding lines, or set all to true", n)
 	case len(text)+n*(len(in.New)-len(in.Old)) > maxEdit:
-		return "", fmt.Errorf("it would be larger than %d MiB; use run_command", maxEdit>>20)
+		return "", fmt.Errorf("the file would be larger than %d MiB; use run_command", maxEdit>>20)
 	default:
 		return strings.ReplaceAll(text, in.Old, in.New), nil
 	}

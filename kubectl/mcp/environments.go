@@ -25,16 +25,16 @@ type target struct {
 // An environment is the description of an Environment that tools return to the coding agent.
 type environment struct {
 	Name       string           `json:"name"`
-	Phase      string           `json:"phase" jsonschema:"Running, Stopped, Failed or Deleted, or a step on the way there."`
-	Message    string           `json:"message,omitempty" jsonschema:"What it waits for, why it failed, or what is worth knowing."`
-	Yours      bool             `json:"yours" jsonschema:"Whether you made it. Otherwise your user lent it to you."`
+	Phase      string           `json:"phase" jsonschema:"Running, Stopped, Failed or Deleted, or a transitional phase."`
+	Message    string           `json:"message,omitempty" jsonschema:"What the environment is waiting for, why it failed, or other status details."`
+	Yours      bool             `json:"yours" jsonschema:"Whether you created the environment. If false, your user gave you access to it."`
 	Image      string           `json:"image,omitempty"`
 	Size       string           `json:"size,omitempty"`
 	Repository string           `json:"repository,omitempty"`
 	Services   []string         `json:"services,omitempty"`
 	Components []string         `json:"components,omitempty"`
-	URL        string           `json:"url,omitempty" jsonschema:"Its address outside, if it has one."`
-	ExpiresAt  string           `json:"expires_at,omitempty" jsonschema:"When its data is deleted."`
+	URL        string           `json:"url,omitempty" jsonschema:"The environment's external URL, if any."`
+	ExpiresAt  string           `json:"expires_at,omitempty" jsonschema:"When the environment's data will be deleted."`
 	Commands   []runningCommand `json:"running_commands,omitempty"`
 }
 
@@ -45,7 +45,7 @@ func (s *server) describe(e *steading.Environment) environment {
 		Commands: s.commands.runningIn(e.UID),
 	}
 	if e.Spec.State == steading.StateRunning && power.Asleep(e) {
-		d.Message = "it sleeps, and your next command starts it"
+		d.Message = "the environment was stopped automatically, and your next command starts it"
 	}
 	if status.Image != nil {
 		d.Image = status.Image.Ref
@@ -111,7 +111,7 @@ func (s *server) change(ctx context.Context, e *steading.Environment, state stea
 		to.Awake = e.Status.Schedule.StopAfterIdle.Duration()
 	}
 	if err := to.Check(e); err != nil {
-		return nil, fmt.Errorf("environment %s cannot be made %s: %w", client.NameOf(e), state, err)
+		return nil, fmt.Errorf("cannot change the state of environment %s to %s: %w", client.NameOf(e), state, err)
 	}
 	patch, err := s.caller.SetPower(ctx, e, client.PowerOptions{To: to})
 	if err != nil {
@@ -131,7 +131,7 @@ func (f failureError) Error() string {
 	if f.Refused() {
 		return fmt.Sprintf("environment %s/%s was refused: %s", f.Tenant, f.Name, why)
 	}
-	return fmt.Sprintf("environment %s/%s has failed: %s. It stays, so that read_logs can tell you more", f.Tenant, f.Name, why)
+	return fmt.Sprintf("environment %s/%s has failed: %s. The environment is kept, so you can call read_logs for details", f.Tenant, f.Name, why)
 }
 
 // await watches an environment until it has succeeded or failed. A timeout is not an error, because the returned phase shows the coding
@@ -168,7 +168,7 @@ func (s *server) delete(ctx context.Context, in target) (environment, error) {
 		return environment{}, err
 	}
 	if !s.reach.isOwn(e) {
-		return environment{}, fmt.Errorf("you did not make environment %s, so only your user can delete it", client.NameOf(e))
+		return environment{}, fmt.Errorf("you did not create environment %s, so only your user can delete it", client.NameOf(e))
 	}
 	return s.remove(ctx, e)
 }

@@ -23,14 +23,14 @@ const maxRead = 48 << 10
 
 type location struct {
 	containerInput
-	Path string `json:"path" jsonschema:"An absolute path, or one in the folder in which commands start."`
+	Path string `json:"path" jsonschema:"An absolute path, or a path relative to the default working directory."`
 }
 
 // withFiles calls use with an SFTP session and the absolute path. The session is not cached, because an open session counts as use of the
 // environment.
 func (s *server) withFiles(ctx context.Context, at location, use func(files *sftp.Client, name string) error) error {
 	if at.Path == "~" || strings.HasPrefix(at.Path, "~/") {
-		return errors.New("~ is not expanded: write the home's path, which $HOME has")
+		return errors.New("~ is not expanded: use the absolute path of the home directory, which is in $HOME")
 	}
 	_, conn, err := s.enter(ctx, at.containerInput)
 	if err != nil {
@@ -38,7 +38,7 @@ func (s *server) withFiles(ctx context.Context, at location, use func(files *sft
 	}
 	files, err := sftp.NewClient(conn.Client)
 	if err != nil {
-		return fmt.Errorf("cannot reach the environment's files: %w", err)
+		return fmt.Errorf("cannot access the environment's files: %w", err)
 	}
 	defer files.Close() //nolint:errcheck // Each file reports its own errors.
 	defer context.AfterFunc(ctx, func() { _ = files.Close() })()
@@ -49,19 +49,19 @@ func (s *server) withFiles(ctx context.Context, at location, use func(files *sft
 	return nil
 }
 
-var errSpecial = errors.New("it is a device, a pipe or a socket; use run_command")
+var errSpecial = errors.New("the path is a device, a pipe or a socket; use run_command")
 
 type readInput struct {
 	location
-	Offset int64 `json:"offset,omitempty" jsonschema:"The byte to start at. Default: 0."`
+	Offset int64 `json:"offset,omitempty" jsonschema:"The byte offset to start at. Default: 0."`
 }
 
 type content struct {
 	Path       string `json:"path"`
-	Content    string `json:"content" jsonschema:"Of a folder, one name a line; those of folders end in a slash."`
-	Base64     bool   `json:"base64,omitempty" jsonschema:"Whether the content is in base64, because it is no text."`
-	Size       int64  `json:"size" jsonschema:"The bytes of the whole file or listing."`
-	NextOffset int64  `json:"next_offset,omitempty" jsonschema:"Present if there is more: the offset for the next call."`
+	Content    string `json:"content" jsonschema:"The file's content. For a directory, one name per line; names of subdirectories end in a slash."`
+	Base64     bool   `json:"base64,omitempty" jsonschema:"Whether the content is in base64, because it is not text."`
+	Size       int64  `json:"size" jsonschema:"The size of the whole file or listing, in bytes."`
+	NextOffset int64  `json:"next_offset,omitempty" jsonschema:"The offset for the next call. Present only if there is more content."`
 }
 
 func (s *server) readFile(ctx context.Context, in readInput) (c content, err error) {
@@ -134,7 +134,7 @@ type writeInput struct {
 
 type writeResult struct {
 	Path string `json:"path"`
-	Size int64  `json:"size" jsonschema:"The bytes that the file has now."`
+	Size int64  `json:"size" jsonschema:"The new size of the file, in bytes."`
 }
 
 func (s *server) writeFile(ctx context.Context, in writeInput) (w writeResult, err error) {
@@ -161,12 +161,12 @@ func (in writeInput) open(files *sftp.Client, name string) (*sftp.File, error) {
 	switch info, err := files.Stat(name); {
 	case errors.Is(err, fs.ErrNotExist):
 		if err := files.MkdirAll(path.Dir(name)); err != nil {
-			return nil, fmt.Errorf("cannot create its folder: %w", err)
+			return nil, fmt.Errorf("cannot create the parent directory: %w", err)
 		}
 	case err != nil:
 		return nil, err
 	case info.IsDir():
-		return nil, errors.New("it is a folder")
+		return nil, errors.New("the path is a directory")
 	case !info.Mode().IsRegular():
 		return nil, errSpecial
 	}
@@ -183,7 +183,7 @@ func (in writeInput) write(f *sftp.File, data []byte) (int64, error) {
 		return 0, err
 	}
 	if _, err := f.WriteAt(data, info.Size()); err != nil {
-		return 0, fmt.Errorf("it is incomplete now: %w", err)
+		return 0, fmt.Errorf("the file was only partly written: %w", err)
 	}
 	if mode := info.Mode().Perm(); in.Executable {
 		err = f.Chmod(mode | mode&0o444>>2) // Executable for everyone who may read it.

@@ -9,13 +9,13 @@ import (
 
 type logQuery struct {
 	containerInput
-	Component string `json:"component,omitempty" jsonschema:"The component whose log to read. Default: the main program's."`
-	Lines     uint16 `json:"lines,omitempty" jsonschema:"How many last lines. Default: 200."`
+	Component string `json:"component,omitempty" jsonschema:"The component whose log to read. Default: the main container."`
+	Lines     uint16 `json:"lines,omitempty" jsonschema:"The number of lines to read from the end of the log. Default: 200."`
 	Previous  bool   `json:"previous,omitempty" jsonschema:"Read the log of the run before the last crash."`
 }
 
 type log struct {
-	Log string `json:"log" jsonschema:"A long one is cut in the middle."`
+	Log string `json:"log" jsonschema:"The log. A long log is truncated in the middle."`
 }
 
 func (s *server) readLogs(ctx context.Context, in logQuery) (log, error) {

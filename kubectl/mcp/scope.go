@@ -105,7 +105,7 @@ func (s *server) find(ctx context.Context, name string) (*steading.Environment, 
 	case len(found) > 1:
 		return nil, fmt.Errorf("several environments are called %s: write %s or %s", name, client.NameOf(found[0]), client.NameOf(found[1]))
 	}
-	return nil, fmt.Errorf("you have no environment %.100q; you have %s. For one that you did not make, your user has to name it when "+
+	return nil, fmt.Errorf("you have no environment %.100q; you have %s. To use an environment that you did not create, your user has to name it when "+
 		"starting kubectl steading mcp", name, display.List(known))
 }
 
@@ -117,7 +117,7 @@ func (r accessScope) namespaceFor(tenant string) (string, error) {
 	case tenant != "" && (r.scope.All || slices.Contains(r.scope.Namespaces, namespace)):
 		return namespace, nil
 	}
-	tenants := []string{"the one that your user chooses"}
+	tenants := []string{"the tenant that your user chooses"}
 	if !r.scope.All {
 		tenants = nil
 	}

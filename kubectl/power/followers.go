@@ -29,7 +29,7 @@ func Followers(e *steading.Environment, restarted []string) (all []Follower) {
 // SayFollowers prints the additional restarts that the user did not request.
 func SayFollowers(to io.Writer, e *steading.Environment, restarted []string) {
 	for _, f := range Followers(e, restarted) {
-		cause := "gets a new address"
+		cause := "gets a new IP address"
 		if slices.ContainsFunc(e.Spec.Services, func(s steading.Service) bool { return s.Name == f.Leader && s.Once }) {
 			cause = "runs again"
 		}

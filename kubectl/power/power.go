@@ -17,7 +17,7 @@ import (
 const defaultAwake = 2 * time.Hour
 
 // ErrGit means that Argo CD sets spec.state from git, and would undo a change to it.
-var ErrGit = errors.New("git sets its state, and Argo CD would undo the change")
+var ErrGit = errors.New("spec.state is managed in git, and Argo CD would undo the change")
 
 // A Change sets an environment's state.
 type Change struct {
@@ -33,15 +33,15 @@ type Change struct {
 func (o *Change) Check(e *steading.Environment) error {
 	switch {
 	case e.DeletionTimestamp != nil:
-		return errors.New("it is being deleted")
+		return errors.New("the environment is being deleted")
 	case e.Status.Phase == steading.EnvironmentExpired:
 		return errors.New(e.Status.Message)
 	case e.Spec.Type != steading.TypeRuntime:
-		return fmt.Errorf("it is of type %s, which the platform does not run", e.Spec.Type)
+		return fmt.Errorf("the environment is of type %s, which the platform does not run", e.Spec.Type)
 	case e.Spec.State == steading.StatePlanned:
-		return fmt.Errorf("it is Planned, and another state would carry the plan out; if you want that, set spec.state to %s with kubectl edit", o.State)
+		return fmt.Errorf("the environment is Planned, and changing its state would apply the plan; to do so, set spec.state to %s with kubectl edit", o.State)
 	case e.Spec.Version == "" && (e.Spec.Runtime == nil || e.Spec.Runtime.Image == "") && len(e.Spec.Services) == 0 && e.Status.Context == nil:
-		return errors.New("it has nothing to run: set spec.runtime.image or spec.version")
+		return errors.New("the environment has nothing to run: set spec.runtime.image or spec.version")
 	case o.Restart && e.Status.Power != "" && !Observes(e):
 		return errors.New("this platform is too old for a restart: stop and start the environment")
 	case e.Spec.State != o.State && argoSetsState(e):

@@ -166,5 +166,5 @@ func CheckRollback(e *steading.Environment) error {
 		return nil
 	}
 	tenant, _ := names.TenantOf(e.Namespace)
-	return fmt.Errorf("the last change of %s was rolled back, and a new pod would get that change again: correct it first; see kubectl steading why %[1]s", tenant+"/"+e.Name)
+	return fmt.Errorf("the last change of %s was rolled back, and a new pod would get that change again: fix the spec first; see kubectl steading why %[1]s", tenant+"/"+e.Name)
 }

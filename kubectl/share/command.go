@@ -16,17 +16,17 @@ func Command(c *client.Client) *cobra.Command {
 	var work, copies, logs, end bool
 	cmd := &cobra.Command{
 		Use:   "share [[TENANT/]NAME]",
-		Short: "Let colleagues open an environment's addresses, read its logs, or work in it",
-		Example: `  # Let a group past its login
+		Short: "Let colleagues open an environment's URLs, read its logs, or work in it",
+		Example: `  # Let a group sign in to the environment's URLs
   kubectl steading share shop --with-group support
 
-  # Let all members read its logs
+  # Let all members read the environment's logs
   kubectl steading share shop --with-group system:authenticated --logs
 
-  # Let a member enter and change it
+  # Let a member connect to the environment and change it
   kubectl steading share shop --with ben@example.com --work
 
-  # End that
+  # Revoke that member's access
   kubectl steading share shop --with ben@example.com --end`,
 		Args:              cmdline.OneName,
 		ValidArgsFunction: cmdline.CompleteEnvironment(c),
@@ -47,12 +47,12 @@ func Command(c *client.Client) *cobra.Command {
 		},
 	}
 	f := cmd.Flags()
-	f.StringArrayVar(&o.Users, "with", nil, "A `USER`, as kubectl auth whoami prints the name (repeatable)")
+	f.StringArrayVar(&o.Users, "with", nil, "A `USER` to share with, as printed by kubectl auth whoami (repeatable)")
 	f.StringArrayVar(&o.Groups, "with-group", nil, "A `GROUP` (repeatable)")
-	f.BoolVar(&work, "work", false, "Also let them enter and change it, and so read its Secrets")
-	f.BoolVar(&copies, "copy", false, "Also let them copy the data of its later backups")
-	f.BoolVar(&logs, "logs", false, "Let them read its logs, and nothing else")
-	f.BoolVar(&end, "end", false, "Stop sharing it with them")
+	f.BoolVar(&work, "work", false, "Also let the users connect to and change the environment, which lets them read its Secrets")
+	f.BoolVar(&copies, "copy", false, "Also let the users copy data from the environment's future backups")
+	f.BoolVar(&logs, "logs", false, "Let the users only read the environment's logs")
+	f.BoolVar(&end, "end", false, "Stop sharing the environment with these users and groups")
 	cmd.MarkFlagsMutuallyExclusive("work", "copy", "logs", "end")
 	o.AddDryRunFlags(cmd)
 	return project.InFolder(c, cmd)
@@ -63,8 +63,8 @@ func HandOverCommand(c *client.Client) *cobra.Command {
 	o := &HandOver{Writer: applyenv.Writer{Caller: c}}
 	cmd := &cobra.Command{
 		Use:   "hand-over [[TENANT/]NAME] --to USER",
-		Short: "Give an environment to another person, with its Secrets",
-		Example: `  # As an owner of the tenant, make it Ben's
+		Short: "Transfer an environment and its Secrets to another user",
+		Example: `  # As an owner of the tenant, transfer the environment to Ben
   kubectl steading hand-over shop --to ben@example.com`,
 		Args:              cmdline.OneName,
 		ValidArgsFunction: cmdline.CompleteEnvironment(c),
@@ -74,9 +74,9 @@ func HandOverCommand(c *client.Client) *cobra.Command {
 			return o.Run(cmd.Context())
 		},
 	}
-	cmd.Flags().StringVar(&o.To, "to", "", "The `USER`, as kubectl auth whoami prints the name")
-	cmd.Flags().BoolVarP(&o.Yes, "yes", "y", false, "Do not ask")
-	cmd.Flags().BoolVar(&o.Force, "force", false, "Do it even if GitOps manages the environment")
+	cmd.Flags().StringVar(&o.To, "to", "", "The `USER` who receives the environment, as printed by kubectl auth whoami")
+	cmd.Flags().BoolVarP(&o.Yes, "yes", "y", false, "Do not ask for confirmation")
+	cmd.Flags().BoolVar(&o.Force, "force", false, "Transfer the environment even if GitOps manages it")
 	o.AddDryRunFlags(cmd)
 	return project.InFolder(c, cmd)
 }

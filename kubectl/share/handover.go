@@ -26,18 +26,18 @@ type HandOver struct {
 // Run changes the environment's spec.person.
 func (o *HandOver) Run(ctx context.Context) error {
 	if o.To == "" {
-		return terminal.UsageError("name its new person with --to")
+		return terminal.UsageError("specify the user who receives the environment with --to")
 	}
 	e, err := o.Caller.Environment(ctx, o.Name)
 	if err != nil {
 		return err
 	}
 	if !o.Force && argocd.Tracks(e) {
-		return fmt.Errorf("git has %s, and Argo CD would undo a handover or fail on it: set spec.person in git, or pass --force", client.NameOf(e))
+		return fmt.Errorf("%s is managed in git, and Argo CD would undo the transfer or fail to sync: set spec.person in git, or pass --force", client.NameOf(e))
 	}
 	to := identify(ctx, &o.Writer, e, steading.MayWork, o.To)[0]
-	terminal.Sayf(o.Err, "%s goes from %s to %s.", client.NameOf(e), cmp.Or(client.PersonOf(e), "the tenant's owners"), to)
-	terminal.Sayf(o.Err, "Its files and all Secrets that it names go along: %s can then read them.", to)
+	terminal.Sayf(o.Err, "%s will be transferred from %s to %s.", client.NameOf(e), cmp.Or(client.PersonOf(e), "the tenant's owners"), to)
+	terminal.Sayf(o.Err, "The environment's files and all Secrets that it references are transferred too: %s can then read them.", to)
 	if !o.Yes && !o.IsDryRun() && terminal.Is(o.In) {
 		switch yes, err := o.Confirm(ctx, "Hand "+o.Name+" over?"); {
 		case err != nil:

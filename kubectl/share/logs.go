@@ -12,7 +12,7 @@ import (
 )
 
 // ErrLogsUnsupported is the error for a platform that is too old to support the Logs permission.
-var ErrLogsUnsupported = errors.New("this platform cannot share logs alone: ask its operator to upgrade it to v0.6.0 or later")
+var ErrLogsUnsupported = errors.New("this platform does not support sharing only logs: ask its operator to upgrade it to v0.6.0 or later")
 
 // LogsWithMembers adds an entry to spec.sharedWith that lets all members of the tenant read an environment's logs. If that group already
 // has an entry, the entry is left unchanged.

@@ -29,7 +29,7 @@ type Share struct {
 // Run changes the environment's spec.sharedWith.
 func (o *Share) Run(ctx context.Context) error {
 	if len(o.Users)+len(o.Groups) == 0 {
-		return terminal.UsageError("name somebody with --with or --with-group; kubectl steading status shows with whom it is shared")
+		return terminal.UsageError("specify a user with --with or a group with --with-group; kubectl steading status shows who has access")
 	}
 	e, err := o.Caller.Environment(ctx, o.Name)
 	if err != nil {
@@ -48,13 +48,13 @@ func (o *Share) Run(ctx context.Context) error {
 	case o.May == "":
 		return o.Report(e, "configured")
 	case o.May == steading.MayWork:
-		terminal.Sayf(o.Err, "If they are members of %s, they can work in it, and so read its files and all Secrets that it names.", client.TenantOf(e))
+		terminal.Sayf(o.Err, "If these users are members of %s, they can work in the environment, and so read its files and all Secrets that it references.", client.TenantOf(e))
 	case o.May == steading.MayCopy:
-		terminal.Sayf(o.Err, "If they are members of %s, they can read the backups that are made of it from now on.", client.TenantOf(e))
+		terminal.Sayf(o.Err, "If these users are members of %s, they can read the environment's future backups.", client.TenantOf(e))
 	case o.May == steading.MayLogs:
-		terminal.Sayf(o.Err, "If they are members of %s, they can read its logs. This replaces what was shared with them before.", client.TenantOf(e))
+		terminal.Sayf(o.Err, "If these users are members of %s, they can read the environment's logs. This replaces their previous access.", client.TenantOf(e))
 	default:
-		terminal.Sayf(o.Err, "If they are members or viewers of %s, they pass the login of its addresses.", client.TenantOf(e))
+		terminal.Sayf(o.Err, "If these users are members or viewers of %s, they can sign in to the environment's URLs.", client.TenantOf(e))
 	}
 	return o.Report(e, "shared")
 }
@@ -67,7 +67,7 @@ func (o *Share) edit(p *steading.People) error {
 		}
 		switch {
 		case o.May == "" && i < 0: // Fail, so that a misspelled name does not look like a success.
-			return fmt.Errorf("it is not shared with %s %s: kubectl steading status %s shows with whom it is", c.Kind, c.Name, o.Name)
+			return fmt.Errorf("the environment is not shared with %s %s: kubectl steading status %s shows who has access", c.Kind, c.Name, o.Name)
 		case o.May == "":
 			p.SharedWith = slices.Delete(p.SharedWith, i, i+1)
 		case i < 0:
@@ -112,7 +112,7 @@ func write(ctx context.Context, w *applyenv.Writer, e *steading.Environment, edi
 		return c.May == steading.MayWork && !slices.Contains(e.Spec.Invited(), c)
 	}
 	if err == nil && e.Status.Namespace != "" && slices.ContainsFunc(before, lost) {
-		terminal.Say(w.Err, "If a member loses access by this, everybody's ssh, exec and sync connections to it end in half a minute. Connect again then.")
+		terminal.Say(w.Err, "If this change revokes a member's access, all users' ssh, exec and sync connections to the environment close in 30 seconds. Reconnect afterwards.")
 	}
 	return e, err
 }

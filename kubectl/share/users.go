@@ -26,11 +26,11 @@ func identify(ctx context.Context, w *applyenv.Writer, e *steading.Environment, 
 		user, doubt := resolveUser(&tenant.Spec, e.Spec.People, name)
 		switch {
 		case doubt:
-			terminal.Sayf(w.Err, "Warning: %s is not %s, whom the Tenant %s names. If you mean that person, write %[2]s.", user, names.AccountUser(user), tenant.Name)
+			terminal.Sayf(w.Err, "Warning: %s is not the same user as %s, who is listed in the Tenant %s. If you mean the listed user, write %[2]s.", user, names.AccountUser(user), tenant.Name)
 		case hasNoRole(&tenant.Spec, may, user):
-			terminal.Sayf(w.Err, "Warning: %s is no member of %s: check the spelling, or ask an operator to add them.", user, tenant.Name)
+			terminal.Sayf(w.Err, "Warning: %s is not a member of %s: check the spelling, or ask an operator to add them.", user, tenant.Name)
 		case user != name:
-			terminal.Sayf(w.Err, "%s is %s in %s.", name, user, tenant.Name)
+			terminal.Sayf(w.Err, "Resolved %s to the user %s in tenant %s.", name, user, tenant.Name)
 		}
 		users = append(users, user)
 	}

@@ -86,7 +86,7 @@ func (c Config) Add(h Hosts) error {
 		return nil
 	}
 	if err := replace(c.User, c.include+"\n"+c.without(user)); err != nil {
-		return fmt.Errorf("cannot change %s: %w. Make this its first line yourself: %s", c.User, err, c.include)
+		return fmt.Errorf("cannot change %s: %w. Add this line at the top of the file yourself: %s", c.User, err, c.include)
 	}
 	return nil
 }

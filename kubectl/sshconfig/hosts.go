@@ -77,7 +77,7 @@ func (h Hosts) heading() string {
 
 func (h Hosts) settings() ([]string, error) {
 	if !label.MatchString(h.Suffix) {
-		return nil, fmt.Errorf("%q is no suffix: write one word of lower-case letters, digits and hyphens", h.Suffix)
+		return nil, fmt.Errorf("%q is not a valid suffix: write one word of lower-case letters, digits and hyphens", h.Suffix)
 	}
 	quote, host := quoteForShell, "'%h'"
 	if h.System == windows {
@@ -89,7 +89,7 @@ func (h Hosts) settings() ([]string, error) {
 	command := []string{"ProxyCommand"}
 	for _, word := range h.Proxy {
 		if strings.ContainsFunc(word, unicode.IsControl) {
-			return nil, fmt.Errorf("%q has a control character, which ssh's settings cannot hold: rename it", word)
+			return nil, fmt.Errorf("%q has a control character, which is not allowed in an SSH config: rename it", word)
 		}
 		command = append(command, strings.ReplaceAll(quote(word), "%", "%%"))
 	}

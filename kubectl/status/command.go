@@ -13,14 +13,14 @@ func Command(c *client.Client) *cobra.Command {
 	o := &Options{Caller: c}
 	cmd := &cobra.Command{
 		Use:   "status [[KIND/][TENANT/]NAME]",
-		Short: "Show the status of your environments, runner pools, contexts and tenants, or of one",
+		Short: "Show the status of your environments, runner pools, contexts and tenants, or of one of them",
 		Example: `  # All your tenants, contexts, pools and environments, the broken ones first
   kubectl steading status
 
   # One environment, from its claim down to its pods
   kubectl steading status globex/web
 
-  # Follow it until it is ready
+  # Watch an environment until it is ready
   kubectl steading status web --watch
 
   # A tenant's quota, for a script
@@ -76,8 +76,8 @@ func PSCommand(c *client.Client) *cobra.Command {
 	o := &PS{Caller: c}
 	cmd := &cobra.Command{
 		Use:   "ps [ENVIRONMENT] [SERVICE...]",
-		Short: "List the services of an environment, or of this folder's project",
-		Example: `  # In a folder with a compose file
+		Short: "List the services of an environment, or of the project in this directory",
+		Example: `  # In a directory with a compose file
   kubectl steading ps
 
   # One service of another environment, for a script

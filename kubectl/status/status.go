@@ -123,7 +123,7 @@ func holds(c *trace.Chain, e entry) bool {
 
 func (o *Options) showAll(ctx context.Context) error {
 	if o.Watch {
-		return terminal.UsageError("--watch needs a name; kubectl steading ui follows everything")
+		return terminal.UsageError("--watch needs a name; to watch everything, run kubectl steading ui")
 	}
 	scope, err := o.Caller.Scope(ctx)
 	if err != nil {
@@ -145,7 +145,7 @@ func (o *Options) showAll(ctx context.Context) error {
 func nextStep(entries []entry) terminal.Rows {
 	switch {
 	case len(entries) == 0:
-		return terminal.Rows{{"No tenant found. An operator applies a Tenant in namespace " + names.SystemNamespace + "."}}
+		return terminal.Rows{{"No tenant found. An operator must create a Tenant in namespace " + names.SystemNamespace + "."}}
 	case entries[0].State == trace.Broken:
 		return terminal.Rows{{"Find the cause: kubectl steading why " + entries[0].Argument()}}
 	case !slices.ContainsFunc(entries, func(e entry) bool { return e.Kind == steading.EnvironmentKind }):

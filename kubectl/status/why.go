@@ -34,7 +34,7 @@ func (o *Why) Run(ctx context.Context) error {
 		return err
 	}
 	if found.Behind {
-		terminal.Say(o.Err, "The platform has yet to answer the last change. This is the state before it.")
+		terminal.Say(o.Err, "The platform has not processed the last change yet. Showing the status from before that change.")
 	}
 	if o.Format != "" {
 		return terminal.Encode(o.Out, o.Format, struct {

@@ -51,7 +51,7 @@ func TestWhyRightAfterAChange(t *testing.T) {
 		answers bool
 		timeout time.Duration
 		want    string
-	}{{true, time.Minute, "too little memory"}, {false, time.Millisecond, "yet to answer the last change"}} {
+	}{{true, time.Minute, "too little memory"}, {false, time.Millisecond, "has not processed the last change"}} {
 		var out strings.Builder
 		why := status.Why{Caller: client.For(&rest.Config{Host: changedEnvironment(t, tc.answers)}, ""), Name: "acme/web", Timeout: tc.timeout}
 		why.Out, why.Err = &out, &out

@@ -71,11 +71,11 @@ func invited(people steading.People) string {
 	person := strings.TrimPrefix(people.Person, names.AccountPrefix) // Drop the prefix: the text already follows the word "login".
 	switch shared := len(steading.People{SharedWith: people.SharedWith}.Invited()) > 0; {
 	case person != "" && shared:
-		return person + ", those it is shared with, and owners"
+		return person + ", owners and users with shared access"
 	case person != "":
 		return person + " and owners"
 	case shared:
-		return "owners and those it is shared with"
+		return "owners and users with shared access"
 	default:
 		return "owners"
 	}
@@ -96,9 +96,9 @@ func PublicNote(e *steading.Environment) string {
 	case len(public) == 0:
 		return ""
 	case e.Status.Access.NeedsLogin():
-		return "Public, without the login: " + strings.Join(public, " ")
+		return "Public, without sign-in: " + strings.Join(public, " ")
 	default:
-		return "Everybody can open its addresses: they are public. --access Owners puts them behind the login."
+		return "The environment's URLs are public. Pass --access Owners to require sign-in."
 	}
 }
 

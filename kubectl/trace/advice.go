@@ -28,7 +28,7 @@ var emptied = regexp.MustCompile(`(spec[.\w]+): Invalid value: "null"`)
 // adviceForSync returns advice for an error that Crossplane reported while propagating a claim, or "" if there is none.
 func adviceForSync(message string) string {
 	if found := emptied.FindStringSubmatch(message); found != nil {
-		return "Kubernetes cannot change " + found[1] + " to {}. Keep one of its fields, if only with its default."
+		return "Kubernetes cannot change " + found[1] + " to {}. Keep at least one of its fields, even if you set it to the default value."
 	}
 	return ""
 }

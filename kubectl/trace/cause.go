@@ -26,19 +26,19 @@ func causeOf(s Summary, conditions []Part, root Part) *Cause {
 	}
 	cause := &Cause{
 		State: cmp.Or(culprit.State, s.State), Reason: culprit.Reason, Advice: adviceFor(culprit.Reason), Path: path,
-		Message: cmp.Or(culprit.Message, s.Message, "the platform is working on it"),
+		Message: cmp.Or(culprit.Message, s.Message, "the platform is still reconciling the claim"),
 	}
 	switch xpv2.ConditionReason(cause.Reason) {
 	case steading.ReasonContainerCrashing, "CrashLoopBackOff", "Error":
-		cause.Advice = "Read its log: kubectl steading logs " + s.Tenant + "/" + s.Name + componentFlag(path)
+		cause.Advice = "Read the container's log: kubectl steading logs " + s.Tenant + "/" + s.Name + componentFlag(path)
 	case xpv2.ReasonReconcileError:
 		cause.Advice = cmp.Or(adviceForSync(cause.Message), cause.Advice)
 	case steading.ReasonRolledBack:
 		cause.Advice += " Read the failed version's log: kubectl steading logs " + s.Tenant + "/" + s.Name + componentFlag(path) + " --rolled-back"
 	case steading.ReasonSettingUp:
-		cause.Advice = "Follow their output: kubectl steading logs " + s.Tenant + "/" + s.Name + " -f"
+		cause.Advice = "Follow the output of the set-up steps: kubectl steading logs " + s.Tenant + "/" + s.Name + " -f"
 	case steading.ReasonCheckFailing:
-		cause.Advice = "If it is not just starting, correct spec.runtime.ready or read its log: kubectl steading logs " + s.Tenant + "/" + s.Name
+		cause.Advice = "If the runtime should be ready by now, fix spec.runtime.ready or read its log: kubectl steading logs " + s.Tenant + "/" + s.Name
 	case steading.ReasonImagePull, "ErrImagePull", "ImagePullBackOff":
 		cause.Advice = "Check the image's name and tag (spec.runtime.image or spec.version), " + aboutTheRegistry
 	case "OOMKilled":
@@ -52,19 +52,19 @@ func causeOf(s Summary, conditions []Part, root Part) *Cause {
 			cause.Advice = ""
 		}
 	case steading.ReasonPendingDecision:
-		cause.Advice = "If this lasts, have an operator check that the function and the providers run."
+		cause.Advice = "If this persists, ask an operator to check that the composition function and the providers are running."
 	default:
 	}
 	adviseOnService(cause, s)
 	return cause
 }
 
-const aboutTheRegistry = "whether its registry needs a login, and whether the cluster reaches that registry."
+const aboutTheRegistry = "whether its registry requires credentials, and whether the cluster can reach that registry."
 
 // adviseOnRestore replaces the advice for a crashing container while a restore has paused the environment. cause may be nil.
 func adviseOnRestore(cause *Cause, status steading.EnvironmentStatus) {
 	if cause != nil && cause.Reason == string(steading.ReasonContainerCrashing) && isRestoring(status) {
-		cause.Advice = "Wait for the restore that is under way, which may mend that."
+		cause.Advice = "Wait for the restore that is in progress, which may fix the crash."
 	}
 }
 

@@ -113,12 +113,12 @@ func TestDuringARestoreTheAdviceIsToWait(t *testing.T) {
 		message, want string
 	}{
 		"Restore":         {holder: &steading.Holder{Kind: "TenantRestore"}, want: "Wait for the restore"},
-		"Export":          {holder: &steading.Holder{Kind: "TenantExport"}, want: "Read its log"},
+		"Export":          {holder: &steading.Holder{Kind: "TenantExport"}, want: "Read the container's log"},
 		"EarlierPlatform": {message: "paused for TenantRestore undo, until noon", want: "Wait for the restore"},
 	} {
 		status := steading.EnvironmentStatus{PausedBy: tc.holder}
 		status.SetConditions(xpv2.Condition{Type: steading.ConditionPaused, Status: corev1.ConditionTrue, Message: tc.message})
-		cause := &Cause{Reason: "ContainerCrashing", Advice: "Read its log"}
+		cause := &Cause{Reason: "ContainerCrashing", Advice: "Read the container's log"}
 		adviseOnRestore(cause, status)
 		if !strings.HasPrefix(cause.Advice, tc.want) {
 			t.Errorf("%s: %s", name, cause.Advice)

@@ -42,7 +42,7 @@ func (c *Chain) environmentFacts(e *steading.Environment) {
 	}
 	if s.Updates != nil {
 		for _, p := range s.Updates.Parts {
-			c.fact("Update", fmt.Sprintf("%s has %s; %s", p.Subject(), p.Build, cmp.Or(p.Message, "nothing was newer at the last check")))
+			c.fact("Update", fmt.Sprintf("%s has %s; %s", p.Subject(), p.Build, cmp.Or(p.Message, "the last check found no newer version")))
 		}
 	}
 	if s.Caps != nil {

@@ -59,7 +59,7 @@ func (r *chainBuilder) podWithStep(pod *corev1.Pod) Part {
 func checkOutput(pod *corev1.Pod, events []Event) string {
 	for _, e := range events {
 		if _, answer, ok := strings.Cut(e.Message, "probe failed: "); ok && e.Object == "Pod/"+pod.Name {
-			return "its check says: " + brief(answer)
+			return "probe output: " + brief(answer)
 		}
 	}
 	return ""
@@ -165,7 +165,7 @@ func restartsOf(pod *corev1.Pod, c corev1.ContainerStatus) string {
 	if c.RestartCount == 0 {
 		return ""
 	}
-	why := cmp.Or(exitOf(c.LastTerminationState.Terminated), "its node no longer says why")
+	why := cmp.Or(exitOf(c.LastTerminationState.Terminated), "the node no longer reports the reason")
 	return fmt.Sprintf("%s, restart %d: %s", containerOf(pod, c), c.RestartCount, why)
 }
 

@@ -86,7 +86,7 @@ func markUnscheduled(all []steading.ServiceStatus, pods []*corev1.Pod) {
 		if slices.ContainsFunc(pods, func(pod *corev1.Pod) bool {
 			return pod.Labels[names.LabelService] == s.Name && podstate.Judge(pod).State == podstate.Unscheduled
 		}) {
-			all[i].Message = "no node takes its pod"
+			all[i].Message = "its pod is not scheduled on any node"
 		}
 	}
 }

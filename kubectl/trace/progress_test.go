@@ -60,7 +60,7 @@ func TestThePodsShowHowFarADeploymentIs(t *testing.T) {
 func TestTheServiceWithoutANodeIsNamed(t *testing.T) {
 	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Labels: map[string]string{names.LabelService: "db"}}}
 	pod.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodScheduled, Status: corev1.ConditionFalse}}
-	for reason, want := range map[xpv2.ConditionReason]string{steading.ReasonUnschedulable: "no node takes its pod", steading.ReasonRollingOut: ""} {
+	for reason, want := range map[xpv2.ConditionReason]string{steading.ReasonUnschedulable: "its pod is not scheduled on any node", steading.ReasonRollingOut: ""} {
 		e := &steading.Environment{Status: steading.EnvironmentStatus{Services: []steading.ServiceStatus{{Name: "db"}, {Name: "web"}}}}
 		e.Status.SetConditions(xpv2.Condition{Type: steading.ConditionDeployed, Reason: reason})
 		r := &chainBuilder{}

@@ -58,9 +58,9 @@ func adviseOnService(cause *Cause, s Summary) {
 	switch reason := cause.Reason; {
 	case name == "":
 	case slices.Contains([]string{string(steading.ReasonContainerCrashing), string(steading.ServiceFailed), "CrashLoopBackOff", "Error"}, reason):
-		cause.Advice = "Read its log: " + logs
+		cause.Advice = "Read the container's log: " + logs
 	case reason == string(steading.ReasonCheckFailing):
-		cause.Advice = "If service " + name + " is not just starting, correct its ready check or read its log: " + logs
+		cause.Advice = "If service " + name + " should be ready by now, fix its readiness check or read its log: " + logs
 	case slices.Contains([]string{string(steading.ReasonImagePull), "ErrImagePull", "ImagePullBackOff"}, reason):
 		cause.Advice = "Check the name and tag of the image of service " + name + ", " + aboutTheRegistry
 	case reason == "OOMKilled":

@@ -36,11 +36,11 @@ func TestAServicesPodSaysWhatHoldsItUp(t *testing.T) {
 		t.Errorf("during the pull: %q", got)
 	}
 	pod.Status.Phase, r.Events[0].Message = corev1.PodRunning, "Startup probe failed: "+strings.Repeat("no response\n", 20)
-	if got := r.podWithStep(pod).Message; got != "its check says: no response" {
+	if got := r.podWithStep(pod).Message; got != "probe output: no response" {
 		t.Errorf("while its check fails: %q", got)
 	}
 	r.Events[0].Message = "Startup probe failed: " + strings.Repeat("ü", 1000)
-	if got := r.podWithStep(pod).Message; got != "its check says: "+strings.Repeat("ü", 300)+"…" {
+	if got := r.podWithStep(pod).Message; got != "probe output: "+strings.Repeat("ü", 300)+"…" {
 		t.Errorf("with a long answer: %q", got)
 	}
 	pod.Status.ContainerStatuses = []corev1.ContainerStatus{
@@ -50,7 +50,7 @@ func TestAServicesPodSaysWhatHoldsItUp(t *testing.T) {
 		t.Errorf("after a crash: %q", got)
 	}
 	forgotten := corev1.ContainerStatus{Name: names.ServiceContainer, RestartCount: 1}
-	if got := restartsOf(pod, forgotten); got != "service db, restart 1: its node no longer says why" {
+	if got := restartsOf(pod, forgotten); got != "service db, restart 1: the node no longer reports the reason" {
 		t.Errorf("after the node has removed the container: %q", got)
 	}
 }

@@ -64,7 +64,7 @@ func blamesService(cause *trace.Cause) bool {
 // Progress returns a one-line summary of a claim's current state.
 func Progress(c *trace.Chain) string {
 	if c.Behind {
-		return trace.Waiting.Mark() + " Changed: the platform has yet to answer"
+		return trace.Waiting.Mark() + " Applying changes"
 	}
 	line := c.State.Mark() + " " + c.Phase
 	switch {
