@@ -17,7 +17,7 @@ import (
 const keepUnused = 7 * 24 * time.Hour
 
 // ErrFull means that the cache has outgrown the volume. The container must exit with [ExitFull], because only that stops all build steps.
-var ErrFull = errors.New("the cache has outgrown its volume, and is emptied")
+var ErrFull = errors.New("the build cache exceeds the size of its volume and will be deleted")
 
 // Daemon runs BuildKit until it exits or the cache is full. Daemon must run in BuildKit's user namespace, where it can read the files of
 // all build steps. size is the size of the volume, and plainHosts are registries that use plain HTTP.
@@ -33,7 +33,7 @@ func (p Pod) Daemon(ctx context.Context, size int64, plainHosts []string) error 
 		"--root="+filepath.Join(p.cache(), "buildkit"), "--oci-worker-no-process-sandbox")
 	cmd.Stdout, cmd.Stderr = os.Stdout, os.Stderr
 	ended := make(chan error, 2)
-	go func() { ended <- fmt.Errorf("buildkitd has ended: %w", cmp.Or(cmd.Run(), errors.New("exit status 0"))) }()
+	go func() { ended <- fmt.Errorf("buildkitd exited: %w", cmp.Or(cmd.Run(), errors.New("exit status 0"))) }()
 	go func() { ended <- awaitFull(ctx, p.cache(), size) }()
 	if err := <-ended; !errors.Is(err, ErrFull) {
 		return err

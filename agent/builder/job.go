@@ -158,7 +158,7 @@ func digestIn(metadata string) (string, error) {
 		err = json.Unmarshal(raw, &m)
 	}
 	if err != nil {
-		return "", fmt.Errorf("buildctl does not tell the image's digest: %w", err)
+		return "", fmt.Errorf("cannot read the image digest from buildctl: %w", err)
 	}
 	return m.Digest, nil
 }

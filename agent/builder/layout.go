@@ -29,7 +29,7 @@ func (l layout) blobs() string { return filepath.Join(string(l), "blobs", "sha25
 
 func (l layout) open(digest string) (*os.File, error) {
 	if !sha256Digest.MatchString(digest) {
-		return nil, fmt.Errorf("%.100q is no digest", digest)
+		return nil, fmt.Errorf("%.100q is not a valid digest", digest)
 	}
 	return os.Open(filepath.Join(l.blobs(), strings.TrimPrefix(digest, "sha256:")))
 }
@@ -115,7 +115,7 @@ func (l layout) export(in io.Reader, out io.Writer) error {
 				return err
 			}
 		case <-time.After(exportIdleTimeout):
-			return errors.New("the provider has fallen silent")
+			return errors.New("timed out waiting for a request from the provider")
 		}
 	}
 }

@@ -40,7 +40,7 @@ var imageName = regexp.MustCompile(`^[a-z0-9][-a-z0-9]*$`)
 // Serve serves one step for an image, until it is done or its input ends.
 func (p Pod) Serve(ctx context.Context, step Step, image string, in io.Reader, out io.Writer) error {
 	if !imageName.MatchString(image) {
-		return fmt.Errorf("%.100q is no name of an image", image)
+		return fmt.Errorf("%.100q is not a valid image name", image)
 	}
 	folder := filepath.Join(p.images(), image)
 	blobs := layout(filepath.Join(folder, "oci"))
@@ -55,6 +55,6 @@ func (p Pod) Serve(ctx context.Context, step Step, image string, in io.Reader, o
 	case Export:
 		return blobs.export(in, out)
 	default:
-		return fmt.Errorf("the builder knows no step %.100q: stop it, so that it gets the platform's agent", step)
+		return fmt.Errorf("the builder does not support step %.100q: stop the builder to update its agent", step)
 	}
 }

@@ -28,7 +28,7 @@ func parseRepoURL(text string) (repoURL, error) {
 	}
 	m := withScheme.FindStringSubmatch(text)
 	if m == nil {
-		return repoURL{}, errors.New("spec.repository.url is not understood; write it as https://git.example.com/acme/shop, without a password")
+		return repoURL{}, errors.New("spec.repository.url is not a valid repository URL; write it as https://git.example.com/acme/shop, without a password")
 	}
 	a := repoURL{text: text, scheme: m[1], user: unescaped(m[2]), host: strings.ToLower(m[3]), port: m[4], path: m[5]}
 	if a.port == defaultPorts[a.scheme] {

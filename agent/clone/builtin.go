@@ -219,7 +219,7 @@ func (b *goGitTree) complete(ctx context.Context, before string) error {
 	pointers, others := unconverted(b.dir, files)
 	for i, paths := range [][]string{modules, pointers, others} {
 		if len(paths) > 0 {
-			what := []string{"the submodules", "the files in Git LFS", "what .gitattributes changes in files"}[i]
+			what := []string{"the submodules", "the files in Git LFS", "the file conversions of .gitattributes"}[i]
 			lacks = append(lacks, fmt.Sprintf("%s (%s)", what, abbreviateList(paths)))
 		}
 	}
@@ -227,9 +227,9 @@ func (b *goGitTree) complete(ctx context.Context, before string) error {
 	case len(lacks) == 0:
 		return nil
 	case len(pointers) > 0:
-		return advised("it lacks %s; %s and git-lfs", strings.Join(lacks, " and "), useGit)
+		return advised("the clone is missing %s; %s and git-lfs", strings.Join(lacks, " and "), useGit)
 	default:
-		return advised("it lacks %s; %s", strings.Join(lacks, " and "), useGit)
+		return advised("the clone is missing %s; %s", strings.Join(lacks, " and "), useGit)
 	}
 }
 

@@ -75,7 +75,7 @@ type workTree interface {
 	set(ctx context.Context, key, value string) error
 }
 
-var errNotByHash = errors.New("the server does not send a commit by its hash")
+var errNotByHash = errors.New("the server does not support fetching a commit by its hash")
 
 // A NonFatalError reports what is missing from a clone, or why the directory was left unchanged. It does not prevent the runtime from starting.
 type NonFatalError struct{ error }
@@ -182,7 +182,7 @@ func (c clone) adopt(ctx context.Context) (workTree, error) {
 	}
 	was := tree.get(ctx, recordURL)
 	if !c.sameRepository(was) {
-		return nil, advised("Steading did not clone it from %s; move the folder away, %s", c.text, restart)
+		return nil, advised("Steading did not clone this directory from %s; move the directory elsewhere, %s", c.text, restart)
 	}
 	gitDir := filepath.Join(c.folder, ".git")
 	tree, err := c.open(ctx, c.folder, filepath.Join(gitDir, supportFolder))

@@ -197,11 +197,11 @@ func workIsNeverOverwritten(t *testing.T) {
 		"on no branch": func(t *testing.T, s *shop) string {
 			return githost.Commit(t, s.folder, "page", "mine")[:12] + " instead of " + s.main[:12]
 		},
-		"another repository": func(_ *testing.T, s *shop) string { s.path += "-2"; return "did not clone it" },
+		"another repository": func(_ *testing.T, s *shop) string { s.path += "-2"; return "did not clone this directory" },
 		"no repository": func(t *testing.T, s *shop) string {
 			s.folder = t.TempDir()
 			githost.Write(t, s.folder, "page", "mine")
-			return "move the folder away"
+			return "move the directory elsewhere"
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -256,7 +256,7 @@ func submodulesAndAttributesAreDoneOrSaid(t *testing.T) {
 	githost.Write(t, s.Dir, ".gitattributes", "*.bat text eol=crlf\n")
 	commit := githost.Commit(t, s.Dir, "bin/run.bat", "echo\n")
 	if s.git == "" {
-		s.wantKept(t, "submodules (part) and what .gitattributes changes in files (bin/run.bat); use an image that has git")
+		s.wantKept(t, "submodules (part) and the file conversions of .gitattributes (bin/run.bat); use an image that has git")
 		s.git = "git"
 	}
 	s.start(t, "", commit)

@@ -43,12 +43,12 @@ func (p *gitCLITree) pullLFS(ctx context.Context, pointers []string) error {
 		return nil
 	}
 	if _, err := exec.LookPath("git-lfs"); err != nil {
-		return advised("it has only pointers for the files in Git LFS (%s); use an image that has git-lfs", abbreviateList(pointers))
+		return advised("the clone has only pointers for the files in Git LFS (%s); use an image that has git-lfs", abbreviateList(pointers))
 	}
 	// Ignore the error: "git lfs install" fails if the user has a conflicting hook, but only after it has configured the filter.
 	_ = p.query(ctx, "lfs", "install", "--local")
 	if err := p.do(ctx, "lfs", "pull"); err != nil {
-		return advised("it lacks files in Git LFS (%s): %w", abbreviateList(pointers), explain(err))
+		return advised("the clone is missing files in Git LFS (%s): %w", abbreviateList(pointers), explain(err))
 	}
 	return nil
 }

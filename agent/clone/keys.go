@@ -20,7 +20,7 @@ func (s secret) sshConfig(server repoURL) (*ssh.ClientConfig, error) {
 	if err != nil {
 		return nil, err
 	}
-	scan := fmt.Sprintf("put the output of ssh-keyscan -p %s %s there, after comparing it with the keys that the host publishes",
+	scan := fmt.Sprintf("put the output of ssh-keyscan -p %s %s into known_hosts, after comparing the output with the keys that the host publishes",
 		cmp.Or(server.port, "22"), server.host)
 	if s.read(keyKnownHosts) == "" {
 		return nil, advised("the Secret has no key known_hosts; %s", scan)
@@ -31,14 +31,14 @@ func (s secret) sshConfig(server repoURL) (*ssh.ClientConfig, error) {
 	}
 	algorithms := known.HostKeyAlgorithms(server.hostPort())
 	if len(algorithms) == 0 {
-		return nil, advised("known_hosts in the Secret has no key of %s; %s", knownhosts.Normalize(server.hostPort()), scan)
+		return nil, advised("known_hosts in the Secret has no key for %s; %s", knownhosts.Normalize(server.hostPort()), scan)
 	}
 	return &ssh.ClientConfig{
 		User: cmp.Or(server.user, s.read("username"), "git"), Auth: []ssh.AuthMethod{ssh.PublicKeys(key)},
 		Timeout: connectTimeout, HostKeyAlgorithms: algorithms,
 		HostKeyCallback: func(_ string, remote net.Addr, shown ssh.PublicKey) error {
 			if known.HostKeyCallback()(server.hostPort(), remote, shown) != nil {
-				return advised("%s shows the key %s, which known_hosts in the Secret does not allow; if the host has changed its key, %s",
+				return advised("%s presented the host key %s, which known_hosts in the Secret does not allow; if the host has changed its key, %s",
 					server.host, ssh.FingerprintSHA256(shown), scan)
 			}
 			return nil
@@ -61,17 +61,17 @@ func (s secret) privateKey() (ssh.Signer, error) {
 	case len(raw) == 0:
 		return nil, advised("the Secret has no key ssh-privatekey; put a private key there")
 	case locked && s.read(keyPassphrase) == "":
-		return nil, advised("ssh-privatekey in the Secret has a passphrase; add it as the key passphrase")
+		return nil, advised("ssh-privatekey in the Secret has a passphrase; add the passphrase to the Secret under the key passphrase")
 	case locked:
 		if key, err = ssh.ParsePrivateKeyWithPassphrase(raw, []byte(s.read(keyPassphrase))); err != nil {
-			return nil, advised("passphrase in the Secret does not open ssh-privatekey; correct it")
+			return nil, advised("passphrase in the Secret does not decrypt ssh-privatekey; correct the passphrase")
 		}
 		return key, nil
 	case notPublic == nil || strings.Contains(text.String(), "PUBLIC KEY"):
-		return nil, advised("ssh-privatekey in the Secret is a public key; put the private key there, the file without .pub")
+		return nil, advised("ssh-privatekey in the Secret is a public key; replace it with the private key (the file without .pub)")
 	case strings.HasPrefix(text.String(), "PuTTY"):
 		return nil, advised("ssh-privatekey in the Secret is in PuTTY's format; export it as an OpenSSH key")
 	default:
-		return nil, advised("ssh-privatekey in the Secret is no private key; put the whole file there, with its line breaks")
+		return nil, advised("ssh-privatekey in the Secret is not a private key; store the whole key file, including its line breaks")
 	}
 }

@@ -67,5 +67,5 @@ func (p *progress) failure(exit error) error {
 		said = append(said, p.last[max(0, len(p.last)-2):]...)
 		said = append(said, exit.Error())
 	}
-	return fmt.Errorf("git says: %.500s", strings.Join(said, "; "))
+	return fmt.Errorf("git failed: %.500s", strings.Join(said, "; "))
 }

@@ -68,7 +68,7 @@ func keysAreCheckedAndGitCanPush(t *testing.T) {
 		{keyKnownHosts, host + dir.read("other.pub"), "does not allow"},
 		{keyKnownHosts, host + dir.read("host.pub") + "\r\n", "refuses the Secret's key"},
 		{keyPrivate, strings.ReplaceAll(dir.read("user"), "\n", "\r\n"), "has a passphrase"},
-		{keyPassphrase, "wrong", "does not open"},
+		{keyPassphrase, "wrong", "does not decrypt"},
 	} {
 		githost.Write(t, string(s.secret), step[0], step[1])
 		if err := s.ensure(t.Context()); err == nil || !strings.Contains(err.Error(), step[2]) {

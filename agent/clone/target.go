@@ -34,7 +34,7 @@ func (c clone) resolve(ctx context.Context, tree workTree) (target, error) {
 	case ref == "" || ref == "HEAD":
 		return resolveDefault(ctx, tree)
 	case !plainRef.MatchString(ref):
-		return target{}, advised("%q is no name of a branch, tag or commit; correct spec.repository.ref", ref)
+		return target{}, advised("%q is not a valid branch, tag or commit name; correct spec.repository.ref", ref)
 	case fullHash.MatchString(ref): // A full hash wins over a branch of that name.
 		return resolveHash(ctx, tree, strings.ToLower(ref))
 	case strings.HasPrefix(ref, "refs/"):
@@ -106,10 +106,10 @@ func checkSafeToLeave(ctx context.Context, tree workTree, ours string, to target
 	case err != nil:
 		return at, err
 	case changed != "":
-		return at, advised("it stays at %.12s instead of %.12s, since it has uncommitted changes, such as %s; commit or stash them, %s",
+		return at, advised("the clone stays at %.12s instead of %.12s, since it has uncommitted changes, such as %s; commit or stash them, %s",
 			cmp.Or(at, "no commit"), to.commit, changed, restart)
 	case !tree.onBranch(ctx) && at != ours && !tree.contains(ctx, to.commit, at):
-		return at, advised("it stays at %.12s instead of %.12s, since that commit may be on no branch; switch to a branch, %s",
+		return at, advised("the clone stays at %.12s instead of %.12s, since the current commit may not be on any branch; switch to a branch, %s",
 			at, to.commit, restart)
 	}
 	return at, nil

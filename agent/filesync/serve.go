@@ -53,7 +53,7 @@ func receive(volume string, folderMode fs.FileMode, in io.Reader, out io.Writer)
 		buffer: make([]byte, 64<<10), folderMode: folderMode,
 	}
 	if version := s.in.number(1 << 20); s.in.err == nil && version != protocol {
-		return errors.New("the plugin and the platform differ in how they send files: install the plugin of the platform's version")
+		return errors.New("the plugin and the platform use different file sync protocols: install the plugin of the platform's version")
 	}
 	var err error
 	for err == nil {
@@ -71,7 +71,7 @@ func receive(volume string, folderMode fs.FileMode, in io.Reader, out io.Writer)
 // withIdleTimeout returns a reader that fails after idleTimeout without input. A pod is not always notified when a connection closes.
 func withIdleTimeout(in io.Reader) io.ReadCloser {
 	r, w := io.Pipe()
-	silence := time.AfterFunc(idleTimeout, func() { w.CloseWithError(errors.New("the plugin has fallen silent")) })
+	silence := time.AfterFunc(idleTimeout, func() { w.CloseWithError(errors.New("timed out waiting for data from the plugin")) })
 	go func() {
 		defer silence.Stop()
 		for buffer := make([]byte, 64<<10); ; {
@@ -135,7 +135,7 @@ func (s *server) begin() (err error) {
 	}
 	read, err := s.record.open()
 	if err != nil {
-		return fmt.Errorf("cannot read the record of what was sent: %w", err)
+		return fmt.Errorf("cannot read the record of synced files: %w", err)
 	}
 	if !read {
 		s.out.number(recordKnown)

@@ -63,7 +63,7 @@ func throughLink(e *encoder) {
 
 func TestAPathStaysOnTheVolume(t *testing.T) {
 	for _, name := range []string{"../../file", "/file", "a//b", "", "."} {
-		if _, err := serve(t, requests(putFile(name))); err == nil || !strings.Contains(err.Error(), "no relative path") {
+		if _, err := serve(t, requests(putFile(name))); err == nil || !strings.Contains(err.Error(), "not a relative path") {
 			t.Errorf("%q: got %v", name, err)
 		}
 	}

@@ -8,7 +8,7 @@ import (
 )
 
 // ErrTimeout means that a connection is open, but has timed out without transferring data.
-var ErrTimeout = errors.New("the environment does not answer")
+var ErrTimeout = errors.New("the environment does not respond")
 
 // A response may be delayed by data that is still in network buffers. The buffers are assumed to hold at most maxBuffered bytes, and to
 // drain at slowestLink bytes per second.

@@ -183,7 +183,7 @@ func (d *decoder) text() string {
 func (d *decoder) path() string {
 	name := d.text()
 	if d.err == nil && !validPath(name) {
-		d.fail(fmt.Errorf("%w: %.100q is no relative path", errMalformed, name))
+		d.fail(fmt.Errorf("%w: %.100q is not a relative path", errMalformed, name))
 	}
 	return name
 }

@@ -125,7 +125,7 @@ func stopAll(ctx context.Context, r *record, save func() error) (running string,
 			return running, nil
 		}
 		if ctx.Err() != nil {
-			return "", errors.New("the processes do not come to a stop")
+			return "", errors.New("timed out waiting for the processes to freeze")
 		}
 		if err := save(); err != nil {
 			return "", err

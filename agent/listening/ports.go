@@ -70,10 +70,10 @@ func (p Ports) Problem(declared []Port) string {
 	var all []string
 	if len(silent) > 0 {
 		all = append(all, "nothing listens on port "+strings.Join(silent, ", ")+
-			": start the server, or correct spec.runtime.ports. With spec.runtime.ready, Ready waits for a port")
+			": start the server, or correct spec.runtime.ports. To make the Ready condition wait for a port, set spec.runtime.ready")
 	}
 	if len(local) > 0 {
-		all = append(all, "port "+strings.Join(local, ", ")+" is open on localhost only: let the server listen on 0.0.0.0")
+		all = append(all, "port "+strings.Join(local, ", ")+" is open on localhost only: configure the server to listen on 0.0.0.0")
 	}
 	return strings.Join(all, "; ")
 }

@@ -14,7 +14,7 @@ const DatabaseFlag = "--database"
 // cookie.
 const portMapper = 4369
 
-var errSeeding = errors.New("the image's entrypoint still prepares the database, which has opened no port yet")
+var errSeeding = errors.New("the image's entrypoint is still initializing the database, which is not listening on a port yet")
 
 // A Database reports the startup progress of a database container.
 type Database struct {

@@ -126,7 +126,7 @@ func HTTP(address, path string) Check {
 		defer response.Body.Close()                        //nolint:errcheck // Only read.
 		_, _ = io.CopyN(io.Discard, response.Body, 10<<10) // Read the body: servers log an unread response as an error.
 		if response.StatusCode < http.StatusOK || response.StatusCode >= http.StatusBadRequest {
-			return fmt.Errorf("GET %s is answered with %s", path, response.Status)
+			return fmt.Errorf("GET %s returned %s", path, response.Status)
 		}
 		return nil
 	}

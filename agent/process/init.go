@@ -19,7 +19,7 @@ import (
 // exits, the remaining processes get SIGTERM and up to timeout to exit. The caller must be PID 1.
 func Init(ctx context.Context, command []string, timeout time.Duration) (int, error) {
 	if os.Getpid() != 1 {
-		return 0, errors.New("an init has to be the container's first process")
+		return 0, errors.New("agent init must be the container's first process (PID 1)")
 	}
 	signals, ended := make(chan os.Signal, 32), make(chan os.Signal, 1)
 	signal.Notify(ended, syscall.SIGCHLD)
@@ -56,7 +56,7 @@ func forwardedSignals() []os.Signal {
 func start(command []string) (*os.Process, error) {
 	program, err := exec.LookPath(command[0])
 	if err != nil && !errors.Is(err, exec.ErrDot) {
-		return nil, fmt.Errorf("cannot run the command: %w. Name a program that the image has in the claim's command", err)
+		return nil, fmt.Errorf("cannot run the command: %w. Set the claim's command to an executable that exists in the image", err)
 	}
 	_, noTerminal := unix.IoctlGetInt(0, unix.TIOCGPGRP)
 	main, err := os.StartProcess(program, command, &os.ProcAttr{
@@ -64,7 +64,7 @@ func start(command []string) (*os.Process, error) {
 		Sys:   &syscall.SysProcAttr{Setpgid: true, Foreground: noTerminal == nil},
 	})
 	if err != nil {
-		return nil, fmt.Errorf("cannot run the command: %w. A script needs a first line that names an interpreter of the image, and no CRLF", err)
+		return nil, fmt.Errorf("cannot run the command: %w. A script must start with a #! line that names an interpreter in the image, and must not have CRLF line endings", err)
 	}
 	return main, nil
 }

@@ -28,7 +28,7 @@ func As(who string, command []string) error {
 		groups = []string{u.Gid}
 	}
 	if err != nil {
-		return fmt.Errorf("the image does not know user %s: correct the container's user, or write numbers", who)
+		return fmt.Errorf("the image does not know user %s: correct the container's user, or use numeric IDs", who)
 	}
 	if uid := os.Getuid(); uid != 0 && uid == number(u.Uid) && (group == "" || os.Getgid() == number(u.Gid)) { // Only root may set groups.
 		return Become(command)
@@ -67,7 +67,7 @@ func HandOver(volume, who string, command []string) error {
 	name, _, _ := strings.Cut(who, ":")
 	if u, err := account(name); err == nil { // An unknown user is reported by As, below.
 		if err := volumes.HandOver(volume, number(u.Uid), number(u.Gid)); err != nil {
-			fmt.Fprintln(os.Stderr, "the home keeps its owner:", err)
+			fmt.Fprintln(os.Stderr, "cannot change the owner of the home:", err)
 		}
 	}
 	return As(who, command)

@@ -26,7 +26,7 @@ func (l Link) Run(ctx context.Context, dns DNS, hosts Hosts) error {
 		for _, port := range ports {
 			number := strconv.Itoa(int(port))
 			if err := forwardLocal(ctx, number, net.JoinHostPort(host+dns.Suffix, number)); err != nil {
-				return fmt.Errorf("cannot offer port %d of service %s on localhost: %w", port, host, err)
+				return fmt.Errorf("cannot forward localhost port %d to service %s: %w", port, host, err)
 			}
 		}
 	}

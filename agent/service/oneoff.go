@@ -81,7 +81,7 @@ func (h Hold) Await(ctx context.Context) error {
 	if since, err := time.Parse(time.RFC3339, h.Since); err != nil || time.Since(since) > HoldExpiry || fileEquals(over, h.Since) {
 		return nil //nolint:nilerr // Only the plugin asks for a hold, and it writes a time.
 	}
-	_, _ = fmt.Fprintln(h.Log, "the command waits for kubectl steading run")
+	_, _ = fmt.Fprintln(h.Log, "waiting for kubectl steading run to start the command")
 	visited := time.Now()
 	err := until(ctx, func() bool {
 		if countOneOffs(h.Folder) > 0 {

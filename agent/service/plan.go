@@ -147,7 +147,7 @@ func Argument[T Plan | Start | Link | OneOff | Hooks](v T) string {
 // Parse reads an [Argument].
 func Parse[T Plan | Start | Link | OneOff | Hooks](argument string) (v T, _ error) {
 	if err := json.Unmarshal([]byte(argument), &v); err != nil {
-		return v, fmt.Errorf("cannot read the agent's order: %w", err)
+		return v, fmt.Errorf("cannot read the agent's instructions: %w", err)
 	}
 	return v, nil
 }

@@ -64,7 +64,7 @@ func (p Plan) prepareVolumes(ctx context.Context, image volumes.Job) error {
 		return !slices.ContainsFunc(p.Sent, func(s Sent) bool { return !filesync.Arrived(s.Volume, s.SubPath) })
 	}
 	if !arrived() {
-		_, _ = fmt.Fprintln(image.Log, "waiting for the project's files, which kubectl steading up and sync send")
+		_, _ = fmt.Fprintln(image.Log, "waiting for the project's files from kubectl steading up or kubectl steading sync")
 		if err := until(ctx, arrived); err != nil {
 			return err
 		}

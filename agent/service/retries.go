@@ -27,7 +27,7 @@ func (r Retries) RecordFailure() error {
 		return nil
 	}
 	if err := replace(r.file(), []byte(strconv.Itoa(r.failures()+1))); err != nil {
-		return fmt.Errorf("cannot count the failure, so the command is retried: %w", err)
+		return fmt.Errorf("cannot record the failed attempt, so the command is retried: %w", err)
 	}
 	return nil
 }

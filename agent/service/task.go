@@ -53,21 +53,21 @@ func (t Task) Run(run func() (int, error)) (int, error) {
 	record, recorded := t.read()
 	switch {
 	case rolledBack && (!t.MayLast || slices.Contains(record.Completed, change)):
-		_, _ = fmt.Fprintln(t.Log, "a change was rolled back, and that runs no task")
+		_, _ = fmt.Fprintln(t.Log, "skipping this one-off service, because the change was rolled back")
 		return 0, nil
 	case t.isDue(change, record, recorded):
 		if code, err := run(); code != 0 || err != nil {
 			return code, err
 		}
 	default:
-		_, _ = fmt.Fprintln(t.Log, "this has completed before, and runs again when the service changes or is restarted")
+		_, _ = fmt.Fprintln(t.Log, "this one-off service has completed before, and runs again only when it is changed or restarted")
 		if !recorded {
 			_ = t.write(change, record) // On error, the next new volume does not trigger a run.
 		}
 		return 0, nil
 	}
 	if err := t.write(change, record); err != nil {
-		return 0, fmt.Errorf("the command has completed, but that cannot be noted on the home's volume: %w", err)
+		return 0, fmt.Errorf("the command has completed, but its completion cannot be recorded on the home volume: %w", err)
 	}
 	return 0, nil
 }

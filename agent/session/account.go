@@ -25,7 +25,7 @@ done
 PATH=$2$1${3:+:${3%:}}
 exec "$0"`
 
-var errNoShell = errors.New("the image has no shell: name one of its programs, with arguments that need no quotes. " +
+var errNoShell = errors.New("the image has no shell: run one of its executables directly, with arguments that need no quotes. " +
 	"scp, sftp and forwarding work without a shell")
 
 // An account describes the container's user. All sessions run as this user, regardless of the SSH login name.

@@ -39,7 +39,7 @@ func TestALoginKeepsTheProfilesPathInFrontAndSaysWhatAStopHasEnded(t *testing.T)
 	s, out := newSession(t, client), &screen{}
 	s.Stdout, s.Stdin = out, strings.NewReader(`echo "$`+userprocs.Variable+` $PATH."; exit`+"\n")
 	must(t, errors.Join(s.RequestPty("vt220", 24, 80, nil), s.Shell()))
-	out.shows(t, "The stop at 1970-01-01 00:00 UTC has ended:\r\n  make [2Jtest")
+	out.shows(t, "Stopping the environment at 1970-01-01 00:00 UTC terminated these processes:\r\n  make [2Jtest")
 	out.shows(t, "1 /venv/bin:"+os.Getenv("PATH")+":/usr/bin:/bin.")
 	if note := userprocs.TakeNote(a.dir); note != "" {
 		t.Errorf("the next login is told again: %s", note)

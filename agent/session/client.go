@@ -12,7 +12,7 @@ import (
 )
 
 // ErrConnectionLost means that the connection closed before the command's exit code arrived.
-var ErrConnectionLost = errors.New("the connection ended before the command did, so its input and output may be incomplete")
+var ErrConnectionLost = errors.New("the connection closed before the command exited, so the command's input and output may be incomplete")
 
 // A Command is a command line to run, and its streams.
 type Command struct {
@@ -39,7 +39,7 @@ func Connect(from io.Reader, to io.WriteCloser) (*ssh.Client, error) {
 		HostKeyCallback: ssh.InsecureIgnoreHostKey(), //nolint:gosec // The stream comes from a verified API server.
 	})
 	if err != nil {
-		return nil, fmt.Errorf("cannot greet the agent: %w", err)
+		return nil, fmt.Errorf("the SSH handshake with the agent failed: %w", err)
 	}
 	return ssh.NewClient(conn, channels, requests), nil
 }
@@ -88,7 +88,7 @@ func Run(ctx context.Context, conn ssh.Conn, command Command) (int, error) {
 func Project(conn ssh.Conn) (string, error) {
 	ok, folder, err := conn.SendRequest(projectFolder, true, nil)
 	if err != nil || !ok {
-		return "", errors.Join(errors.New("the agent does not name the project's folder"), err)
+		return "", errors.Join(errors.New("the agent did not report the project directory"), err)
 	}
 	return string(folder), nil
 }

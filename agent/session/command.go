@@ -55,7 +55,7 @@ type launch struct {
 func startRequested(asked ssh.NewChannel, dir string, children *children) (*command, error) {
 	var o openRequest
 	if asked.ChannelType() != commandChannel || ssh.Unmarshal(asked.ExtraData(), &o) != nil {
-		return nil, errors.New("the environment's agent does not know this request: stop and start the environment to update it")
+		return nil, errors.New("the environment's agent does not support this request: stop and start the environment to update the agent")
 	}
 	l := launch{args: strings.Split(o.Args, "\x00"), env: os.Environ(), dir: dir, input: o.Input}
 	if l.program = l.args[0]; dir == "" || !strings.Contains(l.program, "/") {

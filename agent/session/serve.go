@@ -30,7 +30,7 @@ const (
 // Revoke is the signal that closes the connection, as if the caller had disconnected.
 const Revoke = syscall.SIGUSR1
 
-var errRevoked = errors.New("the platform has ended all connections to this environment, because somebody has lost access to it: connect again")
+var errRevoked = errors.New("the platform closed all connections to this environment, because a user has lost access to it: connect again")
 
 // Serve runs one command for the client that is connected to standard input and output. It takes over the whole process: it handles
 // signals, and waits for every child.
@@ -86,7 +86,7 @@ func listen(revoked context.Context, from io.Reader, beat time.Duration) io.Read
 		for l.missed.Add(1) <= missedBeats {
 			time.Sleep(beat)
 		}
-		hear.CloseWithError(errors.New("the caller is silent"))
+		hear.CloseWithError(errors.New("timed out waiting for data from the client"))
 	}()
 	return bufio.NewReaderSize(heard, chunk)
 }
@@ -112,7 +112,7 @@ func handshake(caller io.Reader) (ssh.Conn, <-chan ssh.NewChannel, <-chan *ssh.R
 	config.AddHostKey(signer)
 	conn, channels, requests, err := ssh.NewServerConn(connection{caller, os.Stdout}, config)
 	if err != nil {
-		return nil, nil, nil, fmt.Errorf("cannot greet the caller: %w. This command is for kubectl steading", err)
+		return nil, nil, nil, fmt.Errorf("the SSH handshake with the client failed: %w. This command is only for use by kubectl steading", err)
 	}
 	return conn, channels, requests, nil
 }
@@ -138,6 +138,6 @@ func serveOneCommand(stopping context.Context, caller io.Reader, children *child
 
 func rejectChannels(channels <-chan ssh.NewChannel) {
 	for asked := range channels {
-		_ = asked.Reject(ssh.ResourceShortage, "a session runs one command") // The first command's channel reports a lost connection.
+		_ = asked.Reject(ssh.ResourceShortage, "a session can run only one command") // The first command's channel reports a lost connection.
 	}
 }

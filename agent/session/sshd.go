@@ -81,7 +81,7 @@ func (s *server) open(stopping context.Context, asked ssh.NewChannel) {
 	case directTCP, directUnix:
 		connectOut(stopping, asked)
 	default:
-		_ = asked.Reject(ssh.UnknownChannelType, "Steading's agent has no such channel")
+		_ = asked.Reject(ssh.UnknownChannelType, "Steading's agent does not support this channel type")
 	}
 }
 

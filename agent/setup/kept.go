@@ -50,7 +50,7 @@ func (c container) repeats(s Step, began time.Time, log io.Writer) bool {
 	if path == "" {
 		return false
 	}
-	_, _ = fmt.Fprintf(log, "steading: set-up step %s runs at each start, since it writes %s, which a stop drops\n", s.Name, path)
+	_, _ = fmt.Fprintf(log, "steading: set-up step %s runs at each start, since it writes %s, which is lost when the environment stops\n", s.Name, path)
 	_ = os.WriteFile(filepath.Join(c.notes, notePrefix+s.Name), []byte(path), 0o600) // Ignore the error: the path is also in the log.
 	return true
 }

@@ -43,7 +43,7 @@ func Main(ctx context.Context, plan string, command []string) error {
 	if err == nil || errors.Is(err, exec.ErrDot) {
 		err = syscall.Exec(program, command, os.Environ()) //nolint:gosec // The claim's own command, in its own container.
 	}
-	return fmt.Errorf("cannot run the command: %w. Name a program that the image has in %s", err, field("command"))
+	return fmt.Errorf("cannot run the command: %w. Set %s to an executable that exists in the image", err, field("command"))
 }
 
 // Run runs the steps that are due, until one fails. log is a file, so that a step can leave background processes that write to it.
@@ -89,11 +89,11 @@ func (s Step) run(ctx context.Context, log *os.File) error {
 	case err == nil:
 		return nil
 	case ctx.Err() != nil:
-		return fmt.Errorf("does not end within its timeoutSeconds, %d", s.Seconds)
+		return fmt.Errorf("did not finish within its timeoutSeconds (%d)", s.Seconds)
 	case exited && exit.Exited():
 		return fmt.Errorf("exits with code %d", exit.ExitCode())
 	case exited:
-		return fmt.Errorf("is ended (%w), perhaps for lack of memory", err)
+		return fmt.Errorf("was terminated (%w), possibly because it ran out of memory", err)
 	default:
 		return fmt.Errorf("cannot run (%w)", err)
 	}

@@ -76,10 +76,10 @@ func TestAStepRunsAgainOnlyIfAStopDropsWhatItWrote(t *testing.T) {
 
 func TestAFailureNamesItsStep(t *testing.T) {
 	for want, step := range map[string]Step{
-		"step a exits with code 3":                       shell("a", "exit 3"),
-		"step a is ended (signal: killed)":               shell("a", "kill -9 $$"),
-		"step a cannot run":                              {Name: "a", Command: []string{"no-such-program"}, Seconds: 600},
-		"step a does not end within its timeoutSeconds,": {Name: "a", Command: []string{"sleep", "600"}, Seconds: 1},
+		"step a exits with code 3":                            shell("a", "exit 3"),
+		"step a was terminated (signal: killed)":              shell("a", "kill -9 $$"),
+		"step a cannot run":                                   {Name: "a", Command: []string{"no-such-program"}, Seconds: 600},
+		"step a did not finish within its timeoutSeconds (1)": {Name: "a", Command: []string{"sleep", "600"}, Seconds: 1},
 	} {
 		if _, err := start(t, t.TempDir(), step); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("got %v, want %q", err, want)

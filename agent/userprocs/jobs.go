@@ -29,7 +29,7 @@ func Note(home string, commands []string, now time.Time) error {
 	if len(commands) == 0 {
 		return nil
 	}
-	lines := []string{"The stop at " + now.UTC().Format("2006-01-02 15:04 MST") + " has ended:"}
+	lines := []string{"Stopping the environment at " + now.UTC().Format("2006-01-02 15:04 MST") + " terminated these processes:"}
 	for _, command := range commands[:min(len(commands), maxListed)] {
 		printable := strings.FieldsFunc(command, func(r rune) bool { return !unicode.IsPrint(r) })
 		lines = append(lines, fmt.Sprintf("  %.*s", longestLine, strings.Join(printable, " ")))

@@ -30,13 +30,13 @@ func (j Job) NotKept() string {
 	const remedy = "is lost at each stop: to keep it%s, set spec.runtime.home.path: %s"
 	switch a := j.Account; {
 	case j.Home == "" && j.loses(a.Home):
-		return fmt.Sprintf("what is saved in %s, the home of user %s, "+remedy, a.Home, a.Name, "", a.Home)
+		return fmt.Sprintf("data saved in %s, the home of user %s, "+remedy, a.Home, a.Name, "", a.Home)
 	case j.Home == "" && j.loses(j.WorkingDir):
-		return fmt.Sprintf("what is saved in %s, the working directory, "+remedy, j.WorkingDir, "", j.WorkingDir)
+		return fmt.Sprintf("data saved in %s, the working directory, "+remedy, j.WorkingDir, "", j.WorkingDir)
 	case a.Name != "root" && j.loses(a.Home):
 		// Do not warn about /root: a server that starts as root saves nothing there, and spec.runtime.home.path already names the relevant
 		// directory.
-		return fmt.Sprintf("what is saved in %s, the home of user %s, "+remedy, a.Home, a.Name, " in place of "+j.Home, a.Home)
+		return fmt.Sprintf("data saved in %s, the home of user %s, "+remedy, a.Home, a.Name, " in place of "+j.Home, a.Home)
 	default:
 		return ""
 	}

@@ -28,7 +28,7 @@ func KeepAgent(volume, program string) (folder string, _ error) {
 		return "", err
 	}
 	if disk.Flags&unix.ST_NOEXEC != 0 {
-		return "", errors.New("the home's volume runs no programs")
+		return "", errors.New("the home volume is mounted noexec")
 	}
 	// The checksum only distinguishes versions. It need not be cryptographic, because only this container can write there.
 	folder = path.Join(AgentFolder, fmt.Sprintf("%d-%08x", len(content), crc32.ChecksumIEEE(content)))

@@ -21,7 +21,7 @@ const followedFolder = "followed"
 func (j Job) Follow(f Folders) error {
 	switch err := j.follow(f); {
 	case errors.Is(err, syscall.ENOSPC), errors.Is(err, syscall.EDQUOT):
-		return fmt.Errorf("the volume is too full for the image's files in %s: raise its size", f.Path)
+		return fmt.Errorf("the volume is too full for the image's files in %s: increase the volume's size", f.Path)
 	case err != nil:
 		return fmt.Errorf("cannot copy the image's files in %s to the volume: %w", f.Path, err)
 	default:
@@ -55,7 +55,7 @@ func (j Job) follow(f Folders) error {
 		return err
 	}
 	if len(p.copy) > 0 {
-		_, _ = fmt.Fprintf(j.Log, "copying %d files and folders (%s) from %s of the image\n", len(p.copy), formatMebibytes(p.bytes), f.Path)
+		_, _ = fmt.Fprintf(j.Log, "copying %d files and directories (%s) from %s of the image\n", len(p.copy), formatMebibytes(p.bytes), f.Path)
 	}
 	if err := p.apply(folder, temporary); err != nil {
 		return err

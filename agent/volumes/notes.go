@@ -23,10 +23,10 @@ func (r *run) noteLeftBehind() {
 		switch {
 		case !slices.Contains(r.Declared, volume):
 			r.notes = append(r.notes, fmt.Sprintf("the files of %s are kept but not mounted, since this image has no VOLUME there: "+
-				"the earlier image shows them again", volume))
+				"switch back to the earlier image to access them", volume))
 		case within(volume, r.home()):
-			r.notes = append(r.notes, fmt.Sprintf("the earlier files of %s are kept but not mounted, since the home has others there: "+
-				"the earlier spec.runtime.home.path shows them again", volume))
+			r.notes = append(r.notes, fmt.Sprintf("the earlier files of %s are kept but not mounted, since the home has other files at that path: "+
+				"switch back to the earlier spec.runtime.home.path to access them", volume))
 		}
 	}
 }

@@ -135,7 +135,7 @@ func (r *run) prepareHome(fresh bool) error {
 			r.removeMountPoints()
 		}
 		if err := r.ownHome(false); err != nil {
-			_, _ = fmt.Fprintln(r.Log, "the home keeps its owner:", err)
+			_, _ = fmt.Fprintln(r.Log, "cannot change the owner of the home:", err)
 			r.noteClosedHome()
 		}
 	}
@@ -227,10 +227,10 @@ func (r *run) plan(path, folder string, before record) (*plan, error) {
 		return nil, err
 	}
 	if len(p.unreadable) > 0 {
-		r.notes = append(r.notes, fmt.Sprintf("%s of the image is left out, since the image's user may not read it", p.unreadable[0]))
+		r.notes = append(r.notes, fmt.Sprintf("%s of the image was not copied, because the image's user has no permission to read it", p.unreadable[0]))
 	}
 	if len(p.copy) > 0 {
-		_, _ = fmt.Fprintf(r.Log, "copying %d files and folders (%s) from %s of the image\n", len(p.copy), formatMebibytes(p.bytes), path)
+		_, _ = fmt.Fprintf(r.Log, "copying %d files and directories (%s) from %s of the image\n", len(p.copy), formatMebibytes(p.bytes), path)
 	}
 	return p, nil
 }

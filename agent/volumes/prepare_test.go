@@ -157,7 +157,7 @@ func TestFilesThatAreNoLongerMountedAreSaid(t *testing.T) {
 	start(t, j, files{"data/rows": "1"})
 	files{"notes": "mine"}.write(t, j.at(homeFolder))
 	j.Home = "/data"
-	if r := start(t, j, nil); !strings.Contains(r.NotKept, "the earlier spec.runtime.home.path shows them again") {
+	if r := start(t, j, nil); !strings.Contains(r.NotKept, "switch back to the earlier spec.runtime.home.path") {
 		t.Errorf("after the home took the volume's path: %q", r.NotKept)
 	}
 	j.Home, j.Declared = "", nil

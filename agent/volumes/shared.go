@@ -29,9 +29,9 @@ func (j Job) Unmounted(kept []string) []string {
 func (j Job) Fill(f Folders) error {
 	switch err := j.fillLocked(f); {
 	case errors.Is(err, syscall.ENOSPC), errors.Is(err, syscall.EDQUOT):
-		return fmt.Errorf("the volume is too full for the image's files in %s: raise its size", f.Path)
+		return fmt.Errorf("the volume is too full for the image's files in %s: increase the volume's size", f.Path)
 	case err != nil:
-		return fmt.Errorf("cannot fill the volume at %s from the image: %w", f.Path, err)
+		return fmt.Errorf("cannot populate the volume at %s from the image: %w", f.Path, err)
 	default:
 		return nil
 	}
@@ -73,7 +73,7 @@ func (j Job) fillLocked(f Folders) error {
 		return err
 	}
 	if len(p.copy) > 0 {
-		_, _ = fmt.Fprintf(j.Log, "copying %d files and folders (%s) from %s of the image\n", len(p.copy), formatMebibytes(p.bytes), f.Path)
+		_, _ = fmt.Fprintf(j.Log, "copying %d files and directories (%s) from %s of the image\n", len(p.copy), formatMebibytes(p.bytes), f.Path)
 	}
 	if err := errors.Join(os.WriteFile(note, []byte(f.Path), 0o600), os.RemoveAll(note+".file")); err != nil {
 		return err

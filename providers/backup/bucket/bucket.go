@@ -65,15 +65,15 @@ type Bucket struct {
 // New validates the config and returns a Bucket. It does not contact the S3 server.
 func New(c Config) (*Bucket, error) {
 	if !c.PodIdentity && (c.AccessKeyID == "" || c.SecretAccessKey == "") {
-		return nil, errors.New("the store needs an access key ID and a secret access key")
+		return nil, errors.New("the object store needs an access key ID and a secret access key")
 	}
 	if err := s3utils.CheckValidBucketName(c.Bucket); err != nil {
-		return nil, fmt.Errorf("%q is no name of a bucket: %w", c.Bucket, err)
+		return nil, fmt.Errorf("%q is not a valid bucket name: %w", c.Bucket, err)
 	}
 	prefix := strings.Trim(c.Prefix, "/")
 	if prefix != "" {
 		if !fs.ValidPath(prefix) || prefix == "." {
-			return nil, fmt.Errorf("the prefix %q has an empty part, . or .. in it", c.Prefix)
+			return nil, fmt.Errorf("the prefix %q must not have a path segment that is empty, '.' or '..'", c.Prefix)
 		}
 		prefix += "/"
 	}
@@ -105,7 +105,7 @@ func New(c Config) (*Bucket, error) {
 func (b *Bucket) client(endpoint, region string) (*minio.Client, error) {
 	u, err := url.Parse(endpoint)
 	if err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Host == "" || u.User != nil || strings.Trim(u.Path, "/")+u.RawQuery != "" {
-		return nil, errors.New("the store's endpoint must be a URL without user or path, such as https://s3.example.org")
+		return nil, errors.New("the object store's endpoint must be a URL without user or path, such as https://s3.example.org")
 	}
 	lookup := minio.BucketLookupPath
 	if b.virtualHosted {
@@ -116,7 +116,7 @@ func (b *Bucket) client(endpoint, region string) (*minio.Client, error) {
 		Region: cmp.Or(region, s3utils.GetRegionFromURL(*u), "us-east-1"),
 	})
 	if err != nil {
-		return nil, fmt.Errorf("cannot use the store's endpoint: %w", err)
+		return nil, fmt.Errorf("cannot use the object store's endpoint: %w", err)
 	}
 	client.SetS3EnableDualstack(false) // Dual-stack would change the host that network policies allow.
 	return client, nil
@@ -130,7 +130,7 @@ func (b *Bucket) Check(ctx context.Context) error {
 		break
 	}
 	if time.Duration(b.clock.skew.Load()).Abs() > maxSkew {
-		return fmt.Errorf("the store's clock and ours differ by more than %s, which makes signed URLs fail: set the clocks", maxSkew)
+		return fmt.Errorf("the object store's clock and the local clock differ by more than %s, which makes signed URLs fail: synchronize the clocks", maxSkew)
 	}
 	if err := b.wrapError(cmp.Or(err, ctx.Err()), "list", "objects"); err != nil {
 		return err
@@ -182,15 +182,15 @@ func (b *Bucket) folder(dir string) string {
 }
 
 // ErrServer is wrapped by errors that the S3 server returned, as opposed to network errors.
-var ErrServer = errors.New("the store answers")
+var ErrServer = errors.New("the object store returned")
 
 var advice = map[string]string{ //nolint:gosec // Advice about credentials, and none of them.
 	"NoSuchBucket":          "create the bucket",
 	"InvalidAccessKeyId":    "check the access key ID",
 	"SignatureDoesNotMatch": "check the secret access key",
-	"AccessDenied":          "check the credential's rights against the documented policy, and the bucket's object lock",
+	"AccessDenied":          "check the credential's permissions against the documented policy, and the bucket's object lock",
 	"ExpiredToken":          "renew the credential",
-	"RequestTimeTooSkewed":  "set the clocks",
+	"RequestTimeTooSkewed":  "synchronize the clocks",
 }
 
 func (b *Bucket) wrapError(err error, verb, what string) error {
@@ -199,7 +199,7 @@ func (b *Bucket) wrapError(err error, verb, what string) error {
 	}
 	switch answer := minio.ToErrorResponse(err); {
 	case wire.Full(answer.StatusCode, answer.Code):
-		err = fmt.Errorf("%w (%w %.60s), and an operator has to make room", wire.ErrFull, ErrServer, answer.Code)
+		err = fmt.Errorf("%w (%w %.60s): ask an operator to free up space", wire.ErrFull, ErrServer, answer.Code)
 	case answer.Code == "":
 		err = wire.WithoutURL(err)
 	case answer.Code == "NoSuchKey":

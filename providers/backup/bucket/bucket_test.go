@@ -44,9 +44,9 @@ func TestCheckSaysWhatToDo(t *testing.T) {
 		"access key ID":               func(c *bucket.Config) { c.AccessKeyID = "nobody" },
 		"needs an access key":         func(c *bucket.Config) { c.AccessKeyID = "" },
 		"without user or path":        func(c *bucket.Config) { c.Endpoint += "/backups" },
-		"no certificate":              func(c *bucket.Config) { c.CA = []byte("x") },
+		"no PEM certificate":          func(c *bucket.Config) { c.CA = []byte("x") },
 		"prefix":                      func(c *bucket.Config) { c.Prefix = "a/../b" },
-		"set the clocks":              func(c *bucket.Config) { c.Endpoint = late.URL },
+		"synchronize the clocks":      func(c *bucket.Config) { c.Endpoint = late.URL },
 	} {
 		c := d.Config
 		change(&c)

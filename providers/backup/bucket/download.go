@@ -17,7 +17,7 @@ const maxStreamPart = 32 << 20
 func (b *Bucket) PutStream(ctx context.Context, key string, r io.Reader, about int64) error {
 	partSize, _ := plan(about, b.maxParts)
 	if partSize > maxStreamPart {
-		return fmt.Errorf("the backup has %d GiB, and a download takes about %d: ask an operator for kubectl steading bundles export", about>>30, maxStreamPart*b.maxParts*4/5>>30)
+		return fmt.Errorf("the backup is %d GiB, but downloads are limited to about %d GiB: ask an operator to run kubectl steading bundles export", about>>30, maxStreamPart*b.maxParts*4/5>>30)
 	}
 	options := minio.PutObjectOptions{SendContentMd5: true, DisableContentSha256: true, PartSize: uint64(partSize)} //nolint:gosec // It is positive.
 	_, err := b.core.Client.PutObject(ctx, b.name, b.prefix+key, r, -1, options)

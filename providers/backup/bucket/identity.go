@@ -23,7 +23,7 @@ const (
 	credentialRetryInterval = 30 * time.Second
 )
 
-var errNoIdentity = errors.New("podIdentity is set, and there is no identity: give provider-backup's ServiceAccount a role and restart its pods; " +
+var errNoIdentity = errors.New("podIdentity is set, but no cloud identity was found: give provider-backup's ServiceAccount a role and restart its pods; " +
 	"outside a pod, set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY")
 
 // An identity fetches credentials as configured by the standard AWS environment variables. Unlike the AWS default credential chain, it
@@ -94,7 +94,7 @@ func (i *identity) assumeRole() (credentials.Value, error) {
 	}
 	value, err := sts.Retrieve()
 	if refused, ok := errors.AsType[credentials.ErrorResponse](err); ok {
-		return value, fmt.Errorf("STS answers %.60s: check that the role trusts provider-backup's ServiceAccount", refused.STSError.Code)
+		return value, fmt.Errorf("STS returned %.60s: check that the role trusts provider-backup's ServiceAccount", refused.STSError.Code)
 	}
 	return value, err
 }
@@ -121,7 +121,7 @@ func fetchFromAgent() (value credentials.Value, _ error) {
 	request.Header.Set("Authorization", token)
 	response, err := (&http.Transport{DisableKeepAlives: true}).RoundTrip(request)
 	if err != nil {
-		return value, errors.New("the identity agent does not answer: check that it runs, and that a network policy lets provider-backup reach it")
+		return value, errors.New("the pod identity agent does not respond: check that it is running, and that a network policy lets provider-backup reach it")
 	}
 	defer func() { _ = response.Body.Close() }()
 	var answer struct {
@@ -131,7 +131,7 @@ func fetchFromAgent() (value credentials.Value, _ error) {
 		Expiration      time.Time `json:"Expiration"`
 	}
 	if json.NewDecoder(io.LimitReader(response.Body, 64<<10)).Decode(&answer) != nil || answer.AccessKeyID == "" {
-		return value, fmt.Errorf("the identity agent answers %d and no credential: check the ServiceAccount's association", response.StatusCode)
+		return value, fmt.Errorf("the pod identity agent returned status %d and no credential: check the ServiceAccount's pod identity association", response.StatusCode)
 	}
 	return credentials.Value{
 		AccessKeyID: answer.AccessKeyID, SecretAccessKey: answer.SecretAccessKey, SessionToken: answer.Token, Expiration: answer.Expiration,

@@ -41,7 +41,7 @@ func (b *Bucket) checkLock(ctx context.Context) error {
 	}
 	enabled, _, _, _, err := b.core.GetObjectLockConfig(ctx, b.name)
 	if err == nil && enabled == "" || minio.ToErrorResponse(err).StatusCode == http.StatusNotFound {
-		return fmt.Errorf("destination.lock is set, and bucket %s has no Object Lock: turn it on, without a default retention", b.name)
+		return fmt.Errorf("destination.lock is set, but bucket %s has no Object Lock: enable Object Lock without a default retention", b.name)
 	}
 	return b.wrapError(err, "read", "the settings of Object Lock")
 }

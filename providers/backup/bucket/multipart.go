@@ -13,7 +13,7 @@ import (
 const pageSize = 1000
 
 // ErrUploadLost indicates that an upload can never be completed. The dump must run again, with a new upload.
-var ErrUploadLost = errors.New("the store does not hold what was uploaded")
+var ErrUploadLost = errors.New("the uploaded data is missing from the object store")
 
 // Begin starts a multipart upload and returns its ID.
 func (b *Bucket) Begin(ctx context.Context, key string) (string, error) {

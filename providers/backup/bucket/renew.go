@@ -68,7 +68,7 @@ func (b *Bucket) parse(link string) (string, url.Values, error) {
 	}
 	key, ok := strings.CutPrefix(u.Path, top+b.prefix)
 	if !ok {
-		return "", nil, fmt.Errorf("%s is not in the destination, which may have changed", u.Path)
+		return "", nil, fmt.Errorf("%s is not in the backup destination, which may have changed", u.Path)
 	}
 	return key, u.Query(), nil
 }

@@ -60,7 +60,7 @@ func (b *Bucket) tryParts(ctx context.Context, id string) (withMD5 bool, _ error
 		withMD5, err = true, b.putPart(ctx, id, true)
 		// Reject a bucket that requires a signed checksum: a backup pod has no credential to sign the checksum with.
 		if minio.ToErrorResponse(err).StatusCode == http.StatusForbidden {
-			return false, fmt.Errorf("bucket %s takes parts only with a signed checksum, as AWS does under a default retention: "+
+			return false, fmt.Errorf("bucket %s accepts upload parts only with a signed checksum, as on AWS when a bucket has a default retention: "+
 				"remove the bucket's default retention, and set destination.lock, which locks each file as well", b.name)
 		}
 	}
@@ -108,6 +108,6 @@ func (b *Bucket) tryMissing(ctx context.Context) error {
 	case errors.Is(err, fs.ErrNotExist):
 		return nil
 	default:
-		return fmt.Errorf("%w; it needs s3:GetObject, and s3:ListBucket without a condition on the prefix", err)
+		return fmt.Errorf("%w; the credential needs s3:GetObject, and s3:ListBucket without a condition on the prefix", err)
 	}
 }

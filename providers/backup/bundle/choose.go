@@ -9,7 +9,7 @@ import (
 )
 
 // ErrSkip is returned by an [Opener] to skip a backup bundle that the caller may not access.
-var ErrSkip = errors.New("the bundle is somebody else's")
+var ErrSkip = errors.New("the bundle has a different owner")
 
 // An Opener opens a bundle by its ID.
 type Opener func(id string) (*Bundle, error)
@@ -32,7 +32,7 @@ func Choose(ctx context.Context, s Source, tenant, environment string, open Open
 		switch b, err := files.Open(id, open); {
 		case errors.Is(err, ErrSkip), ReasonOf(err) == AnotherTenant, err == nil && b.IsSafetyCopy():
 		case Lost(err):
-			passedOver = append(passedOver, fmt.Sprintf("backup %s is passed over, since %v", export, err))
+			passedOver = append(passedOver, fmt.Sprintf("backup %s was skipped, since %v", export, err))
 		case err != nil:
 			return nil, passedOver, err
 		case b.Defect() == nil:
@@ -41,7 +41,7 @@ func Choose(ctx context.Context, s Source, tenant, environment string, open Open
 			if broken == nil && !b.Defect().Partial {
 				broken, newerThanBroken = b, len(passedOver)
 			}
-			passedOver = append(passedOver, fmt.Sprintf("backup %s is passed over, since it has no %s (%s)", export, b.Defect().Name, b.Defect().Reason))
+			passedOver = append(passedOver, fmt.Sprintf("backup %s was skipped, since it has no %s (%s)", export, b.Defect().Name, b.Defect().Reason))
 		}
 	}
 	if broken != nil {

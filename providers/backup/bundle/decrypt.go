@@ -38,13 +38,13 @@ func (p *pinnedReader) Read(b []byte) (int, error) {
 	p.hash.Write(b[:n])
 	switch ended := err == io.EOF; {
 	case p.read > p.size:
-		p.err = refuse(BundleDamaged, "the file has more than the %d bytes that the manifest says", p.size)
+		p.err = refuse(BundleDamaged, "the file is larger than the %d bytes recorded in the manifest", p.size)
 	case !ended:
 		p.err = err
 	case p.read < p.size:
 		p.err = refuse(BundleDamaged, "the file is truncated: it has %d of %d bytes", p.read, p.size)
 	case hex.EncodeToString(p.hash.Sum(nil)) != p.digest:
-		p.err = refuse(BundleDamaged, "the file's digest differs from that in the manifest")
+		p.err = refuse(BundleDamaged, "the file's digest differs from the digest in the manifest")
 	}
 	if p.err != nil {
 		return 0, p.err
@@ -61,7 +61,7 @@ func (p *pinnedReader) explain(err error) error {
 	if errors.Is(err, io.ErrUnexpectedEOF) {
 		return refuse(BundleDamaged, "the file is truncated")
 	}
-	return refuse(BundleDamaged, "the file does not decrypt: it was changed")
+	return refuse(BundleDamaged, "the file cannot be decrypted because it was modified")
 }
 
 type plainReader struct {

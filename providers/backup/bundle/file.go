@@ -65,7 +65,7 @@ func index(file *io.SectionReader) (fileSource, error) {
 			return members, nil
 		}
 		if err != nil {
-			return nil, refuse(BundleDamaged, "the file is truncated or is no bundle: %v", err)
+			return nil, refuse(BundleDamaged, "the file is truncated or is not a bundle: %v", err)
 		}
 		name := path.Clean(member.Name)
 		switch err := CheckMember(member); {
@@ -74,9 +74,9 @@ func index(file *io.SectionReader) (fileSource, error) {
 		case member.Typeflag == tar.TypeDir:
 			continue
 		case member.Typeflag != tar.TypeReg || members[name] != nil:
-			return nil, refuse(BundleInvalid, "%.100q is no regular file, or is there twice", name)
+			return nil, refuse(BundleInvalid, "%.100q is not a regular file, or appears twice in the archive", name)
 		case len(members) > 5*maxArtifacts:
-			return nil, refuse(BundleInvalid, "the file has more members than a bundle can have")
+			return nil, refuse(BundleInvalid, "the archive has more entries than a bundle can have")
 		}
 		offset, err := file.Seek(0, io.SeekCurrent)
 		if err != nil {

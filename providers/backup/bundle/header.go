@@ -55,14 +55,14 @@ func Encrypt(w io.Writer, key string, recipients []string) (io.WriteCloser, erro
 func (k *Keys) openHeader(start []byte, key string) (header, fileKey []byte, err error) {
 	header, err = age.ExtractHeader(bytes.NewReader(start[:min(len(start), maxHeader)]))
 	if err != nil {
-		return nil, nil, refuse(BundleDamaged, "%s is no age file", key)
+		return nil, nil, refuse(BundleDamaged, "%s is not an age-encrypted file", key)
 	}
 	if !bytes.Contains(header, []byte("\n-> "+bindingStanza+" "+key+"\n")) {
 		return nil, nil, refuse(BundleDamaged, "%s was written under another name: it was moved or swapped", key)
 	}
 	fileKey, err = age.DecryptHeader(header, k.Identities...)
 	if _, wrong := errors.AsType[*age.NoIdentityMatchError](err); wrong {
-		return nil, nil, refuse(WrongKey, "no identity opens %s: add that of a recipient in the bundle's %s", key, infoFile)
+		return nil, nil, refuse(WrongKey, "no identity can decrypt %s: add the identity of a recipient that is listed in the bundle's %s", key, infoFile)
 	}
 	if err != nil {
 		return nil, nil, refuse(BundleDamaged, "cannot open the header of %s: %v", key, err)

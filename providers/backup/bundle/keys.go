@@ -58,7 +58,7 @@ func GenerateKeys() (map[string][]byte, error) {
 func ParseKeys(entries map[string][]byte) (*Keys, error) {
 	identities, err := age.ParseIdentities(bytes.NewReader(entries[IdentityEntry]))
 	if err != nil {
-		return nil, fmt.Errorf("entry %s must hold age identities, one a line, as age-keygen writes them", IdentityEntry)
+		return nil, fmt.Errorf("entry %s must contain age identities, one per line, in the format of age-keygen", IdentityEntry)
 	}
 	keys := &Keys{Identities: identities}
 	if block, _ := pem.Decode(entries[SigningKeyEntry]); block != nil {
@@ -66,7 +66,7 @@ func ParseKeys(entries map[string][]byte) (*Keys, error) {
 		keys.Signer, _ = key.(ed25519.PrivateKey)
 	}
 	if keys.Signer == nil {
-		return nil, fmt.Errorf("entry %s must hold a key as openssl genpkey -algorithm ed25519 writes it", SigningKeyEntry)
+		return nil, fmt.Errorf("entry %s must contain a key in the format of openssl genpkey -algorithm ed25519", SigningKeyEntry)
 	}
 	for i, line := range strings.Split(string(entries[TrustedKeysEntry]), "\n") {
 		if line = strings.TrimSpace(line); line == "" || line[0] == '#' {
@@ -83,7 +83,7 @@ func ParseKeys(entries map[string][]byte) (*Keys, error) {
 func (k *Keys) Trust(publicKey string) error {
 	key, err := base64.StdEncoding.DecodeString(publicKey)
 	if err != nil || len(key) != ed25519.PublicKeySize {
-		return errors.New("a public signing key is 32 bytes in base64")
+		return errors.New("a public signing key must be 32 bytes in base64")
 	}
 	k.Trusted = append(k.Trusted, key)
 	return nil
@@ -117,13 +117,13 @@ func (k *Keys) Recipient() string {
 // users sometimes paste private keys by mistake.
 func ParseRecipients(texts []string) ([]age.Recipient, error) {
 	if len(texts) == 0 || len(texts) > maxRecipients {
-		return nil, fmt.Errorf("a bundle needs 1 to %d recipients, and has %d", maxRecipients, len(texts))
+		return nil, fmt.Errorf("a bundle needs 1 to %d recipients, but has %d", maxRecipients, len(texts))
 	}
 	var all []age.Recipient
 	for i, text := range texts {
 		parsed, err := age.ParseRecipients(strings.NewReader(text))
 		if err != nil || len(parsed) != 1 {
-			return nil, fmt.Errorf("recipient %d is no public key of age: age-keygen -y prints one, which begins with age1", i+1)
+			return nil, fmt.Errorf("recipient %d is not an age public key: use the output of age-keygen -y, which begins with age1", i+1)
 		}
 		all = append(all, parsed[0])
 	}

@@ -123,12 +123,12 @@ func (m Manifest) needs() (ids []string) {
 func (m Manifest) validateBases() error {
 	for _, a := range m.Artifacts {
 		if a.Bundle != "" || a.Base != nil && (a.Base.Base != nil || !strings.HasSuffix(a.Path, archiveSuffix)) {
-			return refuse(BundleInvalid, "%.100q is in another bundle, or its base is no full copy", a.Path)
+			return refuse(BundleInvalid, "%.100q is in another bundle, or its base is not a full backup", a.Path)
 		}
 	}
 	for _, id := range m.needs() {
 		if checkPath(id) != nil || tenantOf(id) != tenantOf(m.ID) {
-			return refuse(BundleInvalid, "the manifest refers to %.100q, which is no bundle of its tenant", id)
+			return refuse(BundleInvalid, "the manifest refers to %.100q, which is not a bundle of the same tenant", id)
 		}
 	}
 	return nil
@@ -188,7 +188,7 @@ func Remove(ctx context.Context, s Storage, id string) error {
 		}
 		var info Info
 		if json.Unmarshal(text, &info) == nil && slices.Contains(info.Needs, id) {
-			return refuse(BundleNeeded, "bundle %s holds only what has changed since %s: delete that one first", e.ID, id)
+			return refuse(BundleNeeded, "bundle %s is an incremental backup that depends on %s: delete the incremental backup first", e.ID, id)
 		}
 	}
 	return Delete(ctx, s, id)

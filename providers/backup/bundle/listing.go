@@ -64,7 +64,7 @@ func (l Listing) Of(environment string) (ids []string) {
 // includes the files of base bundles, so the listing must cover the tenant's whole folder.
 func (l Listing) Open(id string, open Opener) (*Bundle, error) {
 	if i, _ := slices.BinarySearch(l, id+"/"); i == len(l) || !strings.HasPrefix(l[i], id+"/") {
-		return nil, refuse(BundleNotFound, "its files have left the bucket")
+		return nil, refuse(BundleNotFound, "the bundle's files are missing from the bucket")
 	}
 	if err := l.check(Key(id, manifestFile), Key(id, signatureFile)); err != nil {
 		return nil, err
@@ -85,7 +85,7 @@ func (l Listing) check(keys ...string) error {
 	for _, key := range keys {
 		switch {
 		case !l.has(key):
-			return refuse(BundleIncomplete, "the file %s has left the bucket", key)
+			return refuse(BundleIncomplete, "the file %s is missing from the bucket", key)
 		case l.has(key + damagedSuffix):
 			return refuse(BundleDamaged, "the file %s is damaged", key)
 		}

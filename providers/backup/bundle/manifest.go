@@ -161,7 +161,7 @@ var (
 
 func checkPath(path string) error {
 	if len(path) > maxPath || !cleanPath.MatchString(path) {
-		return refuse(BundleInvalid, "%.100q is no path of a bundle: its parts begin with a letter or digit, and may also have _ . -", path)
+		return refuse(BundleInvalid, "%.100q is not a valid bundle path: each segment must begin with a letter or digit, and may also contain '_', '.' and '-'", path)
 	}
 	return nil
 }
@@ -171,7 +171,7 @@ func (m Manifest) validate() error {
 		return err
 	}
 	if m.TenantUID == "" {
-		return refuse(BundleInvalid, "the manifest names no tenant's UID")
+		return refuse(BundleInvalid, "the manifest has no tenant UID")
 	}
 	if len(m.Artifacts) > maxArtifacts {
 		return refuse(BundleInvalid, "the manifest has %d artifacts, the limit is %d", len(m.Artifacts), maxArtifacts)
@@ -185,11 +185,11 @@ func (m Manifest) validate() error {
 		case err != nil:
 			return err
 		case strings.Count(a.Path, "/") != 1 || !strings.HasSuffix(a.Path, ".age") || strings.HasSuffix(a.Path, "/"+manifestFile):
-			return refuse(BundleInvalid, "%s is no path of an artifact, which is FOLDER/NAME.age", a.Path)
+			return refuse(BundleInvalid, "%s is not a valid artifact path: expected DIRECTORY/NAME.age", a.Path)
 		case seen[m.KeyOf(*a)]:
 			return refuse(BundleInvalid, "the manifest lists %s twice", a.Path)
 		case a.Size <= 0 || a.DataSize < 0 || !hexDigest.MatchString(a.SHA256):
-			return refuse(BundleInvalid, "the manifest lacks the size or digest of %s", a.Path)
+			return refuse(BundleInvalid, "the manifest is missing the size or digest of %s", a.Path)
 		}
 		seen[m.KeyOf(*a)] = true
 	}
@@ -205,7 +205,7 @@ func parseManifest(plain []byte) (Manifest, error) {
 		return Manifest{}, refuse(BundleInvalid, "the manifest has no schemaVersion")
 	}
 	if head.SchemaVersion > SchemaVersion {
-		return Manifest{}, refuse(BundleTooNew, "the bundle has format %d, and this version reads up to %d: upgrade Steading", head.SchemaVersion, SchemaVersion)
+		return Manifest{}, refuse(BundleTooNew, "the bundle has format %d, but this version supports only formats up to %d: upgrade Steading", head.SchemaVersion, SchemaVersion)
 	}
 	var m Manifest
 	if err := json.Unmarshal(plain, &m); err != nil {

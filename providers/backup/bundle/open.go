@@ -73,7 +73,7 @@ func readManifest(ctx context.Context, s Source, keys *Keys, id string) ([]byte,
 		plain, err = io.ReadAll(r)
 	}
 	if err != nil {
-		return nil, refuse(BundleDamaged, "%s does not decrypt: it was truncated or changed", key)
+		return nil, refuse(BundleDamaged, "%s cannot be decrypted because it was truncated or modified", key)
 	}
 	return plain, nil
 }
@@ -81,7 +81,7 @@ func readManifest(ctx context.Context, s Source, keys *Keys, id string) ([]byte,
 // BelongsTo returns an error unless the bundle's tenant has one of the UIDs.
 func (b *Bundle) BelongsTo(tenantUIDs ...string) error {
 	if !slices.Contains(tenantUIDs, b.TenantUID) {
-		return refuse(AnotherTenant, "bundle %s belongs to another tenant, or to an earlier one of the same name: an operator has to adopt it", b.ID)
+		return refuse(AnotherTenant, "bundle %s belongs to another tenant, or to an earlier tenant of the same name: an operator has to adopt the bundle", b.ID)
 	}
 	return nil
 }
@@ -107,11 +107,11 @@ func (b *Bundle) FileKey(ctx context.Context, a Artifact) ([]byte, error) {
 func (b *Bundle) header(ctx context.Context, a Artifact) (header, fileKey []byte, err error) {
 	header, fileKey, err = b.keys.fetchHeader(ctx, b.source, b.KeyOf(a))
 	if ReasonOf(err) == WrongKey && b.Private {
-		return nil, nil, refuse(WrongKey, "the platform cannot open backup %s, and was given no key that does: it needs that of %.200s",
+		return nil, nil, refuse(WrongKey, "the platform cannot decrypt backup %s, and no matching key was provided: provide the private key of %.200s",
 			b.Export, strings.Join(b.Recipients, " or "))
 	}
 	if ReasonOf(err) == WrongKey || err == nil && digestOf(header) != a.HeaderSHA256 {
-		return nil, nil, refuse(BundleDamaged, "%s is not the file that the manifest pins: it was replaced", a.name())
+		return nil, nil, refuse(BundleDamaged, "%s does not match the manifest: the file was replaced", a.name())
 	}
 	return header, fileKey, err
 }

@@ -62,7 +62,7 @@ func headerToPin(ctx context.Context, s Source, keys *Keys, m Manifest, a Artifa
 	}
 	header, err := age.ExtractHeader(bytes.NewReader(start))
 	if err != nil || !bytes.Contains(header, []byte("\n-> "+bindingStanza+" "+key+"\n")) {
-		return nil, refuse(BundleDamaged, "%s is no age file that was written under this name", key)
+		return nil, refuse(BundleDamaged, "%s is not an age-encrypted file that was written under this name", key)
 	}
 	return header, nil
 }

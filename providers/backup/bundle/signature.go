@@ -39,7 +39,7 @@ func (k *Keys) verify(manifest, file []byte) error {
 	}
 	signer := func(key ed25519.PublicKey) bool { return bytes.Equal(key, s.PublicKey) }
 	if !signer(k.public()) && !slices.ContainsFunc(k.Trusted, signer) {
-		return refuse(UnknownSigner, "the bundle is signed by the unknown key %s: if you know whose it is, add it to %s",
+		return refuse(UnknownSigner, "the bundle is signed by the unknown key %s: if you trust this key, add it to %s",
 			base64.StdEncoding.EncodeToString(s.PublicKey), TrustedKeysEntry)
 	}
 	return nil

@@ -78,7 +78,7 @@ func CheckMember(member *tar.Header) error {
 	}
 	for _, path := range paths {
 		if strings.HasPrefix(path, "/") || slices.Contains(strings.Split(path, "/"), "..") {
-			return refuse(BundleInvalid, "the path %.100q leads out of the archive", path)
+			return refuse(BundleInvalid, "the path %.100q points outside the archive", path)
 		}
 	}
 	return nil

@@ -91,7 +91,7 @@ func (cs *Catalogs) Open(ctx context.Context, tenant string) (*Catalog, error) {
 		buckets = append(buckets, BucketConfig(d, credential))
 	}
 	if err != nil {
-		return nil, errors.Wrapf(err, "backups need an operator in namespace %s", names.SystemNamespace)
+		return nil, errors.Wrapf(err, "cannot read a backup Secret in namespace %s (ask an operator)", names.SystemNamespace)
 	}
 	c := &Catalog{
 		Config: config.Spec, Tenant: home.Spec.ForProvider.Identity, Settings: ptr.Deref(claim.Spec.Backup, steading.TenantBackup{}),
@@ -104,7 +104,7 @@ func (cs *Catalogs) Open(ctx context.Context, tenant string) (*Catalog, error) {
 	}
 	c.Buckets, err = cs.connect(tenant, buckets)
 	if err != nil {
-		return nil, errors.Wrap(err, "cannot use the destination of backups")
+		return nil, errors.Wrap(err, "cannot use the backup destination")
 	}
 	c.Bucket = c.Buckets[0]
 	return c, nil
@@ -184,7 +184,7 @@ func (c *Catalog) Check(ctx context.Context) error {
 	if _, err := bundle.ParseRecipients(c.Recipients()); err != nil && c.OwnKeys() != nil {
 		return errors.Wrap(err, "cannot encrypt to the tenant's own keys")
 	} else if err != nil {
-		return errors.Wrap(err, "cannot encrypt to the platform's key, the config's recipients and the Tenant's, in this order")
+		return errors.Wrap(err, "cannot encrypt to the recipients (numbered in this order: the platform's key, the ClusterProviderConfig's recipients, the Tenant's recipients)")
 	}
 	return c.Bucket.Check(ctx)
 }

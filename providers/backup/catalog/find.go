@@ -57,7 +57,7 @@ func (c *Catalog) Choose(ctx context.Context, from steading.BackupSource) (_ *bu
 	case bundle.ReasonOf(err) != bundle.BundleNotFound:
 		return b, passedOver, err
 	case len(passedOver) > 0:
-		return nil, nil, fmt.Errorf("%w: %s; to restore what a backup has all the same, name it with --from (from.export)", err, passedOver[0])
+		return nil, nil, fmt.Errorf("%w: %s; to restore from an incomplete backup anyway, name it with --from (from.export)", err, passedOver[0])
 	default:
 		return nil, nil, s.notFound()
 	}
@@ -79,7 +79,7 @@ func (c *Catalog) newSearch(from steading.BackupSource) *search {
 	missing := fmt.Errorf("%w: environment %s is not in %s of tenant %s; kubectl steading backups lists each backup with its environment",
 		ErrNoBundle, from.Environment, cmp.Or(from.Export, "any export"), from.Tenant)
 	if from.Tenant != c.Tenant.Tenant {
-		missing = fmt.Errorf("%w, or no operator has allowed it with the Tenant's annotation %s", ErrNoBundle, names.AnnotationAdoptFrom)
+		missing = fmt.Errorf("%w, or no operator has allowed access to it with the Tenant's annotation %s", ErrNoBundle, names.AnnotationAdoptFrom)
 	}
 	return &search{catalog: c, from: from, missing: missing}
 }

@@ -94,7 +94,7 @@ func (c *Catalog) Locate(ctx context.Context, from steading.BackupSource, s v1al
 		case !errors.Is(err, ErrNoPath):
 			return found, err
 		case searched+2 == maxSearched:
-			return nil, fmt.Errorf("%w; the %d backups before it were searched too: name an older one to look further", missing, searched+1)
+			return nil, fmt.Errorf("%w; the %d preceding backups were searched too: specify an older backup to search further back", missing, searched+1)
 		default:
 			searched++
 		}
@@ -139,7 +139,7 @@ func locate(ctx context.Context, b *bundle.Bundle, s v1alpha1.Selection, depth D
 		return nil, err
 	}
 	if count > maxEntries {
-		return nil, fmt.Errorf("cannot list %s: it has more than %d files; give a longer path", s.Path, maxEntries)
+		return nil, fmt.Errorf("cannot list %s: it has more than %d files; specify a subdirectory", s.Path, maxEntries)
 	}
 	for _, p := range places {
 		if p.Path == "." || slices.ContainsFunc(entries, func(e volume.Entry) bool { return e.Path == p.Path }) {
@@ -147,7 +147,7 @@ func locate(ctx context.Context, b *bundle.Bundle, s v1alpha1.Selection, depth D
 		}
 	}
 	if path.IsAbs(places[0].Shown) {
-		return nil, noPath("backup %s has no %.300s, which is outside the home, where only an image's VOLUMEs are saved", b.Export, places[0].Shown)
+		return nil, noPath("backup %s has no %.300s: outside the home, only the image's VOLUMEs are backed up", b.Export, places[0].Shown)
 	}
 	return nil, noPath("backup %s has no %.300s", b.Export, places[0].Shown)
 }
@@ -202,7 +202,7 @@ func volumeOf(m bundle.Manifest, s v1alpha1.Selection) (bundle.Artifact, error) 
 	case len(fit) == 1:
 		return fit[0], nil
 	case len(all) > 0:
-		return bundle.Artifact{}, noPath("name one of the volumes that backup %s has of %s: %s", m.Export, component, strings.Join(all, ", "))
+		return bundle.Artifact{}, noPath("specify one of the volumes that backup %s has of component %s: %s", m.Export, component, strings.Join(all, ", "))
 	case len(dumps) > 0:
 		return bundle.Artifact{}, noPath("backup %s has a %s dump of component %s, and no files; restore it without a path", m.Export, dumps[0], component)
 	default:
@@ -239,7 +239,7 @@ func PlacesOf(m bundle.Manifest, s v1alpha1.Selection) ([]Place, error) {
 		all = append(all, Place{Path: volumes.Folder(home, mount) + absolute[len(mount):], Shown: absolute, Mounted: mount == absolute})
 	}
 	if len(all) == 0 {
-		return nil, noPath("backups have the home, which is %s, and not %.300s", home, absolute)
+		return nil, noPath("backups contain the home (%s), and %.300s is outside it", home, absolute)
 	}
 	return all, nil
 }

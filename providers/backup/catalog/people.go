@@ -15,7 +15,7 @@ import (
 )
 
 // ErrAnotherPerson indicates that a bundle belongs to the tenant, but the member who would receive its data may not access it.
-var ErrAnotherPerson = errors.New("the backup is somebody else's")
+var ErrAnotherPerson = errors.New("the backup belongs to another user")
 
 // reasonNotShared is the reason recorded for an artifact that is withheld from the requester.
 const reasonNotShared = "NotShared"
@@ -75,7 +75,7 @@ func SecretsWithheld(m bundle.Manifest) bool {
 func (c *Catalog) permission(ctx context.Context, m bundle.Manifest, who steading.Requester) (steading.Permission, error) {
 	then := PeopleOf(m)
 	if !then.LetsCopy(who.User, who.Groups) {
-		return "", fmt.Errorf("%w: when backup %s was made, %s belonged to %s and was not shared with you for work or copies; use a later backup, or ask an owner",
+		return "", fmt.Errorf("%w: when backup %s was taken, %s belonged to %s and was not shared with you for work or copies; use a later backup, or ask an owner",
 			ErrAnotherPerson, m.Export, m.Environment, then.Whose())
 	}
 	if then.Person == who.User {
@@ -84,10 +84,10 @@ func (c *Catalog) permission(ctx context.Context, m bundle.Manifest, who steadin
 	now := &steading.Environment{}
 	err := c.client.Get(ctx, client.ObjectKey{Namespace: names.TenantNamespace(c.Tenant.Tenant), Name: m.Environment}, now)
 	if client.IgnoreNotFound(err) != nil {
-		return "", errors.Wrapf(err, "cannot read with whom %s is shared", m.Environment)
+		return "", errors.Wrapf(err, "cannot read the sharing settings of %s", m.Environment)
 	}
 	if string(now.UID) != m.EnvironmentUID || !now.Spec.LetsCopy(who.User, who.Groups) {
-		return "", fmt.Errorf("%w: %s belongs to %s, and its environment is no longer shared with you for work or copies; ask them for a copy",
+		return "", fmt.Errorf("%w: %s belongs to %s, and its environment is no longer shared with you for work or copies; ask that user for a copy",
 			ErrAnotherPerson, m.Export, then.Whose())
 	}
 	if then.LetsWork(who.User, who.Groups) && now.Spec.LetsWork(who.User, who.Groups) {
@@ -105,6 +105,6 @@ func checkNamesake(m bundle.Manifest, target *steading.Environment) error {
 	if person == "" || person == then.Person || m.EnvironmentUID == string(target.UID) {
 		return nil
 	}
-	return fmt.Errorf("%w: %s is of an earlier %s, which belonged to %s, and this one belongs to %s; to get its data: kubectl steading clone %[3]s NEW --from %[2]s",
+	return fmt.Errorf("%w: %s is a backup of an earlier environment %s, which belonged to %s, but the current environment belongs to %s; to get the backup's data: kubectl steading clone %[3]s NEW --from %[2]s",
 		ErrAnotherPerson, m.Export, m.Environment, then.Whose(), person)
 }

@@ -23,7 +23,7 @@ func (cs *Catalogs) PlatformBucket(ctx context.Context, d v1alpha1.Destination) 
 	}
 	set, err := cs.connect("", []bucket.Config{BucketConfig(d, credential)})
 	if err != nil {
-		return nil, errors.Wrap(err, "cannot use the destination of backups")
+		return nil, errors.Wrap(err, "cannot use the backup destination")
 	}
 	return set[0], nil
 }

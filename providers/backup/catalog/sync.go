@@ -120,7 +120,7 @@ func (s syncer) sync(ctx context.Context, c *Catalog) error {
 func (s syncer) adopt(ctx context.Context, c *Catalog, id string) error {
 	b, err := c.Bundle(ctx, id)
 	if reason := bundle.ReasonOf(err); reason != "" {
-		s.o.Log.Debug("A bundle is not listed", "bundle", id, "reason", reason)
+		s.o.Log.Debug("Skipping a bundle in the bucket", "bundle", id, "reason", reason)
 		return nil
 	}
 	verified, reading := c.readBack(ctx, id)
@@ -155,7 +155,7 @@ func (s syncer) adopt(ctx context.Context, c *Catalog, id string) error {
 		ready.Reason = e.Reason
 	}
 	export.Status.SetConditions(ready.WithObservedGeneration(export.Generation))
-	return errors.Wrapf(s.Client.Status().Update(ctx, export), "cannot describe bundle %s", id)
+	return errors.Wrapf(s.Client.Status().Update(ctx, export), "cannot write the TenantExport status for bundle %s", id)
 }
 
 // foundName returns the name of the TenantExport for a bundle found in the bucket. The name has a suffix, so that the original name remains

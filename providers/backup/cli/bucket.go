@@ -62,7 +62,7 @@ func (v verifyCommand) run(ctx context.Context, c *session) error {
 		}
 		switch {
 		case !e.Complete:
-			c.printf("%s: skipped: it is being written, or was broken off", e.ID)
+			c.printf("%s: skipped: the bundle is still being written, or its backup was interrupted", e.ID)
 		case err != nil:
 			bad++
 			c.printf("%s: %v", e.ID, err)
@@ -100,7 +100,7 @@ func (x deleteCommand) run(ctx context.Context, c *session) error {
 		return err
 	}
 	if !slices.ContainsFunc(entries, func(e bundle.Entry) bool { return e.ID == x.Bundle }) {
-		return fmt.Errorf("there is no bundle %q: name one as list prints it", x.Bundle)
+		return fmt.Errorf("there is no bundle %q: use a name from the output of the list command", x.Bundle)
 	}
 	if err := bundle.Remove(ctx, buckets, x.Bundle); err != nil {
 		return err

@@ -18,14 +18,14 @@ func Command(config func() (*rest.Config, error)) *cobra.Command {
 	c := &session{config: config}
 	parent := &cobra.Command{
 		Use:   "bundles",
-		Short: "Manage the keys and the bucket of backups, and run a disaster recovery",
-		Example: `  # Make the keys, once
+		Short: "Manage backup keys and the backup bucket, and run a disaster recovery",
+		Example: `  # Generate the keys (needed only once)
   kubectl steading bundles keys | kubectl create -f -
 
-  # Read a tenant's bundles back in full
+  # Verify a tenant's bundles by reading them in full
   kubectl steading bundles verify acme
 
-  # Bring a deleted tenant back, with its environments
+  # Restore a deleted tenant and its environments
   kubectl steading bundles import-tenant acme
 
   # Prepare for the loss of the control plane, and rebuild it
@@ -43,9 +43,9 @@ func Command(config func() (*rest.Config, error)) *cobra.Command {
 	parent.AddCommand(c.kitCommands()...)
 	parent.AddCommand(c.importTenantCommand())
 	flags := parent.PersistentFlags()
-	flags.StringVar(&c.KitFile, "kit", "", "Take the bucket and the keys from this kit, not from the platform")
-	flags.StringVarP(&c.Identity, "identity", "i", "", "File with the age identity that opens the kit")
-	flags.StringVar(&c.Endpoint, "endpoint", "", "Where this machine reaches the S3 server, if not where the provider does")
+	flags.StringVar(&c.KitFile, "kit", "", "Read the bucket settings and the keys from this recovery kit instead of the platform")
+	flags.StringVarP(&c.Identity, "identity", "i", "", "File with the age identity that decrypts the recovery kit")
+	flags.StringVar(&c.Endpoint, "endpoint", "", "URL of the S3 server from this computer, if it differs from the URL that the provider uses")
 	// The kubectl plugin's help hides inherited flags, so register the persistent flags on each subcommand too.
 	for _, cmd := range parent.Commands() {
 		flags.VisitAll(func(f *pflag.Flag) { cmd.Flags().VarP(f.Value, f.Name, f.Shorthand, f.Usage) })
@@ -61,7 +61,7 @@ type runner interface {
 func (c *session) command(r runner, use, short string, required int, into ...*string) *cobra.Command {
 	return &cobra.Command{Use: use, Short: short, RunE: func(cmd *cobra.Command, args []string) error {
 		if len(args) < required || len(args) > len(into) {
-			return fmt.Errorf("write it as: %s", cmd.UseLine())
+			return fmt.Errorf("usage: %s", cmd.UseLine())
 		}
 		for i, arg := range args {
 			*into[i] = arg
@@ -75,46 +75,46 @@ func (c *session) keyCommands() []*cobra.Command {
 	k := &keysCommand{}
 	keys := c.command(k, "keys", "Print a Secret with new keys, for kubectl create", 0)
 	keys.Flags().StringVar(&k.Name, "name", "backup-keys", "Name of the Secret")
-	return []*cobra.Command{keys, c.command(publicCommand{}, "public", "Print the platform's recipient and public signing key", 0)}
+	return []*cobra.Command{keys, c.command(publicCommand{}, "public", "Print the platform's age recipient and public signing key", 0)}
 }
 
 func (c *session) bucketCommands() []*cobra.Command {
 	l, v, d := &listCommand{}, &verifyCommand{}, &deleteCommand{}
 	return []*cobra.Command{
 		c.command(l, "list [TENANT[/EXPORT]]", "List the bundles in the bucket", 0, &l.Folder),
-		c.command(v, "verify [TENANT[/EXPORT] | BUNDLE]", "Read bundles back in full", 0, &v.Folder),
-		c.command(d, "delete BUNDLE", "Delete one bundle from the bucket, for good", 1, &d.Bundle),
+		c.command(v, "verify [TENANT[/EXPORT] | BUNDLE]", "Verify bundles by reading them in full", 0, &v.Folder),
+		c.command(d, "delete BUNDLE", "Permanently delete one bundle from the bucket", 1, &d.Bundle),
 	}
 }
 
 func (c *session) fileCommands() []*cobra.Command {
 	e, i := &exportCommand{}, &importCommand{}
 	exporting := c.command(e, "export BUNDLE FILE", "Write a bundle as one file", 2, &e.Bundle, &e.File)
-	exporting.Flags().StringSliceVarP(&e.Recipient, "recipient", "r", nil, "Who can open the file (default: those who can open the bundle)")
-	importing := c.command(i, "import FILE", "Verify a file of export, and put it into the bucket", 1, &i.File)
-	importing.Flags().StringVar(&i.Signer, "signer", "", "Public signing key of the platform that wrote the file, if that is another")
+	exporting.Flags().StringSliceVarP(&e.Recipient, "recipient", "r", nil, "age public keys to encrypt the file to (default: the bundle's recipients)")
+	importing := c.command(i, "import FILE", "Verify an exported bundle file, and upload it to the bucket", 1, &i.File)
+	importing.Flags().StringVar(&i.Signer, "signer", "", "Public signing key of the platform that wrote the file, if it was a different platform")
 	importing.Flags().BoolVar(&i.DryRun, "dry-run", false, "Only verify the file")
 	return []*cobra.Command{exporting, importing}
 }
 
 func (c *session) kitCommands() []*cobra.Command {
 	k, r := &kitCommand{}, &recoverCommand{}
-	kit := c.command(k, "kit FILE", "Write what a new control plane needs into an encrypted file", 1, &k.File)
-	kit.Flags().StringSliceVarP(&k.Recipient, "recipient", "r", nil, "Who can open the kit. Keep the identity outside the platform")
+	kit := c.command(k, "kit FILE", "Write a recovery kit, an encrypted file for rebuilding the control plane", 1, &k.File)
+	kit.Flags().StringSliceVarP(&k.Recipient, "recipient", "r", nil, "age public keys to encrypt the kit to. Keep the private keys outside the platform")
 	utilruntime.Must(kit.MarkFlagRequired("recipient"))
-	recovering := c.command(r, "recover", "Create the objects of --kit on a new control plane", 0)
+	recovering := c.command(r, "recover", "Recreate the objects in the recovery kit (--kit) on a new control plane", 0)
 	recovering.Flags().DurationVar(&r.Timeout, "timeout", 5*time.Minute, "How long to wait for a tenant's namespace")
 	return []*cobra.Command{kit, recovering}
 }
 
 func (c *session) importTenantCommand() *cobra.Command {
 	i := &importTenantCommand{}
-	cmd := c.command(i, "import-tenant TENANT", "Create a tenant and its environments from their backups, or from those of the platform of --kit", 1, &i.Tenant)
+	cmd := c.command(i, "import-tenant TENANT", "Create a tenant and its environments from backups of this platform or, with --kit, of another platform", 1, &i.Tenant)
 	flags := cmd.Flags()
-	flags.StringSliceVarP(&i.Environments, "environment", "e", nil, "Import only these (default: all that have a backup, also deleted ones)")
-	flags.StringVar(&i.As, "as-tenant", "", "Name that the tenant gets (default: the one that it had)")
-	flags.BoolVar(&i.DryRun, "dry-run", false, "Only say what would be created")
-	flags.StringVar(&i.OwnEndpoint, "own-endpoint", "", "With --kit, where this machine reaches the S3 server of the platform that gets the tenant")
+	flags.StringSliceVarP(&i.Environments, "environment", "e", nil, "Import only these environments (default: all that have a backup, including deleted environments)")
+	flags.StringVar(&i.As, "as-tenant", "", "Name of the imported tenant (default: its original name)")
+	flags.BoolVar(&i.DryRun, "dry-run", false, "Only print what would be created")
+	flags.StringVar(&i.OwnEndpoint, "own-endpoint", "", "With --kit, URL at which this computer reaches the S3 server of the target platform")
 	flags.DurationVar(&i.Timeout, "timeout", 5*time.Minute, "How long to wait for the tenant's namespace")
 	return cmd
 }

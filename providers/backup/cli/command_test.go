@@ -37,7 +37,7 @@ func run(ctx context.Context, out io.Writer, args ...string) error {
 
 func TestMistakesAreNoSuccess(t *testing.T) {
 	for line, want := range map[string]string{
-		"": "name a command", "verfy": "unknown command", "export one": "export BUNDLE FILE", "list a b": "write it as", "kit file": "recipient",
+		"": "name a command", "verfy": "unknown command", "export one": "export BUNDLE FILE", "list a b": "usage: ", "kit file": "recipient",
 	} {
 		platform{}.fails(t, want, strings.Fields(line)...)
 	}
@@ -103,8 +103,8 @@ func TestABundleMovesToAnotherPlatform(t *testing.T) {
 	here.fails(t, "file exists", "export", b.ID, "own")
 	there.fails(t, "--recipient "+there.Keys.Recipient(), "import", "own", signer)
 	here.prints(t, here.Keys.PublicKey(), "export", b.ID, "moving", "-r", there.Keys.Recipient())
-	there.fails(t, "give --signer", "import", "moving")
-	there.fails(t, "is no bundle", "import", "data")
+	there.fails(t, "pass the --signer", "import", "moving")
+	there.fails(t, "is not a bundle", "import", "data")
 	there.prints(t, "intact", "import", "moving", signer, "--dry-run")
 	there.fails(t, "no complete bundle", "verify")
 	there.prints(t, bundles.TenantUID, "import", "moving", signer)

@@ -36,7 +36,7 @@ func (x exportCommand) run(ctx context.Context, c *session) error {
 	if err := writeNew(x.File, func(w io.Writer) error { return b.WriteFile(ctx, w, x.Recipient) }); err != nil {
 		return err
 	}
-	c.printf("wrote %s; another platform imports it with --signer %s", x.File, d.Keys.PublicKey())
+	c.printf("wrote %s; to import it on another platform, pass --signer %s", x.File, d.Keys.PublicKey())
 	return nil
 }
 
@@ -78,7 +78,7 @@ func (x importCommand) run(ctx context.Context, c *session) error {
 	if err := b.Copy(ctx, buckets, d.Recipients); err != nil {
 		return err
 	}
-	c.printf("imported %s\na Tenant adopts it with the annotation %s: %q\nits claim was: %s", b.ID, names.AnnotationAdoptFrom, b.TenantUID, b.Claim)
+	c.printf("imported %s\nto adopt the bundle, give a Tenant the annotation %s: %q\nthe environment's claim was: %s", b.ID, names.AnnotationAdoptFrom, b.TenantUID, b.Claim)
 	return nil
 }
 
@@ -96,9 +96,9 @@ func (x importCommand) verify(ctx context.Context, file *os.File, keys *bundle.K
 	case err == nil:
 		return b, b.Verify(ctx)
 	case bundle.ReasonOf(err) == bundle.WrongKey:
-		return nil, fmt.Errorf("this platform cannot open %s: export it again with --recipient %s", x.File, keys.Recipient())
+		return nil, fmt.Errorf("this platform cannot decrypt %s: export it again with --recipient %s", x.File, keys.Recipient())
 	case bundle.ReasonOf(err) == bundle.UnknownSigner:
-		return nil, fmt.Errorf("%s is signed by an unknown key: give --signer as the export printed it", x.File)
+		return nil, fmt.Errorf("%s is signed by an unknown key: pass the --signer value that the export command printed", x.File)
 	default:
 		return nil, err
 	}

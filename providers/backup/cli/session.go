@@ -36,7 +36,7 @@ func (c *session) cluster() (recovery.Cluster, error) {
 
 func (c *session) kit() (*recovery.Kit, error) {
 	if c.KitFile == "" || c.Identity == "" {
-		return nil, errors.New("give both --kit and the --identity that opens it")
+		return nil, errors.New("specify both --kit and the --identity that decrypts the kit")
 	}
 	text, err := os.ReadFile(c.Identity)
 	if err != nil {
@@ -44,7 +44,7 @@ func (c *session) kit() (*recovery.Kit, error) {
 	}
 	identities, err := age.ParseIdentities(bytes.NewReader(text))
 	if err != nil {
-		return nil, fmt.Errorf("%s holds no identity as age-keygen writes it", c.Identity)
+		return nil, fmt.Errorf("%s contains no identity in the format of age-keygen", c.Identity)
 	}
 	file, err := os.Open(c.KitFile)
 	if err != nil {

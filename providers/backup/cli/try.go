@@ -15,7 +15,7 @@ import (
 // Errors of [TryBucket] that do not necessarily indicate a problem.
 var (
 	ErrNotSetUp           = recovery.ErrNoDestination
-	ErrCannotCheckLocally = errors.New("this computer cannot try the bucket")
+	ErrCannotCheckLocally = errors.New("cannot check the bucket from this computer")
 )
 
 const tryTimeout = 10 * time.Second
@@ -27,7 +27,7 @@ func TryBucket(ctx context.Context, config func() (*rest.Config, error)) error {
 		return err
 	}
 	if d.PodIdentity {
-		return fmt.Errorf("%w, for which the provider uses its pods' identity", ErrCannotCheckLocally)
+		return fmt.Errorf("%w, because the provider accesses the bucket with pod identity", ErrCannotCheckLocally)
 	}
 	ctx, cancel := context.WithTimeout(ctx, tryTimeout)
 	defer cancel()

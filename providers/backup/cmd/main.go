@@ -40,6 +40,6 @@ var provider = providermain.Provider{
 
 func main() {
 	f := providermain.Flags{}
-	k := kong.Parse(&f, kong.Name(provider.Name), kong.Description("Backs environments up, and restores them."), kong.UsageOnError())
+	k := kong.Parse(&f, kong.Name(provider.Name), kong.Description("Backs up and restores environments."), kong.UsageOnError())
 	k.FatalIfErrorf(provider.Run(ctrl.SetupSignalHandler(), f, f.Logger(os.Stderr, provider.Name)), "%s", provider.Name)
 }

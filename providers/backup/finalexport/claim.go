@@ -73,7 +73,7 @@ func (e *external) Delete(ctx context.Context, mg *v1alpha1.FinalExport) error {
 // blocked reports that the deletion is blocked. The message puts the remedy before the cause, because a long cause may be truncated.
 func (e *external) blocked(ctx context.Context, mg *v1alpha1.FinalExport, cause string) error {
 	id := mg.Spec.ForProvider.Identity
-	message := fmt.Sprintf("the deletion waits for the last backup (to go on without one, run kubectl steading delete %s/%s --skip-backup): %s",
+	message := fmt.Sprintf("the deletion waits for the last backup (to delete without a backup, run kubectl steading delete %s/%s --skip-backup): %s",
 		id.Tenant, id.Environment, cause)
 	framework.MarkDeletionBlocked(mg, steading.ReasonExportFailed, message)
 	return e.claims.SavingFailed(ctx, claimOf(mg), message)
@@ -85,6 +85,6 @@ func (e *external) recordSavedEvent(ctx context.Context, mg *v1alpha1.FinalExpor
 		return
 	}
 	e.claims.Event(ctx, claimOf(mg), event.Normal(event.Reason(steading.ConditionDeletionSaved), fmt.Sprintf(
-		"backup %s keeps the data for %s; to get it back: kubectl steading clone %s/%s %[4]s --from %[1]s",
+		"backup %s keeps the data for %s; to restore it: kubectl steading clone %s/%s %[4]s --from %[1]s",
 		export, p.KeepFor, p.Identity.Tenant, p.Claim.Name)))
 }

@@ -66,10 +66,10 @@ func TestADeletedClaimWaitsForItsLastBackupWhateverWriteIsLost(t *testing.T) {
 	lossy.EachWrite(t, func(t *testing.T, line *lossy.Line) {
 		w := idleWorld(t, line)
 		w.deleteClaim()
-		w.wantHeld(true, steading.EnvironmentDeleting, "waits for the last backup: TenantExport dev-final-20270131-000000 is under way")
+		w.wantHeld(true, steading.EnvironmentDeleting, "waits for the last backup: TenantExport dev-final-20270131-000000 is in progress")
 		w.report(v1alpha1.Progress{Phase: v1alpha1.Failed, Message: "the bucket is full"})
 		w.wantHeld(true, steading.EnvironmentDeletionBlocked,
-			"kubectl steading delete acme/dev --skip-backup): TenantExport dev-final-20270131-000000 failed, and is tried again: the bucket is full")
+			"kubectl steading delete acme/dev --skip-backup): TenantExport dev-final-20270131-000000 failed, and will be retried: the bucket is full")
 		w.after(firstRetry)
 		w.report(v1alpha1.Progress{Phase: v1alpha1.Complete})
 		w.wantHeld(false, steading.EnvironmentDeleting, "")
@@ -113,7 +113,7 @@ func TestAnExportBeforeTheDeletionIsNotTheLastBackup(t *testing.T) {
 	w.report(v1alpha1.Progress{Phase: v1alpha1.Complete})
 	w.deleteClaim()
 	w.after(time.Second)
-	w.wantHeld(true, steading.EnvironmentDeleting, "dev-final-20270101-000001 is under way")
+	w.wantHeld(true, steading.EnvironmentDeleting, "dev-final-20270101-000001 is in progress")
 }
 
 func TestAFinalExportThatIsNoLongerWantedMakesNoBackup(t *testing.T) {

@@ -159,11 +159,11 @@ func (e *external) evaluate(seen *v1alpha1.FinalExportObservation, export *v1alp
 		left := nextTry(export, seen.WaitingSince.Time).Sub(e.now)
 		e.RequeueAfter(left)
 		e.due = left <= 0
-		return exportState{steading.ReasonExportFailed, fmt.Sprintf("TenantExport %s failed, and is tried again: %s", export.Name, p.Message)}
+		return exportState{steading.ReasonExportFailed, fmt.Sprintf("TenantExport %s failed, and will be retried: %s", export.Name, p.Message)}
 	case p.Reason == steading.ReasonNoDestination:
 		return exportState{steading.ReasonExportFailed, p.Message}
 	default: // Omit the export's progress, because each change of the message would run the composition.
-		return exportState{steading.ReasonExporting, "TenantExport " + export.Name + " is under way"}
+		return exportState{steading.ReasonExporting, "TenantExport " + export.Name + " is in progress"}
 	}
 }
 

@@ -100,11 +100,11 @@ func (w *world) wantCreated(n int) {
 
 func TestWhenADeletionMayGoOn(t *testing.T) {
 	for want, p := range map[string]v1alpha1.Progress{
-		"False Exporting: TenantExport dev-final-20270101-000000 is under way": {Phase: v1alpha1.Running, Message: "12 MiB"},
-		"False ExportFailed: no bucket":                                        {Phase: v1alpha1.Pending, Reason: steading.ReasonNoDestination, Message: "no bucket"},
-		"False ExportFailed: TenantExport dev-final-20270101-000000 failed":    {Phase: v1alpha1.Failed},
-		"True Available:  [dev-final-20270101-000000]":                         {Phase: v1alpha1.Complete},
-		"True Available:  []":                                                  {Phase: v1alpha1.Skipped},
+		"False Exporting: TenantExport dev-final-20270101-000000 is in progress": {Phase: v1alpha1.Running, Message: "12 MiB"},
+		"False ExportFailed: no bucket":                                          {Phase: v1alpha1.Pending, Reason: steading.ReasonNoDestination, Message: "no bucket"},
+		"False ExportFailed: TenantExport dev-final-20270101-000000 failed":      {Phase: v1alpha1.Failed},
+		"True Available:  [dev-final-20270101-000000]":                           {Phase: v1alpha1.Complete},
+		"True Available:  []":                                                    {Phase: v1alpha1.Skipped},
 	} {
 		w := newWorld(t, &lossy.Line{})
 		w.report(p)

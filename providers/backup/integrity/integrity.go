@@ -36,7 +36,7 @@ func Exports(ctx context.Context, w client.StatusClient, c *catalog.Catalog, all
 		}
 		if !equality.Semantic.DeepEqual(before, &x.Status) {
 			export.Summarize(x)
-			err = errors.Join(err, errors.Wrapf(client.IgnoreNotFound(w.Status().Update(ctx, x)), "cannot correct TenantExport %s", x.Name))
+			err = errors.Join(err, errors.Wrapf(client.IgnoreNotFound(w.Status().Update(ctx, x)), "cannot update the status of TenantExport %s", x.Name))
 		}
 	}
 	return err

@@ -26,12 +26,12 @@ type responseError struct {
 }
 
 func (e responseError) Error() string {
-	text := fmt.Sprintf("the store answers %d %.60s", e.status, e.Code)
+	text := fmt.Sprintf("the object store returned %d %.60s", e.status, e.Code)
 	switch {
 	case wire.Full(e.status, e.Code):
-		return fmt.Sprintf("%v (%s), and an operator has to make room", wire.ErrFull, text)
+		return fmt.Sprintf("%v (%s): ask an operator to free up space", wire.ErrFull, text)
 	case e.status == http.StatusForbidden:
-		return text + ": check the credential's rights and the clocks; the signed URL may also have expired"
+		return text + ": check the credential's permissions, and that the clocks are synchronized; the signed URL may also have expired"
 	default:
 		return text
 	}
@@ -62,9 +62,9 @@ func (b bucket) get(ctx context.Context, url string, offset, size int64) (io.Rea
 	case err != nil:
 		return nil, err
 	case offset > 0 && response.StatusCode != http.StatusPartialContent:
-		err = failedError{StoreRefused, errors.New("the connection to the store broke, and the store cannot resume a download")}
+		err = failedError{StoreRefused, errors.New("the connection was lost, and the object store cannot resume a download")}
 	case response.ContentLength >= 0 && offset+response.ContentLength != size:
-		err = failedError{BundleDamaged, fmt.Errorf("the artifact has %d bytes, and the manifest says %d", offset+response.ContentLength, size)}
+		err = failedError{BundleDamaged, fmt.Errorf("the artifact has %d bytes, but the manifest records %d", offset+response.ContentLength, size)}
 	default:
 		return response.Body, nil
 	}
@@ -97,7 +97,7 @@ func (b bucket) do(ctx context.Context, method, url string, header http.Header, 
 		}
 		if response, err = b.transport.RoundTrip(request); err != nil { //nolint:bodyclose // The caller closes it.
 			_, untrusted := errors.AsType[*tls.CertificateVerificationError](err)
-			return !untrusted, failedError{StoreUnreachable, fmt.Errorf("cannot reach the store from the environment: %w", wire.WithoutURL(err))}
+			return !untrusted, failedError{StoreUnreachable, fmt.Errorf("cannot reach the object store from the environment: %w", wire.WithoutURL(err))}
 		}
 		if response.StatusCode < http.StatusMultipleChoices {
 			return false, nil

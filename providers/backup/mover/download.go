@@ -35,7 +35,7 @@ func (d *download) Read(b []byte) (n int, err error) {
 			return n, nil
 		}
 	}
-	return 0, failedError{StoreUnreachable, fmt.Errorf("the connection to the store keeps breaking: %w", wire.WithoutURL(err))}
+	return 0, failedError{StoreUnreachable, fmt.Errorf("the connection to the object store was lost repeatedly: %w", wire.WithoutURL(err))}
 }
 
 func (d *download) release() {

@@ -136,7 +136,7 @@ func ParseOrder(file []byte) (Order, error) {
 		err = decoder.Decode(&o)
 	}
 	if err != nil {
-		return Order{}, fmt.Errorf("cannot read the order: %w", err)
+		return Order{}, fmt.Errorf("cannot read the mover's instructions: %w", err)
 	}
 	return o, o.validate()
 }
@@ -145,20 +145,20 @@ func (o Order) validate() error {
 	switch o.Action {
 	case Dump:
 		if o.Upload == nil || o.Upload.PartSize <= 0 || o.Passes != nil && o.Passes.Index != nil && o.Passes.Index.PartSize <= 0 {
-			return errors.New("the order has no upload")
+			return errors.New("the mover's instructions have no upload")
 		}
 	case Restore, Fit:
 		if o.Download == nil {
-			return errors.New("the order has no download")
+			return errors.New("the mover's instructions have no download")
 		}
 	case Reach:
 		if o.Download == nil && (o.Upload == nil || o.Upload.PartSize <= 0) {
-			return errors.New("the order has neither an upload nor a download")
+			return errors.New("the mover's instructions have neither an upload nor a download")
 		}
 		return nil
 	case Check, Ask, Empty:
 	default:
-		return fmt.Errorf("the order has the unknown action %.40q", o.Action)
+		return fmt.Errorf("the mover's instructions have the unknown action %.40q", o.Action)
 	}
 	return o.Store.Validate()
 }

@@ -47,7 +47,7 @@ func (o Order) linkFor(old *url.URL) *url.URL {
 	return nil
 }
 
-var errRenewed = errors.New("the signed URL has ended")
+var errRenewed = errors.New("the signed URL has expired")
 
 // renewingTransport is a transport that sends requests to the URLs of the order's latest revision. URLs expire with the credential that signed them,
 // so a long step outlives its original URLs.

@@ -97,7 +97,7 @@ func ParseReport(output []byte) (Report, error) {
 	var r Report
 	err := json.Unmarshal(output[bytes.LastIndexByte(output, '\n')+1:], &r)
 	if err != nil || !r.Volume.valid() || r.Size < 0 || r.DataSize < 0 || len(r.SHA256) > 64 || !slices.Contains(reasons, r.Reason) || r.Done && r.Reason != "" {
-		return Report{}, errors.New("the unit has left no report")
+		return Report{}, errors.New("the mover did not write a report")
 	}
 	r.Message, r.Suffix = oneLine(r.Message), oneLine(r.Suffix)
 	return r, nil

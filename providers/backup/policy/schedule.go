@@ -22,10 +22,10 @@ func ParseSchedule(expression, zone string) (*Schedule, error) {
 	}
 	c, err := window.ParseCron(expression, loc)
 	if err != nil {
-		return nil, fmt.Errorf("the schedule %q is no cron expression: %w", expression, err)
+		return nil, fmt.Errorf("the schedule %q is not a valid cron expression: %w", expression, err)
 	}
 	if c.Never() {
-		return nil, fmt.Errorf("the schedule %q names a time that never comes", expression)
+		return nil, fmt.Errorf("the schedule %q never matches any date", expression)
 	}
 	return &Schedule{c}, nil
 }

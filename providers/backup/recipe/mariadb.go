@@ -69,7 +69,7 @@ func (m mariaDB) Login(ctx context.Context) error {
 	case mariaDBNotReady.MatchString(err.Error()):
 		return fmt.Errorf("%w: %w", ErrNotReady, err)
 	case strings.Contains(err.Error(), "ERROR 1045"):
-		return damagedError{fmt.Errorf("the chart's root password is not the database's: set one to the other: %w", err)}
+		return damagedError{fmt.Errorf("the chart's root password does not match the database's root password: change one so that they match: %w", err)}
 	case m.program == "mariadb" && (m.target.lookPath(m.program) == "" || strings.Contains(err.Error(), "ERROR 1146")):
 		return fmt.Errorf("%w; if the server is MySQL, use the recipe mysql", err)
 	default:
@@ -132,14 +132,14 @@ func (m mariaDB) Restore(ctx context.Context, r io.Reader) error {
 	// Restore the tables, then the users and grants, then the views. Grants need their tables, and views need the grants of their definers.
 	tables := newBeforeViews(dump)
 	if err := m.load(ctx, tables); err != nil {
-		return fmt.Errorf("the old databases are dropped, and the new ones are incomplete: %w", err)
+		return fmt.Errorf("the old databases were dropped, and the restored databases are incomplete: %w", err)
 	}
 	users = rootProxy.ReplaceAllString(grantedPassword.ReplaceAllString(users, "$1"), "")
 	if _, err := m.sql(ctx, tolerateStaleGrants(users)); err != nil {
-		return fmt.Errorf("the tables are restored, and users and views are incomplete: %w", err)
+		return fmt.Errorf("the tables are restored, but users and views are incomplete: %w", err)
 	}
 	if err := m.target.run(ctx, tables.views(), nil, m.client()...); err != nil {
-		return fmt.Errorf("tables and users are restored, and the views are incomplete: %w", err)
+		return fmt.Errorf("tables and users are restored, but the views are incomplete: %w", err)
 	}
 	return nil
 }

@@ -119,17 +119,17 @@ func (m mySQL) Restore(ctx context.Context, r io.Reader) error {
 	// Restore the users, then the tables, then the grants, then the views. Routines need their definers, grants need their tables, and
 	// views need the grants of their definers.
 	if _, err := m.sql(ctx, plainQuotes+users); err != nil {
-		return fmt.Errorf("the old databases are dropped, and the users cannot be restored: %w", err)
+		return fmt.Errorf("the old databases were dropped, but the users cannot be restored: %w", err)
 	}
 	tables := newBeforeViews(dump)
 	if err := m.load(ctx, tables); err != nil {
-		return fmt.Errorf("the old databases are dropped, and the new ones are incomplete: %w", err)
+		return fmt.Errorf("the old databases were dropped, and the restored databases are incomplete: %w", err)
 	}
 	if err := m.grant(ctx, grants); err != nil {
-		return fmt.Errorf("the tables are restored, and grants and views are incomplete: %w", err)
+		return fmt.Errorf("the tables are restored, but grants and views are incomplete: %w", err)
 	}
 	if err := m.target.run(ctx, tables.views(), nil, m.client()...); err != nil {
-		return fmt.Errorf("tables and users are restored, and the views are incomplete: %w", err)
+		return fmt.Errorf("tables and users are restored, but the views are incomplete: %w", err)
 	}
 	return nil
 }

@@ -40,7 +40,7 @@ func (o *openBao) Login(ctx context.Context) error {
 		return err
 	}
 	if o.seal.Storage != "raft" {
-		return fmt.Errorf("the server's storage is %q, and only raft has snapshots: use the recipe volume", o.seal.Storage)
+		return fmt.Errorf("the server's storage is %q, but only raft supports snapshots: use the recipe volume", o.seal.Storage)
 	}
 	o.useLeader(ctx)
 	return nil
@@ -79,7 +79,7 @@ func (o *openBao) MayDump(ctx context.Context) error {
 
 // MayRestore checks that the token works. It returns a retryable error while the server is sealed.
 func (o *openBao) MayRestore(ctx context.Context) error {
-	const lostKeys = "if a restore into this new server was interrupted, nobody has its keys, and it needs an empty volume"
+	const lostKeys = "if a restore into this new server was interrupted, its unseal keys are lost and the server needs an empty volume"
 	if !o.seal.Initialized {
 		return nil
 	}
@@ -108,11 +108,11 @@ func (o *openBao) Check(context.Context) error {
 func explainBao(err error) error {
 	switch statusOf(err) {
 	case http.StatusForbidden:
-		return fmt.Errorf("BAO_TOKEN is missing, has expired or lacks the right: %w", err)
+		return fmt.Errorf("BAO_TOKEN is missing, has expired or does not have the required permission: %w", err)
 	case http.StatusServiceUnavailable:
 		return fmt.Errorf("unseal the server: %w", err)
 	case http.StatusTemporaryRedirect:
-		return fmt.Errorf("name the service of the active node: %w", err)
+		return fmt.Errorf("set the store's service to the Service of the active node: %w", err)
 	default:
 		return err
 	}
@@ -124,7 +124,7 @@ func (o *openBao) Dump(ctx context.Context, w io.Writer) error {
 		// halfway has already returned 200.
 		snapshot, err := gzip.NewReader(io.TeeReader(r, w))
 		if err != nil {
-			return fmt.Errorf("the answer is no snapshot: %w", err)
+			return fmt.Errorf("the response is not a snapshot: %w", err)
 		}
 		for archive := tar.NewReader(snapshot); ; {
 			member, err := archive.Next()

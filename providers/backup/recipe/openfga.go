@@ -209,7 +209,7 @@ func (f openFGA) deleteTuples(ctx context.Context, store string) error {
 // rejected tuple is retried with each model.
 func (f openFGA) writeTuples(ctx context.Context, store string, models []any, tuples []json.RawMessage) error {
 	if len(models) == 0 {
-		return fmt.Errorf("no model allows one of the tuples of store %s", store)
+		return fmt.Errorf("a tuple of store %s is not valid in any authorization model", store)
 	}
 	err := f.call(ctx, "POST /stores/"+store+"/write", object{"authorization_model_id": models[0], "writes": object{"tuple_keys": tuples}}, nil)
 	switch {

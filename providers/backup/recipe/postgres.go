@@ -70,13 +70,13 @@ func (p *postgres) Login(ctx context.Context) error {
 		case err == nil && slices.Equal(answer, []string{"on"}):
 			return nil
 		case err == nil:
-			return fmt.Errorf("role %q is no superuser, and cannot read all databases and roles", p.target.getenv("PGUSER"))
+			return fmt.Errorf("role %q is not a superuser, so it cannot read all databases and roles", p.target.getenv("PGUSER"))
 		case strings.Contains(err.Error(), "database system is"): // Also report damage: the server's recovery may never finish.
 			return damagedError{fmt.Errorf("%w: %w", ErrNotReady, err)}
 		case postgresNotReady.MatchString(err.Error()):
 			return fmt.Errorf("%w: %w", ErrNotReady, err)
 		case strings.Contains(err.Error(), "authentication failed"):
-			return damagedError{fmt.Errorf("the chart's password is not the database's: set one to the other: %w", err)}
+			return damagedError{fmt.Errorf("the chart's password does not match the database's password: change one so that they match: %w", err)}
 		default:
 			first = cmp.Or(first, err)
 		}
@@ -167,7 +167,7 @@ func (p *postgres) Restore(ctx context.Context, r io.Reader) error {
 		return damagedError{err}
 	}
 	if _, err := p.sql(ctx, scratchDatabase, keepingLogins(roles, kept)); err != nil {
-		return fmt.Errorf("the old databases are dropped, and the roles cannot be restored: %w", err)
+		return fmt.Errorf("the old databases were dropped, but the roles cannot be restored: %w", err)
 	}
 	stop := p.keepLogShort(ctx)
 	defer stop()
@@ -177,7 +177,7 @@ func (p *postgres) Restore(ctx context.Context, r io.Reader) error {
 			err = p.load(ctx, name, dump)
 		}
 		if err != nil {
-			return fmt.Errorf("the old databases are dropped, %d of %d are restored, and %q failed: %w", i, len(names), name, err)
+			return fmt.Errorf("the old databases were dropped, %d of %d are restored, and %q failed: %w", i, len(names), name, err)
 		}
 	}
 	stop()
@@ -206,14 +206,14 @@ func (p *postgres) load(ctx context.Context, name string, dump io.Reader) error 
 	if p.target.Store.Options["errors"] != "skip" {
 		err := p.target.run(ctx, dump, nil, append(command, "--exit-on-error")...)
 		if _, exited := errors.AsType[exitError](err); exited {
-			return fmt.Errorf("%w; to restore all else, give the store the option errors: skip", err)
+			return fmt.Errorf("%w; to restore everything else, set the store's option errors: skip", err)
 		}
 		return err
 	}
 	err := p.target.run(ctx, dump, nil, command...)
 	if exit, ok := errors.AsType[exitError](err); ok {
 		if _, count, finished := strings.Cut(exit.last, "errors ignored on restore: "); finished {
-			p.skipped = append(p.skipped, fmt.Sprintf("in database %q %.10s statements failed and were skipped, first %v", name, count, err))
+			p.skipped = append(p.skipped, fmt.Sprintf("in database %q %.10s statements failed and were skipped; the first error was %v", name, count, err))
 			return nil
 		}
 	}
@@ -285,7 +285,7 @@ func (p *postgres) Check(ctx context.Context) error {
 		return err
 	}
 	if slices.Contains(names, scratchDatabase) {
-		return errors.New("a restore was broken off, and has left the database " + scratchDatabase + ": restore again")
+		return errors.New("a restore was interrupted and left behind the database " + scratchDatabase + ": restore again")
 	}
 	const readTables = `SELECT format('SELECT FROM %s LIMIT 1', oid::regclass) FROM pg_class WHERE relkind = 'r' AND relpersistence <> 't' \gexec`
 	for _, name := range names {

@@ -21,7 +21,7 @@ func (p *postgres) MayDump(ctx context.Context) error {
 		case err != nil:
 			return fmt.Errorf("cannot open database %q: %w", name, err)
 		case len(found) > 0:
-			return fmt.Errorf("database %q has TimescaleDB, whose dump could not be restored: set the store's recipe to volume", name)
+			return fmt.Errorf("database %q uses TimescaleDB, so a dump of it would not be restorable: set the store's recipe to volume", name)
 		}
 	}
 	return nil
@@ -58,9 +58,9 @@ func (p *postgres) Fits(ctx context.Context, r io.Reader) error {
 	have, need := major(toolVersion, own.String()), major(dumpedFrom, contents.String())
 	switch {
 	case err != nil && strings.Contains(err.Error(), "unsupported version"):
-		return fmt.Errorf("%w: it is from a later PostgreSQL than the component's %d; give the component the image that it had", ErrUnfit, have)
+		return fmt.Errorf("%w: it is from a later PostgreSQL than the component's version %d; use the image that the component had at the time of the backup", ErrUnfit, have)
 	case err == nil && need > have && have > 0:
-		return fmt.Errorf("%w: it is from PostgreSQL %d, and the component has %d; give the component an image of %[2]d or later", ErrUnfit, need, have)
+		return fmt.Errorf("%w: it is from PostgreSQL %d, and the component has %d; use an image of version %[2]d or later", ErrUnfit, need, have)
 	default:
 		return err
 	}

@@ -24,7 +24,7 @@ var ErrNotReady = errors.New("the server is not ready")
 var ErrDamaged = errors.New("the server's data is damaged")
 
 // ErrUnfit indicates that the component's version cannot restore a dump.
-var ErrUnfit = errors.New("the dump does not fit")
+var ErrUnfit = errors.New("the dump is incompatible")
 
 // A damagedError matches [ErrDamaged], but has the message of its cause.
 type damagedError struct{ error }
@@ -82,7 +82,7 @@ type Target struct {
 // For returns the recipe of a store.
 func For(t Target) (Recipe, error) {
 	if t.Store.Recipe != "" && !t.Store.Mounts() && !t.Store.External() && t.Host == "" {
-		return nil, fmt.Errorf("recipe %s needs a server: name the store's service", t.Store.Recipe)
+		return nil, fmt.Errorf("recipe %s needs a server: set the store's field service", t.Store.Recipe)
 	}
 	switch t.Store.Kind() {
 	case stores.Command:

@@ -62,7 +62,7 @@ func (r redis) connect(ctx context.Context) (*redisConn, error) {
 		// Tolerate "ERR AUTH": the official image ignores these variables, so its server may have no password.
 		if _, err := c.call("AUTH", password); err != nil && !refusedWith(err, "ERR AUTH") {
 			c.close()
-			return nil, fmt.Errorf("the chart's password is not the database's: set one to the other: %w", err)
+			return nil, fmt.Errorf("the chart's password does not match the database's password: change one so that they match: %w", err)
 		}
 	}
 	return c, nil
@@ -101,11 +101,11 @@ func (r redis) Login(ctx context.Context) error {
 	return r.with(ctx, func(c *redisConn) error {
 		switch info, err := c.call("INFO"); {
 		case refusedWith(err, "NOAUTH"):
-			return errors.New("the server wants a password: give its container the variable REDIS_PASSWORD")
+			return errors.New("the server requires a password: set the variable REDIS_PASSWORD in its container")
 		case err != nil:
 			return err
 		case strings.Contains(info, "\nloading:1"):
-			return fmt.Errorf("%w: it loads its data", ErrNotReady)
+			return fmt.Errorf("%w: it is loading its data", ErrNotReady)
 		case strings.Contains(info, "\ncluster_enabled:1"):
 			return errors.New("the server is one shard of a cluster: use the recipe volume")
 		default:
@@ -125,7 +125,7 @@ func (r redis) MayDump(ctx context.Context) error {
 		if saves, err := c.saves(); !saves {
 			return err
 		}
-		return fmt.Errorf("the server has the search index %.100q, which a dump lacks: set the store's recipe to volume", indexes[0])
+		return fmt.Errorf("the server has the search index %.100q, which a dump would not include: set the store's recipe to volume", indexes[0])
 	})
 }
 
@@ -270,7 +270,7 @@ func (r redis) Restore(ctx context.Context, in io.Reader) error {
 			return fmt.Errorf("cannot delete the old keys: %w", err)
 		}
 		if err := c.load(dump); err != nil {
-			return fmt.Errorf("the old keys are deleted, and the new ones are incomplete: %w", err)
+			return fmt.Errorf("the old keys were deleted, and the restored keys are incomplete: %w", err)
 		}
 		return nil
 	})
@@ -301,7 +301,7 @@ func (c *redisConn) tryFirst(dump respReader) error {
 	}
 	// The expiry time is in the past, so the server parses the value but does not store it.
 	if _, err := c.call("RESTORE", trialKey, "1", args[3], "REPLACE", "ABSTTL"); err != nil {
-		return fmt.Errorf("%w, so no key was deleted; give the component the image that it had, or a later one: %w", ErrUnfit, err)
+		return fmt.Errorf("%w, so no key was deleted; use the image that the component had at the time of the backup, or a later version: %w", ErrUnfit, err)
 	}
 	return nil
 }

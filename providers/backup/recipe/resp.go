@@ -19,7 +19,7 @@ type refusalError string
 // Error returns the reply without the arguments that the server quotes.
 func (e refusalError) Error() string {
 	text, _, _ := strings.Cut(string(e), ", with args")
-	return fmt.Sprintf("the server answers %.200s", text)
+	return fmt.Sprintf("the server returned %.200s", text)
 }
 
 func refusedWith(err error, prefix string) bool {
@@ -50,7 +50,7 @@ func writeCommand(w *bufio.Writer, args ...string) {
 // A respReader reads version 2 of the Redis protocol, in which commands and replies look alike.
 type respReader struct{ *bufio.Reader }
 
-var errNotRESP = errors.New("this is not the Redis protocol")
+var errNotRESP = errors.New("the data is not in the Redis protocol format")
 
 // head returns the type and the rest of a value's first line. It returns io.EOF only between values.
 func (r respReader) head() (kind byte, text string, _ error) {

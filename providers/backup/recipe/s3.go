@@ -64,7 +64,7 @@ func (t Target) credential(option string, usual []string) (string, error) {
 	if value := t.setting(usual...); value != "" {
 		return value, nil
 	}
-	return "", fmt.Errorf("the container has no variable %s: set it, or name another in the store's option %s", usual[0], option)
+	return "", fmt.Errorf("the container has no variable %s: set it, or name another variable in the store's option %s", usual[0], option)
 }
 
 func (b buckets) Login(ctx context.Context) error {

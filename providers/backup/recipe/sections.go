@@ -77,7 +77,7 @@ func (s *sections) open(name string) error {
 		_, err = io.Copy(io.Discard, s)
 	}
 	if err == nil && s.member != pieceName(name, 0) {
-		err = fmt.Errorf("the artifact lacks %s: another recipe may have written it", name)
+		err = fmt.Errorf("the artifact is missing %s: another recipe may have written it", name)
 	}
 	s.section, s.count = name, 0
 	return err
@@ -95,7 +95,7 @@ func (s *sections) Read(b []byte) (int, error) {
 		}
 	}
 	if path.Dir(s.member) == s.section {
-		return 0, fmt.Errorf("the artifact lacks %s", pieceName(s.section, s.count))
+		return 0, fmt.Errorf("the artifact is missing %s", pieceName(s.section, s.count))
 	}
 	return 0, io.EOF
 }

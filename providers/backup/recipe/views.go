@@ -49,7 +49,7 @@ func (v *beforeViews) readLine() {
 	case isHeading && bytes.Equal(v.pending, v.heading):
 		v.err = io.EOF
 	case v.heading == nil && len(v.preamble) > maxText:
-		v.err = errors.New("the script is not one of mariadb-dump")
+		v.err = errors.New("the SQL script was not written by mariadb-dump")
 	case v.heading == nil:
 		v.preamble = append(v.preamble, v.pending...)
 	}

@@ -63,7 +63,7 @@ func (d *Destination) Holding(folder string) (all bucket.Set, _ error) {
 // CheckKitRecipients returns an error if only the platform could decrypt the kit.
 func (d *Destination) CheckKitRecipients(recipients []string) error {
 	if slices.Equal(recipients, []string{d.Keys.Recipient()}) {
-		return errors.New("the kit's recipient is the platform's own, and its identity would be locked inside the kit: make another with age-keygen")
+		return errors.New("the kit's recipient is the platform's own key, so the private key needed to decrypt the kit would be inside the kit: generate another key with age-keygen")
 	}
 	return nil
 }
@@ -91,7 +91,7 @@ func OpenDestination(ctx context.Context, from Getter, endpoint string) (*Destin
 		err = read(secretKind, names.SystemNamespace, spec.Destination.CredentialsSecretRef.Name, credential)
 	}
 	if err != nil {
-		return nil, fmt.Errorf("cannot read the config of backups and its Secrets: %w", err)
+		return nil, fmt.Errorf("cannot read the backup configuration and its Secrets: %w", err)
 	}
 	d := &Destination{PodIdentity: spec.Destination.PodIdentity}
 	if d.Keys, err = bundle.ParseKeys(keys.Data); err != nil {

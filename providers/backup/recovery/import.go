@@ -95,11 +95,11 @@ func (i Import) environments(ids []string) (all []string, _ error) {
 		all = append(all, environment)
 	}
 	if len(all) == 0 {
-		return nil, fmt.Errorf("the bucket has no backup of tenant %s: kubectl steading bundles list shows what it has", i.Tenant)
+		return nil, fmt.Errorf("the bucket has no backup of tenant %s: kubectl steading bundles list shows the available backups", i.Tenant)
 	}
 	for _, asked := range i.Environments {
 		if !slices.Contains(all, asked) {
-			return nil, fmt.Errorf("tenant %s has no backup of an environment %s: --dry-run without names lists those that have one", i.Tenant, asked)
+			return nil, fmt.Errorf("tenant %s has no backup of an environment %s: to list the environments that have a backup, use --dry-run without --environment", i.Tenant, asked)
 		}
 	}
 	if len(i.Environments) > 0 {
@@ -126,7 +126,7 @@ func (i Import) choose(ctx context.Context, backups *Backups, environments []str
 		}
 		switch {
 		case bundle.ReasonOf(err) == bundle.BundleNotFound && len(passedOver)+len(i.Environments) == 0:
-			i.printOutcome(name, "skipped: it has only safety copies, or the backups of another tenant of this name")
+			i.printOutcome(name, "skipped: its backups are all safety copies, or belong to another tenant of the same name")
 		case err != nil:
 			failures = errors.Join(failures, fmt.Errorf("environment %s: %w", name, err))
 		default:
@@ -161,7 +161,7 @@ func (i Import) restore(ctx context.Context, b *bundle.Bundle) error {
 	}
 	line := fmt.Sprintf("%s from backup %s of %s", i.would("created", "be created"), b.Export, cmp.Or(b.DataAt, b.CreatedAt).UTC().Format(time.RFC3339))
 	if b.Private {
-		line += "; it waits until an owner lends the backup's key in spec.from.keySecretRef"
+		line += "; the restore waits until an owner provides the backup's key in spec.from.keySecretRef"
 	}
 	if place := text(claim, "spec", "contextRef", "name"); place != "" && place != steading.PlatformContext {
 		line += "; it needs the Context " + place
@@ -187,7 +187,7 @@ func (i Import) copyBundle(ctx context.Context, b *bundle.Bundle) error {
 		return b.Copy(ctx, buckets, i.Own.Recipients)
 	}
 	if _, err := bundle.Open(ctx, buckets, i.Own.Keys, b.ID); err != nil {
-		return fmt.Errorf("this platform's bucket has bundle %s already, and refuses it; give each platform a prefix of its own: %w", b.ID, err)
+		return fmt.Errorf("this platform's bucket has bundle %s already, but that copy is refused; give each platform its own prefix: %w", b.ID, err)
 	}
 	return nil
 }

@@ -94,9 +94,9 @@ func TestALostTenantComesBackFromItsBackups(t *testing.T) {
 	seal(t, d, "shop", time.April)
 	seal(t, d, "dev", time.May, lacksAVolume)
 	i := newImport(d, "")
-	const skipped = "Environment tenant-acme/ancient: skipped: it has only safety copies, or the backups of another tenant of this name"
+	const skipped = "Environment tenant-acme/ancient: skipped: its backups are all safety copies, or belong to another tenant of the same name"
 	i.wantSaid(t, skipped,
-		"Environment tenant-acme/dev: backup may is passed over, since it has no volume data (VolumeLost)",
+		"Environment tenant-acme/dev: backup may was skipped, since it has no volume data (VolumeLost)",
 		"Tenant steading-system/acme: created",
 		"Environment tenant-acme/shop: created from backup april of 2025-04-01T00:00:00Z",
 		"Environment tenant-acme/dev: created from backup march of 2025-03-01T00:00:00Z")

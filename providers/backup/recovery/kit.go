@@ -56,11 +56,11 @@ func Read(r io.Reader, identities []age.Identity) (*Kit, error) {
 	}
 	k := &Kit{}
 	if json.Unmarshal(text, k) != nil || k.Version != kitVersion { // Do not wrap the parser's error: it would quote Secrets.
-		return nil, fmt.Errorf("the file is no kit of version %d", kitVersion)
+		return nil, fmt.Errorf("the file is not a recovery kit of version %d", kitVersion)
 	}
 	for i, item := range k.Items {
 		if item == nil || !belongs(item) {
-			return nil, fmt.Errorf("item %d of the kit has a kind or namespace that no kit has", i+1)
+			return nil, fmt.Errorf("item %d of the kit has a kind or namespace that is not allowed in a recovery kit", i+1)
 		}
 	}
 	return k, nil
@@ -76,4 +76,4 @@ func (k *Kit) Get(_ context.Context, kind schema.GroupVersionKind, namespace, na
 	return nil, fmt.Errorf("%s %s: %w", kind.Kind, name, errNotInKit)
 }
 
-var errNotInKit = errors.New("it is not in the kit")
+var errNotInKit = errors.New("the object is not in the kit")

@@ -65,7 +65,7 @@ func awaitNamespace(ctx context.Context, c Cluster, namespace string, patience t
 		return true, err
 	})
 	if err != nil {
-		return fmt.Errorf("namespace %s has not come: see the conditions of its Tenant, and run this again: %w", namespace, err)
+		return fmt.Errorf("namespace %s was not created: check the conditions of its Tenant, and run this command again: %w", namespace, err)
 	}
 	return nil
 }
@@ -84,9 +84,9 @@ func (r Recovery) create(ctx context.Context, o *unstructured.Unstructured) (out
 			return "", err
 		case from != nil:
 			spec["from"] = from
-			outcome = "created; keeps its data, or else gets " + gets
+			outcome = "created; if its data is gone, it is restored from " + gets
 		case spec["from"] != nil:
-			outcome = "created; keeps its data, or else gets the bundle that it first came from"
+			outcome = "created; if its data is gone, it is restored from the bundle in its original spec.from"
 		default:
 			outcome = "created; has no bundle, and starts empty if its data is gone"
 		}
@@ -97,13 +97,13 @@ func (r Recovery) create(ctx context.Context, o *unstructured.Unstructured) (out
 
 func compare(wanted, existing *unstructured.Unstructured) (outcome string, _ error) {
 	if uid := wanted.GetAnnotations()[names.AnnotationAdoptFrom]; uid != "" && existing.GetAnnotations()[names.AnnotationAdoptFrom] != uid {
-		return "", fmt.Errorf("it exists without the annotation %s: %s, and so adopts nothing; see docs/reference/recovery.md", names.AnnotationAdoptFrom, uid)
+		return "", fmt.Errorf("the object exists without the annotation %s: %s, so it does not adopt existing resources; see docs/reference/recovery.md", names.AnnotationAdoptFrom, uid)
 	}
 	if !reflect.DeepEqual(wanted.Object["data"], existing.Object["data"]) {
-		return "exists with other data than the kit's, and is left so", nil
+		return "exists with data that differs from the kit, and is left unchanged", nil
 	}
 	if wanted.GetKind() == configKind && !reflect.DeepEqual(wanted.Object["spec"], existing.Object["spec"]) {
-		return "exists with other settings than the kit's, and is left so", nil // The chart may have created the config.
+		return "exists with settings that differ from the kit, and is left unchanged", nil // The chart may have created the config.
 	}
 	return "exists", nil
 }
@@ -130,12 +130,12 @@ func (r Recovery) source(ctx context.Context, claim *unstructured.Unstructured) 
 	case good != nil && good.Defect() == nil:
 		return from, "its newest good bundle", nil
 	case err != nil && reason != bundle.BundleNotFound:
-		return from, fmt.Sprintf("no bundle, and waits: %v", err), nil
+		return from, fmt.Sprintf("a bundle only after this error is fixed: %v", err), nil
 	case newest == nil:
 		return nil, "", nil
 	}
 	// No bundle is complete, so name an incomplete one explicitly. Restoring part of the data is better than starting empty.
 	export := cmp.Or(good, newest).Export
 	from["export"] = export
-	return from, "what backup " + export + " has, although that is not whole", nil
+	return from, "backup " + export + ", which is incomplete", nil
 }

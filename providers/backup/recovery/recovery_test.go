@@ -134,11 +134,11 @@ func TestRecovery(t *testing.T) {
 	must(0, r.Run(t.Context(), kit))
 	if diff := cmp.Diff([]string{
 		"Tenant steading-system/acme: created",
-		"Secret tenant-acme/db: exists with other data than the kit's, and is left so",
-		"Environment tenant-acme/dev: created; keeps its data, or else gets its newest good bundle",
-		"Environment tenant-acme/partial: created; keeps its data, or else gets what backup april has, although that is not whole",
+		"Secret tenant-acme/db: exists with data that differs from the kit, and is left unchanged",
+		"Environment tenant-acme/dev: created; if its data is gone, it is restored from its newest good bundle",
+		"Environment tenant-acme/partial: created; if its data is gone, it is restored from backup april, which is incomplete",
 		"Environment tenant-acme/reused: created; has no bundle, and starts empty if its data is gone",
-		"Environment tenant-acme/shut: created; keeps its data, or else gets the bundle that it first came from",
+		"Environment tenant-acme/shut: created; if its data is gone, it is restored from the bundle in its original spec.from",
 	}, said); diff != "" {
 		t.Fatal(diff)
 	}
@@ -151,7 +151,7 @@ func TestRecovery(t *testing.T) {
 	}
 
 	r.Patience = time.Millisecond
-	for want, objects := range map[string]string{"adopts nothing": lost + strings.SplitAfter(rebuilt, "}}")[0], "has not come": "[]"} {
+	for want, objects := range map[string]string{"does not adopt": lost + strings.SplitAfter(rebuilt, "}}")[0], "was not created": "[]"} {
 		r.Client = cluster(objects)
 		if err := r.Run(t.Context(), kit); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("got %v, want %q", err, want)

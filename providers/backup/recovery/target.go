@@ -31,7 +31,7 @@ func (i Import) readTarget(ctx context.Context, backups *Backups, newestFirst []
 	case err != nil:
 		return h, fmt.Errorf("cannot read Tenant %s: %w", i.As, err)
 	case claim.GetDeletionTimestamp() != nil:
-		return h, fmt.Errorf("tenant %s is being deleted: run this again once it is gone", i.As)
+		return h, fmt.Errorf("tenant %s is being deleted: run this command again when the deletion has finished", i.As)
 	default:
 		h = targetTenant{claim: claim, predecessor: claim.GetAnnotations()[names.AnnotationAdoptFrom]}
 		h.uid, err = compositeUID(ctx, i.Client, claim)
@@ -112,5 +112,5 @@ func (i Import) savedTenant(ctx context.Context, newestFirst []*bundle.Bundle) (
 			return claim, nil
 		}
 	}
-	return nil, fmt.Errorf("backups from before v0.5.0 do not have their Tenant: apply Tenant %s, and run this again", i.As)
+	return nil, fmt.Errorf("backups from before v0.5.0 do not include their Tenant: apply Tenant %s, and run this command again", i.As)
 }

@@ -37,7 +37,7 @@ const (
 func Setup(mgr manager.Manager, o framework.Options, catalogs *catalog.Catalogs) error {
 	api, err := dynamic.NewForConfigAndClient(mgr.GetConfig(), mgr.GetHTTPClient())
 	if err != nil {
-		return errors.Wrap(err, "cannot make a client for recovery kits")
+		return errors.Wrap(err, "cannot create a client for recovery kits")
 	}
 	uncached := mgr.GetAPIReader()
 	rights := tenantrefs.Permissions{Provider: names.ProviderBackup, Client: mgr.GetClient(), Reader: uncached, Uncached: uncached, Claims: o.Claims}

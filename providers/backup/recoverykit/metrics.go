@@ -14,7 +14,7 @@ var (
 		Name: "steading_backup_kit_last_success_timestamp_seconds", Help: "When the newest recovery kit in the bucket was written; 0 if there is none.",
 	})
 	due = prometheus.NewGauge(prometheus.GaugeOpts{
-		Name: "steading_backup_kit_due_timestamp_seconds", Help: "When the next recovery kit is due, or was; 0 if none is scheduled.",
+		Name: "steading_backup_kit_due_timestamp_seconds", Help: "When the next recovery kit is due (in the past if overdue); 0 if none is scheduled.",
 	})
 )
 

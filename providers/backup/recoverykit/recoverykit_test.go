@@ -194,9 +194,9 @@ func TestSettingsThatGiveNoUsableKitAreReported(t *testing.T) {
 	keys := &corev1.Secret{}
 	must(0, w.api.Get(t.Context(), client.ObjectKey{Namespace: names.SystemNamespace, Name: "keys"}, keys))
 	for want, k := range map[string]v1alpha1.RecoveryKit{
-		"locked inside the kit": {Recipients: []string{must(bundle.ParseKeys(keys.Data)).Recipient()}, Schedule: "@daily"},
-		"no public key":         {Recipients: []string{"age1typo"}, Schedule: "@daily"},
-		"no cron expression":    {Recipients: w.config.Spec.RecoveryKit.Recipients, Schedule: "nightly"},
+		"would be inside the kit":     {Recipients: []string{must(bundle.ParseKeys(keys.Data)).Recipient()}, Schedule: "@daily"},
+		"not an age public key":       {Recipients: []string{"age1typo"}, Schedule: "@daily"},
+		"not a valid cron expression": {Recipients: w.config.Spec.RecoveryKit.Recipients, Schedule: "nightly"},
 	} {
 		w.configure(&k)
 		if status, _ := w.after(time.Minute); !strings.Contains(status.Failure, want) || status.Next.After(apiserver.Start.Add(time.Minute)) {

@@ -29,7 +29,7 @@ type round struct {
 func (r round) run(ctx context.Context) error {
 	schedule, err := policy.ParseSchedule(r.config.Spec.RecoveryKit.Schedule, "")
 	if err != nil {
-		return errors.Wrap(err, "correct spec.recoveryKit")
+		return errors.Wrap(err, "invalid spec.recoveryKit")
 	}
 	b, err := r.catalogs.PlatformBucket(ctx, r.config.Spec.Destination)
 	if err != nil {
@@ -130,7 +130,7 @@ func (r round) expire(ctx context.Context, b *bucket.Bucket, written []time.Time
 	keep := policy.Keep{Last: int(k.Last), Daily: int(k.Daily), Weekly: int(k.Weekly), Monthly: int(k.Monthly), Yearly: int(k.Yearly)}
 	for _, key := range keep.Decide(all, time.UTC).Expired {
 		if err := b.Delete(ctx, key); err != nil {
-			return errors.Wrap(err, "the newest kit is written, and an old one stays")
+			return errors.Wrap(err, "the new kit was written, but an old kit cannot be deleted")
 		}
 	}
 	return nil

@@ -28,7 +28,7 @@ func (j *job) run(ctx context.Context, catalogs *catalog.Catalogs) ([]byte, erro
 	spec := j.request.Spec
 	recipient, err := age.ParseX25519Recipient(spec.Recipient)
 	if err != nil {
-		return nil, errors.New("spec.recipient is no age public key")
+		return nil, errors.New("spec.recipient is not an age public key")
 	}
 	tenant, _ := names.TenantOf(j.request.Namespace)
 	c, err := catalogs.Open(ctx, tenant)

@@ -160,7 +160,7 @@ func (r *reconciler) statusOf(j *job) (v1alpha1.BundleRequestStatus, time.Durati
 	now := r.clock.Now()
 	switch {
 	case j == nil:
-		message := fmt.Sprintf("waiting for its turn: a tenant has %d listings or downloads at a time; kubectl get bundlerequests shows them", maxJobs/2)
+		message := fmt.Sprintf("waiting for its turn: a tenant can run %d listings or downloads at a time; kubectl get bundlerequests shows them", maxJobs/2)
 		return v1alpha1.BundleRequestStatus{Phase: v1alpha1.Pending, Message: message}, lastPoll
 	case !j.done.Load():
 		status, age := v1alpha1.BundleRequestStatus{Phase: v1alpha1.Running}, now.Sub(j.began)

@@ -124,10 +124,10 @@ func TestAFailureIsTheAnswer(t *testing.T) {
 	for want, spec := range map[string]v1alpha1.BundleRequestSpec{
 		"there is no such bundle":                            {From: steading.BackupSource{Export: "frist"}},
 		"has no none; all earlier backups were searched too": {Selection: v1alpha1.Selection{Path: "none"}},
-		"backups have the home":                              {Selection: v1alpha1.Selection{Path: "/etc"}},
+		"backups contain the home":                           {Selection: v1alpha1.Selection{Path: "/etc"}},
 		"has no volume of component db":                      {Selection: v1alpha1.Selection{Component: "db"}},
-		"no operator has allowed it":                         {From: steading.BackupSource{Tenant: "other"}},
-		"spec.recipient is no age public key":                {Recipient: "age1nonsense"},
+		"no operator has allowed access":                     {From: steading.BackupSource{Tenant: "other"}},
+		"spec.recipient is not an age public key":            {Recipient: "age1nonsense"},
 	} {
 		if s := newWorld(t).ask("list", spec).Status; s.Phase != v1alpha1.Failed || !strings.Contains(s.Message, want) || s.Answer != nil {
 			t.Errorf("have %+v, want %s", s, want)

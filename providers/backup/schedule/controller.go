@@ -89,7 +89,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.BackupSchedule) (fr
 		e.expiring = append(e.expiring, r.Name)
 	}
 	for _, name := range shrunk {
-		p.problem(steading.ReasonBundleShrunk, "the bundles of environment %s have shrunk by half, so none expires; if no data was lost, annotate its newest TenantExport with %s=true",
+		p.problem(steading.ReasonBundleShrunk, "the bundles of environment %s have shrunk by half, so their expiry is suspended; if no data was lost, annotate the environment's newest TenantExport with %s=true",
 			name, names.AnnotationSizeAccepted)
 	}
 	p.report(mg)

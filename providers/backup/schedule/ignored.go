@@ -52,7 +52,7 @@ func whyIgnored(e steading.Environment, settings *steading.TenantBackup) error {
 		return nil
 	}
 	if settings == nil {
-		return errors.New("spec.backup.schedule is ignored, and no backups are made: ask an operator to set spec.backup of the Tenant")
+		return errors.New("spec.backup.schedule is ignored, and no backups are taken: ask an operator to set spec.backup of the Tenant")
 	}
 	if p := (plan{settings: *settings}); p.ownSchedule(e) == nil {
 		return errors.New(p.problems[0].message)

@@ -10,22 +10,22 @@ import (
 var (
 	byTenant    = []string{"tenant"}
 	lastSuccess = prometheus.NewGaugeVec(prometheus.GaugeOpts{
-		Name: "steading_backup_last_success_timestamp_seconds", Help: "When the oldest of the scheduled environments' newest bundles was begun.",
+		Name: "steading_backup_last_success_timestamp_seconds", Help: "Start time of the latest backup of the scheduled environment that was backed up least recently.",
 	}, byTenant)
 	lastVerification = prometheus.NewGaugeVec(prometheus.GaugeOpts{
-		Name: "steading_backup_last_verification_timestamp_seconds", Help: "When the oldest of the scheduled environments' newest bundles was read back.",
+		Name: "steading_backup_last_verification_timestamp_seconds", Help: "Verification time of the latest backup of the scheduled environment that was backed up least recently.",
 	}, byTenant)
 	sizeBytes = prometheus.NewGaugeVec(prometheus.GaugeOpts{
-		Name: "steading_backup_size_bytes", Help: "Size of the scheduled environments' newest bundles together.",
+		Name: "steading_backup_size_bytes", Help: "Total size of the latest backup of each scheduled environment.",
 	}, byTenant)
 	durationSeconds = prometheus.NewGaugeVec(prometheus.GaugeOpts{
-		Name: "steading_backup_duration_seconds", Help: "The longest time that one of the newest bundles took, with its reading back.",
+		Name: "steading_backup_duration_seconds", Help: "Longest duration among the latest backups of the scheduled environments, including verification.",
 	}, byTenant)
 	failingEnvironments = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "steading_backup_failing_environments", Help: "Environments whose last scheduled export failed or was missed.",
 	}, byTenant)
 	shrunkEnvironments = prometheus.NewGaugeVec(prometheus.GaugeOpts{
-		Name: "steading_backup_shrunk_environments", Help: "Environments whose bundles have shrunk by half, so that none expires.",
+		Name: "steading_backup_shrunk_environments", Help: "Environments whose bundles have shrunk by half, which suspends the expiry of those bundles.",
 	}, byTenant)
 	rehearsalFailed = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "steading_backup_rehearsal_failed", Help: "1 if the last restore into a scratch environment failed.",

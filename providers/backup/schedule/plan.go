@@ -127,7 +127,7 @@ func (p *plan) ownSchedule(c steading.Environment) *policy.Schedule {
 	}
 	s, err := policy.ParseSchedule(c.Spec.Backup.Schedule, p.settings.TimeZone)
 	if err == nil && s.ShortestGap() < p.settings.MinInterval.Duration() {
-		err = errors.Errorf("it leaves %s between two exports, and the Tenant's minInterval is %s", s.ShortestGap(), p.settings.MinInterval)
+		err = errors.Errorf("the schedule leaves only %s between two exports, but the Tenant's minInterval is %s", s.ShortestGap(), p.settings.MinInterval)
 	}
 	if err != nil {
 		p.problem(steading.ReasonScheduleRefused, "spec.backup.schedule of environment %s is ignored: %v", c.Name, err)
@@ -168,7 +168,7 @@ func (p *plan) follow(c steading.Environment, s *policy.Schedule, records []reco
 		p.problem(steading.ReasonExportFailed, "TenantExport %s failed: %s", last.export.Name, last.Message)
 	case !busy && due.At.IsZero() && dueAfter(last).Missed > 0:
 		p.failing++
-		p.problem(steading.ReasonWindowMissed, "environment %s has no export since it was last due; create a TenantExport, or wait for the next", c.Name)
+		p.problem(steading.ReasonWindowMissed, "environment %s missed its last scheduled backup; create a TenantExport, or wait for the next scheduled backup", c.Name)
 	case last != nil && last.defect() != nil:
 		p.failing++
 		o := last.defect()

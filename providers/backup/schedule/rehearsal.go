@@ -45,7 +45,7 @@ func (p *plan) rehearse(seen *v1alpha1.BackupScheduleObservation, claims []stead
 	p.nextRehearsal = s.Due(p.now, p.now, 0).Next
 	if r := seen.Rehearsal; r != nil && !r.Passed {
 		p.rehearsalFailed = 1
-		p.problem(steading.ReasonRehearsalFailed, "the rehearsal of a restore of environment %s failed: %s", r.Environment, r.Message)
+		p.problem(steading.ReasonRehearsalFailed, "the restore rehearsal of environment %s failed: %s", r.Environment, r.Message)
 	}
 }
 
@@ -66,12 +66,12 @@ func (p *plan) beginRehearsal(seen *v1alpha1.BackupScheduleObservation, of recor
 	// Use a random name, so that Crossplane cannot take over one of the tenant's own Environments that has the same name.
 	seen.Scratch = &v1alpha1.Scratch{Name: names.Scratch(rand.Text()), Spec: string(spec), Of: of.Name, StartedAt: metav1.NewTime(p.now)}
 	if cmp.Or(err, encoding) != nil || was.From == nil {
-		endRehearsal(seen, false, "TenantExport "+of.export.Name+" does not have its claim")
+		endRehearsal(seen, false, "TenantExport "+of.export.Name+" does not contain the environment's claim")
 	}
 }
 
 func (p *plan) evaluateRehearsal(seen *v1alpha1.BackupScheduleObservation, claims []steading.Environment) {
-	status := steading.EnvironmentStatus{Message: "its scratch environment was not created"}
+	status := steading.EnvironmentStatus{Message: "the temporary environment was not created"}
 	if i := slices.IndexFunc(claims, func(c steading.Environment) bool { return c.Name == seen.Scratch.Name }); i >= 0 {
 		status = claims[i].Status
 	}
@@ -80,7 +80,7 @@ func (p *plan) evaluateRehearsal(seen *v1alpha1.BackupScheduleObservation, claim
 		endRehearsal(seen, restored.Reason == steading.ReasonRestored, restored.Message)
 	default:
 		if p.now.Sub(seen.Scratch.StartedAt.Time) > p.settings.Window.Duration() {
-			endRehearsal(seen, false, fmt.Sprintf("it did not end within the window of %s: %s", p.settings.Window, status.Message))
+			endRehearsal(seen, false, fmt.Sprintf("the restore did not finish within the window of %s: %s", p.settings.Window, status.Message))
 		}
 	}
 }

@@ -78,7 +78,7 @@ func TestABackupWhoseFilesHaveLeftIsNotComplete(t *testing.T) {
 			}
 			all := w.bucket.Objects()
 			w.lose(first.Bundle, tc.suffix)
-			w.want(w.reviewed("first").Progress, v1alpha1.Failed, tc.reason, "left the bucket")
+			w.want(w.reviewed("first").Progress, v1alpha1.Failed, tc.reason, "missing from the bucket")
 			w.want(w.reviewed("second").Progress, tc.later)
 			w.want(w.restore("undo", "first").Progress, v1alpha1.Failed, "no data was changed")
 			if third := w.exportLater("third"); !third.Good() || tc.later == v1alpha1.Failed && (third.Stores[0].Base != "" || third.Attempts != 1) {
@@ -101,7 +101,7 @@ func TestDamageThatARestoreFindsIsRemembered(t *testing.T) {
 	w.spoil(dump, truncate)
 	w.want(w.restore("finds", "").Progress, v1alpha1.Failed, "BundleDamaged", "no data was changed")
 	w.want(w.reviewed("second").Progress, v1alpha1.Failed, "BundleDamaged", dump)
-	w.want(w.restore("again", "").Progress, v1alpha1.Complete, "in backup first", "backup second is passed over")
+	w.want(w.restore("again", "").Progress, v1alpha1.Complete, "in backup first", "backup second was skipped")
 
 	w.bucket.Put(intact)
 	w.want(w.restore("named", "second").Progress, v1alpha1.Complete)
@@ -165,7 +165,7 @@ func TestEveryRestoreTakesTheNewestGoodBackup(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := exported(t, &lossy.Line{}, before.bucket.Objects())
-			w.want(restore(w), v1alpha1.Complete, "in backup good", "backup partial is passed over, since it has no volume cache", "the newest of 3")
+			w.want(restore(w), v1alpha1.Complete, "in backup good", "backup partial was skipped, since it has no volume cache", "the newest of 3")
 			w.wantData("good")
 		})
 	}
@@ -179,7 +179,7 @@ func TestWithoutAGoodBackupOnlyOneWithAllDataIsTaken(t *testing.T) {
 	w.want(w.restore("none", "").Progress, v1alpha1.Failed, "has no good backup", "backup partial", "--from", "no data was changed")
 	w.breakDatabase()
 	w.exportLater("broken")
-	w.want(w.restore("some", "").Progress, v1alpha1.Complete, "in backup broken", "its server was broken then")
+	w.want(w.restore("some", "").Progress, v1alpha1.Complete, "in backup broken", "the server was broken at the time of the backup")
 }
 
 func TestOnlyTheSchedulesScratchEnvironmentIsLeftOut(t *testing.T) {

@@ -91,7 +91,7 @@ func TestAnExportEndsItsMaintenanceWhateverWriteIsLost(t *testing.T) {
 func TestAnExportNamesItsHooksThatFail(t *testing.T) {
 	for hook, want := range map[string]string{
 		"hook beforeBackup of devops": "not included: hook beforeBackup of devops of dev",
-		"hook afterBackup of devops":  "dev: hook afterBackup of devops failed, so it may still be in maintenance: exit code 1",
+		"hook afterBackup of devops":  "dev: hook afterBackup of devops failed, so the application may still be in maintenance mode: exit code 1",
 	} {
 		w := newWorld(t, &lossy.Line{})
 		w.declareHooks()
@@ -110,7 +110,7 @@ func TestARestoreSaysThatItsBackupsHookFailed(t *testing.T) {
 	w.runtime.hookFails = "hook beforeBackup of devops"
 	w.want(w.export("first").Progress, v1alpha1.Complete)
 	w = exported(t, &lossy.Line{}, w.bucket.Objects())
-	w.want(w.restore("undo", "first").Progress, v1alpha1.Complete, "hook beforeBackup of devops failed when the bundle was made")
+	w.want(w.restore("undo", "first").Progress, v1alpha1.Complete, "hook beforeBackup of devops failed when the bundle was created")
 }
 
 func TestAStoppedEnvironmentNeedsNoMaintenance(t *testing.T) {
@@ -170,7 +170,7 @@ func TestAFailedHookFailsTheRestoreAndKeepsACloneShut(t *testing.T) {
 		return w
 	}
 	w := prepare()
-	w.want(w.restore("undo", "first").Progress, v1alpha1.Failed, failed, "to go back, restore from export before-undo")
+	w.want(w.restore("undo", "first").Progress, v1alpha1.Failed, failed, "to roll back, restore from export before-undo")
 
 	w = prepare()
 	origin := w.newOrigin()

@@ -109,7 +109,7 @@ func TestANameThatIsTakenAgainGetsNoData(t *testing.T) {
 	w.takeName("dan")
 	w.runtime.write("two")
 	w.want(w.restoreAs(dan, "his"), v1alpha1.Failed, "AnotherPerson", "belonged to ada")
-	w.want(w.restoreAs(nil, "an-owners"), v1alpha1.Failed, "AnotherPerson", "this one belongs to dan")
+	w.want(w.restoreAs(nil, "an-owners"), v1alpha1.Failed, "AnotherPerson", "the current environment belongs to dan")
 	w.wantData("two")
 
 	w.takeName("ada")
@@ -137,7 +137,7 @@ func TestADeletedPersonalSecretComesBackOnlyForItsPersonOrOnRequest(t *testing.T
 
 	w := exported(t, &lossy.Line{}, before.bucket.Objects())
 	naming(w)
-	w.want(w.restore("undo", "first").Progress, v1alpha1.Complete, name+" is another person's, and stays deleted")
+	w.want(w.restore("undo", "first").Progress, v1alpha1.Complete, name+" belongs to another user, and was not recreated")
 	w.runtime.mark = ""
 	origin := w.newOrigin()
 	p := &origin.Status.AtProvider

@@ -52,7 +52,7 @@ func TestRemovingAFailedHookOpensNoClone(t *testing.T) {
 	change(w, w.claim, func(e *steading.Environment) { e.Spec.Components[0].Hooks = nil })
 	for _, revision := range []string{"b", "c"} {
 		w.revise(origin, revision)
-		w.want(origin.Status.AtProvider, v1alpha1.Failed, "hook afterRestore of db has left the claim")
+		w.want(origin.Status.AtProvider, v1alpha1.Failed, "hook afterRestore of db was removed from the claim")
 	}
 	w.declareHooks()
 	w.revise(origin, "d")

@@ -124,7 +124,7 @@ func TestMistakesAreExplained(t *testing.T) {
 	w.want(nobody.Status.Environments[0].Progress, v1alpha1.Failed, "no Environment typo")
 
 	w.must(w.api.Delete(t.Context(), w.release))
-	w.want(w.export("nothing").Progress, v1alpha1.Skipped, "nothing of it is deployed")
+	w.want(w.export("nothing").Progress, v1alpha1.Skipped, "the environment is not deployed")
 }
 
 func TestAnExportWaitsForADestination(t *testing.T) {

@@ -77,7 +77,7 @@ func ReadIndex(r io.Reader, size int64) (*Index, error) {
 		marks = append(marks, mark{binary.BigEndian.Uint64(b), binary.BigEndian.Uint64(b[8:])})
 	}
 	if len(marks) == 0 || marks[0][0] != indexVersion || !slices.IsSortedFunc(marks[1:], mark.compare) {
-		return nil, errors.New("the index has another format")
+		return nil, errors.New("the index has an unsupported format")
 	}
 	return &Index{weight: int64(marks[0][1] & math.MaxInt64), marks: marks[1:]}, nil
 }

@@ -96,7 +96,7 @@ func (n *node) put(name string, member *tar.Header, number int) (*node, error) {
 	case name == ".":
 		return n, nil
 	case parent == nil || parent.children == nil:
-		return nil, fmt.Errorf("%q does not follow its folder in the archive", member.Name)
+		return nil, fmt.Errorf("%q does not follow its parent directory in the archive", member.Name)
 	}
 	added := &node{Entry: Entry{Path: name, Mode: member.FileInfo().Mode(), Size: member.Size, ModTime: member.ModTime}, members: []int{number}}
 	switch {

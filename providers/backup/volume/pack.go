@@ -19,7 +19,7 @@ import (
 const largeFile = 1 << 20
 
 // errReplaced indicates that an entry has been replaced since its folder was listed.
-var errReplaced = errors.New("it was replaced")
+var errReplaced = errors.New("the file was replaced")
 
 // An inode identifies one state of a file with several hard links.
 type inode struct {
@@ -293,7 +293,7 @@ func (w *walk) file(parent int, base, name string) error {
 	}
 	whole, err := w.writeFile(fd, entry)
 	if err == nil && !whole && w.mode == AtRest {
-		err = errors.New("it shrank while it was read: something still writes to the volume")
+		err = errors.New("the file shrank while it was read: a process is still writing to the volume")
 	}
 	w.copied(name, stat, link{name, true, sure && whole})
 	return err

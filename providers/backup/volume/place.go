@@ -71,7 +71,7 @@ func firstMissing(root *os.Root, name string) (string, error) {
 		case err != nil:
 			return "", err
 		case at != name && !info.IsDir():
-			return "", fmt.Errorf("%q was a folder, and is a file or a link now: move it aside", at)
+			return "", fmt.Errorf("%q is a directory in the backup, but is now a file or a link: move it aside", at)
 		}
 	}
 	return "", nil
@@ -90,7 +90,7 @@ func replace(root *os.Root, name string) error {
 		return replaceEntries(root, name)
 	case err == nil && now.IsDir():
 		if err := root.Remove(name); err != nil {
-			return fmt.Errorf("%q was a file, and is a folder with files now: move it aside", name)
+			return fmt.Errorf("%q is a file in the backup, but is now a non-empty directory: move it aside", name)
 		}
 	case err == nil && old.IsDir():
 		if err := root.Remove(name); err != nil {

@@ -34,7 +34,7 @@ func Restore(ctx context.Context, dir string, layers ...Layer) (Result, error) {
 		}
 	}
 	if err != nil && r.emptied {
-		err = fmt.Errorf("the old files are removed, and the new ones are incomplete: %w", err)
+		err = fmt.Errorf("the old files were removed, and the restored files are incomplete: %w", err)
 	}
 	return result, err
 }
@@ -93,7 +93,7 @@ func (u *unpacker) setTop() error {
 
 // MayRestore returns an error if a restore could not remove the old files or create new ones. It changes no existing file.
 func MayRestore(dir string) error {
-	const advice = "; an NFS server has to export it with no_root_squash"
+	const advice = "; an NFS server has to export the volume with no_root_squash"
 	probe, err := os.CreateTemp(dir, ".steading-probe")
 	if errors.Is(err, unix.ENOSPC) || errors.Is(err, unix.EDQUOT) { // A full volume is fine: the restore frees up space.
 		return nil
@@ -144,7 +144,7 @@ func Extract(ctx context.Context, dir, name string, layers ...Layer) (Result, er
 			return Result{}, err
 		}
 	}
-	return Result{}, errors.New("the archive's hard links lead nowhere")
+	return Result{}, errors.New("the targets of the archive's hard links are missing")
 }
 
 func extract(ctx context.Context, dir, name string, wanted func(string) bool, layers []Layer) (_ Result, missing []string, _ error) {

@@ -76,7 +76,7 @@ func (u *unpacker) apply(name string, member *tar.Header, content io.Reader) err
 	var err error
 	switch {
 	case parent.name != dir:
-		return fmt.Errorf("%q does not follow its folder in the archive", member.Name)
+		return fmt.Errorf("%q does not follow its parent directory in the archive", member.Name)
 	case name == ".":
 		parent.member = member
 	default:
@@ -128,7 +128,7 @@ func (u *unpacker) create(parent int, name string, member *tar.Header, content i
 	case tar.TypeReg:
 		err = u.fill(parent, base, unix.O_WRONLY|unix.O_CREAT|unix.O_EXCL, member, content)
 	default:
-		err = fmt.Errorf("it has the unknown type %q", member.Typeflag)
+		err = fmt.Errorf("the archive entry has the unknown type %q", member.Typeflag)
 	}
 	if err != nil {
 		return err

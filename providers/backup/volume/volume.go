@@ -64,14 +64,14 @@ func readLayer(ctx context.Context, r io.Reader, visit func(string, *tar.Header,
 		case err != nil:
 			return err
 		case first && member.Name != "./":
-			return errors.New("the artifact is no volume: another recipe may have written it")
+			return errors.New("the artifact is not a volume archive: another recipe may have written it")
 		}
 		name := path.Clean(member.Name)
 		if !local(name) || member.Typeflag == tar.TypeLink && !local(path.Clean(member.Linkname)) {
-			return fmt.Errorf("the path %.100q leads out of the archive", member.Name)
+			return fmt.Errorf("the path %.100q points outside the archive", member.Name)
 		}
 		if name == "." && !isDir(member) {
-			return errors.New("the top of the archive is no folder")
+			return errors.New("the root of the archive is not a directory")
 		}
 		if err := visit(name, member, archive); err != nil {
 			return err
@@ -94,7 +94,7 @@ func remaining(content io.Reader) (map[string]bool, error) {
 	const longestList = 512 << 20
 	list, err := io.ReadAll(io.LimitReader(content, longestList))
 	if err == nil && (len(list) == 0 || len(list) == longestList) {
-		err = errors.New("the list of its names is empty or too long")
+		err = errors.New("the directory's list of entries is empty or too long")
 	}
 	names := map[string]bool{}
 	for entry := range strings.SplitSeq(string(list), "\x00") {

@@ -23,7 +23,7 @@ func Transport(ca []byte, dial func(ctx context.Context, network, address string
 	if len(ca) > 0 {
 		config.RootCAs = x509.NewCertPool()
 		if !config.RootCAs.AppendCertsFromPEM(ca) {
-			return nil, errors.New("the store's CA holds no certificate in PEM")
+			return nil, errors.New("the object store's CA bundle contains no PEM certificate")
 		}
 	}
 	if dial == nil {

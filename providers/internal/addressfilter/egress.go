@@ -25,7 +25,7 @@ type APIServerPorts []uint16
 func (ports APIServerPorts) Validate() error {
 	for _, p := range ports {
 		if p == 0 || slices.Contains(metadataPorts, p) {
-			return fmt.Errorf("cannot open port %d at every address: name a port above 0 that is none of %v, where metadata services answer", p, metadataPorts)
+			return fmt.Errorf("cannot allow egress on port %d to all IP addresses: specify a port above 0 that is not one of the metadata service ports %v", p, metadataPorts)
 		}
 	}
 	return nil

@@ -77,7 +77,7 @@ func (p Policy) special(a netip.Addr) string {
 	case a.IsLinkLocalUnicast():
 		return "a link-local address"
 	case a.IsUnspecified(), thisNetwork.Contains(a):
-		return "no address of a host"
+		return "not a host address"
 	case a.IsMulticast(), a == netip.AddrFrom4([4]byte{255, 255, 255, 255}):
 		return "a multicast address"
 	case slices.Contains(metadataServices, a):
@@ -96,7 +96,7 @@ func (p Policy) Dialer(timeout time.Duration) *net.Dialer {
 		Control: func(_, address string, _ syscall.RawConn) error {
 			to, err := netip.ParseAddrPort(address)
 			if err != nil {
-				return fmt.Errorf("cannot tell what address is connected to: %w", err)
+				return fmt.Errorf("cannot determine the IP address of the connection: %w", err)
 			}
 			return p.Check(to.Addr())
 		},
@@ -117,7 +117,7 @@ type RefusedError struct {
 }
 
 func (e *RefusedError) Error() string {
-	return fmt.Sprintf("%s is %s, which no %s may use: set %s to the address at which other machines reach it, or ask the operator to add it to %s of the ClusterProviderConfig",
+	return fmt.Sprintf("%s is %s, which no %s may use: set %s to the address at which other machines reach the server, or ask the operator to add the address to %s of the ClusterProviderConfig",
 		e.Address, e.What, e.policy.What, e.policy.Setting, e.policy.AllowedBy)
 }
 

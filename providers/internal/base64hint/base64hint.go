@@ -7,7 +7,7 @@ import (
 )
 
 // Advice is the hint for a value for which [Applies] returns true.
-const Advice = "it looks as if it is still base64 encoded, as kubectl get secret prints it: decode it with base64 -d, and store the result"
+const Advice = "the value appears to be still base64 encoded, as kubectl get secret prints it: decode it with base64 -d, and store the result"
 
 // Applies reports whether a value is base64-encoded text. A random token may also be valid base64, but does not decode to text. The result
 // is a heuristic: use it to explain a rejection, never to reject a value.

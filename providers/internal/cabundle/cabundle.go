@@ -15,7 +15,7 @@ func Parse(bundle []byte) (*x509.CertPool, error) {
 	for block, rest := pem.Decode(bundle); block != nil; block, rest = pem.Decode(rest) {
 		n++
 		if block.Type != "CERTIFICATE" {
-			return nil, fmt.Errorf("it holds a %s, and may hold certificates only", block.Type)
+			return nil, fmt.Errorf("it holds a %s, but may hold certificates only", block.Type)
 		}
 		certificate, err := x509.ParseCertificate(block.Bytes)
 		if err != nil {

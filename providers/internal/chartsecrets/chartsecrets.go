@@ -29,7 +29,7 @@ const (
 )
 
 // ErrTooLarge indicates that the Secrets do not fit into a carrier.
-var ErrTooLarge = errors.New("the components' Secrets have more than 1 MiB when compressed, or 16 MiB before")
+var ErrTooLarge = errors.New("the components' Secrets exceed 1 MiB compressed, or 16 MiB uncompressed")
 
 // A List holds Secrets with only their name, their component label and their content.
 type List []corev1.Secret
@@ -77,7 +77,7 @@ func (l List) Marshal() ([]byte, error) {
 func Parse(plain []byte) (List, error) {
 	var d document
 	if json.Unmarshal(plain, &d) != nil {
-		return nil, errors.New("this is no list of Secrets")
+		return nil, errors.New("the data is not a list of Secrets")
 	}
 	return d.Items, nil
 }

@@ -45,7 +45,7 @@ func Await(ctx context.Context, d Discovery, l logging.Logger, kinds ...schema.G
 		})
 		return false, nil
 	})
-	return errors.Wrapf(err, "cannot wait any longer for the API server to serve %s", strings.Join(missing, ", "))
+	return errors.Wrapf(err, "gave up waiting for the API server to serve %s", strings.Join(missing, ", "))
 }
 
 // KindsOf lists a scheme's object kinds in the given group versions.

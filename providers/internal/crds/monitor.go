@@ -80,7 +80,7 @@ func (m *Monitor) Setup(mgr manager.Manager) error {
 		})
 	}
 	if err != nil {
-		return errors.Wrap(err, "cannot watch definitions")
+		return errors.Wrap(err, "cannot watch CRDs")
 	}
 	return mgr.Add(m)
 }
@@ -141,7 +141,7 @@ func (m *Monitor) Check(ctx context.Context) time.Duration {
 		if err := m.o.Reader.Get(ctx, client.ObjectKey{Name: k.Definition}, crd); kerrors.IsNotFound(err) {
 			crd = nil
 		} else if err != nil {
-			m.o.Log.Info("Cannot compare a definition with the one this was built with", "definition", k.Definition, "error", err)
+			m.o.Log.Info("Cannot compare an installed CRD with the version that the provider was built with", "definition", k.Definition, "error", err)
 			next, answered = Recheck, answered && kerrors.IsForbidden(err)
 			continue
 		}
@@ -170,10 +170,10 @@ func (m *Monitor) note(f definitions.Finding) {
 	}
 	if f.Current() {
 		delete(m.wrong, f.Kind.Kind)
-		m.o.Log.Info("Going on: the definition is current", "definition", f.Definition)
+		m.o.Log.Info("Resuming reconciliation: the CRD is up to date", "definition", f.Definition)
 	} else {
 		m.wrong[f.Kind.Kind] = f
-		m.o.Log.Info("Holding: what needs the definition is not reconciled", "message", definitions.Judge(m.o.Provider, f).Message)
+		m.o.Log.Info("Pausing reconciliation of the resources that depend on the CRD", "message", definitions.Judge(m.o.Provider, f).Message)
 	}
 	for _, s := range m.subscribers {
 		signal(s, event.GenericEvent{Object: &metav1.PartialObjectMetadata{}})

@@ -38,7 +38,7 @@ func (s Source) mapping() (*meta.RESTMapping, error) {
 		}
 	}
 	return nil, Problem(steading.ReasonCredentialMissing,
-		"the External Secrets operator is not installed on the control plane: ask the operator of the platform for it, or use spec.credentials.secretRef or age")
+		"the External Secrets operator is not installed on the control plane: ask the platform's operator to install it, or use spec.credentials.secretRef or age")
 }
 
 // externalSecret builds the ExternalSecret for a Context's credential. The Secret that it produces belongs to the tenant, so that Secret
@@ -123,7 +123,7 @@ func (s Source) fetched(ctx context.Context, c Context) error {
 		return err
 	}
 	if es == nil {
-		return Problem(steading.ReasonCredentialPending, "the ExternalSecret %s has not been made yet", names.ExternalCredential(c.Claim.Name))
+		return Problem(steading.ReasonCredentialPending, "the ExternalSecret %s has not been created yet", names.ExternalCredential(c.Claim.Name))
 	}
 	ready := es.ready()
 	tracked.sawSync(c, ready.Status)
@@ -134,7 +134,7 @@ func (s Source) fetched(ctx context.Context, c Context) error {
 		return Problem(steading.ReasonCredentialMissing, "the credential cannot be fetched from %s %s, key %s: %s", "SecretStore",
 			c.Credentials.ExternalSecret.StoreRef.Name, c.Credentials.ExternalSecret.Key, framework.CleanMessage(ready.Message))
 	default:
-		return Problem(steading.ReasonCredentialPending, "the External Secrets operator has not answered to ExternalSecret %s yet; if that stays so it does not run", es.GetName())
+		return Problem(steading.ReasonCredentialPending, "the External Secrets operator has not reconciled ExternalSecret %s yet; if this persists, check that it is running", es.GetName())
 	}
 }
 

@@ -46,7 +46,7 @@ func (c Context) Kept() client.ObjectKey {
 func (k Keeper) Read(ctx context.Context, c Context) (*corev1.Secret, error) {
 	s := &corev1.Secret{}
 	if err := k.Reader.Get(ctx, c.Kept(), s); err != nil {
-		return nil, errors.Wrapf(client.IgnoreNotFound(err), "cannot read the kept credential, Secret %s", c.Kept())
+		return nil, errors.Wrapf(client.IgnoreNotFound(err), "cannot read the stored credential, Secret %s", c.Kept())
 	}
 	err := k.Claims.Ours(ctx, s, c.Identity, framework.ContextClaim(c.Claim))
 	if c.Owner.GetDeletionTimestamp() != nil && errors.As(err, new(*framework.NotOursError)) {
@@ -72,7 +72,7 @@ func (k Keeper) Keep(ctx context.Context, c Context, before *corev1.Secret, of O
 	framework.Stamp(s, c.Identity)
 	// The Secret must not block the owner's deletion, because the owner needs the Secret until that deletion is complete.
 	if err := controllerutil.SetControllerReference(c.Owner, s, k.Client.Scheme(), controllerutil.WithBlockOwnerDeletion(false)); err != nil {
-		return errors.Wrap(err, "cannot keep the credential")
+		return errors.Wrap(err, "cannot store the credential")
 	}
 	if before != nil && (before.DeletionTimestamp == nil || c.Owner.GetDeletionTimestamp() != nil) {
 		s.ResourceVersion, s.DeletionTimestamp = before.ResourceVersion, before.DeletionTimestamp
@@ -90,7 +90,7 @@ func kept(c Context, s *corev1.Secret, err error) error {
 	if err == nil {
 		tracked.sawKept(c, s)
 	}
-	return errors.Wrap(err, "cannot keep the credential")
+	return errors.Wrap(err, "cannot store the credential")
 }
 
 // since returns the time since which the credential's content has been unchanged, even if its source was rewritten.
@@ -115,7 +115,7 @@ func (k Keeper) Forget(ctx context.Context, s *corev1.Secret) error {
 	if s.DeletionTimestamp == nil {
 		err := k.Client.Delete(ctx, s, client.Preconditions{UID: &s.UID})
 		if err != nil {
-			return errors.Wrap(client.IgnoreNotFound(err), "cannot delete the kept credential")
+			return errors.Wrap(client.IgnoreNotFound(err), "cannot delete the stored credential")
 		}
 	}
 	return k.release(ctx, s)
@@ -125,7 +125,7 @@ func (k Keeper) Forget(ctx context.Context, s *corev1.Secret) error {
 func (k Keeper) release(ctx context.Context, s *corev1.Secret) error {
 	now := &corev1.Secret{}
 	if err := k.Reader.Get(ctx, client.ObjectKeyFromObject(s), now); err != nil {
-		return errors.Wrap(client.IgnoreNotFound(err), "cannot read the kept credential")
+		return errors.Wrap(client.IgnoreNotFound(err), "cannot read the stored credential")
 	}
 	if now.UID != s.UID || !controllerutil.RemoveFinalizer(now, keepFinalizer) {
 		return nil
@@ -134,5 +134,5 @@ func (k Keeper) release(ctx context.Context, s *corev1.Secret) error {
 	if kerrors.IsNotFound(err) {
 		return nil
 	}
-	return errors.Wrap(err, "cannot let go of the kept credential")
+	return errors.Wrap(err, "cannot remove the finalizer from the stored credential")
 }

@@ -87,16 +87,16 @@ func (c Context) secret() client.ObjectKey {
 func (s Source) Read(ctx context.Context, c Context) (Offer, error) {
 	switch {
 	case c.Credentials.SecretRef != nil:
-		return s.secret(ctx, c.secret(), steading.ReasonCredentialMissing, "create it, or name another in spec.credentials.secretRef"+tenantrefs.KustomizeHint)
+		return s.secret(ctx, c.secret(), steading.ReasonCredentialMissing, "create it, or name another Secret in spec.credentials.secretRef"+tenantrefs.KustomizeHint)
 	case c.Credentials.ExternalSecret != nil:
 		if err := s.fetched(ctx, c); err != nil {
 			return Offer{}, err
 		}
-		return s.secret(ctx, c.secret(), steading.ReasonCredentialPending, "the External Secrets operator has not made it yet")
+		return s.secret(ctx, c.secret(), steading.ReasonCredentialPending, "the External Secrets operator has not created it yet")
 	case c.Credentials.Age != "":
 		return s.open(ctx, c)
 	}
-	return Offer{}, Problem(steading.ReasonCredentialMissing, "spec.credentials is empty: it needs one of secretRef, externalSecret and age")
+	return Offer{}, Problem(steading.ReasonCredentialMissing, "spec.credentials is empty: set one of secretRef, externalSecret or age")
 }
 
 func (s Source) secret(ctx context.Context, key client.ObjectKey, absent xpv2.ConditionReason, advice string) (Offer, error) {
@@ -141,7 +141,7 @@ func (s Source) identities(ctx context.Context) ([]age.Identity, error) {
 	key := client.ObjectKey{Namespace: names.SystemNamespace, Name: names.AgeIdentity}
 	err := s.Reader.Get(ctx, key, secret)
 	if kerrors.IsNotFound(err) || err == nil && len(secret.Data[keyIdentity]) == 0 {
-		return nil, Problem(steading.ReasonCredentialMissing, "this platform has no age identity (key %s of Secret %s), so it takes no ciphertext: ask the operator to create one, or use secretRef or externalSecret", keyIdentity, key)
+		return nil, Problem(steading.ReasonCredentialMissing, "this platform has no age identity (key %s of Secret %s), so it cannot decrypt the ciphertext: ask the operator to create an identity, or use secretRef or externalSecret", keyIdentity, key)
 	}
 	if err != nil {
 		return nil, errors.Wrapf(err, "cannot read Secret %s", key)
@@ -149,7 +149,7 @@ func (s Source) identities(ctx context.Context) ([]age.Identity, error) {
 	ids, err := age.ParseIdentities(bytes.NewReader(secret.Data[keyIdentity]))
 	if err != nil {
 		// Do not wrap the parser's error, which may quote a line of the private key file.
-		return nil, Problem(steading.ReasonCredentialMissing, "key %s of Secret %s is no file of age identities: ask the operator to repair it", keyIdentity, key)
+		return nil, Problem(steading.ReasonCredentialMissing, "key %s of Secret %s does not contain valid age identities: ask the operator to repair it", keyIdentity, key)
 	}
 	return ids, nil
 }

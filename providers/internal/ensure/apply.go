@@ -29,9 +29,9 @@ func Apply(ctx context.Context, c client.Client, obj client.Object, owner string
 	}
 	restore, err := foreignFieldsPatch(u, wanted, owner)
 	if err != nil || restore == nil {
-		return errors.Wrapf(err, "cannot tell what others added to %s", Describe(obj))
+		return errors.Wrapf(err, "cannot determine the fields that other field managers added to %s", Describe(obj))
 	}
-	return errors.Wrapf(c.Patch(ctx, u, client.RawPatch(types.JSONPatchType, restore), client.FieldOwner(owner)), "cannot take what others added out of %s", Describe(obj))
+	return errors.Wrapf(c.Patch(ctx, u, client.RawPatch(types.JSONPatchType, restore), client.FieldOwner(owner)), "cannot remove the fields that other field managers added to %s", Describe(obj))
 }
 
 // An operation is one entry of a JSON patch.

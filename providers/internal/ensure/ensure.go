@@ -85,7 +85,7 @@ func (c Change) Write(ctx context.Context, to client.Client) error {
 		patch := client.MergeFromWithOptions(c.Have, client.MergeFromWithOptimisticLock{})
 		return errors.Wrapf(to.Patch(ctx, Merge(c.Want, c.Have), patch), "cannot repair %s", Describe(c.Want))
 	}
-	return errors.Wrapf(to.Create(ctx, c.Want), "cannot make %s", Describe(c.Want))
+	return errors.Wrapf(to.Create(ctx, c.Want), "cannot create %s", Describe(c.Want))
 }
 
 // Delete deletes an object that was read earlier, with its UID as a precondition, so that a new object with the same name is not deleted.

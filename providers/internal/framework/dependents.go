@@ -76,7 +76,7 @@ func (d Dependents) each(ctx context.Context, label, value string, f func(what s
 			continue
 		}
 		if err != nil {
-			return errors.Wrapf(err, "cannot list the kind %s, which is to go first", kind.Kind)
+			return errors.Wrapf(err, "cannot list the kind %s, which must be deleted first", kind.Kind)
 		}
 		for i := range l.Items {
 			f(d.name(kind.Kind, &l.Items[i]), &l.Items[i])

@@ -84,13 +84,13 @@ type NotOursError struct {
 func (e *NotOursError) Error() string {
 	switch {
 	case e.Found == nil:
-		return fmt.Sprintf("%s exists and was not made by Steading, so it is neither changed nor deleted: delete or rename it, or delete this claim", e.What)
+		return fmt.Sprintf("%s exists and was not created by Steading, so it is neither changed nor deleted: delete or rename it, or delete this claim", e.What)
 	case e.Found.Tenant != e.Want.Tenant || e.Found.Environment != e.Want.Environment:
-		return fmt.Sprintf("%s exists and belongs to %s (composite %s), so it is neither changed nor deleted: delete that one first, or delete this claim",
+		return fmt.Sprintf("%s exists and belongs to %s (composite %s), so it is neither changed nor deleted: delete that owner first, or delete this claim",
 			e.What, owner(*e.Found), e.Found.UID)
 	default:
-		return fmt.Sprintf("%s exists and belongs to another %s (composite %s, this one is %s), so it is neither changed nor deleted: "+
-			"to take it over, an operator sets the annotation %s: %s on the claim",
+		return fmt.Sprintf("%s exists and belongs to another %s (composite %s, this claim's composite is %s), so it is neither changed nor deleted: "+
+			"to adopt it, ask an operator to set the annotation %s: %s on the claim",
 			e.What, owner(*e.Found), e.Found.UID, e.Want.UID, names.AnnotationAdoptFrom, e.Found.UID)
 	}
 }

@@ -41,15 +41,15 @@ func TestOurs(t *testing.T) {
 		"Unlabelled":   {"Without labels the annotations tell.", stamped(id, unlabelled), "", ""},
 		"Relabelled":   {"Against changed labels they hold.", stamped(id, relabelled), "", ""},
 		"Unannotated":  {"Without annotations the labels tell.", stamped(id, unannotated), "", ""},
-		"NoIdentity":   {"What carries none is not ours.", stamped(id, unlabelled, unannotated), "", "Namespace acme-dev exists and was not made by Steading, " + neither + "delete or rename it, or delete this claim"},
-		"NoneAndLeave": {"And cannot be adopted, since there is no UID that would name it.", stamped(id, unlabelled, unannotated), string(other.UID), "Namespace acme-dev exists and was not made by Steading, " + neither + "delete or rename it, or delete this claim"},
+		"NoIdentity":   {"What carries none is not ours.", stamped(id, unlabelled, unannotated), "", "Namespace acme-dev exists and was not created by Steading, " + neither + "delete or rename it, or delete this claim"},
+		"NoneAndLeave": {"And cannot be adopted, since there is no UID that would name it.", stamped(id, unlabelled, unannotated), string(other.UID), "Namespace acme-dev exists and was not created by Steading, " + neither + "delete or rename it, or delete this claim"},
 		"Another": {"What carries another is not ours.", stamped(other), "",
-			"Namespace acme-dev exists and belongs to another environment acme/dev (composite ffffffff-1111-2222-3333-444455556666, this one is 0a1b2c3d-1111-2222-3333-444455556666), " + neither +
-				"to take it over, an operator sets the annotation steading.dev/adopt-from: ffffffff-1111-2222-3333-444455556666 on the claim"},
+			"Namespace acme-dev exists and belongs to another environment acme/dev (composite ffffffff-1111-2222-3333-444455556666, this claim's composite is 0a1b2c3d-1111-2222-3333-444455556666), " + neither +
+				"to adopt it, ask an operator to set the annotation steading.dev/adopt-from: ffffffff-1111-2222-3333-444455556666 on the claim"},
 		"Adopted":      {"Unless the operator lets us take it over.", stamped(other), string(other.UID), ""},
-		"OtherLeave":   {"The leave is for one UID.", stamped(other), "something-else", "Namespace acme-dev exists and belongs to another environment acme/dev (composite ffffffff-1111-2222-3333-444455556666, this one is 0a1b2c3d-1111-2222-3333-444455556666), " + neither + "to take it over, an operator sets the annotation steading.dev/adopt-from: ffffffff-1111-2222-3333-444455556666 on the claim"},
-		"OtherTenants": {"Nothing of another environment is ever adopted.", stamped(v1alpha1.Identity{Tenant: "globex", Environment: "web", UID: other.UID}), string(other.UID), "Namespace acme-dev exists and belongs to environment globex/web (composite ffffffff-1111-2222-3333-444455556666), " + neither + "delete that one first, or delete this claim"},
-		"TenantsOwn":   {"Nor of the tenant as a whole.", stamped(v1alpha1.Identity{Tenant: "acme", UID: other.UID}), string(other.UID), "Namespace acme-dev exists and belongs to tenant acme (composite ffffffff-1111-2222-3333-444455556666), " + neither + "delete that one first, or delete this claim"},
+		"OtherLeave":   {"The leave is for one UID.", stamped(other), "something-else", "Namespace acme-dev exists and belongs to another environment acme/dev (composite ffffffff-1111-2222-3333-444455556666, this claim's composite is 0a1b2c3d-1111-2222-3333-444455556666), " + neither + "to adopt it, ask an operator to set the annotation steading.dev/adopt-from: ffffffff-1111-2222-3333-444455556666 on the claim"},
+		"OtherTenants": {"Nothing of another environment is ever adopted.", stamped(v1alpha1.Identity{Tenant: "globex", Environment: "web", UID: other.UID}), string(other.UID), "Namespace acme-dev exists and belongs to environment globex/web (composite ffffffff-1111-2222-3333-444455556666), " + neither + "delete that owner first, or delete this claim"},
+		"TenantsOwn":   {"Nor of the tenant as a whole.", stamped(v1alpha1.Identity{Tenant: "acme", UID: other.UID}), string(other.UID), "Namespace acme-dev exists and belongs to tenant acme (composite ffffffff-1111-2222-3333-444455556666), " + neither + "delete that owner first, or delete this claim"},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {

@@ -33,7 +33,7 @@ func AwaitsLastBackup(ctx context.Context, uncached client.Reader, mg metav1.Obj
 		return false, nil
 	}
 	if err != nil {
-		return false, errors.Wrap(err, "cannot see whether the environment's last backup is made")
+		return false, errors.Wrap(err, "cannot check whether the environment's last backup is complete")
 	}
 	claim := Metadata(EnvironmentClaim(of).gvk())
 	if err := uncached.Get(ctx, client.ObjectKey(of), claim); err != nil {

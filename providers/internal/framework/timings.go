@@ -19,7 +19,7 @@ var (
 	untilSeen    = histogram("first_time_to_reconcile", "Time from the creation of a managed resource to its first reconcile.", short)
 	untilReady   = histogram("first_time_to_readiness", "Time from the creation of a managed resource until it is first ready.", long)
 	untilDeleted = histogram("deletion", "Time that the deletion of a managed resource took.", long)
-	untilDrift   = histogram("drift", "Time since the last successful reconcile of a managed resource that differs.", short)
+	untilDrift   = histogram("drift", "Time since the last successful reconcile of a managed resource that has drifted.", short)
 )
 
 func histogram(name, help string, buckets []float64) *prometheus.HistogramVec {

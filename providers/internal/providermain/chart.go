@@ -32,7 +32,7 @@ func (p Provider) checkChart(ctx context.Context, cfg *rest.Config, env func(str
 		}},
 	}, metav1.CreateOptions{})
 	if err != nil {
-		return fmt.Errorf("cannot ask the API server for the provider's rights: %w", err)
+		return fmt.Errorf("cannot query the API server for the provider's permissions: %w", err)
 	}
 	if review.Status.Allowed {
 		return nil

@@ -17,20 +17,20 @@ import (
 // Flags holds the command-line flags of a provider binary, which kong parses. The API server is found through KUBECONFIG or the in-cluster
 // config.
 type Flags struct {
-	PollInterval         time.Duration `help:"How often to reconcile what is ready, as a fallback to watching it. Jittered by a tenth." default:"10m" env:"POLL_INTERVAL"`
-	PollIntervalNotReady time.Duration `help:"How often to reconcile what is not ready, as a fallback to watching it." default:"5s" env:"POLL_INTERVAL_NOT_READY"`
-	DeletionBackoff      time.Duration `help:"How long to wait before deletion that is held up is tried again. Doubles up to --max-deletion-backoff." default:"5m" env:"DELETION_BACKOFF"`
-	MaxDeletionBackoff   time.Duration `help:"Longest time between two tries of a deletion that is held up." default:"2h" env:"MAX_DELETION_BACKOFF"`
-	MaxReconciles        int           `help:"Reconciles at a time, for each controller." default:"10" env:"MAX_RECONCILES"`
-	MaxReconcileRate     int           `help:"Reconciles a second, of all controllers together. Requests to the API server are limited to five times as many." default:"100" env:"MAX_RECONCILE_RATE"`
-	MetricsAddress       string        `help:"Address to serve Prometheus metrics at; 0 serves none." default:":8080" env:"METRICS_ADDRESS"`
-	HealthAddress        string        `help:"Address to serve /healthz and /readyz at; 0 serves none." default:":8081" env:"HEALTH_ADDRESS"`
+	PollInterval         time.Duration `help:"How often to reconcile ready resources, as a fallback to watches. Has a jitter of 10 percent." default:"10m" env:"POLL_INTERVAL"`
+	PollIntervalNotReady time.Duration `help:"How often to reconcile resources that are not ready, as a fallback to watches." default:"5s" env:"POLL_INTERVAL_NOT_READY"`
+	DeletionBackoff      time.Duration `help:"How long to wait before retrying a blocked deletion. Doubles up to --max-deletion-backoff." default:"5m" env:"DELETION_BACKOFF"`
+	MaxDeletionBackoff   time.Duration `help:"Maximum time between retries of a blocked deletion." default:"2h" env:"MAX_DELETION_BACKOFF"`
+	MaxReconciles        int           `help:"Maximum number of concurrent reconciles for each controller." default:"10" env:"MAX_RECONCILES"`
+	MaxReconcileRate     int           `help:"Maximum reconciles per second across all controllers. Requests to the API server are limited to five times as many." default:"100" env:"MAX_RECONCILE_RATE"`
+	MetricsAddress       string        `help:"Address to serve Prometheus metrics at; 0 disables metrics." default:":8080" env:"METRICS_ADDRESS"`
+	HealthAddress        string        `help:"Address to serve /healthz and /readyz at; 0 disables both." default:":8081" env:"HEALTH_ADDRESS"`
 	LeaderElect          bool          `help:"Reconcile only while holding the provider's lease." default:"true" negatable:"" env:"LEADER_ELECT"`
 	LeaderElectNamespace string        `help:"Namespace of the lease." default:"steading-system" env:"LEADER_ELECT_NAMESPACE"`
-	LeaseDuration        time.Duration `help:"How long a standby waits after the leader has crashed. The leader outlives an outage of the API server that is a little shorter." default:"80s" env:"LEASE_DURATION"`
-	Debug                bool          `help:"Log every step." short:"d" env:"DEBUG"`
+	LeaseDuration        time.Duration `help:"How long a standby replica waits to take over after the leader crashes. The leader tolerates an API server outage slightly shorter than this duration." default:"80s" env:"LEASE_DURATION"`
+	Debug                bool          `help:"Enable debug logging." short:"d" env:"DEBUG"`
 
-	APIServerPorts addressfilter.APIServerPorts `help:"Ports of API servers besides 443 and 6443, which network policies open at every address." env:"API_SERVER_PORTS"`
+	APIServerPorts addressfilter.APIServerPorts `help:"API server ports in addition to 443 and 6443. Network policies allow egress on these ports to all IP addresses." env:"API_SERVER_PORTS"`
 }
 
 // Validate checks the flags, and is called by kong. Without it, kong would not check flags that come from environment variables.

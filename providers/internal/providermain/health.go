@@ -29,7 +29,7 @@ func ServeHealth(ctx context.Context, address string, l logging.Logger) (*Health
 	mux.HandleFunc("GET /healthz", func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write([]byte("ok\n")) })
 	mux.HandleFunc("GET /readyz", func(w http.ResponseWriter, _ *http.Request) {
 		if !h.ready.Load() {
-			http.Error(w, "it waits for the API server to serve its kinds", http.StatusServiceUnavailable)
+			http.Error(w, "waiting for the API server to serve the provider's kinds", http.StatusServiceUnavailable)
 			return
 		}
 		_, _ = w.Write([]byte("ok\n"))
@@ -37,11 +37,11 @@ func ServeHealth(ctx context.Context, address string, l logging.Logger) (*Health
 	h.server.Handler = mux
 	lis, err := (&net.ListenConfig{}).Listen(ctx, "tcp", address)
 	if err != nil {
-		return nil, errors.Wrapf(err, "cannot serve health at %s: set --health-address to a free one", address)
+		return nil, errors.Wrapf(err, "cannot serve health probes at %s: set --health-address to an unused address", address)
 	}
 	go func() {
 		if err := h.server.Serve(lis); !errors.Is(err, http.ErrServerClosed) {
-			l.Info("Cannot serve health any more", "error", err)
+			l.Info("The health probe server has stopped", "error", err)
 		}
 	}()
 	return h, nil

@@ -47,7 +47,7 @@ func TestHealthyWhileTheAPIServerIsAway(t *testing.T) {
 	default:
 	}
 	cancel()
-	if err := <-ended; err == nil || !strings.Contains(err.Error(), "cannot wait any longer") {
+	if err := <-ended; err == nil || !strings.Contains(err.Error(), "gave up waiting") {
 		t.Errorf("it ended with %v", err)
 	}
 }

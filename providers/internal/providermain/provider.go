@@ -73,7 +73,7 @@ func (p Provider) Run(ctx context.Context, f Flags, l logging.Logger) error {
 	}
 	d, err := discovery.NewDiscoveryClientForConfig(cfg)
 	if err != nil {
-		return errors.Wrap(err, "cannot make a discovery client")
+		return errors.Wrap(err, "cannot create a discovery client")
 	}
 	if err := crds.Await(ctx, d, l, crds.KindsOf(s, p.GroupVersion, steading.GroupVersion)...); err != nil {
 		return err
@@ -110,7 +110,7 @@ func (p Provider) Manager(cfg *rest.Config, f Flags, l logging.Logger) (manager.
 		RenewDeadline:                 new(lease - max(lease/8, leastLease/2)),
 	})
 	if err != nil {
-		return nil, errors.Wrap(err, "cannot make a controller manager")
+		return nil, errors.Wrap(err, "cannot create a controller manager")
 	}
 	o, err := framework.Group{Provider: p.Name, Version: p.GroupVersion, Written: p.Written, Rate: f.MaxReconcileRate}.Setup(mgr, framework.Options{
 		Log:            l,

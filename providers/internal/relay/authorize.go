@@ -62,7 +62,7 @@ func (g *guard) authorizeMember(ctx context.Context, who user.Info, asked attrib
 	}
 	e := &steading.Environment{}
 	if err := g.reader.Get(ctx, client.ObjectKey{Namespace: asked.Namespace, Name: asked.Name}, e); err != nil {
-		return fmt.Errorf("cannot read whose environment it is: %w", err)
+		return fmt.Errorf("cannot determine who the environment belongs to: %w", err)
 	}
 	check := e.Spec.CheckWork
 	if asked.Subresource == logSubresource {
@@ -82,13 +82,13 @@ func (g *guard) may(ctx context.Context, who user.Info, asked attributes) (bool,
 		review.Spec.Extra[key] = values
 	}
 	if err := g.client.Create(ctx, review); err != nil {
-		return false, fmt.Errorf("cannot check the caller's rights: %w", err)
+		return false, fmt.Errorf("cannot check the caller's permissions: %w", err)
 	}
 	return review.Status.Allowed, nil
 }
 
 func verbForbidden(who user.Info, asked attributes) error {
-	return forbidden(asked, fmt.Errorf("user %q cannot %s its subresource %s", who.GetName(), asked.Verb, asked.Subresource))
+	return forbidden(asked, fmt.Errorf("user %q cannot %s the subresource %s", who.GetName(), asked.Verb, asked.Subresource))
 }
 
 func forbidden(asked attributes, why error) error {

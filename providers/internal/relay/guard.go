@@ -40,7 +40,7 @@ func (g *guard) authenticate(r *http.Request) (user.Info, error) {
 	}
 	caller, ok, err := a.AuthenticateRequest(r)
 	if err != nil || !ok {
-		return nil, kerrors.NewUnauthorized("the relay answers only through the API server")
+		return nil, kerrors.NewUnauthorized("the relay accepts requests only through the API server")
 	}
 	return caller.User, nil
 }

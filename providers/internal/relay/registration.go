@@ -137,7 +137,7 @@ func (r *registration) reconcile(ctx context.Context, now time.Time) error {
 	if r.unavailableFor < timeout {
 		return nil
 	}
-	r.log.Info("Pausing the relay, which the API server cannot reach: open its port to the control plane", "pause", pause.String(), "cause", why)
+	r.log.Info("Pausing the relay, because the API server cannot reach it: allow traffic from the control plane to the relay's port", "pause", pause.String(), "cause", why)
 	r.pausedUntil, r.unavailableFor = now.Add(pause), 0
 	return r.withdraw(ctx)
 }
@@ -160,5 +160,5 @@ func available(apiService *unstructured.Unstructured) (ok bool, why string) {
 			return c["status"] == "True", fmt.Sprint(c["message"])
 		}
 	}
-	return false, "it has no condition Available"
+	return false, "the APIService has no Available condition"
 }

@@ -24,8 +24,8 @@ import (
 
 // Flags holds the flags of a provider that serves a relay. Crossplane sets all of their environment variables except RELAY_ADDRESS.
 type Flags struct {
-	RelayAddress      string `help:"Address to serve the relay of kubectl steading at; 0 serves none." default:":9443" env:"RELAY_ADDRESS"`
-	TLSServerCertsDir string `help:"Folder with the relay's tls.crt, tls.key and ca.crt. Without it there is no relay." env:"TLS_SERVER_CERTS_DIR"`
+	RelayAddress      string `help:"Address to serve the relay of kubectl steading at; 0 disables the relay." default:":9443" env:"RELAY_ADDRESS"`
+	TLSServerCertsDir string `help:"Directory with the relay's tls.crt, tls.key and ca.crt. If unset, the relay is disabled." env:"TLS_SERVER_CERTS_DIR"`
 	RevisionName      string `hidden:"" env:"REVISION_NAME"`
 	RevisionUID       string `hidden:"" env:"REVISION_UID"`
 }
@@ -66,7 +66,7 @@ func (a API) Setup(mgr manager.Manager, f Flags, log logging.Logger) error {
 	}
 	cert, at, err := f.load()
 	if err != nil {
-		return fmt.Errorf("cannot serve %s: %w; --relay-address=0 turns it off", a.Group, err)
+		return fmt.Errorf("cannot serve %s: %w; --relay-address=0 disables the relay", a.Group, err)
 	}
 	return errors.Join(
 		mgr.Add(&server{address: f.RelayAddress, cert: cert, handler: a.handler(&guard{client: mgr.GetClient(), reader: mgr.GetAPIReader()})}),
@@ -104,7 +104,7 @@ func (f Flags) load() (cert tls.Certificate, at service, err error) {
 			return cert, at, nil
 		}
 	}
-	return cert, at, fmt.Errorf("%s is not for a name such as SERVICE.NAMESPACE.svc", file(corev1.TLSCertKey))
+	return cert, at, fmt.Errorf("%s is not issued for a DNS name of the form SERVICE.NAMESPACE.svc", file(corev1.TLSCertKey))
 }
 
 type server struct {

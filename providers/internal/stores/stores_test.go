@@ -31,7 +31,7 @@ func TestMistakesAreNamed(t *testing.T) {
 		"[{name: a, recipe: postgresql}]":                        "postgres, redis, s3, valkey, volume",
 		"[{name: a, dump: [cat]}]":                               "both dump and restore",
 		"[{name: a, recipe: volume, dump: [cat]}]":               "either",
-		"[{name: a, recipe: postgres, down: true}]":              "needs its server",
+		"[{name: a, recipe: postgres, down: true}]":              "needs a running server",
 		"[{name: a, recipe: volume, options: {port: '1'}}]":      `no option "port"`,
 		"[{name: a, recipe: volume, options: {exclude: '['}}]":   "cannot exclude",
 		"[{name: a, recipe: volume}, {name: a, recipe: volume}]": "two stores",

@@ -81,7 +81,7 @@ func AwaitPermission(ctx context.Context, r client.Reader, key client.ObjectKey,
 func (r Permissions) Revoke(ctx context.Context, right *rbacv1.RoleBinding) error {
 	err := r.Client.Delete(ctx, right)
 	if client.IgnoreNotFound(err) != nil && !kerrors.IsForbidden(err) {
-		return errors.Wrapf(err, "cannot take back the right %s", right.Name)
+		return errors.Wrapf(err, "cannot revoke the permission %s", right.Name)
 	}
 	return nil
 }

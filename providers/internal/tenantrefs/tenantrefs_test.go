@@ -173,7 +173,7 @@ func TestAnothersRightIsLeftAlone(t *testing.T) {
 	theirs := right()
 	theirs.Labels, theirs.Annotations = nil, nil
 	r := newRights(t, interceptor.Funcs{}, theirs)
-	if err := r.Grant(t.Context(), right(), id, claim); err == nil || !strings.Contains(err.Error(), "was not made by Steading") {
+	if err := r.Grant(t.Context(), right(), id, claim); err == nil || !strings.Contains(err.Error(), "was not created by Steading") {
 		t.Errorf("error %v", err)
 	}
 }

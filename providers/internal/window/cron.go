@@ -26,7 +26,7 @@ type Cron struct {
 func ParseZone(name string) (*time.Location, error) {
 	zone, err := time.LoadLocation(name)
 	if err != nil || name == "Local" {
-		return nil, fmt.Errorf("timeZone %q is not in the IANA database: write a name such as Europe/Berlin or UTC, with its capitals", name)
+		return nil, fmt.Errorf("timeZone %q is not in the IANA database: use a case-sensitive name such as Europe/Berlin or UTC", name)
 	}
 	return zone, nil
 }
@@ -87,7 +87,7 @@ func parseFields(text string) (*cron.SpecSchedule, error) {
 	fields := strings.Fields(strings.ToLower(text))
 	switch {
 	case strings.Contains(text, "="):
-		return nil, errors.New("it has a time zone: set timeZone instead")
+		return nil, errors.New("the cron expression contains a time zone: set timeZone instead")
 	case slices.Contains(fields, "@every"):
 		return nil, errors.New("@every has no fixed start: write '0 */2 * * *' for every second hour")
 	case len(fields) == 5:
@@ -105,7 +105,7 @@ func parseFields(text string) (*cron.SpecSchedule, error) {
 	// by minute.
 	spec, ok := s.(*cron.SpecSchedule)
 	if !ok || spec.Minute == 0 || spec.Hour == 0 {
-		return nil, errors.New("it names a time that never comes")
+		return nil, errors.New("the cron expression never matches any date")
 	}
 	return spec, nil
 }

@@ -19,7 +19,7 @@ func main() {
 	root := cli.Command(func() (*rest.Config, error) {
 		config, err := clientcmd.NewNonInteractiveDeferredLoadingClientConfig(rules, overrides).ClientConfig()
 		if err != nil {
-			return nil, fmt.Errorf("cannot find the platform: give --kubeconfig: %w", err)
+			return nil, fmt.Errorf("cannot find the platform: specify --kubeconfig: %w", err)
 		}
 		config.QPS = -1 // No rate limit is needed: requests are sequential.
 		return config, nil

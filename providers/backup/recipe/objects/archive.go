@@ -103,7 +103,7 @@ func keyOf(h *tar.Header, bucket string) (string, error) {
 		key, ok = strings.CutPrefix(odd, "/")
 	}
 	if !ok || bucket == "" || h.Typeflag != tar.TypeReg {
-		return "", fmt.Errorf("the archive's member %.100q is no object of a bucket", h.Name)
+		return "", fmt.Errorf("the archive entry %.100q is not a bucket object", h.Name)
 	}
 	return key, nil
 }

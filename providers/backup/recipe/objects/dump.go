@@ -112,7 +112,7 @@ func (s *Store) fetch(ctx context.Context, bucket, key string) *fetch {
 		}
 		body, info, _, err := s.core.GetObject(ctx, bucket, key, o)
 		if err == nil && info.Size != f.info.Size-offset {
-			return nil, errors.Join(errors.New("the connection broke, and the server cannot resume a download"), body.Close())
+			return nil, errors.Join(errors.New("the connection was lost, and the server cannot resume a download"), body.Close())
 		}
 		return body, err
 	}
@@ -129,7 +129,7 @@ func (s *Store) open(ctx context.Context, f *fetch) (err error) {
 		return err
 	}
 	if f.info.Size < 0 {
-		return errors.New("the server does not say its size")
+		return errors.New("the server did not report the object's size")
 	}
 	f.head = make([]byte, min(f.info.Size, maxHead))
 	if _, err := io.ReadFull(f, f.head); err != nil {
@@ -168,7 +168,7 @@ func (f *fetch) Read(b []byte) (n int, err error) {
 			return n, nil
 		}
 	}
-	return 0, errors.New("the connection keeps breaking")
+	return 0, errors.New("the connection was lost repeatedly")
 }
 
 func (f *fetch) release() {

@@ -80,7 +80,7 @@ func (x *restore) concurrently(ctx context.Context, start func(context.Context) 
 	return x.requests.Wait()
 }
 
-var errScope = errors.New("a dump of all buckets of a server does not fit one bucket outside the environment, nor the other way round: declare the store as it was")
+var errScope = errors.New("cannot restore a dump of all buckets of a server into one external bucket, or the reverse: declare the store as it was at the time of the backup")
 
 func (x *restore) writeAll(ctx context.Context, archive *tar.Reader) error {
 	var folder, bucket string

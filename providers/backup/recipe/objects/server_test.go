@@ -190,7 +190,7 @@ func TestALoginSaysWhatIsWrong(t *testing.T) {
 		order mover.Order
 		env   []string
 	}{
-		"no variable MINIO_ROOT_USER: set it, or name another in the store's option accessKeyFrom": {s.Inside(), nil},
+		"no variable MINIO_ROOT_USER: set it, or name another variable in the store's option accessKeyFrom": {s.Inside(), nil},
 		"no variable S3_SECRET":                        {named, s.Env},
 		"check the variable with the secret key":       {named, append([]string{"S3_SECRET=hunter2"}, s.Env...)},
 		"correct the store's option bucket, or create": {s.Outside("missing", ""), s.Env},

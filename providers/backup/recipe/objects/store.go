@@ -25,7 +25,7 @@ import (
 const requests = 16
 
 // ErrNotReady indicates that the server is not responding, or is not ready yet.
-var ErrNotReady = errors.New("it does not answer")
+var ErrNotReady = errors.New("the S3 server does not respond")
 
 // Config selects the server and the objects to copy.
 type Config struct {
@@ -50,7 +50,7 @@ type Store struct {
 func New(c Config) (*Store, error) {
 	u, err := url.Parse(c.Endpoint)
 	if err != nil {
-		return nil, errors.New("the endpoint is no URL")
+		return nil, errors.New("the endpoint is not a valid URL")
 	}
 	transport, err := wire.Transport(nil, nil)
 	if err != nil {
@@ -118,9 +118,9 @@ var advice = map[string]string{
 	"NoSuchBucket":          "correct the store's option bucket, or create the bucket",
 	"InvalidAccessKeyId":    "check the variable with the access key ID",
 	"SignatureDoesNotMatch": "check the variable with the secret key",
-	"AccessDenied":          "the credential needs to list, read, write and delete objects and their tags",
-	"InvalidObjectState":    "the object is in an archive tier; bring it back, or keep it outside the store's prefix",
-	"PreconditionFailed":    "something outside the environment has changed it meanwhile",
+	"AccessDenied":          "the credential needs permission to list, read, write and delete objects and their tags",
+	"InvalidObjectState":    "the object is in an archive tier; restore it from that tier, or keep it outside the store's prefix",
+	"PreconditionFailed":    "a client outside the environment changed the object during the copy",
 }
 
 func code(err error) string { return minio.ToErrorResponse(err).Code }
@@ -134,7 +134,7 @@ func explain(err error, verb, what string) error {
 	case answer.StatusCode == http.StatusServiceUnavailable:
 		err = fmt.Errorf("%w: %.60s", ErrNotReady, answer.Code)
 	case answer.Code != "":
-		err = fmt.Errorf("the server answers %.60s: %s", answer.Code, cmp.Or(advice[answer.Code], "its log may say why"))
+		err = fmt.Errorf("the server returned %.60s: %s", answer.Code, cmp.Or(advice[answer.Code], "check the server's log"))
 	default:
 		err = explainConnection(err)
 	}
@@ -143,7 +143,7 @@ func explain(err error, verb, what string) error {
 
 func explainConnection(err error) error {
 	if _, untrusted := errors.AsType[*tls.CertificateVerificationError](err); untrusted {
-		return fmt.Errorf("%w: name a file of certificates in the store's option ca", wire.WithoutURL(err))
+		return fmt.Errorf("%w: set the store's option ca to a CA certificate file", wire.WithoutURL(err))
 	}
 	if _, away := errors.AsType[*net.OpError](err); away {
 		return fmt.Errorf("%w: %w", ErrNotReady, wire.WithoutURL(err))

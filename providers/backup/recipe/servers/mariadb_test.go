@@ -37,7 +37,7 @@ func TestMariaDB(t *testing.T) {
 	})
 	t.Run("a server that starts is waited for", to.waitsForItsServer)
 	t.Run("an outdated password changes nothing", func(t *testing.T) {
-		to.wantLoginRefused(t, b, "MARIADB_ROOT_PASSWORD", "password is not the database's")
+		to.wantLoginRefused(t, b, "MARIADB_ROOT_PASSWORD", "password does not match the database's")
 		fresh.SQL(t, "later", "SELECT 1")
 	})
 	t.Run("a retry gives the same bytes", func(t *testing.T) {

@@ -232,7 +232,7 @@ func (s minioServer) identityIsRenewed(t *testing.T, kind string, o mover.Order)
 		t.Setenv(variable, "")
 	}
 	d, proxy := s.behind(t, s3rules.Rules{}, func(c *bucket.Config) { c.PodIdentity, c.AccessKeyID = true, "" })
-	wantError(t, d.Bucket.Check(t.Context()), "there is no identity")
+	wantError(t, d.Bucket.Check(t.Context()), "no cloud identity was found")
 
 	var brief atomic.Bool
 	s.issue(t, kind, &brief)

@@ -36,7 +36,7 @@ func TestMySQL(t *testing.T) {
 	})
 	t.Run("a server that starts is waited for", c.waitsForItsServer)
 	t.Run("an outdated password changes nothing", func(t *testing.T) {
-		c.wantLoginRefused(t, b, "MYSQL_ROOT_PASSWORD", "password is not the database's")
+		c.wantLoginRefused(t, b, "MYSQL_ROOT_PASSWORD", "password does not match the database's")
 		server.SQL(t, "later", "SELECT 1")
 	})
 	t.Run("a server without databases", func(t *testing.T) {

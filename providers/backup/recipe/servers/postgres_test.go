@@ -53,12 +53,12 @@ func TestPostgres(t *testing.T) {
 	})
 	t.Run("a server that starts is waited for", to.waitsForItsServer)
 	t.Run("an outdated password changes nothing", func(t *testing.T) {
-		to.wantLoginRefused(t, b, "POSTGRES_PASSWORD", "password is not the database's")
+		to.wantLoginRefused(t, b, "POSTGRES_PASSWORD", "password does not match the database's")
 		fresh.SQL(t, "app", "TABLE later")
 	})
 	t.Run("half a restore fails the check", func(t *testing.T) {
 		to.breakOff(t, b)
-		if r := to.ask(t); r.Done || !strings.Contains(r.Message, "broken off") {
+		if r := to.ask(t); r.Done || !strings.Contains(r.Message, "was interrupted") {
 			t.Errorf("got %+v", r)
 		}
 	})
@@ -103,7 +103,7 @@ func TestPostgres(t *testing.T) {
 		older := t.TempDir()
 		script := "#!/bin/sh\ntest \"$1\" != --version || { echo 'pg_restore (PostgreSQL) 14.9'; exit; }\nexec " + databases.PostgresBin + "pg_restore \"$@\"\n"
 		check(t, os.WriteFile(older+"/pg_restore", []byte(script), 0o700))
-		for path, want := range map[string]string{databases.PostgresBin: "<nil>", older: "DoesNotFit: the dump does not fit: it is from PostgreSQL 15, and the component has 14"} {
+		for path, want := range map[string]string{databases.PostgresBin: "<nil>", older: "DoesNotFit: the dump is incompatible: it is from PostgreSQL 15, and the component has 14"} {
 			err := d.Restore(t.Context(), func(ctx context.Context, o mover.Order) mover.Report {
 				o.Action, o.Host = mover.Fit, "127.0.0.1:"+databases.Port(t)
 				return bundles.InProcess("PATH="+path)(ctx, o)

@@ -32,7 +32,7 @@ func TestValkey(t *testing.T) {
 
 	t.Run("a server that starts is waited for", to.waitsForItsServer)
 	t.Run("an outdated password changes nothing", func(t *testing.T) {
-		to.wantLoginRefused(t, b, "VALKEY_PASSWORD", "password is not the database's")
+		to.wantLoginRefused(t, b, "VALKEY_PASSWORD", "password does not match the database's")
 		wantSame(t, "the later key", "1", fresh.SQL(t, "3", "GET later"))
 	})
 	t.Run("a retry gives the same keys", func(t *testing.T) {

@@ -129,7 +129,7 @@ func (c clone) markHome() error {
 		// Fail instead of overwriting the data: the owner may have accepted the earlier, unfinished restore and continued working.
 		c.origin.Status.Tried.Revision = "" // Disable retries: no change to the Environment can fix this.
 		return failure.New(steading.ReasonRestoreFailed,
-			"an earlier restore did not finish, and deleting the claim erases what is in the volumes now")
+			"an earlier restore did not finish; deleting the claim erases the data that is now in the volumes")
 	case !decide.Touched(c.Status.Stores) && (seen.RestoredFrom != "" || adopted):
 		c.Status.Finish(v1alpha1.Complete, steading.ReasonDataKept, "the environment was adopted with its data, so nothing was restored")
 	default:

@@ -38,7 +38,7 @@ func (c clone) checkChange(ctx context.Context) error {
 	if c.Status.Attempts > 0 {
 		if i := slices.IndexFunc(tried.Hooks, func(name string) bool { return !slices.Contains(now, name) }); i >= 0 {
 			return failure.New(steading.ReasonHookFailed,
-				`hook afterRestore of %s has left the claim before it could succeed: put it back, as ["true"] if it has nothing to do`, tried.Hooks[i])
+				`hook afterRestore of %s was removed from the claim before it succeeded: add the hook again, with the command ["true"] if there is nothing to run`, tried.Hooks[i])
 		}
 		if err := load.StillFits(ctx, c.Run, c.origin.Spec.ForProvider.From); err != nil {
 			return err

@@ -35,7 +35,7 @@ func SharedBucket(in Inventory, ofSource []string) *runtimev1.FoundStore {
 func WithoutExternalBuckets(in Inventory, wanted []v1alpha1.StoreProgress) (kept []v1alpha1.StoreProgress, omitted []runtimev1.Omission) {
 	for _, s := range wanted {
 		if found := in.Find(s.StoreReference); found != nil && found.Declaration.External() {
-			const why = "it is a bucket outside the environment, and stays as it is unless from.restoreExternalBuckets is set"
+			const why = "the bucket is outside the environment, and is left unchanged unless from.restoreExternalBuckets is set"
 			omitted = append(omitted, runtimev1.Omission{Name: s.Describe(), Reason: ExternalBucket, Message: why})
 		} else {
 			kept = append(kept, s)

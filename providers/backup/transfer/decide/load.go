@@ -16,7 +16,7 @@ func LoadOrder(in Inventory, wanted []v1alpha1.StoreProgress) (sorted []v1alpha1
 	for _, s := range wanted {
 		switch found := in.Find(s.StoreReference); {
 		case found == nil:
-			omitted = append(omitted, runtimev1.Omission{Name: s.Describe(), Reason: "NoSuchStore", Message: "the bundle has it, and the environment does not"})
+			omitted = append(omitted, runtimev1.Omission{Name: s.Describe(), Reason: "NoSuchStore", Message: "the store is in the bundle, but not in the environment"})
 		case found.Host == "":
 			files = append(files, s)
 		case WithoutVolume(*found):

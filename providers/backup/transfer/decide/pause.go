@@ -113,11 +113,11 @@ func (x LiveExport) hold(live []Mover) Pause {
 	case reached(mover.Restless):
 		return x.restless()
 	case reached(mover.Untracked):
-		return Pause{Action: Hold, Restarted: "its volume is not on ext4, XFS or btrfs, so changes cannot be told"}
+		return Pause{Action: Hold, Restarted: "the volume is not on ext4, XFS or btrfs, so file changes cannot be detected"}
 	case x.Hold != nil:
 		return Pause{Action: Hold, Freeze: x.Hold.Freeze}
 	case x.Home.Silent:
-		return Pause{Action: Hold, Restarted: "the cluster gives no logs, by which the copy says how far it is"}
+		return Pause{Action: Hold, Restarted: "the cluster does not provide pod logs, which are needed to track the progress of the copy"}
 	case x.Home.Stage != mover.Waiting:
 		return Pause{}
 	case x.homeAlone(): // The mover detects changed files, so an unfreezable process may keep running.

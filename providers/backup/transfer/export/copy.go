@@ -56,7 +56,7 @@ func nothingToCopy(omitted []runtimev1.Omission) error {
 			return failure.New(xpv2.ConditionReason(o.Reason), "there is no %s to copy: %s", o.Name, o.Message)
 		}
 	}
-	return failure.New(failure.NoData, "it has no volume yet")
+	return failure.New(failure.NoData, "the environment has no volume yet")
 }
 
 // notePause copies the Task's observations of the pause into the status.
@@ -78,9 +78,9 @@ func (c copier) whyNotLive() string {
 	case c.Inventory().Stopped:
 		return ""
 	case c.Mode == dump.Incremental:
-		return "it was not ready, or its volume takes only one pod"
+		return "the environment was not ready, or its volume can be mounted by only one pod"
 	default:
-		return "the first attempt has failed, as the export's events tell"
+		return "the first attempt failed (see the TenantExport's events)"
 	}
 }
 
@@ -111,7 +111,7 @@ func (c copier) copyLive(ctx context.Context) error {
 	}
 	// Wait for the thaw before sealing the bundle. Only the thaw confirms that the freeze was not interrupted.
 	if decide.NextStore(c.Export.Stores) == nil && live.Seen.Frozen() {
-		c.Status.Wait("thawing the environment")
+		c.Status.Wait("unfreezing the environment")
 		return nil
 	}
 	if err := c.orderBeside(ctx, live.Home); err != nil {

@@ -119,7 +119,7 @@ func (x export) begin(ctx context.Context) error {
 		return nil
 	}
 	if by, err := time.Parse(time.RFC3339, x.owner.Annotations[v1alpha1.AnnotationStartBy]); err == nil && x.Status.Now.After(by) {
-		return failure.New(steading.ReasonWindowMissed, "it could not start by %s: %s",
+		return failure.New(steading.ReasonWindowMissed, "the backup could not start by %s: %s",
 			by.Format(time.RFC3339), cmp.Or(x.Status.Message, "provider-backup did not run"))
 	}
 	if queued, err := x.Queued(ctx, x.Client); queued || err != nil {

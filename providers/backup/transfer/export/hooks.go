@@ -22,7 +22,7 @@ func (c copier) resume(ctx context.Context) error {
 		return nil
 	}
 	if seen.Frozen() {
-		c.Status.Wait("thawing the environment")
+		c.Status.Wait("unfreezing the environment")
 		return nil
 	}
 	for _, h := range seen.AllHooks() {
@@ -31,7 +31,7 @@ func (c copier) resume(ctx context.Context) error {
 		case h.Event == steading.BeforeBackup:
 			c.omitHook(h.HookReference, h.Message)
 		default:
-			c.Status.Note("%s failed, so it may still be in maintenance: %s", h.Describe(), h.Message)
+			c.Status.Note("%s failed, so the application may still be in maintenance mode: %s", h.Describe(), h.Message)
 		}
 	}
 	return c.Next(ctx)

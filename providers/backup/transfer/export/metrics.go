@@ -12,10 +12,10 @@ import (
 
 var (
 	exportsTotal = prometheus.NewCounterVec(prometheus.CounterOpts{
-		Name: "steading_backup_exports_total", Help: "Exports of one environment that have ended, by outcome (complete, failed, skipped).",
+		Name: "steading_backup_exports_total", Help: "Finished exports, counted per environment, by outcome (complete, failed, skipped).",
 	}, []string{"tenant", "outcome"})
 	pauseSeconds = prometheus.NewHistogramVec(prometheus.HistogramOpts{
-		Name: "steading_backup_pause_seconds", Help: "How long exports have paused running environments, without the restart of their workloads.",
+		Name: "steading_backup_pause_seconds", Help: "How long exports have paused running environments, excluding the restart of their workloads.",
 		Buckets: []float64{1, 5, 15, 60, 120, 300, 600},
 	}, []string{"tenant"})
 )

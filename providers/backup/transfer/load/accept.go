@@ -109,7 +109,7 @@ func notePassedOver(status *run.Status, passedOver []string) {
 	case 1:
 		status.Note("%s", passedOver[0])
 	default:
-		status.Note("%s (the newest of %d that are passed over)", passedOver[0], len(passedOver))
+		status.Note("%s (the newest of %d skipped backups)", passedOver[0], len(passedOver))
 	}
 }
 
@@ -118,11 +118,11 @@ func noteLimits(r *run.Run, m bundle.Manifest) {
 	for _, o := range m.NotIncluded {
 		switch o.Reason {
 		case string(steading.ReasonServerBroken):
-			r.Status.Note("the bundle has no %s, since its server was broken then; an earlier export may have one", o.Name)
+			r.Status.Note("the bundle has no %s, since the server was broken at the time of the backup; an earlier export may have the dump", o.Name)
 		case string(steading.ReasonVolumeLost), string(steading.ReasonVolumeDeleting):
-			r.Status.Note("the bundle has no data of %s, which was lost or being deleted then; an earlier export may have it", o.Name)
+			r.Status.Note("the bundle has no data of %s, which was lost or being deleted at the time of the backup; an earlier export may have the data", o.Name)
 		case string(steading.ReasonHookFailed):
-			r.Status.Note("%s failed when the bundle was made, so the data lacks what that hook does", o.Name)
+			r.Status.Note("%s failed when the bundle was created, so the data does not include the hook's changes", o.Name)
 		}
 	}
 	if m.Tenant == r.Tenant() && m.Environment == r.Claim.Name {
@@ -135,7 +135,7 @@ func noteLimits(r *run.Run, m bundle.Manifest) {
 		}
 	}
 	if len(moved) > 0 {
-		r.Status.Note("the files of %s were written in another namespace: a server that has its host name in its data, such as RabbitMQ, may not find it",
+		r.Status.Note("the files of %s were written in another namespace: a server that stores its hostname in its data, such as RabbitMQ, may not find the data",
 			strings.Join(moved, ", "))
 	}
 }

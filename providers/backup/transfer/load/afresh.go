@@ -31,7 +31,7 @@ func (l Loader) startAfresh(s *v1alpha1.StoreProgress, damage string) bool {
 func (l Loader) emptyVolumes(ctx context.Context, server runtimev1.FoundStore) error {
 	var jobs []run.Job
 	for _, volume := range decide.VolumesToEmpty(l.Inventory(), server, l.Saved) {
-		jobs = append(jobs, run.Job{Action: mover.Empty, Store: &volume, Doing: "emptying " + volume.Describe() + ", so that its server starts afresh"})
+		jobs = append(jobs, run.Job{Action: mover.Empty, Store: &volume, Doing: "emptying " + volume.Describe() + ", so that its server is reinitialized"})
 	}
 	for _, job := range l.Task.Remaining(jobs) {
 		l.pauseFor(*job.Store)

@@ -49,7 +49,7 @@ func (l Loader) runChecks(ctx context.Context, checks []decide.StoreCheck, rehea
 			}
 			switch report, err := l.Task.Take(ctx, checking(c)); {
 			case failure.OfServer(err) && c.Advisory:
-				if l.Status.Note("the files are back, and their server does not work with them: %v", err) {
+				if l.Status.Note("the files were restored, but the server does not work with them: %v", err) {
 					return false, nil // Write the note to the status before the next job is ordered.
 				}
 			case !report.Done:

@@ -46,13 +46,13 @@ func homeFits(a bundle.Artifact, then, now steading.EnvironmentSpec) error {
 	}
 	was, is := ptr.Deref(then.Runtime, steading.Runtime{}), ptr.Deref(now.Runtime, steading.Runtime{})
 	if (was.Image == "") != (is.Image == "") {
-		return failure.New(failure.ClaimDiffers, "the bundle has the home of %s, which %s would not find: set spec.runtime.image as it was",
+		return failure.New(failure.ClaimDiffers, "the home in the bundle was created with %s, and %s would not find its files: set spec.runtime.image as it was at the time of the backup",
 			cmp.Or(was.Image, "the default image"), cmp.Or(is.Image, "the default image"))
 	}
 	// Reject only a home that is smaller than it was at backup time. Some storage classes let a volume hold more than its nominal size, so
 	// the data may exceed the size of an unchanged home.
 	if size := homeSize(is); size < homeSize(was) && size < wholeSize(a) {
-		return failure.New(failure.ClaimDiffers, "the bundle's home has %s, and this one takes %s: raise spec.runtime.home.size",
+		return failure.New(failure.ClaimDiffers, "the home in the bundle needs %s, but this environment's home holds only %s: raise spec.runtime.home.size",
 			catalog.Size(wholeSize(a)), catalog.Size(size))
 	}
 	return nil
@@ -61,7 +61,7 @@ func homeFits(a bundle.Artifact, then, now steading.EnvironmentSpec) error {
 func chartFits(a bundle.Artifact, now steading.EnvironmentSpec) error {
 	for _, c := range now.Components {
 		if c.Name == a.Component && a.Chart != "" && path.Base(c.Chart) != a.Chart {
-			return failure.New(failure.ClaimDiffers, "the bundle has component %s from chart %s, and the claim from %s: use the same chart, or another name",
+			return failure.New(failure.ClaimDiffers, "the bundle has component %s from chart %s, but the claim uses chart %s: use the same chart, or rename the component",
 				c.Name, a.Chart, c.Chart)
 		}
 	}
@@ -71,7 +71,7 @@ func chartFits(a bundle.Artifact, now steading.EnvironmentSpec) error {
 // volumeFits rejects a volume that is too small for its files. A volume that has not shrunk always passes.
 func volumeFits(a bundle.Artifact, found runtimev1.FoundStore) error {
 	if a.Kind == stores.Volume && found.Capacity < a.Capacity && found.Capacity < wholeSize(a) {
-		return failure.New(failure.ClaimDiffers, "%s has %s in the bundle, and its volume claim %s takes %s: enlarge it",
+		return failure.New(failure.ClaimDiffers, "%s has %s in the bundle, but its PersistentVolumeClaim %s holds only %s: enlarge the volume",
 			found.Describe(), catalog.Size(wholeSize(a)), found.VolumeClaim, catalog.Size(found.Capacity))
 	}
 	return nil

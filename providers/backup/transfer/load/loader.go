@@ -83,7 +83,7 @@ func (l Loader) ownsBuckets(m bundle.Manifest) error {
 	if s == nil || same || l.rehearsal() || l.InPlace && !decide.Includes(l.Status.Stores, s.StoreReference) {
 		return nil
 	}
-	return failure.New(failure.SharedBucket, "%s is %s, which environment %s uses too, so this one would change its objects. "+
+	return failure.New(failure.SharedBucket, "%s is %s, which environment %s uses too, so this environment would change that environment's objects. "+
 		"Give the app and the store a bucket or prefix of their own, such as {environment}", s.Describe(), stores.Store(s.Declaration).Location(), m.Environment)
 }
 
@@ -174,7 +174,7 @@ func (l Loader) restore(ctx context.Context, s *v1alpha1.StoreProgress, found *r
 			l.Status.Note("%s: %s", s.Describe(), report.Message)
 		}
 		if report.OwnersLost {
-			l.Status.Note("%s refuses to change owners, as EFS and NFS with root squash do: its files have the owner that it gave them", s.Describe())
+			l.Status.Note("%s does not allow changing file owners (as on EFS, or NFS with root squash), so the restored files have the owner that the volume assigned", s.Describe())
 		}
 	case err != nil && report.Damaged && l.startAfresh(s, strings.TrimPrefix(err.Error(), doing+": ")):
 		return nil

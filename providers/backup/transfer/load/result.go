@@ -34,12 +34,12 @@ func (l Loader) finish(asOf string) {
 		if o.Reason == decide.ExternalBucket {
 			parts = append(parts, o.Name+" is not restored: "+o.Message)
 		} else {
-			parts = append(parts, "there is no place for "+o.Name)
+			parts = append(parts, o.Name+" is not restored: the environment has no such store")
 		}
 	}
 	for _, s := range status.Stores {
 		if in.Stopped && decide.WithoutVolume(*in.Find(s.StoreReference)) {
-			const why = "has no volume and its server stops now: if it comes back empty, create a TenantRestore while the environment runs"
+			const why = "has no volume, and its server is being stopped: if the data is missing after the next start, create a TenantRestore while the environment runs"
 			status.NotIncluded = append(status.NotIncluded, runtimev1.Omission{Name: s.Describe(), Reason: decide.NoVolume, Message: "it " + why})
 			parts = append(parts, s.Describe()+" "+why)
 		}

@@ -18,7 +18,7 @@ import (
 // runtime and the services count as one app, because the schema in a database's dump belongs to the service that uses it.
 func compareVersions(m bundle.Manifest, wanted []bundle.Artifact, claim *steading.Environment, skip bool) ([]v1alpha1.Difference, error) {
 	if len(m.Programs) == 0 {
-		return []v1alpha1.Difference{{Reason: steading.ReasonVersionsUnknown, Message: "an earlier release made the backup, so its versions were not compared"}}, nil
+		return []v1alpha1.Difference{{Reason: steading.ReasonVersionsUnknown, Message: "the backup was taken by an earlier release of Steading, so image and chart versions were not compared"}}, nil
 	}
 	var older, unknown []string
 	for _, now := range versioncheck.Of(claim) {
@@ -39,7 +39,7 @@ func compareVersions(m bundle.Manifest, wanted []bundle.Artifact, claim *steadin
 	}
 	if len(older) > 0 && !skip && !m.IsSafetyCopy() {
 		return nil, failure.New(steading.ReasonOlderVersion,
-			"the data is newer than its program: %s. Deploy that version or a later one first, or set from.skipVersionCheck (--skip-version-check)",
+			"the data is newer than the deployed software: %s. Deploy the backup's version or a later version first, or set from.skipVersionCheck (--skip-version-check)",
 			strings.Join(older, "; "))
 	}
 	var differences []v1alpha1.Difference
@@ -67,7 +67,7 @@ func writersOf(m bundle.Manifest) []bundle.Program {
 
 // noteAddress records a difference if the data was written under another URL.
 func noteAddress(p *v1alpha1.Progress, then, now string) {
-	d := v1alpha1.Difference{Reason: steading.ReasonOtherAddress, Message: "the data was written at " + then + ", and may still name that address"}
+	d := v1alpha1.Difference{Reason: steading.ReasonOtherAddress, Message: "the data was written at " + then + ", and may still refer to that URL"}
 	if then != "" && then != now && !slices.Contains(p.Differences, d) {
 		p.Differences = append(p.Differences, d)
 	}

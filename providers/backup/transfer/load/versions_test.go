@@ -20,9 +20,9 @@ func TestVersionsAreComparedForTheDataThatIsRestored(t *testing.T) {
 		component string
 		want      string
 	}{
-		"a database has the schema of its app": {then, "devops", "[] the data is newer than its program: web runs shop 1, and the backup was made with shop 2."},
+		"a database has the schema of its app": {then, "devops", "[] the data is newer than the deployed software: web runs shop 1, and the backup was made with shop 2."},
 		"another component does not count":     {then, "wiki", "[{VersionsUnknown wiki runs wiki nightly, and the backup was made with wiki 3.0.0, which cannot be compared}] <nil>"},
-		"an earlier release":                   {nil, "devops", "[{VersionsUnknown an earlier release made the backup, so its versions were not compared}] <nil>"},
+		"an earlier release":                   {nil, "devops", "[{VersionsUnknown the backup was taken by an earlier release of Steading, so image and chart versions were not compared}] <nil>"},
 	} {
 		differences, err := compareVersions(bundle.Manifest{Programs: tc.programs}, []bundle.Artifact{{Component: tc.component}}, claim, false)
 		if have := fmt.Sprintf("%v %v", differences, err); !strings.HasPrefix(have, tc.want) {

@@ -133,7 +133,7 @@ func (d *Restorer) noteSafetyCopy() {
 		d.Status.Note("the safety copy is incomplete, since %s", d.Safety.Defect.Message)
 	}
 	if !d.InPlace && d.SafetyExport != "" {
-		d.Status.Note("the objects of outside buckets were saved first; to get them back: kubectl steading restore %s/%s --from %s --restore-external-buckets",
+		d.Status.Note("the objects of external buckets were backed up first; to restore them: kubectl steading restore %s/%s --from %s --restore-external-buckets",
 			d.Tenant(), d.Claim.Name, d.SafetyExport)
 	}
 }

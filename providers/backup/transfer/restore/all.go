@@ -82,7 +82,7 @@ func chooseEnvironments(ctx context.Context, r *run.Run, owner *v1alpha1.TenantR
 	for _, c := range claims {
 		e := v1alpha1.EnvironmentRestore{Name: c.Name, UID: c.UID, Progress: v1alpha1.Progress{Phase: v1alpha1.Pending}}
 		if c.CreationTimestamp.After(owner.Spec.All.CreatedBy.Time) {
-			e.Progress = v1alpha1.Progress{Phase: v1alpha1.Skipped, Reason: createdLater, Message: "it was created after spec.all.createdBy"}
+			e.Progress = v1alpha1.Progress{Phase: v1alpha1.Skipped, Reason: createdLater, Message: "the environment was created after spec.all.createdBy"}
 		}
 		all = append(all, e)
 		saved = slices.DeleteFunc(saved, func(name string) bool { return name == c.Name })
@@ -90,7 +90,7 @@ func chooseEnvironments(ctx context.Context, r *run.Run, owner *v1alpha1.TenantR
 	for _, name := range saved {
 		all = append(all, v1alpha1.EnvironmentRestore{Name: name, Progress: v1alpha1.Progress{
 			Phase: v1alpha1.Skipped, Reason: failure.NoEnvironment,
-			Message: fmt.Sprintf("it has a backup and does not exist; to create it again: kubectl steading clone %s %[1]s", name),
+			Message: fmt.Sprintf("the environment has a backup but does not exist; to create it again: kubectl steading clone %s %[1]s", name),
 		}})
 	}
 	owner.Status.Environments = all

@@ -104,7 +104,7 @@ func observe(ctx context.Context, r *run.Run, owner *v1alpha1.TenantRestore) err
 	// error: without a config, the default limit applies.
 	config, _ := framework.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, r.Client, owner)
 	if limit := cmp.Or(config.MaxRestore, "6h"); status.Task == "" && status.Now.Sub(owner.CreationTimestamp.Time) > limit.Duration() {
-		return failure.New(steading.ReasonWindowMissed, "it could not start within %s: %s", limit, cmp.Or(status.Message, "provider-backup did not run"))
+		return failure.New(steading.ReasonWindowMissed, "the restore could not start within %s: %s", limit, cmp.Or(status.Message, "provider-backup did not run"))
 	}
 	if err := r.OpenCatalog(ctx); err != nil {
 		return err
@@ -133,7 +133,7 @@ func damage(status *v1alpha1.TenantRestoreStatus) string {
 		return strings.Join(parts, ", ") + "; there is no safety copy"
 	}
 	if status.Safety != nil && status.Safety.Defect != nil {
-		return strings.Join(parts, ", ") + "; the safety copy " + status.SafetyExport + " lacks the lost volume, so run the restore again"
+		return strings.Join(parts, ", ") + "; the safety copy " + status.SafetyExport + " does not contain the lost volume, so run the restore again"
 	}
-	return strings.Join(parts, ", ") + "; to go back, restore from export " + status.SafetyExport
+	return strings.Join(parts, ", ") + "; to roll back, restore from export " + status.SafetyExport
 }

@@ -46,7 +46,7 @@ func (r pathRestore) accept(ctx context.Context) error {
 		return err
 	}
 	if found.Mounted && !r.spec.Overwrite {
-		return failure.New(failure.NoPath, "%s is a whole volume, so nothing can be put beside it: name a file or folder in it, or overwrite it", r.spec.Path)
+		return failure.New(failure.NoPath, "%s is a whole volume, so a copy cannot be restored next to it: specify a file or directory in the volume, or overwrite the volume", r.spec.Path)
 	}
 	// Pass Fits an artifact without size and chart: a single path needs neither room for the whole volume nor the same chart.
 	m := found.Bundle.Manifest
@@ -56,7 +56,7 @@ func (r pathRestore) accept(ctx context.Context) error {
 	status := r.Status
 	status.Phase = v1alpha1.Running
 	status.Bundle = m.ID
-	status.Message = "backup " + m.Export + " has it"
+	status.Message = "backup " + m.Export + " contains the path"
 	status.Stores = []v1alpha1.StoreProgress{{StoreReference: catalog.StoreOf(found.Artifact), State: v1alpha1.StoreWaiting}}
 	return nil
 }
@@ -66,7 +66,7 @@ func (r pathRestore) accept(ctx context.Context) error {
 func (r pathRestore) locate(ctx context.Context) (*catalog.Location, error) {
 	c, id, from := r.Catalog, r.Status.Bundle, r.spec.From
 	from.Environment = cmp.Or(from.Environment, r.Claim.Name)
-	return run.InBackground(ctx, r.Run, "path", "looking for it in the backup", func(ctx context.Context) (*catalog.Location, error) {
+	return run.InBackground(ctx, r.Run, "path", "looking for the path in the backup", func(ctx context.Context) (*catalog.Location, error) {
 		if id == "" {
 			return c.Locate(ctx, from, r.spec.Selection, catalog.Itself)
 		}
@@ -109,13 +109,13 @@ func (r pathRestore) load(ctx context.Context) (err error) {
 
 func (r pathRestore) result(ctx context.Context, report mover.Report) string {
 	export, _, _ := names.BundleOf(r.Status.Bundle)
-	message := r.spec.Path + " is back"
+	message := r.spec.Path + " was restored"
 	if report.Suffix != "" {
-		message = fmt.Sprintf("%s exists and stays; the old version is %s%s", r.spec.Path, strings.TrimRight(r.spec.Path, "/"), report.Suffix)
+		message = fmt.Sprintf("%s exists and is unchanged; the old version was restored as %s%s", r.spec.Path, strings.TrimRight(r.spec.Path, "/"), report.Suffix)
 	}
-	message += ", from backup " + export + load.AsOf(ctx, r.Run)
+	message += " from backup " + export + load.AsOf(ctx, r.Run)
 	if report.OwnersLost {
-		message += "; the volume refuses to change owners, so its files have the owner that it gave them"
+		message += "; the volume does not allow changing file owners, so the restored files have the owner that the volume assigned"
 	}
 	return message
 }

@@ -31,7 +31,7 @@ func TestWhatARestoreSelects(t *testing.T) {
 		{cold, "db", "", "[volume-data]"},
 		{cold, "worker", "", "[volume-pages]"},
 		{dumped, "", "devops", "[home volume-pages db]"},
-		{dumped, "web", "", "no dump of service web, and no volume that it writes to"},
+		{dumped, "web", "", "no dump of service web, and no volume that the service writes to"},
 		{dumped, "typo", "", "its services are: db, worker, web"},
 		{dumped, "", "db", "which is a service: use --service"},
 	} {

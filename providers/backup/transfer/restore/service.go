@@ -58,8 +58,8 @@ func ofService(m bundle.Manifest, name string) ([]bundle.Artifact, error) {
 		}
 	}
 	if len(wanted) == 0 {
-		return nil, failure.New(failure.ClaimDiffers, "backup %s has no dump of service %s, and no volume that it writes to. "+
-			"What it keeps in its image's VOLUMEs or in the clone is part of the home: restore the component %s", m.Export, name, names.RuntimeContainer)
+		return nil, failure.New(failure.ClaimDiffers, "backup %s has no dump of service %s, and no volume that the service writes to. "+
+			"The service's data in its image's VOLUMEs or in the clone is part of the home: restore the component %s", m.Export, name, names.RuntimeContainer)
 	}
 	return wanted, nil
 }
@@ -80,7 +80,7 @@ func noteSharedVolumes(status *run.Status, spec steading.EnvironmentSpec, servic
 	for _, other := range spec.Containers() {
 		for _, mount := range other.Mounts {
 			if other.Name != service && slices.ContainsFunc(restored, func(a bundle.Artifact) bool { return holds(a, mount) }) {
-				status.Note("%s has the volume %s too, and sees the restored files", other.Name, mount.Volume)
+				status.Note("%s also mounts the volume %s, and sees the restored files", other.Name, mount.Volume)
 			}
 		}
 	}

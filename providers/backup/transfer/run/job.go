@@ -91,7 +91,7 @@ func (t *Task) Take(ctx context.Context, j Job) (mover.Report, error) {
 	case report.Reason != "":
 		return report, failure.New(xpv2.ConditionReason(report.Reason), "%s: %s", j.Doing, report.Message)
 	case err != nil || !report.Done:
-		return report, failure.New(runtimev1.ReasonInterrupted, "%s: the unit has left no result", j.Doing)
+		return report, failure.New(runtimev1.ReasonInterrupted, "%s: the mover did not report a result", j.Doing)
 	}
 	report.Done = seen.Exited
 	return report, nil
@@ -122,7 +122,7 @@ func (t *Task) Prepare(ctx context.Context, jobs []Job, excuse func(runtimev1.Fo
 // read access.
 func (r *Run) TryBucket(ctx context.Context, writes bool) Job {
 	return Job{
-		Action: mover.Reach, Doing: "trying the bucket from context " + r.Task.Want().Context,
+		Action: mover.Reach, Doing: "checking access to the bucket from context " + r.Task.Want().Context,
 		Sign: func(o *mover.Order, _ map[string][]byte) (err error) {
 			if writes {
 				o.Upload, err = r.Catalog.Bucket.BeginTrial(ctx, r.Tenant(), r.Task.URLTTL())

@@ -38,7 +38,7 @@ func (t *Task) Order(ctx context.Context, j Job) error {
 	} else {
 		want.Step = &step
 	}
-	return errors.Wrap(t.createOrder(ctx, step, data), "cannot write the mover's order")
+	return errors.Wrap(t.createOrder(ctx, step, data), "cannot write the mover's instructions")
 }
 
 // orderData returns the entries of an order's Secret.
@@ -96,7 +96,7 @@ func (t *Task) RefreshURLs(ctx context.Context, step *runtimev1.Step) {
 		return
 	}
 	if err := t.reviseOrder(ctx, step); err != nil {
-		t.platform.Options.Log.Debug("Cannot renew an order", "task", t.Object.Name, "error", err)
+		t.platform.Options.Log.Debug("Cannot renew the mover's signed URLs", "task", t.Object.Name, "error", err)
 	}
 }
 

@@ -141,5 +141,5 @@ func (p *Platform) abortUploads(ctx context.Context, task *runtimev1.Task, id st
 func (p *Platform) readOrder(ctx context.Context, task *runtimev1.Task, id string, revision int32) (*corev1.Secret, error) {
 	secret := &corev1.Secret{}
 	err := p.Uncached.Get(ctx, client.ObjectKey{Namespace: task.Namespace, Name: names.RevisedOrder(task.Name, id, revision)}, secret)
-	return secret, errors.Wrap(err, "cannot read the mover's order")
+	return secret, errors.Wrap(err, "cannot read the mover's instructions")
 }

@@ -117,7 +117,7 @@ func (r *Run) ReadEnvironment(ctx context.Context, uid types.UID) error {
 	case err != nil:
 		return err
 	case cmp.Or(uid, r.Claim.UID) != r.Claim.UID:
-		return failure.New(failure.NoEnvironment, "this was meant for the Environment with UID %.40s, and %s has UID %s", uid, key.Name, r.Claim.UID)
+		return failure.New(failure.NoEnvironment, "the request is for the Environment with UID %.40s, but %s has UID %s", uid, key.Name, r.Claim.UID)
 	}
 	return client.IgnoreNotFound(r.Client.Get(ctx, r.Key(), r.Runtime))
 }
@@ -141,13 +141,13 @@ func (r *Run) CheckAccess(who *steading.Requester) error {
 func (r *Run) CheckHasData() error {
 	switch {
 	case r.Claim.Spec.Builder != nil:
-		return failure.New(failure.NoData, "it is a builder, which has only a cache")
+		return failure.New(failure.NoData, "the environment is a builder, which has only a cache")
 	case r.Runtime.Name == "" && r.Claim.Status.Power != "":
-		return failure.New(failure.NotOnKubernetes, "it runs on a machine without Kubernetes, which backups do not reach")
+		return failure.New(failure.NotOnKubernetes, "the environment runs on a machine without Kubernetes, where backups are not supported")
 	case r.Runtime.Name == "":
-		return failure.New(failure.NoData, "nothing of it is deployed")
+		return failure.New(failure.NoData, "the environment is not deployed")
 	case r.Claim.AwaitsRestore():
-		return failure.New(failure.NoData, "its spec.from is not restored yet")
+		return failure.New(failure.NoData, "the environment has not been restored from spec.from yet")
 	default:
 		return nil
 	}

@@ -61,7 +61,7 @@ func HandToReleases(ctx context.Context, r *run.Run, b *bundle.Bundle, origin *v
 	}
 	owner := metav1.OwnerReference{APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.OriginKind, Name: origin.Name, UID: origin.UID}
 	err = saved.Write(ctx, r.Client, names.OriginSecrets(string(origin.Spec.ForProvider.Identity.UID)), owner)
-	return errors.Wrap(err, "cannot hand over the components' Secrets")
+	return errors.Wrap(err, "cannot pass the components' Secrets to the Task")
 }
 
 // HandToTask copies a bundle's chart Secrets into the Secret named by names.SavedSecrets, from which the Task reads them. It copies only
@@ -76,5 +76,5 @@ func HandToTask(ctx context.Context, r *run.Run, b *bundle.Bundle) error {
 	}
 	task := r.Task.Object
 	err = saved.Write(ctx, r.Client, names.SavedSecrets(task.Name, string(task.UID)), r.Task.Owner())
-	return errors.Wrap(err, "cannot hand over the components' Secrets")
+	return errors.Wrap(err, "cannot pass the components' Secrets to the Task")
 }

@@ -116,7 +116,7 @@ func CreateNamed(ctx context.Context, r *run.Run, b *bundle.Bundle, from steadin
 	}
 	list := &unstructured.UnstructuredList{}
 	if list.UnmarshalJSON(plain) != nil { // Do not wrap the error: it would quote the Secrets.
-		return failure.New(xpv2.ConditionReason(bundle.BundleInvalid), "%s is no list of Secrets", bundle.Path(catalog.SecretsKind, "", catalog.ClaimSecrets))
+		return failure.New(xpv2.ConditionReason(bundle.BundleInvalid), "%s is not a list of Secrets", bundle.Path(catalog.SecretsKind, "", catalog.ClaimSecrets))
 	}
 	return forNamed(ctx, r, func(obj *saved) error {
 		i := slices.IndexFunc(list.Items, func(item saved) bool { return sameAs(obj)(&item) })
@@ -148,10 +148,10 @@ func withhold(ctx context.Context, r *run.Run, obj *saved) error {
 	if !kerrors.IsNotFound(err) {
 		return err
 	}
-	const remedy = "Create it, or take it out of the claim, or pass --restore-personal-secrets (from.restorePersonalSecrets)"
+	const remedy = "Create it, remove it from the claim, or pass --restore-personal-secrets (from.restorePersonalSecrets)"
 	if r.Kind == v1alpha1.OriginKind {
-		return failure.New(failure.AnotherPerson, "it is personal and was deleted, perhaps because its person has left. %s", remedy)
+		return failure.New(failure.AnotherPerson, "the object is personal and was deleted, possibly because its user has left. %s", remedy)
 	}
-	r.Status.Note("%s %s is another person's, and stays deleted. %s", obj.GetKind(), obj.GetName(), remedy)
+	r.Status.Note("%s %s belongs to another user, and was not recreated. %s", obj.GetKind(), obj.GetName(), remedy)
 	return nil
 }

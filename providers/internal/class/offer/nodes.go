@@ -26,7 +26,7 @@ const pageSize, maxPages = 50, 100
 func findNode(ctx context.Context, cluster client.Reader, s v1alpha1.ClassSettings, runtime *nodev1.RuntimeClass) error {
 	scheduling := cmp.Or(runtime.Scheduling, &nodev1.Scheduling{})
 	if labels.Conflicts(class.NodeSelector(s), scheduling.NodeSelector) {
-		return fmt.Errorf("its RuntimeClass %s selects other nodes: %s", runtime.Name, labels.Set(scheduling.NodeSelector))
+		return fmt.Errorf("the class's RuntimeClass %s selects other nodes: %s", runtime.Name, labels.Set(scheduling.NodeSelector))
 	}
 	selector := labels.Merge(class.NodeSelector(s), scheduling.NodeSelector)
 	tolerations := slices.Concat(class.Tolerations(s), scheduling.Tolerations)
@@ -34,7 +34,7 @@ func findNode(ctx context.Context, cluster client.Reader, s v1alpha1.ClassSettin
 	for range maxPages {
 		nodes := &corev1.NodeList{}
 		if err := cluster.List(ctx, nodes, client.MatchingLabels(selector), client.Limit(pageSize), client.Continue(next)); err != nil {
-			return errors.Wrap(err, "cannot list its nodes")
+			return errors.Wrap(err, "cannot list the cluster's nodes")
 		}
 		for i := range nodes.Items {
 			node := &nodes.Items[i]
@@ -53,10 +53,10 @@ func findNode(ctx context.Context, cluster client.Reader, s v1alpha1.ClassSettin
 		nodes += " with the labels " + selector.String()
 	}
 	if first == "" {
-		return fmt.Errorf("it has no %s", nodes)
+		return fmt.Errorf("the cluster has no %s", nodes)
 	}
 	// The message names no node, because tenants read it, and the nodes may be the operator's.
-	return fmt.Errorf("no %s suits: the first %s", nodes, first)
+	return fmt.Errorf("no %s is suitable: the first node %s", nodes, first)
 }
 
 // tainted describes a taint that keeps the class's pods off a node, or returns "". It ignores the node.kubernetes.io/ taints, which
@@ -82,7 +82,7 @@ func tolerates(t corev1.Toleration, taint corev1.Taint) bool {
 func missingResource(node *corev1.Node, s v1alpha1.ClassSettings) string {
 	for _, name := range slices.Sorted(maps.Keys(s.ExtendedResources)) {
 		if has := node.Status.Allocatable[corev1.ResourceName(name)]; has.Value() < s.ExtendedResources[name] {
-			return fmt.Sprintf("has %d of %d %s", has.Value(), s.ExtendedResources[name], name)
+			return fmt.Sprintf("has %d of the required %d %s", has.Value(), s.ExtendedResources[name], name)
 		}
 	}
 	return ""
@@ -99,7 +99,7 @@ func missingRuntimeFeature(node *corev1.Node, handler string, userNamespace bool
 	case i < 0:
 		return "has no runtime handler " + handler
 	case userNamespace && (handlers[i].Features == nil || !ptr.Deref(handlers[i].Features.UserNamespaces, false)):
-		return "has no user namespaces"
+		return "does not support user namespaces"
 	}
 	return ""
 }

@@ -39,7 +39,7 @@ func get(ctx context.Context, cluster client.Reader, kind, name string, into cli
 	}
 	err := cluster.Get(ctx, client.ObjectKey{Name: name}, into)
 	if kerrors.IsNotFound(err) {
-		return fmt.Errorf("it has no %s %s", kind, name)
+		return fmt.Errorf("the cluster has no %s %s", kind, name)
 	}
 	return errors.Wrapf(err, "cannot read %s %s", kind, name)
 }

@@ -40,13 +40,13 @@ scheduling: {nodeSelector: {pool: gpu}, tolerations: [{key: pool, operator: Exis
 		tolerant + "userNamespace: true, extendedResources: {nvidia.com/gpu: 2}": "<nil>",
 		"runtimeClassName: gvisor":                            "<nil>",
 		"scalesFromZero: true, nodeSelector: {pool: big}":     "<nil>",
-		"scalesFromZero: true, runtimeClassName: wasm":        "it has no RuntimeClass wasm",
-		"storageClassName: ssd":                               "it has no StorageClass ssd",
-		"nodeSelector: {pool: big}":                           "it has no node with the labels pool=big",
+		"scalesFromZero: true, runtimeClassName: wasm":        "the cluster has no RuntimeClass wasm",
+		"storageClassName: ssd":                               "the cluster has no StorageClass ssd",
+		"nodeSelector: {pool: big}":                           "the cluster has no node with the labels pool=big",
 		"nodeSelector: {pool: gpu}":                           "has the taint pool=gpu:NoSchedule",
-		tolerant + "extendedResources: {nvidia.com/gpu: 4}":   "has 2 of 4 nvidia.com/gpu",
+		tolerant + "extendedResources: {nvidia.com/gpu: 4}":   "has 2 of the required 4 nvidia.com/gpu",
 		tolerant + "runtimeClassName: kata":                   "has no runtime handler kata",
-		"runtimeClassName: gvisor, userNamespace: true":       "has no user namespaces",
+		"runtimeClassName: gvisor, userNamespace: true":       "does not support user namespaces",
 		"runtimeClassName: gvisor, nodeSelector: {pool: big}": "selects other nodes: pool=gpu",
 	} {
 		if _, err := Find(t.Context(), cluster, *parse[v1alpha1.Class](t, "{"+class+"}")); !strings.Contains(fmt.Sprint(err), want) {
