@@ -128,7 +128,7 @@ func (p *platform) SignIn(ctx context.Context, who v1alpha1.SignInSpec) (signin.
 	ctx, cancel := context.WithTimeout(ctx, signInTimeout)
 	defer cancel()
 	if err := p.limits.wait(ctx, who.User); err != nil {
-		return signin.Grant{}, fmt.Errorf("%s asks for too many tokens: %w", who.User, err)
+		return signin.Grant{}, fmt.Errorf("%s is requesting too many tokens: %w", who.User, err)
 	}
 	key, err := age.GenerateX25519Identity()
 	if err != nil {
@@ -138,11 +138,11 @@ func (p *platform) SignIn(ctx context.Context, who v1alpha1.SignInSpec) (signin.
 	answer, err := p.submitSignIn(ctx, who)
 	switch {
 	case err != nil:
-		return signin.Grant{}, fmt.Errorf("provider-runtime has not answered the SignIn of %s: %w", who.User, err)
+		return signin.Grant{}, fmt.Errorf("provider-runtime did not respond to the SignIn of %s: %w", who.User, err)
 	case answer.Refusal != "":
 		return signin.Grant{}, signin.RefusedError(answer.Refusal)
 	case answer.Failure != "" || answer.ExpiresAt == nil:
-		return signin.Grant{}, fmt.Errorf("provider-runtime has no token for %s: %s", who.User, answer.Failure)
+		return signin.Grant{}, fmt.Errorf("provider-runtime did not issue a token for %s: %s", who.User, answer.Failure)
 	}
 	plain, err := age.Decrypt(bytes.NewReader(answer.Token), key)
 	if err != nil {
@@ -181,7 +181,7 @@ func (p *platform) submitSignIn(ctx context.Context, who v1alpha1.SignInSpec) (v
 			return q.Status, nil
 		}
 	}
-	return q.Status, errors.Join(errors.New("the watch has ended"), ctx.Err())
+	return q.Status, errors.Join(errors.New("the watch was closed"), ctx.Err())
 }
 
 // Record updates an Account's status. The update includes the resourceVersion that was read, so that only one replica can redeem an

@@ -80,7 +80,7 @@ func awaitCookieKey(ctx context.Context, client dynamic.Interface, log *slog.Log
 			return key, nil
 		}
 		if err.Error() != last {
-			log.Info("Waiting for the key of cookies", "cause", err)
+			log.Info("Waiting for the cookie signing key", "cause", err)
 			last = err.Error()
 		}
 		select {
@@ -122,7 +122,7 @@ func (f routeHandler) OnAdd(obj any, _ bool) {
 	name, text := routeText(obj)
 	var r route.Route
 	if err := json.Unmarshal([]byte(text), &r); err != nil {
-		f.log.Error("Cannot read a route, so its hosts are closed", "route", name, "error", err)
+		f.log.Error("Cannot read a route, so requests to its hostnames are rejected", "route", name, "error", err)
 		r = route.Route{}
 	}
 	f.gate.Set(name, r)

@@ -137,7 +137,7 @@ func readKey(ctx context.Context, c dynamic.Interface, namespace, name string) (
 	encoded, _, _ := unstructured.NestedString(secret.Object, "data", names.KeyField)
 	key, err := base64.StdEncoding.DecodeString(encoded)
 	if err != nil || len(key) != keySize {
-		return nil, fmt.Errorf("the Secret %s/%s has no entry %s of %d bytes: delete it to get a new one", namespace, name, names.KeyField, keySize)
+		return nil, fmt.Errorf("the Secret %s/%s has no entry %s of %d bytes: delete the Secret so that it is generated again", namespace, name, names.KeyField, keySize)
 	}
 	return key, nil
 }

@@ -1,6 +1,6 @@
 const watch = document.body.dataset.watch;
 (async () => {
-  // A host that does not answer, as while its name is new, holds nobody up.
+  // The timeout keeps an unresponsive host, such as one with a new DNS name, from blocking the page.
   await Promise.allSettled([...document.querySelectorAll("data")].map(call => fetch(call.dataset.url, {
     method: "POST", body: call.value, mode: "no-cors", credentials: "include", referrerPolicy: "origin", signal: AbortSignal.timeout(5000),
   })));

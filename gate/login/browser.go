@@ -136,7 +136,7 @@ func (l *Login) setSessionCookie(w http.ResponseWriter, r *http.Request, s sessi
 	}
 	l.cookies.Set(w, sessionCookie, sealed, life)
 	l.signIns.ok.Inc()
-	l.log.Info("Signed a browser in", "user", s.User)
+	l.log.Info("User signed in from a browser", "user", s.User)
 	errorpage.Redirect(w, back)
 }
 
@@ -153,7 +153,7 @@ func (l *Login) home(w http.ResponseWriter, r *http.Request) {
 	}
 	errorpage.Page{
 		Status: http.StatusOK, Tone: errorpage.Done, Title: "You are signed in", User: s.User,
-		Advice: "To sign in a terminal too:", Command: "kubectl steading login " + l.o.URL,
+		Advice: "To also sign in from a terminal:", Command: "kubectl steading login " + l.o.URL,
 		Link: errorpage.Link{Label: "Sign in another device", URL: httpproto.LoginDevicePath},
 	}.Write(w, r)
 }

@@ -19,9 +19,9 @@ import (
 const (
 	errUnknown signin.RefusedError = "this invitation is incomplete or was revoked: copy the whole link, or ask the platform's operator for a new one"
 	errExpired signin.RefusedError = "this invitation has expired: ask the platform's operator for a new one"
-	errUsed    signin.RefusedError = "this invitation was used before: if that was not you, tell the platform's operator"
-	errForCI   signin.RefusedError = "this invitation is for CI, and signs no browser in"
-	errOldLink signin.RefusedError = "this link has expired or was used before: kubectl steading login --link prints another"
+	errUsed    signin.RefusedError = "this invitation was used before: if you did not use it, contact the platform's operator"
+	errForCI   signin.RefusedError = "this invitation is for CI, and cannot be used in a browser"
+	errOldLink signin.RefusedError = "this link has expired or was used before: run kubectl steading login --link to get a new link"
 )
 
 func forCI(a *v1alpha1.Account) bool { return a.Spec.Invitation != nil && a.Spec.Invitation.CI }
@@ -113,7 +113,7 @@ func (l *Login) showInvitation(w http.ResponseWriter, r *http.Request) {
 	p := errorpage.Page{Status: http.StatusOK, Tone: errorpage.Locked, Title: "Sign in as " + o.user, Text: "This link works once.", Submit: "Sign in this browser"}
 	if !r.URL.Query().Has(signin.ParamLink) {
 		p.Title = "You are invited as " + o.user
-		p.Text = "This link works once. Whichever you sign in first, browser or terminal, can then sign in the other."
+		p.Text = "This link works once. Use it in either a browser or a terminal. You can then use that session to sign in from the other."
 		p.Advice, p.Command = "In a terminal:", "kubectl steading login '"+signin.InvitationLink(l.o.URL, r.URL.Query().Get(signin.ParamCode))+"'"
 	}
 	p.Write(w, r)

@@ -89,10 +89,10 @@ func (l *Login) device(w http.ResponseWriter, r *http.Request) {
 	switch {
 	case err != nil:
 	case s.invited() && r.Method != http.MethodPost:
-		p.Text, p.Submit = "Create a link that signs in one other browser, for example on your phone.", "Create a link"
-		p.Advice, p.Command = "To sign in a terminal instead, run:", "kubectl steading login "+l.o.URL
+		p.Text, p.Submit = "Create a link to sign in from one other browser, for example on your phone.", "Create a link"
+		p.Advice, p.Command = "To sign in from a terminal instead, run:", "kubectl steading login "+l.o.URL
 	case s.invited():
-		p.Text = "This link signs in one browser as you, within 15 minutes. Do not give it to anybody else."
+		p.Text = "This link signs you in from another browser. It works once, within 15 minutes. Do not share it."
 		fallthrough
 	default:
 		p.Advice = "Open this link on the other device:"

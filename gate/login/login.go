@@ -174,7 +174,7 @@ func (l *Login) callback(w http.ResponseWriter, r *http.Request) {
 	case !a.wellFormed(), a.purpose == forEnvironment && !exposed, a.purpose != forEnvironment && l.o.APIServer == nil:
 		invalidReturnURL.Write(w, r)
 	case query.Get("error") != "":
-		l.fail(w, r, a.retry(), signin.RefusedError(fmt.Sprintf("the identity provider answered %.60s: %.300s", query.Get("error"), query.Get("error_description"))))
+		l.fail(w, r, a.retry(), signin.RefusedError(fmt.Sprintf("the identity provider returned %.60s: %.300s", query.Get("error"), query.Get("error_description"))))
 	case a.purpose == forTerminal:
 		codePage(a, providerCode+query.Get("code"), "").Write(w, r)
 	default:
@@ -273,7 +273,7 @@ func (l *Login) identify(ctx context.Context, a attempt, code string) (session, 
 		return session{}, err
 	}
 	if name := l.o.Claims.Groups; name != "" && v.claims[name] == nil {
-		l.log.Warn("Neither the ID token nor UserInfo has the claim with the groups, so this user is in none", "claim", name, "subject", v.claims["sub"])
+		l.log.Warn("Neither the ID token nor UserInfo has the groups claim, so this user has no groups", "claim", name, "subject", v.claims["sub"])
 	}
 	return l.providerSession(v)
 }

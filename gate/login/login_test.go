@@ -192,9 +192,9 @@ func TestACallbackWorksOnceAndInItsOwnBrowser(t *testing.T) {
 
 func TestFailuresAreExplained(t *testing.T) {
 	for want, change := range map[string]func(*Options){
-		"tell the platform's operator": func(o *Options) { o.Provider.ClientSecret = "wrong" },
-		"claim hd":                     func(o *Options) { o.Claims.Required = map[string]string{"hd": "example.com"} },
-		"sent no claim email":          func(o *Options) { o.Provider.Scopes = []string{"profile"} },
+		"contact the platform's operator": func(o *Options) { o.Provider.ClientSecret = "wrong" },
+		"claim hd":                        func(o *Options) { o.Claims.Required = map[string]string{"hd": "example.com"} },
+		"sent no claim email":             func(o *Options) { o.Provider.Scopes = []string{"profile"} },
 	} {
 		u := start(t, change)
 		if a := u.submit(u.begin("https://"+host, browser)); a.to != "" || !strings.Contains(a.body, want) {

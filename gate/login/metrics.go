@@ -8,7 +8,7 @@ type signIns struct{ ok, refused, failed prometheus.Counter }
 func newSignIns(r prometheus.Registerer) signIns {
 	all := prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: "steading_login_sign_ins_total",
-		Help: "Sign-ins at the login by outcome: ok, refused by the identity provider or for the user's claims, failed for a cause in the login's log.",
+		Help: "Sign-ins at the login service, by outcome: ok, refused (by the identity provider or because of the user's OIDC claims), failed (see the service's log).",
 	}, []string{"outcome"})
 	if r != nil {
 		r.MustRegister(all)

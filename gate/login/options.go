@@ -53,13 +53,13 @@ func (o Options) Check() error {
 	case (o.Provider.Issuer == "") != (o.Provider.ClientID == ""):
 		return errors.New("the OIDC provider needs an issuer and a client ID")
 	case o.Provider.Issuer == "" && o.APIServer == nil:
-		return errors.New("nobody could sign in: give an OIDC provider, or the API server's address for invitations")
+		return errors.New("no sign-in method is configured: set an OIDC provider, or the API server's URL for invitations")
 	case o.APIServer != nil && !strings.HasPrefix(o.APIServer.URL, "https://"):
-		return fmt.Errorf("the API server cannot have the URL %q: write https://HOST:PORT", o.APIServer.URL)
+		return fmt.Errorf("the API server URL %q is invalid: write https://HOST:PORT", o.APIServer.URL)
 	case o.issuesAccounts() && o.Claims.UsernamePrefix+o.Claims.GroupsPrefix != "":
-		return fmt.Errorf("names that the platform issues always begin with %s, so leave the prefixes out", names.AccountPrefix)
+		return fmt.Errorf("names that the platform issues always begin with %s: do not set the user name and group prefixes", names.AccountPrefix)
 	case o.Session < time.Minute || o.Session > 24*time.Hour:
-		return fmt.Errorf("a session of %s is not possible: choose between 1m and 24h", o.Session)
+		return fmt.Errorf("a session duration of %s is out of range: choose between 1m and 24h", o.Session)
 	}
 	return nil
 }
@@ -67,7 +67,7 @@ func (o Options) Check() error {
 func (o Options) address() (*url.URL, error) {
 	u, err := url.Parse(o.URL)
 	if err != nil || !secure(u) || u.Scheme+"://"+u.Host != o.URL {
-		return nil, fmt.Errorf("the login cannot have the URL %q: write https://HOST or https://HOST:PORT, without a path", o.URL)
+		return nil, fmt.Errorf("the login service URL %q is invalid: write https://HOST or https://HOST:PORT, without a path", o.URL)
 	}
 	return u, nil
 }

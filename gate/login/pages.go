@@ -7,42 +7,42 @@ import (
 )
 
 var nothingHere = errorpage.Page{
-	Status: http.StatusNotFound, Tone: errorpage.Locked, Title: "This is the platform's login",
-	Text: "Open the address of an environment, and it sends you here if you have to sign in.",
+	Status: http.StatusNotFound, Tone: errorpage.Locked, Title: "This is the platform's login service",
+	Text: "Open the URL of an environment. You are redirected here if you need to sign in.",
 }
 
 var invalidReturnURL = errorpage.Page{
-	Status: http.StatusBadRequest, Tone: errorpage.Broken, Title: "This login leads nowhere",
-	Text: "The address to return to does not belong to an environment of this platform.",
+	Status: http.StatusBadRequest, Tone: errorpage.Broken, Title: "Invalid return URL",
+	Text: "The URL to return to after sign-in does not belong to an environment of this platform.",
 }
 
 var noAttempt = errorpage.Page{
-	Status: http.StatusBadRequest, Tone: errorpage.Locked, Title: "This login has expired",
-	Text: "It took too long, was finished before, or began in another browser. Open the environment's address again.",
+	Status: http.StatusBadRequest, Tone: errorpage.Locked, Title: "This sign-in attempt has expired",
+	Text: "The sign-in took too long, was already completed, or began in another browser. Open the environment's URL again.",
 }
 
 var brokenLink = errorpage.Page{
 	Status: http.StatusBadRequest, Tone: errorpage.Broken, Title: "This link is incomplete",
-	Text: "Copy the whole address that kubectl steading login has printed.",
+	Text: "Copy the whole URL that kubectl steading login has printed.",
 }
 
 var notInvited = errorpage.Page{
 	Status: http.StatusForbidden, Tone: errorpage.Locked, Title: "This browser is not signed in",
-	Text: "Open the link of your invitation in this browser, which then returns here. The platform's operator can invite you. " +
-		"With a kubeconfig of the cluster's own, kubectl steading open signs you in at an environment.",
-	Advice: "If your terminal is signed in, this prints a link for the browser:", Command: "kubectl steading login --link",
+	Text: "Open your invitation link in this browser. You are then redirected back here. The platform's operator can invite you. " +
+		"If you already have a kubeconfig for the cluster, run kubectl steading open to sign in to an environment.",
+	Advice: "If your terminal is signed in, this command prints a link for the browser:", Command: "kubectl steading login --link",
 }
 
 // fail shows a page that explains why a sign-in has failed. Unless retry is empty, the page has a button that links to that URL. Causes
 // that concern the operator are only logged.
 func (l *Login) fail(w http.ResponseWriter, r *http.Request, retry string, err error) {
-	l.log.Error("Cannot sign somebody in", "error", err)
+	l.log.Error("Cannot sign in a user", "error", err)
 	p := errorpage.Page{
-		Status: failureStatus(err), Tone: errorpage.Broken, Title: "The login does not work now",
-		Text: "If this goes on, tell the platform's operator. The login's log has the cause.", Link: errorpage.Link{Label: "Try again", URL: retry},
+		Status: failureStatus(err), Tone: errorpage.Broken, Title: "The login service is unavailable",
+		Text: "If the problem persists, contact the platform's operator. The cause is in the login service's log.", Link: errorpage.Link{Label: "Try again", URL: retry},
 	}
 	if refused(err) {
-		p.Status, p.Tone, p.Title, p.Text = http.StatusForbidden, errorpage.Locked, "You are not signed in", "The login failed: "+err.Error()+"."
+		p.Status, p.Tone, p.Title, p.Text = http.StatusForbidden, errorpage.Locked, "You are not signed in", "Sign-in failed: "+err.Error()+"."
 		l.signIns.refused.Inc()
 	} else {
 		l.signIns.failed.Inc()

@@ -98,14 +98,14 @@ func (c *client) exchange(ctx context.Context, code string, a attempt) (authResu
 	ctx = oidc.ClientContext(ctx, c.http)
 	token, err := c.config.Exchange(ctx, code, oauth2.VerifierOption(a.verifier))
 	if err != nil {
-		return authResult{}, fmt.Errorf("cannot exchange the code: %w", err)
+		return authResult{}, fmt.Errorf("cannot exchange the authorization code: %w", err)
 	}
 	v, id, err := c.verify(ctx, token)
 	if err != nil {
 		return authResult{}, err
 	}
 	if id.Nonce != a.nonce() {
-		return authResult{}, errors.New("the ID token belongs to another login")
+		return authResult{}, errors.New("the ID token belongs to another sign-in attempt")
 	}
 	if slices.ContainsFunc(c.fromUserInfo, v.missing) || a.purpose == forTerminal {
 		v.add(c.userInfo(ctx, token, id.Subject), c.fromUserInfo)
@@ -204,7 +204,7 @@ func (c *client) revoke(ctx context.Context, token string) error {
 	}
 	defer func() { _ = response.Body.Close() }()
 	if response.StatusCode != http.StatusOK {
-		return fmt.Errorf("cannot revoke a refresh token: the provider answers %s", response.Status)
+		return fmt.Errorf("cannot revoke a refresh token: the identity provider returned %s", response.Status)
 	}
 	return nil
 }

@@ -38,12 +38,12 @@ type Accounts interface {
 // Reasons why a session gets no token.
 const (
 	// ErrNoTenant means that no Tenant lists the user, either by name or through a group.
-	ErrNoTenant signin.RefusedError = "no Tenant names you"
+	ErrNoTenant signin.RefusedError = "you do not belong to any Tenant"
 	// ErrRevoked means that the user's Account was deleted or replaced.
 	ErrRevoked signin.RefusedError = "your invitation was revoked: ask the platform's operator for a new one"
 
 	errSessionEnded signin.RefusedError = "your session has ended"
-	errTaken        signin.RefusedError = "your name belongs to an invitation, or to another account at the identity provider: ask the platform's operator to free it"
+	errTaken        signin.RefusedError = "your user name belongs to an invitation, or to another account at the identity provider: ask the platform's operator to release the name"
 )
 
 // A session identifies a signed-in user. The client stores it in encrypted form.
@@ -89,7 +89,7 @@ func (l *Login) providerSession(v authResult) (session, error) {
 	who, err := l.o.Claims.visitor(l.o.Provider.Issuer, v.claims)
 	subject, _ := v.claims["sub"].(string)
 	if err == nil && subject == "" {
-		err = errors.New("the identity provider sent no claim sub")
+		err = errors.New("the identity provider did not send the sub claim")
 	}
 	until := time.Now().Add(l.o.Session)
 	s := session{Visitor: who, ID: rand.Text(), Subject: subject, Refresh: v.refresh, UserInfo: v.userInfo}
@@ -125,7 +125,7 @@ func (l *Login) grant(ctx context.Context, s *session) (signin.Grant, error) {
 	}
 	a := l.platform.Account(s.User)
 	if a == nil {
-		return g, fmt.Errorf("the Account %s is gone", names.Account(s.User))
+		return g, fmt.Errorf("the Account %s no longer exists", names.Account(s.User))
 	}
 	s.Account = bindingOf(a)
 	return g, nil

@@ -194,10 +194,10 @@ func TestATerminalIsRenewedWhileTheProviderAgrees(t *testing.T) {
 	}
 	// The OIDC provider accepts each refresh token only once, so even a failed renewal must return the next refresh token.
 	w.team.outage = errors.New("the cause")
-	renew("does not work now")
+	renew("login service is unavailable")
 	w.team.outage = nil
 	w.users["jane"] = nil
-	renew("no Tenant names you")
+	renew("you do not belong to any Tenant")
 	w.users["jane"] = []string{"team"}
 	renew("")
 	delete(w.users, "jane")
@@ -253,7 +253,7 @@ func TestAStrangerGetsATicketAndNoAccount(t *testing.T) {
 	w := newWorld(t, asIs)
 	w.users["jane"] = []string{"private"}
 	w.ask(signin.BeginPath, w.code(), "add the user "+jane)
-	w.want(w.submit(w.get(w.login+httpproto.LoginSignInPath)), "no Tenant names you")
+	w.want(w.submit(w.get(w.login+httpproto.LoginSignInPath)), "you do not belong to any Tenant")
 	_, signed, _ := strings.Cut(w.submit(w.begin("https://"+host, browser)).to, "?ticket=")
 	if signed == "" || len(w.team.accounts) > 0 {
 		t.Errorf("the ticket is %q, and the accounts are %v", signed, w.team.accounts)
@@ -265,12 +265,12 @@ func TestAnInvitationWorksOnce(t *testing.T) {
 	w := newWorld(t, withoutProvider)
 	w.ask(signin.BeginPath, signin.Request{Invitation: "guess"}, "incomplete or was revoked")
 	w.ask(signin.BeginPath, signin.Request{Invitation: w.team.invite(ada, -time.Second, false)}, "has expired")
-	w.ask(signin.BeginPath, signin.Request{Invitation: w.team.invite("login:oscar", time.Hour, false)}, "no Tenant names you")
+	w.ask(signin.BeginPath, signin.Request{Invitation: w.team.invite("login:oscar", time.Hour, false)}, "you do not belong to any Tenant")
 
 	q := signin.Request{Invitation: w.team.invite(ada, time.Hour, false)}
 	w.want(w.get(signin.InvitationLink(w.login, q.Invitation)), "You are invited as "+ada)
 	w.team.outage = errors.New("the cause")
-	w.ask(signin.BeginPath, q, "does not work now")
+	w.ask(signin.BeginPath, q, "login service is unavailable")
 	w.team.outage = nil
 	session := signin.Request{Session: w.ask(signin.BeginPath, q, "").Session}
 	w.ask(signin.BeginPath, q, "used before")

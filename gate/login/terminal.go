@@ -54,8 +54,8 @@ func (l *Login) terminal(w http.ResponseWriter, r *http.Request) {
 func codePage(a attempt, code, user string) errorpage.Page {
 	return errorpage.Page{
 		Status: http.StatusOK, Tone: errorpage.Locked, Title: "Sign in your terminal", User: user,
-		Text:   "Go on only if you have just run kubectl steading login. Give this code to nobody.",
-		Advice: "If the terminal is on this computer, choose Continue. Otherwise paste this into it:", Command: code,
+		Text:   "Continue only if you have just run kubectl steading login. Do not share this code.",
+		Advice: "If the terminal is on this computer, choose Continue. Otherwise paste this code into the terminal:", Command: code,
 		Link: errorpage.Link{Label: "Continue", URL: "http://127.0.0.1:" + a.back + "/" + a.client + "?" + url.Values{signin.ParamCode: {code}}.Encode()},
 	}
 }
@@ -76,7 +76,7 @@ func (l *Login) serve(do operation) http.HandlerFunc {
 			a signin.Answer
 		)
 		if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, maxRequest)).Decode(&q); err != nil {
-			writeJSON(w, http.StatusBadRequest, signin.Answer{Problem: "the request is no JSON of at most 256 KiB"})
+			writeJSON(w, http.StatusBadRequest, signin.Answer{Problem: "the request must be valid JSON of at most 256 KiB"})
 			return
 		}
 		switch err := do(r.Context(), q, &a); {
@@ -87,8 +87,8 @@ func (l *Login) serve(do operation) http.HandlerFunc {
 			writeJSON(w, http.StatusForbidden, signin.Answer{Session: a.Session, Problem: l.advise(err)})
 		default:
 			l.signIns.failed.Inc()
-			l.log.Error("Cannot answer a terminal", "path", r.URL.Path, "error", err)
-			const problem = "the login does not work now: if this goes on, tell the platform's operator, who finds the cause in its log"
+			l.log.Error("Cannot handle a request from the kubectl plugin", "path", r.URL.Path, "error", err)
+			const problem = "the login service is unavailable: if the problem persists, ask the platform's operator to check the service's log"
 			writeJSON(w, failureStatus(err), signin.Answer{Session: a.Session, Problem: problem})
 		}
 	}
@@ -122,7 +122,7 @@ func (l *Login) begin(ctx context.Context, q signin.Request, a *signin.Answer) e
 	a.Invited = s.invited()
 	a.Tenants, _ = l.platform.Tenants(s.User, s.Groups)
 	l.signIns.ok.Inc()
-	l.log.Info("Signed a terminal in", "user", s.User)
+	l.log.Info("User signed in from a terminal", "user", s.User)
 	return nil
 }
 
@@ -162,7 +162,7 @@ func (l *Login) redeemInvitedCode(ctx context.Context, a attempt, sealed string)
 func (l *Login) redeemProviderCode(ctx context.Context, a attempt, code string) (s session, g signin.Grant, _ error) {
 	s, err := l.identify(ctx, a, code)
 	if invalidGrant(err) {
-		l.log.Warn("The identity provider refuses a terminal's code", "error", err)
+		l.log.Warn("The identity provider rejected the authorization code from a terminal", "error", err)
 		err = errBadCode
 	}
 	if err == nil {

@@ -30,8 +30,8 @@ var fromIngress = []string{"Forwarded", "X-Forwarded-For", "X-Forwarded-Host", "
 var tunnelsHTTP = regexp.MustCompile(`(?i)h2|http|tls`)
 
 var noResponse = errorpage.Page{
-	Status: http.StatusBadGateway, Tone: errorpage.Broken, Title: "The app gave no answer",
-	Text: "It closed the connection, or does not speak HTTP on this port. It may have received your request.",
+	Status: http.StatusBadGateway, Tone: errorpage.Broken, Title: "The app did not respond",
+	Text: "The app closed the connection, or does not serve HTTP on this port. It may have received your request.",
 }
 
 // forward sends the request to one of the host's backends. It returns false if none accepts a connection; the request is then untouched.

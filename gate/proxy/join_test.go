@@ -47,8 +47,8 @@ func TestOneSignInOpensAllHostsOfItsEnvironmentAndNoOther(t *testing.T) {
 		t.Fatalf("the page calls %v", referrals)
 	}
 	w.join(api, other, referrals[api]).want(http.StatusForbidden, "Another site")
-	w.join(other, other, referrals[api]).want(http.StatusForbidden, "another address")
-	w.join(web, api, referrals[api]).want(http.StatusForbidden, "another address")
+	w.join(other, other, referrals[api]).want(http.StatusForbidden, "another URL")
+	w.join(web, api, referrals[api]).want(http.StatusForbidden, "another URL")
 	name, session, _ := strings.Cut(atWeb[1], "=")
 	w.join(web, api, session).want(http.StatusForbidden, "not a referral")
 	w.get(api, "/", []string{"Cookie", name + "=" + referrals[api]}).want(http.StatusUnauthorized, "")
@@ -83,7 +83,7 @@ func TestEachHostAndPathHasItsOwnAccess(t *testing.T) {
 		}
 	}
 	w.set(func(r *route.Route) { paths(r); r.State = route.Asleep })
-	w.get(web, "/hooks").want(http.StatusServiceUnavailable, "does not start it")
+	w.get(web, "/hooks").want(http.StatusServiceUnavailable, "does not start the environment")
 	w.get(web, httpproto.WaitPath+"?prefix=/hooks&seen="+ticket.Digest("Asleep")).want(http.StatusOK, "")
 	for _, closed := range []string{"/", "/tea", "/hooks/../", "/hooks/%2e%2e/", httpproto.WaitPath} {
 		w.get(web, closed).want(http.StatusUnauthorized, "")

@@ -35,17 +35,17 @@ func newMetrics(r prometheus.Registerer) metrics {
 	m := metrics{
 		requests: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "steading_gate_requests_total",
-			Help: "Requests by outcome: passed, refused for lack of access, unknown host, unavailable app, unanswered by the app. Redirects to sign in do not count.",
+			Help: "Requests by outcome: passed, refused (access denied), unknown (no such host), unavailable (app not ready), unanswered (no response). Excludes sign-in redirects.",
 		}, []string{"outcome"}),
 		held: prometheus.NewGauge(prometheus.GaugeOpts{Name: "steading_gate_held_requests", Help: "Requests that wait for an app to start."}),
 		overflows: prometheus.NewCounter(prometheus.CounterOpts{
-			Name: "steading_gate_overflows_total", Help: "Requests that were turned away because too many were waiting.",
+			Name: "steading_gate_overflows_total", Help: "Requests that were rejected because too many were waiting.",
 		}),
 		wakes: prometheus.NewCounter(prometheus.CounterOpts{
-			Name: "steading_gate_wakes_total", Help: "Times that the gate has asked for the start of an environment.",
+			Name: "steading_gate_wakes_total", Help: "Number of times that the auth proxy requested the start of an environment.",
 		}),
 		failedWrites: prometheus.NewCounter(prometheus.CounterOpts{
-			Name: "steading_gate_failed_writes_total", Help: "Failed attempts to ask for a start, to report use, or to confirm that an address is held.",
+			Name: "steading_gate_failed_writes_total", Help: "Failed attempts to request an environment's start, to report activity, or to confirm that a URL is blocked for a restore.",
 		}),
 	}
 	m.requests.WithLabelValues(string(outcomePassed))

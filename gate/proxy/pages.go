@@ -11,31 +11,31 @@ import (
 )
 
 var unknownHost = errorpage.Page{
-	Status: http.StatusNotFound, Tone: errorpage.Broken, Title: "Nothing is at this address",
-	Text: "Its environment was deleted, or no longer exposes this service.",
+	Status: http.StatusNotFound, Tone: errorpage.Broken, Title: "No environment serves this URL",
+	Text: "The environment was deleted, or no longer exposes this service.",
 }
 
 var crossOriginRejected = errorpage.Page{
 	Status: http.StatusForbidden, Tone: errorpage.Locked, Title: "Another site sent this request",
-	Text: "Your login counts only for links that you follow, and for requests from this environment's own pages.",
+	Text: "Your session is valid only for links that you follow, and for requests from this environment's own pages.",
 }
 
 var needsTLS = errorpage.Page{
-	Status: http.StatusServiceUnavailable, Tone: errorpage.Broken, Title: "The login needs https",
-	Text: "This request came without TLS. If https does not work at this address, ask the platform's operator for a certificate.",
+	Status: http.StatusServiceUnavailable, Tone: errorpage.Broken, Title: "Sign-in needs https",
+	Text: "This request came without TLS. If https does not work for this URL, ask the platform's operator for a certificate.",
 }
 
 func restoring() errorpage.Page {
 	return errorpage.Page{
 		Status: http.StatusServiceUnavailable, Tone: errorpage.Busy, Title: "A restore is in progress",
-		Text: "This address answers again when the restore has ended.", Watch: httpproto.WaitPath,
+		Text: "This URL will be available again when the restore has finished.", Watch: httpproto.WaitPath,
 	}
 }
 
 func tooManyWaiting() errorpage.Page {
 	return errorpage.Page{
 		Status: http.StatusServiceUnavailable, Tone: errorpage.Paused, Title: "Too many requests are waiting",
-		Text: "The environment is not ready yet. Your request was not passed on, so you can send it again.",
+		Text: "The environment is not ready yet. Your request was not forwarded, so you can send it again.",
 	}
 }
 
@@ -43,14 +43,14 @@ func tooManyWaiting() errorpage.Page {
 func (v *visit) timedOut() errorpage.Page {
 	p := v.waiting()
 	p.Tone, p.Title = errorpage.Paused, v.route.Environment+" is not ready yet"
-	p.Text = "Your request was not passed on, so you can send it again."
+	p.Text = "Your request was not forwarded, so you can send it again."
 	return p
 }
 
 func stopped(r *routeSnapshot) errorpage.Page {
 	return errorpage.Page{
 		Status: http.StatusServiceUnavailable, Tone: errorpage.Paused, Title: r.Environment + " is stopped", Detail: r.Message,
-		Text: "Opening this address does not start it.", Advice: "Its owners can start it with:", Command: r.command("start"),
+		Text: "Opening this URL does not start the environment.", Advice: "Its owners can start it with:", Command: r.command("start"),
 	}
 }
 
@@ -62,7 +62,7 @@ func (v *visit) waiting() errorpage.Page {
 	}
 	p := errorpage.Page{
 		Status: http.StatusServiceUnavailable, Tone: errorpage.Busy, Title: r.Environment + " is starting", Detail: r.Message,
-		Text: "Keep this tab open. Your page appears as soon as the app answers.", Watch: watch,
+		Text: "Keep this tab open. Your page appears as soon as the app responds.", Watch: watch,
 	}
 	switch r.State {
 	case route.Asleep:
@@ -70,13 +70,13 @@ func (v *visit) waiting() errorpage.Page {
 	case route.Starting:
 		p.Step = 2
 	case route.Running:
-		p.Step, p.Title = 3, r.Environment+" does not answer yet"
-		p.Text = "The environment runs, but nothing accepts connections on this service's port. Your page appears when that changes."
-		p.Advice, p.Command = "A server has to listen on 0.0.0.0, not only on 127.0.0.1. Its owners learn more with:", r.command("status")
+		p.Step, p.Title = 3, r.Environment+" is not responding yet"
+		p.Text = "The environment is running, but nothing accepts connections on this service's port. Your page appears as soon as the app responds."
+		p.Advice, p.Command = "A server has to listen on 0.0.0.0, not only on 127.0.0.1. The environment's owners can get details with:", r.command("status")
 	case route.Blocked:
 		p.Tone, p.Title = errorpage.Paused, r.Environment+" cannot start now"
-		p.Text = "Your page appears here as soon as it can."
-		p.Advice, p.Command = "Its owners learn more with:", r.command("why")
+		p.Text = "Your page appears here as soon as the environment has started."
+		p.Advice, p.Command = "The environment's owners can get details with:", r.command("why")
 	default:
 		p = stopped(r)
 		p.Watch = watch
@@ -88,23 +88,23 @@ func (v *visit) waiting() errorpage.Page {
 // it sent one.
 func needsToken(r *routeSnapshot, problem string) errorpage.Page {
 	return errorpage.Page{
-		Status: http.StatusUnauthorized, Tone: errorpage.Locked, Title: "This address needs a login", Text: problem,
-		Advice: "Open it in a browser, or send the header " + httpproto.HeaderToken + " with the output of:", Command: r.command("token"),
+		Status: http.StatusUnauthorized, Tone: errorpage.Locked, Title: "This URL requires sign-in", Text: problem,
+		Advice: "Open the URL in a browser, or send the header " + httpproto.HeaderToken + " with the output of:", Command: r.command("token"),
 	}
 }
 
 // needsPlugin returns the page for a browser on a platform without an OIDC provider.
 func needsPlugin(r *routeSnapshot) errorpage.Page {
 	return errorpage.Page{
-		Status: http.StatusUnauthorized, Tone: errorpage.Locked, Title: "This address needs a login",
+		Status: http.StatusUnauthorized, Tone: errorpage.Locked, Title: "This URL requires sign-in",
 		Advice: "This command prints a link that signs you in:", Command: r.command("open"),
 	}
 }
 
 func (v *visit) notInvited(path string) errorpage.Page {
 	return errorpage.Page{
-		Status: http.StatusForbidden, Tone: errorpage.Locked, Title: "This address is not open to you",
-		Text: fmt.Sprintf("Your account has no access to this environment of the tenant %s. Ask whoever sent you the link.", v.route.Tenant),
+		Status: http.StatusForbidden, Tone: errorpage.Locked, Title: "You do not have access to this URL",
+		Text: fmt.Sprintf("Your account has no access to this environment of the tenant %s. Contact the user who sent you the link.", v.route.Tenant),
 		Link: v.signInLink("Use another account", url.Values{httpproto.ParamReturn: {path}, httpproto.ParamAgain: {"true"}}),
 	}
 }
@@ -115,7 +115,7 @@ func (v *visit) badTicket(problem error) errorpage.Page {
 		Text: fmt.Sprintf("The link was refused: %s.", problem), Link: v.signInLink("Sign in", nil),
 	}
 	if v.route.Login == "" {
-		p.Advice, p.Command = "This command prints a new one:", v.route.command("open")
+		p.Advice, p.Command = "This command prints a new link:", v.route.command("open")
 	}
 	return p
 }
@@ -123,7 +123,7 @@ func (v *visit) badTicket(problem error) errorpage.Page {
 func (v *visit) signedOut() errorpage.Page {
 	return errorpage.Page{
 		Status: http.StatusOK, Tone: errorpage.Locked, Title: "You are signed out",
-		Text: "This holds for the addresses of this environment. You stay signed in at others, and at your identity provider.", Link: v.signInLink("Sign in", nil),
+		Text: "You signed out of this environment's URLs only. You are still signed in to other environments and to your identity provider.", Link: v.signInLink("Sign in", nil),
 	}
 }
 

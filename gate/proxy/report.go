@@ -114,7 +114,7 @@ func (g *Gate) write(ctx context.Context, e *environment, due map[string]string)
 	err := g.o.Cluster.Annotate(limited, e.name, due)
 	if err != nil && ctx.Err() == nil {
 		g.metrics.failedWrites.Inc()
-		g.o.Log.Error("Cannot write to a route, and will try again", "route", e.name, "error", err)
+		g.o.Log.Error("Cannot update a route; retrying", "route", e.name, "error", err)
 	}
 	if err == nil && due[route.AnnotationWake] != "" {
 		g.metrics.wakes.Inc()

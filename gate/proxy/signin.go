@@ -27,8 +27,8 @@ const (
 )
 
 var (
-	errSpent        = errors.New("it was used before")
-	errOtherBrowser = errors.New("the login began in another browser, or this browser keeps no cookies")
+	errSpent        = errors.New("the link was used before")
+	errOtherBrowser = errors.New("the sign-in began in another browser, or this browser does not store cookies")
 )
 
 // signIn authenticates the visitor of a host that requires sign-in. It returns false if it has already written the response.
@@ -183,7 +183,7 @@ func (v *visit) spend(ctx context.Context, p *ticket.Pass) error {
 		first, err := v.gate.o.Cluster.Spend(ctx, v.env.name, p.ID, p.Expires)
 		if err != nil {
 			v.gate.o.Log.Error("Cannot record the use of a link", "route", v.env.name, "error", err)
-			return errors.New("the gate cannot record its use now, so try again")
+			return errors.New("the auth proxy cannot mark the link as used right now, so try again")
 		}
 		if !first {
 			return errSpent

@@ -31,7 +31,7 @@ func TestStrangersReachAndWakeNothing(t *testing.T) {
 		t.Error("a stranger got a cookie")
 	}
 	w.get(web, "/", []string{httpproto.HeaderToken, w.sign(ticket.Token, joe)}).want(http.StatusForbidden, "has no access")
-	w.get("nobody.example.com", "/").want(http.StatusNotFound, "Nothing is at this address")
+	w.get("nobody.example.com", "/").want(http.StatusNotFound, "No environment serves this URL")
 	w.set(func(r *route.Route) { r.State, r.Login = route.Asleep, "" })
 	w.get(web, "/", browser).want(http.StatusUnauthorized, "kubectl steading open acme/dev")
 	w.wantUntouched()
@@ -114,9 +114,9 @@ func TestPassesOpenNothingElse(t *testing.T) {
 	}
 	for _, host := range []string{api, other} {
 		w.get(host, "/", cookie).want(http.StatusUnauthorized, "")
-		w.get(host, enter(w.sign(ticket.Ticket, nil))).want(http.StatusForbidden, "another address")
+		w.get(host, enter(w.sign(ticket.Ticket, nil))).want(http.StatusForbidden, "another URL")
 	}
-	w.get(other, "/", w.token()).want(http.StatusUnauthorized, "another address")
+	w.get(other, "/", w.token()).want(http.StatusUnauthorized, "another URL")
 	for _, token := range []string{session, selfMade, "x", w.sign(ticket.Ticket, nil), w.sign(ticket.Token, expired), w.sign(ticket.Token, nil) + "A"} {
 		w.get(web, "/", []string{httpproto.HeaderToken, token}).want(http.StatusUnauthorized, "The token was refused")
 	}

@@ -34,10 +34,10 @@ const (
 
 // Reasons for rejecting a credential.
 var (
-	ErrInvalid   = errors.New("it was not issued by this platform, or was changed")
-	ErrExpired   = errors.New("it has expired")
-	ErrElsewhere = errors.New("it was issued for another address")
-	ErrRevoked   = errors.New("its user has signed out, or their access was revoked")
+	ErrInvalid   = errors.New("the credential was not issued by this platform, or was modified")
+	ErrExpired   = errors.New("the credential has expired")
+	ErrElsewhere = errors.New("the credential was issued for another URL")
+	ErrRevoked   = errors.New("the user has signed out, or their access was revoked")
 )
 
 // A Visitor is a signed-in user.
@@ -139,7 +139,7 @@ func verify(text string, algorithm jose.SignatureAlgorithm, key any) (*Pass, err
 func (p *Pass) Check(kind Kind, environment, host string) error {
 	switch {
 	case p.Kind != kind:
-		return fmt.Errorf("it is a %s, not a %s", p.Kind, kind)
+		return fmt.Errorf("the credential is a %s, not a %s", p.Kind, kind)
 	case p.Environment != environment, kind != Token && p.Host != host:
 		return ErrElsewhere
 	case time.Now().Unix() >= p.Expires:

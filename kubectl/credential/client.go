@@ -19,7 +19,7 @@ import (
 const maxAnswer = 1 << 20
 
 // ErrNoLogin means that a URL responds, but is not a login service that supports command-line sign-in.
-var ErrNoLogin = errors.New("it is no login of Steading, or its operator has not set login.apiServer in the chart")
+var ErrNoLogin = errors.New("the server is not a Steading login service, or its operator has not set login.apiServer in the chart")
 
 // client is the HTTP client for the login service. It does not follow redirects, which could send the session to another host. Its timeout
 // is longer than the login service's own timeout.
@@ -76,13 +76,13 @@ func Post(ctx context.Context, login, path string, q signin.Request) (a signin.A
 	r.Header.Set("Content-Type", "application/json")
 	switch status, err := send(r, &a); {
 	case err != nil:
-		return a, fmt.Errorf("cannot reach the login %s: %w", login, err)
+		return a, fmt.Errorf("cannot reach the login service %s: %w", login, err)
 	case status == http.StatusForbidden && a.Problem != "":
 		return a, signin.RefusedError(a.Problem)
 	case a.Problem != "":
 		return a, errors.New(a.Problem)
 	case status != http.StatusOK, path == signin.TokenPath && a.Grant.Token == "":
-		return signin.Answer{}, fmt.Errorf("the login %s answers with status %d, and not as Steading does: try again, or tell the platform's operator", login, status)
+		return signin.Answer{}, fmt.Errorf("the login service %s returned an unexpected response with status %d: try again, or contact the platform's operator", login, status)
 	}
 	return a, nil
 }

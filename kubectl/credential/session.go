@@ -58,7 +58,7 @@ type File string
 func FileFor(kubeconfig, context string) (File, error) {
 	settings, err := os.UserConfigDir()
 	if err != nil {
-		return "", fmt.Errorf("there is no folder to keep your session in: %w", err)
+		return "", fmt.Errorf("cannot find a directory to store your session in: %w", err)
 	}
 	sum := sha256.Sum256([]byte(kubeconfig + "\n" + context))
 	name := hex.EncodeToString(sum[:8]) + ".json"
@@ -67,7 +67,7 @@ func FileFor(kubeconfig, context string) (File, error) {
 }
 
 // ErrSignedOut means that a session's file is gone or damaged.
-const ErrSignedOut signin.RefusedError = "you are signed out: give kubectl steading login the platform's address. " +
+const ErrSignedOut signin.RefusedError = "you are signed out: run kubectl steading login with the platform's URL. " +
 	"If you were invited, you need a browser that is still signed in, or a new invitation"
 
 // Read returns the session.

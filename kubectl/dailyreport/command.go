@@ -13,12 +13,12 @@ func Command(c *client.Client) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "report",
 		Short: "Show the opt-in daily telemetry report, and whether it was delivered (for operators)",
-		Long: `Show the report that the platform sends each day, or would send. It is off until an operator sets spec.report.url of the
+		Long: `Show the report that the platform sends each day, or would send. Reporting is off until an operator sets spec.report.url of the
 ClusterProviderConfig. This command sends nothing.`,
-		Example: `  # What would be sent, and what was?
+		Example: `  # Show the report and its delivery status
   kubectl steading report
 
-  # The last body, byte for byte
+  # Print the body of the last report, byte for byte
   kubectl steading report --body`,
 		Args:              cobra.NoArgs,
 		ValidArgsFunction: cobra.NoFileCompletions,
@@ -28,7 +28,7 @@ ClusterProviderConfig. This command sends nothing.`,
 		},
 	}
 	cmdline.OutputFlag(cmd, &o.Format)
-	cmd.Flags().BoolVar(&o.Body, "body", false, "Print only the last body, exactly as it was sent and signed")
+	cmd.Flags().BoolVar(&o.Body, "body", false, "Print only the body of the last report, exactly as it was sent and signed")
 	cmd.MarkFlagsMutuallyExclusive("output", "body")
 	return cmd
 }

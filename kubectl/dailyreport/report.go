@@ -55,7 +55,7 @@ func (o *Options) Run(ctx context.Context) error {
 	case !o.Body:
 		return showDailyReport(o.Out, state)
 	case state.Report == nil:
-		return errors.New("no report was sent yet: leave out --body to see what would be sent")
+		return errors.New("no report was sent yet: omit --body to see what would be sent")
 	}
 	_, err = io.WriteString(o.Out, state.Report.Body)
 	return err
@@ -105,13 +105,13 @@ func showDailyReport(out io.Writer, r *reportState) error {
 			facts.Add("Next attempt", a.NextAt.UTC().Format(time.RFC3339))
 		}
 	}
-	title, body := "This would be sent, with the public key that is made for the first report:", any(r.Preview)
+	title, body := "This report would be sent, together with a public key that is generated for the first report:", any(r.Preview)
 	if sent := r.Report; sent != nil {
 		facts.Add("Key", sent.KeyID)
 		facts.Add("Signature", sent.Signature)
-		title = "This would be sent next, with the public key:"
+		title = "This report would be sent next, together with the public key:"
 		if r.Enabled {
-			title, body = "This was sent last, here with indentation; --body prints the bytes:", json.RawMessage(sent.Body)
+			title, body = "This report was sent last (shown indented; --body prints the exact bytes):", json.RawMessage(sent.Body)
 		}
 	}
 	s := terminal.NewScreen(out)

@@ -12,13 +12,13 @@ import (
 func (c cluster) checkBucket(ctx context.Context) finding {
 	switch err := bundles.TryBucket(ctx, c.Caller.Config); {
 	case err == nil:
-		return good("the keys are valid, and the bucket answers this computer with the platform's credential")
+		return good("the keys are valid, and this computer can access the bucket with the platform's credential")
 	case errors.Is(err, bundles.ErrNotSetUp):
-		return absent("none is set up, so there are no backups: see docs/operate/backups.md")
+		return absent("no bucket is configured, so there are no backups: see docs/operate/backups.md")
 	case kerrors.IsForbidden(err):
-		return readFailed("the settings and Secrets of backups", err)
+		return readFailed("the backup settings and Secrets", err)
 	case errors.Is(err, bundles.ErrCannotCheckLocally):
-		return warning("%v. A Tenant's condition BackedUp says whether the platform can", err)
+		return warning("%v. A Tenant's BackedUp condition shows whether the platform can access the bucket", err)
 	default:
 		return broken("%v", err)
 	}

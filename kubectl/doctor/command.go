@@ -13,10 +13,10 @@ func Command(c *client.Client) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "doctor",
 		Short: "Check that the cluster meets Steading's requirements, before or after the installation",
-		Example: `  # Is this cluster ready? It only reads, and needs a cluster administrator's rights.
+		Example: `  # Check the cluster. The command is read-only, and needs cluster administrator permissions.
   kubectl steading doctor
 
-  # The same for a script. It fails if something that Steading needs is broken.
+  # Print JSON for a script. The command fails if a requirement is not met.
   kubectl steading doctor -o json`,
 		Args:              cobra.NoArgs,
 		ValidArgsFunction: cobra.NoFileCompletions,

@@ -21,12 +21,13 @@ var deploymentsRef = client.NewRef("apps", "v1", "deployments")
 
 func (c cluster) checkRegistries(_ context.Context, s *runtimev1.ClusterProviderConfig) finding {
 	if chart := s.Spec.RuntimeChart.Repository; compose.InCloudRegistry(chart) && s.Spec.PullSecretRef == nil {
-		return warning("provider-runtime cannot read %s with the nodes' identity: unless it is public, set pullSecretRef to a Secret that is kept fresh", chart)
+		return warning("provider-runtime cannot read %s with the nodes' cloud identity: unless the chart is public, set pullSecretRef to a Secret that is refreshed regularly", chart)
 	}
 	if i := slices.IndexFunc(s.Spec.AllowedImages, compose.InCloudRegistry); i >= 0 {
-		return warning("provider-runtime cannot read %s with the nodes' identity, and once and update need that: give Tenants a registry.pullSecretRef", s.Spec.AllowedImages[i])
+		return warning("provider-runtime cannot read %s with the nodes' cloud identity, but the fields once and update need registry access: "+
+			"set registry.pullSecretRef in each Tenant", s.Spec.AllowedImages[i])
 	}
-	return good("none of the settings' registries is known to need a cloud's identity")
+	return good("no configured registry is known to need a cloud identity")
 }
 
 // refusesGroups matches the issuers that reject the OIDC scope "groups".
@@ -38,15 +39,15 @@ func (c cluster) checkLogin(ctx context.Context, _ *runtimev1.ClusterProviderCon
 	case kerrors.IsNotFound(err):
 		return absent("no OIDC provider is connected: see docs/operate/login.md")
 	case err != nil:
-		return readFailed("the login's Deployment", err)
+		return readFailed("the login service's Deployment", err)
 	case login.has(func(c corev1.Container) bool {
 		return slices.Contains(c.Args, "--scope=groups") && slices.ContainsFunc(c.Args, refusesGroups.MatchString)
 	}):
-		return warning("its provider refuses the scope groups: take that out of login.scopes")
+		return warning("the identity provider rejects the groups scope: remove it from login.scopes")
 	case login.Status.AvailableReplicas == 0:
-		return warning("no pod of it is ready: look at Deployment steading-login in namespace %s", names.SystemNamespace)
+		return warning("the login service has no ready pod: check Deployment steading-login in namespace %s", names.SystemNamespace)
 	}
-	return good("it runs")
+	return good("the login service is running")
 }
 
 func (w workload) has(match func(corev1.Container) bool) bool {
@@ -56,7 +57,7 @@ func (w workload) has(match func(corev1.Container) bool) bool {
 func (c cluster) checkOutbound(ctx context.Context, s *runtimev1.ClusterProviderConfig) finding {
 	o := s.Spec.Outbound
 	if damaged(o.CABundle) {
-		return warning("a part of outbound.caBundle is no certificate, and is left out: give it whole certificates as PEM")
+		return warning("part of outbound.caBundle is not a valid certificate and is ignored: use complete PEM certificates")
 	}
 	all, err := client.List[workload](ctx, c.Caller, deploymentsRef.Named(crossplaneNamespace, ""))
 	if err != nil {
@@ -71,11 +72,11 @@ func (c cluster) checkOutbound(ctx context.Context, s *runtimev1.ClusterProvider
 	case o.Proxy != "":
 		return good("environments use %s", o.Proxy)
 	case proxied >= 0:
-		return warning("%s has a proxy, and environments have none: set the chart's outbound.proxy", all[proxied].Name)
+		return warning("%s uses a proxy, but environments do not: set the chart's outbound.proxy", all[proxied].Name)
 	case o.CABundle != "":
-		return good("environments trust the CA of the settings")
+		return good("environments trust the CA in outbound.caBundle")
 	}
-	return absent("no proxy and no CA of your own: see docs/operate/proxy.md")
+	return absent("no proxy or custom CA is configured: see docs/operate/proxy.md")
 }
 
 func damaged(bundle string) bool {

@@ -55,7 +55,7 @@ func absent(format string, args ...any) finding {
 // harmless.
 func readFailed(what string, err error) finding {
 	if kerrors.IsForbidden(err) {
-		return warning("you may not read %s: run this as a cluster administrator", what)
+		return warning("you do not have permission to read %s: run this command as a cluster administrator", what)
 	}
 	return warning("cannot read %s: %v", what, err)
 }

@@ -32,11 +32,11 @@ func (c cluster) checkIngress(ctx context.Context) finding {
 	}
 	switch _, err := client.Get[metav1.PartialObjectMetadata](ctx, c.Caller, wanted); {
 	case kerrors.IsNotFound(err):
-		return broken("the settings name %s, which does not exist: install it, or correct platformCluster.exposure.ingress", what)
+		return broken("the settings refer to %s, which does not exist: install it, or correct platformCluster.exposure.ingress", what)
 	case err != nil:
 		return readFailed(what, err)
 	}
-	return good("host names below %s go through %s", e.Zone, what)
+	return good("hostnames under %s are routed through %s", e.Zone, what)
 }
 
 // offerIngress lists the IngressClasses and Gateways that could serve hostnames.
@@ -55,9 +55,9 @@ func (c cluster) offerIngress(ctx context.Context) finding {
 		}
 	}
 	if len(offers) == 0 {
-		return absent("there is no IngressClass and no Gateway: environments here can have no host names")
+		return absent("there is no IngressClass and no Gateway: environments on this cluster cannot have hostnames")
 	}
-	return absent("environments here have no host names yet: set platformCluster.exposure, with %s", strings.Join(offers, " or "))
+	return absent("environments on this cluster have no hostnames yet: set platformCluster.exposure, with %s", strings.Join(offers, " or "))
 }
 
 // exposureOf returns spec.platformCluster.exposure. It is nil if the environments on the platform's cluster have no hostnames.

@@ -20,30 +20,30 @@ func (c cluster) checkKit(ctx context.Context) finding {
 	s, err := client.Get[backupv1.ClusterProviderConfig](ctx, c.Caller, client.NewRef("backup.steading.dev", "v1alpha1", "clusterproviderconfigs").Named("", names.DefaultProviderConfig))
 	switch {
 	case kerrors.IsNotFound(err):
-		return absent("it needs a bucket")
+		return absent("the recovery kit needs a bucket")
 	case err != nil:
 		return readFailed("ClusterProviderConfigs", err)
 	case s.Spec.RecoveryKit == nil:
-		return warning("the platform does not save its keys and claims: set spec.recoveryKit, as docs/operate/recovery.md says")
+		return warning("the platform does not back up its keys and claims: set spec.recoveryKit, as described in docs/operate/recovery.md")
 	}
 	return evaluateKit(cmp.Or(s.Status.RecoveryKit, &backupv1.RecoveryKitStatus{}), time.Now())
 }
 
 func evaluateKit(k *backupv1.RecoveryKitStatus, now time.Time) finding {
-	newest := "there is none yet"
+	newest := "there is no recovery kit yet"
 	if k.LastSuccess != nil {
-		newest = "the newest is " + k.Newest + ", written " + duration.HumanDuration(now.Sub(k.LastSuccess.Time)) + " ago"
+		newest = "the newest kit is " + k.Newest + ", written " + duration.HumanDuration(now.Sub(k.LastSuccess.Time)) + " ago"
 	}
 	late := k.Next != nil && now.Sub(k.Next.Time) > kitGrace
 	switch {
 	case late && k.Failure != "":
-		return broken("%s, and the next is overdue: %s", newest, k.Failure)
+		return broken("%s, and the next kit is overdue: %s", newest, k.Failure)
 	case late:
-		return broken("%s, and the next is overdue: check that provider-backup runs", newest)
+		return broken("%s, and the next kit is overdue: check that provider-backup is running", newest)
 	case k.Failure != "":
-		return broken("%s, and the last try has failed: %s", newest, k.Failure)
+		return broken("%s, and the last attempt failed: %s", newest, k.Failure)
 	case k.LastSuccess == nil:
-		return warning("%s: if that lasts, check that provider-backup runs", newest)
+		return warning("%s: if this persists, check that provider-backup is running", newest)
 	}
 	return good("%s", newest)
 }

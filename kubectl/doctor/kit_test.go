@@ -23,11 +23,11 @@ func TestTheAgeOfTheRecoveryKitIsJudged(t *testing.T) {
 	for config, want := range map[string]finding{
 		"":                                   {trace.Off, "needs a bucket"},
 		"spec: {}":                           {trace.Waiting, "set spec.recoveryKit"},
-		scheduled(""):                        {trace.Waiting, "none yet"},
+		scheduled(""):                        {trace.Waiting, "no recovery kit yet"},
 		scheduled(kit + ", next: " + in(3)):  {trace.Good, "kit.age, written 9h ago"},
-		scheduled(kit + ", next: " + in(-3)): {trace.Broken, "check that provider-backup runs"},
-		scheduled(kit + ", next: " + in(0) + ", failure: full"): {trace.Broken, "has failed: full"},
-		scheduled("next: " + in(-3) + ", failure: full"):        {trace.Broken, "none yet, and the next is overdue: full"},
+		scheduled(kit + ", next: " + in(-3)): {trace.Broken, "check that provider-backup is running"},
+		scheduled(kit + ", next: " + in(0) + ", failure: full"): {trace.Broken, "attempt failed: full"},
+		scheduled("next: " + in(-3) + ", failure: full"):        {trace.Broken, "no recovery kit yet, and the next kit is overdue: full"},
 	} {
 		server := httptest.NewServer(answers{"/apis/backup.steading.dev/v1alpha1/clusterproviderconfigs/default": config})
 		got := cluster{Caller: client.For(&rest.Config{Host: server.URL}, "")}.checkKit(t.Context())

@@ -42,10 +42,10 @@ func (c cluster) checkNodes(ctx context.Context, s *runtimev1.ClusterProviderCon
 	var doubts []string
 	karpenter := len(all.values(karpenterPool)) > 0
 	if (len(all) > 1 || karpenter) && s.Spec.Requests.MemoryPercent == 0 {
-		doubts = append(doubts, "environments request little memory, so a node runs out of it before another is used or added: set requests.memoryPercent to 50")
+		doubts = append(doubts, "environments have low memory requests, so a node runs out of memory before another node is used or added: set requests.memoryPercent to 50")
 	}
 	if karpenter && !slices.ContainsFunc(s.Spec.Classes, func(c runtimev1.Class) bool { return c.PodAnnotations[doNotDisrupt] != "" }) {
-		doubts = append(doubts, "Karpenter evicts environments to save nodes: give them a class with "+doNotDisrupt+" in podAnnotations")
+		doubts = append(doubts, "Karpenter evicts environments to consolidate nodes: give environments a class with "+doNotDisrupt+" in podAnnotations")
 	}
 	return warningOr(doubts, good("the settings suit this cluster's nodes"))
 }
@@ -54,7 +54,7 @@ func (c cluster) checkNodes(ctx context.Context, s *runtimev1.ClusterProviderCon
 func (c cluster) checkGate(ctx context.Context, _ *runtimev1.ClusterProviderConfig) finding {
 	pods, err := client.List[corev1.Pod](ctx, c.Caller, client.NewRef("", "v1", "pods").Named(names.GateNamespace, ""))
 	if err != nil {
-		return readFailed("the gate's pods", err)
+		return readFailed("the auth proxy's pods", err)
 	}
 	var hosts []string
 	for _, pod := range pods {
@@ -65,13 +65,14 @@ func (c cluster) checkGate(ctx context.Context, _ *runtimev1.ClusterProviderConf
 	all, err := c.nodes(ctx)
 	switch {
 	case len(pods) == 0:
-		return absent("no environment here has needed it yet")
+		return absent("no environment on this cluster has needed the auth proxy yet")
 	case err != nil:
 		return readFailed("Nodes", err)
 	case len(hosts) == 0:
-		return warning("no pod of it runs: look at Deployment %s in namespace %s", names.Gate, names.GateNamespace)
+		return warning("the auth proxy has no running pod: check Deployment %s in namespace %s", names.Gate, names.GateNamespace)
 	case len(hosts) == 1 && len(all) > 1:
-		return warning("it runs on one node only, whose loss would close addresses: kubectl rollout restart deployment %s -n %s", names.Gate, names.GateNamespace)
+		return warning("the auth proxy runs on one node only, so a failure of that node would make URLs unreachable: "+
+			"run kubectl rollout restart deployment %s -n %s", names.Gate, names.GateNamespace)
 	}
-	return good("it runs on %s", strings.Join(hosts, " and "))
+	return good("the auth proxy runs on %s", strings.Join(hosts, " and "))
 }

@@ -34,7 +34,7 @@ func (c cluster) checkPeople(ctx context.Context) finding {
 	session := regexp.MustCompile(names.NotOnePerson)
 	note := func(user, where string) {
 		if session.MatchString(user) {
-			doubts = append(doubts, fmt.Sprintf("%s, %s, is not one person", where, user))
+			doubts = append(doubts, fmt.Sprintf("%s, %s, does not identify a single user", where, user))
 		}
 	}
 	for _, t := range tenants {
@@ -45,16 +45,16 @@ func (c cluster) checkPeople(ctx context.Context) finding {
 		}
 	}
 	for _, e := range environments {
-		note(e.Spec.Person, "the person of "+client.NameOf(&e))
+		note(e.Spec.Person, "spec.person of "+client.NameOf(&e))
 	}
-	note(c.Caller.UserName(ctx), "your own name")
+	note(c.Caller.UserName(ctx), "your own user name")
 	if len(doubts) == 0 {
 		return c.checkAccounts(ctx, tenants)
 	}
 	if more := len(doubts) - maxSessions; more > 0 {
 		doubts = append(doubts[:maxSessions], fmt.Sprintf("there are %d more", more))
 	}
-	return warning("%s. Members need names of their own: invite them, and hand their environments over", strings.Join(doubts, "; "))
+	return warning("%s. Members need individual user names: invite them, and transfer their environments to the new names", strings.Join(doubts, "; "))
 }
 
 // checkAccounts checks for user names that have a role in a tenant, but no Account that binds the name to a user.
@@ -68,11 +68,11 @@ func (c cluster) checkAccounts(ctx context.Context, tenants []steading.Tenant) f
 		free = invite.WithoutAccount(accounts, tenants)
 	}
 	if len(free) == 0 {
-		return good("no name is the session of a role")
+		return good("no user name is a cloud role session")
 	}
 	if more := len(free) - maxSessions; more > 0 {
 		free = append(free[:maxSessions], fmt.Sprintf("%d more", more))
 	}
-	return warning("these names have a role and no Account, so the first user who brings one from an identity provider gets that role: %s. "+
-		"Have them sign in, invite them, or run kubectl steading invite NAME --revoke", strings.Join(free, ", "))
+	return warning("these user names have a role but no Account, so the first user who signs in with such a name through an identity provider gets its role: %s. "+
+		"Ask these users to sign in, invite them, or run kubectl steading invite NAME --revoke", strings.Join(free, ", "))
 }

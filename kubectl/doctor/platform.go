@@ -32,13 +32,14 @@ func (c cluster) checkPackages(ctx context.Context) finding {
 	case len(packages) == 0 && kerrors.IsNotFound(err):
 		return notInstalled
 	case kerrors.IsNotFound(err):
-		return broken("the packages lack Steading's chart, which has their roles and policies: run kubectl steading install, or install charts/steading from their registry")
+		return broken("the packages are installed without Steading's chart, which contains their roles and policies: " +
+			"run kubectl steading install, or install charts/steading from the packages' registry")
 	case unhealthy >= 0:
 		return broken("%s is not healthy: %s", packages[unhealthy].Name, packages[unhealthy].Message)
 	case check.State == trace.Off:
 		return warning("%s", check.Message)
 	case check.State == trace.Good:
-		return good("all are healthy, at %s", packages[0].Version)
+		return good("all packages are healthy, at %s", packages[0].Version)
 	}
 	return finding{check.State, check.Message}
 }
@@ -49,7 +50,7 @@ func (c cluster) withSettings(check func(context.Context, *runtimev1.ClusterProv
 		s, err := client.Get[runtimev1.ClusterProviderConfig](ctx, c.Caller, settingsRef())
 		switch {
 		case kerrors.IsNotFound(err):
-			return absent("it shows once provider-runtime has its settings")
+			return absent("not checked until provider-runtime is configured")
 		case err != nil:
 			return readFailed("ClusterProviderConfigs", err)
 		}
@@ -64,7 +65,7 @@ func (c cluster) checkSettings(ctx context.Context) finding {
 		if _, err := c.about(ctx); kerrors.IsNotFound(err) {
 			return notInstalled
 		}
-		return broken("there is no ClusterProviderConfig default of runtime.steading.dev: upgrade the chart with --set packages.install=true, or apply your own")
+		return broken("there is no ClusterProviderConfig named default in runtime.steading.dev: upgrade the chart with --set packages.install=true, or apply your own")
 	case err != nil:
 		return readFailed("ClusterProviderConfigs", err)
 	}

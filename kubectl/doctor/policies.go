@@ -20,28 +20,28 @@ var enforcers = []string{
 // checkPolicies infers NetworkPolicy enforcement from the network plugin. No API reports whether policies are enforced, and a real test
 // would have to run pods.
 func (c cluster) checkPolicies(ctx context.Context) finding {
-	const risk = "Without enforcement, tenants reach each other's pods"
+	const risk = "Without enforcement, tenants can reach each other's pods"
 	all, err := client.List[workload](ctx, c.Caller, client.NewRef("apps", "v1", "daemonsets"))
 	if err != nil {
 		return readFailed("DaemonSets", err)
 	}
-	answer := warning("found no network plugin that is known to enforce them: make sure that yours does. %s", risk)
+	answer := warning("found no network plugin that is known to enforce NetworkPolicies: make sure that yours does. %s", risk)
 	for _, w := range all {
 		enforces := slices.Contains(enforcers, w.Name) || w.Name == "aws-node" && hasArgument(w, "--enable-network-policy=true")
 		switch {
 		case enforces && w.Status.NumberReady > 0:
-			return good("%s runs, which enforces them unless you turned that off", w.Name)
+			return good("%s is running, and enforces NetworkPolicies unless you disabled enforcement", w.Name)
 		case enforces:
 			answer = broken("no pod of DaemonSet %s/%s is ready. %s", w.Namespace, w.Name, risk)
 		case answer.state == trace.Broken:
 		case w.Name == "aws-node":
-			answer = broken("the AWS VPC CNI ignores them: set its enableNetworkPolicy to true. %s", risk)
+			answer = broken("the AWS VPC CNI ignores NetworkPolicies: set its enableNetworkPolicy to true. %s", risk)
 		case strings.HasPrefix(w.Name, "kube-flannel"):
-			answer = broken("Flannel ignores them: add a plugin such as Calico or kube-network-policies. %s", risk)
+			answer = broken("Flannel ignores NetworkPolicies: add a plugin such as Calico or kube-network-policies. %s", risk)
 		}
 	}
 	if answer.state != trace.Broken && strings.Contains(c.kubernetes, "+k3s") {
-		return good("k3s enforces them unless it runs with --disable-network-policy")
+		return good("k3s enforces NetworkPolicies unless it runs with --disable-network-policy")
 	}
 	return answer
 }

@@ -28,18 +28,18 @@ func (c cluster) checkRelay(ctx context.Context) finding {
 		return readFailed("pods", err)
 	}
 	if slices.ContainsFunc(pods, relayIsOff) {
-		return absent("it is turned off: logs and shells work only on clusters that their users reach")
+		return absent("the relay is disabled: logs and shells work only on clusters that users can reach directly")
 	}
 	trust, err := client.Get[corev1.ConfigMap](ctx, c.Caller, client.NewRef("", "v1", "configmaps").Named(metav1.NamespaceSystem, "extension-apiserver-authentication"))
 	switch {
 	case kerrors.IsNotFound(err), err == nil && trust.Data["requestheader-client-ca-file"] == "":
-		return broken("the API server has no aggregation layer: give it --requestheader-client-ca-file, or %s", withoutRelay)
+		return broken("the API server has no aggregation layer: start it with --requestheader-client-ca-file, or %s", withoutRelay)
 	case err != nil:
 		return readFailed("the API server's settings", err)
 	}
 	i := slices.IndexFunc(pods, isReady)
 	if i < 0 {
-		return absent("the API server has the aggregation layer; whether it reaches the relay shows once %s runs", names.ProviderRuntime)
+		return absent("the API server has the aggregation layer; its connection to the relay cannot be checked until %s is running", names.ProviderRuntime)
 	}
 	return c.probeRelay(ctx, ours.Named(crossplaneNamespace, "https:"+pods[i].Name+":"+relayPort))
 }
@@ -61,7 +61,7 @@ func (c cluster) probeRelay(ctx context.Context, pod client.Ref) finding {
 	case http.StatusForbidden, http.StatusNotFound:
 		return readFailed("pods/proxy", err)
 	}
-	return broken("the API server does not reach port %s of pods in %s: open it in the firewall, or %s", relayPort, crossplaneNamespace, withoutRelay)
+	return broken("the API server cannot reach port %s of pods in %s: open the port in the firewall, or %s", relayPort, crossplaneNamespace, withoutRelay)
 }
 
 func relayIsOff(p corev1.Pod) bool {

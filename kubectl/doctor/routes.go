@@ -9,21 +9,21 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-var noHosts = absent("environments here have no host names")
+var noHosts = absent("environments on this cluster have no hostnames")
 
 func (c cluster) checkCertificates(_ context.Context, s *runtimev1.ClusterProviderConfig) finding {
-	const remedy = "give the controller a certificate for *.%s, and set ingress.wildcardCertificate"
+	const remedy = "give the ingress controller a certificate for *.%s, and set ingress.wildcardCertificate"
 	switch e := exposureOf(s); {
 	case e == nil:
 		return noHosts
 	case e.Ingress.WildcardCertificate:
-		return good("new environments share the controller's certificate for *.%s", e.Zone)
+		return good("new environments share the ingress controller's certificate for *.%s", e.Zone)
 	case s.Spec.Certificates == nil:
-		return absent("hosts have none: "+remedy, e.Zone)
+		return absent("hostnames have no certificates: "+remedy, e.Zone)
 	case e.Ingress.WildcardRecord && s.Spec.Certificates.Challenge != "HTTP01":
-		return warning("an environment's hosts do not resolve by wildcardRecord while its certificate is issued or renewed: "+remedy, e.Zone)
+		return warning("with wildcardRecord, an environment's hostnames do not resolve while its certificate is being issued or renewed: "+remedy, e.Zone)
 	default:
-		return warning("each environment orders its own, and Let's Encrypt allows a domain 50 a week. For previews, "+remedy, e.Zone)
+		return warning("each environment requests its own certificate, and Let's Encrypt allows 50 a week per domain. For previews, "+remedy, e.Zone)
 	}
 }
 
@@ -62,12 +62,12 @@ func (c cluster) checkRoutes(ctx context.Context, s *runtimev1.ClusterProviderCo
 	}
 	switch controller := class.Spec.Controller + class.Spec.ControllerName; {
 	case strings.HasPrefix(controller, "gateway.envoyproxy.io/") && ingress.RequestTimeout == "":
-		return warning("Envoy Gateway ends each response after 15 seconds: set ingress.requestTimeout to 0s")
+		return warning("Envoy Gateway times out each response after 15 seconds: set ingress.requestTimeout to 0s")
 	case controller == "k8s.io/ingress-nginx" && ingress.Annotations[bodySize] == "":
-		return warning("ingress-nginx refuses uploads above 1 MB, unless its own settings allow more: put %s into ingress.annotations", bodySize)
+		return warning("ingress-nginx refuses uploads above 1 MB, unless its own settings allow more: add %s to ingress.annotations", bodySize)
 	case controller == "ingress.k8s.aws/alb" && ingress.Annotations[group] == "" && class.Spec.Parameters == nil:
-		return warning("each environment gets a load balancer of its own: put %s into ingress.annotations", group)
+		return warning("each environment gets a load balancer of its own: add %s to ingress.annotations", group)
 	default:
-		return good("no further setting is known that %s needs", controller)
+		return good("%s is not known to need additional settings", controller)
 	}
 }

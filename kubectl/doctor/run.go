@@ -38,7 +38,7 @@ func (o *Options) Run(ctx context.Context) error {
 		err = s.Flush()
 	}
 	if err == nil && slices.ContainsFunc(checks, func(c version.Check) bool { return c.State == trace.Broken }) {
-		err = errors.New("the cluster lacks something that Steading needs")
+		err = errors.New("the cluster does not meet Steading's requirements")
 	}
 	return err
 }

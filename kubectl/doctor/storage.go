@@ -45,7 +45,7 @@ func (c cluster) checkStorage(ctx context.Context) finding {
 	}
 	switch {
 	case len(all) == 0:
-		return broken("there is no StorageClass, so no environment here gets its home: install a volume provisioner")
+		return broken("there is no StorageClass, so environments on this cluster cannot get a home volume: install a volume provisioner")
 	case chosen == nil && len(others) == 0:
 		return broken("no StorageClass is the default, and %s. Then run kubectl annotate storageclass %s %s=true", drivers.missingFor(all[0]), all[0].Name, defaultClass)
 	case chosen == nil:
@@ -53,13 +53,14 @@ func (c cluster) checkStorage(ctx context.Context) finding {
 	case drivers.missingFor(*chosen) != "":
 		return broken("the default class %s, or make another class the default", drivers.missingFor(*chosen))
 	case chosen.Provisioner == "kubernetes.io/no-provisioner":
-		return warning("the default class %s makes no volumes: each environment waits until you create one", chosen.Name)
+		return warning("the default class %s does not provision volumes: each environment waits until you create a PersistentVolume", chosen.Name)
 	case chosen.VolumeBindingMode != "WaitForFirstConsumer" && c.hasZones(ctx):
-		return warning("the default class %s may put an environment's volumes into different zones: use one with volumeBindingMode: WaitForFirstConsumer", chosen.Name)
+		return warning("the default class %s may put an environment's volumes into different zones: use a StorageClass with volumeBindingMode: WaitForFirstConsumer", chosen.Name)
 	case strings.HasPrefix(chosen.Parameters["type"], "hyperdisk") && !c.raisesVolumes(ctx):
-		return warning("the default class %s makes no volume below 4Gi, and environments ask for 2Gi: add an entry with minVolumeSize: 4Gi to the settings' classes, and name it in each Tenant's classes.default", chosen.Name)
+		return warning("the default class %s cannot provision volumes below 4Gi, but environments request 2Gi: "+
+			"add an entry with minVolumeSize: 4Gi to classes in the settings, and name it in each Tenant's classes.default", chosen.Name)
 	case !chosen.AllowVolumeExpansion:
-		return good("the default class is %s; its volumes cannot grow", chosen.Name)
+		return good("the default class is %s; its volumes cannot be expanded", chosen.Name)
 	}
 	return good("the default class is %s", chosen.Name)
 }

@@ -24,7 +24,7 @@ const crossplaneNamespace = "crossplane-system"
 func (r Range) check(text, beyond string) finding {
 	v, err := utilversion.ParseGeneric(text)
 	if err != nil {
-		return warning("cannot tell its version from %q; Steading needs %s, and is tested up to %s", text, r.Oldest, r.Newest)
+		return warning("cannot determine the version from %q; Steading needs %s, and is tested up to %s", text, r.Oldest, r.Newest)
 	}
 	switch minor := utilversion.MajorMinor(v.Major(), v.Minor()); {
 	case minor.LessThan(utilversion.MustParseGeneric(r.Oldest)):
@@ -58,5 +58,5 @@ func (c cluster) checkCrossplane(ctx context.Context) finding {
 		}
 		found = append(found, all[i])
 	}
-	return Crossplane.check(found[0].Labels["app.kubernetes.io/version"], "Crossplane has deprecated claims, so try it on another cluster first")
+	return Crossplane.check(found[0].Labels["app.kubernetes.io/version"], "Crossplane has deprecated claims, so test this version on another cluster first")
 }

@@ -82,7 +82,7 @@ func (p *PullRequest) addComment(ctx context.Context, marker string, body commen
 	isOwn, err := p.recognizer(ctx)
 	if err == nil && !isOwn(cmp.Or(added.User, added.Author)) {
 		_, err = p.send(ctx, http.MethodDelete, p.path(p.dialect.comment, p.Number, added.ID), nil, nil)
-		err = errors.Join(errors.New("the token may not ask whose it is: give the job one that "+p.dialect.rights), err)
+		err = errors.Join(errors.New("the token does not have permission to look up its own user: give the job a token that "+p.dialect.rights), err)
 	}
 	if err != nil {
 		return nil, err
@@ -114,7 +114,7 @@ func (p *PullRequest) ownComments(ctx context.Context, marker string) ([]storedC
 			return own, nil
 		}
 	}
-	return nil, errors.New("it has too many comments")
+	return nil, errors.New("the pull request has too many comments")
 }
 
 // recognizer returns a function that reports whether a user is the one that the token authenticates as.

@@ -38,7 +38,7 @@ var (
 	// gitea is also used for Forgejo.
 	gitea = &dialect{
 		address: hubAddress, page: "pulls", apiPath: "/api/v1",
-		tokens: []string{"GITEA_TOKEN", "FORGEJO_TOKEN", "GITHUB_TOKEN"}, rights: "is the job's own, or has the scopes write:repository, write:issue and read:user",
+		tokens: []string{"GITEA_TOKEN", "FORGEJO_TOKEN", "GITHUB_TOKEN"}, rights: "is issued automatically for the job, or has the scopes write:repository, write:issue and read:user",
 		pull: "/pulls/%d", comments: "/issues/%d/comments", comment: "/issues/comments/%[2]d", edit: http.MethodPatch, states: hubStates,
 	}
 	gitLab = &dialect{

@@ -39,7 +39,7 @@ func FindJob(address string, getenv func(string) string) (j Job, err error) {
 	case getenv("GITHUB_EVENT_PATH") != "":
 		j, err = actionsJob(getenv)
 	default:
-		err = errors.New("this is no job of Forgejo, Gitea, GitHub or GitLab: give the pull request's URL")
+		err = errors.New("not running in a CI job of Forgejo, Gitea, GitHub or GitLab: give the pull request's URL")
 	}
 	if err != nil {
 		return Job{}, err

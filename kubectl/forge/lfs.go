@@ -109,11 +109,11 @@ func (r Remote) LFSDownloads(ctx context.Context, objects []LFSObject) ([]LFSDow
 func (d LFSDownload) Save(ctx context.Context, to io.Writer) error {
 	action := d.answer.Actions.Download
 	if action.Href == "" {
-		return fmt.Errorf("the forge does not have its content (%.200s)", d.answer.Error.Message)
+		return fmt.Errorf("the forge does not have the file's content (%.200s)", d.answer.Error.Message)
 	}
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, action.Href, nil)
 	if err != nil {
-		return errors.New("the forge returned an invalid URL for it")
+		return errors.New("the forge returned an invalid URL for the file")
 	}
 	for name, value := range action.Header {
 		request.Header.Set(name, value)

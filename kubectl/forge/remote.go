@@ -31,7 +31,7 @@ func (r Remote) Authorization() string {
 }
 
 // ErrOtherForge means that a submodule's URL does not name a repository on the pull request's forge.
-var ErrOtherForge = errors.New("its URL is not that of a repository on this forge")
+var ErrOtherForge = errors.New("the submodule's URL does not point to a repository on this forge")
 
 var (
 	// repositoryPath matches a repository path in which no element consists only of dots.

@@ -105,7 +105,7 @@ func (p *PullRequest) sendOnce(ctx context.Context, method, path string, body, a
 	}
 	if answer != nil {
 		if err := text.Decode(answer); err != nil {
-			return nil, fmt.Errorf("%s does not answer as a forge's API does: %w", p.api, err)
+			return nil, fmt.Errorf("%s did not return a valid forge API response: %w", p.api, err)
 		}
 	}
 	return response.Header, nil
@@ -115,7 +115,7 @@ func (p *PullRequest) refusal(response *http.Response, text *json.Decoder) error
 	var said struct {
 		Message string `json:"message"`
 	}
-	message := "the forge answers " + response.Status
+	message := "the forge returned " + response.Status
 	if text.Decode(&said) == nil && said.Message != "" {
 		message += fmt.Sprintf(" (%.300s)", said.Message)
 	}

@@ -66,7 +66,7 @@ func (a Addresses) choose(s *runtimeSettings, at *cluster) error {
 	s.PlatformCluster.Exposure = x
 	x.Zone = cmp.Or(strings.ToLower(strings.TrimSuffix(strings.TrimPrefix(a.Zone, "*."), ".")), x.Zone)
 	if len(validation.IsDNS1123Subdomain(x.Zone)) > 0 {
-		return terminal.UsageError("addresses need a domain of yours, such as --zone dev.example.com")
+		return terminal.UsageError("environment URLs need a valid domain that you control, such as --zone dev.example.com")
 	}
 	if a.Port < 0 || a.Port > math.MaxUint16 {
 		return terminal.UsageError("--port takes a number from 1 to 65535")
@@ -87,7 +87,7 @@ func (a Addresses) choose(s *runtimeSettings, at *cluster) error {
 		x.Ingress.Addresses = []string{"127.0.0.1"}
 	}
 	if len(x.Ingress.Addresses) == 0 {
-		return fmt.Errorf("cannot tell at which address %s answers: pass it with --address", controllerName(x.Ingress))
+		return fmt.Errorf("cannot determine the IP address or hostname of %s: pass it with --address", controllerName(x.Ingress))
 	}
 	return nil
 }
@@ -120,9 +120,9 @@ func (a Addresses) chooseController(in *steading.ContextIngress, at *cluster) er
 		offers = append(offers, "--gateway "+g.Namespace+"/"+g.Name)
 	}
 	if len(offers) == 0 {
-		return errors.New("the cluster has no IngressClass and no Gateway: install an ingress controller such as Traefik, or leave --zone out")
+		return errors.New("the cluster has no IngressClass and no Gateway: install an ingress controller such as Traefik, or omit --zone")
 	}
-	return fmt.Errorf("choose what serves the addresses: %s", strings.Join(offers, " or "))
+	return fmt.Errorf("choose the IngressClass or Gateway for environment URLs: %s", strings.Join(offers, " or "))
 }
 
 // controllerAnnotations are route annotations for ingress controllers whose defaults are unsuitable.
@@ -189,12 +189,12 @@ func controllerName(in steading.ContextIngress) string {
 func describeAddresses(x *runtimev1.Exposure, needsPublic bool) string {
 	switch {
 	case x == nil:
-		return "off: --zone dev.example.com turns them on"
+		return "off: pass --zone dev.example.com to give environments URLs"
 	case httpproto.Local(x.Zone) || !x.Ingress.WildcardRecord:
-		return "below " + x.Zone + ", through " + controllerName(x.Ingress)
+		return "under " + x.Zone + ", through " + controllerName(x.Ingress)
 	case needsPublic && onlyPrivate(x):
-		return fmt.Sprintf("the DNS record *.%s has to lead to a public IP address that forwards to %s, which is at the private address %s",
+		return fmt.Sprintf("the DNS record *.%s must point to a public IP address that forwards to %s, which is at the private address %s",
 			x.Zone, controllerName(x.Ingress), strings.Join(x.Ingress.Addresses, " and "))
 	}
-	return fmt.Sprintf("the DNS record *.%s has to lead to %s, which is at %s", x.Zone, controllerName(x.Ingress), strings.Join(x.Ingress.Addresses, " and "))
+	return fmt.Sprintf("the DNS record *.%s must point to %s, which is at %s", x.Zone, controllerName(x.Ingress), strings.Join(x.Ingress.Addresses, " and "))
 }

@@ -67,7 +67,7 @@ func (b Backups) secrets(s backupSettings, at *cluster) (all []*corev1.Secret, _
 	case id == "" || key == "":
 		return nil, errors.New("the bucket needs a credential: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY")
 	case os.Getenv("AWS_SESSION_TOKEN") != "":
-		return nil, errors.New("AWS_SESSION_TOKEN is set, so the credential would expire: give the bucket a lasting key")
+		return nil, errors.New("AWS_SESSION_TOKEN is set, so the credential would expire: use a long-term access key for the bucket")
 	}
 	return append(all, newSecret(name, map[string][]byte{"accessKeyID": []byte(id), "secretAccessKey": []byte(key)})), nil
 }
@@ -79,7 +79,7 @@ func nightlyBackups() *steading.TenantBackup {
 
 func describeBackups(s backupSettings) string {
 	if !s.on() {
-		return "off: --bucket https://SERVER/BUCKET turns them on"
+		return "off: pass --bucket https://SERVER/BUCKET to enable backups"
 	}
 	return "to the bucket " + s.Destination.Bucket + " at " + s.Destination.Endpoint
 }

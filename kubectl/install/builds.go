@@ -64,7 +64,7 @@ func (t Team) secrets(at *cluster) (all []*corev1.Secret, l buildLogins, _ error
 		l.push = logins
 	}
 	if len(all) > 0 && l.pull.SharesPassword(l.push) {
-		return nil, l, fmt.Errorf("tenant %s would pull and push with the same password, and every build can read the one for pulls: "+
+		return nil, l, fmt.Errorf("tenant %s would pull and push with the same password, and every build can read the pull credential: "+
 			"pass a read-only credential with --pull-config", t.Name)
 	}
 	return all, l, nil
@@ -116,16 +116,16 @@ func (t Team) describeBuilds(at *cluster) string {
 		prefix = has.Spec.Registry.Prefix
 	}
 	if prefix == "" {
-		return "on people's computers; --builds REGISTRY/PATH moves them into the cluster"
+		return "on users' computers; pass --builds REGISTRY/PATH to build in the cluster"
 	}
-	text := "in the cluster, to " + prefix
+	text := "in the cluster, pushed to " + prefix
 	_, l, _ := t.secrets(at) // Ignore the error: it was reported when the plan was built.
 	hosts := l.pull.Hosts()
 	if len(hosts) > 0 {
 		text += ". Every build can read the pull credentials for " + strings.Join(hosts, ", ")
 	}
 	if lost := slices.DeleteFunc(t.buildLogins(at).pull.Hosts(), func(host string) bool { return slices.Contains(hosts, host) }); len(lost) > 0 {
-		text += ". Builds and environments lose those for " + strings.Join(lost, ", ") + ", unless you name them with --pull-registry"
+		text += ". Builds and environments lose the credentials for " + strings.Join(lost, ", ") + ", unless you list those registries with --pull-registry"
 	}
 	if l.pull.SharesPassword(l.push) {
 		text += ". Warning: the pull credentials can also push, so any build can overwrite the tenant's images; replace them with --builds and --pull-config"

@@ -54,5 +54,5 @@ func TestBuildsGetNoCredentialThatPushes(t *testing.T) {
 	})
 	at.want(t, "install --tenant acme", "pull credentials for ghcr.io, quay.io", "Warning: the pull credentials can also push", "Nothing was changed")
 	at.want(t, builds+" --pull-config "+write, "error: ", "same password")
-	at.want(t, builds+" --pull-config "+read, "Change the Secret acme-pull", "lose those for quay.io", "!Warning")
+	at.want(t, builds+" --pull-config "+read, "Change the Secret acme-pull", "lose the credentials for quay.io", "!Warning")
 }

@@ -36,7 +36,7 @@ import (
 const (
 	refused = "error: the installation would not succeed, so nothing was changed"
 	// asks is part of the error that install prints without a terminal, once its preflight checks have passed.
-	asks = "pass --yes to go ahead"
+	asks = "pass --yes to continue"
 )
 
 func TestTheZoneIsCheckedBeforeAnyChange(t *testing.T) {
@@ -54,7 +54,7 @@ func TestTheZoneIsCheckedBeforeAnyChange(t *testing.T) {
 		"Skipped":          {answers{dnsRecord: ""}, "--skip-check dns", []string{"!error", "!Warning"}},
 		"A cloud server without a record": {
 			answers{dnsRecord: "", serviceList: private}, "",
-			[]string{refused, "has to lead to a public IP address", "the public IP address that forwards to 172.31.5.9", "!172-31-5-9"},
+			[]string{refused, "must point to a public IP address", "the public IP address that forwards to 172.31.5.9", "!172-31-5-9"},
 		},
 		"A cloud server with its public address": {answers{serviceList: private}, "", []string{"!error", "!Warning"}},
 		"A private address":                      {answers{dnsRecord: "172.31.5.9", serviceList: private}, "", []string{refused, "Let's Encrypt cannot reach", "--https wildcard"}},

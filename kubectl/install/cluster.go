@@ -141,7 +141,7 @@ func readCluster(ctx context.Context, c *client.Client) (*cluster, error) {
 		return nil, err
 	}
 	if len(at.about) > 0 && !at.steading.Exists() {
-		return nil, errors.New("this platform was installed without Helm's release steading, as by Argo CD or kustomize: change it there, or see docs/reference/installation.md")
+		return nil, errors.New("this platform was installed without the Helm release steading, for example by Argo CD or kustomize: change it with that tool, or see docs/reference/installation.md")
 	}
 	return at, nil
 }
@@ -163,7 +163,7 @@ func (at *cluster) connect(ctx context.Context, c *client.Client) (err error) {
 	}
 	administrator, err := c.May(ctx, "*", client.NewRef("*", "", "*"))
 	if err == nil && !administrator {
-		return fmt.Errorf("%s is no administrator of the cluster at %s: use the kubeconfig of one", at.user.Username, at.config.Host)
+		return fmt.Errorf("%s is not an administrator of the cluster at %s: use an administrator's kubeconfig", at.user.Username, at.config.Host)
 	}
 	return err
 }

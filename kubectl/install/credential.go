@@ -20,7 +20,7 @@ import (
 // registrySecret is the pull Secret of --registry-config. Crossplane and provider-runtime each have a copy in their namespace.
 const registrySecret = "steading-registry" //nolint:gosec // G101: the name of a Secret.
 
-// useCredential reads the file of --registry-config, and names the pull Secret in the values. It keeps only the credential for
+// useCredential reads the --registry-config file, and names the pull Secret in the values. It keeps only the credential for
 // Steading's registry, since the file may have the user's other logins too.
 func (s *Source) useCredential(v *values, registry string) error {
 	if s.RegistryConfig == "" {
@@ -28,7 +28,7 @@ func (s *Source) useCredential(v *values, registry string) error {
 	}
 	text, err := os.ReadFile(s.RegistryConfig)
 	if err != nil {
-		return fmt.Errorf("cannot read the file of --registry-config: %w", err)
+		return fmt.Errorf("cannot read the --registry-config file: %w", err)
 	}
 	host, repository, _ := strings.Cut(registry, "/")
 	all, _ := pullsecret.Parse(text) // Ignore the error: a malformed file is reported below as having no credential.

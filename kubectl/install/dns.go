@@ -38,7 +38,7 @@ func (c Checks) dnsProblems(ctx context.Context, v *values, at *cluster) []probl
 	}
 	if m := dottedZone.FindStringSubmatch(x.Zone); m != nil {
 		return []problem{{message: fmt.Sprintf("in the zone %s, the hostname of an environment whose name ends in a number resolves to a wrong IP address. "+
-			"Write the address with dashes: --zone %s", x.Zone, m[1]+strings.ReplaceAll(m[2], ".", "-")+m[3])}}
+			"Write the IP address with dashes: --zone %s", x.Zone, m[1]+strings.ReplaceAll(m[2], ".", "-")+m[3])}}
 	}
 	if !x.Ingress.WildcardRecord { // Nothing to check yet: external-dns creates each record later.
 		return nil

@@ -70,21 +70,21 @@ func (h HTTPS) choose(v *values, at *cluster, newZone bool) error {
 	}
 	if h.ACMEServer+h.Email != "" {
 		if cmp.Or(h.Mode, byACME) != byACME || h.ClusterIssuer != "" {
-			return terminal.UsageError("--acme-server and --email are for --https acme")
+			return terminal.UsageError("--acme-server and --email apply only to --https acme")
 		}
 		h.Mode = byACME
 	}
 	switch {
 	case h == HTTPS{}:
 	case x == nil:
-		return terminal.UsageError("certificates need addresses: pass --zone too")
+		return terminal.UsageError("certificates need a domain: pass --zone too")
 	case h.Mode == httpsOff, h.Mode == byWildcard:
 		x.Ingress.WildcardCertificate = h.Mode == byWildcard
 		if h.Mode == httpsOff { // Only for off: with a wildcard, existing hosts still need their issuer.
 			s.Certificates, v.Certificates.ACME = nil, nil
 		}
 	case x.Ingress.GatewayRef != nil:
-		return fmt.Errorf("%s takes no certificates from Steading: give it an HTTPS listener for *.%s, or pass --https off", controllerName(x.Ingress), x.Zone)
+		return fmt.Errorf("%s cannot use certificates from Steading: add an HTTPS listener for *.%s, or pass --https off", controllerName(x.Ingress), x.Zone)
 	default:
 		return h.useIssuer(v, at)
 	}
@@ -122,7 +122,7 @@ func (h HTTPS) useIssuer(v *values, at *cluster) error {
 	}
 	i := slices.IndexFunc(at.issuers, func(i clusterIssuer) bool { return i.Name == h.ClusterIssuer })
 	if i < 0 {
-		return fmt.Errorf("the cluster has no ClusterIssuer %s: create it, or leave --cluster-issuer out", h.ClusterIssuer)
+		return fmt.Errorf("the cluster has no ClusterIssuer %s: create it, or omit --cluster-issuer", h.ClusterIssuer)
 	}
 	if !at.issuers[i].byHTTP01() {
 		c.Challenge = ""
@@ -148,13 +148,14 @@ func describeHTTPS(v *values) string {
 	s := &v.Settings.Runtime
 	switch x, acme := s.PlatformCluster.Exposure, v.Certificates.ACME; {
 	case !s.secure():
-		return "off: --https acme or --https wildcard turns it on"
+		return "off: pass --https acme or --https wildcard to enable HTTPS"
 	case x.Ingress.WildcardCertificate:
-		return "by the certificate for *." + x.Zone + " that you have given " + controllerName(x.Ingress)
+		return "uses the certificate for *." + x.Zone + " that you configured for " + controllerName(x.Ingress)
 	case acme != nil && acme.Server == letsEncrypt:
-		return "by Let's Encrypt, whose subscriber agreement you accept. It has to reach port 80, and issues 50 certificates a week, one for each environment. For more, use --https wildcard"
+		return "uses Let's Encrypt, whose subscriber agreement you accept. Let's Encrypt must be able to reach port 80. " +
+			"It issues up to 50 certificates a week, and each environment needs one. If you need more, use --https wildcard"
 	case acme != nil:
-		return "by " + acme.Server + ", which has to reach port 80"
+		return "uses " + acme.Server + ", which must be able to reach port 80"
 	}
-	return "by the issuer " + s.Certificates.IssuerRef.Name
+	return "uses the issuer " + s.Certificates.IssuerRef.Name
 }

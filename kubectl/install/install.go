@@ -82,7 +82,7 @@ func (o *Install) Run(ctx context.Context) error {
 		return err
 	}
 	if len(steps) == 0 {
-		terminal.Say(o.Out, "The platform is installed like this. Nothing was changed.")
+		terminal.Say(o.Out, "The platform is already installed with these settings. Nothing was changed.")
 		return nil
 	}
 	if err := o.check(ctx, p); err != nil || o.DryRun {
@@ -115,7 +115,7 @@ func (o *Install) plan(ctx context.Context) (*plan, error) {
 		return nil, err
 	}
 	if at.steading.Uninstalling() {
-		return nil, errors.New("the platform is being uninstalled: finish that with kubectl steading uninstall")
+		return nil, errors.New("the platform is being uninstalled: to finish, run kubectl steading uninstall")
 	}
 	p, ours := &plan{at: at}, helm.Release{Last: at.steading}
 	ours.Values, err = mergeFiles(at.steading.Values, o.ValueFiles...)
@@ -188,7 +188,7 @@ func (o *Install) examine(ctx context.Context, at *cluster) (doubts terminal.Row
 		}
 	}
 	if len(lacks) > 0 {
-		return nil, errors.New("the cluster lacks something that install does not bring, so nothing was changed:\n" + strings.Join(lacks, "\n"))
+		return nil, errors.New("the cluster is missing a prerequisite that this command does not install, so nothing was changed:\n" + strings.Join(lacks, "\n"))
 	}
 	return doubts, err
 }
@@ -245,10 +245,10 @@ func (o *Install) facts(p *plan) (rows terminal.Rows) {
 	rows.Add("https", describeHTTPS(&v))
 	rows.Add("Sign-in", describeSignIn(p.values.Login))
 	if named := v.Operators.String(); named != "" {
-		rows.Add("Operators", named+"; --operator adds others")
+		rows.Add("Operators", named+"; add others with --operator")
 	}
 	if images := s.Runtime.AllowedImages; len(images) > 0 {
-		rows.Add("Images", "from "+strings.Join(images, ", ")+"; --allow-images changes that")
+		rows.Add("Images", "from "+strings.Join(images, ", ")+"; change this list with --allow-images")
 	}
 	if !s.Backup.on() { // Show the live settings, which may have been set without the chart.
 		s.Backup = p.at.backups
@@ -282,22 +282,22 @@ func (o *Install) printNextSteps(p *plan) {
 	login, tenant := p.values.Login, o.Team.Name
 	terminal.Sayf(o.Out, "Steading v%s is ready.", p.steading().Chart.Version)
 	if keys := p.values.Settings.Backup.KeysSecretRef.Name; o.Backups.Bucket != "" && p.at.secret(keys) == nil {
-		terminal.Say(o.Out, "No backup opens without its keys. Keep a copy outside the cluster:")
+		terminal.Say(o.Out, "Backups cannot be restored without the encryption keys. Keep a copy of the keys outside the cluster:")
 		terminal.Sayf(o.Out, "  kubectl get secret %s -n %s -o yaml >backup-keys.yaml", keys, names.SystemNamespace)
 	}
 	switch {
 	case tenant == "" && len(p.at.tenants) > 0:
 	case tenant == "":
-		terminal.Say(o.Out, "Next, give a team its tenant:")
+		terminal.Say(o.Out, "Next, create a tenant for a team:")
 		terminal.Say(o.Out, "  kubectl steading install --tenant NAME")
 	case login.URL == "" || login.APIServer.URL == "":
-		terminal.Say(o.Out, "Next, in a folder with a compose file:")
+		terminal.Say(o.Out, "Next, in a directory with a compose file:")
 		terminal.Say(o.Out, "  kubectl steading up -n "+names.TenantNamespace(tenant))
 	case login.Issuer != "" && len(o.Team.Owners)+len(o.Team.Members) > 0:
-		terminal.Say(o.Out, "Next, each of the tenant's people runs:")
+		terminal.Say(o.Out, "Next, each of the tenant's users runs:")
 		terminal.Say(o.Out, "  kubectl steading login "+login.URL)
 	default:
-		terminal.Say(o.Out, "Next, invite somebody:")
+		terminal.Say(o.Out, "Next, invite a user:")
 		terminal.Say(o.Out, "  kubectl steading invite ada@example.com --tenant "+tenant)
 	}
 }

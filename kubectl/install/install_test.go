@@ -69,9 +69,9 @@ func installed(t *testing.T) answers {
 
 func TestANewServerGetsEverything(t *testing.T) {
 	k3s.want(t, first+" --dry-run",
-		"*.dev.example.com has to lead to IngressClass traefik, which is at 203.0.113.10", "by Let's Encrypt", "off: --bucket", "--builds",
+		"*.dev.example.com must point to IngressClass traefik, which is at 203.0.113.10", "uses Let's Encrypt", "off: --bucket", "--builds",
 		"1. Install crossplane 2.4.0", "2. Install cert-manager", "3. Install steading 0.5.0 from oci://ghcr.io/steading-dev/charts/steading",
-		"4. Create the tenant acme. An environment gets up to 2 CPU and 3Gi, and those that run 15Gi together", "5. Run a smoke test", "!error")
+		"4. Create the tenant acme. An environment gets up to 2 CPU and 3Gi, and all running environments up to 15Gi in total", "5. Run a smoke test", "!error")
 	k3s.want(t, first+" --print tenant", "access: Team", "!backup", "!status")
 
 	var got, want any
@@ -144,8 +144,8 @@ func TestASecondRunDoesWhatIsLeft(t *testing.T) {
 	at.want(t, first+" --yes", "Nothing was changed")
 	at.want(t, "install", "Nothing was changed")
 	with(revision{version: "0.5.0", values: values}).want(t, "install --dry-run", "1. Run a smoke test")
-	with(revision{version: "0.5.0", values: values, status: release.StatusPendingInstall}).want(t, first+" --dry-run", "1. Install steading 0.5.0", "has not finished")
-	with(revision{version: "0.4.0", values: values, tested: true}).want(t, "install --dry-run", "1. Take steading from 0.4.0 to 0.5.0", "2. Run a smoke test")
+	with(revision{version: "0.5.0", values: values, status: release.StatusPendingInstall}).want(t, first+" --dry-run", "1. Install steading 0.5.0", "unfinished Helm operation")
+	with(revision{version: "0.4.0", values: values, tested: true}).want(t, "install --dry-run", "1. Update steading from 0.4.0 to 0.5.0", "2. Run a smoke test")
 	with(revision{version: "0.6.0", values: values, tested: true}).want(t, "install", "Nothing was changed")
 
 	at.want(t, bucket, "Create the Secret backup-keys", "Create the Secret backup-bucket", "Give the tenant acme a backup each night")
@@ -184,7 +184,7 @@ func TestTheSessionOfARoleIsNotMadeAnOperator(t *testing.T) {
 	}
 	const plan = first + " --dry-run"
 	as("ada", "").want(t, plan, "Operators arn:aws:sts::1:assumed-role/admin/ada;")
-	as("EKSGetTokenAuth", "").want(t, plan, "error: ", "not one person", "add the group steading:operators", "!--operator")
+	as("EKSGetTokenAuth", "").want(t, plan, "error: ", "does not identify a single user", "add the group steading:operators", "!--operator")
 	as("botocore-session-1767000000", "admins").want(t, plan, "error: ", "pass --operator group:admins, or")
 	as("botocore-session-1767000000", "admins").want(t, plan+" --operator group:admins", "Operators group:admins;", "!botocore")
 	as("EKSGetTokenAuth", "'steading:operators'").want(t, plan, "!error", "!Operators")
@@ -201,17 +201,17 @@ func TestWhatIsInTheWayIsNamedBeforeAnyChange(t *testing.T) {
 		cluster     answers
 		flags, want string
 	}{
-		{nil, "", "this needs the program helm"},
+		{nil, "", "this command needs helm"},
 		{theirs, "", "set rbacManager.deploy=true"},
-		{theirs, "--crossplane-values x", "stays as it is"},
-		{answers{canI: "status: {allowed: false}"}, "", "system:admin is no administrator"},
+		{theirs, "--crossplane-values x", "is left unchanged"},
+		{answers{canI: "status: {allowed: false}"}, "", "system:admin is not an administrator"},
 		{answers{"/version": "gitVersion: v1.30.1"}, "", "upgrade it to 1.32"},
 		{answers{storageList: "items: []"}, "", "install a volume provisioner"},
 		{answers{classList: "items: []"}, "", "install an ingress controller"},
 		{answers{classList: "items: [{metadata: {name: a}}, {metadata: {name: b}}]"}, "", "--ingress-class a or --ingress-class b"},
 		{answers{serviceList: "items: []"}, "", "pass it with --address"},
-		{answers{classList: "items: []", gatewayList: "items: [{metadata: {namespace: g, name: p}}]"}, "--address 192.0.2.1", "give it an HTTPS listener for *.dev.example.com"},
-		{answers{"/api/v1/namespaces/steading-system/configmaps": "items: [{}]"}, "", "as by Argo CD"},
+		{answers{classList: "items: []", gatewayList: "items: [{metadata: {namespace: g, name: p}}]"}, "--address 192.0.2.1", "add an HTTPS listener for *.dev.example.com"},
+		{answers{"/api/v1/namespaces/steading-system/configmaps": "items: [{}]"}, "", "for example by Argo CD"},
 		{nil, "--zone https://dev.example.com", "such as --zone dev.example.com"},
 		{nil, "--tenant my-team", "lower-case letters and digits"},
 		{nil, "--tenant default", "is reserved"},
@@ -236,7 +236,7 @@ func TestUninstallPlansOnlyWhatIsOurs(t *testing.T) {
 		secretList:                             "items: [{metadata: {name: keys}}]",
 	})
 	k3s.want(t, "uninstall", "not installed")
-	at.want(t, line, "1. Write the keys that open the backups to keys-", "2. Delete the tenants acme", "Uninstall cert-manager", "Uninstall Crossplane")
+	at.want(t, line, "1. Write the backup encryption keys to keys-", "2. Delete the tenants acme", "Uninstall cert-manager", "Uninstall Crossplane")
 	at.with(answers{providers: "items: [{spec: {package: 'r.io/others/provider-backup:v1'}}]"}).want(t, line, "!Uninstall Crossplane")
 	at.with(answers{itsCrossplane: revision{version: "2.4.0"}.list(t)}).want(t, line, "!Uninstall Crossplane")
 	at.with(answers{"/apis/cert-manager.io/v1/certificates": "items: [{metadata: {namespace: shop}}]"}).want(t, line, "!Uninstall cert-manager")
@@ -250,11 +250,11 @@ func TestOnlyARefusedPacketProvesThePolicy(t *testing.T) {
 	}
 	const timeout = "dial tcp 10.0.0.7:9100: i/o timeout"
 	for want, status := range map[string]corev1.PodStatus{
-		"":                               {InitContainerStatuses: ended(toOpen, 0, ""), ContainerStatuses: ended(toClosed, 1, timeout)},
-		"tries to connect, for":          {InitContainerStatuses: ended(toOpen, 0, "")},
-		"tenants would reach each other": {InitContainerStatuses: ended(toOpen, 0, ""), ContainerStatuses: ended(toClosed, 0, "")},
-		"does not even reach":            {InitContainerStatuses: ended(toOpen, 1, timeout)},
-		"has ended with 137":             {InitContainerStatuses: ended(toOpen, 0, ""), ContainerStatuses: ended(toClosed, 137, "")},
+		"":                              {InitContainerStatuses: ended(toOpen, 0, ""), ContainerStatuses: ended(toClosed, 1, timeout)},
+		"is trying to connect":          {InitContainerStatuses: ended(toOpen, 0, "")},
+		"tenants would not be isolated": {InitContainerStatuses: ended(toOpen, 0, ""), ContainerStatuses: ended(toClosed, 0, "")},
+		"cannot reach the API server":   {InitContainerStatuses: ended(toOpen, 1, timeout)},
+		"exited with code 137":          {InitContainerStatuses: ended(toOpen, 0, ""), ContainerStatuses: ended(toClosed, 137, "")},
 	} {
 		if err := evaluateProbe(&corev1.Pod{Status: status}); (err == nil) != (want == "") || err != nil && !strings.Contains(err.Error(), want) {
 			t.Errorf("want %q, got %v", want, err)

@@ -38,14 +38,14 @@ func (p smokeTest) blocksPackets(ctx context.Context, e *steading.Environment, s
 	}
 	i := slices.IndexFunc(running, func(pod corev1.Pod) bool { return listens(pod) && pod.DeletionTimestamp == nil })
 	if i < 0 {
-		return errors.New("its environment is ready, but has no pod that runs")
+		return errors.New("the test environment is ready, but has no running pod")
 	}
 	if err := p.createProbeNamespace(ctx, &running[i]); err != nil {
 		return err
 	}
 	image := cmp.Or(s.AgentImage, registryOf(p.plan.values, p.plan.at.steading)+"/agent") + ":" + s.RuntimeChart.Version
 	ref := pods.Named(probeNamespace, "probe")
-	err = p.await(ctx, "a packet to the environment", func(ctx context.Context) error {
+	err = p.await(ctx, "the network policy test", func(ctx context.Context) error {
 		pod, err := client.Get[corev1.Pod](ctx, p.Caller, ref)
 		if kerrors.IsNotFound(err) { // Retry Create, which fails until the namespace has its ServiceAccount.
 			return cmp.Or(p.Caller.Create(ctx, ref, probePod(ref, image, &running[i])), errJustCreated)
@@ -116,16 +116,16 @@ func evaluateProbe(pod *corev1.Pod) error {
 		switch ended := c.State.Terminated; {
 		case ended == nil:
 		case c.Name == toOpen && ended.ExitCode != 0:
-			return finalError{fmt.Errorf("a pod in namespace %s does not even reach the API server: %s", pod.Namespace, ended.Message)}
+			return finalError{fmt.Errorf("a pod in namespace %s cannot reach the API server, so network policies cannot be tested: %s", pod.Namespace, ended.Message)}
 		case c.Name != toClosed:
 		case ended.ExitCode == 0:
-			return finalError{errors.New("a pod of another namespace has reached the environment, so tenants would reach each other. " +
+			return finalError{errors.New("a pod in another namespace connected to the test environment, so tenants would not be isolated. " +
 				"Make the network plugin enforce NetworkPolicies: see docs/operate/clusters.md")}
 		case strings.Contains(ended.Message, "dial tcp"):
 			return nil
 		default:
-			return finalError{fmt.Errorf("the pod that tries to connect has ended with %d: %s", ended.ExitCode, cmp.Or(ended.Message, ended.Reason))}
+			return finalError{fmt.Errorf("the network test pod exited with code %d: %s", ended.ExitCode, cmp.Or(ended.Message, ended.Reason))}
 		}
 	}
-	return errors.New(cmp.Or(stuck(*pod), "a pod tries to connect, for ten seconds"))
+	return errors.New(cmp.Or(stuck(*pod), "the test pod is trying to connect, which takes ten seconds"))
 }

@@ -45,7 +45,7 @@ func (o *operators) admitCaller(at *cluster) error {
 	if own := slices.DeleteFunc(slices.Clone(at.user.Groups), func(g string) bool { return strings.HasPrefix(g, "system:") }); len(own) > 0 {
 		advice = "pass --operator " + groupMark + strings.Join(own, " or --operator "+groupMark) + ", or " + advice
 	}
-	return fmt.Errorf("%s is the session of a role and not one person, so it is not made an operator, and nothing was changed: %s", name, advice)
+	return fmt.Errorf("%s is a role session and does not identify a single user, so it cannot be added as an operator, and nothing was changed: %s", name, advice)
 }
 
 func (o *operators) String() string {

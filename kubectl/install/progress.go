@@ -40,7 +40,7 @@ func (p *progress) run(ctx context.Context, steps []step) error {
 	for i, s := range steps {
 		p.sayf("%d/%d %s", i+1, len(steps), s.what)
 		if err := s.do(ctx); err != nil {
-			return fmt.Errorf("%w\nThe same command goes on from step %d", err, i+1)
+			return fmt.Errorf("%w\nRun the same command again to resume from step %d", err, i+1)
 		}
 	}
 	return nil
@@ -66,7 +66,7 @@ func (p *progress) await(ctx context.Context, what string, check func(context.Co
 		return false, nil
 	})
 	if errors.Is(err, client.ErrTimeout) {
-		return fmt.Errorf("gave up waiting for %s after %s: %w", what, p.timeout, obstacle)
+		return fmt.Errorf("timed out waiting for %s after %s: %w", what, p.timeout, obstacle)
 	}
 	return err
 }
@@ -91,9 +91,9 @@ func confirm(ctx context.Context, s terminal.Streams, yes bool) error {
 		return nil
 	}
 	if !terminal.Is(s.In) {
-		return errors.New("nothing was changed: pass --yes to go ahead without a terminal")
+		return errors.New("nothing was changed: pass --yes to continue without a terminal")
 	}
-	yes, err := s.Confirm(ctx, "Go ahead?")
+	yes, err := s.Confirm(ctx, "Continue?")
 	if err == nil && !yes {
 		return errors.New("nothing was changed")
 	}

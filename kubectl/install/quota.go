@@ -94,7 +94,7 @@ func (o *Install) checkTenantQuota(ctx context.Context, tenant string) error {
 func checkCounted(limits corev1.ResourceList, q *corev1.ResourceQuota) error {
 	for _, limited := range slices.Sorted(maps.Keys(limits)) {
 		if _, counted := q.Status.Used[limited]; !counted {
-			return fmt.Errorf("%s has no value yet", limited)
+			return fmt.Errorf("the usage of %s has not been calculated yet", limited)
 		}
 	}
 	return nil

@@ -84,10 +84,10 @@ func TestAnUpgradeWaitsUntilQuotasCountNewKinds(t *testing.T) {
 		unready bool
 		want    string
 	}{
-		"The controller has not discovered the kind": {early: never, want: "gave up waiting for the quota controller"},
+		"The controller has not discovered the kind": {early: never, want: "timed out waiting for the quota controller"},
 		"The controller discovers the kind later":    {early: 2},
-		"The tenant's quota was updated too early":   {cluster: answers{acmeQuota: "spec: {hard: {count/new.steading.dev: 9}}"}, want: "count/new.steading.dev has no value"},
-		"The provider is recreating the quota":       {cluster: answers{acmeQuota: ""}, want: "gave up waiting for the quota of tenant acme"},
+		"The tenant's quota was updated too early":   {cluster: answers{acmeQuota: "spec: {hard: {count/new.steading.dev: 9}}"}, want: "count/new.steading.dev has not been calculated"},
+		"The provider is recreating the quota":       {cluster: answers{acmeQuota: ""}, want: "timed out waiting for the quota of tenant acme"},
 		"The tenant was deleted":                     {cluster: answers{acmeQuota: "", tenantList + "/acme": ""}},
 		"The tenant was broken before":               {cluster: answers{acmeQuota: ""}, unready: true},
 	} {

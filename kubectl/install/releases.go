@@ -85,7 +85,7 @@ func (s *Source) chart(ctx context.Context, h helm.CLI, v *values, installed hel
 	}
 	c.Version = cmp.Or(c.Version, installed.Version)
 	if c.Version == "" {
-		return c, errors.New("this plugin is of no release, so there is nothing published for it: run make install REGISTRY=... in its clone, or pass --version")
+		return c, errors.New("this plugin is a development build, so no chart is published for it: run make install REGISTRY=... in the source repository, or pass --version")
 	}
 	return c, nil
 }
@@ -109,7 +109,7 @@ func (s *Source) prerequisites(ctx context.Context, h helm.CLI, v *values, at *c
 		}
 		all = append(all, r)
 	} else if s.CrossplaneChart != "" || len(s.CrossplaneValues) > 0 {
-		return nil, errors.New("this cluster's Crossplane is not one that install has brought, so it stays as it is: leave --crossplane-chart and --crossplane-values out")
+		return nil, errors.New("this cluster's Crossplane was not installed by this command, so it is left unchanged: omit --crossplane-chart and --crossplane-values")
 	}
 	if v.Certificates.ACME != nil && (installedByPlugin(at.certManager) || !at.servesIssuers && !at.certManager.Exists()) {
 		all = append(all, prerequisite(at.certManager, certManagerChart, `{"crds": {"enabled": true, "keep": false}}`))
@@ -158,9 +158,9 @@ func describeRelease(r helm.Release) string {
 	case !r.Last.Exists():
 		return fmt.Sprintf("Install %s %s from %s", name, r.Chart.Version, from)
 	case r.Last.Unfinished():
-		return fmt.Sprintf("Install %s %s from %s, in place of a run of Helm that has not finished", name, r.Chart.Version, from)
+		return fmt.Sprintf("Install %s %s from %s, replacing an unfinished Helm operation", name, r.Chart.Version, from)
 	case r.Last.Version != r.Chart.Version:
-		return fmt.Sprintf("Take %s from %s to %s, from %s", name, r.Last.Version, r.Chart.Version, from)
+		return fmt.Sprintf("Update %s from %s to %s, using %s", name, r.Last.Version, r.Chart.Version, from)
 	}
 	return fmt.Sprintf("Apply %s %s again, with the values of this plan", name, r.Chart.Version)
 }
@@ -170,7 +170,7 @@ func (o *Install) releaseStep(r helm.Release) step {
 	return step{describeRelease(r), func(ctx context.Context) error {
 		if r.Last.Unfinished() {
 			if err := r.Last.MarkFailed(ctx, o.Caller); err != nil {
-				return fmt.Errorf("cannot take over from the run of Helm that has not finished: %w", err)
+				return fmt.Errorf("cannot mark the unfinished Helm operation as failed: %w", err)
 			}
 		}
 		stop := follower{Caller: o.Caller, progress: o.progress, idle: "waiting for Helm"}.follow(ctx, r.Last.Namespace)

@@ -25,7 +25,7 @@ func (l terminatingObject) obstacle() error {
 			return errors.New(cmp.Or(c.Message, string(c.Reason)))
 		}
 	}
-	return errors.New("it is being deleted")
+	return errors.New("the object is being deleted")
 }
 
 // remove deletes all the objects, and then waits until they are gone. Objects that do not exist are ignored.

@@ -96,7 +96,7 @@ func (s SignIn) choose(v *values, at *cluster, accounts, groups bool) error {
 	login := &v.Login
 	if login.URL == "" {
 		if s.given() {
-			return terminal.UsageError("signing in needs addresses with https: pass --zone, and leave --https off out")
+			return terminal.UsageError("signing in needs HTTPS URLs: pass --zone, and do not pass --https off")
 		}
 		return nil
 	}
@@ -128,7 +128,7 @@ func (s SignIn) choose(v *values, at *cluster, accounts, groups bool) error {
 		return terminal.UsageError("--username-claim needs an identity provider: pass --issuer, --client-id and --client-secret-file")
 	}
 	if (login.Issuer == "") != (login.ClientID == "") || login.Issuer == "" && s.ClientSecretFile != "" {
-		return terminal.UsageError("a provider needs --issuer, --client-id and --client-secret-file. Register its client with the redirect URI " + login.URL + "/callback")
+		return terminal.UsageError("an identity provider needs --issuer, --client-id and --client-secret-file. Register its client with the redirect URI " + login.URL + "/callback")
 	}
 	return nil
 }
@@ -170,11 +170,11 @@ func (s SignIn) secrets(login loginValues, at *cluster) ([]*corev1.Secret, error
 	}
 	text, err := os.ReadFile(s.ClientSecretFile)
 	if err != nil {
-		return nil, fmt.Errorf("cannot read the client's secret: %w", err)
+		return nil, fmt.Errorf("cannot read the OIDC client secret: %w", err)
 	}
 	text = bytes.TrimSpace(text)
 	if len(text) == 0 {
-		return nil, fmt.Errorf("%s is empty: put the client's secret there", s.ClientSecretFile)
+		return nil, fmt.Errorf("%s is empty: write the OIDC client secret to this file", s.ClientSecretFile)
 	}
 	return []*corev1.Secret{newSecret(login.ClientSecretName, map[string][]byte{"clientSecret": text})}, nil
 }
@@ -196,13 +196,13 @@ func describeSignIn(l loginValues) string {
 		by = "through " + l.Issuer + ", whose client needs the redirect URI " + l.URL + "/callback"
 	}
 	if strings.HasPrefix(l.Issuer, entraIssuer) && l.UsernameClaim == "email" {
-		by += ". Warning: users are named by the claim email, which Entra ID does not verify; --username-claim chooses another"
+		by += ". Warning: user names come from the email claim, which Entra ID does not verify; choose another claim with --username-claim"
 	}
 	switch {
 	case l.URL == "":
-		return "off: it comes with --zone and https"
+		return "off: sign-in needs --zone and HTTPS"
 	case l.APIServer.URL == "":
-		return "for links at " + l.URL + "; --api-server gives people kubeconfigs too"
+		return "at " + l.URL + ", for environment URLs only; pass --api-server to also give users kubeconfigs"
 	}
-	return "at " + l.URL + ", " + by + ". People's computers have to reach " + l.APIServer.URL
+	return "at " + l.URL + ", " + by + ". Users' computers must be able to reach " + l.APIServer.URL
 }

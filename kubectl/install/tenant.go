@@ -69,9 +69,9 @@ func (t Team) check() error {
 	case t.Name == "" && (t.Builds != "" || len(t.Owners)+len(t.Members) > 0):
 		return terminal.UsageError("--owner, --member and --builds need --tenant")
 	case t.Name != "" && !tenantName.MatchString(t.Name):
-		return terminal.UsageError("a tenant's name has up to 20 lower-case letters and digits, and begins with a letter")
+		return terminal.UsageError("a tenant's name must have up to 20 lower-case letters and digits, and begin with a letter")
 	case slices.Contains(reservedNames, t.Name):
-		return terminal.UsageError("the name " + t.Name + " is reserved: give the tenant that of your team")
+		return terminal.UsageError("the name " + t.Name + " is reserved: name the tenant after your team")
 	}
 	return nil
 }
@@ -137,7 +137,7 @@ func (o *Install) tenantSteps(v *values, at *cluster) (steps []step, _ error) {
 			o.Team.addTo(&want.Spec, v)
 		}
 		if !equality.Semantic.DeepEqual(has.Spec, want.Spec) {
-			gains = append(gains, "what the flags name")
+			gains = append(gains, "the settings from the flags")
 		}
 		if o.Backups.Bucket != "" && want.Spec.Backup == nil && has.Name != smokeTenant {
 			want.Spec.Backup = nightlyBackups()
@@ -196,7 +196,7 @@ func createTenant(ctx context.Context, c *client.Client, p *progress, t *tenantM
 	})
 }
 
-var errJustCreated = errors.New("it has just been created")
+var errJustCreated = errors.New("the object has just been created")
 
 // markPermanent wraps the error of a write in a finalError if a retry would fail in the same way.
 func markPermanent(err error) error {
@@ -211,7 +211,7 @@ func unmet(c xpv2.Condition, message string) error {
 	if c.Status == corev1.ConditionTrue {
 		return nil
 	}
-	return errors.New(cmp.Or(message, c.Message, "it is not "+string(c.Type)+" yet"))
+	return errors.New(cmp.Or(message, c.Message, "the object is not "+string(c.Type)+" yet"))
 }
 
 // tenant returns the named Tenant, or nil.
@@ -222,14 +222,14 @@ func (at *cluster) tenant(name string) *steading.Tenant {
 	return nil
 }
 
-const backupsText = "a backup each night, and one before a deletion"
+const backupsText = "a backup each night and before each deletion"
 
 func describeTenant(t *tenantManifest) string {
 	each, all := t.Spec.Quota.PerEnvironment, t.Spec.Quota.Total
-	text := fmt.Sprintf("Create the tenant %s. An environment gets up to %s CPU and %s, and those that run %s together. Their addresses need a login",
+	text := fmt.Sprintf("Create the tenant %s. An environment gets up to %s CPU and %s, and all running environments up to %s in total. Their URLs require sign-in",
 		t.Metadata.Name, &each.CPU, &each.Memory, &all.Memory)
 	if t.Spec.Backup != nil {
-		text += ". They get " + backupsText
+		text += ". Environments get " + backupsText
 	}
 	return text
 }

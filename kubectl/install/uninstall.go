@@ -107,7 +107,7 @@ func (o *Uninstall) steps(ctx context.Context, at *cluster) (steps []step, _ err
 	if len(ours) > 0 {
 		steps = append(keySteps(at),
 			step{describeTenants(at), o.removeClaims},
-			step{"Delete the settings and the packages, and with them the records of usage", func(ctx context.Context) error { return o.removePackages(ctx, ours) }})
+			step{"Delete the settings and the packages, which also deletes the usage records", func(ctx context.Context) error { return o.removePackages(ctx, ours) }})
 	}
 	if at.steading.Exists() || len(left) > 0 {
 		steps = append(steps, step{"Uninstall the chart, and delete its namespaces with their Secrets", func(ctx context.Context) error { return o.removeChart(ctx, at) }})
@@ -118,7 +118,7 @@ func (o *Uninstall) steps(ctx context.Context, at *cluster) (steps []step, _ err
 
 func describeTenants(at *cluster) string {
 	if len(at.tenants) == 0 {
-		return "Delete the namespaces that the platform has made"
+		return "Delete the namespaces that the platform created"
 	}
 	var all []string
 	for _, t := range at.tenants {
@@ -136,7 +136,7 @@ func keySteps(at *cluster) []step {
 	s := newSecret(has.Name, has.Data)
 	s.TypeMeta = metav1.TypeMeta{APIVersion: "v1", Kind: "Secret"}
 	file := has.Name + time.Now().UTC().Format("-20060102-150405") + ".yaml"
-	return []step{{"Write the keys that open the backups to " + file, func(context.Context) error {
+	return []step{{"Write the backup encryption keys to " + file, func(context.Context) error {
 		text, err := yaml.Marshal(s)
 		if err != nil {
 			return err
@@ -255,10 +255,10 @@ func (o *Uninstall) prerequisiteSteps(ctx context.Context, at *cluster, otherPac
 		slices.ContainsFunc(slices.Concat(certificates, issuers), func(o object) bool { return !strings.HasPrefix(o.Namespace, "steading-") })
 	composesOthers := otherPackages > 0 || slices.ContainsFunc(definitions, func(o object) bool { return !strings.HasSuffix(o.Name, "."+steading.Group) })
 	if installedByPlugin(at.certManager) && !certifiesOthers {
-		steps = append(steps, step{"Uninstall cert-manager, which came with Steading", func(ctx context.Context) error { return o.Helm.Uninstall(ctx, at.certManager) }})
+		steps = append(steps, step{"Uninstall cert-manager, which was installed with Steading", func(ctx context.Context) error { return o.Helm.Uninstall(ctx, at.certManager) }})
 	}
 	if installedByPlugin(at.crossplane) && !composesOthers {
-		steps = append(steps, step{"Uninstall Crossplane, which came with Steading. Helm leaves its CRDs and its namespace", func(ctx context.Context) error {
+		steps = append(steps, step{"Uninstall Crossplane, which was installed with Steading. Helm leaves its CRDs and its namespace", func(ctx context.Context) error {
 			return o.Helm.Uninstall(ctx, at.crossplane)
 		}})
 	}

@@ -76,7 +76,7 @@ func mergeFiles(all []byte, files ...string) ([]byte, error) {
 func edit(all []byte, change func(*values) error) ([]byte, *values, error) {
 	v := &values{}
 	if err := json.Unmarshal(all, v); err != nil {
-		return nil, nil, fmt.Errorf("the values do not fit the chart: %w", err)
+		return nil, nil, fmt.Errorf("the values are not valid for the chart: %w", err)
 	}
 	before, err := json.Marshal(v)
 	if err != nil {

@@ -16,14 +16,14 @@ func Command(c *client.Client) *cobra.Command {
 	var list, revoke, signOut bool
 	cmd := &cobra.Command{
 		Use:   "invite NAME",
-		Short: "Let a person or CI in without an identity provider",
+		Short: "Invite a user or CI job to sign in without an identity provider",
 		Example: `  # Make Ada a member, and print the link to send her
   kubectl steading invite ada@example.com --tenant acme
 
-  # Print the one secret with which CI makes previews from the backups of shop-main
+  # Print the secret that CI needs to create previews from the backups of shop-main
   kubectl steading invite acme-previews --tenant acme --ci --seed shop-main
 
-  # See who is invited, and end an invitation
+  # List the invitations, and revoke an invitation
   kubectl steading invite --list
   kubectl steading invite ada@example.com --revoke
 
@@ -38,15 +38,15 @@ func Command(c *client.Client) *cobra.Command {
 			}
 			switch {
 			case (list || revoke || signOut) && o.Tenant != "":
-				return terminal.UsageError("--list, --revoke and --sign-out are for all Tenants: leave --tenant out")
+				return terminal.UsageError("--list, --revoke and --sign-out apply to all Tenants: omit --tenant")
 			case !signOut && (out.All || cmd.Flags().Changed("session")):
 				return terminal.UsageError("--all and --session select the sessions to revoke: add --sign-out")
 			case cmd.Flags().Changed("session") && out.Session == "":
 				return terminal.UsageError("--session is empty: give an ID that kubectl steading invite NAME --list shows")
 			case out.All && len(args) > 0:
-				return terminal.UsageError("--all revokes the sessions of every user: leave the name out")
+				return terminal.UsageError("--all revokes the sessions of every user: omit the name")
 			case len(args) > 1, len(args) == 0 && !list && !out.All:
-				return terminal.UsageError("give one name, such as an email address, or else --list")
+				return terminal.UsageError("specify one user name, such as an email address, or pass --list")
 			case list:
 				return (&List{Streams: o.Streams, Caller: c, Name: o.Name}).Run(cmd.Context())
 			case signOut:
@@ -60,16 +60,16 @@ func Command(c *client.Client) *cobra.Command {
 		},
 	}
 	f := cmd.Flags()
-	f.StringVar(&o.Tenant, "tenant", "", "The `TENANT` that the name joins")
-	cmdline.ChoiceFlag(cmd, &o.Role, "role", "", "The role there; member unless the name has one", login.Member, login.Viewer, login.Owner)
+	f.StringVar(&o.Tenant, "tenant", "", "The `TENANT` to add the user to")
+	cmdline.ChoiceFlag(cmd, &o.Role, "role", "", "Role in the tenant (default: the user's current role, or member)", login.Member, login.Viewer, login.Owner)
 	f.StringVar((*string)(&o.ExpireAfter), "expire-after", "", "`PERIOD` for which the link works (default "+string(userInvitationLifetime)+", and "+string(ciInvitationLifetime)+" for CI)")
-	f.BoolVar(&o.CI, "ci", false, "Make a link that works any number of times, and in no browser")
-	f.StringVar(&o.Seed, "seed", "", "An `ENVIRONMENT` whose later backups the name may copy, without entering it")
-	f.BoolVar(&o.Replace, "replace", false, "End the name's accepted invitation and its sessions")
-	f.BoolVar(&list, "list", false, "List the invitations, or the sessions of one name")
-	f.BoolVar(&revoke, "revoke", false, "End the name's invitation, and remove the name from all Tenants")
-	f.BoolVar(&o.MultiTenant, "multi-tenant", false, "With --ci, allow a name that also has a role in another tenant")
-	f.BoolVar(&signOut, "sign-out", false, "Revoke the name's sessions, tokens and connections, and keep its roles")
+	f.BoolVar(&o.CI, "ci", false, "Create a reusable link for CI, which cannot be used in a browser")
+	f.StringVar(&o.Seed, "seed", "", "An `ENVIRONMENT` whose future backups the user may copy, without access to the environment itself")
+	f.BoolVar(&o.Replace, "replace", false, "Replace the user's accepted invitation, and revoke its sessions")
+	f.BoolVar(&list, "list", false, "List the invitations, or the sessions of one user")
+	f.BoolVar(&revoke, "revoke", false, "Revoke the user's invitation, and remove the user from all Tenants")
+	f.BoolVar(&o.MultiTenant, "multi-tenant", false, "With --ci, allow a user name that also has a role in another tenant")
+	f.BoolVar(&signOut, "sign-out", false, "Revoke the user's sessions, tokens and connections, but keep their roles")
 	f.StringVar(&out.Session, "session", "", "With --sign-out, revoke only the session with this `ID`")
 	f.BoolVar(&out.All, "all", false, "With --sign-out, revoke the sessions of all users")
 	cmd.MarkFlagsMutuallyExclusive("session", "all")

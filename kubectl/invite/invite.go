@@ -110,14 +110,14 @@ func (o *Invite) check(user string) (time.Duration, error) {
 	odd := func(r rune) bool { return r > unicode.MaxASCII || !unicode.IsGraphic(r) || r == ' ' }
 	switch {
 	case user == names.AccountPrefix, len(user) > maxUser, strings.ContainsFunc(user, odd):
-		return 0, terminal.UsageError(fmt.Sprintf("%.60q cannot be a name: use up to %d ASCII characters without spaces, such as an email address",
+		return 0, terminal.UsageError(fmt.Sprintf("%.60q is not a valid user name: use up to %d ASCII characters without spaces, such as an email address",
 			o.Name, maxUser-len(names.AccountPrefix)))
 	case period.Duration() <= 0:
 		return 0, terminal.UsageError("write --expire-after as a number and a unit, such as 12h or 30d")
 	case o.CI && o.Role == login.Owner:
-		return 0, terminal.UsageError("an owner enters every environment, which CI must not: leave --role out")
+		return 0, terminal.UsageError("CI must not be an owner, because owners can access every environment: omit --role")
 	case o.MultiTenant && !o.CI:
-		return 0, terminal.UsageError("--multi-tenant applies only to CI: add --ci, or leave it out")
+		return 0, terminal.UsageError("--multi-tenant applies only to CI: add --ci, or omit --multi-tenant")
 	}
 	return period.Duration(), nil
 }
@@ -132,7 +132,7 @@ func (o *Invite) loginURL(ctx context.Context) (string, error) {
 		return "", err
 	}
 	if config.Spec.Gate == nil || config.Spec.Gate.LoginURL == "" {
-		return "", errors.New("this platform has no login: set the chart's values login.url and login.apiServer, as docs/operate/people.md says")
+		return "", errors.New("this platform has no login service: set the chart's values login.url and login.apiServer, as described in docs/operate/people.md")
 	}
 	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
 	defer cancel()
@@ -149,11 +149,11 @@ func (o *Invite) replaceableAccount(a *v1alpha1.Account, tenant string) (*v1alph
 	}
 	switch user := a.Spec.User; {
 	case a.Spec.Invitation == nil:
-		return nil, fmt.Errorf("%s signs in at the identity provider: invite another name, or add this one to the Tenant", user)
+		return nil, fmt.Errorf("%s signs in at the identity provider: invite another name, or add this user to the Tenant", user)
 	case a.Status.AcceptedAt != nil && !o.Replace:
-		return nil, fmt.Errorf("%s has accepted an invitation, and needs no other for a role. Put the name among the owners, members or viewers:\n"+
+		return nil, fmt.Errorf("%s has accepted an invitation, and does not need a new invitation to get a role. Add the user to the Tenant's owners, members or viewers:\n"+
 			"  kubectl edit tenant %s -n %s\n"+
-			"If they cannot sign in any more, --replace ends the name's sessions, and gives it to whoever gets the new link", user, tenant, names.SystemNamespace)
+			"If the user can no longer sign in, pass --replace, which revokes their sessions and assigns the user name to the recipient of the new link", user, tenant, names.SystemNamespace)
 	}
 	return a, nil
 }
@@ -166,7 +166,7 @@ func (o *Invite) admit(ctx context.Context, tenant *steading.Tenant, user string
 	case has != "" && o.Role != "" && has != o.Role:
 		return fmt.Errorf("%s is %s of %s already, and the link would give that role: change the Tenant first", user, has, tenant.Name)
 	case o.Seed != "" && cmp.Or(has, o.Role) == login.Viewer:
-		return terminal.UsageError("a viewer cannot copy a seed: leave --seed out, or invite a member")
+		return terminal.UsageError("a viewer cannot copy an environment's backups: omit --seed, or invite a member")
 	}
 	if o.Seed != "" {
 		seed := &share.Share{
@@ -176,7 +176,7 @@ func (o *Invite) admit(ctx context.Context, tenant *steading.Tenant, user string
 		if err := seed.Run(ctx); err != nil {
 			return err
 		}
-		terminal.Sayf(o.Err, "%s can copy the backups of %s that are made from now on. Make one: kubectl steading backup %s/%[2]s", user, o.Seed, tenant.Name)
+		terminal.Sayf(o.Err, "%s can copy the backups of %s that are created from now on. Create a backup: kubectl steading backup %s/%[2]s", user, o.Seed, tenant.Name)
 	}
 	if has != "" {
 		return nil
@@ -189,7 +189,7 @@ func (o *Invite) write(ctx context.Context, earlier *v1alpha1.Account, spec v1al
 		if err := o.Caller.Delete(ctx, client.Ref{Resource: accounts, Name: earlier.Name, UID: earlier.UID}); err != nil {
 			return err
 		}
-		terminal.Say(o.Err, "The earlier invitation of this name has ended.")
+		terminal.Say(o.Err, "The user's earlier invitation was revoked.")
 	}
 	return create(ctx, o.Caller, spec)
 }
@@ -198,12 +198,12 @@ func (o *Invite) write(ctx context.Context, earlier *v1alpha1.Account, spec v1al
 func (o *Invite) report(user, roles, link string, expires time.Time) {
 	until := expires.Format("2 January 2006, 15:04 MST")
 	if o.CI {
-		terminal.Sayf(o.Err, "Invited %s: %s. Keep this as the CI secret %s. It works until %s:", user, roles, login.Variable, until)
+		terminal.Sayf(o.Err, "Invited %s: %s. Store this link as the CI secret %s. It works until %s:", user, roles, login.Variable, until)
 	} else {
-		terminal.Sayf(o.Err, "Invited %s: %s. Send this link to that person alone. It works once, until %s:", user, roles, until)
+		terminal.Sayf(o.Err, "Invited %s: %s. Send this link only to that user. It works once, until %s:", user, roles, until)
 	}
 	terminal.Say(o.Out, link)
 	if !o.CI {
-		terminal.Say(o.Err, "They open it in a browser, or give it to kubectl steading login.")
+		terminal.Say(o.Err, "The user can open the link in a browser, or pass it to kubectl steading login.")
 	}
 }

@@ -23,7 +23,7 @@ func TestListAndRevokeTakeNoTenant(t *testing.T) {
 		cmd.SetArgs(strings.Fields(line))
 		cmd.SetOut(io.Discard)
 		cmd.SetErr(io.Discard)
-		if err := cmd.ExecuteContext(t.Context()); err == nil || !strings.Contains(err.Error(), "leave --tenant out") {
+		if err := cmd.ExecuteContext(t.Context()); err == nil || !strings.Contains(err.Error(), "omit --tenant") {
 			t.Errorf("%s: %v", line, err)
 		}
 	}

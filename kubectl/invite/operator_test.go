@@ -112,7 +112,7 @@ func TestACIInvitationOpensOneTenant(t *testing.T) {
 	}
 	o.want("previews --tenant globex --ci --multi-tenant", true, "member of acme, member of globex")
 	o.want("ada --tenant acme --role owner", true, "owner of acme")
-	o.want("ada --tenant globex --ci --multi-tenant", false, "is owner of acme, which CI must not be")
+	o.want("ada --tenant globex --ci --multi-tenant", false, "is owner of acme, and CI must not be an owner")
 	o.want("ada --tenant globex --multi-tenant", false, "only to CI")
 }
 
@@ -162,7 +162,7 @@ func TestSessionsAreListedAndRevoked(t *testing.T) {
 	o.want("ada --sign-out --session TABLET", false, `no session "TABLET"`)
 	o.want("ada --sign-out --session=", false, "--session is empty")
 	o.want("ada --session LAPTOP", false, "add --sign-out")
-	o.want("--sign-out", false, "give one name")
+	o.want("--sign-out", false, "specify one user name")
 	o.want("ben --sign-out", false, "has no Account")
 	o.want("ada --sign-out --session LAPTOP", true, "Revoked the session")
 	if a := o.account("ada"); validity.Accepts(a, "LAPTOP", time.Now()) || !validity.Accepts(a, "PHONE", time.Now()) || !validity.Accepts(a, before, time.Now()) {
@@ -172,5 +172,5 @@ func TestSessionsAreListedAndRevoked(t *testing.T) {
 	if a := o.account("ada"); validity.Accepts(a, "PHONE", time.Now()) || validity.Accepts(a, before, time.Now()) || validity.Accepts(a, "", time.Now()) {
 		t.Errorf("the status is %+v", a.Status)
 	}
-	o.want("ada --replace", true, "The earlier invitation of this name has ended")
+	o.want("ada --replace", true, "The user's earlier invitation was revoked")
 }

@@ -37,7 +37,7 @@ func (o *Revoke) Run(ctx context.Context) error {
 	a := accountOf(all, user)
 	switch other := otherSpelling(user, all, tenants); {
 	case a != nil && a.Spec.Invitation == nil:
-		return fmt.Errorf("%s signs in at the identity provider: disable them there, or take them out of the Tenant. --sign-out revokes their sessions", user)
+		return fmt.Errorf("%s signs in at the identity provider: disable them there, or remove them from the Tenant. --sign-out revokes their sessions", user)
 	case a != nil, rolesOf(tenants, user) != "":
 	case other != "":
 		return fmt.Errorf("%s has no invitation and no role, but %s exists: use that spelling", user, other)
@@ -50,7 +50,7 @@ func (o *Revoke) Run(ctx context.Context) error {
 		if err := o.Caller.Delete(ctx, client.Ref{Resource: accounts, Name: a.Name, UID: a.UID}); err != nil {
 			return errors.Join(failed, err)
 		}
-		terminal.Sayf(o.Out, "Revoked the invitation of %s. Their environments stay.", user)
+		terminal.Sayf(o.Out, "Revoked the invitation of %s. Their environments are kept.", user)
 	}
 	if final || a == nil {
 		return failed
@@ -60,7 +60,7 @@ func (o *Revoke) Run(ctx context.Context) error {
 	if err := create(ctx, o.Caller, v1alpha1.AccountSpec{User: user, Invitation: validity.Void(a.Spec.Invitation)}); err != nil {
 		return errors.Join(failed, fmt.Errorf("cannot reserve the name %s: %w", user, err))
 	}
-	terminal.Sayf(o.Err, "The name %s stays reserved, because a Tenant may still name it. When none does, run this command again.", user)
+	terminal.Sayf(o.Err, "The name %s stays reserved, because a Tenant may still list it. When no Tenant lists the name, run this command again.", user)
 	return failed
 }
 

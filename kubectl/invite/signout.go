@@ -73,9 +73,9 @@ func (o *SignOut) signOut(ctx context.Context, a *v1alpha1.Account) error {
 	switch {
 	case a.Spec.Invitation == nil, validity.IsVoid(a):
 	case a.Spec.Invitation.CI, a.Status.AcceptedAt == nil:
-		terminal.Sayf(o.Err, "The invitation link of %s works until it expires. If it may be stolen, invite the name again with --replace.", user)
+		terminal.Sayf(o.Err, "The invitation link of %s works until it expires. If the link may have been stolen, invite the user again with --replace.", user)
 	default:
-		terminal.Sayf(o.Err, "%s needs a new link to sign in again: invite the name with --replace.", user)
+		terminal.Sayf(o.Err, "%s needs a new link to sign in again: invite the user with --replace.", user)
 	}
 	return nil
 }

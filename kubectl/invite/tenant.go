@@ -23,7 +23,7 @@ import (
 func checkOperator(ctx context.Context, c *client.Client) error {
 	may, err := c.May(ctx, "create", client.Ref{Resource: accounts})
 	if err == nil && !may {
-		return errors.New("only the platform's operators invite: ask one, or choose an operator's context with --context")
+		return errors.New("only the platform's operators can manage invitations: ask an operator, or choose an operator's kubeconfig context with --context")
 	}
 	return err
 }
@@ -45,7 +45,7 @@ func (o *Invite) choose(tenants []steading.Tenant, user string) (*steading.Tenan
 		return &tenants[i], nil
 	}
 	if len(tenants) == 0 {
-		return nil, errors.New("there is no Tenant to invite somebody to: create one first")
+		return nil, errors.New("there is no Tenant to invite a user to: create one first")
 	}
 	var some []string
 	for i := range tenants[:min(len(tenants), 10)] {
@@ -88,10 +88,10 @@ func updateSubjects(ctx context.Context, c *client.Client, notes io.Writer, tena
 		})
 	})
 	if err != nil {
-		return fmt.Errorf("cannot change the people of the Tenant %s: %w", tenant.Name, err)
+		return fmt.Errorf("cannot update the users of the Tenant %s: %w", tenant.Name, err)
 	}
 	if argocd.Tracks(tenant) {
-		terminal.Sayf(notes, "Warning: Argo CD applies the Tenant %s. Make this change in git too, or its next sync undoes it.", tenant.Name)
+		terminal.Sayf(notes, "Warning: Argo CD manages the Tenant %s. Make this change in git too, or the next sync will revert it.", tenant.Name)
 	}
 	return nil
 }

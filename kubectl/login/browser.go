@@ -31,11 +31,11 @@ type outcome struct {
 // inBrowser signs in through a browser. It waits for a code, which either arrives from a local browser or is pasted from a browser on
 // another machine.
 func (o *Login) inBrowser(ctx context.Context, login string, platform signin.Platform) (signin.Answer, error) {
-	ctx, cancel := context.WithTimeoutCause(ctx, signInTimeout, errors.New("nobody has signed in within 15 minutes: run the command again"))
+	ctx, cancel := context.WithTimeoutCause(ctx, signInTimeout, errors.New("sign-in timed out after 15 minutes: run the command again"))
 	defer cancel()
 	l, err := (&net.ListenConfig{}).Listen(ctx, "tcp", "127.0.0.1:0")
 	if err != nil {
-		return signin.Answer{}, fmt.Errorf("cannot listen for the browser's answer: %w", err)
+		return signin.Answer{}, fmt.Errorf("cannot listen for the browser's callback: %w", err)
 	}
 	verifier := oauth2.GenerateVerifier()
 	challenge, outcomes := oauth2.S256ChallengeFromVerifier(verifier), make(chan outcome, 2)
@@ -74,8 +74,8 @@ func (o *Login) prompt(link string, platform signin.Platform) {
 	if platform.Provider {
 		terminal.Say(o.Err, "Sign in with a browser, on any computer:")
 	} else {
-		terminal.Say(o.Err, "People come here by invitation. If yours is unused, give its link to this command.")
-		terminal.Say(o.Err, "Otherwise open this in the browser that is signed in:")
+		terminal.Say(o.Err, "This platform uses sign-in by invitation. If you have an unused invitation, pass its link to this command.")
+		terminal.Say(o.Err, "Otherwise open this URL in a browser that is already signed in:")
 	}
 	terminal.Say(o.Err, "  "+link)
 	terminal.Say(o.Err, "Waiting up to 15 minutes. If that browser is on another computer, paste its code here.")
@@ -102,7 +102,7 @@ func receiver(challenge string, redeem func(string) outcome, outcomes chan<- out
 		result := redeem(r.URL.Query().Get(signin.ParamCode))
 		p := errorpage.Page{Status: http.StatusOK, Tone: errorpage.Done, Title: "Your terminal is signed in", Text: "You can close this tab.", User: result.answer.Grant.User}
 		if result.err != nil {
-			p = errorpage.Page{Status: http.StatusForbidden, Tone: errorpage.Locked, Title: "You are not signed in", Text: "The login failed: " + result.err.Error() + "."}
+			p = errorpage.Page{Status: http.StatusForbidden, Tone: errorpage.Locked, Title: "You are not signed in", Text: "Sign-in failed: " + result.err.Error() + "."}
 		}
 		p.Write(w, r)
 		select {

@@ -30,7 +30,7 @@ func loginCommand(c *client.Client) *cobra.Command {
   # In CI, with its invitation in the variable ` + Variable + `
   kubectl steading login
 
-  # After an invitation, sign in a browser too
+  # After accepting an invitation, also sign in from a browser
   kubectl steading login --link`,
 		Args:              cobra.MaximumNArgs(1),
 		ValidArgsFunction: cobra.NoFileCompletions,
@@ -38,7 +38,7 @@ func loginCommand(c *client.Client) *cobra.Command {
 			o := &Login{Streams: cmdline.Streams(cmd), Caller: c, Address: os.Getenv(Variable)}
 			switch {
 			case link && len(args) > 0:
-				return terminal.UsageError("--link is for the context that you are signed in to: leave the address out")
+				return terminal.UsageError("--link applies to the context that you are signed in to: omit the URL")
 			case link:
 				return (&Link{Streams: o.Streams, Caller: c}).Run(cmd.Context())
 			case len(args) > 0:
@@ -50,8 +50,8 @@ func loginCommand(c *client.Client) *cobra.Command {
 			return o.Run(cmd.Context())
 		},
 	}
-	cmd.Flags().BoolVar(&noBrowser, "no-browser", false, "Only print the address to open")
-	cmd.Flags().BoolVar(&link, "link", false, "Print a link that signs a browser in as you")
+	cmd.Flags().BoolVar(&noBrowser, "no-browser", false, "Only print the URL to open")
+	cmd.Flags().BoolVar(&link, "link", false, "Print a link that signs you in from a browser")
 	return cmd
 }
 
@@ -59,7 +59,7 @@ func logoutCommand(c *client.Client) *cobra.Command {
 	o := &Logout{Caller: c}
 	cmd := &cobra.Command{
 		Use:     "logout",
-		Short:   "End the current context's session, and remove the context",
+		Short:   "Sign out, and remove the current context from your kubeconfig",
 		Example: "  kubectl steading logout",
 		Args:    cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
@@ -67,8 +67,8 @@ func logoutCommand(c *client.Client) *cobra.Command {
 			return o.Run(cmd.Context())
 		},
 	}
-	cmd.Flags().BoolVar(&o.Force, "force", false, "Forget the session even if the platform's login cannot end it")
-	cmd.Flags().BoolVarP(&o.Yes, "yes", "y", false, "End the session of an invitation without asking")
+	cmd.Flags().BoolVar(&o.Force, "force", false, "Delete the local session even if the login service cannot revoke it")
+	cmd.Flags().BoolVarP(&o.Yes, "yes", "y", false, "Do not ask for confirmation if you signed in by invitation")
 	return cmd
 }
 
@@ -91,7 +91,7 @@ func whoAmICommand(c *client.Client) *cobra.Command {
 func tokenCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:    credential.Command + " FILE",
-		Short:  "Print a token of a session as an ExecCredential",
+		Short:  "Print a session's token as an ExecCredential",
 		Hidden: true,
 		Args:   cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {

@@ -34,7 +34,7 @@ func openKubeconfig(c *client.Client) (kubeconfig, error) {
 	}
 	for _, file := range []string{k.GetDefaultFilename(), string(session)} {
 		if err := writable(file); err != nil {
-			return k, fmt.Errorf("cannot write where the context and its session belong: %w", err)
+			return k, fmt.Errorf("cannot write the kubeconfig or the session file: %w", err)
 		}
 	}
 	return k, nil
@@ -160,7 +160,7 @@ func current(c *client.Client) (string, credential.File, error) {
 			return name, file, nil
 		}
 	}
-	return "", "", fmt.Errorf("the context %q is not from kubectl steading login: choose one that is with --context", name)
+	return "", "", fmt.Errorf("the context %q was not created by kubectl steading login: select another context with --context", name)
 }
 
 // syncGroups writes a session's groups to the impersonation settings in its kubeconfig. It reports whether the kubeconfig listed a group

@@ -65,7 +65,7 @@ func (o *Login) Run(ctx context.Context) error {
 	}
 	s, err := config.add(login, platform, answer)
 	if err != nil {
-		return fmt.Errorf("cannot keep your session: %w", err)
+		return fmt.Errorf("cannot save your session: %w", err)
 	}
 	if to.invitation != "" {
 		awaitRoles(ctx, o.Caller.InContext(s.Context), answer.Tenants)
@@ -115,7 +115,7 @@ func unwrap(text string) string {
 func parseAddress(text string) (destination, error) {
 	text = unwrap(text)
 	if bareCode.MatchString(text) {
-		return destination{}, terminal.UsageError("this is only the code of an invitation: give its whole link, in quotes")
+		return destination{}, terminal.UsageError("this is only the code of an invitation: pass the whole link, in quotes")
 	}
 	bare := !strings.Contains(text, "://")
 	if bare {
@@ -123,20 +123,20 @@ func parseAddress(text string) (destination, error) {
 	}
 	u, err := url.Parse(text)
 	if err != nil || u.Hostname() == "" || u.User != nil || u.Scheme != "https" && u.Scheme != "http" {
-		return destination{}, terminal.UsageError("give the platform's address, such as dev.example.com, or the whole link of your invitation")
+		return destination{}, terminal.UsageError("specify the platform's hostname or URL, such as dev.example.com, or the whole link of your invitation")
 	}
 	host := strings.ToLower(u.Host)
 	switch local := httpproto.Local(strings.ToLower(u.Hostname())); {
 	case local && bare:
 		u.Scheme = "http"
 	case !local && u.Scheme == "http":
-		return destination{}, errors.New("signing in needs https, except on localhost: ask the platform's operator for the login's https address")
+		return destination{}, errors.New("signing in needs https, except on localhost: ask the platform's operator for the https URL of the login service")
 	}
 	to := destination{logins: []string{u.Scheme + "://" + host}}
 	if u.Path == signin.InvitationPath {
 		to.invitation = u.Query().Get(signin.ParamCode)
 		if to.invitation == "" {
-			return destination{}, fmt.Errorf("this link has no invitation for a terminal. If login --link printed it, open it in a browser, "+
+			return destination{}, fmt.Errorf("this link has no invitation code. If the link is from login --link, open it in a browser, "+
 				"and then run kubectl steading login %s. Otherwise copy the whole link, and put it in quotes", to.logins[0])
 		}
 	}
@@ -152,7 +152,7 @@ func find(ctx context.Context, logins []string) (string, signin.Platform, error)
 	for _, login := range logins {
 		platform, err := credential.Describe(ctx, login)
 		if err == nil && !strings.HasPrefix(platform.Server, "https://") {
-			err = fmt.Errorf("%s names an API server without https", login)
+			err = fmt.Errorf("%s returned an API server URL without https", login)
 		}
 		if err == nil {
 			return login, platform, nil
@@ -183,7 +183,7 @@ func (o *Link) Run(ctx context.Context) error {
 		return err
 	}
 	if s.Invited {
-		terminal.Sayf(o.Err, "This link signs one browser in as %s, within 15 minutes:", s.Grant.User)
+		terminal.Sayf(o.Err, "Open this link in a browser to sign in as %s. It works once, within 15 minutes:", s.Grant.User)
 	}
 	terminal.Say(o.Out, answer.Link)
 	return nil

@@ -59,5 +59,5 @@ func (o *Logout) end(ctx context.Context, s credential.Session) error {
 	if err == nil || o.Force {
 		return nil
 	}
-	return fmt.Errorf("%w\nYou are still signed in. With --force, only this computer forgets the session", err)
+	return fmt.Errorf("%w\nYou are still signed in. Pass --force to delete the session from this computer without revoking it", err)
 }

@@ -61,7 +61,7 @@ func (o *WhoAmI) Run(ctx context.Context) error {
 	case len(who.Roles) > 0:
 		screen.Block(terminal.Cut, roles)
 	case !who.Operator:
-		screen.Paragraph("No Tenant names you. Ask the platform's operator to add this name, or one of your groups.")
+		screen.Paragraph("You have no role in any Tenant. Ask the platform's operator to add your user name, or one of your groups.")
 	}
 	return screen.Flush()
 }

@@ -76,7 +76,7 @@ func TestAPullRequestGivesOnlySource(t *testing.T) {
 	}
 
 	f.options.Source.Files = []string{"../../git/HEAD"}
-	if _, _, err := f.read(state); err == nil || !strings.Contains(err.Error(), "from the top of the repository") {
+	if _, _, err := f.read(state); err == nil || !strings.Contains(err.Error(), "relative to the repository root") {
 		t.Errorf("a file outside the checkout gives %v", err)
 	}
 }
@@ -122,7 +122,7 @@ func TestSubmodulesComeFromTheURLsOfTheTrustedBranch(t *testing.T) {
 			if !slices.Contains(p.Services(), "db") {
 				t.Errorf("the services are %q, without the one that a submodule defines", p.Services())
 			}
-			wantLines(t, d.submodules, "foreign: its URL is not", "moved: cannot get", "new: the trusted branch does not list it", "vendor/lib/added: the trusted branch")
+			wantLines(t, d.submodules, "foreign: the submodule's URL does not point", "moved: cannot get", "new: the trusted branch does not list this submodule", "vendor/lib/added: the trusted branch")
 			f.wantAuthorized("acme/inner", "acme/lib", "acme/shop", "acme/theme")
 		})
 	}

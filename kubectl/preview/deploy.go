@@ -56,7 +56,7 @@ func (o *Options) deploy(ctx context.Context, t *attempt, log *tail) ([]steading
 		return nil, err
 	}
 	if len(o.exposed(p)) == 0 {
-		return nil, errors.New("no service publishes a port for HTTP, so the preview would have no URL: name one with --expose SERVICE:PORT")
+		return nil, errors.New("no service publishes a port for HTTP, so the preview would have no URL: choose a port with --expose SERVICE:PORT")
 	}
 	err = o.upFor(c, t, p, log).Run(ctx)
 	if share.LogsUnsupported(err) {

@@ -29,9 +29,9 @@ type differences struct {
 // variableRemedy returns advice on how to pass a variable from the workflow to the compose file.
 func (d differences) variableRemedy() string {
 	if d.confined {
-		return "name the variable with `--pass-env` in the workflow, or add it to the file of `--env-file`"
+		return "name the variable with `--pass-env` in the workflow, or add it to the `--env-file` file"
 	}
-	return "set the variable in the job, or add it to the file of `--env-file`"
+	return "set the variable in the job, or add it to the `--env-file` file"
 }
 
 // A section holds the lines for one kind of difference.
@@ -49,9 +49,9 @@ func (d differences) sections() []section {
 	return slices.DeleteFunc([]section{
 		{"compose change not applied", "**Compose changes were not applied.** " + remedy + " These files differ from the trusted branch, whose version the preview uses:", d.compose},
 		{"variable not set", "**Variables are not set**, so the compose file uses empty strings. To provide a value, " + d.variableRemedy() + ":", d.variables},
-		{"submodule not fetched", "**Submodules are missing.** These folders are empty:", d.submodules},
+		{"submodule not fetched", "**Submodules are missing.** These directories are empty:", d.submodules},
 		{"LFS file not fetched", "**Git LFS files are missing.** These files are only pointers:", d.lfs},
-		{"link out of the repository left out", "**Symbolic links were left out**, because they lead out of the repository:", d.links},
+		{"external symbolic link left out", "**Symbolic links were left out**, because they point outside the repository:", d.links},
 	}, func(s section) bool { return len(s.lines) == 0 })
 }
 

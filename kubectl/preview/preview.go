@@ -126,7 +126,7 @@ func (o *Options) follow(ctx context.Context, state forge.State) error {
 			o.sayReplaced(state.Head, next)
 			return nil
 		}
-		terminal.Say(o.Err, "The pull request has just changed, so this job begins again.")
+		terminal.Say(o.Err, "The pull request has just changed, so this job starts over.")
 		state = next
 	}
 }
@@ -171,7 +171,7 @@ func (o *Options) runAttempt(ctx context.Context, t *attempt) error {
 }
 
 func (o *Options) sayReplaced(commit string, by forge.State) {
-	terminal.Sayf(o.Err, "Commit %.7s has replaced %.7s, so its job deploys the preview.", by.Head, commit)
+	terminal.Sayf(o.Err, "Skipping %.7s: the CI job of the newer commit %.7s deploys the preview.", commit, by.Head)
 }
 
 func (o *Options) cleanUp() {

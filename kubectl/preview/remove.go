@@ -60,7 +60,7 @@ func (o *Options) lookUp(ctx context.Context, c *client.Client) (*steading.Envir
 	case err != nil:
 		return nil, err
 	case e.Annotations[trace.AnnotationPullRequest] != o.Job.URL():
-		return nil, fmt.Errorf("%s exists, and is not this pull request's: delete it, or choose another --name", client.NameOf(e))
+		return nil, fmt.Errorf("%s exists, but does not belong to this pull request: delete it, or choose another --name", client.NameOf(e))
 	default:
 		return e, nil
 	}
@@ -74,7 +74,7 @@ func (o *Options) removeExpired(ctx context.Context, c *client.Client) (*steadin
 		return nil, err
 	}
 	if err := o.sweep(ctx, c, e.Namespace); err != nil {
-		terminal.Say(o.Err, "Warning: an expired preview stays: "+err.Error())
+		terminal.Say(o.Err, "Warning: cannot delete an expired preview: "+err.Error())
 	}
 	if e.DeletionTimestamp == nil && e.Status.Phase != steading.EnvironmentExpired {
 		return e, nil

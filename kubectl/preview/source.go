@@ -148,14 +148,14 @@ func (c checkout) load(ctx context.Context, source compose.Source, origin string
 	for _, name := range given {
 		found := c.first([]string{name})
 		if !filepath.IsLocal(name) || len(found) == 0 {
-			return nil, fmt.Errorf("%s has no %s: add it there, and write its path from the top of the repository", origin, name)
+			return nil, fmt.Errorf("%s has no %s: add the file there, and specify its path relative to the repository root", origin, name)
 		}
 		source.Files = append(source.Files, found...)
 	}
 	if len(given) == 0 {
 		source.Files = c.first(cli.DefaultFileNames)
 		if len(source.Files) == 0 {
-			return nil, fmt.Errorf("%s has no compose.yaml at its top: add one there, or name another with --file", origin)
+			return nil, fmt.Errorf("%s has no compose.yaml in the repository root: add the file, or specify another file with --file", origin)
 		}
 		source.Files = append(source.Files, c.first(cli.DefaultOverrideFileNames)...)
 	}

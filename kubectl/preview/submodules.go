@@ -11,7 +11,7 @@ import (
 	"strings"
 )
 
-var errUnlisted = errors.New("the trusted branch does not list it, so it is fetched only after the merge")
+var errUnlisted = errors.New("the trusted branch does not list this submodule, so it is fetched only after the merge")
 
 // addSubmodules checks out the submodules of a revision. Only their commits are taken from that revision. Their URLs come from the trusted
 // revision, so a pull request cannot direct the job's token to another repository.
@@ -56,7 +56,7 @@ func (c checkout) addSubmodule(ctx context.Context, path, commit string, trusted
 	}
 	// Check for symlinks: on a case-insensitive file system, a symlink can replace a directory on this path.
 	if !filepath.IsLocal(path) || !isPlain(sub.dir) {
-		return nil, nil, errors.New("its path is not a folder of the repository")
+		return nil, nil, errors.New("the submodule's path is not a directory in the repository")
 	}
 	all, missing, err := sub.switchTo(ctx, commit)
 	if err != nil {

@@ -36,11 +36,11 @@ func Command() *cobra.Command {
 		},
 	}
 	flags := cmd.Flags()
-	flags.StringSliceVar(&r.Recipient, "recipient", nil, "The platform's recipient, age1..., which its operator tells you")
+	flags.StringSliceVar(&r.Recipient, "recipient", nil, "The platform's age public key (age1...), which you get from its operator")
 	flags.StringVar(&r.Server, "server", "", "The Context's spec.server, or its spec.machine.endpoint")
-	flags.StringVar(&r.CA, "ca", "", "File with the CA of spec.caBundle, or that of a docker daemon")
-	flags.StringVar(&r.ClientCert, "client-cert", "", "File with a client certificate. The secret is then its key")
-	flags.StringArrayVar(&r.HostKey, "host-key", nil, "Each of spec.machine.hostKeys. The secret is then an SSH private key")
+	flags.StringVar(&r.CA, "ca", "", "File with the CA certificate from spec.caBundle, or a docker daemon's CA certificate")
+	flags.StringVar(&r.ClientCert, "client-cert", "", "File with a client certificate. Pass its private key on standard input")
+	flags.StringArrayVar(&r.HostKey, "host-key", nil, "Host key; repeat for each entry of spec.machine.hostKeys. Pass the SSH private key on standard input")
 	utilruntime.Must(errors.Join(cmd.MarkFlagRequired("recipient"), cmd.MarkFlagRequired("server")))
 	return cmd
 }

@@ -49,7 +49,7 @@ func (r Request) plaintext(in io.Reader) (seal.Plaintext, error) {
 		return seal.Plaintext{}, fmt.Errorf("cannot read standard input: %w", err)
 	}
 	if strings.TrimSpace(string(secret)) == "" {
-		return seal.Plaintext{}, errors.New("cannot seal nothing: give the token, or the certificate's key, on standard input")
+		return seal.Plaintext{}, errors.New("the input is empty: pass the token, or the certificate's key, on standard input")
 	}
 	if len(r.HostKey) > 0 {
 		p.SSHKey = string(secret)
@@ -73,13 +73,13 @@ func (r Request) target() (seal.Plaintext, error) {
 	ssh, docker := strings.HasPrefix(r.Server, "process://"), strings.HasPrefix(r.Server, "tcp://")
 	switch {
 	case ssh != (len(r.HostKey) > 0):
-		return seal.Plaintext{}, errors.New("a process:// endpoint needs --host-key, and no other takes it")
+		return seal.Plaintext{}, errors.New("a process:// endpoint needs --host-key, and other endpoints do not accept that flag")
 	case ssh:
 		return machine, nil
 	case r.CA == "":
 		return seal.Plaintext{}, errors.New("give the server's CA with --ca")
 	case docker && r.ClientCert == "":
-		return seal.Plaintext{}, errors.New("a tcp:// endpoint needs --client-cert, and its key on standard input")
+		return seal.Plaintext{}, errors.New("a tcp:// endpoint needs --client-cert, and the certificate's key on standard input")
 	}
 	ca, err := os.ReadFile(r.CA)
 	if err != nil {

@@ -104,7 +104,7 @@ func (s *server) act(w http.ResponseWriter, r *http.Request, ref client.Ref) {
 	r.Body = http.MaxBytesReader(w, r.Body, maxForm)
 	i := slices.IndexFunc(actions, func(a *action) bool { return a.Name == r.PostFormValue("action") })
 	if i < 0 {
-		http.Error(w, "This page has no such button: load it again.", http.StatusBadRequest)
+		http.Error(w, "Unknown action. Reload the page.", http.StatusBadRequest)
 		return
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), actionTimeout)

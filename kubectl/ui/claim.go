@@ -80,7 +80,7 @@ func (k *kind) decode(raw []byte) *claim {
 	}
 	c := &claim{Summary: trace.Summarize(object)}
 	if err != nil {
-		c.Phase, c.State, c.Message = "Unreadable", trace.Broken, "this version of kubectl steading cannot read it: "+err.Error()
+		c.Phase, c.State, c.Message = "Unreadable", trace.Broken, "this version of kubectl steading cannot read this object: "+err.Error()
 	}
 	c.Path = path.Join(k.Path(), c.Tenant, c.Name)
 	switch o := object.(type) {

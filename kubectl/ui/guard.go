@@ -22,7 +22,7 @@ func setSecurityHeaders(h http.Header) {
 	h.Set("Cross-Origin-Resource-Policy", "same-origin")
 }
 
-const refusedForeign = "Other pages may not load this one."
+const refusedForeign = "Cross-origin requests are not allowed."
 
 // guard passes on only the requests whose path begins with the secret, and strips that prefix.
 //
@@ -35,11 +35,11 @@ func guard(secret string, next http.Handler) http.Handler {
 		given, _, slash := strings.Cut(strings.TrimPrefix(r.URL.Path, "/"), "/")
 		switch {
 		case !loopback(r.Host):
-			http.Error(w, "This page answers only as 127.0.0.1 or localhost.", http.StatusForbidden)
+			http.Error(w, "The web UI is available only at 127.0.0.1 or localhost.", http.StatusForbidden)
 		case isCrossOrigin(r, "http://"+r.Host):
 			http.Error(w, refusedForeign, http.StatusForbidden)
 		case subtle.ConstantTimeCompare([]byte(given), []byte(secret)) != 1:
-			http.Error(w, "Open the whole address that kubectl steading ui printed. It changes at each start.", http.StatusForbidden)
+			http.Error(w, "Open the full URL that kubectl steading ui printed. The URL changes each time the command starts.", http.StatusForbidden)
 		case !slash:
 			http.Redirect(w, r, "/"+secret+"/", http.StatusFound)
 		default:

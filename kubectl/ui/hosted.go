@@ -105,7 +105,7 @@ func (h *hosted) welcome(w http.ResponseWriter, r *http.Request) {
 		status = http.StatusOK
 	}
 	h.notify(w, status, notice{
-		Title: "Welcome to Steading", Text: "Sign in to see your team's environments and their addresses",
+		Title: "Welcome to Steading", Text: "Sign in to see your team's environments and their URLs",
 		Link: gate.LoginSignInPath + "?" + url.Values{gate.ParamReturn: {r.URL.RequestURI()}}.Encode(), Next: "Sign in", Join: h.join,
 	})
 }
@@ -123,7 +123,7 @@ func (h *hosted) refuse(w http.ResponseWriter, r *http.Request, user string, err
 		status, n.Title = http.StatusForbidden, "You have no role yet"
 		n.Text = "ask the platform's operator to add " + user + " to a tenant"
 	case errors.Is(err, errFull):
-		status, n.Title = http.StatusServiceUnavailable, "The page is full"
+		status, n.Title = http.StatusServiceUnavailable, "The web UI is at capacity"
 		w.Header().Set("Retry-After", "60")
 	case errors.Is(err, errTabs):
 		status, n.Title = http.StatusTooManyRequests, "You have too many pages open"

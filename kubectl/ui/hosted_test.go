@@ -167,7 +167,7 @@ func TestALoadedPageFollowsARemovalAtOnce(t *testing.T) {
 func TestLateUsageIsNoError(t *testing.T) {
 	var page strings.Builder
 	late := &usageView{Err: fmt.Errorf("get: %w", context.DeadlineExceeded)}
-	if err := parseTemplates("").ExecuteTemplate(&page, "usage.html", scoped{Value: late}); err != nil || !strings.Contains(page.String(), "slow to answer") {
+	if err := parseTemplates("").ExecuteTemplate(&page, "usage.html", scoped{Value: late}); err != nil || !strings.Contains(page.String(), "slow to respond") {
 		t.Errorf("%v:\n%s", err, &page)
 	}
 }

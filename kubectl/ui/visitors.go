@@ -21,9 +21,9 @@ const (
 )
 
 var (
-	errFull = fmt.Errorf("it serves %d people and %d open pages at once. Try again in a minute, or run this on your computer: kubectl steading ui",
+	errFull = fmt.Errorf("the web UI serves at most %d users and %d open pages at once. Try again in a minute, or run this on your computer: kubectl steading ui",
 		MaxSessions, maxRequests)
-	errTabs = fmt.Errorf("one person can have %d open at once. Close some of them", maxOwnRequests)
+	errTabs = fmt.Errorf("each user can have at most %d pages open at once. Close some of them", maxOwnRequests)
 )
 
 // visitors holds a server for each session that has recently requested a page.

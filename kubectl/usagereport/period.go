@@ -23,7 +23,7 @@ func (r Request) Period(now time.Time) (Period, error) {
 	if r.TimeZone != "" {
 		var err error
 		if zone, err = time.LoadLocation(r.TimeZone); err != nil {
-			return Period{}, fmt.Errorf("--time-zone %q is unknown: write a name of the IANA database, such as Europe/Berlin or UTC", r.TimeZone)
+			return Period{}, fmt.Errorf("--time-zone %q is unknown: use an IANA time zone name, such as Europe/Berlin or UTC", r.TimeZone)
 		}
 	}
 	now = now.In(zone).Truncate(time.Second)
@@ -32,9 +32,9 @@ func (r Request) Period(now time.Time) (Period, error) {
 	case err != nil:
 		return Period{}, err
 	case p.From.After(now):
-		return Period{}, fmt.Errorf("the period begins in the future, at %s: choose an earlier one", p.From.Format(time.RFC3339))
+		return Period{}, fmt.Errorf("the period begins in the future, at %s: choose an earlier period", p.From.Format(time.RFC3339))
 	case p.From.Unix() < 0:
-		return Period{}, errors.New("the period begins before 1970: choose a later one")
+		return Period{}, errors.New("the period begins before 1970: choose a later period")
 	case r.To != "" && !p.To.After(p.From):
 		return Period{}, fmt.Errorf("--to %s is not after the start, %s: give an earlier --from", r.To, p.From.Format(time.RFC3339))
 	case p.To.After(now):
@@ -47,11 +47,11 @@ func (r Request) bounds(now time.Time) (p Period, err error) {
 	zone := now.Location()
 	if r.Month != "" {
 		if r.From+r.To != "" {
-			return p, errors.New("--month is a whole period: leave out --from and --to")
+			return p, errors.New("--month already sets the whole period: omit --from and --to")
 		}
 		month, err := time.Parse("2006-01", r.Month)
 		if err != nil {
-			return p, fmt.Errorf("--month %q is no month: write it as in 2026-12", r.Month)
+			return p, fmt.Errorf("--month %q is not a valid month: use the format 2026-12", r.Month)
 		}
 		return Period{From: Midnight(month, zone), To: Midnight(month.AddDate(0, 1, 0), zone)}, nil
 	}
@@ -75,7 +75,7 @@ func parseTime(flag, text string, days int, zone *time.Location) (time.Time, err
 			return t.In(zone).Truncate(time.Second), nil
 		}
 	}
-	return time.Time{}, fmt.Errorf("%s %q is no date or time: write it as in 2026-12-01 or 2026-12-01T08:30:00+01:00", flag, text)
+	return time.Time{}, fmt.Errorf("%s %q is not a valid date or time: use the format 2026-12-01 or 2026-12-01T08:30:00+01:00", flag, text)
 }
 
 // Midnight returns the start of a date in a time zone. Where daylight saving time skips 0:00, as in Chile, the day starts at 1:00.

@@ -46,7 +46,7 @@ func (o *Options) Run(ctx context.Context) error {
 			name = client.NameOf(e)
 			s, err = readUsage(ctx, o.Caller, name, period)
 		} else if kerrors.IsForbidden(err) {
-			err = fmt.Errorf("you have no tenant and no environment called %s; write a deleted one as TENANT/%[1]s: %w", name, err)
+			err = fmt.Errorf("you have no tenant and no environment called %s; specify a deleted environment as TENANT/%[1]s: %w", name, err)
 		}
 	}
 	if err != nil {
@@ -60,7 +60,7 @@ func (o *Options) Run(ctx context.Context) error {
 
 func (o *Options) showRunners(ctx context.Context, tenant string, p Period) error {
 	if strings.Contains(tenant, "/") {
-		return fmt.Errorf("--runners reports all pools of a tenant: name the tenant alone, in place of %s", tenant)
+		return fmt.Errorf("--runners reports all pools of a tenant: specify only the tenant, instead of %s", tenant)
 	}
 	s, err := readUsage(ctx, o.Caller, tenant, p)
 	if err != nil {
@@ -68,7 +68,7 @@ func (o *Options) showRunners(ctx context.Context, tenant string, p Period) erro
 	}
 	s = s.OnlyRunners()
 	if len(s.Tenants) == 0 {
-		terminal.Say(o.Err, "No runner"+ofTenant(tenant)+" ran "+during(p)+". A runner counts once it has ended.")
+		terminal.Say(o.Err, "No runner"+ofTenant(tenant)+" ran "+during(p)+". A runner is counted only after it has finished.")
 	}
 	return o.write(s)
 }
@@ -90,7 +90,7 @@ func (o *Options) write(s Statement) error {
 func readUsage(ctx context.Context, c *client.Client, name string, p Period) (Statement, error) {
 	tenant, environment, _ := strings.Cut(name, "/")
 	if _, err := client.ParseName(name); name != "" && (err != nil || strings.Contains(environment, "/")) {
-		return Statement{}, fmt.Errorf("%q is not a name: write TENANT or TENANT/ENVIRONMENT in lower-case letters, digits and hyphens", name)
+		return Statement{}, fmt.Errorf("%q is not a valid name: write TENANT or TENANT/ENVIRONMENT in lower-case letters, digits and hyphens", name)
 	}
 	scope, err := c.ScopeOf(ctx, tenant)
 	if err != nil {

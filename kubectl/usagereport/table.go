@@ -49,7 +49,7 @@ func showUsage(out io.Writer, st Statement) error {
 		}
 	}
 	if unmeasured > 0 {
-		s.Paragraph(fmt.Sprintf("Environments that ran without a sample: %d. Samples are taken every 15 minutes, on machines and on clusters with metrics-server.", unmeasured))
+		s.Paragraph(fmt.Sprintf("Environments that ran without a usage sample: %d. Samples are taken every 15 minutes, on machines and on clusters with metrics-server.", unmeasured))
 	}
 	return s.Flush()
 }

@@ -45,7 +45,7 @@ func Days(ctx context.Context, c *client.Client, scope client.Scope, p Period) (
 	}
 	days, err := client.List[v1alpha1.UsageDay](ctx, c, ref)
 	if kerrors.IsNotFound(err) {
-		return nil, fmt.Errorf("this platform keeps no sums of usage: ask its operator to upgrade it: %w", err)
+		return nil, fmt.Errorf("this platform does not record usage totals: ask the operator to upgrade the platform: %w", err)
 	}
 	if !kerrors.IsForbidden(err) || scope.All {
 		return days, err
@@ -136,5 +136,5 @@ func Gap(e *usage.Environment) string {
 	if e.Unmeasured == 0 {
 		return "none"
 	}
-	return fmt.Sprintf("%s of %s hours without figures", Number(e.Unmeasured), Number(e.Running))
+	return fmt.Sprintf("%s of %s hours not measured", Number(e.Unmeasured), Number(e.Running))
 }

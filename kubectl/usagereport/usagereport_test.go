@@ -30,12 +30,12 @@ func TestPeriods(t *testing.T) {
 		{TimeZone: "America/Santiago", From: "2026-09-06"}:            "2026-09-06T01:00:00-03:00",
 
 		{TimeZone: "Berlin"}:                   "such as Europe/Berlin",
-		{From: "12/01/2026"}:                   "as in 2026-12-01",
-		{To: "2026-02-30"}:                     "as in 2026-12-01",
+		{From: "12/01/2026"}:                   "the format 2026-12-01",
+		{To: "2026-02-30"}:                     "the format 2026-12-01",
 		{To: "2026-10-01"}:                     "give an earlier --from",
 		{From: "2027-01-01"}:                   "in the future",
-		{Month: "December"}:                    "as in 2026-12",
-		{Month: "2026-11", From: "2026-11-02"}: "leave out --from",
+		{Month: "December"}:                    "the format 2026-12",
+		{Month: "2026-11", From: "2026-11-02"}: "omit --from",
 	} {
 		p, err := request.Period(now)
 		have := p.From.Format(time.RFC3339) + " " + p.To.Format(time.RFC3339)

@@ -13,7 +13,7 @@ func Command(c *client.Client) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "version",
 		Short: "Show the versions of the platform and the plugin, and whether they are compatible",
-		Example: `  # Is everything of one version, and is there a newer one?
+		Example: `  # Check that all versions match, and whether a newer release exists
   kubectl steading version
 
   # Only the plugin's version, for a script
@@ -27,6 +27,6 @@ func Command(c *client.Client) *cobra.Command {
 		},
 	}
 	cmdline.OutputFlag(cmd, &o.Format)
-	cmd.Flags().BoolVar(&o.ClientOnly, "client", false, "Show only the plugin's version, without asking a cluster")
+	cmd.Flags().BoolVar(&o.ClientOnly, "client", false, "Show only the plugin's version, without contacting a cluster")
 	return cmd
 }

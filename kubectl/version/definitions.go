@@ -46,25 +46,25 @@ func checkPlugin(ctx context.Context, c *client.Client) Check {
 		var served openAPI
 		switch err := get(ctx, c, "/openapi/v3/apis/"+gv.String(), &served); {
 		case kerrors.IsNotFound(err) && u.group == steading.Group:
-			return check(name, trace.Broken, "this cluster has no Steading: install it, or choose the platform's cluster with --context")
+			return check(name, trace.Broken, "Steading is not installed on this cluster: install it, or choose the platform's cluster with --context")
 		case kerrors.IsNotFound(err):
 			without += "; provider-" + strings.TrimSuffix(u.group, "."+steading.Group) + " is not installed"
 			continue
 		case err != nil:
-			return check(name, trace.Off, "cannot read the cluster's definitions: %v", err)
+			return check(name, trace.Off, "cannot read the cluster's API definitions: %v", err)
 		}
 		for _, kind := range definitions.Of(gv, u.kinds...) {
 			gaps = append(gaps, served.gaps(kind)...)
 		}
 	}
 	if len(gaps) == 0 {
-		return check(name, trace.Good, "the platform has every field that the plugin knows%s", without)
+		return check(name, trace.Good, "the platform has every field that the plugin uses%s", without)
 	}
 	list := strings.Join(gaps[:min(len(gaps), maxListedGaps)], ", ")
 	if len(gaps) > maxListedGaps {
 		list += fmt.Sprintf(" and %d more", len(gaps)-maxListedGaps)
 	}
-	return check(name, trace.Broken, "the platform lacks %s, so some commands fail: upgrade it, or use the plugin of its version", list)
+	return check(name, trace.Broken, "the platform does not have %s, so some commands fail: upgrade the platform, or use the matching plugin version", list)
 }
 
 type openAPI struct {

@@ -38,7 +38,7 @@ func readFeed(ctx context.Context, client *http.Client, address string) (*Releas
 	defer cancel()
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address, nil)
 	if err != nil || request.URL.Scheme != "https" {
-		return nil, fmt.Errorf("%q is no https address", address)
+		return nil, fmt.Errorf("%q is not an https URL", address)
 	}
 	request.Header.Set("Accept", "application/json")
 	answer, err := client.Do(request)
@@ -47,10 +47,10 @@ func readFeed(ctx context.Context, client *http.Client, address string) (*Releas
 	}
 	defer answer.Body.Close() //nolint:errcheck // It was only read.
 	if answer.Request.URL.Scheme != "https" {
-		return nil, fmt.Errorf("%s redirects to an address without https", address)
+		return nil, fmt.Errorf("%s redirects to a URL without https", address)
 	}
 	if answer.StatusCode != http.StatusOK {
-		return nil, fmt.Errorf("%s answers %s", address, answer.Status)
+		return nil, fmt.Errorf("%s returned %s", address, answer.Status)
 	}
 	feed, err := io.ReadAll(io.LimitReader(answer.Body, longestFeed+1))
 	if err != nil {
@@ -75,7 +75,7 @@ func newest(feed []byte) (*Release, error) {
 		feed = fmt.Appendf(nil, "[%s]", feed)
 	}
 	if json.Unmarshal(feed, &entries) != nil {
-		return nil, errors.New(`it is no JSON such as [{"tag_name": "v1.2.3"}]`)
+		return nil, errors.New(`the feed is not JSON of the form [{"tag_name": "v1.2.3"}]`)
 	}
 	var found *Release
 	for _, e := range entries {
@@ -89,7 +89,7 @@ func newest(feed []byte) (*Release, error) {
 		}
 	}
 	if found == nil {
-		return nil, errors.New("it has no final release with a tag such as v1.2.3")
+		return nil, errors.New("the feed has no stable release with a tag such as v1.2.3")
 	}
 	return found, nil
 }

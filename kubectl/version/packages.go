@@ -63,10 +63,10 @@ func ReadPackages(ctx context.Context, c *client.Client, chart string) ([]Packag
 		ref := client.Ref{Resource: schema.GroupVersionResource{Group: "pkg.crossplane.io", Version: "v1", Resource: resource}}
 		found, err := client.List[installed](ctx, c, ref)
 		if kerrors.IsForbidden(err) {
-			return nil, check(name, trace.Off, "only a cluster administrator sees them")
+			return nil, check(name, trace.Off, "only a cluster administrator can list the packages")
 		}
 		if err != nil {
-			return nil, check(name, trace.Off, "cannot read them: %v", err)
+			return nil, check(name, trace.Off, "cannot read the packages: %v", err)
 		}
 		for _, one := range found {
 			if p := one.summary(); slices.Contains(packageNames, p.Name) {
@@ -81,15 +81,15 @@ func ReadPackages(ctx context.Context, c *client.Client, chart string) ([]Packag
 	for _, p := range all {
 		switch {
 		case p.Version != version && !strings.Contains(p.Version+version, ":"): // Digests cannot be compared.
-			return all, check(name, trace.Broken, "%s is at %s and %s at %s: upgrade all to one version", p.Name, p.Version, configuration, version)
+			return all, check(name, trace.Broken, "%s is at %s and %s at %s: upgrade all packages to the same version", p.Name, p.Version, configuration, version)
 		case !p.Healthy:
 			return all, check(name, trace.Broken, "%s is not healthy", p.Name)
 		}
 	}
 	if order, known := compare(chart, version); known && order != 0 {
-		return all, check(name, trace.Broken, "they are at %s and the chart at %s: upgrade both to one version", version, chart)
+		return all, check(name, trace.Broken, "the packages are at %s and the chart at %s: upgrade both to the same version", version, chart)
 	}
-	return all, check(name, trace.Good, "all are healthy, and of one version")
+	return all, check(name, trace.Good, "all packages are healthy and have the same version")
 }
 
 func versionOf(all []Package) string {

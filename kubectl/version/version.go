@@ -89,7 +89,7 @@ func Kubernetes(ctx context.Context, c *client.Client) (string, error) {
 // detect that, because a compatible plugin may still be missing the platform's newer features.
 func (r *Report) withPluginAge(fit Check) Check {
 	if order, known := compare(r.Plugin, r.Platform); fit.State == trace.Good && known && order < 0 {
-		return check(fit.Name, trace.Waiting, "it works, but is older than the platform: install the plugin %s", r.Platform)
+		return check(fit.Name, trace.Waiting, "the plugin works, but is older than the platform: install the plugin %s", r.Platform)
 	}
 	return fit
 }
@@ -98,9 +98,9 @@ func (r *Report) checkNewest(feedErr error) Check {
 	const name = "Newest"
 	switch {
 	case feedErr != nil:
-		return check(name, trace.Off, "cannot read the feed of releases: %v", feedErr)
+		return check(name, trace.Off, "cannot read the release feed: %v", feedErr)
 	case r.Newest == nil:
-		return check(name, trace.Off, "the operator has named no feed of releases")
+		return check(name, trace.Off, "the operator has not configured a release feed")
 	}
 	switch order, known := compare(r.Platform, r.Newest.Version); {
 	case !known:
@@ -108,6 +108,6 @@ func (r *Report) checkNewest(feedErr error) Check {
 	case order < 0:
 		return check(name, trace.Waiting, "%s is available", r.Newest)
 	default:
-		return check(name, trace.Good, "no release is newer; the feed's last is %s", r.Newest.Version)
+		return check(name, trace.Good, "no release is newer; the latest in the feed is %s", r.Newest.Version)
 	}
 }

@@ -18,7 +18,7 @@ func FuzzNewest(f *testing.F) {
 	wants := map[string]string{
 		`[{"tag_name": "v0.9.0"}, {"tag_name": "v0.10.0", "html_url": "https://example.com/r"}, {"tag_name": "v0.2.0"}]`:       "v0.10.0 (https://example.com/r)",
 		`[{"tag_name": "v2.0.0", "draft": true}, {"tag_name": "v1.1.0-rc.1"}, {"tag_name": "nightly"}, {"tag_name": "1.0.0"}]`: "1.0.0",
-		` {"tag_name": "v1.0.0"}`: "v1.0.0", `{"tag_name": "v1.0.0", "prerelease": true}`: "no final release", "<feed>": "no JSON",
+		` {"tag_name": "v1.0.0"}`: "v1.0.0", `{"tag_name": "v1.0.0", "prerelease": true}`: "no stable release", "<feed>": "not JSON",
 	}
 	for feed := range wants {
 		f.Add(feed)
@@ -42,7 +42,7 @@ func TestAHalfUpgradedPlatformSaysWhatDiffers(t *testing.T) {
 	defer feed.Close()
 	const healthy = `"status": {"conditions": [{"type": "Healthy", "status": "True"}, {"type": "Installed", "status": "True"}]}`
 	for address, newest := range map[string]string{
-		feed.URL + "/releases": "Newest Waiting v0.3.0 is available", feed.URL: "answers 403", "http://127.0.0.1/": "no https address", "": "named no feed",
+		feed.URL + "/releases": "Newest Waiting v0.3.0 is available", feed.URL: "returned 403", "http://127.0.0.1/": "not an https URL", "": "not configured a release feed",
 	} {
 		answers := map[string]string{
 			"steading-about": fmt.Sprintf(`{"data": {"version": "v0.2.0", "releaseFeed": %q}}`, address),
@@ -65,7 +65,7 @@ func TestAHalfUpgradedPlatformSaysWhatDiffers(t *testing.T) {
 		cluster.Close()
 		for _, want := range []string{
 			"Packages Broken provider-engine is at v0.1.0 and configuration-steading at v0.2.0", "Definitions Broken too old",
-			"Plugin Broken the platform lacks Environment.spec, ", newest,
+			"Plugin Broken the platform does not have Environment.spec, ", newest,
 		} {
 			if got := fmt.Sprint(r.Checks); err != nil || r.Platform != "v0.2.0" || len(r.Packages) != 2 || !strings.Contains(got, want) {
 				t.Errorf("want %q, got %+v, %v", want, r, err)

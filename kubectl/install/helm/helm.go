@@ -69,7 +69,7 @@ type CLI struct {
 // Find returns an error if helm is not on the PATH.
 func Find() error {
 	if _, err := exec.LookPath("helm"); err != nil {
-		return errors.New("this needs the program helm, version 3.14 or newer: install it from https://helm.sh/docs/intro/install")
+		return errors.New("this command needs helm, version 3.14 or newer: install it from https://helm.sh/docs/intro/install")
 	}
 	return nil
 }
@@ -126,7 +126,7 @@ func (p CLI) run(ctx context.Context, input []byte, args ...string) ([]byte, err
 		return out, nil
 	}
 	if _, cause, ok := strings.Cut("\n"+said.String(), "\nError: "); ok { // Skip the warnings before the error.
-		return nil, errors.New("helm says: " + strings.TrimSpace(cause))
+		return nil, errors.New("helm failed: " + strings.TrimSpace(cause))
 	}
 	return nil, fmt.Errorf("helm %s: %w: %s", args[0], err, strings.TrimSpace(said.String()))
 }

@@ -17,7 +17,7 @@ function connect() {
     const next = new DOMParser().parseFromString(policy.createHTML(JSON.parse(event.data)), "text/html");
     const focused = document.activeElement;
     merge(document.body, next.body);
-    // A row that moved keeps the focus. One that is gone passes it to the first.
+    // A row that moved keeps the focus. If the focused row was removed, focus the first row.
     const successor = focused.isConnected ? focused : document.querySelector("a.claim");
     if (successor !== document.activeElement) successor?.focus({ preventScroll: true });
     document.documentElement.dataset.stream = "live";
@@ -34,7 +34,7 @@ function merge(node, next) {
   // A section opens when a failure appears. If the user then closes it, it stays closed.
   if (node.hasAttribute("data-failed")) next.removeAttribute("open");
   for (const name of node.getAttributeNames()) {
-    // What the user has unfolded stays so.
+    // Keep the sections that the user has expanded open.
     if (!next.hasAttribute(name) && name !== "open") node.removeAttribute(name);
   }
   for (const { name, value } of next.attributes) {

@@ -32,20 +32,20 @@ func Command(c *client.Client) *cobra.Command {
 		Short: "Open the web UI, a dashboard of tenants, environments, runner pools and contexts",
 		Long: `Serve a live web UI on 127.0.0.1 and print its URL.
 
-The web UI uses your own permissions, and only reads unless you pass --allow-changes. Its URL holds a secret that changes at each start.`,
-		Example: `  # Open the page
+The web UI uses your own permissions, and only reads unless you pass --allow-changes. Its URL contains a secret that changes at each start.`,
+		Example: `  # Open the web UI
   kubectl steading ui
 
   # With buttons that start, stop and back up
   kubectl steading ui --allow-changes
 
-  # Only print the address, with a fixed port for ssh -L
+  # Only print the URL, with a fixed port for ssh -L
   kubectl steading ui --no-browser --port 8484`,
 		Args:              cobra.NoArgs,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE:              func(cmd *cobra.Command, _ []string) error { return o.run(cmd, c) },
 	}
-	cmd.Flags().Uint16Var(&o.port, "port", 0, "Port on 127.0.0.1 (default: a free one)")
+	cmd.Flags().Uint16Var(&o.port, "port", 0, "Port on 127.0.0.1 (default: any free port)")
 	cmd.Flags().BoolVar(&o.noBrowser, "no-browser", false, "Do not open a browser")
 	cmd.Flags().BoolVar(&o.allowChanges, "allow-changes", false, "Offer buttons that start, stop, restart, keep awake and back up environments")
 	return cmd
@@ -59,18 +59,18 @@ func (o options) run(cmd *cobra.Command, c *client.Client) error {
 	}
 	listener, err := new(net.ListenConfig).Listen(ctx, "tcp4", fmt.Sprintf("127.0.0.1:%d", o.port))
 	if err != nil {
-		return fmt.Errorf("cannot serve the page: %w: choose another --port", err)
+		return fmt.Errorf("cannot serve the web UI: %w: choose another --port", err)
 	}
 	secret := rand.Text()
 	page := ui.Local{Cluster: config.Host, Secret: secret, AllowChanges: o.allowChanges}.Handler(ctx, c)
 
 	address := "http://" + listener.Addr().String() + "/" + secret + "/"
 	_, _ = fmt.Fprintln(cmd.OutOrStdout(), address)
-	gives := "it shows what you may read"
+	gives := "it gives read access with your permissions"
 	if o.allowChanges {
-		gives = "it reads and acts as you"
+		gives = "it gives read and write access with your permissions"
 	}
-	_, _ = fmt.Fprintf(cmd.ErrOrStderr(), "Keep this address to yourself: %s. Ctrl-C ends the page.\n", gives)
+	_, _ = fmt.Fprintf(cmd.ErrOrStderr(), "Do not share this URL: %s. Press Ctrl-C to stop the web UI.\n", gives)
 	if !o.noBrowser {
 		path, err := writeRedirect(address)
 		if err != nil {
@@ -78,7 +78,7 @@ func (o options) run(cmd *cobra.Command, c *client.Client) error {
 		}
 		defer os.Remove(path) //nolint:errcheck // The secret in it ends with this process.
 		// Always print this hint: a sandboxed browser cannot read the file, and OpenBrowser does not report that failure.
-		_, _ = fmt.Fprintln(cmd.ErrOrStderr(), "If no page opens, paste the address into your browser.")
+		_, _ = fmt.Fprintln(cmd.ErrOrStderr(), "If no page opens, paste the URL into your browser.")
 		go func() {
 			if err := terminal.OpenBrowser(ctx, path); err != nil {
 				_, _ = fmt.Fprintf(cmd.ErrOrStderr(), "Cannot start a browser: %v\n", err)
@@ -89,7 +89,7 @@ func (o options) run(cmd *cobra.Command, c *client.Client) error {
 	web := &http.Server{Handler: page, ReadHeaderTimeout: 10 * time.Second, IdleTimeout: time.Minute}
 	context.AfterFunc(ctx, func() { _ = web.Close() })
 	if err := web.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
-		return fmt.Errorf("cannot serve the page: %w", err)
+		return fmt.Errorf("cannot serve the web UI: %w", err)
 	}
 	return nil
 }

@@ -18,20 +18,20 @@ func Command(c *client.Client) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "usage [TENANT | [TENANT/]ENVIRONMENT]",
 		Short: "Report reserved and used CPU, memory and storage hours, for billing and chargeback",
-		Long: `Show what tenants and environments reserved, to the second, and beside it what they really used. Runner pools
-have the hours of their runners.
+		Long: `Show the resources that tenants and environments reserved, to the second, and their actual usage. For runner pools,
+the report shows runner hours.
 
-Deleted environments are included. A stopped one counts with what it still holds. Owners see their own tenants.`,
+Deleted environments are included. A stopped environment is counted with the resources that it still reserves. Owners see their own tenants.`,
 		Example: `  # This month so far
   kubectl steading usage
 
-  # One environment since a day
+  # One environment since a given date
   kubectl steading usage acme/dev --from 2026-12-01
 
   # A month for a spreadsheet
   kubectl steading usage --month 2026-11 --time-zone Europe/Berlin -o csv
 
-  # The same for CI
+  # The same month for CI runners
   kubectl steading usage --month 2026-11 --time-zone Europe/Berlin -o csv --runners`,
 		Args: cobra.MaximumNArgs(1),
 		ValidArgsFunction: func(cmd *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
@@ -47,10 +47,10 @@ Deleted environments are included. A stopped one counts with what it still holds
 		},
 	}
 	cmdline.ChoiceFlag(cmd, &o.Format, "output", "o", "Output format", usagereport.FormatTable, usagereport.FormatCSV, terminal.JSON, terminal.YAML)
-	cmd.Flags().StringVar(&o.Request.From, "from", "", "First day, or a time (default: the start of this month)")
-	cmd.Flags().StringVar(&o.Request.To, "to", "", "Last day, which is included, or a time (default: now)")
+	cmd.Flags().StringVar(&o.Request.From, "from", "", "Start date or time (default: the start of this month)")
+	cmd.Flags().StringVar(&o.Request.To, "to", "", "End date (inclusive) or time (default: now)")
 	cmd.Flags().StringVar(&o.Request.Month, "month", "", "A whole month, such as 2026-12")
-	cmd.Flags().StringVar(&o.Request.TimeZone, "time-zone", "", "Zone in which days begin, such as Europe/Berlin (default: this computer's)")
-	cmd.Flags().BoolVar(&o.Runners, "runners", false, "Report only the runner pools; the CSV has them only with this flag")
+	cmd.Flags().StringVar(&o.Request.TimeZone, "time-zone", "", "Time zone for dates, such as Europe/Berlin (default: local time)")
+	cmd.Flags().BoolVar(&o.Runners, "runners", false, "Report only the runner pools; CSV output includes them only with this flag")
 	return cmd
 }
