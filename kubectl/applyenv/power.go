@@ -19,7 +19,7 @@ const slowStop = time.Minute
 func (w *Writer) Switch(ctx context.Context, e *steading.Environment, to power.Change, switches power.Switches) (changed bool, _ error) {
 	patch, err := w.Caller.SetPower(ctx, e, client.PowerOptions{To: to, Services: switches, DryRun: w.DryRun})
 	if until := patch.Metadata.Annotations.AwakeUntil; until != "" {
-		terminal.Say(w.Err, "Hours and idleness apply again from "+until)
+		terminal.Say(w.Err, "Working hours and the idle timeout apply again from "+until)
 	}
 	if err != nil {
 		return false, err
@@ -41,7 +41,7 @@ func (w *Writer) Stop(ctx context.Context, e *steading.Environment, services []s
 		return false, err
 	}
 	slow := time.AfterFunc(slowStop, func() {
-		terminal.Say(w.Err, "Still waiting: kubectl steading why says for what. Only a platform older than v0.5.0 never stops a single service.")
+		terminal.Say(w.Err, "Still waiting: run kubectl steading why to see the cause. Platforms older than v0.5.0 cannot stop individual services.")
 	})
 	defer slow.Stop()
 	reached := func(c *trace.Chain) bool { return holds(c, switches.Reached) }

@@ -75,7 +75,7 @@ func (w *Writer) Await(ctx context.Context, e *steading.Environment, succeeded, 
 	s.Gap()
 	traceprint.Why(s, last)
 	if !last.VolumeLost() {
-		s.Paragraph("The claim stays. To correct it: kubectl edit environment " + e.Name + " -n " + e.Namespace)
+		s.Paragraph("The claim was not deleted. To correct it: kubectl edit environment " + e.Name + " -n " + e.Namespace)
 	}
 	return errors.Join(s.Flush(), terminal.Exit(1))
 }
@@ -91,7 +91,7 @@ func (w *Writer) Submit(ctx context.Context, e *steading.Environment) error {
 	}
 	err := w.Caller.CreateOwn(ctx, e, func() error { return w.Caller.Create(ctx, w.Ref(e), manifest.Of(e)) })
 	if kerrors.IsNotFound(err) {
-		return fmt.Errorf("this cluster has no tenant %s that is ready; kubectl steading status lists yours: %w", client.TenantOf(e), err)
+		return fmt.Errorf("this cluster has no tenant %s that is ready; run kubectl steading status to list your tenants: %w", client.TenantOf(e), err)
 	}
 	if kerrors.IsAlreadyExists(err) {
 		return fmt.Errorf("%w; to change it: kubectl edit environment %s -n %s", err, e.Name, e.Namespace)

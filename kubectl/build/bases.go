@@ -44,13 +44,13 @@ func (r *Recipe) addBases(p *compose.Project, chain []string, complete func(*Rec
 	for _, base := range r.findBases(p, chain[len(chain)-1]) {
 		next := append(slices.Clone(chain), base.Name)
 		if slices.Contains(chain, base.Name) {
-			return fmt.Errorf("these services are built on each other's images: %s. Change a FROM, an image or an additional context of one of them",
+			return fmt.Errorf("these services are built on each other's images: %s. To break the cycle, change the FROM, image or additional context of one service",
 				strings.Join(next, ", "))
 		}
 		// Check the base's build arguments here: the compose translation checks only enabled services, and the base's service may be
 		// disabled by a profile.
 		if variables := names.AddressesIn(strings.Join(base.Settings, " ")); len(variables) > 0 {
-			return fmt.Errorf("%s is the base of %s, and its build arguments cannot use %s: move that argument to the build of %[2]s", base.Name, r.Name, variables[0])
+			return fmt.Errorf("%s is the base of %s, so its build arguments cannot use %s: move that argument to the build of %[2]s", base.Name, r.Name, variables[0])
 		}
 		if err := complete(&base.Recipe); err != nil {
 			return err

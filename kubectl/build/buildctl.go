@@ -72,7 +72,7 @@ func (t *translation) contexts() (err error) {
 	for i, name := range slices.Sorted(maps.Keys(r.Contexts)) {
 		switch source := r.Contexts[name]; {
 		case strings.HasPrefix(source, "oci-layout:"):
-			return fmt.Errorf("its context %s is an image on this computer: push that image%s", name, t.remoteJob.cluster.orDocker())
+			return fmt.Errorf("build context %s is a local image: push that image to a registry%s", name, t.remoteJob.cluster.orDocker())
 		case filepath.IsAbs(source):
 			t.local(namedFolder+strconv.Itoa(i), namedFolder+"/"+strconv.Itoa(i))
 			t.option("context:"+name, "local:"+namedFolder+strconv.Itoa(i))
@@ -131,7 +131,7 @@ func (t *translation) flag(name, value string) error {
 	case "--ssh":
 		return t.ssh(value)
 	default:
-		return fmt.Errorf("the builder in the cluster cannot do %s %s: remove that from the build%s", name, value, t.remoteJob.cluster.orDocker())
+		return fmt.Errorf("the builder in the cluster does not support %s %s: remove that option from the build%s", name, value, t.remoteJob.cluster.orDocker())
 	}
 	return nil
 }
@@ -169,7 +169,7 @@ func (t *translation) ssh(text string) (err error) {
 	}
 	t.agents[id], err = sshAgentOf(paths)
 	if err != nil {
-		return fmt.Errorf("cannot give the build ssh %s: %w", id, err)
+		return fmt.Errorf("cannot provide ssh %s to the build: %w", id, err)
 	}
 	t.SSH = append(t.SSH, id)
 	return nil

@@ -80,7 +80,7 @@ func (c *Cluster) ownClaim(ctx context.Context) (*steading.Environment, error) {
 		case err != nil:
 			return false, err
 		case e.Spec.Builder == nil || e.Spec.Builder.Scope != c.Scope || e.Spec.Person != c.Person:
-			return false, errors.New("another environment has its name: ask an owner of the tenant to delete that one")
+			return false, errors.New("another environment has the builder's name: ask an owner of the tenant to delete that environment")
 		case e.DeletionTimestamp != nil:
 			return false, nil
 		case e.Status.Phase == steading.EnvironmentExpired:

@@ -49,7 +49,7 @@ func (j job) run(ctx context.Context) (string, error) {
 	push.Stdout = said
 	if err := push.Run(); err != nil {
 		host, _, _ := strings.Cut(j.Repository, "/")
-		return "", fmt.Errorf("docker push failed (%w): run docker login %s, create the repository if the registry needs that, as ECR does, or name another registry with --registry", err, host)
+		return "", fmt.Errorf("docker push failed (%w): run docker login %s, create the repository if the registry requires it (as ECR does), or choose another registry with --registry", err, host)
 	}
 	if found := pushedDigest.FindSubmatch(said.Bytes()); found != nil {
 		return string(found[1]), nil
@@ -98,7 +98,7 @@ func (j job) explain(err error) error {
 	case err == nil:
 		return nil
 	case j.platform != "linux/"+runtime.GOARCH:
-		return fmt.Errorf("docker build failed (%w): see its output above. The nodes are %s, for which docker needs emulation here", err, j.platform)
+		return fmt.Errorf("docker build failed (%w): see its output above. The nodes are %s, so docker needs emulation on this computer", err, j.platform)
 	default:
 		return fmt.Errorf("docker build failed (%w): see its output above", err)
 	}
@@ -114,7 +114,7 @@ func (j job) inspect(ctx context.Context, image string) (user string, _ error) {
 	}
 	platform, text, _ := strings.Cut(string(out), " ")
 	if !strings.HasPrefix(j.platform+"/", platform+"/") {
-		return "", fmt.Errorf("docker made an image for %s, and the nodes are %s: install docker's buildx, and use a base image that exists for them",
+		return "", fmt.Errorf("docker built an image for %s, but the nodes are %s: install docker's buildx, and use a base image that supports the nodes' platform",
 			platform, j.platform)
 	}
 	var config struct {

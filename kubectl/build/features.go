@@ -13,7 +13,7 @@ import (
 // buildFeatures builds a dev container's image with the devcontainer CLI.
 func (j job) buildFeatures(ctx context.Context, image string) error {
 	if _, err := exec.LookPath("devcontainer"); err != nil {
-		return errors.New("its features need the devcontainer CLI: run npm install -g @devcontainers/cli, or pass --image " + j.Name + "=IMAGE")
+		return errors.New("dev container features need the devcontainer CLI: run npm install -g @devcontainers/cli, or pass --image " + j.Name + "=IMAGE")
 	}
 	args := []string{"build", "--workspace-folder", j.Workspace, "--config", j.DevContainer, "--image-name", image}
 	if j.wouldAddLock(ctx) {

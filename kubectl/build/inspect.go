@@ -46,7 +46,7 @@ func Inspect(ctx context.Context, image string) (compose.Image, error) {
 	}
 	file, err := found.ConfigFile()
 	if err != nil {
-		return compose.Image{}, fmt.Errorf("cannot read its configuration: %w", err)
+		return compose.Image{}, fmt.Errorf("cannot read the image configuration: %w", err)
 	}
 	c := file.Config
 	return compose.Image{HealthCheck: healthCheckOf(c.Healthcheck), Labels: c.Labels, Entrypoint: c.Entrypoint, Cmd: c.Cmd, Env: c.Env}, nil
@@ -63,11 +63,11 @@ func forLinux(ctx context.Context, ref name.Reference) (v1.Image, error) {
 	}
 	index, err := v1.ParseIndexManifest(bytes.NewReader(found.Manifest))
 	if err != nil {
-		return nil, fmt.Errorf("cannot read its index: %w", err)
+		return nil, fmt.Errorf("cannot read the image index: %w", err)
 	}
 	i := slices.IndexFunc(index.Manifests, func(d v1.Descriptor) bool { return d.Platform != nil && d.Platform.OS == "linux" })
 	if i < 0 {
-		return nil, errors.New("it has no image for Linux")
+		return nil, errors.New("the image index has no image for Linux")
 	}
 	return remote.Image(ref.Context().Digest(index.Manifests[i].Digest.String()), asDocker(ctx)...)
 }

@@ -23,7 +23,7 @@ func TestAnIndexIsReadByItsFirstImageForLinux(t *testing.T) {
 	for platforms, want := range map[string]string{
 		"unknown/unknown windows/amd64 linux/arm64/v8 linux/amd64": "linux/arm64/v8",
 		"linux/amd64 unknown/unknown":                              "linux/amd64",
-		"windows/amd64":                                            "it has no image for Linux",
+		"windows/amd64":                                            "the image index has no image for Linux",
 	} {
 		var index v1.ImageIndex = empty.Index
 		for platform := range strings.FieldsSeq(platforms) {

@@ -59,7 +59,7 @@ func (r Recipe) wanted(ctx context.Context) (map[string]wanted, map[string]fs.Fi
 		}
 	}
 	if len(all) > filesync.MaxFiles {
-		return nil, nil, fmt.Errorf("it reads %d files, and the builder takes %d: list more in .dockerignore", len(all), filesync.MaxFiles)
+		return nil, nil, fmt.Errorf("the build uses %d files, but the builder accepts at most %d: exclude more files in .dockerignore", len(all), filesync.MaxFiles)
 	}
 	return all, modes, nil
 }

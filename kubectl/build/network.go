@@ -35,7 +35,7 @@ func (c *Cluster) allowRegistry(ctx context.Context) error {
 		return nil
 	}
 	if err := c.Caller.Patch(ctx, c.ref(), map[string]any{"spec": map[string]any{"network": map[string]any{"allow": network.Allow}}}); err != nil {
-		return fmt.Errorf("cannot let builder %s reach the tenant's registry: %w", c.claim.Name, err)
+		return fmt.Errorf("cannot allow builder %s to reach the tenant's registry: %w", c.claim.Name, err)
 	}
 	return nil
 }

@@ -71,7 +71,7 @@ func (r Recipe) Tag(ctx context.Context, platforms []string) (string, error) {
 	sum := sha256.New()
 	describe(sum, platforms, r.From, r.Inline, r.Settings)
 	if err := r.describeContexts(sum); err != nil {
-		return "", fmt.Errorf("cannot read what %s is built from: %w", r.Name, err)
+		return "", fmt.Errorf("cannot read the build context of %s: %w", r.Name, err)
 	}
 	for _, base := range r.Bases {
 		base.sums = r.sums

@@ -36,7 +36,7 @@ func join(ctx context.Context, image string, parts map[string]string) (string, e
 	for _, text := range slices.Sorted(maps.Keys(parts)) {
 		part, err := fetch(ctx, parts[text], text)
 		if err != nil {
-			return "", fmt.Errorf("cannot read %s back: %w", parts[text], err)
+			return "", fmt.Errorf("cannot read the pushed image %s: %w", parts[text], err)
 		}
 		index = mutate.AppendManifests(index, part)
 	}

@@ -42,7 +42,7 @@ func (all sshAgents) answer(id string, packet []byte) []byte {
 func sshAgentOf(paths string) (sshAgent, error) {
 	paths = cmp.Or(paths, os.Getenv("SSH_AUTH_SOCK"))
 	if paths == "" {
-		return nil, errors.New("SSH_AUTH_SOCK is not set: start ssh-agent, or name a key file as in default=~/.ssh/id_ed25519")
+		return nil, errors.New("SSH_AUTH_SOCK is not set: start ssh-agent, or specify a key file, as in default=~/.ssh/id_ed25519")
 	}
 	if info, err := os.Stat(paths); err == nil && info.Mode().Type() == fs.ModeSocket { //nolint:gosec // The caller names their own agent or key.
 		return func(request []byte) ([]byte, error) { return askSocket(paths, request) }, nil
@@ -58,7 +58,7 @@ func sshAgentOf(paths string) (sshAgent, error) {
 			err = keys.Add(agent.AddedKey{PrivateKey: key})
 		}
 		if err != nil {
-			return nil, fmt.Errorf("%s: %w: add the key to ssh-agent, and leave its path out", path, err)
+			return nil, fmt.Errorf("%s: %w: add the key to ssh-agent, and omit the key's path", path, err)
 		}
 	}
 	return func(request []byte) ([]byte, error) {

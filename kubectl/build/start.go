@@ -50,7 +50,7 @@ func (c *Cluster) runningPod(ctx context.Context) (containercmd.BuilderPod, erro
 	s := &start{Cluster: c}
 	err := client.Poll(ctx, c.Timeout, func() (bool, error) { return s.step(ctx) })
 	if errors.Is(err, client.ErrTimeout) {
-		err = fmt.Errorf("it is not up after %s", c.Timeout)
+		err = fmt.Errorf("the builder is not running after %s", c.Timeout)
 	}
 	if err != nil {
 		return containercmd.BuilderPod{}, fmt.Errorf("cannot start builder %s: %w. Run kubectl steading why %s%s",
@@ -94,7 +94,7 @@ func (s *start) step(ctx context.Context) (bool, error) {
 		s.pod = &pod
 		return true, nil
 	case pod.Container.State.Waiting != nil && lastTermination(pod).ContainerID != "" && pod.DeletionTimestamp == nil:
-		return false, s.restart(ctx, fmt.Errorf("BuildKit ends: %s", lastLine(lastTermination(pod).Message)))
+		return false, s.restart(ctx, fmt.Errorf("BuildKit exited: %s", lastLine(lastTermination(pod).Message)))
 	case e.Status.Phase == steading.EnvironmentFailed:
 		return false, s.restart(ctx, errors.New(e.Status.Message))
 	default:
@@ -114,7 +114,7 @@ func (s *start) printProgress(message string) {
 		s.claim.Status.GetCondition(steading.ConditionDeployed).Reason == steading.ReasonUnschedulable
 	if waits && message != "" && message != s.said {
 		s.said = message
-		terminal.Say(s.Log, "The build waits for room: "+message)
+		terminal.Say(s.Log, "The build is waiting for capacity: "+message)
 	}
 }
 
@@ -195,16 +195,16 @@ func (c *Cluster) connectionLostError(ctx context.Context, was containercmd.Buil
 	case end.Reason == "OOMKilled":
 		return c.overLimit(builder.Memory)
 	default:
-		return fmt.Errorf("builder %s has stopped in the middle (%w): run up again", c.ref().Name, cause)
+		return fmt.Errorf("builder %s stopped during the build (%w): run up again", c.ref().Name, cause)
 	}
 }
 
 func (c *Cluster) overLimit(limit builder.Limit) error {
 	size := cmp.Or(c.claim.Status.Caps, &steading.Resources{})
 	if limit == builder.Memory {
-		return fmt.Errorf("the builder has run out of its %s of memory: let the steps take less, or ask the operator to raise the Tenant's spec.builds.size.memory",
+		return fmt.Errorf("the builder has run out of its %s of memory: reduce the memory use of the build steps, or ask the operator to raise the Tenant's spec.builds.size.memory",
 			&size.Memory)
 	}
 	return fmt.Errorf("the builder has run out of its %s of storage, and has emptied its cache: "+
-		"run up again, let the steps write less, or ask the operator to raise the Tenant's spec.builds.size.storage", &size.Storage)
+		"run up again, reduce the disk use of the build steps, or ask the operator to raise the Tenant's spec.builds.size.storage", &size.Storage)
 }

@@ -109,7 +109,7 @@ func (p *Project) classifyBinds(ctx context.Context) {
 				if small && size <= room && files+len(b.files) <= steading.MostServiceFiles {
 					room, files, sent[b.Source] = room-size, files+len(b.files), true
 				} else {
-					b.kind, b.why = bindSource, "it is too large for the Secret, or has links or odd names"
+					b.kind, b.why = bindSource, "it is too large for the Secret, or contains symbolic links or unsupported file names"
 				}
 			}
 			p.binds[name] = append(p.binds[name], b)
@@ -167,15 +167,15 @@ func (p *Project) classifyInside(ctx context.Context, s types.ServiceConfig, b *
 	case err == nil && !folder && !info.Mode().IsRegular():
 		b.kind = bindHost
 	case folder && belowAny(b.Target, databaseFolders):
-		b.kind, b.why = bindData, "it is a database's folder"
+		b.kind, b.why = bindData, "it is a database's data directory"
 	case folder && isEmpty(b.Source):
 		b.kind, b.why = bindData, "it is empty"
 	case folder && !b.ReadOnly && b.isIgnored(ctx):
-		b.kind, b.why = bindData, "git ignores it; with :ro its files go along"
+		b.kind, b.why = bindData, "git ignores it; mount it with :ro to send its files"
 	case folder && s.Build != nil && (inside(s.Build.Context, b.Source) || inside(b.Source, s.Build.Context)), folder && inside(b.Source, p.WorkingDir):
 		b.kind, b.why = bindSource, "it is the source tree"
 	case folder && !b.ReadOnly && slices.Contains(dataNames, path.Base(b.Target)):
-		b.kind, b.why = bindData, "its path names data; with :ro its files go along"
+		b.kind, b.why = bindData, "its mount path looks like a data directory; mount it with :ro to send its files"
 	default:
 		b.kind, b.folder = bindSettings, folder
 	}

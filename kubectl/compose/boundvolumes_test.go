@@ -27,7 +27,7 @@ func TestAVolumeThatIsBoundToAProjectDirectoryIsSynced(t *testing.T) {
 				t.Fatalf("the mounts are %+v", mounts)
 			}
 			if c.want == "" {
-				s.want(t, Changed, "site is a volume of the environment, without the data")
+				s.want(t, Changed, "site becomes a volume in the environment; its data on this computer is not copied")
 				return
 			}
 			s.want(t, Kept, "web volumes")

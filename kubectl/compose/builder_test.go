@@ -28,7 +28,7 @@ services:
 	if diff := cmp.Diff([]string{"cron by base for worker: false", "layered by web for worker: false", "web by web for worker: true"}, builds); diff != "" {
 		t.Error(diff)
 	}
-	Translate(p, Options{Tenant: "acme", Name: "shop"}).want(t, Changed, "worker image: it runs what web builds")
+	Translate(p, Options{Tenant: "acme", Name: "shop"}).want(t, Changed, "worker image: the service runs the image that web builds")
 	got := map[string]string{}
 	for _, s := range Translate(p, Options{Tenant: "acme", Name: "shop", Images: images}).Spec.Services {
 		got[s.Name] = s.Image
@@ -56,11 +56,11 @@ func TestOnlyASyncedMountHidesTheImage(t *testing.T) {
 func TestThePathOfAnSSHKeyHidesNoVerdict(t *testing.T) {
 	p := load(t, files{"Dockerfile": "", "compose.yaml": `services: {web: {build: {context: ., ssh: [default=/key], tags: [a]}, dns: [192.0.2.1]}}`}.write(t))
 	stack := Translate(p, Options{Tenant: "acme", Name: "shop"})
-	stack.want(t, Changed, "web build: its key tags has no effect")
+	stack.want(t, Changed, "web build: the key tags has no effect")
 	stack.want(t, Changed, "web dns: has no effect")
 }
 
 func TestABuildsSecretWithoutItsVariableIsNamed(t *testing.T) {
 	p := load(t, files{"Dockerfile": "", "compose.yaml": "services: {web: {build: {context: ., secrets: [npm]}}}\nsecrets: {npm: {environment: NEVER_SET}}"}.write(t))
-	Translate(p, Options{Tenant: "acme", Name: "shop"}).want(t, Changed, "web build: its secret npm is left out, since the variable NEVER_SET is not set")
+	Translate(p, Options{Tenant: "acme", Name: "shop"}).want(t, Changed, "web build: the secret npm is left out, since the variable NEVER_SET is not set")
 }

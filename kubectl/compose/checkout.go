@@ -154,7 +154,7 @@ func replaceMissing(files []types.EnvFile, ofJob []string, dotEnv string) (all [
 		case !errors.Is(err, fs.ErrNotExist), !required && file.Path != dotEnv:
 			all = append(all, file)
 		case required && len(ofJob) == 0:
-			return nil, fmt.Errorf("its env_file %s is not in git: write the variables to a file in the job, and pass that file with --env-file", file.Path)
+			return nil, fmt.Errorf("the env_file %s is not in git: write the variables to a file in the job, and pass that file with --env-file", file.Path)
 		default:
 			for _, name := range ofJob {
 				all = append(all, types.EnvFile{Path: name, Required: true})

@@ -168,7 +168,7 @@ services:
   stopTimeoutSeconds: 60
 volumes: [{name: db, size: 10Gi}, {name: uploads}]
 `)
-	s.want(t, Changed, "made with TAG", "root_db name: commands call it root-db", "web ports: UDP", "root_db healthcheck: it runs each second")
+	s.want(t, Changed, "that use TAG", "root_db name: the service is called root-db", "web ports: UDP", "root_db healthcheck: the check runs every second")
 	s.want(t, Kept, "web deploy", "web init", "web depends_on", "root_db volumes")
 }
 
@@ -263,8 +263,8 @@ services:
 	p := load(t, dir)
 	s := Translate(p, Options{Name: "shop", Images: map[string]string{"app": "built"}})
 	s.want(t, Changed, "./app has to be in the image, because it is the source tree", "./site has to be in the image, because it is too large",
-		"./state is a new volume, because git ignores it", "./missing is a new volume", "/mnt/media is a new volume", "./pg is a new volume", "/etc/localtime is left out",
-		"/dev/urandom is left out")
+		"./state is a new volume, because git ignores it", "./missing is a new volume", "/mnt/media is a new volume", "./pg is a new volume", "/etc/localtime is not mounted",
+		"/dev/urandom is not mounted")
 	var got []string
 	for _, service := range s.Spec.Services {
 		for _, m := range service.Mounts {
@@ -291,7 +291,7 @@ func TestKeysInAMountedFolderStayOutOfTheSecret(t *testing.T) {
 		"compose.yaml":   `services: {a: {image: x, volumes: ["./conf:/conf:ro", "./conf/.netrc:/root/.netrc:ro"]}}`,
 		"conf/site.conf": "site", "conf/.npmrc": "token", "conf/.netrc": "named",
 	})
-	s.want(t, Changed, "left out of ./conf: .netrc, .npmrc, as keys")
+	s.want(t, Changed, "left out of ./conf: .netrc, .npmrc, since keys")
 	if sent := fmt.Sprintf("%s", s.Secret); strings.Contains(sent, "token") || !strings.Contains(sent, "named") || !strings.Contains(sent, "site") {
 		t.Errorf("the Secret has %s", sent)
 	}
@@ -308,7 +308,7 @@ func TestNothingOutsideTheRepositoryIsSent(t *testing.T) {
 		}
 	}
 	s := Translate(load(t, dir), Options{Name: "shop"})
-	s.want(t, Refused, "home/key is outside the repository", "./link is outside the repository", "./conf/link leads out")
+	s.want(t, Refused, "home/key is outside the repository", "./link is outside the repository", "./conf/link links outside")
 	if len(s.Secret) > 0 {
 		t.Errorf("sent: %s", s.Secret)
 	}
@@ -321,8 +321,8 @@ services:
   b: {image: "x:", volumes: [/var/run/docker.sock:/d, "nas:/nas"], secrets: [gone, outer], environment: {"a b": c, STEADING_X: y}, x-steading: {onse: true}}
 volumes: {nas: {driver_opts: {type: nfs}}}
 secrets: {gone: {file: gone.txt}, outer: {external: true}}
-`}).want(t, Refused, "a privileged", "a network_mode", "a pid", "NET_ADMIN", "a devices", "b image", "docker.sock belongs to the host", "nas needs a driver",
-		"cannot read ./gone.txt", "outer is kept outside", `"a b"`, "STEADING_X", "b x-steading")
+`}).want(t, Refused, "a privileged", "a network_mode", "a pid", "NET_ADMIN", "a devices", "b image", "docker.sock belongs to the host", "nas needs a volume driver",
+		"cannot read ./gone.txt", "outer is stored outside", `"a b"`, "STEADING_X", "b x-steading")
 }
 
 func TestLimits(t *testing.T) {
@@ -330,11 +330,11 @@ func TestLimits(t *testing.T) {
 	for i := range steading.MostServices + 1 {
 		many += fmt.Sprintf("  s%d: {image: x}\n", i) //nolint:perfsprint // A few lines.
 	}
-	translate(t, files{"compose.yaml": many}).want(t, Refused, "there are 33, and an environment may have 32")
+	translate(t, files{"compose.yaml": many}).want(t, Refused, "there are 33 services, but an environment may have at most 32")
 	translate(t, files{"compose.yaml": "services: {a: {image: x, profiles: [p]}}"}).want(t, Refused, "--profile")
 	translate(t, files{
 		"compose.yaml": "{services: {a: {image: x, secrets: [big]}}, secrets: {big: {file: big}}}", "big": strings.Repeat("x", 1<<20),
-	}).want(t, Refused, "may have 256")
+	}).want(t, Refused, "the maximum is 256 KiB")
 	if _, err := Load(t.Context(), Source{Dir: files{"compose.yaml": strings.Repeat("#", 2<<20)}.write(t)}); err == nil || !strings.Contains(err.Error(), "larger than 1 MiB") {
 		t.Errorf("a huge file: %v", err)
 	}
@@ -357,11 +357,11 @@ func TestEachStatedLimitIsExact(t *testing.T) {
 		{32, func(n int) string {
 			return "services: {a: {image: x, volumes: [/a]}, b: {image: x, volumes: [" + list(n-1, "/v%d") + "]}}"
 		}, "volumes: there are 33"},
-		{256, func(n int) string { return "services: {a: {image: x, environment: [" + list(n, "V%d=a") + "]}}" }, "it has 257 variables"},
-		{32, func(n int) string { return "services: {a: {image: x, tmpfs: [" + list(n, "/t%d") + "]}}" }, "it has 33 mounts"},
+		{256, func(n int) string { return "services: {a: {image: x, environment: [" + list(n, "V%d=a") + "]}}" }, "the service has 257 variables"},
+		{32, func(n int) string { return "services: {a: {image: x, tmpfs: [" + list(n, "/t%d") + "]}}" }, "the service has 33 mounts"},
 		{128, func(n int) string {
 			return "{configs: {c: {content: c}}, services: {a: {image: x, configs: [" + list(n, "{source: c, target: /f%d}") + "]}}}"
-		}, "it has 129 files"},
+		}, "the service has 129 files"},
 	} {
 		translate(t, files{"compose.yaml": c.file(c.most)}).want(t, Kept)
 		translate(t, files{"compose.yaml": c.file(c.most + 1)}).want(t, Refused, c.want)
@@ -404,7 +404,7 @@ services:
   db: {image: "postgres:12", volumes: [/var/lib/postgresql/data], environment: {POSTGRES_PASSWORD: x}}
   db-init: {image: x, volumes_from: ["db:ro"]}
 `})
-	s.want(t, Changed, "the name a-b leads to a-b alone", "db-init restart: by its name it runs once")
+	s.want(t, Changed, "the name a-b resolves only to a-b", "db-init restart: treated as a one-off job because of its name")
 	s.wantSpec(t, fmt.Sprintf(`
 services:
 - {name: a-b, image: x, ports: [3000], restart: OnFailure, retries: 0, localhost: [db], dependsOn: [{service: db, until: Started, restart: true}]}
@@ -552,7 +552,7 @@ func TestAMigrationFromADatabasesImageIsNoDatabase(t *testing.T) {
 
 func TestAMistakeIsNamedWithItsFile(t *testing.T) {
 	for override, want := range map[string]string{
-		"services: {web: {enviroment: {}}}": "compose.override.yaml: services.web.enviroment is not a key", //nolint:misspell // The mistake.
+		"services: {web: {enviroment: {}}}": "compose.override.yaml: services.web.enviroment is not a valid compose file key", //nolint:misspell // The mistake.
 		"services:\n\tweb: {}":              "compose.override.yaml: yaml: ",
 	} {
 		dir := files{"compose.yaml": "services: {web: {image: x, ports: !reset []}}", "compose.override.yaml": override}.write(t)
@@ -568,7 +568,7 @@ func TestAProfileThatNoServiceHasGivesAWarning(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if diff := cmp.Diff([]string{`No service has the profile "tool". The files have debug, tools.`}, p.Warnings); diff != "" {
+	if diff := cmp.Diff([]string{`No service has the profile "tool". The compose files define debug, tools.`}, p.Warnings); diff != "" {
 		t.Error(diff)
 	}
 }

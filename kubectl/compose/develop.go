@@ -70,7 +70,7 @@ func (s *service) develop() {
 			t.Source.To = "rule-" + strconv.Itoa(len(s.sync().Triggers))
 		}
 		if hook := rule.Exec; hook.User != "" || hook.WorkingDir != "" || hook.Privileged || len(hook.Environment) > 0 {
-			s.changed("develop", "exec runs with the service's own user, folder and variables")
+			s.changed("develop", "exec runs with the service's own user, working directory and variables")
 		}
 		if t.Reaction != 0 {
 			s.sync().Triggers = append(s.sync().Triggers, t)
@@ -141,11 +141,11 @@ func (s *service) dockerIgnores(local string) (patterns []string) {
 // will see the synced files at target.
 func (s *service) sendWatched(source *syncdir.Source, target string) bool {
 	if !mountPath.MatchString(target) {
-		s.changed("develop", "nothing is sent to %q: write the absolute path of a folder or file as the target", target)
+		s.changed("develop", "nothing is sent to %q: write the absolute path of a directory or file as the target", target)
 		return false
 	}
 	if isFile(source.Local) && filepath.Base(source.Local) != path.Base(target) && path.Ext(target) == "" && path.Ext(source.Local) != "" {
-		s.changed("develop", "%s becomes the file %s; for a folder, add the file's name to the target", s.project.displayPath(source.Local), target)
+		s.changed("develop", "%s is synced as the file %s; if the target is a directory, append the file name to it", s.project.displayPath(source.Local), target)
 	}
 	source.To = path.Join(servicesFolder, s.in.Name, target)
 	var outer steading.Mount
@@ -163,7 +163,7 @@ func (s *service) sendWatched(source *syncdir.Source, target string) bool {
 		source.To = reached
 		return true
 	default:
-		s.changed("develop", "nothing is sent to %s, which belongs to another mount, so the rule has no effect, and runs no exec; use a bind mount there", target)
+		s.changed("develop", "nothing is sent to %s, because it belongs to another mount. The rule has no effect, and its exec does not run; use a bind mount for that path", target)
 		return false
 	}
 	s.Sync.Add(*source)

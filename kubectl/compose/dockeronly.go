@@ -18,9 +18,9 @@ var dockerAddresses = []struct {
 }{
 	{
 		regexp.MustCompile(`\b127\.0\.0\.11\b`),
-		"docker's resolver 127.0.0.11, which is not here: remove that line and write the service's name where it is used, or take the nameserver of /etc/resolv.conf",
+		"docker's resolver 127.0.0.11, which does not exist in an environment: remove that line and use the service's name directly, or use the nameserver in /etc/resolv.conf",
 	},
-	{regexp.MustCompile(`\b(host|gateway)\.docker\.internal\b`), "docker's name for your computer, which an environment cannot reach"},
+	{regexp.MustCompile(`\b(host|gateway)\.docker\.internal\b`), "docker's hostname for your computer, which an environment cannot reach"},
 }
 
 // labelProxies are the proxies that discover their routes through docker's socket.
@@ -29,7 +29,7 @@ var labelProxies = []string{"traefik", "nginx-proxy", "caddy-docker-proxy"}
 // insteadOfHost returns the remedy for a mount of the host's system files.
 func (s *service) insteadOfHost(b bind) string {
 	if image, _ := nameAndTag(s.in.Image); slices.Contains(labelProxies, image) && filepath.Base(b.Source) == "docker.sock" {
-		return "without it this proxy has no routes. Put it under a profile, and let the platform route, as with --expose web --route web/api=api"
+		return "this proxy has no routes without the docker socket. Disable the proxy with a profile, and use the platform's routing, such as --expose web --route web/api=api"
 	}
 	return "remove the mount"
 }
@@ -45,7 +45,7 @@ func (s *service) dockerOnly() {
 			s.search("environment", name, *value)
 		}
 	}
-	s.search("command", "it", strings.Join(s.in.Command, " "))
+	s.search("command", "the command", strings.Join(s.in.Command, " "))
 	for _, use := range s.in.Configs {
 		config := s.project.Configs[use.Source]
 		s.search("configs", use.Source, config.Content)
@@ -91,7 +91,7 @@ func (s *service) search(key, where, text string) {
 	for line := range strings.Lines(text) {
 		for _, address := range dockerAddresses {
 			if !strings.HasPrefix(strings.TrimSpace(line), "#") && address.pattern.MatchString(line) {
-				s.changed(key, "%s has %s", where, address.text)
+				s.changed(key, "%s contains %s", where, address.text)
 			}
 		}
 	}

@@ -55,7 +55,7 @@ func (p *Project) Bind(to Binding) {
 				b.kind = bindKept
 			case !to.Synced:
 			case !isFile(b.Source) && isDatabaseFolder(p.Services[name], b.Target):
-				b.kind, b.why = bindData, "it is a database's folder" // Needs its own volume, which backups replace with a dump.
+				b.kind, b.why = bindData, "it is a database's data directory" // Needs its own volume, which backups replace with a dump.
 			default:
 				b.kind = bindFolder
 			}
@@ -98,7 +98,7 @@ func (t *translation) onVolume(local string) string {
 
 func (s *service) mountSynced(key string, m steading.Mount) {
 	if !fits(m.SubPath, 255) {
-		s.refuse(key, "the path of %s is too long: mount a folder above it", m.Path)
+		s.refuse(key, "the path of %s is too long: mount a parent directory", m.Path)
 	}
 	m.Volume = names.ProjectVolume
 	s.mount(key, m)
@@ -107,12 +107,12 @@ func (s *service) mountSynced(key string, m steading.Mount) {
 
 func (s *service) mountFolder(b bind) {
 	if b.Volume != nil && !b.Volume.NoCopy && isEmpty(b.Source) {
-		s.changed("volumes", "%s is empty, and is not filled with the image's files from %s", s.project.displayPath(b.Source), b.Target)
+		s.changed("volumes", "%s is empty, and is not populated with the image's files from %s", s.project.displayPath(b.Source), b.Target)
 	}
 	if to := s.onVolume(b.Source); to != "" {
 		s.mountSynced("volumes", steading.Mount{Path: b.Target, SubPath: to, ReadOnly: b.ReadOnly})
 	} else {
-		s.refuse("volumes", "%s leads out of the repository, and is not sent: copy it there", s.project.displayPath(b.Source))
+		s.refuse("volumes", "%s links outside the repository, and is not sent: copy it into the repository", s.project.displayPath(b.Source))
 	}
 }
 
@@ -156,7 +156,7 @@ func (t *translation) completeFolder(services []*service) {
 	}
 	t.Sync.Ignore = t.matcher("", extensionKey, extension.Ignore)
 	if _, taken := t.project.Volumes[names.ProjectVolume]; taken {
-		t.Report.Add(Refused, "", "volumes", names.ProjectVolume+" is the name of the volume with the project's folder: choose another")
+		t.Report.Add(Refused, "", "volumes", names.ProjectVolume+" is reserved for the volume that holds the project directory: choose another name")
 	}
 	if i := slices.IndexFunc(t.Spec.Volumes, func(v steading.Volume) bool { return v.Name == names.ProjectVolume }); i >= 0 {
 		t.Spec.Volumes[i] = steading.Volume{Name: names.ProjectVolume, Size: t.Sync.Size, Synced: true}
@@ -243,7 +243,7 @@ func (t *translation) matcher(service, key string, patterns []string) *patternma
 	}
 	m, err := patternmatcher.New(patterns)
 	if err != nil {
-		t.Report.Add(Refused, service, key, "a pattern is wrong ("+err.Error()+"): write patterns as in .dockerignore")
+		t.Report.Add(Refused, service, key, "a pattern is invalid ("+err.Error()+"): write patterns as in .dockerignore")
 		return nil
 	}
 	return m

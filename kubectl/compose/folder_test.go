@@ -86,7 +86,7 @@ func TestABindThatBecameAVolumeStaysThatVolume(t *testing.T) {
 		p, volume := load(t, f.write(t)), names.ComposeVolume("./media")
 		p.Bind(Binding{Synced: isSynced, Volumes: []string{volume}})
 		s := Translate(p, Options{Tenant: "acme", Name: "shop"})
-		s.want(t, Changed, "./media stays the volume")
+		s.want(t, Changed, "./media keeps its existing volume")
 		s.wantSpec(t, `{services: [{name: app, image: app, restart: OnFailure, retries: 0, mounts: [{path: /media, volume: `+volume+`}]}], volumes: [{name: `+volume+`}]}`)
 	}
 }
@@ -127,7 +127,7 @@ services:
 }
 
 func TestAWrongListOfWhatToLeaveOutIsRefused(t *testing.T) {
-	for extension, phrase := range map[string]string{"{ignores: [a]}": "write it as", "{ignore: ['[']}": "a pattern is wrong", "{size: big}": "with a unit"} {
+	for extension, phrase := range map[string]string{"{ignores: [a]}": "write it as", "{ignore: ['[']}": "a pattern is invalid", "{size: big}": "with a unit"} {
 		_, s := synced(t, files{"compose.yaml": "services: {app: {image: app, volumes: ['.:/app']}}\nx-steading: " + extension})
 		s.want(t, Refused, phrase)
 	}

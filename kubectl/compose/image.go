@@ -57,11 +57,11 @@ func (s *service) pullPolicy() {
 	case s.project.BuildOf(s.in.Name) != nil, policy == types.PullPolicyBuild:
 		s.changed(key, "has no effect; an image is built when its files have changed, or with --build")
 	case policy == types.PullPolicyNever:
-		s.changed(key, "has no effect; a node pulls the image, since it cannot see those of your docker")
+		s.changed(key, "has no effect; a node pulls the image, since nodes cannot use your local docker images")
 	default:
 		s.Pulled = append(s.Pulled, s.out.Name)
 		if policy != types.PullPolicyAlways {
-			s.changed(key, "each up pulls it")
+			s.changed(key, "each up pulls the image")
 		}
 	}
 }

@@ -27,13 +27,13 @@ type rule struct {
 	keys    []string
 }
 
-const hostAccessDenied = "the host is closed to environments: remove it"
+const hostAccessDenied = "environments may not access the host: remove this key"
 
 var rules = []rule{
-	{Refused, "no service gets privileges: remove it", []string{"privileged"}},
+	{Refused, "services cannot run privileged: remove this key", []string{"privileged"}},
 	{Refused, hostAccessDenied, []string{"devices", "device_cgroup_rules", "use_api_socket", "credential_spec"}},
-	{Refused, "it is not translated: remove it, and give GPUs by extendedResources in the claim", []string{"gpus", "models"}},
-	{Refused, "a plugin of docker runs it: give the service an image", []string{"provider"}},
+	{Refused, "this key is not supported: remove it, and request GPUs with extendedResources in the claim", []string{"gpus", "models"}},
+	{Refused, "services that a docker plugin runs are not supported: give the service an image", []string{"provider"}},
 	{Changed, "has no effect", []string{
 		"annotations", "attach", "labels", "label_file", "domainname", "mac_address", "isolation", "storage_opt", "volume_driver", "cgroup_parent",
 		"group_add", "umask", "net", "dockerfile",
@@ -42,14 +42,14 @@ var rules = []rule{
 		"blkio_config", "cpu_count", "cpu_percent", "cpu_period", "cpu_quota", "cpu_rt_period", "cpu_rt_runtime", "cpuset", "cpu_shares",
 		"mem_reservation", "memswap_limit", "mem_swappiness", "oom_kill_disable", "oom_score_adj", "pids_limit",
 	}},
-	{Changed, "has no effect; the node's settings hold", []string{"ulimits", "sysctls"}},
-	{Changed, "has no effect; the platform's confinement holds", []string{"cap_drop", "read_only", "security_opt"}},
-	{Changed, "has no effect; the cluster's DNS answers, and knows none of these names", []string{"external_links"}},
-	{Changed, "has no effect; the cluster's DNS answers", []string{"dns", "dns_opt", "dns_search"}},
-	{Changed, "has no effect; read the output with logs", []string{"logging", "log_driver", "log_opt"}},
-	{Changed, "has no effect; the node and the environment's class decide", []string{"platform", "runtime"}},
-	{Changed, "has no effect; up --pull pulls a tag again", []string{"pull_refresh_after"}},
-	{Changed, "has no effect; it gets its image's stop signal, or SIGTERM", []string{"stop_signal"}},
+	{Changed, "has no effect; the node's settings apply", []string{"ulimits", "sysctls"}},
+	{Changed, "has no effect; the platform's security settings apply", []string{"cap_drop", "read_only", "security_opt"}},
+	{Changed, "has no effect; services use the cluster's DNS, which does not resolve these names", []string{"external_links"}},
+	{Changed, "has no effect; services use the cluster's DNS", []string{"dns", "dns_opt", "dns_search"}},
+	{Changed, "has no effect; read the output with kubectl steading logs", []string{"logging", "log_driver", "log_opt"}},
+	{Changed, "has no effect; the node and the environment's class determine this setting", []string{"platform", "runtime"}},
+	{Changed, "has no effect; run up --pull to pull a tag again", []string{"pull_refresh_after"}},
+	{Changed, "has no effect; the service receives its image's stop signal, or SIGTERM", []string{"stop_signal"}},
 }
 
 // otherKeys adds a finding for each of the service's keys for which no translation step has added one.
@@ -61,7 +61,7 @@ func (s *service) otherKeys() {
 		case "host":
 			s.refuse(key, hostAccessDenied)
 		default:
-			s.changed(key, "has no effect; each service has namespaces of its own")
+			s.changed(key, "has no effect; each service has its own Linux namespaces")
 		}
 	}
 	written := s.in
@@ -82,7 +82,7 @@ func (s *service) otherKeys() {
 	}
 }
 
-const unknownKey = "Steading does not know this key: remove it"
+const unknownKey = "Steading does not recognize this key: remove it"
 
 // keysOf returns the compose keys that are set in a service or in a part of one. It reads the struct tags instead of marshaling the value,
 // because compose-go's JSON encoding fails for some values, such as the path of an SSH key.
@@ -113,9 +113,9 @@ func (s *service) capabilities() {
 		switch name := strings.TrimPrefix(strings.ToUpper(written), "CAP_"); {
 		case slices.Contains(usualCapabilities, name):
 		case slices.Contains(optionalCapabilities, name):
-			s.changed("cap_add", "%s is not added", name)
+			s.changed("cap_add", "capability %s is not added", name)
 		default:
-			s.refuse("cap_add", "no service gets %s: remove it", name)
+			s.refuse("cap_add", "services may not have the capability %s: remove it", name)
 		}
 	}
 }
@@ -134,17 +134,17 @@ func (t *translation) topKeys() {
 	for _, name := range slices.Sorted(maps.Keys(used)) {
 		switch network := p.Networks[name]; {
 		case bool(network.External):
-			t.Report.Add(Changed, "", "networks", name+" has only this environment's services")
+			t.Report.Add(Changed, "", "networks", name+" contains only this environment's services")
 		case network.Internal:
-			t.Report.Add(Changed, "", "networks", name+" is not internal; --isolated narrows what all services reach")
+			t.Report.Add(Changed, "", "networks", name+" is not internal; pass --isolated to restrict the network access of all services")
 		case network.Driver != "" && network.Driver != "bridge", len(network.Ipam.Config)+len(network.DriverOpts) > 0, network.EnableIPv6 != nil, network.EnableIPv4 != nil:
-			t.Report.Add(Changed, "", "networks", "the driver and the addresses of "+name+" have no effect")
+			t.Report.Add(Changed, "", "networks", "the driver and the IP addresses of "+name+" have no effect")
 		case len(network.Labels) > 0:
 			t.Report.Add(Changed, "", "networks", "the labels of "+name+" have no effect")
 		}
 	}
 	if len(p.Jobs) > 0 {
-		t.Report.Add(Changed, "", "jobs", "they do not run")
+		t.Report.Add(Changed, "", "jobs", "jobs do not run")
 	}
 }
 
@@ -160,6 +160,6 @@ func (t *translation) extension(service string, all types.Extensions, into any, 
 	decoder := json.NewDecoder(bytes.NewReader(raw))
 	decoder.DisallowUnknownFields()
 	if err != nil || decoder.Decode(into) != nil {
-		t.Report.Add(Refused, service, extensionKey, "write it as "+example)
+		t.Report.Add(Refused, service, extensionKey, "the value is invalid: write it as "+example)
 	}
 }

@@ -11,28 +11,28 @@ import (
 func TestAKeyIsKeptOnlyIfAllBelowItHasItsEffect(t *testing.T) {
 	const others = "\n  b: {image: x}\n  c: {image: x}\nvolumes: {plain: {}, shared: {name: all}, marked: {labels: [a=b]}}"
 	for keys, want := range map[string]string{
-		"build: {context: ., platforms: [linux/arm64]}":                  "build: its key platforms has no effect; the image is built for the nodes",
-		"build: {context: ., tags: [a]}":                                 "build: its key tags has no effect",
-		"build: {context: ., privileged: true}":                          "build: its key privileged has no effect",
-		"build: {context: ., sbom: true}":                                "build: its key sbom has no effect",
-		"build: .":                                                       "image: what is built goes to the tenant's registry",
-		"healthcheck: {test: a, interval: 1s}":                           "healthcheck: it runs each second",
-		"healthcheck: {test: a, timeout: 1s}":                            "healthcheck: it runs each second",
-		"healthcheck: {test: a, retries: 1}":                             "healthcheck: it runs each second",
-		"healthcheck: {test: a, start_period: 1h}":                       "healthcheck: a start may take 25 minutes",
-		"depends_on: {b: {condition: service_started, required: false}}": "depends_on: it waits for b",
-		"depends_on: {b: {condition: service_started, restart: true}}, x-steading: {once: true}": "depends_on: it runs again when b has lost its data",
+		"build: {context: ., platforms: [linux/arm64]}":                  "build: the key platforms has no effect; the image is built for the nodes",
+		"build: {context: ., tags: [a]}":                                 "build: the key tags has no effect",
+		"build: {context: ., privileged: true}":                          "build: the key privileged has no effect",
+		"build: {context: ., sbom: true}":                                "build: the key sbom has no effect",
+		"build: .":                                                       "image: the built image is pushed to the tenant's registry",
+		"healthcheck: {test: a, interval: 1s}":                           "healthcheck: the check runs every second",
+		"healthcheck: {test: a, timeout: 1s}":                            "healthcheck: the check runs every second",
+		"healthcheck: {test: a, retries: 1}":                             "healthcheck: the check runs every second",
+		"healthcheck: {test: a, start_period: 1h}":                       "healthcheck: the startup timeout is limited to 25 minutes",
+		"depends_on: {b: {condition: service_started, required: false}}": "depends_on: the service waits for b",
+		"depends_on: {b: {condition: service_started, restart: true}}, x-steading: {once: true}": "depends_on: the service runs again when b has lost its data",
 		"pull_policy: never":                                      "pull_policy: has no effect",
-		"environment: [API=http://host.docker.internal]":          "environment: API has docker's name for your computer",
+		"environment: [API=http://host.docker.internal]":          "environment: API contains docker's hostname for your computer",
 		"volumes: [{type: tmpfs, target: /a, tmpfs: {size: 1m}}]": "volumes: the options of /a have no effect",
-		"volumes: [shared:/a]":                                    "volumes: shared is a volume of the environment",
+		"volumes: [shared:/a]":                                    "volumes: shared becomes a volume in the environment",
 		"volumes: [marked:/a]":                                    "volumes: the labels of marked have no effect",
-		"deploy: {resources: {limits: {memory: 10m}}}":            "deploy: it gets 64Mi",
-		"deploy: {restart_policy: {delay: 1s}}":                   "deploy: only the limits",
-		"cpus: 0.01":                                              "cpus: it gets 0.05 CPU",
-		"network_mode: bridge":                                    "network_mode: it is on the environment's network",
-		"networks: {default: {interface_name: lan}}":              "networks: it has one interface",
-		"restart: 'on-failure:5000'":                              "restart: it is retried 1000 times",
+		"deploy: {resources: {limits: {memory: 10m}}}":            "deploy: raised to 64Mi",
+		"deploy: {restart_policy: {delay: 1s}}":                   "deploy: only the cpus and memory limits",
+		"cpus: 0.01":                                              "cpus: raised to 0.05 CPU",
+		"network_mode: bridge":                                    "network_mode: the service uses the environment's network",
+		"networks: {default: {interface_name: lan}}":              "networks: the service has one network interface",
+		"restart: 'on-failure:5000'":                              "restart: the service is retried 1000 times",
 		"ports: [80]":                                             "ports: not published",
 	} {
 		t.Run(keys, func(t *testing.T) {
@@ -58,7 +58,7 @@ func TestAKeyIsKeptOnlyIfAllBelowItHasItsEffect(t *testing.T) {
 func TestAGivenImageTakesThePlaceOfABuild(t *testing.T) {
 	p := load(t, files{"compose.yaml": `services: {a: {build: {context: ., additional_contexts: {base: "service:b"}}}, b: {build: .}}`}.write(t))
 	Translate(p, Options{Name: "shop"}).want(t, Kept, "a build")
-	Translate(p, Options{Name: "shop", Images: map[string]string{"a": "x"}}).want(t, Changed, "a build: --image takes its place")
+	Translate(p, Options{Name: "shop", Images: map[string]string{"a": "x"}}).want(t, Changed, "a build: overridden by --image")
 }
 
 func TestTheRuntimeKeepsAllButItsLimits(t *testing.T) {
@@ -68,7 +68,7 @@ services:
 secrets: {a: {file: a}}
 configs: {b: {content: b}}
 `, "a": "a"}.write(t)), Options{Name: "shop", Runtime: "app"})
-	s.want(t, Changed, "app cpus: the runtime gets what the services leave", "app mem_limit")
+	s.want(t, Changed, "app cpus: the runtime gets the environment's CPU and memory that are not assigned", "app mem_limit")
 	if r := s.Spec.Runtime; r.User != "ada" || len(r.Files) != 3 || len(s.Secret) == 0 {
 		t.Errorf("the runtime is %+v, with %d keys in the Secret", r, len(s.Secret))
 	}

@@ -16,7 +16,7 @@ func TestPostStartAndPreStopBecomeLifecycleHooks(t *testing.T) {
     pre_stop: [{command: [flush, "${WORD}"]}]
 `})
 	s.want(t, Kept, "web post_start")
-	s.want(t, Changed, "web pre_stop: it may take as long as stop_grace_period")
+	s.want(t, Changed, "web pre_stop: the hook may run for up to stop_grace_period")
 	s.wantSpec(t, `services:
 - name: web
   image: x
@@ -49,7 +49,7 @@ volumes: {data: }
 		return Translate(load(t, dir), Options{Tenant: "acme", Name: "shop", Images: map[string]string{"web": "built"}})
 	}
 	s := stack("serve")
-	s.want(t, Changed, "web pre_start: each hook is a service, such as web-pre-start-0")
+	s.want(t, Changed, "web pre_start: each hook becomes a service, such as web-pre-start-0")
 	var got []string
 	for _, service := range s.Spec.Services[1:] {
 		words := []string{service.Name, service.Image, service.User, strings.Join(service.Args, " "), service.Mounts[0].Volume, "MODE=" + service.Env[0].Value, "after"}
@@ -80,9 +80,9 @@ func TestHooksThatCannotRunAreRefused(t *testing.T) {
 	for keys, want := range map[string]string{
 		"pre_start: [{command: a, privileged: true}]":                "pre_start: hook 0 cannot have its own privileged",
 		"pre_start: [{command: a, volumes: [/data]}]":                "pre_start: hook 0 cannot have its own volumes",
-		"pre_start: [{command: a, image: shop-b}]":                   "pre_start: hook 0 runs an image that is built here",
-		"post_start: [{command: a}], x-steading: {once: true}":       "post_start: a service that runs once has no hooks",
-		"post_start: [{command: a, working_dir: relative}]":          "post_start: its working_dir is relative",
+		"pre_start: [{command: a, image: shop-b}]":                   "pre_start: hook 0 uses an image that this project builds",
+		"post_start: [{command: a}], x-steading: {once: true}":       "post_start: a service that runs once cannot have hooks",
+		"post_start: [{command: a, working_dir: relative}]":          "post_start: the hook's working_dir is relative",
 		"pre_stop: [{command: a, user: 'no user'}], restart: always": `pre_stop: "no user" is not a valid user`,
 	} {
 		translate(t, files{"compose.yaml": "services: {b: {build: .}, a: {image: x, " + keys + "}}"}).want(t, Refused, "a "+want)

@@ -24,7 +24,7 @@ import (
 const maxComposeFile = 1 << 20
 
 // ErrNoFile means that there is no compose file in the directory or in any of its parents.
-var ErrNoFile = errors.New("there is no compose.yaml or docker-compose.yml in this folder or above it")
+var ErrNoFile = errors.New("there is no compose.yaml or docker-compose.yml in this directory or its parents")
 
 // A Source specifies which files to read, like the flags of docker compose. The zero value reads what docker compose would read.
 type Source struct {
@@ -170,7 +170,7 @@ func checkFiles(paths []string) error {
 	}
 	for _, path := range paths {
 		if info, err := os.Stat(path); err == nil && info.Size() > maxComposeFile { //nolint:gosec,nolintlint // The user's own file.
-			return fmt.Errorf("%s is larger than %d MiB: name a compose file with -f", path, maxComposeFile>>20)
+			return fmt.Errorf("%s is larger than %d MiB: specify a compose file with -f", path, maxComposeFile>>20)
 		}
 	}
 	return nil

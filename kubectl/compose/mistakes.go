@@ -13,7 +13,7 @@ import (
 // file name, which compose-go omits.
 func explain(err error, files []string) error {
 	if place, ok := strings.CutSuffix(err.Error(), " false schema"); ok {
-		return fmt.Errorf("%s is not a key of compose files: check its spelling and its indentation", strings.TrimPrefix(place, "validating "))
+		return fmt.Errorf("%s is not a valid compose file key: check its spelling and its indentation", strings.TrimPrefix(place, "validating "))
 	}
 	if strings.HasPrefix(err.Error(), "yaml: ") {
 		if i := slices.IndexFunc(files, isBrokenYAML); i >= 0 {
@@ -39,7 +39,7 @@ func (p *Project) unusedProfiles() (warnings []string) {
 		if name != "" && name != "*" && !slices.Contains(known, name) {
 			warning := fmt.Sprintf("No service has the profile %q.", name)
 			if len(known) > 0 {
-				warning += " The files have " + strings.Join(known, ", ") + "."
+				warning += " The compose files define " + strings.Join(known, ", ") + "."
 			}
 			warnings = append(warnings, warning)
 		}

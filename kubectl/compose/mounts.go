@@ -31,7 +31,7 @@ func (s *service) mounts() {
 				s.changed("volumes", "the options of %s have no effect", mount.Target)
 			}
 		default:
-			s.refuse("volumes", "%s has the type %s: use volume, bind or tmpfs", mount.Target, mount.Type)
+			s.refuse("volumes", "%s has the unsupported type %s: use volume, bind or tmpfs", mount.Target, mount.Type)
 		}
 	}
 	for _, b := range s.project.binds[s.in.Name] {
@@ -40,11 +40,11 @@ func (s *service) mounts() {
 	for _, text := range s.in.Tmpfs {
 		target, options, _ := strings.Cut(text, ":")
 		if s.mount("tmpfs", steading.Mount{Path: path.Clean(target), Temporary: true}); options != "" {
-			s.changed("tmpfs", "its options have no effect")
+			s.changed("tmpfs", "the mount options have no effect")
 		}
 	}
 	if slices.ContainsFunc(s.in.VolumesFrom, func(from string) bool { return strings.HasPrefix(from, types.ContainerPrefix) }) {
-		s.refuse("volumes_from", "there is no other container here: name a service")
+		s.refuse("volumes_from", "containers outside the project are not available: name a service")
 	}
 }
 
@@ -77,7 +77,7 @@ func (s *service) volume(mount types.ServiceVolumeConfig) {
 	kind := declared.DriverOpts["type"]
 	switch {
 	case !named && s.onlyShowsImage(mount):
-		s.changed("volumes", "%s has the image's files, and what is written there is not kept; give the volume a name to keep it", mount.Target)
+		s.changed("volumes", "%s contains the image's files, but data written there is not kept; use a named volume to keep the data", mount.Target)
 		return
 	case !named && s.withinFolder(mount):
 		s.keepImageFiles(mount)
@@ -86,16 +86,16 @@ func (s *service) volume(mount types.ServiceVolumeConfig) {
 		return
 	case kind == "tmpfs":
 		s.mount("volumes", steading.Mount{Path: mount.Target, Temporary: true})
-		s.changed("volumes", "%s is a folder in memory, of each service its own", mount.Source)
+		s.changed("volumes", "%s is an in-memory directory that is not shared between services", mount.Source)
 		return
 	case cmp.Or(declared.Driver, "local") != "local", kind != "" && kind != "none" && kind != "bind":
-		s.refuse("volumes", "%s needs a driver or a server of its own: remove its driver and driver_opts", mount.Source)
+		s.refuse("volumes", "%s needs a volume driver or a storage server, which is not supported: remove its driver and driver_opts", mount.Source)
 	case bool(declared.External), len(declared.DriverOpts) > 0, named && declared.Name != s.project.Name+"_"+mount.Source:
-		s.changed("volumes", "%s is a volume of the environment, without the data that it has on this computer", mount.Source)
+		s.changed("volumes", "%s becomes a volume in the environment; its data on this computer is not copied", mount.Source)
 	}
 	options := cmp.Or(mount.Volume, &types.ServiceVolumeVolume{})
 	if options.NoCopy {
-		s.changed("volumes", "%s is filled from the image despite nocopy", mount.Target)
+		s.changed("volumes", "%s is populated from the image despite nocopy", mount.Target)
 	}
 	if len(declared.Labels)+len(options.Labels) > 0 {
 		s.changed("volumes", "the labels of %s have no effect", mount.Source)
@@ -140,26 +140,26 @@ func (s *service) bind(b bind) {
 	source := s.project.displayPath(b.Source)
 	switch b.kind {
 	case bindClock:
-		s.changed("volumes", "%s is left out; set TZ for the time zone", source)
+		s.changed("volumes", "%s is not mounted; set TZ for the time zone", source)
 	case bindRandom:
-		s.changed("volumes", "%s is left out; the container has its own", source)
+		s.changed("volumes", "%s is not mounted; the container has its own device", source)
 	case bindHost:
-		s.refuse("volumes", "%s belongs to the host, which is closed to environments: %s", source, s.insteadOfHost(b))
+		s.refuse("volumes", "%s belongs to the host, which environments may not access: %s", source, s.insteadOfHost(b))
 	case bindForeign:
-		s.refuse("volumes", "%s is outside the repository, and is not sent: copy it there, or name it under secrets", source)
+		s.refuse("volumes", "%s is outside the repository, and is not sent: copy it into the repository, or list it under secrets", source)
 	case bindData:
 		s.mount("volumes", steading.Mount{Path: b.Target, Volume: names.ComposeVolume(source), ReadOnly: b.ReadOnly})
 		s.changed("volumes", "%s is a new volume, because %s", source, b.why)
 	case bindKept:
 		s.mount("volumes", steading.Mount{Path: b.Target, Volume: names.ComposeVolume(source), ReadOnly: b.ReadOnly})
-		s.changed("volumes", "%s stays the volume that it has been, without this computer's files", source)
+		s.changed("volumes", "%s keeps its existing volume, and does not receive this computer's files", source)
 	case bindFolder:
 		s.mountFolder(b)
 	case bindSource:
 		if s.in.Name == s.options.Runtime {
 			return
 		}
-		s.changed("volumes", "%s has to be in the image, because %s; edits arrive with the next up, and what is written there is not kept", source, b.why)
+		s.changed("volumes", "%s has to be in the image, because %s; edits take effect with the next up, and data written there is not kept", source, b.why)
 		for _, name := range s.project.secretFiles(b.Source) {
 			relative, _ := filepath.Rel(b.Source, name) // Rel cannot fail: name is inside b.Source.
 			s.sendRepositoryFile(localFile{path: name}, path.Join(b.Target, filepath.ToSlash(relative)))
@@ -180,9 +180,9 @@ func (s *service) bind(b bind) {
 			}
 		}
 		if !b.ReadOnly && b.folder {
-			s.changed("volumes", "%s goes along as read-only files; what is added there is not kept", source)
+			s.changed("volumes", "%s is mounted as read-only files; files added there are not kept", source)
 		} else if !b.ReadOnly {
-			s.changed("volumes", "%s goes along as a read-only file", source)
+			s.changed("volumes", "%s is mounted as a read-only file", source)
 		}
 	}
 }
@@ -196,7 +196,7 @@ func (s *service) hiddenIn(b bind, target string) bool {
 
 func (s *service) sendRepositoryFile(file localFile, target string) {
 	if !s.project.holds(file.path) {
-		s.refuse("volumes", "%s leads out of the repository, and is not sent: copy the file there", s.project.displayFilePath(file))
+		s.refuse("volumes", "%s links outside the repository, and is not sent: copy the file into the repository", s.project.displayFilePath(file))
 		return
 	}
 	s.sendFile("volumes", file, target)
@@ -255,12 +255,12 @@ func (s *service) fileObject(key, folder string, use types.FileReferenceConfig, 
 	_, set := s.project.Environment[object.Environment]
 	switch {
 	case bool(object.External), object.Driver != "":
-		s.refuse(key, "%s is kept outside the project: give it a file or an environment variable", use.Source)
+		s.refuse(key, "%s is stored outside the project: define it with a file or an environment variable", use.Source)
 	case object.File != "":
 		info, err := os.Stat(object.File)
 		s.sendFile(key, localFile{path: object.File, executable: executable || err == nil && info.Mode()&0o100 != 0}, target)
 	case object.Environment != "" && object.Content == "" && !set:
-		s.refuse(key, "%s takes the variable %s, which is not set: set it in .env or in the shell", use.Source, object.Environment)
+		s.refuse(key, "%s uses the variable %s, which is not set: set it in .env or in the shell", use.Source, object.Environment)
 	case !s.free(key, target):
 	case key == "configs" && object.Environment == "" && !s.project.origins.isInterpolated(object.Content) && fits(object.Content, maxValue):
 		s.addFile(steading.File{Path: target, Content: object.Content, Executable: executable})

@@ -17,7 +17,7 @@ services:
 `}.write(t))
 	p.Bind(Binding{Volumes: []string{names.ComposeVolume("web:/build/vendor")}})
 	s := Translate(p, Options{Tenant: "acme", Name: "shop"})
-	s.want(t, Changed, "/build/client/node_modules has the image's files")
+	s.want(t, Changed, "/build/client/node_modules contains the image's files")
 	var mounted []string
 	for _, m := range s.Spec.Services[0].Mounts {
 		mounted = append(mounted, m.Path)
@@ -32,7 +32,7 @@ func TestAProxyOnDockersSocketIsToldWhatRoutesInstead(t *testing.T) {
 services:
   proxy: {image: "traefik:3", volumes: ["/var/run/docker.sock:/var/run/docker.sock:ro"]}
   logs: {image: dozzle, volumes: ["/var/run/docker.sock:/var/run/docker.sock:ro"]}
-`}).want(t, Refused, "--route web/api=api", "logs volumes: /var/run/docker.sock belongs to the host, which is closed to environments: remove the mount")
+`}).want(t, Refused, "--route web/api=api", "logs volumes: /var/run/docker.sock belongs to the host, which environments may not access: remove the mount")
 }
 
 func TestOnWindowsAScriptThatGoesAlongIsExecutable(t *testing.T) {

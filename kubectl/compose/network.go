@@ -27,9 +27,9 @@ func (s *service) ports() {
 	for _, port := range s.in.Ports {
 		add(uint64(port.Target), port.Protocol)
 		if cmp.Or(port.Protocol, "tcp") != "tcp" {
-			s.changed("ports", "UDP answers only within the environment")
+			s.changed("ports", "UDP ports are reachable only within the environment")
 		} else if !s.options.Forwarded {
-			s.changed("ports", "not published on this computer: --watch or open reach them, and --expose gives one an address")
+			s.changed("ports", "not published on this computer: forward them with --watch or open, or give a port a URL with --expose")
 		}
 	}
 	for _, text := range s.in.Expose {
@@ -54,10 +54,10 @@ func (s *service) aliases() {
 			s.alias(s, "networks", alias)
 		}
 		if network.Ipv4Address+network.Ipv6Address+network.MacAddress != "" || len(network.LinkLocalIPs) > 0 {
-			s.changed("networks", "it gets no fixed address: reach it by its name")
+			s.changed("networks", "the service gets no static IP or MAC address: connect to it by name")
 		}
 		if network.InterfaceName != "" || len(network.DriverOpts) > 0 || network.Priority != 0 || network.GatewayPriority != 0 {
-			s.changed("networks", "it has one interface, whose name, priority and options are the cluster's")
+			s.changed("networks", "the service has one network interface, and the cluster sets its name, priority and options")
 		}
 	}
 	s.hostname()
@@ -70,7 +70,7 @@ func (s *service) hostname() {
 	case len(validation.IsDNS1123Label(name)) == 0:
 		s.out.Hostname = name
 	default:
-		s.changed("hostname", "others reach it by that name, but the container can call itself only by letters, digits and hyphens")
+		s.changed("hostname", "other services can use this name, but the container's own hostname may contain only letters, digits and hyphens")
 	}
 }
 
@@ -84,9 +84,9 @@ func (s *service) extraHosts() {
 			case ip == "host-gateway":
 				s.changed("extra_hosts", "%s is left out: an environment cannot reach your computer", written)
 			case err != nil, address.Zone() != "", len(validation.IsDNS1123Subdomain(name)) > 0:
-				s.changed("extra_hosts", "%s is left out: it needs an IP address, and a name of letters, digits, hyphens and dots", written)
+				s.changed("extra_hosts", "%s is left out: an entry needs an IP address, and a hostname of letters, digits, hyphens and dots", written)
 			case len(s.out.ExtraHosts) == maxExtraHosts:
-				s.refuse("extra_hosts", "a service may have %d: remove some", maxExtraHosts)
+				s.refuse("extra_hosts", "a service may have at most %d entries: remove some", maxExtraHosts)
 				return
 			default:
 				s.out.ExtraHosts = append(s.out.ExtraHosts, steading.ExtraHost{Name: name, IP: address.Unmap().String()})
@@ -106,11 +106,11 @@ func (s *service) alias(target *service, key, name string) (answers bool) {
 	case owner == target.in.Name:
 		return true
 	case owner != "":
-		s.changed(key, "the name %s leads to %s alone", name, owner)
+		s.changed(key, "the name %s resolves only to %s", name, owner)
 	case !hostName.MatchString(name), host == "localhost":
-		s.changed(key, "%q cannot be its host name", name)
+		s.changed(key, "%q cannot be used as a hostname", name)
 	case len(target.out.Aliases) == maxAliases:
-		s.refuse(key, "%s may have %d further names: remove some", target.in.Name, maxAliases)
+		s.refuse(key, "%s may have at most %d aliases: remove some", target.in.Name, maxAliases)
 	default:
 		s.hosts[host], target.out.Aliases = target.in.Name, append(target.out.Aliases, name)
 		return true
@@ -131,13 +131,13 @@ func (s *service) links(services []*service) {
 func (s *service) network(services []*service) {
 	switch mode := s.in.NetworkMode; {
 	case mode == "host":
-		s.refuse("network_mode", "the host's network is closed to environments: remove it, and reach the service by its name")
+		s.refuse("network_mode", "environments may not use the host's network: remove this key, and connect to the service by name")
 	case strings.HasPrefix(mode, types.ContainerPrefix):
-		s.refuse("network_mode", "there is no other container here: write service:NAME")
+		s.refuse("network_mode", "containers outside the project are not available: write service:NAME")
 	case strings.HasPrefix(mode, types.ServicePrefix):
-		s.changed("network_mode", "it has a network of its own; the ports that the others list answer on its localhost")
+		s.changed("network_mode", "the network is not shared; only the ports that the other services list are reachable on this service's localhost")
 	case mode != "":
-		s.changed("network_mode", "it is on the environment's network all the same")
+		s.changed("network_mode", "the service uses the environment's network regardless of this key")
 	}
 	taken := slices.Clone(s.out.Ports)
 	for _, other := range services {

@@ -35,7 +35,7 @@ func (s *service) once() {
 		s.out.Once = true
 	case oneOffName.MatchString(s.in.Name) && !always && len(s.in.Ports)+len(s.in.Expose) == 0 && s.in.HealthCheck == nil && !s.awaited(types.ServiceConditionHealthy):
 		s.out.Once = true
-		s.changed("restart", "by its name it runs once, to its end; if it should keep running, add x-steading: {once: false}")
+		s.changed("restart", "treated as a one-off job because of its name; if it should keep running, add x-steading: {once: false}")
 	}
 }
 
@@ -72,11 +72,11 @@ func (s *service) restart() {
 	}
 	switch ends := s.out.Once || s.out.Restart == steading.RestartOnFailure; {
 	case ends && always:
-		s.changed(key, "it runs once for each change")
+		s.changed(key, "the service runs once for each change")
 	case ends:
 		s.limitRetries(key, policy)
 	case !ends && !always && policy != "":
-		s.changed(key, "it is restarted whenever it ends; if it should end, add x-steading: {once: true}")
+		s.changed(key, "the service is restarted whenever it exits; if it should run only once, add x-steading: {once: true}")
 	}
 }
 
@@ -98,7 +98,7 @@ func (s *service) limitRetries(key, policy string) {
 		s.refuse(key, "%q has no valid number of retries: write it as on-failure:3", s.in.Restart)
 	case limit > steading.MostRetries:
 		s.out.Retries = new(int32(steading.MostRetries))
-		s.changed(key, "it is retried %d times, which is the maximum", steading.MostRetries)
+		s.changed(key, "the service is retried %d times, which is the maximum", steading.MostRetries)
 	case limit > 0:
 		s.out.Retries = new(int32(limit))
 	}
@@ -127,19 +127,19 @@ func (s *service) order(services []*service) {
 			until = steading.UntilCompleted
 		case until == steading.UntilHealthy && other.out.Ready == nil && len(other.out.Ports) > 0 && other.in.Name != s.options.Runtime:
 			other.out.Ready = &steading.ReadyCheck{Port: other.out.Ports[0]}
-			other.changed("healthcheck", "neither the file nor the registry tells one, so it is healthy once port %d answers", other.out.Ports[0])
+			other.changed("healthcheck", "no health check was found in the compose file or the image, so the service counts as healthy once port %d accepts connections", other.out.Ports[0])
 		case until == steading.UntilHealthy && other.out.Ready == nil:
-			other.changed("healthcheck", "neither the file nor the registry tells one, so it is healthy while it runs")
+			other.changed("healthcheck", "no health check was found in the compose file or the image, so the service counts as healthy while it runs")
 		}
 		asked := dependency.Restart && !s.tiedTo(name)
 		if asked && s.out.Once {
-			s.changed("depends_on", "it runs again when %s has lost its data, not whenever that restarts", name)
+			s.changed("depends_on", "the service runs again when %s has lost its data, not on every restart of that dependency", name)
 		}
 		// By default, restart a stateless service together with a long-running dependency. The service may have cached the dependency's IP
 		// address, which stays valid under docker because a file edit replaces no container there.
 		restart := !s.out.Once && (asked || !other.out.Once && !s.holdsState())
 		if !dependency.Required {
-			s.changed("depends_on", "it waits for %s, although that is not required", name)
+			s.changed("depends_on", "the service waits for %s despite required: false", name)
 		}
 		s.out.DependsOn = append(s.out.DependsOn, steading.Dependency{Service: other.out.Name, Until: until, Restart: restart})
 	}

@@ -90,8 +90,8 @@ func TestDockersResolverIsNamedWithItsFile(t *testing.T) {
 configs: {inline: {content: "nameserver docker 127.0.0.11:53"}}`,
 		"nginx/site.conf": "resolver 127.0.0.11 valid=5s;", "quiet.conf": "# resolver 127.0.0.11;\nallow 127.0.0.110;",
 	})
-	s.want(t, Changed, "./nginx/site.conf has docker's resolver", "inline has docker's resolver")
-	if strings.Contains(s.text(Changed), "quiet.conf has") {
+	s.want(t, Changed, "./nginx/site.conf contains docker's resolver", "inline contains docker's resolver")
+	if strings.Contains(s.text(Changed), "quiet.conf contains") {
 		t.Error(s.text(Changed))
 	}
 }

@@ -33,7 +33,7 @@ func (s *service) preStart() (tasks []steading.Service) {
 		return nil
 	}
 	if s.in.Name == s.options.Runtime {
-		s.refuse(preStartKey, "a dev container has no such hook: move its command to postCreateCommand in devcontainer.json")
+		s.refuse(preStartKey, "a dev container does not support this hook: move its command to postCreateCommand in devcontainer.json")
 		return nil
 	}
 	for i, hook := range s.in.PreStart {
@@ -49,7 +49,7 @@ func (s *service) preStart() (tasks []steading.Service) {
 		tasks[i].Env = append(tasks[i].Env, digest)
 		s.out.DependsOn = append(s.out.DependsOn, steading.Dependency{Service: task.Name, Until: steading.UntilCompleted, Restart: !s.out.Once})
 	}
-	s.changed(preStartKey, "each hook is a service, such as %s, that runs once for each change and not at each start", tasks[0].Name)
+	s.changed(preStartKey, "each hook becomes a service, such as %s, that runs once for each change and not at each start", tasks[0].Name)
 	return tasks
 }
 
@@ -92,7 +92,7 @@ func (s *service) checkHookKeys(index int, hook types.PreStartHook) {
 		value := own.FieldByIndex(field.Index)
 		same := reflect.DeepEqual(value.Interface(), reflect.ValueOf(inherited).FieldByIndex(field.Index).Interface())
 		if !same && slices.Contains(keysOf(hook.ContainerSpec), key) && !slices.Contains(ownHookKeys, key) {
-			s.refuse(preStartKey, "hook %d cannot have its own %s: set that on the service, or make the hook a service that this one waits for "+
+			s.refuse(preStartKey, "hook %d cannot have its own %s: set that key on the service, or move the hook to a separate service and depend on it "+
 				"with service_completed_successfully", index, key)
 		}
 	}
@@ -104,9 +104,9 @@ func (s *service) useOwnImage(index int) {
 	inImage := slices.ContainsFunc(s.project.binds[s.in.Name], func(b bind) bool { return b.kind == bindSource })
 	switch {
 	case built:
-		s.refuse(preStartKey, "hook %d runs an image that is built here: remove its image to use the service's, or make the hook a service", index)
+		s.refuse(preStartKey, "hook %d uses an image that this project builds: remove the hook's image key to use the service's image, or make the hook a service", index)
 	case inImage:
-		s.refuse(preStartKey, "hook %d needs a bind mount that becomes a part of the service's image here: remove its image to use the service's", index)
+		s.refuse(preStartKey, "hook %d needs a bind mount whose files are copied into the service's image: remove the hook's image key to use the service's image", index)
 	}
 	s.out.Image = s.in.Image
 	s.checkImage()
@@ -126,7 +126,7 @@ func (s *service) inheritVariables(of *service) {
 		case i >= 0 && reflect.DeepEqual(value, of.in.Environment[name]):
 			s.out.Env = append(s.out.Env, *of.out.Env[i].DeepCopy())
 		case !variableName.MatchString(name):
-			s.refuse(preStartKey, "a variable cannot be called %q: use letters, digits, _, . and -", name[:min(len(name), 20)])
+			s.refuse(preStartKey, "%q is not a valid variable name: use letters, digits, _, . and -", name[:min(len(name), 20)])
 		default:
 			s.addSecretVariable(name, *value)
 		}

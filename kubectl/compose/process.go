@@ -30,7 +30,7 @@ func (s *service) image() {
 
 func (s *service) checkImage() {
 	if _, err := reference.ParseNormalizedNamed(s.out.Image); err != nil && s.out.Image != "" {
-		s.refuse("image", "%q is no image: write one such as postgres:17, and set the variables that it uses", s.out.Image)
+		s.refuse("image", "%q is not a valid image: write a reference such as postgres:17, and set any variables that it uses", s.out.Image)
 	}
 }
 
@@ -48,7 +48,7 @@ func (s *service) variables() {
 		case value == nil: // Listed without a value, and not set in .env or the shell.
 			s.unsetVariable(name)
 		case !variableName.MatchString(name):
-			s.refuse("environment", "a variable cannot be called %q: use letters, digits, _, . and -", name[:min(len(name), 20)])
+			s.refuse("environment", "%q is not a valid variable name: use letters, digits, _, . and -", name[:min(len(name), 20)])
 		case *value != "" && (written[name] == nil || s.project.origins.isExternalValue(name, *value) || looksSecret(name, *value) || !fits(*value, maxValue)):
 			s.addSecretVariable(name, *value)
 		default:
@@ -65,11 +65,11 @@ func (s *service) unsetVariable(name string) {
 	case s.in.Name != s.options.Runtime:
 		s.out.UnsetEnv = append(s.out.UnsetEnv, name)
 		if InCloudRegistry(s.out.Image) && len(s.in.Entrypoint) == 0 && s.imageMaySet(name) {
-			s.changed("environment", "%s has no value, and keeps the image's if the platform cannot read the image's command from its registry; "+
-				"set entrypoint, or write %[1]s= to make it empty", name)
+			s.changed("environment", "%s has no value, but keeps the image's value if the platform cannot read the image's command from its registry; "+
+				"set entrypoint, or write %[1]s= to make the variable empty", name)
 		}
 	case s.imageMaySet(name):
-		s.changed("environment", "%s has no value, and a dev container keeps the image's; write %[1]s= to make it empty", name)
+		s.changed("environment", "%s has no value, so the dev container keeps the image's value; write %[1]s= to make it empty", name)
 	}
 }
 
@@ -117,11 +117,11 @@ func (s *service) command() {
 	cleared := s.in.Entrypoint != nil && strings.Join(s.in.Entrypoint, "") == ""
 	switch {
 	case cleared && len(s.in.Command) == 0:
-		s.refuse("entrypoint", "an empty one needs a command: set command")
+		s.refuse("entrypoint", "an empty entrypoint needs a command: set command")
 	case cleared:
 		s.out.Command, s.out.Args = s.out.Args, nil
 	case s.in.Command != nil && len(s.in.Command) == 0 && s.in.Entrypoint == nil:
-		s.changed("command", "an empty one leaves the image's; set entrypoint to clear it")
+		s.changed("command", "an empty command does not clear the image's command; set entrypoint to clear it")
 	case len(s.out.Command) > 0 && len(s.out.Args) == 0 && s.in.Name != s.options.Runtime:
 		s.Entrypoints = append(s.Entrypoints, s.out.Name)
 	}
@@ -142,11 +142,11 @@ func (s *service) process() {
 		s.refuse("working_dir", "write an absolute path")
 	}
 	if s.out.User != "" && !IsUser(s.out.User) {
-		s.refuse("user", "%q is no user: write a name or a number, such as postgres or 1000:1000", s.out.User)
+		s.refuse("user", "%q is not a valid user: write a name or a number, such as postgres or 1000:1000", s.out.User)
 	}
 	if s.in.StopGracePeriod != nil {
 		if s.out.StopTimeoutSeconds = seconds(time.Duration(*s.in.StopGracePeriod), 1, maxStopSeconds); time.Duration(*s.in.StopGracePeriod) > maxStopSeconds*time.Second {
-			s.changed("stop_grace_period", "is ten minutes, which is the most")
+			s.changed("stop_grace_period", "limited to ten minutes, which is the maximum")
 		}
 	}
 }
@@ -169,7 +169,7 @@ func (s *service) health() {
 		s.changed("healthcheck", "has no effect on a service that runs once")
 		return
 	case len(h.Test) < 2:
-		s.changed("healthcheck", "the image's own check is not known, and so not used; write it as test")
+		s.changed("healthcheck", "the image's own health check is not known, so it is not used; define the check under test")
 		return
 	}
 	command := s.words("healthcheck", h.Test[1:], maxWordOfCheck)
@@ -184,9 +184,9 @@ func (s *service) health() {
 	timeout := or(h.StartPeriod, 0) + time.Duration(retries)*(or(h.Interval, 30*time.Second)+or(h.Timeout, 30*time.Second))
 	s.out.Ready = &steading.ReadyCheck{Command: command, WithinSeconds: seconds(timeout, leastWithin, maxWithin)}
 	if cmp.Or(h.Interval, h.Timeout, h.StartPeriod, h.StartInterval) != nil || h.Retries != nil {
-		s.changed("healthcheck", "it runs each second until it passes, then every ten, and may take ten; its times and retries only say how long a start may take")
+		s.changed("healthcheck", "the check runs every second until it passes, then every ten seconds, with a ten-second timeout; the configured durations and retries only set the startup timeout")
 	}
 	if timeout-time.Duration(retries)*or(h.Timeout, 30*time.Second) > maxWithin*time.Second { // Exclude the timeouts: few checks take that long.
-		s.changed("healthcheck", "a start may take %d minutes, which is the most", maxWithin/60)
+		s.changed("healthcheck", "the startup timeout is limited to %d minutes, which is the maximum", maxWithin/60)
 	}
 }

@@ -26,10 +26,10 @@ func (s *service) resources() {
 		s.out.CPU = new(intstr.FromString(fmt.Sprintf("%.0fm", min(max(cores*1000, 1), 999_000))))
 	}
 	if memory > 0 && memory < leastMemory {
-		s.changed(s.memoryKey(), "it gets 64Mi, which is the least")
+		s.changed(s.memoryKey(), "raised to 64Mi, which is the minimum")
 	}
 	if cores > 0 && cores < leastCores {
-		s.changed(s.cpuKey(), "it gets 0.05 CPU, which is the least")
+		s.changed(s.cpuKey(), "raised to 0.05 CPU, which is the minimum")
 	}
 	if n := s.in.GetScale(); n > 1 && s.in.Scale != nil {
 		s.changed("scale", "one replica runs, not %d", n)
@@ -37,14 +37,14 @@ func (s *service) resources() {
 		s.changed("deploy", "one replica runs, not %d", n)
 	}
 	if len(reserved.Devices)+len(reserved.GenericResources) > 0 {
-		s.refuse("deploy", "services get no GPU or other device: remove the reservation")
+		s.refuse("deploy", "services cannot reserve a GPU or other device: remove the reservation")
 	}
 	deploy.Replicas, deploy.Resources, deploy.Extensions = nil, types.Resources{}, nil
 	if policy := deploy.RestartPolicy; policy != nil && reflect.DeepEqual(*policy, types.RestartPolicy{Condition: policy.Condition, MaxAttempts: policy.MaxAttempts}) {
 		deploy.RestartPolicy = nil
 	}
 	if !reflect.ValueOf(deploy).IsZero() || reserved.MemoryBytes != 0 || reserved.NanoCPUs != 0 || limits.Pids != 0 {
-		s.changed("deploy", "only the limits of cpus and memory, and the condition of a restart, have an effect")
+		s.changed("deploy", "only the cpus and memory limits and the restart condition have an effect")
 	}
 }
 

@@ -38,7 +38,7 @@ func (s *service) becomeRuntime() {
 			r.Env = append(r.Env, steading.Variable{Name: v.Name, Value: v.Value})
 		}
 	}
-	const rest = "the runtime gets what the services leave of the size"
+	const rest = "the runtime gets the environment's CPU and memory that are not assigned to services"
 	if out.CPU != nil {
 		s.changed(s.cpuKey(), rest)
 	}

@@ -57,10 +57,10 @@ func Translate(p *Project, o Options) *Stack {
 	running := p.running()
 	switch {
 	case len(running) == 0:
-		t.Report.Add(Refused, "", "services", "there is none to start: add one, or enable one with --profile")
+		t.Report.Add(Refused, "", "services", "there is no service to start: add one, or enable one with --profile")
 		return t.Stack
 	case len(p.Services) > steading.MostServices:
-		t.Report.Add(Refused, "", "services", fmt.Sprintf("there are %d, and an environment may have %d: put some under a profile", len(p.Services), steading.MostServices))
+		t.Report.Add(Refused, "", "services", fmt.Sprintf("there are %d services, but an environment may have at most %d: disable some with a profile", len(p.Services), steading.MostServices))
 		return t.Stack
 	}
 	services := t.name(running)
@@ -111,7 +111,7 @@ func (t *translation) name(running []types.ServiceConfig) []*service {
 		case in.Name == t.options.Runtime:
 			s.out.Name = runtimeName
 		case s.out.Name != in.Name:
-			s.changed("name", "commands call it %s; it still answers to %s", s.out.Name, in.Name)
+			s.changed("name", "the service is called %s in commands; it is still reachable as %s", s.out.Name, in.Name)
 		}
 		t.hosts[s.out.Name], t.Names[in.Name] = in.Name, s.out.Name
 		all = append(all, s)
@@ -144,31 +144,31 @@ const (
 func (s *service) limits() {
 	most := func(key, what string, have, limit int) {
 		if have > limit {
-			s.refuse(key, "it has %d %s, and a service may have %d: remove some", have, what, limit)
+			s.refuse(key, "the service has %d %s, but the maximum is %d: remove some", have, what, limit)
 		}
 	}
 	most("environment", "variables", len(s.out.Env), steading.MostServiceVariables)
 	most("environment", "variables without a value", len(s.out.UnsetEnv), steading.MostServiceVariables)
 	most("volumes", "mounts", len(s.out.Mounts), maxMounts)
 	most("secrets", "files", len(s.out.Files), steading.MostServiceFiles)
-	most("entrypoint", "words", len(s.out.Command), maxWords)
-	most("command", "words", len(s.out.Args), maxWords)
+	most("entrypoint", "arguments", len(s.out.Command), maxWords)
+	most("command", "arguments", len(s.out.Args), maxWords)
 	most("network_mode", "services on its network", len(s.out.Localhost), maxLocalhost)
 	if s.out.Ready != nil {
-		most("healthcheck", "words", len(s.out.Ready.Command), maxWordsOfCheck)
+		most("healthcheck", "arguments", len(s.out.Ready.Command), maxWordsOfCheck)
 	}
 }
 
 func (t *translation) limits() {
 	slices.SortFunc(t.Spec.Volumes, func(a, b steading.Volume) int { return cmp.Compare(a.Name, b.Name) })
 	if n := len(t.Spec.Services); n > steading.MostServices {
-		t.Report.Add(Refused, "", "services", fmt.Sprintf("there are %d with the hooks of pre_start, and an environment may have %d: combine some hooks", n, steading.MostServices))
+		t.Report.Add(Refused, "", "services", fmt.Sprintf("there are %d services including the pre_start hooks, but an environment may have at most %d: combine some hooks", n, steading.MostServices))
 	}
 	if n := len(t.Spec.Volumes); n > steading.MostVolumes {
-		t.Report.Add(Refused, "", "volumes", fmt.Sprintf("there are %d, and an environment may have %d: mount folders of one with subpath", n, steading.MostVolumes))
+		t.Report.Add(Refused, "", "volumes", fmt.Sprintf("there are %d volumes, but an environment may have at most %d: combine some volumes, and mount their directories with subpath", n, steading.MostVolumes))
 	}
 	if size := sizeOf(t.Secret) + sizeOf(t.RuntimeSecret); size > steading.MostServiceBytes {
-		t.Report.Add(Refused, "", "secrets", fmt.Sprintf("files and secret values have %d KiB, and may have %d: put large files into an image",
+		t.Report.Add(Refused, "", "secrets", fmt.Sprintf("files and secret values total %d KiB, but the maximum is %d KiB: put large files into an image",
 			(size+1023)>>10, steading.MostServiceBytes>>10))
 	}
 	spec := *t.Spec.DeepCopy()
@@ -179,6 +179,6 @@ func (t *translation) limits() {
 		t.Report.Add(Refused, "", "services", problem)
 	}
 	if public := slices.Sorted(maps.Keys(t.project.origins.public)); len(public) > 0 {
-		t.Report.Add(Changed, "", "variables", "whoever may read the environment sees the images, ports, names and paths that are made with "+strings.Join(public, ", "))
+		t.Report.Add(Changed, "", "variables", "any user who can read the environment can see the images, ports, names and paths that use "+strings.Join(public, ", "))
 	}
 }

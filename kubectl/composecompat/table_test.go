@@ -103,7 +103,7 @@ func TestWordsThatMeanSomethingElse(t *testing.T) {
 	for line, want := range map[string]string{
 		"create":         "For a compose file, run up",
 		"exec web ls -l": "Put -- before the command",
-		"--dry-run up":   "Write it after up",
+		"--dry-run up":   "Put --dry-run after up",
 		"-p shop up":     "COMPOSE_PROJECT_NAME",
 		"--ansi never --compatibility -f compose.yaml up -d -n tenant-a --dry-run": "created (dry run)",
 	} {

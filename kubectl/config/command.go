@@ -13,8 +13,8 @@ func Command() *cobra.Command {
 	o := &Options{}
 	cmd := &cobra.Command{
 		Use:   "config [SERVICE...]",
-		Short: "Print this folder's compose files, merged and with their variables resolved",
-		Long: `Print the compose files as up reads them: merged, and with variables, paths and env_file resolved. It needs no cluster.
+		Short: "Print this directory's compose files, merged and with their variables resolved",
+		Long: `Print the compose files as up reads them: merged, and with variables, paths and env_file resolved. No cluster is needed.
 
 The output includes secret values. To see the resulting Environment instead, run up --dry-run=client -o yaml.`,
 		Example: `  # Print the project
@@ -23,7 +23,7 @@ The output includes secret values. To see the resulting Environment instead, run
   # Only validate the files
   kubectl steading config --quiet
 
-  # List the services, with those of a profile
+  # List the services, including those of a profile
   kubectl steading config --profile debug --services`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			o.Streams = cmdline.Streams(cmd)

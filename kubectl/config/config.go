@@ -94,7 +94,7 @@ func (o *Options) project(ctx context.Context) (*types.Project, error) {
 		}
 		p, err = p.WithSelectedServices(o.Services)
 		if err != nil {
-			return nil, fmt.Errorf("%w: kubectl steading config --services lists the services", err)
+			return nil, fmt.Errorf("%w: run kubectl steading config --services to list the services", err)
 		}
 	}
 	return p.WithoutUnnecessaryResources(), nil

@@ -20,7 +20,7 @@ var lists = []struct {
 	{"volumes", "the names of the volumes", (*types.Project).VolumeNames},
 	{"networks", "the names of the networks", (*types.Project).NetworkNames},
 	{"profiles", "the names of the profiles", func(p *types.Project) []string { return p.AllServices().GetProfiles() }},
-	{"images", "the images as docker names them", images},
+	{"images", "the image names that docker would use", images},
 	{"environment", "the variables that are available for interpolation", func(p *types.Project) []string { return p.Environment.Values() }},
 }
 

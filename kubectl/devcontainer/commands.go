@@ -46,7 +46,7 @@ func (t *translation) commands() {
 		t.step("in-the-background", strings.Join(later, " && ")+" &", local || alsoLocal, "")
 	}
 	if attach != "" {
-		t.addFinding(compose.Changed, "postAttachCommand", "it runs at each start, in the background and without a terminal")
+		t.addFinding(compose.Changed, "postAttachCommand", "the command runs at each start, in the background and without a terminal")
 	}
 }
 

@@ -80,8 +80,8 @@ func TestAFileAsPeopleSaveIt(t *testing.T) {
 	claim, report := string(must(yaml.Marshal(stack.Spec))), fmt.Sprint(stack.Report)
 	wantIn(t, claim, "image: node:22", `value: "3000"`, "http://a//b", "url: "+shopURL, "ref: main", "workingDir: /workspaces/shop",
 		"path: /workspaces\n", "shmSize: 1Gi", "volume: history", "readOnly: true", "name: A", "user: node", "when: UnlessKept")
-	wantIn(t, report, "/root/.ssh is left out", "--cap-add has no effect", "unheardOf it has no effect", "not pushed",
-		"those for jetbrains have no effect", "null does not unset GONE")
+	wantIn(t, report, "/root/.ssh is not mounted", "--cap-add has no effect", "unheardOf has no effect", "not pushed",
+		"the customizations for jetbrains have no effect", "null does not unset GONE")
 	wantIn(t, fmt.Sprintf("%s", stack.RuntimeSecret), "login hidden-1", "NPM:hidden-1", "hidden-3")
 	if strings.Contains(claim+report, "hidden") || len(p.Builds()) > 0 {
 		t.Errorf("a secret is shown, or there are builds: %s %s %v", claim, report, p.Builds())
@@ -107,7 +107,7 @@ func TestWhoseTheRuntimeIs(t *testing.T) {
 		{keys: `"image": "` + images + `go:1"`, label: "damaged"},
 		{keys: stacked, user: "app"},
 		{keys: stacked + `, "remoteUser": "node"`, user: "node", says: "own command runs as node too"},
-		{keys: `"image": "a", "remoteUser": "a b"`, says: "is no user"},
+		{keys: `"image": "a", "remoteUser": "a b"`, says: "is not a valid user"},
 		{keys: `"image": "` + images + `typescript-node:22"`, user: "node"},
 		{keys: built, dockerfile: "FROM --platform=linux/amd64 " + images + "go:1 AS base\r\nFROM base", user: "vscode"},
 		{keys: `"build": {"dockerfile": "Dockerfile", "target": "dev"}`, dockerfile: "FROM a AS dev\nFROM " + images + "go:1"},
@@ -233,8 +233,8 @@ func TestABadFileSaysWhatIsWrong(t *testing.T) {
 		"{}":                                   "set image",
 		`{"image": ["a"]}`:                     "image cannot be of the type array",
 		`{"image": "a", "onCreateCommand": 1}`: "onCreateCommand cannot be of the type number",
-		`{"dockerComposeFile": "a"}`:           "name the service",
-		`{"image": "a:${templateOption:b}"}`:   "it is a template",
+		`{"dockerComposeFile": "a"}`:           "set service to",
+		`{"image": "a:${templateOption:b}"}`:   "the file is a template",
 		strings.Repeat("[", 20000):             "more than 10000",
 	} {
 		wantIn(t, fmt.Sprint((&File{}).parse([]byte(text))), want)

@@ -23,7 +23,7 @@ import (
 const largestFile = 1 << 20
 
 // ErrNoFile means that a folder has no devcontainer.json.
-var ErrNoFile = errors.New("there is no .devcontainer/devcontainer.json or .devcontainer.json in this folder")
+var ErrNoFile = errors.New("there is no .devcontainer/devcontainer.json or .devcontainer.json in this directory")
 
 // A File is a parsed devcontainer.json. The variables in its strings are not expanded yet.
 type File struct {
@@ -133,7 +133,7 @@ func workspaceOf(path string) string {
 func (f *File) parse(text []byte) error {
 	const maxBrackets = 10000 // Limits the nesting, because the parser is recursive.
 	if len(text) > largestFile || bytes.Count(text, []byte("["))+bytes.Count(text, []byte("{")) > maxBrackets {
-		return errors.New("it is larger than 1 MiB, or has more than 10000 lists and objects")
+		return errors.New("the file is larger than 1 MiB, or has more than 10000 lists and objects")
 	}
 	// Append a newline, to terminate a comment on the file's last line.
 	text, err := hujson.Standardize(append(bytes.TrimPrefix(text, []byte("\ufeff")), '\n'))
@@ -141,7 +141,7 @@ func (f *File) parse(text []byte) error {
 		return errors.New(strings.TrimPrefix(err.Error(), "hujson: "))
 	}
 	if json.Unmarshal(text, &f.keys) != nil {
-		return errors.New("it has to be one object in braces")
+		return errors.New("the file must contain one object in braces")
 	}
 	if err := json.Unmarshal(text, &f.config); err != nil {
 		if wrong, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
@@ -151,11 +151,11 @@ func (f *File) parse(text []byte) error {
 	}
 	switch {
 	case len(f.ComposeFiles) > 0 && f.Service == "":
-		return errors.New("it has dockerComposeFile: name the service to work in with service")
+		return errors.New("dockerComposeFile is set, but service is not: set service to the compose service that you work in")
 	case len(f.ComposeFiles) == 0 && f.Image+f.Build.Dockerfile+f.Dockerfile == "":
-		return errors.New("it says nothing to run: set image, build.dockerfile or dockerComposeFile")
+		return errors.New("the file specifies nothing to run: set image, build.dockerfile or dockerComposeFile")
 	case bytes.Contains(text, []byte("${templateOption:")):
-		return errors.New("it is a template: replace each ${templateOption:...} by a value")
+		return errors.New("the file is a template: replace each ${templateOption:...} with a value")
 	}
 	return nil
 }

@@ -90,7 +90,7 @@ func (p *Plan) loadProject(ctx context.Context, from compose.Source) (err error)
 		return err
 	}
 	if _, found := p.Project.Services[p.Service]; !found {
-		return fmt.Errorf("%s names the service %s, which its compose files lack or keep under a profile: correct it, or pass --profile", p.Path, p.Service)
+		return fmt.Errorf("%s names the service %s, which is missing from its compose files or has an inactive profile: correct the name, or pass --profile", p.Path, p.Service)
 	}
 	if len(p.RunServices) > 0 {
 		if p.Project.Project, err = p.Project.WithSelectedServices(append(slices.Clone(p.RunServices), p.Service)); err != nil {

@@ -49,6 +49,6 @@ func (t *translation) forwardPorts() {
 		}
 	}
 	if len(forwarded) > 0 {
-		t.addFinding(compose.Changed, "forwardPorts", "up --watch puts %s on localhost while it runs", strings.Join(forwarded, ", "))
+		t.addFinding(compose.Changed, "forwardPorts", "up --watch forwards %s to localhost while it runs", strings.Join(forwarded, ", "))
 	}
 }

@@ -35,9 +35,9 @@ func (t *translation) runArgs() {
 			}
 			t.runtime.ShmSize = resource.NewQuantity((max(bytes-1, 0)>>20+1)<<20, resource.BinarySI)
 		case flag == "--privileged" && value != "false", flag == "--device":
-			t.addFinding(compose.Refused, key, "%s opens the host, which is closed to environments: remove it", flag)
+			t.addFinding(compose.Refused, key, "%s gives access to the host, which environments may not have: remove this flag", flag)
 		case flag == "--gpus":
-			t.addFinding(compose.Changed, key, "--gpus has no effect: choose a class with GPUs by --class")
+			t.addFinding(compose.Changed, key, "--gpus has no effect: use --class to choose a class with GPUs")
 		default:
 			t.addFinding(compose.Changed, key, "%s has no effect", flag)
 		}

@@ -63,7 +63,7 @@ func (t *translation) source() {
 		t.addFinding(compose.Changed, key, "the repository is at %s, not at %s", t.root, t.wanted)
 	}
 	if t.copies() {
-		t.addFinding(compose.Changed, key, "it is a copy of this folder, without .git, .env and what git ignores. The next up brings what you changed here and not there")
+		t.addFinding(compose.Changed, key, "the dev container gets a copy of this directory, without .git, .env and git-ignored files. The next up applies your local edits, except to files that were also edited in the environment")
 		return
 	}
 	repository := &steading.Repository{URL: t.origin.url, Ref: t.origin.ref}
@@ -71,10 +71,10 @@ func (t *translation) source() {
 	if t.options.Secret != "" {
 		repository.SecretRef = &steading.LocalSecretReference{Name: t.options.Secret}
 	} else if overSSH.MatchString(repository.URL) {
-		t.addFinding(compose.Refused, key, "a clone of %s needs a key: name its Secret with --repository-secret, or send this folder with --copy", repository.URL)
+		t.addFinding(compose.Refused, key, "cloning %s needs an SSH key: pass the key's Secret with --repository-secret, or send this directory with --copy", repository.URL)
 	}
 	if t.origin.unpushed {
-		t.addFinding(compose.Changed, key, "it is a clone of %s, without what you have not pushed; --copy sends this folder instead", repository.URL)
+		t.addFinding(compose.Changed, key, "the dev container gets a clone of %s, without changes that you have not pushed; pass --copy to send this directory instead", repository.URL)
 	}
 	if t.mounted {
 		t.runtime.Mounts = append(t.runtime.Mounts, steading.Mount{Path: t.root, Source: "."})
@@ -111,14 +111,14 @@ func (t *translation) variables() {
 func (t *translation) variable(key, name, written string) {
 	value, local := t.expand(written)
 	if local {
-		t.addFinding(compose.Changed, key, "%s has a value of this computer, which goes into a Secret", name)
+		t.addFinding(compose.Changed, key, "%s takes its value from this computer, so the value is stored in a Secret", name)
 	}
 	switch {
 	case !variableName.MatchString(name), strings.HasPrefix(name, "STEADING_"):
-		t.addFinding(compose.Refused, key, "a variable cannot be called %.40q: use letters, digits and _, and do not begin with STEADING_", name)
+		t.addFinding(compose.Refused, key, "%.40q is not a valid variable name: use letters, digits and _, and do not begin with STEADING_", name)
 	case strings.Contains(written, "${containerEnv:") && shellName.MatchString(name):
 		t.preamble, t.localPreamble = t.preamble+name+"="+inShell(value)+"; export "+name+"; ", t.localPreamble || local
-		t.addFinding(compose.Changed, key, "%s builds on the image's variables, so only the lifecycle commands get it; for shells, set it with ENV in a Dockerfile", name)
+		t.addFinding(compose.Changed, key, "%s refers to the image's variables, so it is set only for the lifecycle commands; for shells, set it with ENV in a Dockerfile", name)
 	case local, compose.LooksSecret(name, value), len(value) > longestWord, len(t.runtime.Env) >= maxVariables:
 		t.secret[name] = value
 	default:
@@ -145,13 +145,13 @@ func (t *translation) mounts() {
 	for _, m := range t.Mounts {
 		switch source, target := t.text(m.Source), strings.TrimSuffix(t.text(m.Target), "/"); {
 		case m.Type == "bind":
-			t.addFinding(compose.Changed, "mounts", "%s is left out: an environment cannot see this computer", target)
+			t.addFinding(compose.Changed, "mounts", "%s is not mounted: an environment cannot access this computer's files", target)
 		case within(target, t.home), within(target, t.root): // No volume is needed: these paths are already persisted.
 		case slices.ContainsFunc(t.runtime.Mounts, func(o steading.Mount) bool { return o.Path == target }):
 		case !strings.HasPrefix(target, "/"):
-			t.addFinding(compose.Refused, "mounts", "%q is no absolute path: correct the mount's target", target)
+			t.addFinding(compose.Refused, "mounts", "%q is not an absolute path: correct the mount's target", target)
 		case m.Type == "tmpfs":
-			t.addFinding(compose.Changed, "mounts", "%s is an ordinary folder, which a stop empties", target)
+			t.addFinding(compose.Changed, "mounts", "%s is an ordinary directory, which is emptied when the environment stops", target)
 		default:
 			volume := steading.Volume{Name: names.ComposeVolume(cmp.Or(source, target))}
 			t.runtime.Mounts = append(t.runtime.Mounts, steading.Mount{Path: target, Volume: volume.Name, ReadOnly: m.readOnly})

@@ -45,9 +45,9 @@ func (t *translation) user() {
 	switch {
 	case user == "":
 	case !compose.IsUser(user):
-		t.addFinding(compose.Refused, key, "%.40q is no user: write a name or a number, such as vscode or 1000", user)
+		t.addFinding(compose.Refused, key, "%.40q is not a valid user: write a name or a number, such as vscode or 1000", user)
 	case t.OnMachine:
-		t.addFinding(compose.Changed, key, `on a machine all runs as the image's own user. To work as %s, end a Dockerfile with "USER %[1]s"`, user)
+		t.addFinding(compose.Changed, key, `on a machine, all processes run as the image's own user. To work as %s, end a Dockerfile with "USER %[1]s"`, user)
 	default:
 		t.runtime.User = user
 		if !t.overridesCommand() && own != user {

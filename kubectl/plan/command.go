@@ -15,13 +15,13 @@ func Command(c *client.Client) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "plan [[TENANT/]NAME | -f FILE] [flags] [-- COMMAND...]",
 		Short: "Dry-run a new or changed environment against the tenant's quota and policies",
-		Long: `Dry-run a new or changed environment against the tenant's quota and policies. The exit code is 1 if it would be refused.
+		Long: `Dry-run a new or changed environment against the tenant's quota and policies. The exit code is 1 if the environment would be refused.
 
-It asks with a temporary claim, which it deletes again. The environment is not touched.`,
-		Example: `  # Would a new environment fit, and where?
+The command creates a temporary claim, and deletes it afterwards. The environment itself is not changed.`,
+		Example: `  # Check whether a new environment fits, and where it would run
   kubectl steading plan globex/shop --image nginx:1.27 --memory 512Mi
 
-  # May an existing one grow?
+  # Check whether an existing environment can get more memory
   kubectl steading plan web --memory 32Gi
 
   # Check a manifest before you merge it

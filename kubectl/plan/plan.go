@@ -45,7 +45,7 @@ func (o *Options) Run(ctx context.Context) error {
 		return err
 	}
 	if e.Spec.From != nil {
-		terminal.Say(o.Err, "Warning: the plan leaves spec.from out")
+		terminal.Say(o.Err, "Warning: the plan ignores spec.from")
 	}
 	answer, err := Evaluate(ctx, o.Caller, e, o.Timeout)
 	if err != nil {
@@ -60,7 +60,7 @@ func (o *Options) subject(ctx context.Context) (*steading.Environment, error) {
 	case o.File != "" && len(o.Names) == 0:
 		return o.fromFile(ctx)
 	case o.File != "", len(o.Names) != 1:
-		return nil, terminal.UsageError("give one name, or -f")
+		return nil, terminal.UsageError("specify either one environment name or -f")
 	}
 	e, err := o.Caller.Environment(ctx, o.Names[0])
 	if errors.As(err, new(*client.NotFoundError)) && o.Settings.NamesImage() {
@@ -86,7 +86,7 @@ func (o *Options) fromFile(ctx context.Context) (*steading.Environment, error) {
 	if tenant, ok := names.TenantOf(e.Namespace); ok {
 		name = "environment/" + tenant + "/" + name
 	} else if e.Namespace != "" {
-		return nil, fmt.Errorf("cannot use %s: namespace %q is not a tenant's: write tenant-NAME", o.File, e.Namespace)
+		return nil, fmt.Errorf("cannot use %s: namespace %q is not a tenant's namespace: use tenant-NAME", o.File, e.Namespace)
 	}
 	placed, err := o.Caller.NewEnvironment(ctx, name)
 	if err != nil {

@@ -48,7 +48,7 @@ var (
 	mebibytes  = regexp.MustCompile(` \d{4,12}Mi\b`)
 	placements = strings.NewReplacer(
 		"("+string(steading.PlacementPlatformFallback)+")", "(the default for a tenant without clusters)",
-		"("+string(steading.PlacementFirstWithRoom)+")", "(the first with room)",
+		"("+string(steading.PlacementFirstWithRoom)+")", "(the first with enough capacity)",
 		"("+string(steading.PlacementRequested)+")", "(as requested)",
 	)
 )

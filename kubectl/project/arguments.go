@@ -65,7 +65,7 @@ func (f *Files) Find(ctx context.Context, c *client.Client, args []string, notes
 		}
 	}
 	if services := p.Services(); errors.As(err, new(*client.NotFoundError)) && len(services) > 0 {
-		return s, fmt.Errorf("%w\nNor is it a service of this project, which has %s", err, strings.Join(slices.Sorted(slices.Values(services)), ", "))
+		return s, fmt.Errorf("%w\nThis project has no service of that name either. Its services are %s", err, strings.Join(slices.Sorted(slices.Values(services)), ", "))
 	}
 	return s, err
 }
@@ -85,7 +85,7 @@ func namedWithout(ctx context.Context, c *client.Client, args []string, unread e
 	case errors.As(err, new(*client.NotFoundError)):
 		return Subject{}, fmt.Errorf("%w\nIf you meant an environment: %w", UnreadError{unread}, err)
 	case err == nil && c.Colleague(ctx, s.Environment) != "":
-		return Subject{}, fmt.Errorf("%s may be a service of this project: correct its files, or write %s for that environment: %w",
+		return Subject{}, fmt.Errorf("%s may be a service of this project, but the project's files cannot be read. Correct them, or write %s if you mean the environment: %w",
 			args[0], client.NameOf(s.Environment), unread)
 	default:
 		return s, err
@@ -168,8 +168,8 @@ func ResolveEnclosing(ctx context.Context, c *client.Client, args []string) (str
 
 // WholeOnly returns the error for a service's name that was given to a command that accepts only an environment.
 func WholeOnly(service string) error {
-	return terminal.UsageError(fmt.Sprintf("%s is a service of this project, and this command takes a whole environment: "+
-		"leave the name out, or write TENANT/%[1]s for an environment of that name", service))
+	return terminal.UsageError(fmt.Sprintf("%s is a service of this project, but this command acts on a whole environment: "+
+		"omit the name, or write TENANT/%[1]s for an environment of that name", service))
 }
 
 // projectFor returns the project of the current directory. It returns nil if there is none, or if word contains a slash and so cannot be a
@@ -187,7 +187,7 @@ func projectFor(ctx context.Context, word string) *Project {
 func (f *Files) environment(ctx context.Context, c *client.Client) (*Project, *steading.Environment, error) {
 	p, err := f.Read(ctx)
 	if errors.Is(err, compose.ErrNoFile) {
-		return nil, nil, terminal.UsageError("name an environment, or run this in a folder with a compose file or a dev container")
+		return nil, nil, terminal.UsageError("name an environment, or run this command in a directory with a compose file or a dev container")
 	}
 	if err != nil {
 		return nil, nil, err
@@ -207,7 +207,7 @@ func (f *Files) environment(ctx context.Context, c *client.Client) (*Project, *s
 type NotUpError string
 
 func (e NotUpError) Error() string {
-	return fmt.Sprintf("this project has no environment %s: run kubectl steading up, or name one as TENANT/NAME", string(e))
+	return fmt.Sprintf("this project has no environment %s: run kubectl steading up, or specify an environment as TENANT/NAME", string(e))
 }
 
 // Environment returns the environment that up would change if it were given no name.
@@ -221,10 +221,10 @@ func (p *Project) Environment(ctx context.Context, c *client.Client) (*steading.
 	case e.UID == "":
 		return nil, NotUpError(e.Name)
 	case e.Annotations[names.AnnotationProject] != p.Name:
-		return nil, fmt.Errorf("%s does not come from this project: name the environment first", client.NameOf(e))
+		return nil, fmt.Errorf("%s does not come from this project: pass the environment's name as the first argument", client.NameOf(e))
 	}
 	if by := c.Colleague(ctx, e); by != "" { // Reject it: a whole team's checkouts have the same project name.
-		return nil, fmt.Errorf("%s was created by %s: write %[1]s first, or name your own environment", client.NameOf(e), by)
+		return nil, fmt.Errorf("%s was created by %s: pass %[1]s as the first argument to use it, or name your own environment", client.NameOf(e), by)
 	}
 	return e, nil
 }

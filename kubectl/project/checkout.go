@@ -32,10 +32,10 @@ func (t Target) Remember(ctx context.Context, c *client.Client, e *steading.Envi
 		err = os.WriteFile(file, []byte(name+"\n"), 0o600)
 	}
 	if err != nil {
-		terminal.Sayf(notes, "Warning: the next commands need the name %s too, since it cannot be stored: %v", client.NameOf(e), err)
+		terminal.Sayf(notes, "Warning: cannot save the name %s for this directory, so pass it to later commands too: %v", client.NameOf(e), err)
 		return
 	}
-	terminal.Sayf(notes, "In this folder, commands without a name now mean %s.", client.NameOf(e))
+	terminal.Sayf(notes, "In this directory, commands without a name now use %s.", client.NameOf(e))
 }
 
 // storedName returns the environment name that [Target.Remember] stored for the checkout, or "". It returns the name even if that

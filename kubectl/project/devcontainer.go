@@ -18,7 +18,7 @@ import (
 func (f *Files) findDevContainer() (string, error) {
 	if f.DevContainer != "" {
 		if len(f.Compose.Files) > 0 {
-			return "", errors.New("a dev container names its own compose files: leave out -f or --devcontainer")
+			return "", errors.New("a dev container specifies its own compose files: omit either -f or --devcontainer")
 		}
 		if info, err := os.Stat(f.DevContainer); err != nil || !info.IsDir() {
 			return f.DevContainer, err
@@ -32,7 +32,7 @@ func (f *Files) findDevContainer() (string, error) {
 	path, err := devcontainer.Find(filepath.Clean(f.Compose.Dir))
 	switch absent := hasCompose || errors.Is(err, devcontainer.ErrNoFile); {
 	case absent && f.DevContainerOptions != (devcontainer.Options{}):
-		return "", errors.New("--copy, --repository-secret and --skip-setup are for a devcontainer.json: add --devcontainer")
+		return "", errors.New("--copy, --repository-secret and --skip-setup apply only to a devcontainer.json: add --devcontainer")
 	case absent:
 		return "", nil
 	default:

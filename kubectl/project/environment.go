@@ -107,9 +107,9 @@ func (t Target) ToChange(ctx context.Context, c *client.Client) (*steading.Envir
 	project := e.Annotations[names.AnnotationProject]
 	switch full, named := client.NameOf(e), t.Name != ""; {
 	case argocd.Tracks(e):
-		return nil, fmt.Errorf("git has %s, and Argo CD would undo a change: commit it, give another name, or pass --force", full)
+		return nil, fmt.Errorf("%s is deployed from git, and Argo CD would undo this change: commit the change to git, use another name, or pass --force", full)
 	case project == "", project != t.Project && !named:
-		return nil, fmt.Errorf("%s exists, and does not come from this project: give another name, or pass --force", full)
+		return nil, fmt.Errorf("%s exists, but does not come from this project: use another name, or pass --force", full)
 	default:
 		return e, t.checkPerson(ctx, c, e)
 	}
@@ -175,8 +175,8 @@ func (t Target) checkPerson(ctx context.Context, c *client.Client, e *steading.E
 	case "":
 		return nil
 	case e.Spec.Person: // Do not suggest naming it: that gives no access to another user's environment.
-		return fmt.Errorf("%s belongs to %s: give a name of your own, such as %s-mine", client.NameOf(e), by, t.Project)
+		return fmt.Errorf("%s belongs to %s: choose another name, such as %s-mine", client.NameOf(e), by, t.Project)
 	default:
-		return fmt.Errorf("%s was created by %s: give a name of your own, such as %s-mine, or write %[1]s to share it", client.NameOf(e), by, e.Name)
+		return fmt.Errorf("%s was created by %s: choose another name, such as %s-mine, or pass the name %[1]s to share that environment", client.NameOf(e), by, e.Name)
 	}
 }

@@ -17,7 +17,7 @@ func (t Target) checkRecipient(ctx context.Context, c *client.Client, e *steadin
 	if !t.GetsSecrets || t.Force || e.Spec.Person == "" || e.Spec.Person == c.UserName(ctx) {
 		return nil
 	}
-	return fmt.Errorf("%s belongs to %s, who could then read your secret values and files: give another name, or pass --force",
+	return fmt.Errorf("%s belongs to %s, who could then read your secret values and files: use another name, or pass --force",
 		client.NameOf(e), e.Spec.Person)
 }
 
@@ -37,7 +37,7 @@ func handedOver(ctx context.Context, c *client.Client, scope client.Scope, proje
 		}
 	}
 	if len(given) > 1 {
-		return nil, fmt.Errorf("several environments of this project were handed to you: name one of %s", strings.Join(given, ", "))
+		return nil, fmt.Errorf("several environments of this project were handed over to you: name one of %s", strings.Join(given, ", "))
 	}
 	return found, nil
 }

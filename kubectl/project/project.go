@@ -50,7 +50,7 @@ func (f *Files) Read(ctx context.Context) (*Project, error) {
 	}
 	loaded, err := compose.Load(ctx, f.Compose)
 	if errors.Is(err, compose.ErrNoFile) {
-		return nil, fmt.Errorf("%w, and no devcontainer.json here: name one with -f", err)
+		return nil, fmt.Errorf("%w, and no devcontainer.json here: specify a compose file with -f", err)
 	}
 	if err != nil {
 		return nil, err

@@ -24,7 +24,7 @@ var hoursPattern = regexp.MustCompile(`^(?:([A-Za-z,-]+) +)?(\d\d?)(?::([0-5]\d)
 func parseHours(text string) (steading.Window, error) {
 	parts := hoursPattern.FindStringSubmatch(strings.TrimSpace(text))
 	if parts == nil {
-		return steading.Window{}, errors.New("write days, times and a zone as in 'Mon-Fri 8:00-20:00 Europe/Berlin', or only 8-20")
+		return steading.Window{}, errors.New("write days, times and a time zone as in 'Mon-Fri 8:00-20:00 Europe/Berlin', or only 8-20")
 	}
 	from, to := minutes(parts[2], parts[3]), minutes(parts[4], parts[5])
 	if from >= minutesOfDay || to > minutesOfDay || from == to {
@@ -39,7 +39,7 @@ func parseHours(text string) (steading.Window, error) {
 	}
 	zone := cmp.Or(parts[6], localZone())
 	if _, err := time.LoadLocation(zone); err != nil || zone == "" || zone == "Local" {
-		return steading.Window{}, errors.New("end it with a time zone of the IANA database, such as Europe/Berlin or UTC")
+		return steading.Window{}, errors.New("end the value with a time zone from the IANA database, such as Europe/Berlin or UTC")
 	}
 	return steading.Window{Start: fmt.Sprintf("%d %d * * %s", from%60, from/60, days), DurationSeconds: (to - from) * 60, TimeZone: zone}, nil
 }

@@ -70,7 +70,7 @@ func routeAt(spec *steading.EnvironmentSpec, text string) (*steading.Route, erro
 	case text == "":
 		return nil, errors.New("write HOST, HOST/PATH or /PATH")
 	case !slices.Contains(hosts, host):
-		return nil, fmt.Errorf("%s has no address: expose it, or name one that has", cmp.Or(host, "the environment"))
+		return nil, fmt.Errorf("%s has no URL: expose it, or specify a host that is exposed", cmp.Or(host, "the environment"))
 	}
 	i := slices.IndexFunc(x.Routes, func(r steading.Route) bool { return r.Host == host && r.Path == path })
 	if i < 0 {

@@ -38,7 +38,7 @@ func (s *Settings) applyPorts(r *steading.Runtime) error {
 			return fmt.Errorf("--port %q is not a port: write a number from 1 to 65535, alone or as in api=8080", text)
 		}
 		if seen[name] {
-			return fmt.Errorf("two ports are called %s: name each, as in --port api=%d", name, port)
+			return fmt.Errorf("two ports are called %s: name each port, as in --port api=%d", name, port)
 		}
 		seen[name] = true
 		r.Ports = put(r.Ports, steading.Port{Name: name, Port: int32(port)}, func(p steading.Port) bool { return p.Name == name })
@@ -55,14 +55,14 @@ func (s *Settings) applyReady(r *steading.Runtime) error {
 	switch address := readyAddress.FindStringSubmatch(text); {
 	case text == "":
 	case strings.HasPrefix(text, "http://"), strings.HasPrefix(text, "https://"):
-		return fmt.Errorf("--ready %q is a URL: write its port and path, as in 8080/healthz", text)
+		return fmt.Errorf("--ready %q is a URL: write only its port and path, as in 8080/healthz", text)
 	case address != nil:
 		port, err := strconv.ParseUint(address[1], 10, 16)
 		if (err != nil || port == 0) && (address[1] != "" || address[2] == "") {
 			return fmt.Errorf("--ready %q is not a port: write a number from 1 to 65535", text)
 		}
 		if port == 0 && len(r.Ports) == 0 {
-			return fmt.Errorf("--ready %q is a path without a port: add --port, or write 8080%s; for a program, write \"exec %s\"", text, text, text)
+			return fmt.Errorf("--ready %q is a path without a port: add --port, or write 8080%s; for a command, write \"exec %s\"", text, text, text)
 		}
 		r.Ready = &steading.ReadyCheck{Port: int32(port), Path: address[2]}
 	case strings.ContainsAny(text, "\"'\\$`|&;<>()*~\n"), strings.Contains(strings.Fields(text)[0], "="):
@@ -91,7 +91,7 @@ func (s *Settings) applyVariables(r *steading.Runtime) error {
 		kind, name, _ := strings.Cut(text, "/")
 		from := steading.VariablesFrom{Kind: sourceKinds[strings.ToLower(kind)], Name: name}
 		if from.Kind == "" || name == "" {
-			return fmt.Errorf("--env-from %q is not a source: write secret/NAME or configmap/NAME", text)
+			return fmt.Errorf("--env-from %q is not a valid source: write secret/NAME or configmap/NAME", text)
 		}
 		r.EnvFrom = put(r.EnvFrom, from, func(v steading.VariablesFrom) bool { return v == from })
 	}

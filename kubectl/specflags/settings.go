@@ -99,7 +99,7 @@ func (s *Settings) applyNetwork(spec *steading.EnvironmentSpec) error {
 		port, _ := strconv.ParseUint(number, 10, 32)
 		switch {
 		case err != nil, hasPort && (port == 0 || port > math.MaxUint16):
-			return fmt.Errorf("--allow %q is not a network: write 10.0.8.0/24, or 10.0.8.7/32:443 for one port of one address", text)
+			return fmt.Errorf("--allow %q is not a network: write 10.0.8.0/24, or 10.0.8.7/32:443 for one port of one IP address", text)
 		case spec.Network == nil || !spec.Network.Isolated:
 			return errors.New("--allow needs --isolated")
 		}
@@ -151,7 +151,7 @@ func setAmount(q *resource.Quantity, flag, text string) (err error) {
 		return nil
 	}
 	if !amount.MatchString(text) {
-		return fmt.Errorf("--%s %q is not an amount: write CPU as 2 or 500m, and bytes as 512Mi or 4Gi", flag, text)
+		return fmt.Errorf("--%s %q is not a valid quantity: write CPU as 2 or 500m, and bytes as 512Mi or 4Gi", flag, text)
 	}
 	*q, err = resource.ParseQuantity(text)
 	return err

@@ -38,7 +38,7 @@ func (f *Folder) adopt(ctx context.Context, c *filesync.Client, all []*Incoming,
 	}
 	done, err := c.Commit(nil)
 	if err == nil && len(done.Conflicts) > 0 {
-		err = fmt.Errorf("a program wrote to a file while it was fetched, and its version is now %s in the environment", f.Shown(done.Conflicts[0]))
+		err = fmt.Errorf("a process in the environment wrote to a file while it was being fetched; that version is saved in the environment as %s", f.Shown(done.Conflicts[0]))
 	}
 	return err
 }

@@ -17,9 +17,9 @@ type Reason string
 const (
 	Git        Reason = "since git's history is never sent"
 	Hidden     Reason = "since another mount hides it"
-	Database   Reason = "as a database's or a volume's own files"
-	Listed     Reason = "as the compose file says"
-	Key        Reason = "as keys or logins, unless git tracks them or a mount names them"
+	Database   Reason = "since the data files of a database or volume are not sent"
+	Listed     Reason = "since the compose file excludes it"
+	Key        Reason = "since keys and credentials are sent only if git tracks them or they are mounted explicitly"
 	Ignored    Reason = "since git ignores it"
 	Special    Reason = "since it is a socket, a pipe or a device"
 	Unreadable Reason = "since it cannot be read"

@@ -17,13 +17,13 @@ const maxFetched, maxPromptBytes = 64 << 20, 256 << 20
 
 // Reasons why a remote change is not applied locally.
 var (
-	ErrSensitive    = errors.New("this computer would act on it")
-	ErrDeletion     = errors.New("nothing is deleted here without a question")
-	ErrEditedHere   = errors.New("it was edited here too")
-	ErrBehindLink   = errors.New("a link is on the way to it")
+	ErrSensitive    = errors.New("tools on this computer may run it or load it as configuration")
+	ErrDeletion     = errors.New("deleting a local file requires confirmation")
+	ErrEditedHere   = errors.New("it was also edited locally")
+	ErrBehindLink   = errors.New("its path contains a symbolic link")
 	ErrTooLarge     = fmt.Errorf("it is larger than %d MiB; use cp", maxFetched>>20)
-	ErrDeclined     = errors.New("you have not agreed")
-	ErrUnhidden     = errors.New("the .gitignore that hides it from git has not come back")
+	ErrDeclined     = errors.New("you did not confirm the change")
+	ErrUnhidden     = errors.New("the .gitignore that excludes it from git was not fetched")
 	ErrChangedAgain = errors.New("it has changed again in the environment")
 )
 

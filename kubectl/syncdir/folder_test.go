@@ -179,10 +179,10 @@ func TestAMountThatNamesAnIgnoredKeySendsIt(t *testing.T) {
 func TestNothingIsSentWhileGitCannotTellWhatItIgnores(t *testing.T) {
 	w := newWorld(t, nil)
 	must(t, os.WriteFile(filepath.Join(w.here, ".git", "index"), []byte("damaged"), 0o600))
-	if _, err := w.Scan(t.Context()); err == nil || !strings.Contains(err.Error(), "git cannot tell what it ignores") {
+	if _, err := w.Scan(t.Context()); err == nil || !strings.Contains(err.Error(), "cannot list the git-ignored files") {
 		t.Errorf("got %v", err)
 	}
-	if _, _, err := (Selection{Local: w.here}).List(t.Context()); err == nil || !strings.Contains(err.Error(), "git cannot tell what it ignores") {
+	if _, _, err := (Selection{Local: w.here}).List(t.Context()); err == nil || !strings.Contains(err.Error(), "cannot list the git-ignored files") {
 		t.Errorf("for a layer: got %v", err)
 	}
 }

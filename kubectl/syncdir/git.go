@@ -158,7 +158,7 @@ func git(ctx context.Context, dir string, input []string, args ...string) ([]str
 	out, err := cmd.Output()
 	if err != nil {
 		why, _, _ := strings.Cut(said.String(), "\n")
-		return nil, fmt.Errorf("git cannot tell what it ignores in %s (%w): make git status work there. %s", dir, err, why)
+		return nil, fmt.Errorf("cannot list the git-ignored files in %s (%w): make sure that git status works in that directory. %s", dir, err, why)
 	}
 	return strings.FieldsFunc(string(out), func(r rune) bool { return r == 0 }), nil
 }

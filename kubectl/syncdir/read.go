@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/agent/filesync"
 )
 
-var errChanging = errors.New("it keeps changing")
+var errChanging = errors.New("the file keeps changing")
 
 // A checkedReader is an open file that returns an error at EOF if it was modified while it was read.
 type checkedReader struct {

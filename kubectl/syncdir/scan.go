@@ -163,7 +163,7 @@ func (w walk) begin(ctx context.Context) error {
 	case err != nil:
 		return fmt.Errorf("cannot read %s: %w", w.shown(at.local), err)
 	case resolved != at.local:
-		return fmt.Errorf("a link now leads to %s, and is not followed: run up again", w.shown(at.local))
+		return fmt.Errorf("the path %s now contains a symbolic link, which is not followed: run up again", w.shown(at.local))
 	}
 	info, err := os.Lstat(at.local)
 	if err != nil {
@@ -318,7 +318,7 @@ func (w walk) checkCount() error {
 		return ErrTooMany
 	case w.selection == nil && count > filesync.MaxFiles:
 		most := w.tree.largest(w.Plan, func(file) int64 { return 1 }, func(n int64) string { return strconv.FormatInt(n, 10) })
-		return fmt.Errorf("the project has more than %d files and folders, most of them in %s: list some under x-steading.ignore at the top of the compose file",
+		return fmt.Errorf("the project has more than %d files and directories, most of them in %s: exclude some with x-steading.ignore at the top of the compose file",
 			filesync.MaxFiles, most)
 	default:
 		return nil

@@ -15,7 +15,7 @@ import (
 )
 
 // ErrTooMany means that a folder has more than [Selection.Max] files and folders.
-var ErrTooMany = errors.New("it has too many files")
+var ErrTooMany = errors.New("the directory has too many files")
 
 // A Selection describes a file or directory that is uploaded once, in the Secret or in an image layer. Its files are chosen by the same
 // scan as for file sync, so all upload methods exclude the same files.
@@ -57,7 +57,7 @@ func (s Selection) List(ctx context.Context) (files []Selected, keys []string, _
 		return nil, nil, err
 	}
 	if unread := t.Left[Unreadable]; len(unread) > 0 {
-		return nil, nil, fmt.Errorf("the folder %s cannot be read", filepath.Join(s.Local, unread[0]))
+		return nil, nil, fmt.Errorf("the directory %s cannot be read", filepath.Join(s.Local, unread[0]))
 	}
 	for name, found := range t.files {
 		one := Selected{Local: found.local, Name: strings.TrimPrefix(name[len(selectionRoot):], "/"), Kind: found.Kind, Executable: found.Executable()}

@@ -37,9 +37,9 @@ func (o *Options) checkAbort(p *project.Project) error {
 	case !o.Abort.enabled():
 		return nil
 	case o.Watch || o.IsDryRun() || o.SecretOnly || !o.Wait:
-		return terminal.UsageError(flags + " wait for a service to exit: leave out --watch, --dry-run, --secret-only and --wait=false")
+		return terminal.UsageError(flags + " wait for a service to exit: do not combine them with --watch, --dry-run, --secret-only and --wait=false")
 	case p.DevContainer != nil:
-		return terminal.UsageError(flags + " are for a compose file, not for a dev container: use run instead")
+		return terminal.UsageError(flags + " are for a compose file, not for a dev container: use kubectl steading run instead")
 	case from != "" && !p.Has(from):
 		return terminal.UsageError(fmt.Sprintf("--exit-code-from %s is not a service: name one of %s", from, abbreviateList(p.Services())))
 	default:
@@ -50,7 +50,7 @@ func (o *Options) checkAbort(p *project.Project) error {
 // earlierExits returns the exits that have happened before this up, and that must not abort it.
 func (o *Options) earlierExits(ctx context.Context, stored *steading.Environment, stack *compose.Stack) ([]containercmd.Exit, error) {
 	if from := o.Abort.ExitCodeFrom; from != "" && (stack.Names[from] == "" || !o.selection.has(stack.Names[from])) {
-		return nil, terminal.UsageError(fmt.Sprintf("--exit-code-from %s is not among the services that this up starts: name it as an argument too", from))
+		return nil, terminal.UsageError(fmt.Sprintf("--exit-code-from %s is not among the services that this up starts: also pass the service as an argument", from))
 	}
 	if !o.Abort.enabled() || stored.Status.Power != steading.PowerRunning {
 		return nil, nil

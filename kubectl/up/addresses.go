@@ -30,7 +30,7 @@ func (o *Options) showAddresses(p *project.Project, e *steading.Environment) err
 	s.Gap()
 	s.Block(terminal.Wrap, table)
 	if exposed := e.Status.GetCondition(steading.ConditionExposed); len(o.Expose) > 0 && trace.StateOf(exposed) != trace.Good {
-		s.Paragraph("No address answers yet: " + cmp.Or(exposed.Message, "the platform is working on it"))
+		s.Paragraph("No URL is reachable yet: " + cmp.Or(exposed.Message, "the platform is still setting up the URLs"))
 	}
 	if public := cmp.Or(trace.PublicNote(e), pendingPublicWarning(e)); public != "" {
 		s.Paragraph(public)
@@ -39,7 +39,7 @@ func (o *Options) showAddresses(p *project.Project, e *steading.Environment) err
 		s.Paragraph("The certificate has not been issued yet, so these links may not work. In a moment, get the https links with: kubectl steading status " + client.NameOf(e))
 	}
 	if p.DevContainer != nil {
-		s.Paragraph("Open it in your editor: kubectl steading code " + client.NameOf(e) + " " + p.DevContainer.Folder)
+		s.Paragraph("Open the dev container in your editor: kubectl steading code " + client.NameOf(e) + " " + p.DevContainer.Folder)
 	}
 	return s.Flush()
 }
@@ -59,7 +59,7 @@ func checkAddresses(spec *steading.EnvironmentSpec, stack *compose.Stack) error 
 	}
 	for _, variable := range stack.Addresses() {
 		if enabled := spec.Expose.Enabled; enabled != nil && !*enabled || !slices.Contains(known, variable) {
-			return fmt.Errorf("the compose file uses %s, and the environment has no such address: give its service one with --expose", variable)
+			return fmt.Errorf("the compose file uses %s, but the environment has no such URL: expose the service with --expose", variable)
 		}
 	}
 	return nil
@@ -71,7 +71,7 @@ func pendingPublicWarning(e *steading.Environment) string {
 	if len(trace.Addresses(e)) > 0 || !exposes(e.Spec) || cmp.Or(e.Status.Access, e.Spec.Expose.Access).NeedsLogin() {
 		return ""
 	}
-	return "Its URLs will be public, unless the tenant requires sign-in. Pass --access Owners to require it."
+	return "The environment's URLs will be public, unless the tenant requires sign-in. Pass --access Owners to require sign-in."
 }
 
 // exposes reports whether a claim requests a URL. The API server defaults spec.expose.services to mcp, so that value counts only if a

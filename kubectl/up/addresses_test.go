@@ -18,10 +18,10 @@ services:
 	for line, want := range map[string]string{
 		up + ",my_api":                         "value: $(STEADING_URL_MY_API)/v1",
 		up + ",my_api --access Owners":         "- --host=$(STEADING_HOSTNAME)",
-		up:                                     "uses STEADING_URL_MY_API, and the environment has no such address",
+		up:                                     "uses STEADING_URL_MY_API, but the environment has no such URL",
 		up + ",my_api --public my_api":         "- access: Public host: my-api path: /",
 		up + ",my_api --route /api/=my_api:81": "- host: web path: /api service: my-api:81",
-		up + " --public /hooks --public db/x":  `--public "db/x": db has no address`,
+		up + " --public /hooks --public db/x":  `--public "db/x": db has no URL`,
 		up + " --route web=my_api":             "write HOST/PATH=SERVICE",
 	} {
 		if out, _ := plugintest.Execute(t.Context(), t, line); !strings.Contains(strings.Join(strings.Fields(out), " "), want) {
@@ -35,5 +35,5 @@ func TestTheFirstUpSaysThatAnAddressWillBePublic(t *testing.T) {
 	if err := os.WriteFile("compose.yaml", []byte("{name: shop, services: {web: {image: x, command: [x], entrypoint: [x], ports: ['80']}}}"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	s.want("up --expose web", "shop: web", "No address answers yet", "will be public")
+	s.want("up --expose web", "shop: web", "No URL is reachable yet", "will be public")
 }

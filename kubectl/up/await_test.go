@@ -54,8 +54,8 @@ func TestOnlyAFailedChangeIsSaidToBeRolledBack(t *testing.T) {
 		stored       *steading.Environment
 		reason, want string
 	}{
-		"Change":     {of("old", "1"), "ContainerCrashing", "Unless it recovers"},
-		"RolledBack": {of("old", "1"), "RolledBack", "A rollback runs no task"},
+		"Change":     {of("old", "1"), "ContainerCrashing", "Unless the environment recovers"},
+		"RolledBack": {of("old", "1"), "RolledBack", "A rollback does not run tasks"},
 		"NeverRan":   {of("old", ""), "ContainerCrashing", ""},
 		"NoChange":   {of("new", "1"), "ContainerCrashing", ""},
 		"Refused":    {of("old", "1"), "ImageDenied", ""},

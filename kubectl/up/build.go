@@ -73,7 +73,7 @@ func (o *Options) build(ctx context.Context, p *project.Project, e *steading.Env
 	if err := o.applyTenantDefaults(ctx, &b, e); err != nil {
 		purpose := ""
 		if len(builds[0].Copies) > 0 {
-			purpose = " that copies this folder's files into its image"
+			purpose = " that copies this directory's files into its image"
 		}
 		return nil, fmt.Errorf("%s needs a build%s, but %w, or pass --image %[1]s=IMAGE", builds[0].Service, purpose, err)
 	}
@@ -107,7 +107,7 @@ func (o *Options) build(ctx context.Context, p *project.Project, e *steading.Env
 			return nil, err
 		}
 		if r.DevContainer != "" && len(r.Bases) > 0 {
-			terminal.Sayf(o.Err, "Warning: %s has features, so the devcontainer CLI builds it, and does not use the image that up builds for %s", r.Name, r.Bases[0].Name)
+			terminal.Sayf(o.Err, "Warning: %s has dev container features, so the devcontainer CLI builds it, and does not use the image that up builds for %s", r.Name, r.Bases[0].Name)
 			r.Bases = nil
 		}
 		recipes = append(recipes, r)
@@ -115,7 +115,7 @@ func (o *Options) build(ctx context.Context, p *project.Project, e *steading.Env
 	if !o.IsDryRun() || b.Afresh {
 		return builder.Build(ctx, recipes)
 	}
-	terminal.Say(o.Err, "A dry run builds nothing, so the images may not exist yet: --build pushes them")
+	terminal.Say(o.Err, "A dry run builds nothing, so the images may not exist yet: pass --build to build and push them")
 	return builder.Tags(ctx, recipes)
 }
 
@@ -137,20 +137,20 @@ func (o *Options) applyTenantDefaults(ctx context.Context, b *Build, e *steading
 	}
 	b.Registry = strings.TrimSuffix(cmp.Or(b.Registry, cmp.Or(tenant.Spec.Registry, &steading.Registry{}).Prefix), "/")
 	if b.Registry == "" {
-		return fmt.Errorf("tenant %s has no registry: ask an operator to set spec.registry of the Tenant, name an allowed one with --registry", client.TenantOf(e))
+		return fmt.Errorf("tenant %s has no registry: ask an operator to set spec.registry of the Tenant, choose an allowed registry with --registry", client.TenantOf(e))
 	}
 	if _, err := reference.ParseNormalizedNamed(b.Registry + "/image"); err != nil {
-		return fmt.Errorf("%q is no registry: write --registry as host/path in lower case and without https://", b.Registry)
+		return fmt.Errorf("%q is not a valid registry: write --registry as host/path in lower case and without https://", b.Registry)
 	}
 	if len(b.Platforms) == 0 {
 		b.Platforms = platformsOf(tenant.Status.Architectures, contextOf(e, o.Settings.Context))
 	}
 	if len(b.Platforms) == 0 {
 		b.Platforms = []string{"linux/amd64"}
-		terminal.Say(o.Err, "The platform does not tell the nodes' architecture, so the images are for linux/amd64: --platform names another")
+		terminal.Say(o.Err, "The platform does not report the nodes' architecture, so the images are built for linux/amd64: pass --platform to override")
 	}
 	if i := slices.IndexFunc(b.Platforms, func(p string) bool { return !linuxPlatform.MatchString(p) }); i >= 0 {
-		return fmt.Errorf("%q is no platform: write --platform linux/amd64 or linux/arm64", b.Platforms[i])
+		return fmt.Errorf("%q is not a valid platform: write --platform linux/amd64 or linux/arm64", b.Platforms[i])
 	}
 	b.Platforms = slices.Compact(slices.Sorted(slices.Values(b.Platforms)))
 	return nil

@@ -22,7 +22,7 @@ func (b *Build) chooseBuilder(tenant *steading.Tenant) error {
 	case b.Builder != InCluster:
 		return nil
 	case b.Registry != "":
-		return errors.New("the cluster pushes only to the Tenant's registry: leave out --registry")
+		return errors.New("a build in the cluster pushes only to the Tenant's registry: leave out --registry")
 	case tenant.Spec.Builds == nil:
 		return fmt.Errorf("tenant %s may not build in the cluster: ask an operator to set spec.builds of the Tenant", tenant.Name)
 	default:
@@ -61,9 +61,9 @@ func (o *Options) assign(to *build.Cluster, registry, project string, r *build.R
 		r.Image = names.BuilderScope(cmp.Or(names.ServiceImage(project, r.Name), "image")) // Image names have the same format as scopes.
 		r.Repository = to.Repository(registry, r.Image)
 	case to.Untrusted || o.Build.Builder == InCluster:
-		return fmt.Errorf("%s has features, which only docker can build: install them in a Dockerfile, or pass --image %[1]s=IMAGE", r.Name)
+		return fmt.Errorf("%s has dev container features, which only docker can build: install them in a Dockerfile, or pass --image %[1]s=IMAGE", r.Name)
 	default:
-		terminal.Sayf(o.Err, "%s has features, so the docker of this computer builds it", r.Name)
+		terminal.Sayf(o.Err, "%s has dev container features, so your local docker builds it", r.Name)
 	}
 	return nil
 }

@@ -23,7 +23,7 @@ func (o *Options) translate(p *project.Project, e *steading.Environment, images 
 			OwnImages: o.Build.OwnImages, Built: slices.DeleteFunc(slices.Collect(maps.Keys(images)), o.isImageGiven),
 		})
 	case len(o.Expose) > 0:
-		return nil, errors.New("--expose names a service, and there is no compose file")
+		return nil, errors.New("--expose names a service, but there is no compose file")
 	}
 	if p.DevContainer != nil {
 		p.DevContainer.Apply(stack, images[p.Runtime()])

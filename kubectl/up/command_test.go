@@ -57,10 +57,10 @@ func TestOnlyANewEnvironmentGetsCopiedData(t *testing.T) {
 	defer server.Close()
 	for line, want := range map[string]string{
 		"acme/new --data-from main":      "from:\n    environment: main\n    export: nightly",
-		"acme/new --data-from acme/main": "Its data comes from backup nightly",
+		"acme/new --data-from acme/main": "The environment's data comes from backup nightly",
 		"acme/new --data-from locked":    "the platform has no key",
 		"acme/new --data-from broken":    "broken has no backup",
-		"acme/old --data-from main":      "old exists, and keeps its own data",
+		"acme/old --data-from main":      "old already exists, so it keeps its own data",
 	} {
 		out, _ := plugintest.Execute(t.Context(), t, "up --force --wait=false -o yaml --server "+server.URL+" "+line)
 		if !strings.Contains(out, want) || strings.HasPrefix(line, "acme/old") && strings.Contains(out, "from:") {
@@ -96,14 +96,14 @@ func TestUpSaysWhatIsWrong(t *testing.T) {
 	})
 	const up = "up -n tenant-acme --dry-run=client "
 	for line, want := range map[string]string{
-		up + "a b":                 "at most one name",
-		up + "--image x:1":         "SERVICE=IMAGE, for one of web",
+		up + "a b":                 "at most one environment name",
+		up + "--image x:1":         "SERVICE=IMAGE, where SERVICE is one of web",
 		up + "--memory 4GB":        "512Mi or 4Gi",
 		up + "--secret-only":       "never printed",
 		up + "-f host.yaml":        "privileged of web",
 		up + "-f typo.yaml":        "imgae",
 		up + "-f missing.yaml":     "missing.yaml",
-		"down -f missing.yaml":     "give the environment's name",
+		"down -f missing.yaml":     "specify the environment's name",
 		"up --dry-run=server -A":   "set KUBECONFIG",
 		up + "--expose wbe":        "correct --expose",
 		up + "--data-from other/a": "an environment of acme",
@@ -192,7 +192,7 @@ const shopFile = "{name: shop, services: {web: {image: web}, root_db: {image: db
 func TestAFailedUpPrintsTheLastLinesOfWhatFailed(t *testing.T) {
 	plugintest.InFolderWith(t, map[string]string{"compose.yaml": shopFile})
 	out, code := plugintest.Execute(t.Context(), t, "up --timeout 2m"+shopPlatform(t, "ada"))
-	if code != 1 || !strings.Contains(out, "The last lines of web:\n| said by web \\x1b[2J\n") {
+	if code != 1 || !strings.Contains(out, "The last log lines of web:\n| said by web \\x1b[2J\n") {
 		t.Errorf("exit code %d:\n%s", code, out)
 	}
 }

@@ -35,10 +35,10 @@ func (o *Options) sayWhatChanges(stored, e *steading.Environment) {
 	}
 	added, removed := servicesBeyond(e, stored), servicesBeyond(stored, e)
 	if len(removed) > 0 {
-		terminal.Say(o.Err, "This removes "+abbreviateList(removed)+", which the project no longer has, or has behind a profile")
+		terminal.Say(o.Err, "This removes "+abbreviateList(removed)+", which the project no longer defines or has disabled with a profile")
 	}
 	if len(added) > 0 && stored.Status.Power == steading.PowerRunning {
-		terminal.Say(o.Err, "This adds "+abbreviateList(added)+". If the size has no room left, the other services restart once with smaller parts of it")
+		terminal.Say(o.Err, "This adds "+abbreviateList(added)+". If the environment has no spare CPU or memory, the other services restart once with lower limits")
 	}
 	if o.IsDryRun() { // A real up prints this after sending files, which may restart more services.
 		sayRestarts(o.Err, stored, e)
@@ -71,14 +71,14 @@ func servicesBeyond(e, other *steading.Environment) (all []string) {
 // rollbackNote returns a note about the rollback that follows a failed change, or "". e is the claim with the status of that failure.
 func rollbackNote(stored, e *steading.Environment, cause *trace.Cause) string {
 	failures := []string{string(steading.ReasonContainerCrashing), string(steading.ReasonCheckFailing), string(steading.ReasonImagePull)}
-	const limits = "A rollback runs no task, and leaves data and files as they are. "
+	const limits = "A rollback does not run tasks, and does not revert data or files. "
 	switch {
 	case cause == nil:
 		return ""
 	case cause.Reason == string(steading.ReasonRolledBack) && len(e.Spec.Services) > 0:
 		return limits
 	case slices.Contains(failures, cause.Reason) && stored.Status.DeployedVersion != "" && len(changedContainers(stored, e)) > 0:
-		return "Unless it recovers, the change is rolled back soon. " + limits
+		return "Unless the environment recovers, the change will be rolled back soon. " + limits
 	default:
 		return ""
 	}

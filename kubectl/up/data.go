@@ -22,9 +22,9 @@ func (o *Options) copyData(ctx context.Context, e *steading.Environment) error {
 	}
 	switch tenant := client.TenantOf(e); {
 	case cmp.Or(name.Tenant, tenant) != tenant:
-		return fmt.Errorf("data stays in its tenant: give --data-from an environment of %s", tenant)
+		return fmt.Errorf("data cannot be copied between tenants: --data-from must name an environment of %s", tenant)
 	case e.UID != "":
-		terminal.Say(o.Err, e.Name+" exists, and keeps its own data")
+		terminal.Say(o.Err, e.Name+" already exists, so it keeps its own data")
 		return nil
 	case o.DryRun == client.DryRunClient: // Name no backup, so that the platform chooses one.
 		e.Spec.From = &steading.BackupSource{Environment: name.Name}
@@ -35,9 +35,9 @@ func (o *Options) copyData(ctx context.Context, e *steading.Environment) error {
 		return fmt.Errorf("cannot copy data: %w", err)
 	}
 	if b.NeedsKey {
-		return fmt.Errorf("cannot copy data: the platform has no key for %s; make a backup without --passphrase and --recipient", b)
+		return fmt.Errorf("cannot copy data: the platform has no key for %s; create a backup without --passphrase and --recipient", b)
 	}
-	terminal.Say(o.Err, "Its data comes from "+b.String())
+	terminal.Say(o.Err, "The environment's data comes from "+b.String())
 	e.Spec.From = &steading.BackupSource{Export: b.Export, Environment: name.Name}
 	return nil
 }

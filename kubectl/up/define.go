@@ -67,11 +67,11 @@ func writtenName(p *project.Project, e *steading.Environment, service string) st
 func useStoredSettings(w applyenv.Writer, need containercmd.Need, p *project.Project, e *steading.Environment) error {
 	selectsSettings := len(need.Files.Compose.Files)+len(need.Files.Compose.EnvFiles) > 0
 	if selectsSettings {
-		return fmt.Errorf("the command has not run, since -f and --env-file apply only to a service of the compose files, and %s is none: "+
-			"leave them out, and pass variables with -e", shown(need.Service))
+		return fmt.Errorf("the command has not run, since -f and --env-file apply only to a service of the compose files, and %s is not such a service: "+
+			"omit these flags, and pass variables with -e", shown(need.Service))
 	}
 	if p != nil && p.Name == e.Annotations[names.AnnotationProject] {
-		terminal.Sayf(w.Err, "Note: the command gets the settings of the last up of %s, not those of this folder's files and the shell.", client.NameOf(e))
+		terminal.Sayf(w.Err, "Note: the command gets the settings of the last up of %s, not those of this directory's files and the shell.", client.NameOf(e))
 	}
 	return nil
 }

@@ -66,7 +66,7 @@ func (o *Options) deploy(ctx context.Context, p *project.Project, stored *steadi
 	sayLeavingVolumes(o.Streams, stored, e)
 	if o.DryRun == client.DryRunClient {
 		if len(stack.Secret)+len(stack.RuntimeSecret) > 0 {
-			terminal.Say(o.Err, "The claim needs a Secret, which is not printed: up --secret-only writes it")
+			terminal.Say(o.Err, "The claim needs a Secret, which is not printed: run up --secret-only to create it")
 		}
 		return o.Report(e, "created")
 	}
@@ -113,7 +113,7 @@ func (o *Options) deploy(ctx context.Context, p *project.Project, stored *steadi
 		return err
 	}
 	if err := secrets.prune(ctx); err != nil {
-		terminal.Say(o.Err, "Warning: earlier values stay in the Secret: "+err.Error())
+		terminal.Say(o.Err, "Warning: cannot remove old values from the Secret: "+err.Error())
 	}
 	if o.forRun {
 		return nil
@@ -160,21 +160,21 @@ func (o *Options) write(ctx context.Context, stored, e *steading.Environment, dr
 
 func explainOldPlatform(err error) error {
 	if kerrors.IsBadRequest(err) && strings.Contains(err.Error(), `unknown field "spec.services"`) {
-		return errors.New("this platform is too old for services: have an operator upgrade it")
+		return errors.New("this platform is too old for services: ask an operator to upgrade it")
 	}
 	if kerrors.IsBadRequest(err) && strings.Contains(err.Error(), `].synced"`) {
-		return errors.New("this platform is too old to receive the project's folder: pass --no-sync, or have an operator upgrade it")
+		return errors.New("this platform is too old to receive the project directory: pass --no-sync, or ask an operator to upgrade the platform")
 	}
 	if kerrors.IsBadRequest(err) && (strings.Contains(err.Error(), `.postStart"`) || strings.Contains(err.Error(), `.preStop"`)) {
-		return errors.New("this platform is too old for post_start and pre_stop: have an operator upgrade it to v0.6.0, " +
-			"or remove the key with !reset null in a further file for -f")
+		return errors.New("this platform is too old for post_start and pre_stop: ask an operator to upgrade it to v0.6.0, " +
+			"or remove the key with !reset null in an override file that you pass with -f")
 	}
 	return err
 }
 
 func (o *Options) writeOnlySecrets(ctx context.Context, secrets composeSecrets, stack *compose.Stack) error {
 	if o.IsDryRun() || o.Format != "" {
-		return terminal.UsageError("--secret-only takes neither --dry-run nor -o, since a Secret is never printed")
+		return terminal.UsageError("--secret-only cannot be combined with --dry-run or -o, since a Secret is never printed")
 	}
 	if len(stack.Secret)+len(stack.RuntimeSecret) == 0 {
 		terminal.Say(o.Err, "The claim needs no Secret")

@@ -21,7 +21,7 @@ func (f *projectFolder) remoteChanges(ctx context.Context, c *connection) (chang
 	err := c.attempt(ctx, func() (err error) {
 		changes, err = f.RemoteChanges(ctx, c.client, nil)
 		if err != nil {
-			return fmt.Errorf("cannot tell what has changed in the environment: %w", err)
+			return fmt.Errorf("cannot list the changed files in the environment: %w", err)
 		}
 		return nil
 	})
@@ -42,15 +42,15 @@ func (f *projectFolder) printRemoteChanges(c *connection, changes []syncdir.Chan
 		}
 	}
 	if len(made) > 0 {
-		terminal.Say(c.Err, "Made in the environment: "+abbreviateList(made))
+		terminal.Say(c.Err, "Created in the environment: "+abbreviateList(made))
 	}
 	if len(changed) > 0 {
 		terminal.Say(c.Err, "Changed in the environment: "+abbreviateList(changed))
 	}
 	if len(made)+len(changed) > 0 {
-		terminal.Say(c.Err, c.syncCommand()+" --back fetches them")
+		terminal.Say(c.Err, "To fetch these files, run "+c.syncCommand()+" --back")
 	}
 	if len(removed) > 0 {
-		terminal.Say(c.Err, "Removed in the environment: "+abbreviateList(removed)+"; "+c.syncCommand()+" --back deletes them here, and --overwrite sends them again")
+		terminal.Say(c.Err, "Removed in the environment: "+abbreviateList(removed)+"; "+c.syncCommand()+" --back deletes them locally, and --overwrite sends them again")
 	}
 }

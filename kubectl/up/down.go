@@ -32,7 +32,7 @@ type Down struct {
 // Run stops the project's environment, or deletes it with its Secrets.
 func (o *Down) Run(ctx context.Context) error {
 	if o.SkipBackup && !o.Volumes {
-		return terminal.UsageError("--skip-backup is for --volumes: down alone deletes nothing")
+		return terminal.UsageError("--skip-backup requires --volumes: down alone deletes nothing")
 	}
 	if stopped, err := o.stopServices(ctx); stopped || err != nil {
 		return err
@@ -48,7 +48,7 @@ func (o *Down) Run(ctx context.Context) error {
 		deletion := lifecycle.Delete{Writer: o.Writer, Names: []string{name}, Yes: o.Yes, Force: o.Force, SkipBackup: o.SkipBackup}
 		err = deletion.Run(ctx)
 		if err == nil && !o.Wait && !o.IsDryRun() && deletion.BacksUp(e) {
-			terminal.Say(o.Err, "Its Secret stays for that backup. To delete the Secret afterwards, run down --volumes again.")
+			terminal.Say(o.Err, "The environment's Secret is kept for the final backup. To delete the Secret afterwards, run down --volumes again.")
 			return nil
 		}
 	default:
@@ -88,7 +88,7 @@ func (o *Down) target(ctx context.Context) (*steading.Environment, error) {
 	if len(o.Arguments) == 0 {
 		p, err := o.Files.Read(ctx)
 		if err != nil {
-			return nil, fmt.Errorf("%w; or give the environment's name", err)
+			return nil, fmt.Errorf("%w; or specify the environment's name", err)
 		}
 		target.Project = p.Name
 		target.Folder = p.Folder

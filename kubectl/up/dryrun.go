@@ -25,19 +25,19 @@ func (o *Options) sayHowUpDiffers(p *project.Project, e *steading.Environment) e
 	table := terminal.Rows{}
 	const label = "a real up"
 	if o.forGit() && o.wouldSync(p, e) && usesFolder(p) {
-		table.Add(label, "syncs this folder, so bind mounts show your edits and keep what is written, and develop.watch works. "+
-			"Nobody sends files to a manifest in git: without -o and --build, a dry run describes the real up")
+		table.Add(label, "syncs this directory, so bind mounts show your edits and keep written data, and develop.watch works. "+
+			"An environment deployed from git is not synced. To preview a real up, omit -o and --build")
 	}
-	table.Add(label, "asks the registries for each image's command, HEALTHCHECK and labels, and for a digest if it pulls")
+	table.Add(label, "queries the registries for each image's command, HEALTHCHECK and labels, and for the digest of each image that it pulls")
 	if o.DryRun == client.DryRunServer {
-		table.Add(label, "also writes the Secrets and sends this folder's edits, and may name the version otherwise")
+		table.Add(label, "also writes the Secrets and sends this directory's edits, and may generate a different version name")
 	}
 	if o.DryRun == client.DryRunClient {
-		table.Add(label, "asks the platform, which may refuse an image or the size, and changes an environment that exists: "+
+		table.Add(label, "contacts the platform, which may refuse an image or the size, and updates the environment if it exists: "+
 			"--dry-run=server shows both")
 	}
 	if o.DryRun == client.DryRunClient && o.Name == "" {
-		table.Add(label, "takes another name than "+e.Name+" if this folder's last up was given one, or if you are a member of a team")
+		table.Add(label, "uses a name other than "+e.Name+" if you passed a name to the last up in this directory, or if you are a member of a team")
 	}
 	s := terminal.NewScreen(o.Err)
 	s.Block(terminal.Wrap, table)

@@ -28,7 +28,7 @@ func (o *Options) stopRolledBack(stored, e *steading.Environment, switches power
 		}
 	}
 	if len(stopped) > 0 {
-		terminal.Sayf(o.Err, "Leaving %s stopped, since the last change was rolled back. To start such a service again, name it in an up.", abbreviateList(stopped))
+		terminal.Sayf(o.Err, "Leaving %s stopped, since the last change was rolled back. To start a stopped service, run up SERVICE.", abbreviateList(stopped))
 	}
 }
 
@@ -49,7 +49,7 @@ func (o *Options) stopCrashing(stored, e *steading.Environment, switches power.S
 		}
 	}
 	if len(stopped) > 0 {
-		terminal.Sayf(o.Err, "Stopping %s, which keeps failing and would cause a rollback of this change. To start such a service again, name it in an up.",
+		terminal.Sayf(o.Err, "Stopping %s, which keeps failing and would cause a rollback of this change. To start a stopped service, run up SERVICE.",
 			abbreviateList(stopped))
 	}
 }

@@ -93,7 +93,7 @@ func TestUpWaitsForTheRetryOfAFailedStart(t *testing.T) {
 			}
 			if tc.failsAgain {
 				c.exits["tests"] = 1
-				c.wantExit("up", 1, "Waiting for the new pod of tests", "The environment stays")
+				c.wantExit("up", 1, "Waiting for the new pod of tests", "The environment was not deleted")
 				return
 			}
 			c.wantExit("up", 0, "Waiting for the new pod of tests")

@@ -31,7 +31,7 @@ func (o *Sync) fetch(ctx context.Context, c *connection, f *projectFolder) error
 	changes = slices.DeleteFunc(changes, func(change syncdir.Change) bool { return len(named) > 0 && !isNamed(change) })
 	for i, name := range named {
 		if _, err := os.Lstat(name); err != nil && !slices.ContainsFunc(changes, func(change syncdir.Change) bool { return change.Within(name) }) {
-			return fmt.Errorf("%s is neither here nor among the files made in the environment. Paths are relative to the current folder", o.Paths[i])
+			return fmt.Errorf("%s was not found locally or among the files created in the environment. Paths are relative to the current directory", o.Paths[i])
 		}
 	}
 	options := f.askAtTerminal(ctx, o.Streams)
@@ -93,9 +93,9 @@ func (f *projectFolder) fetch(ctx context.Context, c *connection, changes []sync
 	}
 	switch {
 	case refusedAs(syncdir.ErrSensitive):
-		terminal.Sayf(c.Err, "At a terminal, %s --back shows the diffs and asks. Elsewhere add --yes -- PATH, for a file or folder.", c.syncCommand())
+		terminal.Sayf(c.Err, "Run %s --back in a terminal to review and confirm the diffs. Without a terminal, add --yes -- PATH for a file or directory.", c.syncCommand())
 	case refusedAs(syncdir.ErrDeletion):
-		terminal.Sayf(c.Err, "At a terminal, %s --back asks whether to delete them.", c.syncCommand())
+		terminal.Sayf(c.Err, "Run %s --back in a terminal to confirm the deletions.", c.syncCommand())
 	}
 	return all, nil
 }

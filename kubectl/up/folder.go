@@ -95,7 +95,7 @@ func sayLeavingVolumes(s terminal.Streams, stored, e *steading.Environment) {
 				}
 			}
 		}
-		terminal.Sayf(s.Err, "Warning: volume %s is no longer mounted (%s). It keeps its data for when you mount it again.", v.Name, cmp.Or(abbreviateList(places), "it was unused"))
+		terminal.Sayf(s.Err, "Warning: volume %s is no longer mounted (%s). It keeps its data in case you mount it again.", v.Name, cmp.Or(abbreviateList(places), "it was unused"))
 	}
 }
 
@@ -123,9 +123,9 @@ func (f *projectFolder) askAboutIgnored(ctx context.Context, s terminal.Streams,
 	if f.answer != "" || len(ignored) == 0 || !canAsk(s) {
 		return nil
 	}
-	terminal.Sayf(s.Err, "Under docker the services would also see what git ignores: %s.", abbreviateList(ignored))
-	terminal.Sayf(s.Err, "Everybody who may enter %s or restore its backups could read it, and so could the platform's operators.", client.NameOf(e))
-	yes, err := s.Confirm(ctx, "Send what git ignores, from now on?")
+	terminal.Sayf(s.Err, "Under docker, the services would also see these git-ignored files: %s.", abbreviateList(ignored))
+	terminal.Sayf(s.Err, "If you send them, they can be read by the platform's operators, and by any user who can access %s or restore its backups.", client.NameOf(e))
+	yes, err := s.Confirm(ctx, "Send git-ignored files from now on?")
 	if f.answer, f.SendIgnored = strconv.FormatBool(yes), yes; err != nil || !yes {
 		return err
 	}
@@ -137,16 +137,16 @@ func (f *projectFolder) showLeftOut(s terminal.Streams) error {
 	table := terminal.Rows{}
 	for _, why := range syncdir.Reasons() {
 		if left := f.tree.Left[why]; len(left) > 0 && why == syncdir.Ignored {
-			table.Add("left out", abbreviateList(left)+", "+string(why)+"; --send-ignored sends it")
+			table.Add("left out", abbreviateList(left)+", "+string(why)+"; pass --send-ignored to send it")
 		} else if len(left) > 0 {
 			table.Add("left out", abbreviateList(left)+", "+string(why))
 		}
 	}
 	if len(f.tree.Ignored) > 0 {
-		table.Add("sent", abbreviateList(f.tree.Ignored)+", although git ignores it; --send-ignored=false takes it back")
+		table.Add("sent", abbreviateList(f.tree.Ignored)+", although git ignores it; pass --send-ignored=false to undo this")
 	}
 	if len(f.tree.SentKeys) > 0 {
-		table.Add("sent", abbreviateList(f.tree.SentKeys)+", with a private key that git does not track; x-steading.ignore keeps it here")
+		table.Add("sent", abbreviateList(f.tree.SentKeys)+", which contains a private key that git does not track; list it in x-steading.ignore to exclude it")
 	}
 	if len(table) == 0 {
 		return nil
@@ -186,11 +186,11 @@ func (o *Options) scanFolder(ctx context.Context, e *steading.Environment, stack
 func (o *Options) checkStorage(ctx context.Context, e *steading.Environment, stack *compose.Stack) error {
 	f := o.folder
 	tooLarge := func(remedy string) error {
-		return fmt.Errorf("nothing was sent: the project's files take %s, most of it in %s. List some under x-steading.ignore at the top of the compose file, or %s",
+		return fmt.Errorf("nothing was sent: the project's files take %s, most of it in %s. Exclude some with x-steading.ignore at the top of the compose file, or %s",
 			terminal.Bytes(f.tree.Bytes), f.tree.Largest(f.Plan), remedy)
 	}
 	if stated := f.sync.Size.Quantity(); stated != nil && stated.Value() < f.tree.Bytes {
-		return tooLarge("raise x-steading.size there")
+		return tooLarge("raise x-steading.size in the compose file")
 	}
 	size := f.sizeIn(e)
 	if had := steading.SyncedVolume(e.Spec.Volumes); size == "" || o.DryRun == client.DryRunClient || had != nil && had.Size == size {
@@ -207,7 +207,7 @@ func (o *Options) checkStorage(ctx context.Context, e *steading.Environment, sta
 		}
 	}
 	if most := tenant.Spec.Quota.WithDefaults().PerEnvironment.Storage; all.Cmp(most) >= 0 { // Leave room for the home volume.
-		return tooLarge(fmt.Sprintf("ask an operator for more than %s of storage an environment; their volume would have %s", &most, size))
+		return tooLarge(fmt.Sprintf("ask an operator for more than %s of storage per environment; the volume for these files would need %s", &most, size))
 	}
 	return nil
 }

@@ -35,7 +35,7 @@ func (o *Options) checkImages(ctx context.Context, e *steading.Environment, stac
 	if o.DryRun == client.DryRunClient || o.SecretOnly || len(probe.Spec.Services) == 0 {
 		return
 	}
-	slow := time.AfterFunc(imageSilence, func() { terminal.Say(o.Err, "asking the platform whether the images are allowed") })
+	slow := time.AfterFunc(imageSilence, func() { terminal.Say(o.Err, "checking with the platform whether the images are allowed") })
 	defer slow.Stop()
 	answer, _ := plan.Evaluate(ctx, o.Caller, probe, min(cmp.Or(o.Timeout, imageTimeout), imageTimeout))
 	if answer.Verdict.Reason == string(steading.ReasonImageDenied) {
@@ -47,8 +47,8 @@ func (o *Options) checkImages(ctx context.Context, e *steading.Environment, stac
 func (o *Options) warnOfUnsentFiles(p *project.Project, given map[string]string) {
 	for _, b := range p.Builds() {
 		if len(b.Copies) > 0 && given[b.Service] != "" {
-			terminal.Sayf(o.Err, "Warning: %s gets none of this folder's files, since a build would copy them and --image replaces that build. "+
-				"Its folders have what the image has there; one that the image lacks is empty and belongs to root.", b.Service)
+			terminal.Sayf(o.Err, "Warning: %s gets none of this directory's files, since --image replaces the build that would copy them. "+
+				"Its mount paths contain only the image's files; a directory that is missing from the image is empty and belongs to root.", b.Service)
 		}
 	}
 }

@@ -27,7 +27,7 @@ func (o *Options) allowInspection(ctx context.Context, p *project.Project, e *st
 				answers[image] = a
 			}
 			if !asked && a.err != nil {
-				terminal.Sayf(o.Err, "Warning: the command, the HEALTHCHECK and the labels of %s are not known, since this computer cannot read it: %v", image, a.err)
+				terminal.Sayf(o.Err, "Warning: the command, the HEALTHCHECK and the labels of %s are not known, since this computer cannot read the image: %v", image, a.err)
 			}
 			return a.Image, a.err == nil
 		}

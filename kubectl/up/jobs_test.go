@@ -88,8 +88,8 @@ func TestAbortFlagsThatCannotWorkAreRejected(t *testing.T) {
 		"--exit-code-from test":                     "name one of db, seed, tests",
 		"--exit-code-from tests db":                 "not among the services that this up starts",
 		"--exit-code-from tests -d":                 "leave out -d",
-		"--abort-on-container-exit --watch":         "leave out --watch",
-		"--abort-on-container-failure --wait=false": "leave out --watch",
+		"--abort-on-container-exit --watch":         "do not combine them with --watch",
+		"--abort-on-container-failure --wait=false": "do not combine them with --watch",
 	} {
 		c.want("up "+flags, "", want)
 	}
@@ -305,7 +305,7 @@ func TestNoDepsNeedsTheServiceWhoseNetworkOrVolumesAreShared(t *testing.T) {
 		c.want("up", "shop: db seed tests")
 		c.wantExit("up --no-deps tests", 0)
 		c.want("stop db", "shop: (db) seed tests")
-		c.wantExit("up --no-deps tests", 1, "tests shares the "+what+" of db, which does not run")
+		c.wantExit("up --no-deps tests", 1, "tests shares the "+what+" of db, which is not running")
 		c.wantExit("up --no-deps tests db", 0)
 	}
 }

@@ -31,7 +31,7 @@ func (o *Options) lastLines(ctx context.Context, e *steading.Environment, cause 
 	if err != nil || log.Len() == 0 {
 		return nil
 	}
-	table := terminal.Rows{{"The last lines of " + cmp.Or(cause.Service(), "the runtime") + ":"}}
+	table := terminal.Rows{{"The last log lines of " + cmp.Or(cause.Service(), "the runtime") + ":"}}
 	for line := range strings.Lines(log.String()) {
 		table.Add("| " + strings.TrimRight(line, "\r\n"))
 	}

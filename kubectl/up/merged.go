@@ -12,7 +12,7 @@ import (
 func sayStreamsAreMerged(s terminal.Streams) {
 	out, errs := fileOf(s.Out), fileOf(s.Err)
 	if out != nil && errs != nil && !os.SameFile(out, errs) && (!terminal.Is(s.Out) || !terminal.Is(s.Err)) { // Windows has two handles for one console.
-		terminal.Say(s.Err, "Note: the services' standard error goes to standard output, since Kubernetes keeps both in one log. The command run keeps them apart.")
+		terminal.Say(s.Err, "Note: the services' standard error goes to standard output, since Kubernetes keeps both in one log. Use kubectl steading run to keep them separate.")
 	}
 }
 

@@ -45,11 +45,11 @@ func (f *projectFolder) question(asked []*syncdir.Incoming) string {
 	}
 	switch {
 	case len(deleted) == 0:
-		return fmt.Sprintf("Write %s, which this computer may run or obey?", f.count(written))
+		return fmt.Sprintf("Write %s, which tools on this computer may run or load as configuration?", f.count(written))
 	case len(written) == 0:
-		return fmt.Sprintf("Delete %s here too?", f.count(deleted))
+		return fmt.Sprintf("Delete %s locally too?", f.count(deleted))
 	default:
-		return fmt.Sprintf("Write %s, which this computer may run or obey, and delete %s?", f.count(written), f.count(deleted))
+		return fmt.Sprintf("Write %s, which tools on this computer may run or load as configuration, and delete %s?", f.count(written), f.count(deleted))
 	}
 }
 
@@ -79,7 +79,7 @@ func showDiff(to io.Writer, shown string, in *syncdir.Incoming) error {
 	case len(here)+len(inside) == 0:
 		terminal.Sayf(to, "%s is empty", shown)
 	case len(here)+len(inside) > maxDiffed || bytes.IndexByte(here, 0) >= 0 || bytes.IndexByte(inside, 0) >= 0:
-		terminal.Sayf(to, "%s is too large for a diff, or no text: %s here, %s in the environment", shown, terminal.Bytes(int64(len(here))), terminal.Bytes(int64(len(inside))))
+		terminal.Sayf(to, "%s is binary or too large for a diff: %s locally, %s in the environment", shown, terminal.Bytes(int64(len(here))), terminal.Bytes(int64(len(inside))))
 	default:
 		diff, err := difflib.GetUnifiedDiffString(difflib.UnifiedDiff{
 			A: linesOf(here), B: linesOf(inside), FromFile: terminal.Plain(shown), ToFile: "in the environment", Context: 3,
@@ -92,7 +92,7 @@ func showDiff(to io.Writer, shown string, in *syncdir.Incoming) error {
 		}
 	}
 	if in.Executable() {
-		terminal.Say(to, "It can be run.")
+		terminal.Say(to, "The file is executable.")
 	}
 	return nil
 }

@@ -42,9 +42,9 @@ func (o *Options) pinImages(ctx context.Context, stored *steading.Environment, s
 		}
 		switch digest, err := build.Digest(ctx, c.Image); {
 		case err != nil && o.Pull == PullAlways:
-			return fmt.Errorf("cannot pull %s: %w. Run docker login for its registry, or leave --pull out", c.Image, err)
+			return fmt.Errorf("cannot pull %s: %w. Run docker login for its registry, or omit --pull", c.Image, err)
 		case err != nil:
-			terminal.Sayf(o.Err, "Warning: %s is not pulled again, since this computer cannot ask its registry: %v", c.Image, err)
+			terminal.Sayf(o.Err, "Warning: %s is not pulled again, since this computer cannot query its registry: %v", c.Image, err)
 		case *image != c.Image+"@"+digest:
 			*image = c.Image + "@" + digest
 			terminal.Sayf(o.Err, "pulled %s for %s: %.19s", c.Image, shown(c.Name), digest)
@@ -59,7 +59,7 @@ func (o *Options) keepUpdates(stored *steading.Environment, stack *compose.Stack
 		switch update := containerOf(stored, s.Name).Update; {
 		case update == nil:
 		case hasOnlyDigest(s.Image):
-			terminal.Sayf(o.Err, "Warning: service %s loses its update, since its image has no tag to follow", s.Name)
+			terminal.Sayf(o.Err, "Warning: the update policy of service %s is removed, since its image has no tag to follow", s.Name)
 		default:
 			stack.Spec.Services[i].Update = update
 		}

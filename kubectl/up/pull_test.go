@@ -65,7 +65,7 @@ func TestWhatUpTakesFromRegistriesAndFromTheStoredClaim(t *testing.T) {
 		{"a: {image: " + host + "/gone", "--pull", "error: cannot pull"},
 		{"a: {healthcheck: {retries: 1}, image: " + image, "", "- check-of-the-image"},
 		{"b: {image: " + image, "--pull", "update:"},
-		{"b: {image: " + host + "/app@" + digest, "", "service b loses its update"},
+		{"b: {image: " + host + "/app@" + digest, "", "the update policy of service b is removed"},
 	} {
 		plugintest.InFolderWith(t, map[string]string{"compose.yaml": "services: {" + tc.service + "}}"})
 		out, _ := plugintest.Execute(t.Context(), t, "up --force --wait=false -o yaml --server "+server.URL+" acme/shop "+tc.flags)

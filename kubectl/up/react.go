@@ -50,7 +50,7 @@ func (f *projectFolder) react(ctx context.Context, c *connection, r syncdir.Resu
 			restart = append(restart, s.Name)
 		case (s.Once || hasCompleted(c.env, s.Name)) && !slices.Contains(f.toldTasks, s.Name):
 			f.toldTasks = append(f.toldTasks, s.Name)
-			terminal.Sayf(c.Err, "%s mounts what has changed, and does not run again by itself: kubectl steading restart %s %[1]s", s.Name, client.NameOf(c.env))
+			terminal.Sayf(c.Err, "%s mounts changed files, but does not run again automatically. To rerun it: kubectl steading restart %s %[1]s", s.Name, client.NameOf(c.env))
 		}
 	}
 	return errors.Join(err, failure, c.restart(ctx, restart))

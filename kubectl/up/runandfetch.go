@@ -54,11 +54,11 @@ func RunAndFetch(ctx context.Context, cmd containercmd.UserCommand, run func(ter
 // snapshotBefore takes a snapshot of the changes in the environment before the command runs, so that they are not attributed to the command.
 func snapshotBefore(ctx context.Context, c *connection, cmd containercmd.UserCommand) (*projectFolder, syncdir.Snapshot, error) {
 	if steading.SyncedVolume(c.env.Spec.Volumes) == nil {
-		return nil, nil, errors.New("the environment has no copy of the project's folder")
+		return nil, nil, errors.New("the environment has no copy of the project directory")
 	}
 	p, err := cmd.Files.Read(ctx)
 	if err != nil || p.Name != c.env.Annotations[names.AnnotationProject] {
-		return nil, nil, errors.New("this is not the folder of the environment's project")
+		return nil, nil, errors.New("the current directory does not contain the environment's project")
 	}
 	if cmd.Back == nil && c.Caller.Colleague(ctx, c.env) != "" {
 		return nil, nil, errors.New("the environment has the files of another checkout")
@@ -103,23 +103,23 @@ func (f *projectFolder) checkMounted(c *connection, cmd containercmd.UserCommand
 		return nil
 	}
 	if cmd.OneOff && cmd.Back == nil && shows(true) {
-		terminal.Sayf(c.Err, "Note: what the command changes in %s does not come back here, since develop.watch only sends. A bind mount does both.", cmd.Service)
+		terminal.Sayf(c.Err, "Note: files that the command changes in %s are not fetched, since develop.watch syncs in one direction only. Use a bind mount to sync in both directions.", cmd.Service)
 	}
-	return fmt.Errorf("%s has no bind mount of the project's folder", cmd.Service)
+	return fmt.Errorf("%s has no bind mount of the project directory", cmd.Service)
 }
 
 func (f *projectFolder) fetchAfter(ctx context.Context, c *connection, before syncdir.Snapshot, fetches bool) error {
 	if err := c.dial(ctx); err != nil {
-		return fmt.Errorf("cannot tell what the command has changed: %w", err)
+		return fmt.Errorf("cannot list the files that the command has changed: %w", err)
 	}
 	scanned := make(chan error)
 	go func() { scanned <- f.scan(ctx) }()
 	changes, err := f.Since(ctx, c.client, before)
 	if err := errors.Join(<-scanned, err); err != nil {
-		return fmt.Errorf("cannot tell what the command has changed: %w", err)
+		return fmt.Errorf("cannot list the files that the command has changed: %w", err)
 	}
 	if unsent := f.Unsent(ctx, c.client, f.tree); len(unsent) > 0 {
-		terminal.Sayf(c.Err, "Warning: the command has not seen your edits of %s. %s sends them.", f.count(unsent), c.syncCommand())
+		terminal.Sayf(c.Err, "Warning: the command ran without your edits of %s. Run %s to send them.", f.count(unsent), c.syncCommand())
 	}
 	if !fetches {
 		f.printRemoteChanges(c, changes)

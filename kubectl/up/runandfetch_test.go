@@ -58,7 +58,7 @@ func TestWithoutATerminalACommandsFilesAreOnlyNamed(t *testing.T) {
 	s, cmd := generated(t)
 	s.generate(cmd)
 	s.wantHere(map[string]string{"routes": "1", "old": "1", "db/migration": ""})
-	s.prints("Made in the environment: .gitignore, db/migration, master.key\nChanged in the environment: routes, version\n")
+	s.prints("Created in the environment: .gitignore, db/migration, master.key\nChanged in the environment: routes, version\n")
 }
 
 func TestRequestedFilesComeBackUnlessTheyNeedAQuestion(t *testing.T) {
@@ -88,7 +88,7 @@ func TestAtATerminalAllComesBackAfterOneQuestion(t *testing.T) {
 	var typist sync.WaitGroup
 	defer typist.Wait()
 	typist.Go(func() {
-		s.prints("Write .gitignore, which this computer may run or obey, and delete old? [y/N]")
+		s.prints("Write .gitignore, which tools on this computer may run or load as configuration, and delete old? [y/N]")
 		_, _ = io.WriteString(keyboard, "y\n")
 	})
 	s.generate(cmd)
@@ -136,7 +136,7 @@ func TestARequestForFilesThatCannotComeBackRunsNothing(t *testing.T) {
 		return nil
 	}
 	s.must(RunAndFetch(t.Context(), cmd, run))
-	s.prints("what the command changes in web does not come back")
+	s.prints("files that the command changes in web are not fetched")
 	cmd.Back = new(true)
 	if err := RunAndFetch(t.Context(), cmd, run); runs != 1 || err == nil || !strings.Contains(err.Error(), "web has no bind mount") {
 		t.Errorf("after %d runs: %v", runs, err)

@@ -44,7 +44,7 @@ func (o *Options) splitArguments(ctx context.Context, p *project.Project) error 
 	}
 	for _, name := range o.Services {
 		if !p.Has(name) {
-			return terminal.UsageError(fmt.Sprintf("%s is no service: give at most one name of an environment, and then services of %s", name, abbreviateList(p.Services())))
+			return terminal.UsageError(fmt.Sprintf("%s is not a service: specify at most one environment name, followed by any of the services %s", name, abbreviateList(p.Services())))
 		}
 	}
 	return nil
@@ -106,7 +106,7 @@ func (o *Options) narrow(stack *compose.Stack, stored *steading.Environment) err
 	}
 	for _, name := range o.Services {
 		if stack.Names[name] == "" {
-			return fmt.Errorf("%s has no replicas, or the dev container's runServices leave it out: change that, or name another service", name)
+			return fmt.Errorf("%s has no replicas, or is not in the dev container's runServices: enable it, or name another service", name)
 		}
 		roots = append(roots, stack.Names[name])
 	}
@@ -205,7 +205,7 @@ func (o *Options) checkShared(p *project.Project, stored *steading.Environment, 
 		}
 		for _, other := range slices.Sorted(maps.Keys(shared)) {
 			if inClaim := stack.Names[other]; inClaim != "" && !o.selection.has(inClaim) && !isRunning(stored, inClaim) {
-				return fmt.Errorf("%s shares the %s of %s, which does not run: name %[3]s too, or leave out --no-deps", name, shared[other], other)
+				return fmt.Errorf("%s shares the %s of %s, which is not running: name %[3]s too, or leave out --no-deps", name, shared[other], other)
 			}
 		}
 	}

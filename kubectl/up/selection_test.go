@@ -52,7 +52,7 @@ func TestAnEnvironmentOfOnesOwnGoesBeforeAService(t *testing.T) {
 func TestTheCheckoutRemembersItsEnvironment(t *testing.T) {
 	s := newClaimStore(t)
 	s.want("up db", "shop: db")
-	s.want("up mine worker", "mine: worker shop: db", "commands without a name now mean acme/mine")
+	s.want("up mine worker", "mine: worker shop: db", "commands without a name now use acme/mine")
 	s.want("up", "mine: db web worker shop: db")
 	s.want("up --dry-run=client -o yaml", "mine: db web worker shop: db", "name: mine")
 	s.want("stop", "mine: (db) (web) (worker) shop: db")
@@ -98,7 +98,7 @@ func TestSomeServicesGoUpAndDown(t *testing.T) {
 	s.want("down", "shop: (db) (web) (worker)")
 	s.want("start worker", "shop: (db) (web) worker")
 	s.want("stop worker --dry-run=server", "shop: (db) (web) worker")
-	s.want("up web cache", "shop: (db) (web) worker", "cache is no service")
+	s.want("up web cache", "shop: (db) (web) worker", "cache is not a service")
 }
 
 func TestUpOfOneServiceLeavesTheOthersAsTheyAre(t *testing.T) {
@@ -125,7 +125,7 @@ func TestADryRunDescribesTheRealUpOrSaysHowItDiffers(t *testing.T) {
 	if out := words(line); strings.Contains(out, "no effect") || strings.Contains(out, "next up") || !strings.Contains(out, "--dry-run=server") {
 		t.Errorf("the report is not that of a real up:\n%s", out)
 	}
-	if out := words(line + " -o yaml"); !strings.Contains(out, "a real up syncs this folder") || strings.Contains(out, "synced: true") {
+	if out := words(line + " -o yaml"); !strings.Contains(out, "a real up syncs this directory") || strings.Contains(out, "synced: true") {
 		t.Errorf("the manifest's report does not say how up differs:\n%s", out)
 	}
 }

@@ -62,11 +62,11 @@ func (f *projectFolder) send(ctx context.Context, c *connection, o syncdir.SendO
 // it mounts only the synced volume.
 func (f *projectFolder) explainConflict(renamed string) string {
 	if original, _, _ := strings.Cut(renamed, filesync.ConflictSuffix); f.tree.HasFolder(original) {
-		return fmt.Sprintf("%s is a directory here, and replaces a symbolic link or a file in the environment, which is now %s there. "+
-			"Files are never synced through a link: to sync them to the link's destination, make that the target of its own develop.watch rule or bind mount, "+
-			"and ignore the directory in the present rule.", f.Shown(original), f.Shown(renamed))
+		return fmt.Sprintf("%s is a local directory, but was a symbolic link or a file in the environment. That link or file was renamed to %s. "+
+			"Files are never synced through a link: to sync them to the link's destination, make the destination the target of its own develop.watch rule or bind mount, "+
+			"and ignore the directory in the current rule.", f.Shown(original), f.Shown(renamed))
 	}
-	return fmt.Sprintf("a file had changed in the environment too. That version is now %s there.", f.Shown(renamed))
+	return fmt.Sprintf("a file was also changed in the environment. That version is saved in the environment as %s.", f.Shown(renamed))
 }
 
 // count returns the display paths of up to three files, or else the number of files.
@@ -111,7 +111,7 @@ func (o *Options) writeAndSend(ctx context.Context, stored, e *steading.Environm
 	}
 	if secretReplaced && verb == "unchanged" {
 		verb = "configured"
-		terminal.Say(o.Err, "A value in its Secret has changed. The services that use it restart in a moment, which up does not wait for.")
+		terminal.Say(o.Err, "A value in the environment's Secret has changed. The services that use it will restart shortly; up does not wait for them.")
 	}
 	if stored.Status.Power == steading.PowerRunning {
 		sayRestarts(o.Err, stored, e)

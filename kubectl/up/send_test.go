@@ -20,7 +20,7 @@ func TestALinkInPlaceOfADirectoryIsReportedAndNeverFollowed(t *testing.T) {
 	_, err := o.folder.deliver(t.Context(), o.connection, nil)
 	s.must(err)
 	s.has("sub/a", "1")
-	if want := "sub is a directory here, and replaces a symbolic link"; !strings.Contains(s.printed(), want) {
+	if want := "sub is a local directory, but was a symbolic link"; !strings.Contains(s.printed(), want) {
 		t.Errorf("want %q in:\n%s", want, s.printed())
 	}
 	if entries, err := os.ReadDir(destination); err != nil || len(entries) > 0 {

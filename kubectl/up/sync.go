@@ -38,7 +38,7 @@ type Sync struct {
 // Run sends the local changes once, or with Back fetches the changes from the environment.
 func (o *Sync) Run(ctx context.Context) error {
 	if !o.Back && (len(o.Paths) > 0 || o.Yes) {
-		return terminal.UsageError("paths and --yes are for --back: sync sends all that has changed")
+		return terminal.UsageError("paths and --yes require --back: without it, sync sends all changed files")
 	}
 	p, err := o.Files.Read(ctx)
 	if err != nil {
@@ -79,9 +79,9 @@ func syncOf(p *project.Project, e *steading.Environment, notes io.Writer) (*comp
 	case e.UID == "":
 		return nil, fmt.Errorf("there is no environment %s: run kubectl steading up", name)
 	case p.DevContainer != nil:
-		return nil, errors.New("a dev container has a clone or a copy, and no sync: edit there with kubectl steading code")
+		return nil, errors.New("a dev container uses a clone or a copy of the project, and cannot be synced: edit its files with kubectl steading code")
 	case steading.SyncedVolume(e.Spec.Volumes) == nil:
-		return nil, fmt.Errorf("%s has no copy of the project's folder: give a service a bind mount or develop.watch, and run kubectl steading up", name)
+		return nil, fmt.Errorf("%s has no copy of the project directory: give a service a bind mount or develop.watch, and run kubectl steading up", name)
 	case e.Spec.State != steading.StateRunning:
 		return nil, fmt.Errorf("%s is stopped: run kubectl steading up, which sends the files too", name)
 	}
@@ -94,7 +94,7 @@ func syncOf(p *project.Project, e *steading.Environment, notes io.Writer) (*comp
 	}
 	sayFindings(notes, stack.Report, "develop", nil)
 	if stack.Sync == nil {
-		return nil, errors.New("no service of the compose file mounts the project's folder: check -f and --profile")
+		return nil, errors.New("no service of the compose file mounts the project directory: check -f and --profile")
 	}
 	return stack.Sync, nil
 }
@@ -137,11 +137,11 @@ func (o *Sync) send(ctx context.Context, c *connection, f *projectFolder) error 
 func (f *projectFolder) checkFits(e *steading.Environment) error {
 	v := steading.SyncedVolume(e.Spec.Volumes)
 	if v == nil {
-		return fmt.Errorf("%s no longer has a copy of the project's folder: run kubectl steading up", client.NameOf(e))
+		return fmt.Errorf("%s no longer has a copy of the project directory: run kubectl steading up", client.NameOf(e))
 	}
 	if size := cmp.Or(v.Size, steading.DefaultVolumeSize); f.tree.Bytes > size.Quantity().Value() {
-		return fmt.Errorf("nothing was sent: the project's files take %s, most of it in %s, and their volume has %s. "+
-			"List some under x-steading.ignore at the top of the compose file, or run up for a larger volume", terminal.Bytes(f.tree.Bytes), f.tree.Largest(f.Plan), size)
+		return fmt.Errorf("nothing was sent: the project's files take %s, most of it in %s, but their volume has only %s. "+
+			"Exclude some with x-steading.ignore at the top of the compose file, or run up to get a larger volume", terminal.Bytes(f.tree.Bytes), f.tree.Largest(f.Plan), size)
 	}
 	return nil
 }

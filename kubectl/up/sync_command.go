@@ -16,12 +16,12 @@ func SyncCommand(c *client.Client) *cobra.Command {
 	o := &Sync{Writer: applyenv.Writer{Caller: c}}
 	cmd := &cobra.Command{
 		Use:   "sync [[TENANT/]NAME] [--back [-- PATH...]] [flags]",
-		Short: "Sync this folder's files to its environment, or fetch the files generated there",
-		Long: `Send what has changed in this folder to the environment that up has made of it. No image is built.
-A service restarts only if it has crashed, or if a rule of develop.watch says so.
+		Short: "Sync this directory's files to its environment, or fetch the files generated there",
+		Long: `Send the changed files in this directory to the environment that up created for it. No image is built.
+A service restarts only if it has crashed, or if a develop.watch rule requires a restart.
 
-Only what was sent is ever replaced or deleted. Files that programs have made or changed there stay, and are named.`,
-		Example: `  # Send the edits once. up --watch goes on sending them
+Only previously sent files are replaced or deleted. Files that were created or changed in the environment are kept and listed.`,
+		Example: `  # Send the edits once. To send them continuously, use up --watch
   kubectl steading sync
 
   # Fetch a new migration or lock file
@@ -43,20 +43,20 @@ Only what was sent is ever replaced or deleted. Files that programs have made or
 	}
 	f := cmd.Flags()
 	f.SortFlags = false
-	f.BoolVar(&o.Back, "back", false, "Fetch what programs have made, changed or deleted there, and git would track")
-	f.BoolVarP(&o.Yes, "yes", "y", false, "With --back, agree to the diffs of the named paths; nothing is deleted")
-	f.BoolVar(&o.Overwrite, "overwrite", false, "Also send the files that have changed only there")
+	f.BoolVar(&o.Back, "back", false, "Fetch the files that were created, changed or deleted in the environment, except git-ignored files")
+	f.BoolVarP(&o.Yes, "yes", "y", false, "With --back, accept the changes to the named paths without a prompt; nothing is deleted")
+	f.BoolVar(&o.Overwrite, "overwrite", false, "Also overwrite the files that have changed only in the environment")
 	addSendIgnoredFlag(cmd)
 	cmd.MarkFlagsMutuallyExclusive("back", "overwrite")
 	cmd.MarkFlagsMutuallyExclusive("back", "send-ignored")
 	o.Files.AddFlags(cmd)
-	f.BoolVar(&o.Force, "force", false, "Do it even if the environment comes from git or from another project")
-	f.DurationVar(&o.Timeout, "timeout", 10*time.Minute, "How long to wait for an environment that is starting; 0 is no limit")
+	f.BoolVar(&o.Force, "force", false, "Proceed even if the environment comes from git or from another project")
+	f.DurationVar(&o.Timeout, "timeout", 10*time.Minute, "How long to wait for an environment that is starting; 0 means no limit")
 	return cmd
 }
 
 func addSendIgnoredFlag(cmd *cobra.Command) {
-	cmd.Flags().Bool("send-ignored", false, "Also send what git ignores, such as vendor; the environment remembers this")
+	cmd.Flags().Bool("send-ignored", false, "Also send git-ignored files, such as vendor; this setting is saved with the environment")
 }
 
 // sendIgnored returns the value of --send-ignored, or nil if the flag is not given.

@@ -221,7 +221,7 @@ func (o *Options) givenImages(p *project.Project) (map[string]string, error) {
 	for _, text := range o.Images {
 		service, image, _ := strings.Cut(text, "=")
 		if image == "" || !slices.Contains(known, service) {
-			return nil, terminal.UsageError(fmt.Sprintf("--image %q: write SERVICE=IMAGE, for one of %s", text, strings.Join(slices.Compact(known), ", ")))
+			return nil, terminal.UsageError(fmt.Sprintf("--image %q: write SERVICE=IMAGE, where SERVICE is one of %s", text, strings.Join(slices.Compact(known), ", ")))
 		}
 		images[service] = image
 	}

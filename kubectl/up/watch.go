@@ -22,7 +22,7 @@ const (
 // watch, since the next edit may fix it.
 func (o *Options) watch(ctx context.Context, p *project.Project) error {
 	if o.IsDryRun() || o.SecretOnly || o.NoSync || o.Format != "" || !o.Wait {
-		return terminal.UsageError("--watch goes with none of --dry-run, --secret-only, --no-sync, -o and --wait=false")
+		return terminal.UsageError("--watch cannot be combined with --dry-run, --secret-only, --no-sync, -o or --wait=false")
 	}
 	err := o.run(ctx, p)
 	if o.written == nil {
@@ -47,7 +47,7 @@ func (o *Options) watch(ctx context.Context, p *project.Project) error {
 	if err := o.forwardPorts(ctx, p, c); err != nil {
 		return err
 	}
-	terminal.Say(o.Err, "Watching. Ctrl-C ends that, and leaves the environment running.")
+	terminal.Say(o.Err, "Watching. Press Ctrl-C to stop watching; the environment keeps running.")
 	sayStreamsAreMerged(o.Streams)
 	holder := connection{Writer: o.Writer, env: c.env, silence: responseTimeout}
 	background.Go(func() { holder.holdRollback(ctx) })

@@ -110,7 +110,7 @@ func (l *link) noteLoss(ctx context.Context, err error) bool {
 		return false
 	}
 	if !l.lost {
-		terminal.Sayf(l.Err, "Warning: the connection to %s is lost. The watch connects again, and then sends your edits.", client.NameOf(l.env))
+		terminal.Sayf(l.Err, "Warning: the connection to %s is lost. Reconnecting; your edits will be sent afterwards.", client.NameOf(l.env))
 		l.stack.DropStreams()
 	}
 	l.lost = true

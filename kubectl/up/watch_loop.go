@@ -47,7 +47,7 @@ type watch struct {
 
 func newWatch(o *Options, p *project.Project) *watch {
 	if o.folder == nil {
-		terminal.Say(o.Err, "No service has a bind mount of the project or develop.watch, so no edit is sent")
+		terminal.Say(o.Err, "No service has a bind mount of the project or a develop.watch rule, so edits are not synced")
 		o.folder = newFolder(&compose.Sync{}, o.connection.env, nil)
 	}
 	w := &watch{Options: o, link: link{connection: o.connection, every: checkEvery}, definition: definitionOf(p)}
@@ -117,7 +117,7 @@ func (w *watch) report(ctx context.Context, err error) {
 		problem = err.Error()
 	}
 	if problem != "" && problem != w.problem {
-		terminal.Say(w.Err, "Warning: "+problem+". The watch goes on.")
+		terminal.Say(w.Err, "Warning: "+problem+". Still watching.")
 	}
 	w.problem = problem
 }
@@ -206,10 +206,10 @@ func (w *watch) check(ctx context.Context) error {
 	switch differing := f.Unsent(ctx, c.client, f.tree); {
 	case len(differing) == 0, w.whole:
 	case news == reconnected:
-		terminal.Sayf(w.Err, "The environment has come back with another version of %s, as after a restore", f.count(differing))
+		terminal.Sayf(w.Err, "After reconnecting, the environment has another version of %s, for example because of a restore", f.count(differing))
 		w.whole = true
 	default:
-		terminal.Sayf(w.Err, "Warning: the environment was sent another version of %s. Your next edit sends yours, and so does %s.", f.count(differing), c.syncCommand())
+		terminal.Sayf(w.Err, "Warning: the environment was sent another version of %s. To send your version, make another edit or run %s.", f.count(differing), c.syncCommand())
 	}
 	return nil
 }
@@ -269,7 +269,7 @@ func (w *watch) wake(ctx context.Context) error {
 		return err
 	}
 	if c.env.Spec.State != steading.StateRunning {
-		return fmt.Errorf("%s is stopped, and gets the edits after kubectl steading start %[1]s", client.NameOf(c.env))
+		return fmt.Errorf("%s is stopped: your edits will be sent after you run kubectl steading start %[1]s", client.NameOf(c.env))
 	}
 	if !power.Asleep(c.env) {
 		return nil

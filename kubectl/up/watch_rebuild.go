@@ -171,7 +171,7 @@ func awaitQuiet(ctx context.Context, to io.Writer, recipes []build.Recipe) {
 		}
 		before = now
 		if !said {
-			terminal.Say(to, "Waiting until the files of the build stop changing")
+			terminal.Say(to, "Waiting until the build's source files stop changing")
 		}
 	}
 }

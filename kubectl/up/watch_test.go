@@ -82,7 +82,7 @@ func TestAWatchSendsItsFilesAgainAfterARestore(t *testing.T) {
 		s.must(os.RemoveAll(s.volume))
 		s.must(os.Rename(backup, s.volume))
 	})
-	s.prints("another version of code, as after a restore")
+	s.prints("another version of code, for example because of a restore")
 	s.has("code", "newer")
 }
 
@@ -90,7 +90,7 @@ func TestAWatchNamesAChangedComposeFile(t *testing.T) {
 	s := newSite(t, map[string]string{"compose.yaml": mountingFile})
 	s.startWatch(nil)
 	s.write(s.here, map[string]string{"compose.yaml": mountingFile + "\n# Changed."})
-	s.prints("compose.yaml has changed, and the environment runs as before")
+	s.prints("compose.yaml has changed, but the change has not been applied")
 }
 
 const rebuildingFile = `services:
