@@ -26,7 +26,7 @@ import (
 
 const retry = 200 * time.Millisecond
 
-var errNoRelay = errors.New("this platform relays no connections: ask its operator to set the chart's value relay.enabled")
+var errNoRelay = errors.New("the relay is disabled on this platform: ask the operator to set the Helm value relay.enabled")
 
 // Setup adds the controller of AccessRequests and the relay to the manager.
 func Setup(mgr manager.Manager, o framework.Options, clusterSet *clusterclient.Set, f relay.Flags) error {
@@ -109,15 +109,15 @@ func (r *reconciler) answer(ctx context.Context, q *v1alpha1.AccessRequest) erro
 	}
 	switch grant := p.Status.AtProvider.Grant; {
 	case q.Spec.Type == v1alpha1.AccessTicket && grant.OnMachine():
-		return errors.New("the environment is on a machine, which has no gate: use open")
+		return errors.New("the environment is on a machine, which has no auth proxy (gate): use kubectl steading open")
 	case q.Spec.Type == v1alpha1.AccessTicket:
 		q.Status.Token, err = r.issueTicket(ctx, p.Spec.ForProvider.Identity, q.Spec)
 	case q.Spec.Type == v1alpha1.AccessToken && grant.OnMachine():
-		return errors.New("the environment is on a machine, which has no Kubernetes API: use logs, exec or open")
+		return errors.New("the environment is on a machine, which has no Kubernetes API: use kubectl steading logs, exec or open")
 	case q.Spec.Type == v1alpha1.AccessToken:
 		q.Status.Token, err = r.issue(ctx, p.Spec.ForProvider.Identity, grant.Context, q.Spec.Recipient)
 	case q.Spec.Type == v1alpha1.AccessLogs && grant.OnMachine():
-		return errors.New("the environment is on a machine, whose log the relay serves: use kubectl steading logs")
+		return errors.New("the environment is on a machine, so its log is only available through the relay: use kubectl steading logs")
 	case q.Spec.Type == v1alpha1.AccessLogs:
 		q.Status.Log, err = r.issueLog(ctx, p.Spec.ForProvider.Identity, grant.Context, q.Spec)
 	case grant.Context == steading.PlatformContext:
@@ -137,7 +137,7 @@ func (r *reconciler) answer(ctx context.Context, q *v1alpha1.AccessRequest) erro
 func (r *reconciler) answerForWorkload(q *v1alpha1.AccessRequest) error {
 	switch {
 	case q.Namespace != names.SystemNamespace:
-		return errors.New("only operators enter Workloads, in namespace " + names.SystemNamespace)
+		return errors.New("only operators can access a Workload directly, with a request in namespace " + names.SystemNamespace)
 	case !r.relays:
 		return errNoRelay
 	}
@@ -158,7 +158,7 @@ func (r *reconciler) placement(ctx context.Context, q *v1alpha1.AccessRequest) (
 	case p.DeletionTimestamp != nil:
 		return nil, errors.New("the environment is being deleted")
 	case p.Status.AtProvider.Grant == nil || p.Status.AtProvider.Grant.Context == "":
-		return nil, errors.New("the environment is not placed anywhere: see its message")
+		return nil, errors.New("the environment is not placed on a cluster or machine: see its status message")
 	}
 	return p, nil
 }

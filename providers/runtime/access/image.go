@@ -39,9 +39,9 @@ func (r *reconciler) image(ctx context.Context, q *v1alpha1.AccessRequest) (*v1a
 	case settings.Builds == nil || settings.Registry == nil:
 		return nil, fmt.Errorf("tenant %s may not build in the cluster: ask the operator to set the Tenant's spec.builds", tenant)
 	case claim.Spec.Builder == nil:
-		return nil, errors.New("it is no builder")
+		return nil, errors.New("the environment is not a builder")
 	case q.Spec.Requester != nil && q.Spec.Requester.User != claim.Spec.Person:
-		return nil, fmt.Errorf("it builds only for %s", claim.Spec.Person)
+		return nil, fmt.Errorf("the builder builds only for %s", claim.Spec.Person)
 	}
 	if err := checkMember(&settings, tenant, q.Spec.Requester); err != nil {
 		return nil, err
@@ -75,7 +75,7 @@ func (r *reconciler) registry(ctx context.Context, home *v1alpha1.Home) (oci.Cli
 	}
 	c.Credentials, err = r.credentials(ctx, ref.Name)
 	if err != nil {
-		return c, fmt.Errorf("cannot use the Secret for pushes (%w): ask the operator to check the Tenant's spec.builds.pushSecretRef", err)
+		return c, fmt.Errorf("cannot use the push Secret (%w): ask the operator to check the Tenant's spec.builds.pushSecretRef", err)
 	}
 	r.warnIfBuildsCanPush(ctx, home, c.Credentials)
 	return c, nil
@@ -102,8 +102,8 @@ func (r *reconciler) warnIfBuildsCanPush(ctx context.Context, home *v1alpha1.Hom
 	for _, login := range push.For(host, path) {
 		if pull.SharesPassword(oci.Credentials{host: login}) {
 			r.claims.Event(ctx, framework.TenantClaim(home.Spec.ForProvider.Claim), event.Warning(reasonBuildsCanPush, fmt.Errorf(
-				"the pull Secret %s has the password for pushes, so any build can overwrite the tenant's images: put a read-only credential into it, "+
-					"and replace the one for pushes", registry.PullSecretRef.Name)))
+				"the pull Secret %s contains the push password, so any build can overwrite the tenant's images: put a read-only credential into the pull Secret, "+
+					"and rotate the push credential", registry.PullSecretRef.Name)))
 			return
 		}
 	}
@@ -117,7 +117,7 @@ func (r *reconciler) upload(ctx context.Context, q *v1alpha1.AccessRequest) (oci
 	}
 	id, grant := p.Spec.ForProvider.Identity, p.Status.AtProvider.Grant
 	if grant.Builder == nil {
-		return oci.Upload{}, errors.New("the builder is not admitted: see its message")
+		return oci.Upload{}, errors.New("the builder is not admitted: see its status message")
 	}
 	on, err := r.clusterSet.Get(ctx, clusterclient.NameOf(id.Tenant, grant.Context))
 	if err != nil {
@@ -129,7 +129,7 @@ func (r *reconciler) upload(ctx context.Context, q *v1alpha1.AccessRequest) (oci
 	}
 	i := slices.IndexFunc(pods.Items, func(p corev1.Pod) bool { return p.Status.Phase == corev1.PodRunning && p.DeletionTimestamp == nil })
 	if i < 0 {
-		return oci.Upload{}, errors.New("the builder has stopped: run up again")
+		return oci.Upload{}, errors.New("the builder has stopped: run kubectl steading up again")
 	}
 	pod := pods.Items[i]
 	blobs := &builder.Blobs{Dial: func() (io.ReadWriteCloser, error) {

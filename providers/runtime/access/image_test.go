@@ -38,7 +38,7 @@ func TestABuildersImagesAreOnlyItsPersons(t *testing.T) {
 		"a colleague":    {user: "bob", want: "builds only for ada"},
 		"no more member": {edit: func(s *steading.TenantSpec, _ *steading.EnvironmentSpec) { s.Members = nil }, want: "not a member"},
 		"builds are off": {edit: func(s *steading.TenantSpec, _ *steading.EnvironmentSpec) { s.Builds = nil }, want: "may not build"},
-		"no builder":     {edit: func(_ *steading.TenantSpec, e *steading.EnvironmentSpec) { e.Builder = nil }, want: "is no builder"},
+		"no builder":     {edit: func(_ *steading.TenantSpec, e *steading.EnvironmentSpec) { e.Builder = nil }, want: "is not a builder"},
 		"a missing login": {edit: func(s *steading.TenantSpec, _ *steading.EnvironmentSpec) {
 			s.Builds.PushSecretRef = &steading.LocalSecretReference{Name: "gone"}
 		}, want: "pushSecretRef"},

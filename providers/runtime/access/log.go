@@ -106,7 +106,7 @@ func (l logReader) read(ctx context.Context, q v1alpha1.LogRequest) (excerpt, er
 		return excerpt{LogExcerpt: v1alpha1.LogExcerpt{Running: true}}, nil
 	}
 	if len(pods.Items) == 0 {
-		return excerpt{}, errors.New("there is no pod to read a log from: see the environment's message")
+		return excerpt{}, errors.New("there is no pod to read a log from: see the environment's status message")
 	}
 	pod := podlog.Best(pods.Items)
 	if podlog.IsSimulated(&pod) {
@@ -119,11 +119,11 @@ func (l logReader) selector(q v1alpha1.LogRequest) (string, error) {
 	spec := l.env.Spec
 	switch {
 	case q.Component != "" && !slices.ContainsFunc(spec.Components, func(c steading.Component) bool { return c.Name == q.Component }):
-		return "", fmt.Errorf("it has no component %s: name one of spec.components", q.Component)
+		return "", fmt.Errorf("the environment has no component %s: specify a component from spec.components", q.Component)
 	case q.Component != "":
 		return podlog.ComponentSelector(q.Component), nil
 	case q.Service != "" && !slices.ContainsFunc(spec.Services, func(s steading.Service) bool { return s.Name == q.Service }):
-		return "", fmt.Errorf("it has no service %s: name one of spec.services", q.Service)
+		return "", fmt.Errorf("the environment has no service %s: specify a service from spec.services", q.Service)
 	default:
 		return podlog.ServiceSelector(l.env, q.Service), nil
 	}
@@ -156,7 +156,7 @@ func (l logReader) fromPod(ctx context.Context, pod *corev1.Pod, q v1alpha1.LogR
 		return excerpt{}, fmt.Errorf("cannot read the log of container %s: %w", container, err)
 	}
 	if len(text) == maxLogRead {
-		return excerpt{}, fmt.Errorf("the last lines of the log have more than %d MiB: request fewer with --tail", maxLogRead>>20)
+		return excerpt{}, fmt.Errorf("the requested log lines exceed %d MiB: request fewer lines with --tail", maxLogRead>>20)
 	}
 	log := endOf(text)
 	log.Running = l.continues(q) || !options.Previous && podlog.Status(pod, container).State.Running != nil
@@ -187,7 +187,7 @@ func (l logReader) rolledBack(ctx context.Context, q v1alpha1.LogRequest) (excer
 	}
 	kept, err := l.core.ConfigMaps(l.namespace).Get(ctx, names.FailedLog(release), metav1.GetOptions{})
 	if kerrors.IsNotFound(err) {
-		return excerpt{}, errors.New("it has no log of a version that was rolled back: see the environment's message")
+		return excerpt{}, errors.New("there is no log of a version that was rolled back: see the environment's status message")
 	}
 	if err != nil {
 		return excerpt{}, fmt.Errorf("cannot read the log of the version that was rolled back: %w", err)

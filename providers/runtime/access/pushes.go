@@ -75,7 +75,7 @@ func (r *reconciler) imageWithSemaphore(ctx context.Context, q *v1alpha1.AccessR
 		case turn <- struct{}{}:
 			defer func() { <-turn }()
 		case <-ctx.Done():
-			return nil, fmt.Errorf("the tenant's other pushes have taken %s: run up again", pushTimeout)
+			return nil, fmt.Errorf("timed out after %s waiting for the tenant's other pushes: run kubectl steading up again", pushTimeout)
 		}
 	}
 	return r.image(ctx, q)

@@ -43,16 +43,16 @@ func checkMember(tenant *steading.TenantSpec, name string, who *steading.Request
 		return nil
 	}
 	if gateconfig.Subjects(tenant.Viewers).Include(who.User, who.Groups) {
-		return fmt.Errorf("you are a viewer of tenant %s, and a viewer cannot read logs, enter environments or build images. Ask the operator to add "+
-			"you to its spec.members; the environment's user or an owner can then share the logs with kubectl steading share --logs", name)
+		return fmt.Errorf("you are a viewer of tenant %s, and a viewer cannot read logs, connect to environments or build images. Ask the operator to add "+
+			"you to the Tenant's spec.members; the environment's user or an owner can then share the logs with kubectl steading share --logs", name)
 	}
-	return fmt.Errorf("you are not a member of tenant %s: ask the operator to add you to its spec.members", name)
+	return fmt.Errorf("you are not a member of tenant %s: ask the operator to add you to the Tenant's spec.members", name)
 }
 
 func (r *reconciler) tenant(ctx context.Context, id v1alpha1.Identity) (*steading.TenantSpec, error) {
 	home := &v1alpha1.Home{}
 	if err := r.client.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: names.Home(id.Tenant)}, home); err != nil {
-		return nil, fmt.Errorf("cannot read the people of tenant %s: %w", id.Tenant, err)
+		return nil, fmt.Errorf("cannot read the users of tenant %s: %w", id.Tenant, err)
 	}
 	return &home.Spec.ForProvider.Settings, nil
 }
@@ -69,7 +69,7 @@ func (r *reconciler) people(ctx context.Context, id v1alpha1.Identity) (steading
 func (r *reconciler) environment(ctx context.Context, id v1alpha1.Identity) (*steading.Environment, error) {
 	e := &steading.Environment{}
 	if err := r.uncached.Get(ctx, client.ObjectKey{Namespace: names.TenantNamespace(id.Tenant), Name: id.Environment}, e); err != nil {
-		return nil, fmt.Errorf("cannot read whose environment it is: %w", err)
+		return nil, fmt.Errorf("cannot determine the environment's user: %w", err)
 	}
 	return e, nil
 }

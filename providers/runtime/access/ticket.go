@@ -107,7 +107,7 @@ func (r *reconciler) serviceURL(ctx context.Context, id v1alpha1.Identity, servi
 	}
 	first, err := url.Parse(edge.Status.AtProvider.URL)
 	if err != nil || first.Host == "" {
-		return nil, errors.New("the environment has no address yet: see its condition Exposed")
+		return nil, errors.New("the environment has no URL yet: see its condition Exposed")
 	}
 	address := &url.URL{Scheme: first.Scheme, Host: services[i].Host}
 	if first.Port() != "" {

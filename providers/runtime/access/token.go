@@ -31,7 +31,7 @@ const (
 	maxToken = 16 << 10
 )
 
-var errNoRecipient = errors.New("spec.recipient is not an age public key: age-keygen makes one")
+var errNoRecipient = errors.New("spec.recipient is not an age public key: generate a key with age-keygen")
 
 // issue returns a Kubernetes token for an environment on the context with the given name, encrypted to the recipient.
 func (r *reconciler) issue(ctx context.Context, id v1alpha1.Identity, on, recipient string) (*v1alpha1.IssuedToken, error) {
@@ -45,7 +45,7 @@ func (r *reconciler) issue(ctx context.Context, id v1alpha1.Identity, on, recipi
 	}
 	token, err := visitorToken(ctx, t, id)
 	if kerrors.IsForbidden(err) && on != steading.PlatformContext {
-		return nil, fmt.Errorf("the credential of context %s may not make the account %s or its tokens: %w", on, names.Visitor, err)
+		return nil, fmt.Errorf("the credential of context %s is not permitted to create the ServiceAccount %s or its tokens: %w", on, names.Visitor, err)
 	}
 	if err != nil {
 		return nil, err
@@ -90,7 +90,7 @@ func visitorToken(ctx context.Context, t *clusterclient.Cluster, id v1alpha1.Ide
 		return nil, fmt.Errorf("cannot get a token: %w", err)
 	}
 	if len(request.Status.Token) > maxToken || request.Status.ExpirationTimestamp.IsZero() {
-		return nil, fmt.Errorf("the cluster's token has no expiry, or more than %d bytes", maxToken)
+		return nil, fmt.Errorf("the cluster's token has no expiry, or is larger than %d bytes", maxToken)
 	}
 	return &request.Status, nil
 }

@@ -132,12 +132,12 @@ func TestWhoGetsNoToken(t *testing.T) {
 		want string
 		who  v1alpha1.SignInSpec
 	}{
-		{"no Tenant names you", v1alpha1.SignInSpec{User: "login:oscar", Groups: []string{"login:chess"}, Provider: subject}},
+		{"you do not belong to any Tenant", v1alpha1.SignInSpec{User: "login:oscar", Groups: []string{"login:chess"}, Provider: subject}},
 		{"another account at the identity provider", from("2", "login:dev")},
 		{"belongs to an invitation", v1alpha1.SignInSpec{User: invited, Provider: subject}},
 		{"was revoked", v1alpha1.SignInSpec{User: invited, Invitation: "earlier"}},
-		{"only names that begin with login:", v1alpha1.SignInSpec{User: "olga", Provider: subject}},
-		{"only names that begin with login:", from("1", "admins")},
+		{"only for names that begin with login:", v1alpha1.SignInSpec{User: "olga", Provider: subject}},
+		{"only for names that begin with login:", from("1", "admins")},
 	} {
 		if status := w.signIn(tc.who).Status; len(status.Token) > 0 || !strings.Contains(status.Refusal+status.Failure, tc.want) {
 			t.Errorf("%+v gets %+v, want %q", tc.who, status, tc.want)

@@ -84,7 +84,7 @@ func (r *registry) answer(ctx context.Context, q *v1alpha1.SignIn) error {
 func (r *registry) namedGroups(ctx context.Context, who v1alpha1.SignInSpec) ([]string, error) {
 	foreign := func(name string) bool { return !strings.HasPrefix(name, names.AccountPrefix) }
 	if foreign(who.User) || slices.ContainsFunc(who.Groups, foreign) {
-		return nil, fmt.Errorf("only names that begin with %s get a token", names.AccountPrefix)
+		return nil, fmt.Errorf("tokens are issued only for names that begin with %s", names.AccountPrefix)
 	}
 	tenants := &steading.TenantList{}
 	if err := r.client.List(ctx, tenants, client.InNamespace(names.SystemNamespace), client.UnsafeDisableDeepCopy); err != nil {
@@ -97,7 +97,7 @@ func (r *registry) namedGroups(ctx context.Context, who v1alpha1.SignInSpec) ([]
 	}
 	people := gateconfig.Subjects(all)
 	if !people.Include(who.User, who.Groups) {
-		return nil, signin.RefusedError("no Tenant names you: ask the platform's operator to add the user " + who.User + ", or one of your groups")
+		return nil, signin.RefusedError("you do not belong to any Tenant: ask the platform's operator to add the user " + who.User + ", or one of your groups")
 	}
 	groups := people.Among(who.Groups)
 	slices.Sort(groups)
@@ -120,7 +120,7 @@ func (r *registry) accountOf(ctx context.Context, who v1alpha1.SignInSpec) (*v1a
 		return nil, signin.RefusedError("your invitation was revoked: ask the platform's operator for a new one")
 	case who.Provider != nil && (!standing || a.Spec.Provider == nil || *a.Spec.Provider != *who.Provider):
 		return nil, signin.RefusedError(fmt.Sprintf("the name %s belongs to an invitation, or to another account at the identity provider: "+
-			"the platform's operator can free it by deleting the Account %s", who.User, a.Name))
+			"the platform's operator can release the name by deleting the Account %s", who.User, a.Name))
 	case who.Session != "" && !validity.Accepts(a, who.Session, r.clock.Now()):
 		return nil, signin.RefusedError("your session has ended: run kubectl steading login")
 	}

@@ -85,7 +85,7 @@ func (r *registry) recordUse(ctx context.Context, a *v1alpha1.Account, now v1alp
 func (r *registry) create(ctx context.Context, o objects, user string) error {
 	for _, obj := range []client.Object{o.role, o.binding} {
 		if err := r.registrar.Create(ctx, obj); client.IgnoreAlreadyExists(err) != nil {
-			return fmt.Errorf("cannot make the role %s: %w", obj.GetName(), err)
+			return fmt.Errorf("cannot create the role %s: %w", obj.GetName(), err)
 		}
 	}
 	err := wait.PollUntilContextTimeout(ctx, 20*time.Millisecond, 20*time.Second, true, func(ctx context.Context) (bool, error) {
@@ -97,10 +97,10 @@ func (r *registry) create(ctx context.Context, o objects, user string) error {
 		return review.Status.Allowed, err
 	})
 	if err != nil {
-		return fmt.Errorf("the API server does not heed the role %s: %w", o.role.Name, err)
+		return fmt.Errorf("the role %s has not taken effect in the API server: %w", o.role.Name, err)
 	}
 	if err := r.registrar.Create(ctx, o.account); client.IgnoreAlreadyExists(err) != nil {
-		return fmt.Errorf("cannot make the ServiceAccount %s: %w", o.account.Name, err)
+		return fmt.Errorf("cannot create the ServiceAccount %s: %w", o.account.Name, err)
 	}
 	return nil
 }

@@ -29,7 +29,7 @@ func (d *decider) limit(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	has, most := *d.counted(a), int(*d.Quota.MaxEnvironments)
 	if has >= most {
 		return refuse(steading.ReasonEnvironmentLimit,
-			"tenant %s has %d of at most %d %s%s: delete one, or ask the operator to raise the Tenant's spec.quota.maxEnvironments",
+			"tenant %s has %d of at most %d %s%s: delete an environment, or ask the operator to raise the Tenant's spec.quota.maxEnvironments",
 			d.Tenant, has, most, a.kindName(), d.beingDeleted("not counting"))
 	}
 	if r := d.personLimit(a); r != nil {
@@ -96,7 +96,7 @@ func (d *decider) describeFloor(a Applicant, want steading.Resources, resource s
 		runtime = "the runtime with its docker sidecar"
 	}
 	if a.requestedServices().Alone {
-		runtime = "the home"
+		runtime = "the home volume"
 	}
 	parts := []string{fmt.Sprintf("%s (%s)", runtime, formatQuantity(amountOf(d.runtimeFloor(a), resource)))}
 	if q := amountOf(a.servicesFloor(), resource); !q.IsZero() {
@@ -116,14 +116,14 @@ func (d *decider) describeFloor(a Applicant, want steading.Resources, resource s
 	}
 	overhead := ""
 	if q := amountOf(a.overhead, resource); !q.IsZero() {
-		overhead = fmt.Sprintf(" with the class's overhead of %s a pod", formatQuantity(q))
+		overhead = fmt.Sprintf(" with the class's overhead of %s per pod", formatQuantity(q))
 	}
 	if resource == "storage" && a.minVolume != "" {
-		overhead = fmt.Sprintf(" with the class's minimum of %s a volume", a.minVolume)
+		overhead = fmt.Sprintf(" with the class's minimum of %s per volume", a.minVolume)
 	}
 	linked := slices.ContainsFunc(a.requestedServices().Services, func(s v1alpha1.ServiceRequest) bool { return s.Linked })
 	if q := amountOf(v1alpha1.LinkLimits(), resource); linked && !q.IsZero() {
-		overhead += fmt.Sprintf(" (%s a pod is for localhost, or for aliases with _ or a dot)", formatQuantity(q))
+		overhead += fmt.Sprintf(" (%s per pod is for the sidecar that serves localhost and aliases containing _ or a dot)", formatQuantity(q))
 	}
 	if i := slices.IndexFunc(a.requestedServices().Services, func(s v1alpha1.ServiceRequest) bool { return s.Name == names.SyncService }); i >= 0 {
 		if q := amountOf(leastOf(a.requestedServices().Services[i]), resource); !q.IsZero() {
@@ -141,10 +141,10 @@ func (d *decider) describeFloor(a Applicant, want steading.Resources, resource s
 func (d *decider) remedy(a Applicant, name string, least resource.Quantity) string {
 	if most := amountOf(*d.Quota.PerEnvironment, name); least.Cmp(most) > 0 && most.Cmp(amountOf(d.runtimeFloor(a), name)) > 0 {
 		if asked := amountOf(a.servicesFloor(), name); !asked.IsZero() {
-			return fmt.Sprintf("an environment may have %s, so ask for less in spec.services and spec.volumes, "+
+			return fmt.Sprintf("the limit per environment is %s, so request less in spec.services and spec.volumes, "+
 				"or ask the operator to raise the Tenant's spec.quota.perEnvironment.%s", formatQuantity(most), name)
 		}
-		return fmt.Sprintf("an environment may have %s, so lower replicas, requests or limits in the components' values, or ask the operator to raise the Tenant's spec.quota.perEnvironment.%s", formatQuantity(most), name)
+		return fmt.Sprintf("the limit per environment is %s, so lower replicas, requests or limits in the components' values, or ask the operator to raise the Tenant's spec.quota.perEnvironment.%s", formatQuantity(most), name)
 	}
 	return d.raise(a, name)
 }
@@ -172,7 +172,7 @@ func (d *decider) environmentCap(a Applicant, want steading.Resources) *v1alpha1
 	for i, w := range want.Amounts() {
 		if w.Quantity.Cmp(most[i].Quantity) > 0 && w.Quantity.Cmp(has[i].Quantity) > 0 {
 			return refuse(steading.ReasonOverEnvironmentCap,
-				"%s %s is over the %s that one environment of tenant %s may have, %s too much: lower spec.size.%s, or ask the operator to raise the Tenant's spec.quota.perEnvironment.%s",
+				"%s %s exceeds the per-environment limit of %s for tenant %s by %s: lower spec.size.%s, or ask the operator to raise the Tenant's spec.quota.perEnvironment.%s",
 				w.Name, formatQuantity(w.Quantity), formatQuantity(most[i].Quantity), d.Tenant, formatQuantity(minus(w.Quantity, most[i].Quantity)), w.Name, w.Name)
 		}
 	}
@@ -195,7 +195,7 @@ func (d *decider) tenantTotal(a Applicant, want steading.Resources) *v1alpha1.Re
 			continue
 		}
 		return refuse(steading.ReasonOverTenantTotal,
-			"%s of tenant %s would be %s (%s for this environment and %s for %s%s%s), the budget is %s, %s too much: %s, delete an environment, or ask the operator to raise the Tenant's spec.quota.total.%s%s",
+			"%s of tenant %s would be %s (%s for this environment and %s for %s%s%s), which exceeds the quota of %s by %s: %s, delete an environment, or ask the operator to raise the Tenant's spec.quota.total.%s%s",
 			w.Name, d.Tenant, formatQuantity(projected), formatQuantity(w.Quantity), formatQuantity(others[i].Quantity), count(d.othersSized(a), "other"), d.beingDeleted("counting"), d.notGivenBack(a, w.Name),
 			formatQuantity(budget[i].Quantity), formatQuantity(minus(projected, budget[i].Quantity)), d.lower(a, w.Name), w.Name,
 			usedBy(d.othersOfTenant(a), (*Allocation).Counts, w.Name))
@@ -206,7 +206,7 @@ func (d *decider) tenantTotal(a Applicant, want steading.Resources) *v1alpha1.Re
 // lower returns advice on requesting less of a resource.
 func (d *decider) lower(a Applicant, name string) string {
 	if has := amountOf(countedOf(a), name); !has.IsZero() {
-		return fmt.Sprintf("set spec.size.%s to the %s that it has or less", name, formatQuantity(has))
+		return fmt.Sprintf("set spec.size.%s to the current %s or less", name, formatQuantity(has))
 	}
 	if a.Request.Size != nil {
 		return "lower spec.size." + name

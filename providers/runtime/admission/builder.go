@@ -48,7 +48,7 @@ func (d *decider) allowBuilder(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	}
 	if d.Builds == nil {
 		return refuse(steading.ReasonBuildsDenied,
-			"tenant %s may not build in the cluster: build with up --builder docker, or ask the operator to set the Tenant's spec.builds", d.Tenant)
+			"tenant %s may not build in the cluster: build with kubectl steading up --builder docker, or ask the operator to set the Tenant's spec.builds", d.Tenant)
 	}
 	v.grant.Builder = new(*a.builder)
 	v.step("run BuildKit from image %s", a.builder.Image)

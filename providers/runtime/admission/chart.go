@@ -52,7 +52,7 @@ func (d *decider) chartFeatures(a Applicant, v *evaluation) *v1alpha1.Refusal {
 		f.settings, f.since = "the feature "+string(missing), "the version of this release"
 	}
 	return refuse(steading.ReasonChartNotResolved,
-		"runtime chart %s does not know %s: ask the operator to set runtimeChart.version of the ClusterProviderConfig to %s or later",
+		"runtime chart %s does not support %s: ask the operator to set runtimeChart.version of the ClusterProviderConfig to %s or later",
 		d.Chart.Version, f.settings, f.since)
 }
 

@@ -106,12 +106,12 @@ func (d *decider) allowClass(a Applicant, _ *evaluation) *v1alpha1.Refusal {
 	if changed && storage != a.storageClass() && (storage != "" || wanted == nil) {
 		return refuse(steading.ReasonClassCannotChange,
 			"the environment's volumes cannot move from %s to %s: "+
-				"set spec.class back, or create a new environment from a backup of this one",
+				"revert spec.class, or create a new environment from a backup of this environment",
 			storageClassIn(a.storageClass()), storageClassIn(storage))
 	}
 	if size := minVolumeOf(a.grantedClass()); changed && wanted == nil && size != "" {
 		return refuse(steading.ReasonClassCannotChange,
-			"the environment needs a class, which keeps its volumes at %s or more: set spec.class back, or to another class", size)
+			"the class cannot be removed, because it sets the environment's minimum volume size of %s: revert spec.class, or choose another class", size)
 	}
 	return nil
 }
@@ -128,17 +128,17 @@ func (d *decider) denyClass(name string) *v1alpha1.Refusal {
 	for _, c := range d.AllowedClasses() {
 		allowed = append(allowed, c.Name)
 	}
-	choose := "leave out spec.class"
+	choose := "omit spec.class"
 	if len(allowed) > 0 {
 		choose = "set spec.class to one of " + strings.Join(allowed, ", ")
 	}
 	if name == d.TenantClasses.Default || slices.Contains(d.TenantClasses.Allowed, name) {
 		return refuse(steading.ReasonClassDenied,
-			"the Tenant names class %s, but the platform has no such class: "+
+			"the Tenant refers to class %s, but the platform has no such class: "+
 				"ask the operator to add it to classes of the ClusterProviderConfig", name)
 	}
 	return refuse(steading.ReasonClassDenied,
-		"tenant %s has no class %s: %s, or ask the operator to add it to the Tenant's spec.classes.allowed", d.Tenant, name, choose)
+		"tenant %s has no class %s: %s, or ask the operator to add the class to the Tenant's spec.classes.allowed", d.Tenant, name, choose)
 }
 
 // class adds the environment's class to the grant. It rejects a new class that the chosen context cannot run.
@@ -170,14 +170,14 @@ func (d *decider) classNeedsStop(a Applicant, v *evaluation) *v1alpha1.Refusal {
 		return nil
 	}
 	v.stopping = a.Stopped()
-	return refuse(steading.ReasonClassCannotChange, "the class changes only while the environment is stopped: stop it, and then start it")
+	return refuse(steading.ReasonClassCannotChange, "the class can change only while the environment is stopped: stop the environment, and then start it")
 }
 
-const classUnavailableAdvice = "ask the cluster's administrator to add that, or choose another spec.class"
+const classUnavailableAdvice = "ask the cluster's administrator to add the missing resource, or choose another spec.class"
 
 // noneOffers returns the refusal for a class that no context with free capacity can run.
 func (d *decider) noneOffers(a Applicant, lacking []Context) *v1alpha1.Refusal {
-	return placementRefusal(steading.ReasonClassUnavailable, "no context with room can run class %s: %s; %s", d.className(a),
+	return placementRefusal(steading.ReasonClassUnavailable, "no context with free capacity can run class %s: %s; %s", d.className(a),
 		list(lacking, func(c Context) string { return fmt.Sprintf("%s (%s)", c.Name, a.Offers[c.Name].Lacks) }), classUnavailableAdvice)
 }
 

@@ -68,14 +68,14 @@ func TestWhichClassIsGranted(t *testing.T) {
 		"NotAllowed": {asks("dev", ofClass("secret")), none, "",
 			"ClassDenied: tenant acme has no class secret: set spec.class to one of gpu, sandbox, fast"},
 		"NotDefined": {asks("dev"), byDefault("missing"), "",
-			"ClassDenied: the Tenant names class missing, but the platform has no such class"},
+			"ClassDenied: the Tenant refers to class missing, but the platform has no such class"},
 		"NoQuota": {asks("dev", ofClass("gpu")).offered(), func(s *State) { s.Quota.ExtendedResources = nil }, "",
-			"tenant acme may have 0"},
+			"the quota of tenant acme is 0"},
 		"QuotaHeld": {asks("dev", ofClass("gpu")).offered(), with(asks("ml", ofClass("gpu")).has("gpu")), "",
-			"may have 2, and 2 are held by ml"},
+			"the quota of tenant acme is 2, and 2 are used by ml"},
 		"QuotaLowered": {named("gpu").now(version("2")), func(s *State) { s.Quota.ExtendedResources = nil }, "gpu", ""},
 		"ChangedRunning": {named("gpu").now(ofClass("sandbox")), none, "gpu",
-			"ClassCannotChange: the class changes only while the environment is stopped"},
+			"ClassCannotChange: the class can change only while the environment is stopped"},
 		"ChangedStopping": {named("gpu").now(ofClass("sandbox"), stopped), none, "gpu", ""},
 		"ChangedStopped":  {named("gpu").now(ofClass("sandbox")).rests(), none, "sandbox", ""},
 		"RemovedStopped":  {named("gpu").now(ofClass("")).rests(), none, "", ""},
@@ -169,8 +169,8 @@ func TestOverheadAndGPUsCountInTheSize(t *testing.T) {
 		t.Errorf("the runtime has %v, though the component needs all", left)
 	}
 	for want, a := range map[string]Applicant{
-		"(300m) and component db (1250m) need with the class's overhead of 250m a pod, 50m short": withPods(1, "1500m"),
-		"component db needs 3 nvidia.com/gpu":                                                     withPods(3, "8"),
+		"(300m) and component db (1250m) need with the class's overhead of 250m per pod, 50m short": withPods(1, "1500m"),
+		"component db needs 3 nvidia.com/gpu":                                                       withPods(3, "8"),
 	} {
 		if r := decide(a).Refusal; r == nil || !strings.Contains(r.Message, want) {
 			t.Errorf("got %+v, want %q", r, want)
@@ -189,7 +189,7 @@ func TestGPUsAreGivenBack(t *testing.T) {
 	}
 	s.Applicants[0].Request.Stopped, s.Applicants[1].Request.Stopped = false, false
 	s.StopAndStart()
-	const want = "it needs 2 nvidia.com/gpu, and 2 of the tenant's 2 are held by second"
+	const want = "the environment needs 2 nvidia.com/gpu, and 2 of the tenant's 2 are used by second"
 	if first := s.Applicants[0]; !first.givenBack() || !strings.Contains(first.Schedule.Message, want) {
 		t.Errorf("it does not wait for its GPUs: %+v", first.Schedule)
 	}

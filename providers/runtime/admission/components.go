@@ -47,7 +47,7 @@ func (d *decider) components(a Applicant, v *evaluation) *v1alpha1.Refusal {
 		v.grant.Components = append(v.grant.Components, c.Request.Granted(*c.Chart))
 		note := ""
 		if c.Request.MoreValues {
-			note = "; what it needs by valuesFrom alone is not counted"
+			note = "; resource requirements that are set only through valuesFrom are not counted"
 		}
 		v.step("deploy component %s as %s from chart %s %s%s", c.Request.Name, names.ComponentRelease(d.Tenant, c.Request.Name), c.Chart.Repository, c.Chart.Version, note)
 	}

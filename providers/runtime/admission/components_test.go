@@ -147,7 +147,7 @@ func TestPlanTellsOfComponents(t *testing.T) {
 	plan := strings.Join(Decide(tenant(with(a)))[0].Plan, "\n")
 	for _, want := range []string{
 		"deploy component db as acme-db from chart a/postgres 1.0.0",
-		"deploy component more as acme-more from chart a/postgres 1.0.0; what it needs by valuesFrom alone is not counted",
+		"deploy component more as acme-more from chart a/postgres 1.0.0; resource requirements that are set only through valuesFrom are not counted",
 		"uninstall component old",
 	} {
 		if !strings.Contains(plan+"\n", want+"\n") {

@@ -132,13 +132,13 @@ func TestDecideOnOne(t *testing.T) {
 			reason: "A named context has to be the tenant's.",
 			state:  tenant(on(Context{Name: "b"}, Context{Name: "a"}), with(asks(dev, in("edge")))),
 			want: want{reason: "UnknownContext", placing: true,
-				message: `context "edge" not found: tenant acme has a, b; name one of them in spec.contextRef.name, or apply a Context of that name`},
+				message: `context "edge" not found: tenant acme has a, b; specify one of them in spec.contextRef.name, or apply a Context of that name`},
 		},
 		"UnknownContextWithoutContexts": {
 			reason: "Without contexts there is nothing to name instead.",
 			state:  tenant(with(asks(dev, in("edge")))),
 			want: want{reason: "UnknownContext", placing: true,
-				message: `context "edge" not found: tenant acme has no contexts; apply a Context of that name, or leave out spec.contextRef`},
+				message: `context "edge" not found: tenant acme has no contexts; apply a Context of that name, or omit spec.contextRef`},
 		},
 		"NamedContext": {
 			reason: "A named context with room is taken, even if another comes first.",
@@ -149,20 +149,20 @@ func TestDecideOnOne(t *testing.T) {
 			reason: "A named context that does not run is refused, which the source did not (W17).",
 			state:  tenant(on(Context{Name: "edge", Problem: "Unreachable"}), with(asks(dev, in("edge")))),
 			want: want{reason: "ContextNotRunning", placing: true,
-				message: `context "edge" is not running (Unreachable): see its conditions, or name another in spec.contextRef.name`},
+				message: `context "edge" is not running (Unreachable): see its conditions, or specify another context in spec.contextRef.name`},
 		},
 		"NamedContextDraining": {
 			reason: "A context that drains takes no more.",
 			state:  tenant(on(Context{Name: "edge", Drain: true}), with(asks(dev, in("edge")))),
 			want: want{reason: "ContextNotRunning", placing: true,
-				message: `context "edge" is draining and takes no more environments: set its spec.drain to false, or name another in spec.contextRef.name`},
+				message: `context "edge" is draining and accepts no new environments: set its spec.drain to false, or specify another context in spec.contextRef.name`},
 		},
 		"NamedContextFull": {
 			reason: "A full context is refused with its name, count and ceiling; what is being deleted takes a place.",
 			state: tenant(on(Context{Name: "edge", Max: full(2)}),
 				with(asks("a").holds("edge"), asks("b").holds("edge").leaving(), asks(dev, in("edge")))),
 			want: want{reason: "ContextFull", placing: true,
-				message: `context "edge" is full: it holds 2 of at most 2 environments; delete one of them, raise its spec.maxEnvironments, or name another in spec.contextRef.name`},
+				message: `context "edge" is full: it has 2 of at most 2 environments; delete one of them, raise its spec.maxEnvironments, or specify another context in spec.contextRef.name`},
 		},
 		"NoContexts": {
 			reason: "A tenant without contexts runs on the platform's own cluster.",
@@ -184,7 +184,7 @@ func TestDecideOnOne(t *testing.T) {
 			reason: "With Fallback the platform may not be named once there is a context.",
 			state:  tenant(on(Context{Name: "edge"}), with(asks(dev, in("platform")))),
 			want: want{reason: "PlatformClusterDenied", placing: true,
-				message: "tenant acme may use the platform's own cluster only while it has no context, and it has 1: leave out spec.contextRef, or ask the operator to set the Tenant's spec.platformCluster to Allowed"},
+				message: "tenant acme may use the platform's own cluster only if the tenant has no contexts, but it has 1: omit spec.contextRef, or ask the operator to set the Tenant's spec.platformCluster to Allowed"},
 		},
 		"PlatformNamedAndAllowed": {
 			reason: "With Allowed it may.",
@@ -195,7 +195,7 @@ func TestDecideOnOne(t *testing.T) {
 			reason: "With Denied it may not.",
 			state:  tenant(on(Context{Name: "edge"}), with(asks(dev, in("platform"))), func(s *State) { s.Platform = steading.PlatformClusterDenied }),
 			want: want{reason: "PlatformClusterDenied", placing: true,
-				message: "tenant acme may not use the platform's own cluster: name another context in spec.contextRef.name, or ask the operator to set the Tenant's spec.platformCluster to Allowed"},
+				message: "tenant acme may not use the platform's own cluster: specify another context in spec.contextRef.name, or ask the operator to set the Tenant's spec.platformCluster to Allowed"},
 		},
 		"PlatformFull": {
 			reason: "The operator may bound a tenant's places on the platform's own cluster.",
@@ -203,7 +203,7 @@ func TestDecideOnOne(t *testing.T) {
 				s.Contexts = []Context{{Name: steading.PlatformContext, Max: full(1)}}
 			}),
 			want: want{reason: "ContextFull", placing: true,
-				message: "the platform's own cluster is full for tenant acme: it holds 1 of at most 1 environments; delete one of them, apply a Context, or ask the operator to raise platformCluster.maxEnvironments"},
+				message: "the platform's own cluster is full for tenant acme: it has 1 of at most 1 environments; delete one of them, apply a Context, or ask the operator to raise platformCluster.maxEnvironments"},
 		},
 		"FirstWithRoom": {
 			reason: "The first running context with room, by name.",
@@ -216,14 +216,14 @@ func TestDecideOnOne(t *testing.T) {
 			state: tenant(on(Context{Name: "b", Drain: true}, Context{Name: "a", Problem: "Pending"}), with(asks(dev)),
 				func(s *State) { s.Platform = steading.PlatformClusterAllowed }),
 			want: want{reason: "NoContextRunning", placing: true,
-				message: "none of the tenant's 2 contexts takes environments: a is not running (Pending), b is draining; see their conditions, or apply another Context"},
+				message: "none of the tenant's 2 contexts accepts environments: a is not running (Pending), b is draining; see their conditions, or apply another Context"},
 		},
 		"AllFull": {
 			reason: "Nor do full ones.",
 			state: tenant(on(Context{Name: "b", Max: full(0)}, Context{Name: "a", Max: full(1)}, Context{Name: "c", Problem: "Pending"}),
 				with(asks("x").holds("a"), asks(dev)), func(s *State) { s.Platform = steading.PlatformClusterAllowed }),
 			want: want{reason: "AllContextsFull", placing: true,
-				message: "all 2 running contexts of the tenant are full: a holds 1 of 1, b holds 0 of 0; delete an environment, raise a context's spec.maxEnvironments, or apply another Context"},
+				message: "all 2 running contexts of the tenant are full: a has 1 of 1, b has 0 of 0; delete an environment, raise a context's spec.maxEnvironments, or apply another Context"},
 		},
 
 		// Quota.
@@ -231,13 +231,13 @@ func TestDecideOnOne(t *testing.T) {
 			reason: "The limit counts every type, and names count and cap.",
 			state:  tenant(limit(2), with(asks("a").holds("platform"), asks("b", agent).holds(""), asks(dev))),
 			want: want{reason: "EnvironmentLimitReached",
-				message: "tenant acme has 2 of at most 2 environments: delete one, or ask the operator to raise the Tenant's spec.quota.maxEnvironments"},
+				message: "tenant acme has 2 of at most 2 environments: delete an environment, or ask the operator to raise the Tenant's spec.quota.maxEnvironments"},
 		},
 		"LimitReachedByRecord": {
 			reason: "A record needs a place under the limit too.",
 			state:  tenant(limit(0), with(asks(dev, agent))),
 			want: want{reason: "EnvironmentLimitReached",
-				message: "tenant acme has 0 of at most 0 environments: delete one, or ask the operator to raise the Tenant's spec.quota.maxEnvironments"},
+				message: "tenant acme has 0 of at most 0 environments: delete an environment, or ask the operator to raise the Tenant's spec.quota.maxEnvironments"},
 		},
 		"LimitLeavesOutWhatIsBeingDeleted": {
 			reason: "A teardown that is stuck does not take a tenant's allowance away.",
@@ -290,7 +290,7 @@ func TestDecideOnOne(t *testing.T) {
 			reason: "No environment is larger than the tenant's cap.",
 			state:  tenant(with(asks(dev, sized(sizeOf("16", "40Gi", "72Gi"))))),
 			want: want{reason: "OverEnvironmentCap",
-				message: "memory 40Gi is over the 36Gi that one environment of tenant acme may have, 4Gi too much: lower spec.size.memory, or ask the operator to raise the Tenant's spec.quota.perEnvironment.memory"},
+				message: "memory 40Gi exceeds the per-environment limit of 36Gi for tenant acme by 4Gi: lower spec.size.memory, or ask the operator to raise the Tenant's spec.quota.perEnvironment.memory"},
 		},
 		"TotalExactly": {
 			reason: "The last of the budget may be used.",
@@ -301,7 +301,7 @@ func TestDecideOnOne(t *testing.T) {
 			reason: "The projection names resource, sum, budget, excess, and every lever.",
 			state:  tenant(with(asks("a", noSize).holds("platform"), asks(dev, noSize)), func(s *State) { s.Quota.Total = sizeOf("32", "72Gi", "140Gi") }),
 			want: want{reason: "OverTenantTotal",
-				message: "storage of tenant acme would be 144Gi (72Gi for this environment and 72Gi for 1 other), the budget is 140Gi, 4Gi too much: " +
+				message: "storage of tenant acme would be 144Gi (72Gi for this environment and 72Gi for 1 other), which exceeds the quota of 140Gi by 4Gi: " +
 					"set spec.size.storage (the plugin's --storage) below the default of 72Gi, delete an environment, or ask the operator to raise the Tenant's spec.quota.total.storage" +
 					". The quota is used by a (72Gi)"},
 		},
@@ -311,7 +311,7 @@ func TestDecideOnOne(t *testing.T) {
 				s.Quota.Total = sizeOf("7", "72Gi", "144Gi")
 			}),
 			want: want{reason: "OverTenantTotal",
-				message: "cpu of tenant acme would be 8 (4 for this environment and 4 for 1 other, counting 1 being deleted), the budget is 7, 1 too much: " +
+				message: "cpu of tenant acme would be 8 (4 for this environment and 4 for 1 other, counting 1 being deleted), which exceeds the quota of 7 by 1: " +
 					"lower spec.size.cpu, delete an environment, or ask the operator to raise the Tenant's spec.quota.total.cpu. The quota is used by a (4)"},
 		},
 		"RecordsHaveNoSize": {
@@ -334,12 +334,12 @@ func TestDecideOnOne(t *testing.T) {
 		"PlaceBeforeLimit": {
 			reason: "Placement comes before the quota.",
 			state:  tenant(limit(0), with(asks(dev, in("edge"), docker, sized(sizeOf("1", "1Ti", "1Ti"))))),
-			want:   want{reason: "UnknownContext", placing: true, message: `context "edge" not found: tenant acme has no contexts; apply a Context of that name, or leave out spec.contextRef`},
+			want:   want{reason: "UnknownContext", placing: true, message: `context "edge" not found: tenant acme has no contexts; apply a Context of that name, or omit spec.contextRef`},
 		},
 		"LimitBeforeDocker": {
 			reason: "The limit comes before the docker sidecar.",
 			state:  tenant(limit(0), with(asks(dev, docker, sized(sizeOf("1", "1Ti", "1Ti"))))),
-			want:   want{reason: "EnvironmentLimitReached", message: "tenant acme has 0 of at most 0 environments: delete one, or ask the operator to raise the Tenant's spec.quota.maxEnvironments"},
+			want:   want{reason: "EnvironmentLimitReached", message: "tenant acme has 0 of at most 0 environments: delete an environment, or ask the operator to raise the Tenant's spec.quota.maxEnvironments"},
 		},
 		"DockerBeforeFloor": {
 			reason: "The docker sidecar comes before the floor.",
@@ -355,13 +355,13 @@ func TestDecideOnOne(t *testing.T) {
 			reason: "The cap comes before the total.",
 			state:  tenant(with(asks(dev, sized(sizeOf("17", "16Gi", "2Gi")))), func(s *State) { s.Quota.Total, s.Chart = sizeOf("1", "1Gi", "1Gi"), nil }),
 			want: want{reason: "OverEnvironmentCap",
-				message: "cpu 17 is over the 16 that one environment of tenant acme may have, 1 too much: lower spec.size.cpu, or ask the operator to raise the Tenant's spec.quota.perEnvironment.cpu"},
+				message: "cpu 17 exceeds the per-environment limit of 16 for tenant acme by 1: lower spec.size.cpu, or ask the operator to raise the Tenant's spec.quota.perEnvironment.cpu"},
 		},
 		"TotalBeforeChart": {
 			reason: "The total comes before the chart, so that a registry that is down hides no number.",
 			state:  tenant(with(asks(dev)), func(s *State) { s.Quota.Total, s.Chart = sizeOf("1", "1Gi", "1Gi"), nil }),
 			want: want{reason: "OverTenantTotal",
-				message: "cpu of tenant acme would be 4 (4 for this environment and 0 for 0 others), the budget is 1, 3 too much: lower spec.size.cpu, delete an environment, or ask the operator to raise the Tenant's spec.quota.total.cpu"},
+				message: "cpu of tenant acme would be 4 (4 for this environment and 0 for 0 others), which exceeds the quota of 1 by 3: lower spec.size.cpu, delete an environment, or ask the operator to raise the Tenant's spec.quota.total.cpu"},
 		},
 	}
 	for name, tc := range cases {

@@ -65,10 +65,10 @@ func takeForService(s v1alpha1.ServiceRequest, left map[string]int64) *v1alpha1.
 	for _, name := range slices.Sorted(maps.Keys(needs)) {
 		switch {
 		case needs[name] < 1:
-			return refuse(steading.ReasonBelowFloor, "service %s asks for %d %.100s: ask for at least 1, or remove the entry", s.Name, needs[name], name)
+			return refuse(steading.ReasonBelowFloor, "service %s requests %d %.100s: request at least 1, or remove the entry", s.Name, needs[name], name)
 		case needs[name] > left[name]:
-			return refuse(steading.ReasonBelowFloor, "service %s asks for %d %.100s, and the environment's class leaves it %d: "+
-				"choose another spec.class, or ask for less in the service's extendedResources", s.Name, needs[name], name, left[name])
+			return refuse(steading.ReasonBelowFloor, "service %s requests %d %.100s, but the environment's class has %d left: "+
+				"choose another spec.class, or request less in the service's extendedResources", s.Name, needs[name], name, left[name])
 		}
 		left[name] -= needs[name]
 	}
@@ -85,8 +85,8 @@ func (c *Candidate) takeFrom(left map[string]int64, of *v1alpha1.GrantedClass) *
 	for _, name := range slices.Sorted(maps.Keys(needs)) {
 		if needs[name] > left[name] {
 			return refuse(steading.ReasonBelowFloor,
-				"component %s needs %d %s, counting the extra pod of a rolling update, and class %s leaves it %d: "+
-					"choose another spec.class, or ask for less or for the strategy Recreate in the component's values",
+				"component %s needs %d %s, counting the extra pod of a rolling update, but class %s has %d left: "+
+					"choose another spec.class, or lower the request or set the strategy Recreate in the component's values",
 				c.Request.Name, needs[name], name, of.Name, left[name])
 		}
 		left[name] -= needs[name]
@@ -104,10 +104,10 @@ func (d *decider) extendedTotal(a Applicant, c *v1alpha1.GrantedClass, name stri
 	}
 	held := ""
 	if others > 0 {
-		held = fmt.Sprintf(", and %d are held by %s", others, d.holdersOf(name))
+		held = fmt.Sprintf(", and %d are used by %s", others, d.holdersOf(name))
 	}
 	return refuse(steading.ReasonOverTenantTotal,
-		"class %s has %d %s, tenant %s may have %d%s: "+
+		"class %s requires %d %s, but the quota of tenant %s is %d%s: "+
 			"choose another spec.class, or ask the operator to raise the Tenant's spec.quota.extendedResources",
 		c.Name, want, name, d.Tenant, budget, held)
 }
@@ -117,7 +117,7 @@ func (d *decider) noExtendedRoom(a Applicant) string {
 	needs := a.grantedClass().GetExtendedResources()
 	for _, name := range slices.Sorted(maps.Keys(needs)) {
 		if used, budget := d.extended[name], d.extendedBudget(name); used+needs[name] > budget {
-			return fmt.Sprintf("it needs %d %s, and %d of the tenant's %d are held by %s",
+			return fmt.Sprintf("the environment needs %d %s, and %d of the tenant's %d are used by %s",
 				needs[name], name, used, budget, d.holdersOf(name))
 		}
 	}

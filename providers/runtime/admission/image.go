@@ -16,7 +16,7 @@ func (t *decider) allowImage(a Applicant, v *evaluation) *v1alpha1.Refusal {
 		if !allowed(w.Image, t.AllowedImages) {
 			name, _ := imagerepo.Of(w.Image)
 			return refuse(steading.ReasonImageDenied,
-				"image %s is in none of the places that the operator allows (%s): choose another, or ask the operator to add it to allowedImages of the ClusterProviderConfig",
+				"image %s is not from an allowed registry or repository (%s): choose another image, or ask the operator to add this image to allowedImages in the ClusterProviderConfig",
 				name, cmp.Or(strings.Join(t.AllowedImages, ", "), "none"))
 		}
 		v.step("run image %s", w.Image)

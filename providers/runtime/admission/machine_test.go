@@ -23,7 +23,7 @@ func TestDecideWithAMachine(t *testing.T) {
 		"Full":         {applicant: asks("a", in("forge")), edit: func(s *State) { s.Machines[0].Max = full(0) }, refusal: "is full"},
 		"Draining":     {applicant: asks("a", in("forge")), edit: func(s *State) { s.Machines[0].Drain = true }, refusal: "is draining"},
 		"Floor":        {applicant: asks("a", in("forge"), tiny), edit: func(s *State) { s.MachineFloor = sizeOf("1", "0", "0") }, refusal: "cpu 100m is below the 1"},
-		"Budget":       {applicant: asks("a", in("forge")), edit: func(s *State) { s.Quota.Total = sizeOf("1", "1Ti", "1Ti") }, refusal: "the budget is 1"},
+		"Budget":       {applicant: asks("a", in("forge")), edit: func(s *State) { s.Quota.Total = sizeOf("1", "1Ti", "1Ti") }, refusal: "exceeds the quota of 1"},
 		"Docker":       {applicant: asks("a", in("forge"), docker), refusal: "remove spec.docker"},
 	} {
 		t.Run(name, func(t *testing.T) {

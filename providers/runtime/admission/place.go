@@ -27,7 +27,7 @@ func (d *decider) stay(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	at := a.Granted.Grant.Context
 	if want := a.Request.Context; want != "" && want != at {
 		return placementRefusal(steading.ReasonContextImmutable,
-			"the environment runs on context %q and cannot move to %q: set spec.contextRef.name back to %q, or delete the environment and create it anew", at, want, at)
+			"the environment runs on context %q and cannot move to %q: set spec.contextRef.name back to %q, or delete the environment and create it again", at, want, at)
 	}
 	v.grant.Context, v.grant.Reason = at, a.Granted.Grant.Reason
 	v.step("stay on context %q (%s)", at, v.grant.Reason)
@@ -45,19 +45,19 @@ func (d *decider) placeAt(name string, v *evaluation) *v1alpha1.Refusal {
 	switch {
 	case i < 0 && len(own) == 0:
 		return placementRefusal(steading.ReasonUnknownContext,
-			"context %q not found: tenant %s has no contexts; apply a Context of that name, or leave out spec.contextRef", name, d.Tenant)
+			"context %q not found: tenant %s has no contexts; apply a Context of that name, or omit spec.contextRef", name, d.Tenant)
 	case i < 0:
 		return placementRefusal(steading.ReasonUnknownContext,
-			"context %q not found: tenant %s has %s; name one of them in spec.contextRef.name, or apply a Context of that name", name, d.Tenant, namesOf(own))
+			"context %q not found: tenant %s has %s; specify one of them in spec.contextRef.name, or apply a Context of that name", name, d.Tenant, namesOf(own))
 	case own[i].Problem != "":
 		return placementRefusal(steading.ReasonContextNotRunning,
-			"context %q is not running (%s): see its conditions, or name another in spec.contextRef.name", name, own[i].Problem)
+			"context %q is not running (%s): see its conditions, or specify another context in spec.contextRef.name", name, own[i].Problem)
 	case own[i].Drain:
 		return placementRefusal(steading.ReasonContextNotRunning,
-			"context %q is draining and takes no more environments: set its spec.drain to false, or name another in spec.contextRef.name", name)
+			"context %q is draining and accepts no new environments: set its spec.drain to false, or specify another context in spec.contextRef.name", name)
 	case !d.room(own[i], v):
 		return placementRefusal(steading.ReasonContextFull,
-			"context %q is full: it holds %d of at most %d environments; delete one of them, raise its spec.maxEnvironments, or name another in spec.contextRef.name",
+			"context %q is full: it has %d of at most %d environments; delete one of them, raise its spec.maxEnvironments, or specify another context in spec.contextRef.name",
 			name, d.places[name], *own[i].Max)
 	}
 	d.put(own[i], steading.PlacementRequested, v)
@@ -91,7 +91,7 @@ func (d *decider) choose(a Applicant, v *evaluation) *v1alpha1.Refusal {
 		return d.noneOffers(a, lacking)
 	}
 	if running == 0 {
-		return placementRefusal(steading.ReasonNoContextRunning, "none of the tenant's %d contexts takes environments: %s; see their conditions, or apply another Context",
+		return placementRefusal(steading.ReasonNoContextRunning, "none of the tenant's %d contexts accepts environments: %s; see their conditions, or apply another Context",
 			len(own), problemsOf(own))
 	}
 	return placementRefusal(steading.ReasonAllContextsFull, "all %d running contexts of the tenant are full: %s; delete an environment, raise a context's spec.maxEnvironments, or apply another Context",
@@ -103,19 +103,19 @@ func (d *decider) placeOnPlatform(platform *Context, own int, reason steading.Pl
 	const raise = "ask the operator to set the Tenant's spec.platformCluster to Allowed"
 	switch {
 	case d.Platform == steading.PlatformClusterDenied && own == 0 && len(d.Machines) > 0:
-		return placementRefusal(steading.ReasonPlatformDenied, "tenant %s has only machines (%s), which are used only by name: set spec.contextRef.name, or %s", d.Tenant, namesOf(d.Machines), raise)
+		return placementRefusal(steading.ReasonPlatformDenied, "tenant %s has only machines (%s), which are never selected automatically: set spec.contextRef.name, or %s", d.Tenant, namesOf(d.Machines), raise)
 	case d.Platform == steading.PlatformClusterDenied && own == 0:
 		return placementRefusal(steading.ReasonPlatformDenied, "tenant %s has no context and may not use the platform's own cluster: apply a Context, or %s", d.Tenant, raise)
 	case d.Platform == steading.PlatformClusterDenied:
-		return placementRefusal(steading.ReasonPlatformDenied, "tenant %s may not use the platform's own cluster: name another context in spec.contextRef.name, or %s", d.Tenant, raise)
+		return placementRefusal(steading.ReasonPlatformDenied, "tenant %s may not use the platform's own cluster: specify another context in spec.contextRef.name, or %s", d.Tenant, raise)
 	case d.Platform != steading.PlatformClusterAllowed && own > 0:
 		return placementRefusal(steading.ReasonPlatformDenied,
-			"tenant %s may use the platform's own cluster only while it has no context, and it has %d: leave out spec.contextRef, or %s", d.Tenant, own, raise)
+			"tenant %s may use the platform's own cluster only if the tenant has no contexts, but it has %d: omit spec.contextRef, or %s", d.Tenant, own, raise)
 	case platform == nil:
-		return placementRefusal(steading.ReasonPlatformDenied, "the platform's own cluster takes no environments: apply a Context")
+		return placementRefusal(steading.ReasonPlatformDenied, "the platform's own cluster does not accept environments: apply a Context")
 	case !d.room(*platform, v):
 		return placementRefusal(steading.ReasonContextFull,
-			"the platform's own cluster is full for tenant %s: it holds %d of at most %d environments; delete one of them, apply a Context, or ask the operator to raise platformCluster.maxEnvironments",
+			"the platform's own cluster is full for tenant %s: it has %d of at most %d environments; delete one of them, apply a Context, or ask the operator to raise platformCluster.maxEnvironments",
 			d.Tenant, d.places[platform.Name], *platform.Max)
 	}
 	d.put(*platform, reason, v)
@@ -125,10 +125,10 @@ func (d *decider) placeOnPlatform(platform *Context, own int, reason steading.Pl
 func (d *decider) put(c Context, reason steading.PlacementReason, v *evaluation) {
 	v.grant.Context, v.grant.Reason = c.Name, reason
 	if c.Max == nil {
-		v.step("place on context %q (%s), environment %d there", c.Name, reason, d.places[c.Name]+1)
+		v.step("place on context %q (%s), as environment %d", c.Name, reason, d.places[c.Name]+1)
 		return
 	}
-	v.step("place on context %q (%s), environment %d of %d there", c.Name, reason, d.places[c.Name]+1, *c.Max)
+	v.step("place on context %q (%s), as environment %d of %d", c.Name, reason, d.places[c.Name]+1, *c.Max)
 }
 
 func (d *decider) room(c Context, v *evaluation) bool {
@@ -167,7 +167,7 @@ func problemsOf(cs []Context) string {
 
 func (d *decider) fillOf(cs []Context) string {
 	return list(slices.DeleteFunc(slices.Clone(cs), func(c Context) bool { return !c.open() }), func(c Context) string {
-		return fmt.Sprintf("%s holds %d of %d", c.Name, d.places[c.Name], *c.Max)
+		return fmt.Sprintf("%s has %d of %d", c.Name, d.places[c.Name], *c.Max)
 	})
 }
 

@@ -18,7 +18,7 @@ import (
 const expiryNotice = 24 * time.Hour
 
 const howToWake = "to start it now, run kubectl steading start, or set the annotation " + names.AnnotationAwakeUntil +
-	" to the time until which you need it"
+	" to the time until which the environment should run"
 
 // A Timetable holds the inputs that decide whether an environment may run now.
 type Timetable struct {
@@ -106,7 +106,7 @@ func (t *Timetable) runState() (*steading.ScheduleStatus, time.Time) {
 	visitEnds := t.visitEnds(s.StopAfterIdle, outside)
 	switch {
 	case err != nil:
-		s.Problem = err.Error() + "; until that is corrected, hours and idleness stop nothing"
+		s.Problem = err.Error() + "; until this is corrected, working hours and the idle timeout do not stop the environment"
 	case awake.After(t.Now):
 		next = awake
 	case visitEnds.After(t.Now):
@@ -116,7 +116,7 @@ func (t *Timetable) runState() (*steading.ScheduleStatus, time.Time) {
 	case t.Request.Builder && t.stoppedForIdle(hours): // A builder's idle period may have been shortened, so the message omits it.
 		s.State, s.Message = steading.ScheduleIdle, "stopped because it was idle; the next build starts it"
 	case s.StopAfterIdle != "" && t.stoppedForIdle(hours):
-		s.State, s.Message = steading.ScheduleIdle, fmt.Sprintf("stopped after %s without use; %s", s.StopAfterIdle, wakesBy(t.Gate.Wake))
+		s.State, s.Message = steading.ScheduleIdle, fmt.Sprintf("stopped after %s without activity; %s", s.StopAfterIdle, wakesBy(t.Gate.Wake))
 	}
 	if t.Request.Stopped {
 		s.Message = "" // Omit the advice: neither the schedule nor the annotation starts a stopped claim.
@@ -142,7 +142,7 @@ func (t *Timetable) visitEnds(idle steading.Period, outsideHours bool) time.Time
 
 func wakesBy(request bool) string {
 	if request {
-		return "a request to its address starts it"
+		return "a request to its URL starts it"
 	}
 	return howToWake
 }
@@ -187,7 +187,7 @@ func parse(s v1alpha1.ScheduleRequest, now time.Time) (hours []window.Window, aw
 	for i, h := range s.Hours {
 		w, err := window.Parse(h)
 		if err == nil && w.Next(now).IsZero() {
-			err = fmt.Errorf("start %q never comes", h.Start)
+			err = fmt.Errorf("start %q never occurs", h.Start)
 		}
 		if err != nil {
 			return nil, awake, fmt.Errorf("cannot use hours[%d] of the environment, or of its Tenant's defaults: %w", i, err)
@@ -196,7 +196,7 @@ func parse(s v1alpha1.ScheduleRequest, now time.Time) (hours []window.Window, aw
 	}
 	if s.AwakeUntil != "" {
 		if awake, err = time.Parse(time.RFC3339, s.AwakeUntil); err != nil {
-			return nil, awake, fmt.Errorf("annotation %s is %q, and not a time such as 2027-01-31T18:00:00Z", names.AnnotationAwakeUntil, s.AwakeUntil)
+			return nil, awake, fmt.Errorf("annotation %s is %q, which is not a timestamp such as 2027-01-31T18:00:00Z", names.AnnotationAwakeUntil, s.AwakeUntil)
 		}
 	}
 	return hours, awake, nil

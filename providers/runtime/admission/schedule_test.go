@@ -108,7 +108,7 @@ func TestStartsQueueInTheOrderOfAsking(t *testing.T) {
 		}
 	}
 	all[0].Request.Stopped = true
-	want("holds", "soon asked for room first", "it needs cpu 8, and 6 of the tenant's 10 are held by runs", "needs cpu 16")
+	want("holds", "soon is ahead in the queue for quota", "the environment needs cpu 8, and 6 of the tenant's 10 are used by runs", "needs cpu 16")
 	all[0].Down = true
-	want("gave back", "held by soon", "holds", "needs cpu 16")
+	want("gave back", "used by soon", "holds", "needs cpu 16")
 }

@@ -57,7 +57,7 @@ func (d *decider) services(a Applicant, _ *evaluation) *v1alpha1.Refusal {
 		return nil
 	}
 	return refuse(steading.ReasonImageDenied,
-		"image %s is in none of the places that the operator allows (%s): choose another, or ask the operator to add it to allowedImages of the ClusterProviderConfig",
+		"image %s is not from an allowed registry or repository (%s): choose another image, or ask the operator to add this image to allowedImages in the ClusterProviderConfig",
 		strings.Join(denied, ", "), cmp.Or(strings.Join(d.AllowedImages, ", "), "none"))
 }
 

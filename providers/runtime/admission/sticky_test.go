@@ -208,7 +208,7 @@ func TestAPlanIsWhatWouldBeDone(t *testing.T) {
 			"All steps, with the numbers as they would be.",
 			tenant(on(Context{Name: "edge", Max: full(20)}), with(asks("a").holds("edge"), asks("dev", dryRun))),
 			[]string{
-				`place on context "edge" (FirstWithRoom), environment 2 of 20 there`,
+				`place on context "edge" (FirstWithRoom), as environment 2 of 20`,
 				"admit as environment 2 of 10 of tenant acme",
 				"cap namespace acme-dev at 4 CPU, 16Gi memory, 2Gi storage",
 				"use 8 CPU, 32Gi memory, 4Gi storage of the tenant's 160 CPU, 360Gi memory, 720Gi storage",
@@ -219,8 +219,8 @@ func TestAPlanIsWhatWouldBeDone(t *testing.T) {
 			"The steps up to the refusal, and the refusal.",
 			tenant(limit(0), with(asks("dev", dryRun))),
 			[]string{
-				`place on context "platform" (PlatformFallback), environment 1 there`,
-				"refuse (EnvironmentLimitReached): tenant acme has 0 of at most 0 environments: delete one, or ask the operator to raise the Tenant's spec.quota.maxEnvironments",
+				`place on context "platform" (PlatformFallback), as environment 1`,
+				"refuse (EnvironmentLimitReached): tenant acme has 0 of at most 0 environments: delete an environment, or ask the operator to raise the Tenant's spec.quota.maxEnvironments",
 			},
 		},
 		"Record": {
@@ -309,8 +309,8 @@ func TestDecidingTwiceChangesNothing(t *testing.T) {
 
 // The refusal suggests the environment's current size. That size is always allowed, even if the remaining quota is below the minimum size.
 func TestARefusalNamesTheSizeThatItHas(t *testing.T) {
-	const want = "cpu of tenant acme would be 16 (16 for this environment and 0 for 0 others), the budget is 3, 13 too much: " +
-		"set spec.size.cpu to the 4 that it has or less, delete an environment, or ask the operator to raise the Tenant's spec.quota.total.cpu"
+	const want = "cpu of tenant acme would be 16 (16 for this environment and 0 for 0 others), which exceeds the quota of 3 by 13: " +
+		"set spec.size.cpu to the current 4 or less, delete an environment, or ask the operator to raise the Tenant's spec.quota.total.cpu"
 	r := Decide(tenant(with(asks("dev").holds("platform").now(noSize)), total("3", "72Gi", "144Gi")))[0].Refusal
 	if r == nil || r.Message != want {
 		t.Errorf("refusal %+v", r)

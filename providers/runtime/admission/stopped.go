@@ -61,7 +61,7 @@ func (s *State) start(queue []*Applicant) {
 			d.take(a.Granted)
 			continue
 		case why == "":
-			why = "environment " + ahead + " asked for room first"
+			why = "environment " + ahead + " is ahead in the queue for quota"
 		case caps.CPU.Cmp(budget.CPU) <= 0 && caps.Memory.Cmp(budget.Memory) <= 0:
 			ahead = cmp.Or(ahead, a.Environment)
 		}
@@ -80,7 +80,7 @@ func (d *decider) noRoom(a Applicant) string {
 	for _, name := range []string{"cpu", "memory"} {
 		needs, budget, used := amountOf(*a.Granted.full(), name), amountOf(*d.Quota.Total, name), amountOf(d.total, name)
 		if needs.Cmp(minus(budget, used)) > 0 {
-			return fmt.Sprintf("it needs %s %s, and %s of the tenant's %s are held by %s", name, formatQuantity(needs), formatQuantity(used), formatQuantity(budget), d.holders())
+			return fmt.Sprintf("the environment needs %s %s, and %s of the tenant's %s are used by %s", name, formatQuantity(needs), formatQuantity(used), formatQuantity(budget), d.holders())
 		}
 	}
 	return ""

@@ -22,7 +22,7 @@ func decideWithMinVolume(a Applicant, size steading.Bytes) Decision {
 func TestSmallVolumesCountWithTheMinimumOfTheirClass(t *testing.T) {
 	a := asks("dev", ofClass("sandbox"), runs("node:22", "1Gi"), sized(sizeOf("1", "1Gi", "12Gi"))).offered()
 	a.Request.Workspace.Services = &v1alpha1.ServicesRequest{Storage: resource.MustParse("7Gi"), VolumeSizes: []steading.Bytes{"2Gi", "5Gi"}}
-	const want = "the runtime (4Gi) and spec.volumes (9Gi) need with the class's minimum of 4Gi a volume, 1Gi short"
+	const want = "the runtime (4Gi) and spec.volumes (9Gi) need with the class's minimum of 4Gi per volume, 1Gi short"
 	if r := decideWithMinVolume(a, "4Gi").Refusal; r == nil || !strings.Contains(r.Message, want) {
 		t.Errorf("got %+v, want %q", r, want)
 	}

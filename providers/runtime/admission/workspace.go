@@ -57,7 +57,7 @@ func (d *decider) workspace(a Applicant, v *evaluation) *v1alpha1.Refusal {
 		return r
 	}
 	if has := d.homeVolume(a); w.Home != nil && has != nil && has.Cmp(a.volumeSize(*w.Home)) > 0 {
-		return refuse(steading.ReasonHomeCannotShrink, "the home has %s, and a volume cannot shrink to %s: set spec.runtime.home.size to %s or more", has, w.Home, has)
+		return refuse(steading.ReasonHomeCannotShrink, "the home volume's size is %s, and a volume cannot shrink to %s: set spec.runtime.home.size to %s or more", has, w.Home, has)
 	}
 	return nil
 }

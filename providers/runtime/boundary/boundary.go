@@ -133,7 +133,7 @@ func (e *external) refused(ctx context.Context, mg *v1alpha1.Boundary, ns *corev
 	var foreign *framework.NotOursError
 	switch {
 	case ns.DeletionTimestamp != nil && err == nil:
-		framework.MarkNotReady(mg, steading.ReasonNamespaceBlocked, fmt.Sprintf("namespace %s is being deleted, though not by Steading; it is made anew once it is gone", ns.Name))
+		framework.MarkNotReady(mg, steading.ReasonNamespaceBlocked, fmt.Sprintf("namespace %s is being deleted, but not by Steading; it will be recreated after the deletion", ns.Name))
 	case ns.DeletionTimestamp != nil && errors.As(err, &foreign) && foreign.Found != nil && sameEnvironment(*foreign.Found, p.Identity):
 		f := blockers.Find(ctx, ns, e.metadata, e.mapper, e.o.Clock.Now())
 		framework.MarkNotReady(mg, steading.ReasonNamespaceBlocked, predecessor(ns.Name, f))
@@ -152,7 +152,7 @@ func sameEnvironment(a, b v1alpha1.Identity) bool {
 }
 
 func predecessor(namespace string, f blockers.Finding) string {
-	msg := fmt.Sprintf("namespace %s of an environment of the same name is still being deleted; this one is made once it is gone", namespace)
+	msg := fmt.Sprintf("namespace %s of a previous environment with the same name is still being deleted; the new namespace will be created afterwards", namespace)
 	if f.Blocked {
 		msg += ". " + f.Message(namespace)
 	}
@@ -237,7 +237,7 @@ func (e *external) sourceOfPullSecret(ctx context.Context, p v1alpha1.BoundaryPa
 		return nil, errors.Wrapf(err, "cannot read the tenant's image pull Secret %s; create it, or change spec.registry.pullSecretRef of the Tenant", key)
 	}
 	if s.Type != corev1.SecretTypeDockerConfigJson {
-		return nil, errors.Errorf("the tenant's image pull Secret %s is of type %s and has to be of type %s", key, s.Type, corev1.SecretTypeDockerConfigJson)
+		return nil, errors.Errorf("the tenant's image pull Secret %s is of type %s but must be of type %s", key, s.Type, corev1.SecretTypeDockerConfigJson)
 	}
 	return s, nil
 }

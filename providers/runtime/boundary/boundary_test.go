@@ -252,7 +252,7 @@ func TestRefusesNamespaces(t *testing.T) {
 		"Another":           {reason: "another tenant's", ns: standing(other(v1alpha1.Identity{Tenant: "globex", Environment: "dev", UID: "x"})), want: steading.ReasonForeignNamespace, says: "globex/dev"},
 		"Predecessor":       {reason: "of an environment of the same name", ns: standing(other(old)), want: steading.ReasonForeignNamespace, says: "steading.dev/adopt-from: uid-old"},
 		"PredecessorLeaves": {reason: "of an environment of the same name that is being deleted", ns: standing(other(old), terminating(finalizersRemain)), want: steading.ReasonNamespaceBlocked, says: "example.com/hold"},
-		"OursLeaves":        {reason: "deleted behind our back", ns: standing(terminating()), want: steading.ReasonNamespaceBlocked, says: "made anew once it is gone"},
+		"OursLeaves":        {reason: "deleted behind our back", ns: standing(terminating()), want: steading.ReasonNamespaceBlocked, says: "recreated after the deletion"},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {

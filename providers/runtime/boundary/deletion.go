@@ -116,7 +116,7 @@ func (e *external) unreachable(ctx context.Context, mg *v1alpha1.Boundary, err e
 	case herr != nil:
 		return framework.Unknown, herr
 	case abandoned:
-		e.o.Claims.Event(ctx, claim, event.Warning("Abandoned", errors.Errorf("the cluster of context %s was given up; namespace %s and all in it may be left there", p.Context, p.Namespace)))
+		e.o.Claims.Event(ctx, claim, event.Warning("Abandoned", errors.Errorf("the cluster of context %s was abandoned; namespace %s and its contents may remain on that cluster", p.Context, p.Namespace)))
 		return framework.Missing, nil
 	}
 	return framework.Unknown, err

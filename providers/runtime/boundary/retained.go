@@ -30,7 +30,7 @@ func (e *external) observeKept(ctx context.Context, mg *v1alpha1.Boundary) {
 	p := mg.Spec.ForProvider
 	all, err := retainedvolumes.List(ctx, e.cache, e.system, p.Identity, p.Namespace)
 	if err != nil {
-		e.o.Log.Debug("The kept volumes are not known", "boundary", mg.Name, "error", err)
+		e.o.Log.Debug("Cannot list the retained volumes", "boundary", mg.Name, "error", err)
 		return
 	}
 	mg.Status.AtProvider.KeptVolumes = all
@@ -48,7 +48,7 @@ func (e *external) purge(ctx context.Context, mg *v1alpha1.Boundary) error {
 	}
 	deployer, err := kubernetes.NewForConfig(cfg)
 	if err != nil {
-		return errors.Wrap(err, "cannot make the deployer's client")
+		return errors.Wrap(err, "cannot create a client for the deployer ServiceAccount")
 	}
 	return retainedvolumes.Purge(ctx, deployer, p.Namespace, mg.Status.AtProvider.KeptVolumes, p.Purge)
 }

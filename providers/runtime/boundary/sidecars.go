@@ -90,7 +90,7 @@ func (e *external) observeSidecars(ctx context.Context, mg *v1alpha1.Boundary) {
 	p, known := mg.Spec.ForProvider, mg.Status.Sidecars
 	found, err := e.findSidecars(ctx, p, ptr.Deref(known, v1alpha1.Sidecars{}))
 	if err != nil {
-		e.o.Log.Debug("The injected sidecars are not known", "boundary", mg.Name, "error", err)
+		e.o.Log.Debug("Cannot determine the injected sidecars", "boundary", mg.Name, "error", err)
 		found = ptr.Deref(known, v1alpha1.Sidecars{})
 	}
 	mg.Status.Sidecars, e.sidecars = nil, limitsOf(found).Min(mostForSidecars())
@@ -220,7 +220,7 @@ func sidecarEvent(s v1alpha1.Sidecars) event.Event {
 	}
 	text := fmt.Sprintf("the cluster adds %s to each pod, with %s CPU and %s memory", what, &s.CPU, &s.Memory)
 	if most := mostForSidecars(); !limitsOf(s).Max(most).Equal(most) {
-		return event.Warning(reasonSidecars, errors.Errorf("%s; the quota has room for %s CPU and %s memory, so ask the operator to lower its limits", text, &most.CPU, &most.Memory))
+		return event.Warning(reasonSidecars, errors.Errorf("%s; the quota allows only %s CPU and %s memory for sidecars, so ask the operator to lower the sidecar limits", text, &most.CPU, &most.Memory))
 	}
-	return event.Normal(reasonSidecars, text+"; the quota has room for that beyond the environment's size")
+	return event.Normal(reasonSidecars, text+"; the quota allows these resources in addition to the environment's size")
 }

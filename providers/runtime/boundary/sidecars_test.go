@@ -61,7 +61,7 @@ func TestTheQuotaHasRoomForInjectedSidecars(t *testing.T) {
 		"a chart's own":      {objs: []client.Object{ofChart, podOf(ofChart)}, quota: "8 20Gi"},
 		"a refused runtime":  {objs: []client.Object{runtimeSet(quotaRefusal("limits.cpu=8050m,limits.memory=21Gi"))}, quota: "8100m 22Gi", says: "adds a container to each pod, with 50m CPU and 1Gi"},
 		"a running pod":      {objs: []client.Object{plain, podOf(plain, limited("proxy", "2", "1Gi"))}, quota: "12 22Gi", says: "adds container proxy to each pod"},
-		"too large":          {objs: []client.Object{plain, podOf(plain, limited("proxy", "100", "1Gi"))}, quota: "16 22Gi", says: "room for 4 CPU and 4Gi memory, so ask the operator"},
+		"too large":          {objs: []client.Object{plain, podOf(plain, limited("proxy", "100", "1Gi"))}, quota: "16 22Gi", says: "allows only 4 CPU and 4Gi memory for sidecars, so ask the operator"},
 		"a refused step":     {objs: []client.Object{plain, podOf(plain)}, task: quotaRefusal("limits.cpu=1050m"), quota: "9150m 21Gi", says: "50m CPU"},
 		"while it's stopped": {objs: []client.Object{plain}, known: &v1alpha1.Sidecars{CPU: resource.MustParse("1")}, quota: "10 20Gi"},
 		"the mesh is gone":   {objs: []client.Object{plain, podOf(plain)}, known: &v1alpha1.Sidecars{CPU: resource.MustParse("1")}, quota: "8 20Gi"},

@@ -26,10 +26,10 @@ func CheckMinVersion(archive []byte) error {
 	}
 	switch oldest, err := semver.NewVersion(named); {
 	case err != nil:
-		return &IncompatibleError{fmt.Sprintf("the chart's annotation %s is %.40q, which is not a version: write one such as %s",
+		return &IncompatibleError{fmt.Sprintf("the chart's annotation %s is %.40q, which is not a version: use a version such as %s",
 			v1alpha1.AnnotationMinVersion, named, Release)}
 	case oldest.GreaterThan(semver.MustParse(Release)):
-		return &IncompatibleError{fmt.Sprintf("the chart needs Steading v%.40s or later, and this is %s: choose an earlier version of the chart, "+
+		return &IncompatibleError{fmt.Sprintf("the chart needs Steading v%.40s or later, but the platform runs %s: choose an earlier version of the chart, "+
 			"or ask the operator to upgrade Steading", oldest, Release)}
 	default:
 		return nil

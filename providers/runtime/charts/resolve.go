@@ -57,7 +57,7 @@ func (f *Finder) Resolve(ctx context.Context, tenant string, s Source) (Resolved
 func (f *Finder) runtimeOf(ctx context.Context, tenant string, archive []byte, s Source, r Resolved) (Resolved, error) {
 	pods, err := ForPods(archive, "")
 	if err != nil {
-		return Resolved{}, errors.Wrapf(err, "cannot tell what chart %s version %s needs", s.Repository, s.Version)
+		return Resolved{}, errors.Wrapf(err, "cannot determine the resource requirements of chart %s version %s", s.Repository, s.Version)
 	}
 	for docker, to := range map[bool]*steading.Resources{false: &r.Floor, true: &r.DockerFloor} {
 		values, err := minresources.Values(pods, docker)
@@ -69,13 +69,13 @@ func (f *Finder) runtimeOf(ctx context.Context, tenant string, archive []byte, s
 			*to, err = minresources.Sum(objects)
 		}
 		if err != nil {
-			return Resolved{}, errors.Wrapf(err, "cannot tell what chart %s version %s needs", s.Repository, s.Version)
+			return Resolved{}, errors.Wrapf(err, "cannot determine the resource requirements of chart %s version %s", s.Repository, s.Version)
 		}
 	}
 	if r.Images, err = images(archive); err == nil {
 		r.Features, err = Features(archive)
 	}
-	return r, errors.Wrapf(err, "cannot tell what chart %s version %s supports", s.Repository, s.Version)
+	return r, errors.Wrapf(err, "cannot determine which features chart %s version %s supports", s.Repository, s.Version)
 }
 
 // componentOf computes a component's resource needs from the values in the Environment. Values from Secrets are not available here, so it
@@ -89,7 +89,7 @@ func (f *Finder) componentOf(ctx context.Context, tenant string, archive []byte,
 		r.Needs, err = minresources.OfComponent(objects)
 	}
 	if err != nil {
-		r.NeedsProblem = errors.Wrapf(err, "cannot tell what chart %s version %s needs", s.Repository, s.Version).Error()
+		r.NeedsProblem = errors.Wrapf(err, "cannot determine the resource requirements of chart %s version %s", s.Repository, s.Version).Error()
 	}
 	return r, nil
 }

@@ -108,7 +108,7 @@ func TestResolveTellsDigestAndFloor(t *testing.T) {
 func TestAChartNamesTheOldestSteading(t *testing.T) {
 	c := &Finder{Secrets: fake.NewClientBuilder().Build(), Pulled: &oci.ChartCache{}, Render: render.New(render.Limits{})}
 	for oldest, want := range map[string]string{
-		Release: "", "0.1": "", "v99.1.0": "needs Steading v99.1.0 or later, and this is " + Release, "soon": `is "soon", which is not a version`,
+		Release: "", "0.1": "", "v99.1.0": "needs Steading v99.1.0 or later, but the platform runs " + Release, "soon": `is "soon", which is not a version`,
 	} {
 		source, _ := pushedWith(t, deployment, map[string]string{v1alpha1.AnnotationMinVersion: oldest})
 		for _, source.Values = range []string{"", "{}"} {
@@ -135,7 +135,7 @@ func TestResolveSaysWhatIsWrong(t *testing.T) {
 		source Source
 		want   string
 	}{
-		"NotToBeCounted": {"A chart whose needs cannot be told is not deployed.", source, "cannot tell what chart " + source.Repository + " version 1.0.0 needs"},
+		"NotToBeCounted": {"A chart whose needs cannot be told is not deployed.", source, "cannot determine the resource requirements of chart " + source.Repository + " version 1.0.0"},
 		"NoSuchVersion":  {"The registry's own words.", absent, "has no such version"},
 		"NoSecret":       {"The Secret is named, and who names it.", secret, `cannot get Secret pull, the ClusterProviderConfig's pullSecretRef`},
 		"BrokenSecret":   {"Also when it holds no credential.", broken, `cannot read Secret broken, the ClusterProviderConfig's pullSecretRef`},

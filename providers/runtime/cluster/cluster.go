@@ -143,7 +143,7 @@ func (e *external) observeFirst(ctx context.Context, mg *v1alpha1.Cluster, of *o
 	switch {
 	case !s.tried:
 		if mg.GetCondition(xpv2.TypeReady).Status == corev1.ConditionUnknown {
-			mg.SetConditions(xpv2.Creating().WithMessage("the cluster is being tried"))
+			mg.SetConditions(xpv2.Creating().WithMessage("checking the connection to the cluster"))
 		}
 		return framework.Current, nil
 	case s.problem != nil:
@@ -196,10 +196,10 @@ func (e *external) refuseMove(ctx context.Context, mg *v1alpha1.Cluster, of *off
 	on := slices.Concat(standing.staying, standing.leaving)
 	slices.Sort(on)
 	if of.endpoint.Server == e.stored.endpoint.Server {
-		return problem(steading.ReasonContextImmutable, "another cluster answers at %s than the one that the context's environments are on: %s; point the address at the old cluster again, or delete the environments, and abandon those whose cluster is gone for good",
+		return problem(steading.ReasonContextImmutable, "the cluster at %s is not the cluster that runs the context's environments: %s; point the URL at the original cluster again, or delete the environments (abandon them if their cluster no longer exists)",
 			of.endpoint.Server, slices.Compact(on)), nil
 	}
-	return problem(steading.ReasonContextImmutable, "spec.server cannot be changed from %s while environments are on the context: %s; delete them, or set it back",
+	return problem(steading.ReasonContextImmutable, "spec.server cannot be changed from %s while environments are on the context: %s; delete the environments, or revert spec.server",
 		e.stored.endpoint.Server, slices.Compact(on)), nil
 }
 
@@ -208,7 +208,7 @@ func (e *external) outcome(ctx context.Context, mg *v1alpha1.Cluster, wrong *Unr
 	if wrong == nil {
 		return framework.CurrentIf(e.proof == nil && len(e.stale) == 0), nil
 	}
-	err := fmt.Errorf("what the claim says now does not work, so the last good credential stays in use: %w", wrong)
+	err := fmt.Errorf("the Context's current settings do not work, so the last good credential stays in use: %w", wrong)
 	if mg.GetCondition(xpv2.TypeSynced).Status == corev1.ConditionTrue {
 		e.o.Claims.Event(ctx, claimOf(mg), event.Warning(event.Reason(wrong.Reason), err))
 	}

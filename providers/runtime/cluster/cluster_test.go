@@ -191,7 +191,7 @@ func TestAnotherClusterBehindTheURL(t *testing.T) {
 			}
 			w.server.cut()
 			mg := w.until("refused", func(mg *v1alpha1.Cluster, err error) bool {
-				return err != nil && strings.Contains(err.Error(), "another cluster answers at "+w.server.URL+" than the one that the context's environments are on: bound; ") && !framework.IsReady(mg)
+				return err != nil && strings.Contains(err.Error(), "the cluster at "+w.server.URL+" is not the cluster that runs the context's environments: bound; ") && !framework.IsReady(mg)
 			})
 			if _, err := w.c.clusterSet.Get(t.Context(), "acme-edge"); err == nil || !strings.HasSuffix(err.Error(), mg.GetCondition(xpv2.TypeReady).Message) || string(w.kept().Data["token"]) != goodToken {
 				t.Errorf("what is placed on it says %v", err)
@@ -222,7 +222,7 @@ func TestAnotherClusterIsNotBelieved(t *testing.T) {
 	w.server.mu.Lock()
 	w.server.uid = "green"
 	w.server.mu.Unlock()
-	if err := get(); clusterclient.ReasonOf(err) != steading.ReasonWrongAnswer || !strings.Contains(err.Error(), "another cluster answers at "+w.server.URL) {
+	if err := get(); clusterclient.ReasonOf(err) != steading.ReasonWrongAnswer || !strings.Contains(err.Error(), "the cluster at "+w.server.URL+" is not the cluster that") {
 		t.Errorf("of another cluster it is said: %v", err)
 	}
 }
@@ -267,7 +267,7 @@ func TestAClusterGoesAndComesBack(t *testing.T) {
 	w.server.answerWith(overloaded)
 	w.server.cut()
 	mg := w.until("down", not(steading.ReasonTargetUnreachable, "503"))
-	if _, err := w.c.clusterSet.Get(t.Context(), "acme-edge"); err == nil || !strings.Contains(err.Error(), "not able to answer now (503") {
+	if _, err := w.c.clusterSet.Get(t.Context(), "acme-edge"); err == nil || !strings.Contains(err.Error(), "currently unavailable (503") {
 		t.Errorf("what is placed on it says %v", err)
 	}
 	if o := mg.Status.AtProvider; o.Reachable || o.Version != "v1.35.4" || w.kept() == nil {
@@ -375,7 +375,7 @@ func TestAClusterThatSaysTooMuchIsNotReached(t *testing.T) {
 	woken := make(chan string, 10)
 	w.c.clusterSet.OnExcess(func(name string) { woken <- name })
 	go func() { _ = w.c.clusterSet.Start(t.Context()) }()
-	mg := w.until("too much", not(steading.ReasonWrongAnswer, "sends a watch an event that would take more than 4 MiB of memory"))
+	mg := w.until("too much", not(steading.ReasonWrongAnswer, "sent a watch event that would take more than 4 MiB of memory"))
 	if name := <-woken; mg.Status.AtProvider.Reachable || name != mg.Name {
 		t.Errorf("%s is woken, and it is said of the cluster: %+v", name, mg.Status.AtProvider)
 	}

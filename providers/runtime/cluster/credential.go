@@ -53,22 +53,22 @@ func (c Credential) data() map[string][]byte {
 func credentialOf(data map[string][]byte) (Credential, error) {
 	if k := kubeconfigIn(data); k != "" {
 		return Credential{}, problem(steading.ReasonCredentialMissing,
-			"key %s holds a kubeconfig, which is not accepted since it can run programs and read files: set the key %s, or the keys %s and %s, from it", k, keyToken, keyCert, keyKey)
+			"key %s contains a kubeconfig, which is not accepted because it can run commands and read files: copy its credential to the key %s, or to the keys %s and %s", k, keyToken, keyCert, keyKey)
 	}
 	token, cert, key := data[keyToken], data[keyCert], data[keyKey]
 	switch {
 	case len(token) > 0 && (len(cert) > 0 || len(key) > 0):
-		return Credential{}, problem(steading.ReasonCredentialMissing, "it has both the key %s and the keys %s and %s: leave one of them out", keyToken, keyCert, keyKey)
+		return Credential{}, problem(steading.ReasonCredentialMissing, "the credential has both the key %s and the keys %s and %s: remove either the token or the certificate and its key", keyToken, keyCert, keyKey)
 	case len(token) > 0:
 		return NewToken(string(token))
 	case len(cert) > 0 && len(key) > 0:
 		return NewClientCertificate(cert, key)
 	case len(cert) > 0:
-		return Credential{}, problem(steading.ReasonCredentialMissing, "it has the key %s but not %s", keyCert, keyKey)
+		return Credential{}, problem(steading.ReasonCredentialMissing, "the credential has the key %s but not %s", keyCert, keyKey)
 	case len(key) > 0:
-		return Credential{}, problem(steading.ReasonCredentialMissing, "it has the key %s but not %s", keyKey, keyCert)
+		return Credential{}, problem(steading.ReasonCredentialMissing, "the credential has the key %s but not %s", keyKey, keyCert)
 	}
-	return Credential{}, problem(steading.ReasonCredentialMissing, "it has neither the key %s nor the keys %s and %s%s", keyToken, keyCert, keyKey, found(data))
+	return Credential{}, problem(steading.ReasonCredentialMissing, "the credential has neither the key %s nor the keys %s and %s%s", keyToken, keyCert, keyKey, found(data))
 }
 
 // NewToken validates a bearer token and returns it as a Credential.

@@ -27,14 +27,14 @@ func TestCredentialOf(t *testing.T) {
 		"WrappedBase64":   {reason: "As base64 prints it.", data: map[string]string{"token": "cGxhbnRl\nZC1zZWNyZXQ=\n"}, want: "still base64 encoded"},
 		"Empty":           {reason: "Nothing.", data: nil, want: "it is empty"},
 		"Others":          {reason: "Other keys are named.", data: map[string]string{"password": "planted-secret"}, want: "it has password"},
-		"Both":            {reason: "Which one is meant?", data: map[string]string{"token": "planted-secret", "tls.crt": string(cert), "tls.key": string(key)}, want: "leave one of them out"},
-		"NoKey":           {reason: "Half of a certificate.", data: map[string]string{"tls.crt": string(cert)}, want: "it has the key tls.crt but not tls.key"},
-		"NoCertificate":   {reason: "The other half.", data: map[string]string{"tls.key": string(key)}, want: "it has the key tls.key but not tls.crt"},
+		"Both":            {reason: "Which one is meant?", data: map[string]string{"token": "planted-secret", "tls.crt": string(cert), "tls.key": string(key)}, want: "remove either the token or the certificate"},
+		"NoKey":           {reason: "Half of a certificate.", data: map[string]string{"tls.crt": string(cert)}, want: "the credential has the key tls.crt but not tls.key"},
+		"NoCertificate":   {reason: "The other half.", data: map[string]string{"tls.key": string(key)}, want: "the credential has the key tls.key but not tls.crt"},
 		"AnothersKey":     {reason: "They have to belong together.", data: map[string]string{"tls.crt": string(cert), "tls.key": string(otherKey)}, want: "not a certificate and its key"},
 		"Garbage":         {reason: "Neither is PEM.", data: map[string]string{"tls.crt": "planted-secret", "tls.key": "planted-secret"}, want: "not a certificate and its key"},
 		"Header":          {reason: "No token adds a header.", data: map[string]string{"token": "planted-secret\r\nX-Remote-User: admin"}, want: "is not a bearer token"},
-		"Kubeconfig":      {reason: "A kubeconfig runs programs.", data: map[string]string{"kubeconfig": "planted-secret"}, want: "key kubeconfig holds a kubeconfig, which is not accepted"},
-		"KubeconfigByToo": {reason: "Under any name.", data: map[string]string{"value": "clusters: []\ncurrent-context: planted-secret"}, want: "key value holds a kubeconfig"},
+		"Kubeconfig":      {reason: "A kubeconfig runs programs.", data: map[string]string{"kubeconfig": "planted-secret"}, want: "key kubeconfig contains a kubeconfig, which is not accepted"},
+		"KubeconfigByToo": {reason: "Under any name.", data: map[string]string{"value": "clusters: []\ncurrent-context: planted-secret"}, want: "key value contains a kubeconfig"},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {

@@ -100,10 +100,10 @@ func (e *external) repairGuard(ctx context.Context, mg *v1alpha1.Cluster) {
 func (e *external) wait(ctx context.Context, mg *v1alpha1.Cluster, standing dependents) error {
 	if len(standing.staying) == 0 {
 		framework.MarkDeletionUnblocked(mg)
-		return e.o.Claims.WaitingFor(ctx, claimOf(mg), fmt.Sprintf("waiting for the deletion of the environments on it: %s", standing.leaving))
+		return e.o.Claims.WaitingFor(ctx, claimOf(mg), fmt.Sprintf("waiting for the deletion of the environments on the context: %s", standing.leaving))
 	}
 	return e.blocked(ctx, mg, steading.ReasonWaitingForDependents, fmt.Sprintf(
-		"the context is kept while environments are on it: %s; delete them first", standing.staying))
+		"the context cannot be deleted while environments are on it: %s; delete them first", standing.staying))
 }
 
 // unguard removes the context from the cluster's roles and admission policies. It reports whether the deletion can continue, because the
@@ -152,11 +152,11 @@ func (e *external) abandoned(ctx context.Context, mg *v1alpha1.Cluster, why erro
 		return false, err
 	}
 	if given {
-		e.warnLeftovers(ctx, mg, "the cluster was given up: "+why.Error())
+		e.warnLeftovers(ctx, mg, "the cluster was abandoned: "+why.Error())
 		return true, nil
 	}
 	return false, e.blocked(ctx, mg, clusterclient.ReasonOf(why), fmt.Sprintf(
-		"the admission policies and roles cannot be removed from the cluster: %s. If that cannot be repaired, an operator sets the annotation %s: %s on the Context", why, names.AnnotationAbandon, f.Identity.UID))
+		"the admission policies and roles cannot be removed from the cluster: %s. If this cannot be fixed, ask an operator to set the annotation %s: %s on the Context", why, names.AnnotationAbandon, f.Identity.UID))
 }
 
 // warnLeftovers warns that roles and policies may remain on the cluster.
@@ -194,7 +194,7 @@ func (e *external) mayRead(ctx context.Context, mg *v1alpha1.Cluster) (bool, err
 		return false, nil
 	}
 	if err != nil {
-		return false, errors.Wrap(err, "cannot look for the right to read the context's credential")
+		return false, errors.Wrap(err, "cannot check for the permission to read the context's credential")
 	}
 	// A RoleBinding that is already being deleted, for example together with its namespace, counts as gone.
 	return b.DeletionTimestamp == nil && framework.Ours(b, p.Identity, "") == nil, nil

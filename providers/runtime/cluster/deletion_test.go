@@ -87,7 +87,7 @@ func TestDeletionNamesWhatGoesFirst(t *testing.T) {
 	w.delete()
 	w.until("waiting", func(*v1alpha1.Cluster, error) bool {
 		err := w.kube.Get(t.Context(), client.ObjectKeyFromObject(claim), claim)
-		return err == nil && claim.Status.Phase == steading.ContextDeleting && claim.Status.Message == "waiting for the deletion of the environments on it: bound"
+		return err == nil && claim.Status.Phase == steading.ContextDeleting && claim.Status.Message == "waiting for the deletion of the environments on the context: bound"
 	})
 }
 

@@ -28,7 +28,7 @@ func (e *external) dependents(ctx context.Context, mg *v1alpha1.Cluster) (depend
 	for _, l := range []client.ObjectList{&v1alpha1.PlacementList{}, &v1alpha1.BoundaryList{}, &v1alpha1.ReleaseList{}, &v1alpha1.EdgeList{}} {
 		err := e.reader.List(ctx, l, client.InNamespace(names.SystemNamespace), client.MatchingLabels{names.LabelTenant: p.Identity.Tenant})
 		if err != nil {
-			return dependents{}, errors.Wrap(err, "cannot list what is on the context")
+			return dependents{}, errors.Wrap(err, "cannot list the resources that use the context")
 		}
 		for _, o := range objectsOf(l) {
 			found.add(o, p.Context)

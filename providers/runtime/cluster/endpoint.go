@@ -46,9 +46,9 @@ func NewEndpoint(server string, ca []byte, c Credential, p addressfilter.Policy)
 	u, err := url.Parse(e.Server)
 	switch {
 	case err != nil:
-		return Endpoint{}, problem(steading.ReasonAddressRefused, "spec.server is not a URL: https://host:port")
+		return Endpoint{}, problem(steading.ReasonAddressRefused, "spec.server is not a URL: use the form https://host:port")
 	case u.Scheme != "https":
-		return Endpoint{}, problem(steading.ReasonAddressRefused, "spec.server has the scheme %q: only https is spoken to API servers", u.Scheme)
+		return Endpoint{}, problem(steading.ReasonAddressRefused, "spec.server has the scheme %q: only https is supported", u.Scheme)
 	case u.Hostname() == "" || u.User != nil || u.Path != "" || u.RawQuery != "" || u.Fragment != "":
 		return Endpoint{}, problem(steading.ReasonAddressRefused, "spec.server has to be https://host:port, without user, path, query or fragment")
 	}
@@ -60,7 +60,7 @@ func NewEndpoint(server string, ca []byte, c Credential, p addressfilter.Policy)
 
 // roots parses spec.caBundle.
 func roots(bundle []byte) (*x509.CertPool, error) {
-	const wanted = "Give the CA that signed the API server's certificate, as PEM or as PEM in base64, and not a file's name"
+	const wanted = "Provide the CA that signed the API server's certificate as PEM or base64-encoded PEM, not as a file name"
 	pool, err := cabundle.Parse(bundle)
 	if err != nil {
 		return nil, problem(steading.ReasonCAMismatch, "cannot use spec.caBundle: %s. %s", err, wanted)

@@ -130,7 +130,7 @@ func (g guard) next(ctx context.Context, want *unstructured.Unstructured) (*unst
 func (g guard) foreign(have, want *unstructured.Unstructured) error {
 	for _, part := range []string{"spec", "rules"} {
 		if !ensure.Within(want.Object[part], have.Object[part]) && !matchesEarlierRole(have, want) {
-			return errors.Errorf("%s %s exists on the cluster, was not made by Steading and says something else: delete or rename it there", want.GetKind(), want.GetName())
+			return errors.Errorf("%s %s already exists on the cluster with different content, and was not created by Steading: delete or rename it", want.GetKind(), want.GetName())
 		}
 	}
 	return nil

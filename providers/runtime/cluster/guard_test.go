@@ -112,7 +112,7 @@ func TestGuardOfSomebodyElse(t *testing.T) {
 	}
 	s.objects.change("steading:environment-owner", func(u *unstructured.Unstructured) { u.Object["rules"] = []any{} })
 	_, f := g.stale(t.Context())
-	if f.roles == nil || !strings.Contains(f.roles.Error(), "ClusterRole steading:environment-owner exists on the cluster, was not made by Steading") {
+	if f.roles == nil || !strings.Contains(f.roles.Error(), "ClusterRole steading:environment-owner already exists on the cluster with different content, and was not created by Steading") {
 		t.Errorf("have %v", f)
 	}
 	if err := g.remove(t.Context()); err != nil || s.objects.named("steading:environment-owner") == nil || s.objects.count() != 1 {

@@ -34,7 +34,7 @@ func (e Endpoints) Of(ctx context.Context, tenant, name string) (Endpoint, error
 	mg := &v1alpha1.Cluster{}
 	err := e.connector.reader.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: names.Context(tenant, name)}, mg)
 	if kerrors.IsNotFound(err) || err == nil && mg.Spec.ForProvider.Identity.Tenant != tenant {
-		return Endpoint{}, fmt.Errorf("tenant %s has no context %s with a cluster", tenant, name)
+		return Endpoint{}, fmt.Errorf("tenant %s has no context %s that is a cluster", tenant, name)
 	}
 	if err != nil {
 		return Endpoint{}, err
@@ -45,7 +45,7 @@ func (e Endpoints) Of(ctx context.Context, tenant, name string) (Endpoint, error
 	}
 	k, err := (&external{connector: e.connector, policy: policy}).readStored(ctx, mg)
 	if k == nil {
-		return Endpoint{}, cmp.Or(err, fmt.Errorf("the cluster of context %s was never reached: see the Context's message", name))
+		return Endpoint{}, cmp.Or(err, fmt.Errorf("the cluster of context %s was never reached: see the Context's status message", name))
 	}
 	return k.endpoint, nil
 }

@@ -56,7 +56,7 @@ func (e Endpoint) probe(ctx context.Context, c *http.Client) (answer, error) {
 	}
 	user := review.Status.UserInfo.Username
 	if review.Kind != "SelfSubjectReview" || user == "" {
-		return answer{}, problem(steading.ReasonWrongAnswer, "it answers, but not as the API server of Kubernetes does: check spec.server")
+		return answer{}, problem(steading.ReasonWrongAnswer, "the server responds, but not like a Kubernetes API server: check spec.server")
 	}
 	if user == anonymous {
 		return answer{}, problem(steading.ReasonCredentialRefused, "the API server does not recognize the %s and treats it as anonymous (%s): provide a valid credential", e.Credential, anonymous)
@@ -66,7 +66,7 @@ func (e Endpoint) probe(ctx context.Context, c *http.Client) (answer, error) {
 		return answer{}, err
 	}
 	if v.GitVersion == "" {
-		return answer{}, problem(steading.ReasonWrongAnswer, "it names no version of Kubernetes: check spec.server")
+		return answer{}, problem(steading.ReasonWrongAnswer, "the server does not report a Kubernetes version: check spec.server")
 	}
 	cluster, err := e.identify(ctx, c)
 	return answer{version: v.GitVersion, user: user, cluster: cluster}, err
@@ -113,7 +113,7 @@ func (e Endpoint) requestJSON(ctx context.Context, c *http.Client, method, path 
 		return err
 	}
 	if err := json.Unmarshal(b, into); err != nil {
-		return problem(steading.ReasonWrongAnswer, "it answers with something that is not what an API server of Kubernetes says: check spec.server")
+		return problem(steading.ReasonWrongAnswer, "the server's response is not a Kubernetes API response: check spec.server")
 	}
 	return nil
 }
@@ -150,17 +150,17 @@ func (e Endpoint) checkResponse(res *http.Response, body []byte) error {
 	case code == http.StatusUnauthorized && base64hint.Applies(e.Credential.token):
 		return problem(steading.ReasonCredentialRefused, "the API server refuses the token (401 Unauthorized): %s", base64hint.Advice)
 	case code == http.StatusUnauthorized:
-		return problem(steading.ReasonCredentialRefused, "the API server refuses the %s (401 Unauthorized): it is wrong, has expired or was revoked", e.Credential)
+		return problem(steading.ReasonCredentialRefused, "the API server refuses the %s (401 Unauthorized): the credential is wrong, has expired or was revoked", e.Credential)
 	case code >= 500 || code == http.StatusTooManyRequests:
-		return problem(steading.ReasonTargetUnreachable, "the API server is not able to answer now (%d %s)", code, http.StatusText(code))
+		return problem(steading.ReasonTargetUnreachable, "the API server is currently unavailable (%d %s)", code, http.StatusText(code))
 	case !speaks:
-		return problem(steading.ReasonWrongAnswer, "it answers with %s (%d), not as an API server of Kubernetes does: check spec.server", kindOf(res), code)
+		return problem(steading.ReasonWrongAnswer, "the server returned %s (%d), which is not a Kubernetes API response: check spec.server", kindOf(res), code)
 	case code == http.StatusForbidden:
-		return problem(steading.ReasonCredentialRefused, "the API server does not let the %s ask who it is (403 Forbidden): %s", e.Credential, framework.CleanMessage(said.Message))
+		return problem(steading.ReasonCredentialRefused, "the API server does not allow the %s to create a SelfSubjectReview (403 Forbidden): %s", e.Credential, framework.CleanMessage(said.Message))
 	case code == http.StatusNotFound:
-		return problem(steading.ReasonWrongAnswer, "it has no SelfSubjectReview, so it is too old or no API server: check spec.server, or upgrade the cluster to Kubernetes 1.30 or newer")
+		return problem(steading.ReasonWrongAnswer, "the server does not serve SelfSubjectReview, so it is too old or is not an API server: check spec.server, or upgrade the cluster to Kubernetes 1.30 or newer")
 	case code >= 300:
-		return problem(steading.ReasonWrongAnswer, "it answers with %d %s: check spec.server", code, http.StatusText(code))
+		return problem(steading.ReasonWrongAnswer, "the server returned %d %s: check spec.server", code, http.StatusText(code))
 	}
 	return nil
 }
@@ -174,7 +174,7 @@ func kindOf(res *http.Response) string {
 	t, _, err := mime.ParseMediaType(res.Header.Get("Content-Type"))
 	switch {
 	case err != nil:
-		return "something of no kind"
+		return "content of unknown type"
 	case t == "text/html":
 		return "a web page"
 	}
@@ -198,7 +198,7 @@ func (e Endpoint) failed(err error) error {
 	case errors.As(err, &known):
 		return known
 	case errors.As(err, &redirect):
-		return problem(steading.ReasonWrongAnswer, "%s: set spec.server to the API server's own address", redirect)
+		return problem(steading.ReasonWrongAnswer, "%s: set spec.server to the API server's own URL", redirect)
 	case errors.As(err, &refused):
 		return problem(steading.ReasonAddressRefused, "%s", refused)
 	case errors.As(err, new(*tls.CertificateVerificationError)):
@@ -207,17 +207,17 @@ func (e Endpoint) failed(err error) error {
 		// The server sent a TLS alert about the client certificate. The alert's type is not exported, so its text is matched.
 		return problem(steading.ReasonCredentialRefused, "the server refuses the %s during the TLS handshake (%s)", e.Credential, remote.Err)
 	case errors.As(err, &record), strings.Contains(err.Error(), "server gave HTTP response to HTTPS client"):
-		return problem(steading.ReasonWrongAnswer, "it does not speak TLS: check spec.server")
+		return problem(steading.ReasonWrongAnswer, "the server does not use TLS: check spec.server")
 	case errors.As(err, &malformed):
-		return problem(steading.ReasonWrongAnswer, "%s is no address to be dialed (%s): set spec.server to https://host:port", malformed.Addr, malformed.Err)
+		return problem(steading.ReasonWrongAnswer, "%s is not a valid host and port (%s): set spec.server to https://host:port", malformed.Addr, malformed.Err)
 	case errors.As(err, &dns):
-		return problem(steading.ReasonTargetUnreachable, "the name %s does not resolve: check spec.server", dns.Name)
+		return problem(steading.ReasonTargetUnreachable, "the hostname %s does not resolve: check spec.server", dns.Name)
 	case errors.Is(err, context.DeadlineExceeded), errors.As(err, &timeout) && timeout.Timeout():
-		return problem(steading.ReasonTargetUnreachable, "the API server does not answer within %s", requestTimeout)
+		return problem(steading.ReasonTargetUnreachable, "the API server does not respond within %s", requestTimeout)
 	case errors.As(err, &wrapping):
 		err = wrapping.Err
 	}
-	return problem(steading.ReasonTargetUnreachable, "the API server does not answer: %s", framework.CleanMessage(err.Error()))
+	return problem(steading.ReasonTargetUnreachable, "the API server does not respond: %s", framework.CleanMessage(err.Error()))
 }
 
 // unverified explains why the server's certificate was rejected.
@@ -232,7 +232,7 @@ func unverified(err error) string {
 	case errors.As(err, &invalid) && invalid.Reason == x509.Expired:
 		return "the API server's certificate has expired or is not valid yet"
 	case errors.As(err, new(x509.UnknownAuthorityError)):
-		return "the API server's certificate was not signed by spec.caBundle: set it to the cluster's CA; if it is right, somebody else answers at spec.server"
+		return "the API server's certificate was not signed by spec.caBundle: set spec.caBundle to the cluster's CA; if the CA is correct, a different server is responding at spec.server"
 	}
 	return "the API server's certificate cannot be verified by spec.caBundle: " + framework.CleanMessage(err.Error())
 }

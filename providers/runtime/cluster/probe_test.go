@@ -80,7 +80,7 @@ func TestProbe(t *testing.T) {
 			cert: func(c *x509.Certificate) { c.NotAfter = time.Now().Add(-time.Minute) },
 		},
 		"HTML": {
-			reason: "A web page is no API server.", want: steading.ReasonWrongAnswer, message: "it answers with a web page (200)",
+			reason: "A web page is no API server.", want: steading.ReasonWrongAnswer, message: "the server returned a web page (200)",
 			answer: func(w http.ResponseWriter, _ *http.Request) {
 				w.Header().Set("Content-Type", "text/html; charset=utf-8")
 				_, _ = w.Write([]byte("<html>planted-secret</html>"))
@@ -93,7 +93,7 @@ func TestProbe(t *testing.T) {
 			},
 		},
 		"OtherJSON": {
-			reason: "Neither is any JSON API.", want: steading.ReasonWrongAnswer, message: "not as the API server of Kubernetes does",
+			reason: "Neither is any JSON API.", want: steading.ReasonWrongAnswer, message: "not like a Kubernetes API server",
 			answer: func(w http.ResponseWriter, _ *http.Request) { reply(w, 200, map[string]string{"hello": "world"}) },
 		},
 		"TooOld": {
@@ -103,13 +103,13 @@ func TestProbe(t *testing.T) {
 			},
 		},
 		"NotTLS": {
-			reason: "Plain HTTP is not spoken.", want: steading.ReasonWrongAnswer, message: "does not speak TLS",
+			reason: "Plain HTTP is not spoken.", want: steading.ReasonWrongAnswer, message: "does not use TLS",
 			edit: func(_ *testing.T, _ *apiServer, e *Endpoint) {
 				e.Server = strings.Replace(plain.URL, "http:", "https:", 1)
 			},
 		},
 		"Overloaded": {
-			reason: "A server that cannot answer now may later.", want: steading.ReasonTargetUnreachable, message: "not able to answer now (503 Service Unavailable)",
+			reason: "A server that cannot answer now may later.", want: steading.ReasonTargetUnreachable, message: "currently unavailable (503 Service Unavailable)",
 			answer: func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusServiceUnavailable) },
 		},
 		"Nobody": {
@@ -174,7 +174,7 @@ func TestProbeOfAServerThatHangs(t *testing.T) {
 		}
 	})
 	_, err := probe(t, s.endpoint())
-	if p := problemOf(err); err == nil || p.Reason != steading.ReasonTargetUnreachable || !strings.Contains(p.Message, "does not answer within 10s") {
+	if p := problemOf(err); err == nil || p.Reason != steading.ReasonTargetUnreachable || !strings.Contains(p.Message, "does not respond within 10s") {
 		t.Errorf("error %v", err)
 	}
 }

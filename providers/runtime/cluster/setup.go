@@ -31,13 +31,13 @@ const (
 func Setup(mgr manager.Manager, o framework.Options, clusterSet *clusterclient.Set) error {
 	watcher, err := metadata.NewForConfig(mgr.GetConfig())
 	if err != nil {
-		return errors.Wrap(err, "cannot make a client that watches credentials")
+		return errors.Wrap(err, "cannot create a client that watches credentials")
 	}
 	held := newMonitors(defaultIntervals)
 	credentialWatches := tenantrefs.NewWatches(watcher, held.trigger.Enqueue)
 	for _, r := range []manager.Runnable{held, credentialWatches} {
 		if err := mgr.Add(r); err != nil {
-			return errors.Wrap(err, "cannot add the connections to clusters")
+			return errors.Wrap(err, "cannot add the cluster connections to the manager")
 		}
 	}
 	clusterSet.OnExcess(held.trigger.Enqueue) // A Cluster's name is also its key in clusterSet.

@@ -37,7 +37,7 @@ func (k *storedOffer) isOther(seen types.UID) bool {
 }
 
 func (k *storedOffer) replaced() *UnreachedError {
-	return problem(steading.ReasonWrongAnswer, "another cluster answers at %s than the one that the context was registered with", k.endpoint.Server)
+	return problem(steading.ReasonWrongAnswer, "the cluster at %s is not the cluster that the context was registered with", k.endpoint.Server)
 }
 
 // identityCheck is a transport that verifies the cluster's UID whenever a namespace is not found. Another cluster may just have taken over

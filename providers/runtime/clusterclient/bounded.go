@@ -47,7 +47,7 @@ func (e *ExcessError) Error() string { return e.what }
 func (*ExcessError) ConditionReason() xpv2.ConditionReason { return steading.ReasonWrongAnswer }
 
 func excess(what string, most int) *ExcessError {
-	return &ExcessError{fmt.Sprintf("its API server %s would take more than %d MiB of memory here: see that it is an API server of Kubernetes, and what there is so much of on it and on the tenant's other contexts",
+	return &ExcessError{fmt.Sprintf("the API server %s would take more than %d MiB of the provider's memory: check that it is a Kubernetes API server, and look for unusually many or large objects on this context and the tenant's other contexts",
 		what, most>>20)}
 }
 
@@ -56,7 +56,7 @@ func excess(what string, most int) *ExcessError {
 func Bounded(rt http.RoundTripper) http.RoundTripper { return (&budget{}).bound(nil)(rt) }
 
 // errConcurrentLimit rejects a response that exceeds the limit only because of concurrent responses. The caller retries.
-var errConcurrentLimit = &ExcessError{fmt.Sprintf("the API servers of the tenant's contexts give answers that together would take more than %d MiB of memory here; it is asked again", maxAnswers>>20)}
+var errConcurrentLimit = &ExcessError{fmt.Sprintf("concurrent responses from the API servers of the tenant's contexts would take more than %d MiB of the provider's memory; the request will be retried", maxAnswers>>20)}
 
 // A budget counts the memory of the responses being read.
 type budget struct{ used atomic.Int64 }
@@ -94,7 +94,7 @@ func (b *bounded) RoundTrip(req *http.Request) (*http.Response, error) {
 		a.json = &jsonCost{}
 	default:
 		res.Body.Close() //nolint:errcheck,gosec // The body is discarded.
-		return nil, b.exceeded(&ExcessError{fmt.Sprintf("its API server answers with %s, and was asked for JSON: see that it is an API server of Kubernetes", kind)})
+		return nil, b.exceeded(&ExcessError{fmt.Sprintf("the API server returned %s instead of JSON: check that it is a Kubernetes API server", kind)})
 	}
 	res.Body = a
 	return res, nil
@@ -168,9 +168,9 @@ func (a *answerBody) count(p []byte) *ExcessError {
 	}
 	switch held := a.weigh(p); {
 	case a.watch && held > maxEvent:
-		a.over = a.exceeded(excess("sends a watch an event that", maxEvent))
+		a.over = a.exceeded(excess("sent a watch event that", maxEvent))
 	case held > maxAnswers:
-		a.over = a.exceeded(excess("gives answers that", maxAnswers))
+		a.over = a.exceeded(excess("sent responses that", maxAnswers))
 	case a.hold(held) > maxAnswers:
 		a.over = errConcurrentLimit
 	}

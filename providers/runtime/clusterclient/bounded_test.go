@@ -85,7 +85,7 @@ var hostile = map[string]struct {
 		spaces := strings.Repeat(" ", 1<<20)
 		onAndOn(r, 1<<8, func() error { return wrote(z, spaces) }) // 256 MiB
 		return true
-	}, "gives answers that would take more than 32 MiB"},
+	}, "sent responses that would take more than 32 MiB"},
 	"NothingManyTimes": {func(w http.ResponseWriter, r *http.Request) bool {
 		if r.URL.Query().Get("watch") != "" {
 			return false
@@ -93,7 +93,7 @@ var hostile = map[string]struct {
 		say(w, `{"kind":"NamespaceList","apiVersion":"v1","items":[{}`)
 		onAndOn(r, 1<<20, func() error { return wrote(w, ",{}") })
 		return true
-	}, "gives answers that would take more than 32 MiB"},
+	}, "sent responses that would take more than 32 MiB"},
 	"PagesWithoutEnd": {func(w http.ResponseWriter, r *http.Request) bool {
 		if r.URL.Query().Get("watch") != "" {
 			return false
@@ -102,7 +102,7 @@ var hostile = map[string]struct {
 		say(w, `{"kind":"NamespaceList","apiVersion":"v1","metadata":{"resourceVersion":"1","continue":%q},"items":[{}%s]}`,
 			more[:len(more)*min(1, 50/len(more))], strings.Repeat(`,{"metadata":{"name":"a"}}`, 4999))
 		return true
-	}, "has namespaces and objects with an environment's label that would take more than 64 MiB"},
+	}, "has so many namespaces and objects with an environment label that they would take more than 64 MiB"},
 	"AnEventWithoutEnd": {func(w http.ResponseWriter, r *http.Request) bool {
 		if r.URL.Query().Get("watch") == "" || r.URL.Query().Get("sendInitialEvents") != "" {
 			return false
@@ -110,25 +110,25 @@ var hostile = map[string]struct {
 		say(w, `{"type":"ADDED","object":{"kind":"Namespace","apiVersion":"v1","metadata":{"name":"`)
 		onAndOn(r, 1<<12, func() error { return wrote(w, strings.Repeat("a", 1<<16)) })
 		return true
-	}, "sends a watch an event that would take more than 4 MiB"},
+	}, "sent a watch event that would take more than 4 MiB"},
 	"EventsWithoutEnd": {func(w http.ResponseWriter, r *http.Request) bool {
 		if r.URL.Query().Get("watch") == "" || r.URL.Query().Get("sendInitialEvents") != "" {
 			return false
 		}
 		events(w, r)
 		return true
-	}, "has namespaces and objects with an environment's label that would take more than 64 MiB"},
+	}, "has so many namespaces and objects with an environment label that they would take more than 64 MiB"},
 	"FirstEventsWithoutEnd": {func(w http.ResponseWriter, r *http.Request) bool {
 		if r.URL.Query().Get("sendInitialEvents") == "" {
 			return false
 		}
 		events(w, r)
 		return true
-	}, "has namespaces and objects with an environment's label that would take more than 64 MiB"},
+	}, "has so many namespaces and objects with an environment label that they would take more than 64 MiB"},
 	"AnotherMediaType": {func(w http.ResponseWriter, r *http.Request) bool {
 		w.Header().Set("Content-Type", "application/yaml")
 		return r.URL.Query().Get("sendInitialEvents") != ""
-	}, "answers with application/yaml"},
+	}, "returned application/yaml"},
 }
 
 // events streams an endless series of events for new Namespaces.

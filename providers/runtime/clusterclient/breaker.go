@@ -33,7 +33,7 @@ const (
 	breakerPause    = 10 * time.Second
 )
 
-var errBreakerOpen = errors.New("its API server did not answer five times in a row; it is asked again in ten seconds")
+var errBreakerOpen = errors.New("the API server did not respond five times in a row; retrying in ten seconds")
 
 func newBreaker(name string, kind Kind) *breaker {
 	return &breaker{name: name, kind: kind, refused: &atomic.Pointer[addressfilter.RefusedError]{}, cause: &atomic.Pointer[Cause]{}, state: gobreaker.NewTwoStepCircuitBreaker[struct{}](gobreaker.Settings{
@@ -142,7 +142,7 @@ func (b *breaker) unreachable(fallback error) error {
 type credentialRefusedError struct{}
 
 func (credentialRefusedError) Error() string {
-	return "its API server refuses the credential (401 Unauthorized): it is wrong, has expired or was revoked"
+	return "the API server refuses the credential (401 Unauthorized): the credential is wrong, has expired or was revoked"
 }
 
 // ConditionReason implements [Cause].

@@ -172,10 +172,10 @@ func (c *Cluster) syncError() error {
 	}
 	if c.memory != nil {
 		if r := c.memory.refused.Load(); r != nil {
-			return fmt.Errorf("its API server does not let it be watched: %w", r.err)
+			return fmt.Errorf("the API server rejects watch requests: %w", r.err)
 		}
 	}
-	return errors.New("its API server does not answer")
+	return errors.New("the API server does not respond")
 }
 
 // Capabilities returns the cluster's version and kinds for charts. Both can change, so they are reread after versionAge or a discovery
@@ -197,7 +197,7 @@ func (c *Cluster) Capabilities() (*chartutil.Capabilities, error) {
 	checked := c.Mapper.clock.Now()
 	apis, err := action.GetVersionSet(c.Discovery)
 	if err != nil {
-		return nil, fmt.Errorf("cannot read what kinds the cluster of context %s knows: %w", contextOf(c.Name), err)
+		return nil, fmt.Errorf("cannot discover the API resources on the cluster of context %s: %w", contextOf(c.Name), err)
 	}
 	c.capabilities = &chartutil.Capabilities{
 		APIVersions: apis,
@@ -217,7 +217,7 @@ func (c *Cluster) Refresh() {
 }
 
 // ErrNotYet means that a cluster is not registered or synced yet, as is normal just after the provider starts.
-var ErrNotYet = errors.New("it has not been checked since the provider started")
+var ErrNotYet = errors.New("the connection has not been checked since the provider started")
 
 var errUnknownContext = errors.New("no such context is registered")
 

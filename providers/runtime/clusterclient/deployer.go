@@ -24,7 +24,7 @@ const tokenLife = time.Hour
 // and renewed. The error is NotFound if the ServiceAccount does not exist.
 func (c *Cluster) Deployer(ctx context.Context, namespace string) (*rest.Config, error) {
 	if _, err := c.tokens.get(ctx, namespace); err != nil {
-		return nil, fmt.Errorf("cannot act as the account %s of namespace %s: %w", names.Deployer, namespace, err)
+		return nil, fmt.Errorf("cannot act as the ServiceAccount %s of namespace %s: %w", names.Deployer, namespace, err)
 	}
 	cfg := rest.CopyConfig(c.anonymous)
 	cfg.Wrap(func(rt http.RoundTripper) http.RoundTripper {

@@ -76,10 +76,10 @@ func exec(ctx context.Context, transport http.RoundTripper, address string) ([]b
 		case message[0] == streamStatus:
 			status := metav1.Status{}
 			if json.Unmarshal(message[1:], &status) != nil || status.Status != metav1.StatusSuccess {
-				return nil, fmt.Errorf("it failed: %.300s", status.Message)
+				return nil, fmt.Errorf("the command failed: %.300s", status.Message)
 			}
 			return out, nil
 		}
 	}
-	return nil, fmt.Errorf("it prints more than %d bytes", maxOutput)
+	return nil, fmt.Errorf("the command printed more than %d bytes", maxOutput)
 }

@@ -13,11 +13,11 @@ import (
 
 func TestExecThroughAContextsTransport(t *testing.T) {
 	for want, messages := range map[string][]string{
-		"ab <nil>":               {"\x01", "\x01a", "\x01b", "\x03" + `{"status":"Success"}`},
-		"it failed: exit code 1": {"\x01a", "\x03" + `{"status":"Failure","message":"exit code 1"}`},
-		"it prints more than":    slices.Repeat([]string{"\x01" + strings.Repeat("a", maxOutput/2)}, 3),
-		"read limited":           {strings.Repeat("\x01", 2*maxOutput)},
-		"close frame":            {"\x01a"},
+		"ab <nil>":                        {"\x01", "\x01a", "\x01b", "\x03" + `{"status":"Success"}`},
+		"the command failed: exit code 1": {"\x01a", "\x03" + `{"status":"Failure","message":"exit code 1"}`},
+		"the command printed more than":   slices.Repeat([]string{"\x01" + strings.Repeat("a", maxOutput/2)}, 3),
+		"read limited":                    {strings.Repeat("\x01", 2*maxOutput)},
+		"close frame":                     {"\x01a"},
 	} {
 		s := httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			conn, err := websocket.Accept(w, r, &websocket.AcceptOptions{Subprotocols: []string{execProtocol}})

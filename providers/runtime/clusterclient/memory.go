@@ -69,7 +69,7 @@ func (k *informerMemory) note(of *part, more int64) *ExcessError {
 	if of.add(more) <= maxKept {
 		return nil
 	}
-	over := excess("has namespaces and objects with an environment's label that", maxKept)
+	over := excess("has so many namespaces and objects with an environment label that they", maxKept)
 	k.onExcess(over)
 	k.giveBack() // Release now, or the tenant's other clusters would exceed the limit until this cluster's watches end.
 	return over

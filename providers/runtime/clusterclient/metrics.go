@@ -7,13 +7,13 @@ import (
 
 var requests = prometheus.NewCounterVec(prometheus.CounterOpts{
 	Name: "steading_target_requests_total",
-	Help: "Requests to environments' clusters, by kind of cluster and outcome (HTTP status class, error, canceled, or broken if held back).",
+	Help: "Requests to environments' clusters, by kind of cluster and outcome (HTTP status class, error, canceled, or broken if blocked by the circuit breaker).",
 }, []string{"target", "outcome"})
 
 // breakersOpen describes the gauge of open circuit breakers. The gauge is computed at each scrape, so that removed or replaced clusters are
 // not counted.
 var breakersOpen = prometheus.NewDesc("steading_target_breakers_open",
-	"Unreachable clusters, whose requests are held back, by kind of cluster.", []string{"target"}, nil)
+	"Unreachable clusters, whose requests are blocked by the circuit breaker, by kind of cluster.", []string{"target"}, nil)
 
 // Describe implements prometheus.Collector.
 func (s *Set) Describe(ch chan<- *prometheus.Desc) { ch <- breakersOpen }

@@ -16,7 +16,7 @@ type RedirectError struct {
 }
 
 func (e *RedirectError) Error() string {
-	return fmt.Sprintf("it answers with a redirect (%d), which is not followed", e.Code)
+	return fmt.Sprintf("the server returned a redirect (%d), which is not followed", e.Code)
 }
 
 type noRedirects struct{ http.RoundTripper }

@@ -26,7 +26,7 @@ const (
 )
 
 // ErrUnfinished means that a command's exit status was not received. Kubernetes cannot stop a command, so it may still be running.
-var ErrUnfinished = errors.New("its end was not seen")
+var ErrUnfinished = errors.New("the command's exit status was not received")
 
 // Output holds the captured output of a command.
 type Output struct {
@@ -52,7 +52,7 @@ func run(ctx context.Context, transport http.RoundTripper, address string) (Outp
 	conn, answer, err := websocket.Dial(ctx, address, &websocket.DialOptions{HTTPClient: &http.Client{Transport: transport}, Subprotocols: []string{execProtocol}})
 	switch {
 	case err != nil && answer != nil:
-		return Output{}, fmt.Errorf("the cluster answers %d to its start", answer.StatusCode)
+		return Output{}, fmt.Errorf("the cluster returned status %d for the exec request", answer.StatusCode)
 	case err != nil: // Do not return err: it contains the URL, which includes the command.
 		return Output{}, ErrUnfinished
 	}
@@ -125,5 +125,5 @@ func failureOf(text []byte) error {
 		return fmt.Errorf("exit code %.3s", d.Causes[0].Message)
 	}
 	// Return only the end of the message: the container runtime puts the cause last, after IDs that differ from run to run.
-	return fmt.Errorf("it did not start: %s", status.Message[max(0, len(status.Message)-120):])
+	return fmt.Errorf("the command did not start: %s", status.Message[max(0, len(status.Message)-120):])
 }

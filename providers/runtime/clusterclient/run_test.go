@@ -16,12 +16,12 @@ func TestRunTellsAFailureFromAnEndThatWasNotSeen(t *testing.T) {
 	const psql = "ERROR:  no column\nLINE 1: SET phon = 1\n            ^\n"
 	noise := slices.Repeat([]string{"\x01" + strings.Repeat("a", 32<<10), "\x02" + strings.Repeat("b\n", 16<<10)}, 40)
 	for want, messages := range map[string][]string{
-		"b: <nil>":                               append(noise, "\x03"+`{"status":"Success"}`),
-		"no such table: exit code 3":             {"\x02first\nno such", "\x02 table\n", failed},
-		"ERROR:  no column: exit code 3":         {"\x01UPDATE 3\n", "\x02" + psql, failed},
-		": it did not start: there is no env":    {"\x03" + `{"status":"Failure","message":"there is no env"}`},
-		"working: " + ErrUnfinished.Error():      {"\x02working"},
-		": the cluster answers 403 to its start": nil,
+		"b: <nil>":                                               append(noise, "\x03"+`{"status":"Success"}`),
+		"no such table: exit code 3":                             {"\x02first\nno such", "\x02 table\n", failed},
+		"ERROR:  no column: exit code 3":                         {"\x01UPDATE 3\n", "\x02" + psql, failed},
+		": the command did not start: there is no env":           {"\x03" + `{"status":"Failure","message":"there is no env"}`},
+		"working: " + ErrUnfinished.Error():                      {"\x02working"},
+		": the cluster returned status 403 for the exec request": nil,
 	} {
 		s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			if messages == nil {

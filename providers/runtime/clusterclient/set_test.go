@@ -102,7 +102,7 @@ func TestWhyAClusterIsNotReached(t *testing.T) {
 		says   string
 	}{
 		"Refused":  {addressfilter.Policy{What: "context", Setting: "spec.server", AllowedBy: "spec.allowedTargets"}, steading.ReasonAddressRefused, "127.0.0.1 is a loopback address"},
-		"NoAnswer": {addressfilter.Policy{Allowed: allowed}, steading.ReasonTargetUnreachable, "its API server does not answer"},
+		"NoAnswer": {addressfilter.Policy{Allowed: allowed}, steading.ReasonTargetUnreachable, "the API server does not respond"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			ctx, cancel := context.WithCancel(t.Context())

@@ -51,9 +51,9 @@ const name = names.ProviderRuntime
 // flags holds the command-line flags that this provider has in addition to the flags common to all providers.
 type flags struct {
 	Relay      relay.Flags `embed:""`
-	ReadImages bool        `default:"true" negatable:"" help:"Ask the registry of a claim's image for its volumes and command."`
+	ReadImages bool        `default:"true" negatable:"" help:"Read the volumes and command of a claim's image from the image's registry."`
 
-	RollbackAfter time.Duration `default:"1m" env:"ROLLBACK_AFTER" help:"How long a change of an environment may fail before it is rolled back."`
+	RollbackAfter time.Duration `default:"1m" env:"ROLLBACK_AFTER" help:"How long a change to an environment may keep failing before it is rolled back."`
 }
 
 func main() {
@@ -104,7 +104,7 @@ func setup(mgr manager.Manager, o framework.Options, r flags) error {
 		return errors.Wrap(err, "cannot add the clusters to the manager")
 	}
 	if err := metrics.Registry.Register(clusterSet); err != nil {
-		return errors.Wrap(err, "cannot register the metric of open breakers")
+		return errors.Wrap(err, "cannot register the metric of open circuit breakers")
 	}
 	if err := cluster.Setup(mgr, o, clusterSet); err != nil {
 		return err

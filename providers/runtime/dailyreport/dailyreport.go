@@ -84,7 +84,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 		status.Attempt.Outcome, status.Attempt.Failures, status.Attempt.NextAt = v1alpha1.ReportAccepted, 0, metav1.NewTime(now.Add(daily))
 	}
 	// The write triggers the next reconcile, which waits until NextAt.
-	return reconcile.Result{}, errors.Wrap(r.record(ctx, &status), "cannot record what became of the report")
+	return reconcile.Result{}, errors.Wrap(r.record(ctx, &status), "cannot record the report's delivery status")
 }
 
 func retryAfter(failures int) time.Duration {
@@ -98,7 +98,7 @@ func (r *Reconciler) compose(ctx context.Context, config *v1alpha1.ClusterProvid
 		r.Client.List(ctx, tenants, client.InNamespace(names.SystemNamespace)),
 		r.Client.List(ctx, placements, client.InNamespace(names.SystemNamespace)),
 	); err != nil {
-		return nil, errors.Wrap(err, "cannot read what the report is about")
+		return nil, errors.Wrap(err, "cannot read the data for the report")
 	}
 	key, err := signingkey.Private(ctx, r.Uncached, r.Client, names.ReportKey)
 	if err != nil {

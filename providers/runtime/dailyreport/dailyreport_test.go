@@ -175,5 +175,5 @@ func TestWhatPreventsAReportIsSaid(t *testing.T) {
 	if err := w.Update(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: names.ReportKey}}); err != nil {
 		t.Fatal(err)
 	}
-	want(w.to, v1alpha1.ReportNotSent, "delete it to get a new one")
+	want(w.to, v1alpha1.ReportNotSent, "delete the Secret to generate a new key")
 }

@@ -30,7 +30,7 @@ func post(ctx context.Context, to v1alpha1.ReportSettings, sent *v1alpha1.SentRe
 	}
 	request, err := http.NewRequestWithContext(ctx, http.MethodPost, to.URL, strings.NewReader(sent.Body))
 	if err != nil || request.URL.Scheme != "https" {
-		return 0, errors.New("spec.report.url is no https address: write https://host/path")
+		return 0, errors.New("spec.report.url is not an https URL: use the form https://host/path")
 	}
 	request.Header.Set("Content-Type", "application/json")
 	request.Header.Set("User-Agent", "steading")
@@ -53,8 +53,8 @@ func post(ctx context.Context, to v1alpha1.ReportSettings, sent *v1alpha1.SentRe
 	case 2:
 		return code, nil
 	case 3:
-		return code, errors.New("the receiver answered with a redirect, which is not followed: write the final address in spec.report.url")
+		return code, errors.New("the receiver returned a redirect, which is not followed: set spec.report.url to the final URL")
 	default:
-		return code, fmt.Errorf("the receiver answered %d %s", code, http.StatusText(code))
+		return code, fmt.Errorf("the receiver returned %d %s", code, http.StatusText(code))
 	}
 }

@@ -66,13 +66,13 @@ func newAddons(mgr manager.Manager, o framework.Options) (*addons, error) {
 		DefaultTransform:  cache.TransformStripManagedFields(),
 	})
 	if err != nil {
-		return nil, errors.Wrap(err, "cannot make the cache of namespace "+names.EdgeNamespace)
+		return nil, errors.Wrap(err, "cannot create the cache for namespace "+names.EdgeNamespace)
 	}
 	addonWatch := &addons{
 		log: o.Log.WithValues("controller", "operators"), definitions: mgr.GetCache(), objects: objects,
 		watched: map[schema.GroupVersionKind]context.CancelFunc{},
 	}
-	return addonWatch, errors.Wrap(mgr.Add(addonWatch), "cannot add the watch of DNS and certificate operators")
+	return addonWatch, errors.Wrap(mgr.Add(addonWatch), "cannot add the watch for external-dns and cert-manager")
 }
 
 // Installed reports whether the kind's CRD exists on the control plane.
@@ -86,7 +86,7 @@ func (a *addons) Installed(ctx context.Context, kind schema.GroupVersionKind) (b
 		if kerrors.IsNotFound(err) {
 			return false, nil
 		}
-		return err == nil && d.GetDeletionTimestamp() == nil, errors.Wrapf(err, "cannot look for the kind %s", kind.Kind)
+		return err == nil && d.GetDeletionTimestamp() == nil, errors.Wrapf(err, "cannot look up the CRD of kind %s", kind.Kind)
 	}
 	return false, nil
 }
@@ -104,7 +104,7 @@ func (a *addons) NeedLeaderElection() bool { return true }
 func (a *addons) Start(ctx context.Context) error {
 	informer, err := a.definitions.GetInformer(ctx, newMetadata(definitionKind), cache.BlockUntilSynced(false))
 	if err != nil {
-		return errors.Wrap(err, "cannot watch for the kinds of DNS and certificate operators")
+		return errors.Wrap(err, "cannot watch for the CRDs of external-dns and cert-manager")
 	}
 	_, err = informer.AddEventHandler(eventHandler(func(obj client.Object, gone bool) {
 		if kind, ok := definitions[obj.GetName()]; ok {
@@ -113,7 +113,7 @@ func (a *addons) Start(ctx context.Context) error {
 		}
 	}))
 	if err != nil {
-		return errors.Wrap(err, "cannot watch for the kinds of DNS and certificate operators")
+		return errors.Wrap(err, "cannot watch for the CRDs of external-dns and cert-manager")
 	}
 	go a.watch(ctx, newMetadata(secretKind))
 	return a.objects.Start(ctx)
@@ -157,7 +157,7 @@ func (a *addons) watch(ctx context.Context, obj client.Object) {
 			break
 		}
 		if !apimeta.IsNoMatchError(err) {
-			a.log.Info("Cannot watch an operator's objects", "kind", obj.GetObjectKind().GroupVersionKind().Kind, "error", err)
+			a.log.Info("Cannot watch the objects of external-dns or cert-manager", "kind", obj.GetObjectKind().GroupVersionKind().Kind, "error", err)
 		}
 		select {
 		case <-ctx.Done():

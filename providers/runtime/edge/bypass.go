@@ -51,7 +51,7 @@ func (e *external) findLoginBypass(ctx context.Context, p v1alpha1.EdgeParameter
 		e.RequeueAfter(grace)
 		return exposing, nil
 	}
-	return problemf(steading.ReasonSideDoor, "%s leads past the login: delete it, or deploy the component that made it again", ensure.Describe(doors[i])), nil
+	return problemf(steading.ReasonSideDoor, "%s allows traffic to bypass sign-in: delete it, or redeploy the component that created it", ensure.Describe(doors[i])), nil
 }
 
 // redeploying reports whether a Release is about to change its objects.

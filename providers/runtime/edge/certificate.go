@@ -55,15 +55,15 @@ func (e *external) observeCertificate(ctx context.Context, mg *v1alpha1.Edge, se
 	}
 	switch {
 	case !is.asked && onLocalhost(p):
-		is.problem = problemf(steading.ReasonNotExposed, "hosts in localhost need no certificate")
+		is.problem = problemf(steading.ReasonNotExposed, "hostnames under localhost need no certificate")
 	case !is.asked && byHTTP:
-		is.problem = problemf(steading.ReasonNoCertificate, "the platform gets certificates by HTTP-01, which only its own cluster can answer: give the ingress controller of context %s a certificate for *.%s, and set ingress.wildcardCertificate", p.Context, p.Exposure.Zone)
+		is.problem = problemf(steading.ReasonNoCertificate, "the platform gets certificates through HTTP-01 challenges, which work only on the platform's own cluster: give the ingress controller of context %s a certificate for *.%s, and set ingress.wildcardCertificate", p.Context, p.Exposure.Zone)
 	case !is.asked:
-		is.problem = problemf(steading.ReasonNoCertificate, "nobody issues certificates, so services are reached by http: the operator sets spec.certificates.issuerRef of %s %s to an issuer of cert-manager", kind, key.Name)
+		is.problem = problemf(steading.ReasonNoCertificate, "no certificate issuer is configured, so services use plain HTTP: ask the operator to set spec.certificates.issuerRef of %s %s to a cert-manager issuer", kind, key.Name)
 	case !installed:
-		is.problem = problemf(steading.ReasonOperatorMissing, "cert-manager is not installed on the control plane (kind Certificate of cert-manager.io is not served): the operator installs it, or takes spec.certificates out of %s %s", kind, key.Name)
+		is.problem = problemf(steading.ReasonOperatorMissing, "cert-manager is not installed on the control plane (kind Certificate of cert-manager.io is not served): ask the operator to install cert-manager, or to remove spec.certificates from %s %s", kind, key.Name)
 	case byHTTP && len(services) == 0:
-		is.problem = problemf(steading.ReasonNotExposed, "no host is routed, so none needs a certificate")
+		is.problem = problemf(steading.ReasonNotExposed, "no host is routed, so no certificate is needed")
 	}
 	if why := refuseName("*."+domainOf(p), "certificate"); why != "" {
 		is.problem = first(is.problem, &problem{steading.ReasonNameRefused, why})
@@ -149,19 +149,19 @@ func (e *external) certificateProblem(ctx context.Context, p v1alpha1.EdgeParame
 		return nil, nil //nolint:nilnil // There is no problem.
 	}
 	if attempts, _, _ := unstructured.NestedInt64(have.Object, "status", "failedIssuanceAttempts"); attempts > 0 && ongoing.status != "True" {
-		return problemf(steading.ReasonIssueFailed, "cert-manager could not have the certificate issued, and tries again: %s", ongoing.text()), nil
+		return problemf(steading.ReasonIssueFailed, "cert-manager failed to issue the certificate and will retry: %s", ongoing.text()), nil
 	}
 	if e.fresh(have) {
 		return issuing, nil
 	}
 	if ready.status == "" && ongoing.status == "" {
-		return problemf(steading.ReasonIssuing, "cert-manager has not taken up %s yet: if this stays, it does not run", ensure.Describe(have)), nil
+		return problemf(steading.ReasonIssuing, "cert-manager has not processed %s yet: if this persists, check that cert-manager is running", ensure.Describe(have)), nil
 	}
 	why, err := e.pending(ctx, p)
 	if err != nil {
 		return nil, err
 	}
-	message := "cert-manager is having the certificate issued"
+	message := "cert-manager is issuing the certificate"
 	why = append([]string{ready.text()}, why...)
 	if strings.Join(why, "") != "" {
 		message += ": " + strings.Join(why, "; ")
@@ -176,7 +176,7 @@ func (e *external) pending(ctx context.Context, p v1alpha1.EdgeParameters) ([]st
 	requests.SetGroupVersionKind(requestKind)
 	// The labels select the CertificateRequests too, because cert-manager copies them from the Certificate.
 	if err := e.system.List(ctx, requests, client.InNamespace(names.EdgeNamespace), client.MatchingLabels(framework.Labels(p.Identity))); err != nil && !notServed(err) {
-		return nil, errors.Wrap(err, "cannot read how far cert-manager came")
+		return nil, errors.Wrap(err, "cannot read cert-manager's progress")
 	}
 	var latest *unstructured.Unstructured
 	for i := range requests.Items {

@@ -91,7 +91,7 @@ func (c *cleaner) findInside(ctx context.Context, r v1alpha1.EdgeRemainderSpec, 
 		return nil // The namespace now belongs to another environment.
 	}
 	if pl.deployer == nil {
-		return errors.Errorf("cannot look for routes in namespace %s: it has no account %s", r.Namespace, names.Deployer)
+		return errors.Errorf("cannot list the routes in namespace %s: the namespace has no ServiceAccount %s", r.Namespace, names.Deployer)
 	}
 	for _, kind := range []schema.GroupVersionKind{ingressKind, httpRouteKind, policyKind, secretKind} {
 		if err := list(ctx, pl.deployer, kind, r.Namespace, madeInside(r.Identity), func(o client.Object) { l.add(pl.deployer, o) }); err != nil {
@@ -164,7 +164,7 @@ func list(ctx context.Context, from client.Reader, kind schema.GroupVersionKind,
 		return nil
 	}
 	if err != nil {
-		return errors.Wrapf(err, "cannot list what is left of the kind %s in namespace %s", kind.Kind, namespace)
+		return errors.Wrapf(err, "cannot list the remaining objects of kind %s in namespace %s", kind.Kind, namespace)
 	}
 	for i := range l.Items {
 		l.Items[i].SetGroupVersionKind(kind)

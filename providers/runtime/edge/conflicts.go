@@ -60,7 +60,7 @@ func sharing(ctx context.Context, cache client.Reader, hosts []string) ([]v1alph
 	for _, h := range hosts {
 		l := &v1alpha1.EdgeList{}
 		if err := cache.List(ctx, l, client.InNamespace(names.SystemNamespace), client.MatchingFields{hostIndex: h}); err != nil {
-			return nil, errors.Wrapf(err, "cannot list the edges that want host %s", h)
+			return nil, errors.Wrapf(err, "cannot list the Edges that request host %s", h)
 		}
 		out = append(out, l.Items...)
 	}
@@ -81,7 +81,7 @@ func (e *external) rivals(ctx context.Context, mg *v1alpha1.Edge) ([]v1alpha1.Ed
 	} else {
 		l := &v1alpha1.EdgeList{}
 		if err := e.system.List(ctx, l, client.InNamespace(names.SystemNamespace)); err != nil {
-			return nil, errors.Wrap(err, "cannot list the other edges, which may want the same hosts")
+			return nil, errors.Wrap(err, "cannot list the other Edges to check for hostname conflicts")
 		}
 		all = l.Items
 	}
@@ -157,7 +157,7 @@ func holder(mg *v1alpha1.Edge, rivals []v1alpha1.Edge, host string) string {
 func refuseDomain(mg *v1alpha1.Edge, rivals []v1alpha1.Edge) *problem {
 	for i := range rivals {
 		if o := &rivals[i]; nested(o, mg) && outranks(o, mg) {
-			return problemf(steading.ReasonHostTaken, "hosts of this environment end in %s and those of %s in %s, so that one could set cookies for the other: give this environment's context another zone",
+			return problemf(steading.ReasonHostTaken, "this environment's hostnames end in %s and the hostnames of %s end in %s, so one environment could set cookies for the other: give this environment's context another DNS zone",
 				suffixOf(mg.Spec.ForProvider), environmentOfEdge(o), suffixOf(o.Spec.ForProvider))
 		}
 	}
@@ -195,7 +195,7 @@ func foreignRoutes(ctx context.Context, pl *targetNamespace, p v1alpha1.EdgePara
 		if obj.GetNamespace() == names.EdgeNamespace { // Not a conflict: cert-manager routes the path of an HTTP-01 challenge there.
 			return
 		}
-		r := foreignRoute{hosts: hosts, by: ensure.Describe(obj) + ", which was not made by Steading"}
+		r := foreignRoute{hosts: hosts, by: ensure.Describe(obj) + ", which was not created by Steading"}
 		if stamped {
 			r.by, r.environments = "environment "+id.Tenant+"/"+id.Environment, true
 		}
@@ -203,7 +203,7 @@ func foreignRoutes(ctx context.Context, pl *targetNamespace, p v1alpha1.EdgePara
 	}
 	ingresses := &networkingv1.IngressList{}
 	if err := pl.provider.List(ctx, ingresses); err != nil {
-		return nil, errors.Wrap(err, "cannot list the ingresses of the cluster, which may have the same hosts")
+		return nil, errors.Wrap(err, "cannot list the Ingresses of the cluster to check for hostname conflicts")
 	}
 	for i := range ingresses.Items {
 		o := &ingresses.Items[i]
@@ -217,7 +217,7 @@ func foreignRoutes(ctx context.Context, pl *targetNamespace, p v1alpha1.EdgePara
 	httpRoutes := &unstructured.UnstructuredList{}
 	httpRoutes.SetGroupVersionKind(httpRouteKind)
 	if err := pl.provider.List(ctx, httpRoutes); err != nil && !notServed(err) {
-		return nil, errors.Wrap(err, "cannot list the HTTPRoutes of the cluster, which may have the same hosts")
+		return nil, errors.Wrap(err, "cannot list the HTTPRoutes of the cluster to check for hostname conflicts")
 	}
 	for i := range httpRoutes.Items {
 		hosts, _, _ := unstructured.NestedStringSlice(httpRoutes.Items[i].Object, "spec", "hostnames")
@@ -264,5 +264,5 @@ func (e *external) refuse(mg *v1alpha1.Edge, s v1alpha1.ExposedService, rivals [
 	if by == "" {
 		return nil
 	}
-	return problemf(steading.ReasonHostTaken, "host %s of service %s is routed by %s: remove it there, or give this environment's context another zone", s.Host, s.Name, by)
+	return problemf(steading.ReasonHostTaken, "host %s of service %s is routed by %s: remove that route, or give this environment's context another DNS zone", s.Host, s.Name, by)
 }

@@ -56,7 +56,7 @@ func TestHostTaken(t *testing.T) {
 		"YoungerRoutes":     {reason: "who routes a host already keeps it", others: []client.Object{rival(time.Second, "edge-2", host)}, by: "environment globex/web"},
 		"BothRoute":         {reason: "when both do, the older keeps it", edge: edge(routed(host)), others: []client.Object{rival(time.Hour, "edge-2", host)}, by: "environment globex/web"},
 		"WeRoute":           {reason: "an older Edge that comes to want our host does not get it", edge: edge(routed(host)), others: []client.Object{rival(time.Hour, "edge-2")}},
-		"ForeignIngress":    {reason: "an Ingress that nobody here made", others: []client.Object{ingressOf("shop", host, nil)}, by: "Ingress shop/thing, which was not made by Steading"},
+		"ForeignIngress":    {reason: "an Ingress that nobody here made", others: []client.Object{ingressOf("shop", host, nil)}, by: "Ingress shop/thing, which was not created by Steading"},
 		"OthersIngress":     {reason: "another environment's Ingress, such as of a component", others: []client.Object{ingressOf("globex-web", host, other)}, by: "environment globex/web"},
 		"OwnIngress":        {reason: "one in the environment's own namespace is its own affair", others: []client.Object{ingressOf("acme-dev", host, nil)}},
 		"OthersWildcard":    {reason: "another environment's asterisk (multi-tenancy#1524)", others: []client.Object{ingressOf("globex-web", "*.acme-dev.services.example.com", other)}, by: "environment globex/web"},

@@ -81,12 +81,12 @@ func (e *external) createRemainder(ctx context.Context, mg *v1alpha1.Edge, l *le
 		return nil
 	}
 	if err != nil {
-		return errors.Wrapf(err, "cannot leave what is left to EdgeRemainder %s", r.Name)
+		return errors.Wrapf(err, "cannot record the remaining objects in EdgeRemainder %s", r.Name)
 	}
 	cleanups.WithLabelValues("remainder").Inc()
 	e.o.Claims.Event(ctx, framework.EnvironmentClaim(p.Claim), xpevent.Event{
 		Type: xpevent.TypeWarning, Reason: v1alpha1.EdgeRemainderKind,
-		Message: fmt.Sprintf("what exposed the environment could not be cleaned up within %s; EdgeRemainder %s keeps trying: %s", timeout, r.Name, l),
+		Message: fmt.Sprintf("the resources that exposed the environment could not be cleaned up within %s; EdgeRemainder %s keeps trying: %s", timeout, r.Name, l),
 	})
 	return nil
 }

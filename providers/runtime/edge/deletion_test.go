@@ -171,7 +171,7 @@ func TestDeletion(t *testing.T) {
 		},
 		"Unreachable": {
 			reason: "the cluster does not answer", world: func(w *world) { w.unreachable = true },
-			left: "cannot reach the cluster of context platform: its API server does not answer",
+			left: "cannot reach the cluster of context platform: the API server does not respond",
 		},
 		"Foreign": {
 			reason: "what carries another identity, or none, stays",
@@ -318,7 +318,7 @@ func TestRemainder(t *testing.T) {
 			t.Errorf("it is clean and the remainder stays: %v", err)
 		}
 		w.wantNothingLeft()
-		if diff := cmp.Diff([]string{"Normal EdgeRemainder what exposed the environment is cleaned up"}, w.told()); diff != "" {
+		if diff := cmp.Diff([]string{"Normal EdgeRemainder the resources that exposed the environment are cleaned up"}, w.told()); diff != "" {
 			t.Errorf("-want +got\n%s", diff)
 		}
 		if _, err := w.tidy(); err != nil {

@@ -220,7 +220,7 @@ func TestVerdicts(t *testing.T) {
 					_ = unstructured.SetNestedField(o, int64(1), "metadata", "generation")
 				})
 			},
-			exposed: "Exposing", certificate: "Issuing", says: "external-dns has not taken up DNSEndpoint steading-edge/acme-dev yet",
+			exposed: "Exposing", certificate: "Issuing", says: "external-dns has not processed DNSEndpoint steading-edge/acme-dev yet",
 		},
 		"NotIssued": {
 			reason: "what cert-manager says of a certificate that is not issued reaches the claim (W29)",
@@ -279,7 +279,7 @@ func TestVerdicts(t *testing.T) {
 					w.t.Fatal(err)
 				}
 			},
-			exposed: "ForeignNamespace", certificate: "Issuing", says: "was not made by Steading",
+			exposed: "ForeignNamespace", certificate: "Issuing", says: "was not created by Steading",
 		},
 		"NoDeployer": {
 			reason: "the account is not there yet",
@@ -289,7 +289,7 @@ func TestVerdicts(t *testing.T) {
 					w.t.Fatal(err)
 				}
 			},
-			exposed: "Exposing", certificate: "Issuing", says: "has no account steading-deployer yet",
+			exposed: "Exposing", certificate: "Issuing", says: "does not yet have the ServiceAccount steading-deployer",
 		},
 		"ForeignRecords":     {reason: "someone else's DNSEndpoint", edge: edge(), world: foreign(dnsEndpointKind, names.EdgeNamespace, "acme-dev"), exposed: "NotOurs", certificate: "Issuing"},
 		"ForeignCertificate": {reason: "someone else's Certificate", edge: edge(), world: foreign(certificateKind, names.EdgeNamespace, "acme-dev"), exposed: "Exposed", certificate: "NotOurs"},

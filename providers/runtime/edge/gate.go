@@ -20,7 +20,7 @@ import (
 // gateStart is how long a new gate may take to get ready, including the pull of its image.
 const gateStart = 2 * time.Minute
 
-var gateStarting = &problem{steading.ReasonExposing, "the gate is starting"}
+var gateStarting = &problem{steading.ReasonExposing, "the auth proxy (gate) is starting"}
 
 // A gateUsage describes how an Edge uses its cluster's gate.
 type gateUsage struct {
@@ -60,7 +60,7 @@ func (e *external) observeGate(ctx context.Context, mg *v1alpha1.Edge, pl *targe
 	if g.wanted = p.Gate != nil || config.Gate != nil; config.Gate == nil {
 		kind, key := framework.ConfigRef(mg)
 		g.problem = problemf(steading.ReasonGateMissing,
-			"a login and waking need the gate, which is turned off: the operator sets spec.gate of %s %s", kind, key.Name)
+			"sign-in and wake on request need the auth proxy (gate), which is disabled: ask the operator to set spec.gate of %s %s", kind, key.Name)
 		return g, nil
 	}
 	image := gateconfig.Image{Name: cmp.Or(config.Gate.Image, names.GateImage(config.RuntimeChart.Repository, config.RuntimeChart.Version))}
@@ -79,7 +79,7 @@ func (e *external) observeGate(ctx context.Context, mg *v1alpha1.Edge, pl *targe
 		}
 	}
 	if kerrors.IsForbidden(err) || stderrors.As(err, new(*framework.NotOursError)) {
-		g.problem = problemf(steading.ReasonGateMissing, "cannot install the gate on the cluster of context %s: %s", p.Context, err)
+		g.problem = problemf(steading.ReasonGateMissing, "cannot install the auth proxy (gate) on the cluster of context %s: %s", p.Context, err)
 		return g, nil
 	}
 	if err != nil {
@@ -98,7 +98,7 @@ func (e *external) observeGate(ctx context.Context, mg *v1alpha1.Edge, pl *targe
 	case !g.installed || e.before(gate.Created.Add(gateStart)):
 		g.problem = gateStarting
 	default:
-		g.problem = problemf(steading.ReasonGateDown, "no pod of the gate is ready: look at Deployment %s in namespace %s on the cluster of context %s",
+		g.problem = problemf(steading.ReasonGateDown, "no pod of the auth proxy (gate) is ready: check Deployment %s in namespace %s on the cluster of context %s",
 			names.Gate, names.GateNamespace, p.Context)
 	}
 	return g, nil

@@ -50,7 +50,7 @@ func observeGateway(ctx context.Context, p v1alpha1.EdgeParameters, pl *targetNa
 	ref := p.Exposure.Ingress.GatewayRef
 	u, _, err := ensure.Find(ctx, pl.provider, newObject(gatewayKind, ref.Namespace, ref.Name))
 	if kerrors.IsForbidden(err) {
-		return problemf(steading.ReasonNoCertificate, "cannot tell whether Gateway %s/%s has a certificate for the hosts: allow the context's credential to get it", ref.Namespace, ref.Name), nil
+		return problemf(steading.ReasonNoCertificate, "cannot determine whether Gateway %s/%s has a certificate for the hosts: allow the context's credential to get the Gateway", ref.Namespace, ref.Name), nil
 	}
 	if err != nil {
 		return nil, err
@@ -66,12 +66,12 @@ func observeGateway(ctx context.Context, p v1alpha1.EdgeParameters, pl *targetNa
 		}
 		if i < 0 {
 			return problemf(steading.ReasonNoCertificate,
-				"Gateway %s/%s has no listener with a certificate for %s (one for *.%s does not cover it): add an HTTPS listener for *.%s, which can use Secret %s/%s by a ReferenceGrant",
+				"Gateway %s/%s has no listener with a certificate for %s (a certificate for *.%s does not cover this host): add an HTTPS listener for *.%s, which can use Secret %s/%s through a ReferenceGrant",
 				ref.Namespace, ref.Name, s.Host, p.Exposure.Zone, domainOf(p), p.Namespace, p.CertificateSecret), nil
 		}
 		for _, l := range g.Status.Listeners {
 			if c := apimeta.FindStatusCondition(l.Conditions, "ResolvedRefs"); l.Name == g.Spec.Listeners[i].Name && c != nil && c.Status == metav1.ConditionFalse {
-				return problemf(steading.ReasonNoCertificate, "Gateway %s/%s says of listener %s: %s: %s", ref.Namespace, ref.Name, l.Name, c.Reason, c.Message), nil
+				return problemf(steading.ReasonNoCertificate, "Gateway %s/%s reports for listener %s: %s: %s", ref.Namespace, ref.Name, l.Name, c.Reason, c.Message), nil
 			}
 		}
 	}

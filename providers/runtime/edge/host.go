@@ -27,7 +27,7 @@ func domainOf(p v1alpha1.EdgeParameters) string {
 // refuseHost returns the reason why a host cannot be exposed, or "".
 func refuseHost(s v1alpha1.ExposedService, suffix string) string {
 	if !strings.HasSuffix(s.Host, suffix) {
-		return fmt.Sprintf("host %s of service %s does not end in %s, as all hosts of this environment do", s.Host, s.Name, suffix)
+		return fmt.Sprintf("host %s of service %s does not end in %s, the required suffix for this environment", s.Host, s.Name, suffix)
 	}
 	if why := refuseName(s.Host, "host"); why != "" {
 		return why
@@ -41,14 +41,14 @@ func refuseHost(s v1alpha1.ExposedService, suffix string) string {
 // refuseName returns the reason why a name is not a valid DNS name, or "".
 func refuseName(name, what string) string {
 	if over := len(name) - longestName; over > 0 {
-		return fmt.Sprintf("%s %s has %d characters and DNS allows %d: give the context a zone that is shorter by %d", what, name, len(name), longestName, over)
+		return fmt.Sprintf("%s %s has %d characters and DNS allows %d: give the context a DNS zone that is shorter by %d characters", what, name, len(name), longestName, over)
 	}
 	for label := range strings.SplitSeq(strings.TrimPrefix(name, "*."), ".") {
 		if len(label) > longestLabel {
 			return fmt.Sprintf("label %s of %s %s has %d characters and DNS allows %d: choose a shorter name", label, what, name, len(label), longestLabel)
 		}
 		if problems := validation.IsDNS1123Label(label); len(problems) > 0 {
-			return fmt.Sprintf("label %q of %s %s is no DNS label: %s", label, what, name, problems[0])
+			return fmt.Sprintf("label %q of %s %s is not a valid DNS label: %s", label, what, name, problems[0])
 		}
 	}
 	return ""

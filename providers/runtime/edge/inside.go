@@ -109,7 +109,7 @@ func (e *external) refusePlace(ctx context.Context, p v1alpha1.EdgeParameters, p
 		return problemf(steading.ReasonNamespaceBlocked, "namespace %s is being deleted", p.Namespace), nil
 	}
 	if pl.deployer == nil {
-		return problemf(steading.ReasonExposing, "namespace %s has no account %s yet, as which routes are made", p.Namespace, names.Deployer), nil
+		return problemf(steading.ReasonExposing, "namespace %s does not yet have the ServiceAccount %s, which creates the routes", p.Namespace, names.Deployer), nil
 	}
 	return nil, nil //nolint:nilnil // There is no problem.
 }
@@ -240,12 +240,12 @@ func accepted(route *unstructured.Unstructured, gateway steading.GatewayReferenc
 		seen = true
 		for _, c := range conditionsOf(m) {
 			if (c.kind == "Accepted" || c.kind == "ResolvedRefs") && c.status == "False" {
-				return problemf(steading.ReasonRouteRefused, "Gateway %s/%s says of %s: %s: %s", gateway.Namespace, gateway.Name, ensure.Describe(route), c.reason, c.message)
+				return problemf(steading.ReasonRouteRefused, "Gateway %s/%s reports for %s: %s: %s", gateway.Namespace, gateway.Name, ensure.Describe(route), c.reason, c.message)
 			}
 		}
 	}
 	if !seen {
-		return problemf(steading.ReasonExposing, "Gateway %s/%s has not accepted %s yet: does it exist, and does it allow routes from this namespace?", gateway.Namespace, gateway.Name, ensure.Describe(route))
+		return problemf(steading.ReasonExposing, "Gateway %s/%s has not accepted %s yet: check that the Gateway exists and allows routes from this namespace", gateway.Namespace, gateway.Name, ensure.Describe(route))
 	}
 	return nil
 }

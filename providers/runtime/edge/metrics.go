@@ -18,7 +18,7 @@ var (
 	}, []string{"verdict"})
 	cleanups = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: "steading_edge_cleanups_total",
-		Help: "Deleted Edges (clean, or remainder if something was left) and ended EdgeRemainders (cleaned, or superseded by a new Edge).",
+		Help: "Deleted Edges (clean, or remainder if objects remained) and finished EdgeRemainders (cleaned, or superseded by a new Edge).",
 	}, []string{"outcome"})
 	remainders = prometheus.NewGauge(prometheus.GaugeOpts{
 		Name: "steading_edge_remainders",

@@ -51,7 +51,7 @@ func (c *cleaner) findParked(ctx context.Context, o client.Object, l *leftovers)
 		l.add(c.control, o)
 		return nil
 	}
-	l.words = append(l.words, ensure.Describe(o)+", until external-dns has made its names lead nowhere")
+	l.words = append(l.words, ensure.Describe(o)+", until external-dns has pointed its DNS records at unroutable targets")
 	if ensure.Differs(want, have) {
 		l.deletable = append(l.deletable, change{as: c.control, want: want, have: have})
 	}

@@ -58,5 +58,5 @@ func deployer(ctx context.Context, t *clusterclient.Cluster, namespace string) (
 		return nil, err
 	}
 	c, err := client.New(cfg, client.Options{Scheme: scheme.Scheme, Mapper: t.Mapper})
-	return c, errors.Wrap(err, "cannot make the deployer's client")
+	return c, errors.Wrap(err, "cannot create a client for the deployer ServiceAccount")
 }

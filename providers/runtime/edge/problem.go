@@ -30,7 +30,7 @@ func problemf(reason xpv2.ConditionReason, format string, args ...any) *problem 
 
 // These transient problems have fixed messages, because each change of the Edge's status causes a reconcile of the composite.
 var (
-	exposing = &problem{steading.ReasonExposing, "names and routes are being made"}
+	exposing = &problem{steading.ReasonExposing, "creating DNS records and routes"}
 	issuing  = &problem{steading.ReasonIssuing, "the certificate is being issued"}
 )
 

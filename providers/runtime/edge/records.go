@@ -35,7 +35,7 @@ func (e *external) observeRecords(ctx context.Context, mg *v1alpha1.Edge, servic
 		return nil, nil, nil
 	case !installed:
 		return nil, problemf(steading.ReasonOperatorMissing,
-			"external-dns is not installed on the control plane (kind DNSEndpoint of externaldns.k8s.io is not served), so the hosts have no names: the operator installs it, with its source crd, or sets ingress.wildcardRecord"), nil
+			"external-dns is not installed on the control plane (kind DNSEndpoint of externaldns.k8s.io is not served), so the hosts have no DNS records: ask the operator to install external-dns with --source=crd, or to set ingress.wildcardRecord"), nil
 	}
 	want := dnsEndpoint(p, services)
 	have, exists, err := ensure.Find(ctx, e.system, want)
@@ -72,7 +72,7 @@ func (e *external) observeRecords(ctx context.Context, mg *v1alpha1.Edge, servic
 		if e.before(lastChange(have).Add(dnsGrace)) {
 			return nil, exposing, nil
 		}
-		return nil, problemf(steading.ReasonExposing, "external-dns has not taken up %s yet: if this stays, it does not run, or does not watch namespace %s with its source crd", ensure.Describe(have), names.EdgeNamespace), nil
+		return nil, problemf(steading.ReasonExposing, "external-dns has not processed %s yet: if this persists, check that external-dns is running and watches namespace %s with --source=crd", ensure.Describe(have), names.EdgeNamespace), nil
 	}
 	return nil, nil, nil
 }

@@ -35,7 +35,7 @@ func (t *remainderReconciler) Reconcile(ctx context.Context, req reconcile.Reque
 	defer t.count(ctx)
 	r := &v1alpha1.EdgeRemainder{}
 	if err := t.cleaner.system.Get(ctx, req.NamespacedName, r); err != nil {
-		return reconcile.Result{}, errors.Wrap(client.IgnoreNotFound(err), "cannot read the remainder")
+		return reconcile.Result{}, errors.Wrap(client.IgnoreNotFound(err), "cannot read the EdgeRemainder")
 	}
 	if r.DeletionTimestamp != nil {
 		return reconcile.Result{}, nil
@@ -49,11 +49,11 @@ func (t *remainderReconciler) Reconcile(ctx context.Context, req reconcile.Reque
 	}
 	l, failed := c.sweep(ctx, r.Spec)
 	if failed != nil {
-		t.log.Debug("Cannot delete all that is left of an edge", "remainder", r.Name, "error", failed)
+		t.log.Debug("Cannot delete all remaining objects of an Edge", "remainder", r.Name, "error", failed)
 	}
 	if failed == nil && len(l.words) == 0 {
 		t.claims.Event(ctx, framework.EnvironmentClaim(r.Spec.Claim), xpevent.Event{
-			Type: xpevent.TypeNormal, Reason: v1alpha1.EdgeRemainderKind, Message: "what exposed the environment is cleaned up",
+			Type: xpevent.TypeNormal, Reason: v1alpha1.EdgeRemainderKind, Message: "the resources that exposed the environment are cleaned up",
 		})
 		return reconcile.Result{}, t.finish(ctx, r, true, "cleaned")
 	}
@@ -110,7 +110,7 @@ func (t *remainderReconciler) report(ctx context.Context, r *v1alpha1.EdgeRemain
 		return nil
 	}
 	r.Status.Left = left
-	return errors.Wrap(client.IgnoreNotFound(t.cleaner.control.Status().Update(ctx, r)), "cannot write what is left")
+	return errors.Wrap(client.IgnoreNotFound(t.cleaner.control.Status().Update(ctx, r)), "cannot update the EdgeRemainder's status")
 }
 
 func (t *remainderReconciler) finish(ctx context.Context, r *v1alpha1.EdgeRemainder, really bool, outcome string) error {
@@ -119,7 +119,7 @@ func (t *remainderReconciler) finish(ctx context.Context, r *v1alpha1.EdgeRemain
 	}
 	uid := r.UID
 	if err := t.cleaner.control.Delete(ctx, r, client.Preconditions{UID: &uid}); client.IgnoreNotFound(err) != nil {
-		return errors.Wrapf(err, "cannot delete EdgeRemainder %s, which is done", r.Name)
+		return errors.Wrapf(err, "cannot delete the finished EdgeRemainder %s", r.Name)
 	}
 	cleanups.WithLabelValues(outcome).Inc()
 	return nil

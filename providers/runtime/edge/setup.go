@@ -24,7 +24,7 @@ import (
 // Setup adds the controllers of Edges and EdgeRemainders. The caller adds clusterSet to the manager.
 func Setup(mgr manager.Manager, o framework.Options, clusterSet *clusterclient.Set) error {
 	if err := mgr.GetFieldIndexer().IndexField(context.Background(), &v1alpha1.Edge{}, hostIndex, indexed); err != nil {
-		return errors.Wrap(err, "cannot index edges by their hosts")
+		return errors.Wrap(err, "cannot index Edges by their hosts")
 	}
 	addonWatch, err := newAddons(mgr, o)
 	if err != nil {

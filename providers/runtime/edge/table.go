@@ -49,7 +49,7 @@ func (e *external) observeTable(ctx context.Context, mg *v1alpha1.Edge, pl *targ
 	}
 	raw, err := json.Marshal(r)
 	if err != nil {
-		return errors.Wrap(err, "cannot encode the gate's route")
+		return errors.Wrap(err, "cannot encode the auth proxy's route")
 	}
 	have, exists, err := ensure.Find(ctx, pl.provider, want)
 	if err != nil {

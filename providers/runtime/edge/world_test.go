@@ -133,7 +133,7 @@ func (w *world) reach(ctx context.Context, name, namespace string) (*targetNames
 		return nil, &clusterclient.UnreachableError{Context: name, Err: clusterclient.ErrNotYet}
 	}
 	if w.unreachable {
-		return nil, &clusterclient.UnreachableError{Context: name, Err: cmp.Or(w.because, errors.New("its API server does not answer"))}
+		return nil, &clusterclient.UnreachableError{Context: name, Err: cmp.Or(w.because, errors.New("the API server does not respond"))}
 	}
 	p := &targetNamespace{provider: w, refresh: func() {}, watchGate: func() {}}
 	ns, exists, err := ensure.Find(ctx, w, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})

@@ -116,7 +116,7 @@ func Uninstall(ctx context.Context, cluster client.Client) error {
 	routes.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("ConfigMapList"))
 	err = cluster.List(ctx, routes, client.InNamespace(names.GateNamespace), client.HasLabels{names.LabelGateRoute}, client.Limit(1))
 	if err != nil || len(routes.Items) > 0 {
-		return errors.Wrap(err, "cannot list the gate's routes")
+		return errors.Wrap(err, "cannot list the auth proxy's routes")
 	}
 	return ensure.Delete(ctx, cluster, ns)
 }

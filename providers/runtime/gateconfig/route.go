@@ -61,19 +61,19 @@ func (e *Environment) state(gate *v1alpha1.EdgeGate) (route.State, string) {
 	schedule := e.Placement.Status.AtProvider.Schedule
 	switch {
 	case e.Placement.Spec.ForProvider.Request.Stopped:
-		return route.Stopped, "Its owners have stopped it."
+		return route.Stopped, "The environment was stopped by its owners."
 	case schedule.Is(steading.ScheduleIdle) && gate.Wake, schedule.Is(steading.ScheduleOutsideHours) && gate.WakeOutsideHours:
 		return route.Asleep, ""
 	case schedule.Is(steading.ScheduleIdle):
-		return route.Stopped, "It was stopped because nobody used it. Its owners can start it."
+		return route.Stopped, "The environment was stopped because it was idle. Its owners can start it."
 	case schedule.Is(steading.ScheduleOutsideHours):
-		return route.Stopped, "It does not run at this hour."
+		return route.Stopped, "The environment is stopped outside its working hours."
 	case schedule.Is(steading.ScheduleExpired):
-		return route.Stopped, "It has expired."
+		return route.Stopped, "The environment has expired."
 	case schedule.Is(steading.ScheduleWaitingForRoom):
-		return route.Blocked, "Its tenant's quota has no room. It starts when another environment stops."
+		return route.Blocked, "The tenant does not have enough free quota. The environment starts when another environment stops."
 	case e.Task.Status.AtProvider.PausedAt != nil:
-		return route.Starting, "It is paused for a backup."
+		return route.Starting, "The environment is paused for a backup."
 	case slices.ContainsFunc(e.Releases, serves):
 		return route.Running, ""
 	}
@@ -83,9 +83,9 @@ func (e *Environment) state(gate *v1alpha1.EdgeGate) (route.State, string) {
 		}
 	}
 	if slices.ContainsFunc(e.Releases, starts) {
-		return route.Starting, "Its containers are starting."
+		return route.Starting, "The environment's containers are starting."
 	}
-	return route.Starting, "Preparing its start."
+	return route.Starting, "Preparing to start the environment."
 }
 
 func starts(r v1alpha1.Release) bool {
@@ -99,15 +99,15 @@ func serves(r v1alpha1.Release) bool {
 
 // causes maps a Release's reason to a message that explains why the start is blocked.
 var causes = map[string]string{
-	string(steading.ReasonImagePull):         "Its image cannot be pulled.",
+	string(steading.ReasonImagePull):         "The environment's image cannot be pulled.",
 	string(steading.ReasonContainerCrashing): "A container keeps crashing.",
-	string(steading.ReasonQuotaExceeded):     "It needs more than its size allows.",
-	string(steading.ReasonUnschedulable):     "No node has room for it yet.",
+	string(steading.ReasonQuotaExceeded):     "The environment needs more resources than its size allows.",
+	string(steading.ReasonUnschedulable):     "No node has capacity for the environment yet.",
 }
 
 func causeOf(o v1alpha1.ReleaseObservation) string {
 	if o.State == v1alpha1.ReleaseFailed || o.State == v1alpha1.ReleaseRolledBack {
-		return cmp.Or(causes[o.Reason], "Its start has failed.")
+		return cmp.Or(causes[o.Reason], "The environment failed to start.")
 	}
 	return causes[o.Reason]
 }

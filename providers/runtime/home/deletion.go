@@ -60,7 +60,7 @@ func (e *external) Delete(ctx context.Context, h *v1alpha1.Home) error {
 		}
 		if len(protected) > 0 {
 			return e.blocked(ctx, h, steading.ReasonWaitingForDependents, fmt.Sprintf(
-				"protection keeps %s from being deleted: remove the annotation %s, and delete the claim", protected, names.AnnotationProtected))
+				"deletion protection is enabled for %s: remove the annotation %s, and delete the claim", protected, names.AnnotationProtected))
 		}
 	}
 	standing, err := e.remainingDependents(ctx, h)
@@ -168,7 +168,7 @@ func (e *external) waitFor(ctx context.Context, h *v1alpha1.Home, standing frame
 		return e.claims.WaitingFor(ctx, claimOf(h), message)
 	}
 	return e.blocked(ctx, h, steading.ReasonWaitingForDependents, message+
-		fmt.Sprintf("; the deletion policy is Retain, so delete what the tenant has: kubectl delete environments,contexts,runnerpools --all -n %s", h.Spec.ForProvider.Namespace))
+		fmt.Sprintf("; the deletion policy is Retain, so delete the tenant's claims yourself: kubectl delete environments,contexts,runnerpools --all -n %s", h.Spec.ForProvider.Namespace))
 }
 
 // deleteNamespace deletes the namespace and reports any blockers.
@@ -220,7 +220,7 @@ func (e *external) retained(ctx context.Context, h *v1alpha1.Home) {
 		return
 	}
 	e.claims.Event(ctx, claimOf(h), event.Normal("NamespaceRetained",
-		fmt.Sprintf("namespace %s and what is in it stay, as the deletion policy Retain says", e.ns.Name)))
+		fmt.Sprintf("namespace %s and its contents are kept, because the deletion policy is Retain", e.ns.Name)))
 }
 
 // remainingRBAC returns deletions for the objects of rbacObjectsOf that still exist.

@@ -24,7 +24,7 @@ func TestRetainWaitsAndKeepsTheNamespace(t *testing.T) {
 	w.create(environment("tenant-acme", "dev"))
 	w.goes(steading.DeletionRetain).waits()
 
-	const blocked = "waiting for the deletion of Environment dev; the deletion policy is Retain, so delete what the tenant has: kubectl delete environments,contexts,runnerpools --all -n tenant-acme"
+	const blocked = "waiting for the deletion of Environment dev; the deletion policy is Retain, so delete the tenant's claims yourself: kubectl delete environments,contexts,runnerpools --all -n tenant-acme"
 	if c := w.home.GetCondition(steading.ConditionDeletionBlocked); c.Status != corev1.ConditionTrue || c.Message != blocked {
 		t.Errorf("condition %+v", c)
 	}
@@ -58,7 +58,7 @@ func TestRetainWaitsAndKeepsTheNamespace(t *testing.T) {
 	if c := w.claim(); c.Status.Phase != steading.TenantDeleting || c.Status.GetCondition(steading.ConditionDeletionBlocked).Status == corev1.ConditionTrue {
 		t.Errorf("claim %+v", c.Status)
 	}
-	if !w.said("namespace tenant-acme and what is in it stay") {
+	if !w.said("namespace tenant-acme and its contents are kept") {
 		t.Error("nobody was told that the namespace stays")
 	}
 }
@@ -86,7 +86,7 @@ func TestAProtectedEnvironmentBlocksItsTenantsDeletion(t *testing.T) {
 	w, prod := newWorld(t, claim()).settle(), environment("tenant-acme", "prod")
 	prod.SetAnnotations(map[string]string{names.AnnotationProtected: "true"})
 	w.create(prod).goes(steading.DeletionDelete).waits()
-	if c := w.claim(); c.Status.Phase != steading.TenantDeletionBlocked || !strings.Contains(c.Status.Message, "protection keeps Environment prod") {
+	if c := w.claim(); c.Status.Phase != steading.TenantDeletionBlocked || !strings.Contains(c.Status.Message, "deletion protection is enabled for Environment prod") {
 		t.Errorf("claim %+v", c.Status)
 	}
 	if ns := w.namespace(); ns == nil || ns.Annotations[names.AnnotationInUse] != "true" || !w.get(prod, "tenant-acme", "prod") {
@@ -104,7 +104,7 @@ func TestRunnerPoolsGoFirst(t *testing.T) {
 		return &steading.RunnerPool{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "linux", Finalizers: []string{"finalizer.apiextensions.crossplane.io"}}}
 	}
 	for policy, want := range map[steading.DeletionPolicy]string{
-		steading.DeletionRetain: "waiting for the deletion of RunnerPool linux; the deletion policy is Retain, so delete what the tenant has: kubectl delete environments,contexts,runnerpools --all -n tenant-acme",
+		steading.DeletionRetain: "waiting for the deletion of RunnerPool linux; the deletion policy is Retain, so delete the tenant's claims yourself: kubectl delete environments,contexts,runnerpools --all -n tenant-acme",
 		steading.DeletionDelete: "waiting for the deletion of RunnerPool linux",
 	} {
 		t.Run(string(policy), func(t *testing.T) {

@@ -72,7 +72,7 @@ func (e *external) Observe(ctx context.Context, h *v1alpha1.Home) (framework.Sta
 		return framework.Unknown, err
 	}
 	if e.ns.DeletionTimestamp != nil {
-		framework.MarkNotReady(h, steading.ReasonNamespaceBlocked, fmt.Sprintf("namespace %s is being deleted by someone else; it is made anew once it is gone", e.ns.Name))
+		framework.MarkNotReady(h, steading.ReasonNamespaceBlocked, fmt.Sprintf("namespace %s is being deleted, but not by Steading; it will be recreated after the deletion", e.ns.Name))
 		return framework.Current, nil
 	}
 	return e.observeParts(ctx, h)
@@ -111,7 +111,7 @@ func (e *external) markReady(ctx context.Context, h *v1alpha1.Home) ([]ensure.Ch
 		framework.MarkReady(h)
 		return nil, nil
 	}
-	framework.MarkNotReady(h, xpv2.ReasonCreating, "quota "+names.Quota+" does not count claims yet; until it does the API server refuses them")
+	framework.MarkNotReady(h, xpv2.ReasonCreating, "quota "+names.Quota+" does not count claims yet; the API server rejects new claims until the quota's status is initialized")
 	e.RequeueAfter(recount)
 	if made := q.CreationTimestamp; !made.IsZero() && e.clock.Since(made.Time) >= recount {
 		return []ensure.Change{{Have: q}, {Want: quotaOf(h, e.unadmitted)}}, nil

@@ -49,7 +49,7 @@ var dependentKinds = []schema.GroupVersionKind{
 func Setup(mgr manager.Manager, o framework.Options) error {
 	m, err := metadata.NewForConfig(mgr.GetConfig())
 	if err != nil {
-		return errors.Wrap(err, "cannot make a client that names what is left in namespaces")
+		return errors.Wrap(err, "cannot create a client to list the remaining objects in namespaces")
 	}
 	c := &connector{
 		client:     mgr.GetClient(),

@@ -62,7 +62,7 @@ func (f Facts) With(found []string) Facts {
 // Check returns an error if the image declares more volumes than can be persisted.
 func (f Facts) Check() error {
 	if len(f.Volumes) > volumes.MaxVolumes {
-		return fmt.Errorf("image %s declares %d volumes, and at most %d can be kept: build it with fewer", f.Image, len(f.Volumes), volumes.MaxVolumes)
+		return fmt.Errorf("image %s declares %d volumes, but at most %d can be persisted: build the image with fewer volumes", f.Image, len(f.Volumes), volumes.MaxVolumes)
 	}
 	return nil
 }

@@ -21,22 +21,22 @@ import (
 const countWithin = 5 * time.Second
 
 var (
-	tenants    = prometheus.NewDesc("steading_tenants", "Tenants. Only the leader counts them.", nil, nil)
+	tenants    = prometheus.NewDesc("steading_tenants", "Number of tenants. Only the leader reports this metric.", nil, nil)
 	components = prometheus.NewDesc("steading_components",
 		"Admitted components by state (Deploying, RollingOut, Deployed, Failed, RolledBack, Deleting).", []string{"tenant", "state"}, nil)
 	updates = prometheus.NewDesc("steading_updates",
 		"Images and charts that are updated automatically, by state (Current, Available, Updating, Failed, Unknown).", []string{"tenant", "state"}, nil)
 	lost = prometheus.NewDesc("steading_lost_volumes",
-		"Deleted volumes that are neither restored nor given up, by state (Deleting, Gone, Replaced).", []string{"tenant", "state"}, nil)
+		"Deleted volumes that have not been restored and whose loss has not been accepted, by state (Deleting, Gone, Replaced).", []string{"tenant", "state"}, nil)
 	gated = prometheus.NewDesc("steading_gated_environments",
-		"Environments that need a gate, on any cluster, by the reason of GateReady (Gated, Exposing, GateMissing, GateDown, SideDoor).", []string{"tenant", "reason"}, nil)
+		"Environments that need the auth proxy (gate), on any cluster, by the reason of GateReady (Gated, Exposing, GateMissing, GateDown, SideDoor).", []string{"tenant", "reason"}, nil)
 )
 
 // Setup registers the metrics on the leader only, so that sums across replicas are correct.
 func Setup(mgr manager.Manager) error {
 	return errors.Wrap(mgr.Add(manager.RunnableFunc(func(context.Context) error {
 		return errors.Wrap(metrics.Registry.Register(collector{mgr.GetClient()}), "cannot register the inventory's metrics")
-	})), "cannot add the inventory")
+	})), "cannot add the inventory's metrics collector to the manager")
 }
 
 type collector struct{ cache client.Reader }

@@ -28,7 +28,7 @@ func OfComponent(objects []*unstructured.Unstructured) (needs.Component, error) 
 	for _, add := range []func(*unstructured.Unstructured) error{t.scaler, t.add} {
 		for _, o := range objects {
 			if err := each(o, add); err != nil {
-				return needs.Component{}, fmt.Errorf("cannot tell what %s %s needs: %w", o.GetKind(), o.GetName(), err)
+				return needs.Component{}, fmt.Errorf("cannot determine the resource requirements of %s %s: %w", o.GetKind(), o.GetName(), err)
 			}
 		}
 	}
@@ -43,7 +43,7 @@ func each(o *unstructured.Unstructured, f func(*unstructured.Unstructured) error
 	return o.EachListItem(func(item runtime.Object) error {
 		u, ok := item.(*unstructured.Unstructured)
 		if !ok {
-			return errors.New("it lists what is no object")
+			return errors.New("the list contains an item that is not an object")
 		}
 		return each(u, f)
 	})
@@ -109,7 +109,7 @@ func typed[T any](o *unstructured.Unstructured, f func(*T) error) error {
 	to := new(T)
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, to); err != nil {
 		if at := quantitycheck.Invalid(o.Object); at != "" {
-			return fmt.Errorf("%s is no amount: write digits and a unit, such as 500m or 2Gi", at)
+			return fmt.Errorf("%s is not a valid quantity: use digits and a unit, such as 500m or 2Gi", at)
 		}
 		return err
 	}
@@ -152,7 +152,7 @@ func (t *counter) job(j batchv1.JobSpec, hook bool) error {
 // pods completes p with the containers and resources of pod, and appends p to the list to.
 func (t *counter) pods(to *[]needs.Pods, p needs.Pods, pod corev1.PodSpec) error {
 	if p.Count < 0 {
-		return fmt.Errorf("it asks for %d pods", p.Count)
+		return fmt.Errorf("the workload requests %d pods", p.Count)
 	}
 	for _, c := range slices.Concat(pod.InitContainers, pod.Containers) {
 		if err := checkLeast(c); err != nil {
@@ -203,7 +203,7 @@ func checkLeast(c corev1.Container) error {
 	for _, list := range []corev1.ResourceList{c.Resources.Requests, c.Resources.Limits} {
 		for _, least := range v1alpha1.LeastLimits().Amounts() {
 			if q, named := list[corev1.ResourceName(least.Name)]; named && q.Cmp(least.Quantity) < 0 {
-				return fmt.Errorf("container %s names %s of %s, and %s is the least: name more, or nothing to have the namespace's default",
+				return fmt.Errorf("container %s specifies %s of %s, but the minimum is %s: raise the value, or omit it to use the namespace's default",
 					c.Name, q.String(), least.Name, least.Quantity.String())
 			}
 		}

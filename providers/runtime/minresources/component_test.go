@@ -132,12 +132,12 @@ func TestRequestsCountTheSameWhateverTheSize(t *testing.T) {
 
 func TestOfComponentSaysWhatCannotBeTold(t *testing.T) {
 	for name, tc := range map[string]struct{ manifest, want string }{
-		"Negative": {`{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: s}, spec: {replicas: -1}}`, "cannot tell what StatefulSet s needs: it asks for -1 pods"},
-		"Shape":    {`{apiVersion: apps/v1, kind: Deployment, metadata: {name: d}, spec: {replicas: many}}`, "cannot tell what Deployment d needs"},
-		"NoAmount": {`{apiVersion: apps/v1, kind: Deployment, metadata: {name: d}, spec: {template: {spec: {containers: [{name: a, resources: {limits: {cpu: x}}}]}}}}`, "cannot tell what Deployment d needs: spec.template.spec.containers[0].resources.limits.cpu is no amount"},
-		"NoLimit":  {`{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: s}, spec: {template: {spec: {containers: [{name: a, resources: {limits: {cpu: 0}}}]}}}}`, "cannot tell what StatefulSet s needs: container a names 0 of cpu, and 1m is the least"},
-		"NoMemory": {`{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: s}, spec: {template: {spec: {initContainers: [{name: a, resources: {requests: {memory: 1Mi}}}]}}}}`, "container a names 1Mi of memory, and 4Mi is the least"},
-		"Amount":   {`{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: p}, spec: {resources: {requests: {storage: "1e-999999999"}}}}`, "cannot tell what PersistentVolumeClaim p needs: spec.resources.requests.storage is too large or too small"},
+		"Negative": {`{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: s}, spec: {replicas: -1}}`, "cannot determine the resource requirements of StatefulSet s: the workload requests -1 pods"},
+		"Shape":    {`{apiVersion: apps/v1, kind: Deployment, metadata: {name: d}, spec: {replicas: many}}`, "cannot determine the resource requirements of Deployment d"},
+		"NoAmount": {`{apiVersion: apps/v1, kind: Deployment, metadata: {name: d}, spec: {template: {spec: {containers: [{name: a, resources: {limits: {cpu: x}}}]}}}}`, "cannot determine the resource requirements of Deployment d: spec.template.spec.containers[0].resources.limits.cpu is not a valid quantity"},
+		"NoLimit":  {`{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: s}, spec: {template: {spec: {containers: [{name: a, resources: {limits: {cpu: 0}}}]}}}}`, "cannot determine the resource requirements of StatefulSet s: container a specifies 0 of cpu, but the minimum is 1m"},
+		"NoMemory": {`{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: s}, spec: {template: {spec: {initContainers: [{name: a, resources: {requests: {memory: 1Mi}}}]}}}}`, "container a specifies 1Mi of memory, but the minimum is 4Mi"},
+		"Amount":   {`{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: p}, spec: {resources: {requests: {storage: "1e-999999999"}}}}`, "cannot determine the resource requirements of PersistentVolumeClaim p: spec.resources.requests.storage is too large or too small"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if _, err := OfComponent(rendered(t, tc.manifest)); err == nil || !strings.Contains(err.Error(), tc.want) {

@@ -44,7 +44,7 @@ func Sum(objects []*unstructured.Unstructured) (steading.Resources, error) {
 	for _, o := range objects {
 		need, err := objectNeeds(o)
 		if err != nil {
-			return steading.Resources{}, fmt.Errorf("cannot tell what %s %s needs: %w", o.GetKind(), o.GetName(), err)
+			return steading.Resources{}, fmt.Errorf("cannot determine the resource requirements of %s %s: %w", o.GetKind(), o.GetName(), err)
 		}
 		sum = sum.Add(need)
 	}
@@ -66,14 +66,14 @@ func objectNeeds(o *unstructured.Unstructured) (steading.Resources, error) {
 		}
 		return deploymentNeeds(d)
 	case "Pod", "StatefulSet", "DaemonSet", "ReplicaSet", "Job", "CronJob":
-		return steading.Resources{}, errors.New("only Deployments and PersistentVolumeClaims are counted")
+		return steading.Resources{}, errors.New("only Deployments and PersistentVolumeClaims are supported")
 	}
 	return steading.Resources{}, nil
 }
 
 func deploymentNeeds(d *appsv1.Deployment) (steading.Resources, error) {
 	if d.Spec.Strategy.Type != appsv1.RecreateDeploymentStrategyType {
-		return steading.Resources{}, fmt.Errorf("its strategy is %q, only %q is counted", d.Spec.Strategy.Type, appsv1.RecreateDeploymentStrategyType)
+		return steading.Resources{}, fmt.Errorf("the Deployment's strategy is %q, but only %q is supported", d.Spec.Strategy.Type, appsv1.RecreateDeploymentStrategyType)
 	}
 	pod, err := podNeeds(d.Spec.Template.Spec)
 	if err != nil {
@@ -97,7 +97,7 @@ func podNeeds(pod corev1.PodSpec) (steading.Resources, error) {
 	}
 	for _, c := range pod.InitContainers {
 		if c.RestartPolicy != nil {
-			return steading.Resources{}, fmt.Errorf("init container %s is a sidecar: only those that end are counted", c.Name)
+			return steading.Resources{}, fmt.Errorf("init container %s is a sidecar: only init containers that exit are supported", c.Name)
 		}
 		limits, err := containerNeeds(c)
 		if err != nil {

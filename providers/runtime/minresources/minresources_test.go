@@ -55,7 +55,7 @@ spec: {resources: {requests: {storage: 3Gi}}}
 		"Surge": {
 			reason:   "a rolling update needs more than its replicas",
 			manifest: deployment(`{template: {spec: {containers: [{name: a, resources: {limits: {cpu: 2, memory: 2Gi}}}]}}}`),
-			want:     want{err: `only "Recreate" is counted`},
+			want:     want{err: `only "Recreate" is supported`},
 		},
 		"Sidecar": {
 			reason: "an init container that goes on running would count as a container",
@@ -66,7 +66,7 @@ spec: {resources: {requests: {storage: 3Gi}}}
 		"OtherWorkload": {
 			reason:   "a kind that is not counted must not count as nothing",
 			manifest: "apiVersion: batch/v1\nkind: Job\nmetadata: {name: j}",
-			want:     want{err: "cannot tell what Job j needs"},
+			want:     want{err: "cannot determine the resource requirements of Job j"},
 		},
 	}
 	for name, tc := range cases {

@@ -39,7 +39,7 @@ func objectsIn(c *chart.Chart, manifests map[string]string) ([]*unstructured.Uns
 		}
 		objects, err := decode(manifests[name])
 		if err != nil {
-			return nil, fmt.Errorf("cannot read what chart %s rendered as %s: %w", c.Name(), name, err)
+			return nil, fmt.Errorf("cannot read the output of chart %s for template %s: %w", c.Name(), name, err)
 		}
 		out = append(out, objects...)
 	}

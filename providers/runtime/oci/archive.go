@@ -19,27 +19,27 @@ const (
 func checkArchive(archive []byte) error {
 	unzipped, err := gzip.NewReader(bytes.NewReader(archive))
 	if err != nil {
-		return fmt.Errorf("it is not an archive: %w", err)
+		return fmt.Errorf("the chart is not an archive: %w", err)
 	}
 	bounded := &io.LimitedReader{R: unzipped, N: maxUnpacked + 1}
 	entries, size := 0, int64(0)
 	for t := tar.NewReader(bounded); ; {
 		h, err := t.Next()
 		if bounded.N <= 0 {
-			return fmt.Errorf("it unpacks to more than %d MiB: leave out what it does not need", maxUnpacked>>20)
+			return fmt.Errorf("the chart unpacks to more than %d MiB: remove unneeded files", maxUnpacked>>20)
 		}
 		if errors.Is(err, io.EOF) {
 			return nil
 		}
 		if err != nil {
-			return fmt.Errorf("it is not an archive: %w", err)
+			return fmt.Errorf("the chart is not an archive: %w", err)
 		}
 		// Add up the declared sizes too: a sparse file unpacks to more bytes than it takes in the stream.
 		if size += h.Size; h.Size > maxUnpacked || size > maxUnpacked {
-			return fmt.Errorf("it unpacks to more than %d MiB: leave out what it does not need", maxUnpacked>>20)
+			return fmt.Errorf("the chart unpacks to more than %d MiB: remove unneeded files", maxUnpacked>>20)
 		}
 		if entries++; entries > maxEntries {
-			return fmt.Errorf("it has more than %d files and folders: leave out what it does not need", maxEntries)
+			return fmt.Errorf("the chart has more than %d files and directories: remove unneeded files", maxEntries)
 		}
 	}
 }

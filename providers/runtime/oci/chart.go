@@ -107,25 +107,25 @@ func (c Client) pull(ctx context.Context, repository, digest string) ([]byte, er
 // chartLayer returns the layer of a chart's manifest that holds its archive.
 func chartLayer(m *manifest) (v1.Descriptor, error) {
 	if !m.mediaType.IsImage() {
-		return v1.Descriptor{}, errors.New("it is not a Helm chart but an index of images")
+		return v1.Descriptor{}, errors.New("the artifact is not a Helm chart but an image index")
 	}
 	parsed, err := v1.ParseManifest(bytes.NewReader(m.body))
 	if err != nil {
 		return v1.Descriptor{}, errInvalidManifest
 	}
 	if parsed.Config.MediaType != chartConfigType {
-		return v1.Descriptor{}, fmt.Errorf("it is not a Helm chart: its config is of type %q", parsed.Config.MediaType)
+		return v1.Descriptor{}, fmt.Errorf("the artifact is not a Helm chart: its config is of type %q", parsed.Config.MediaType)
 	}
 	for _, layer := range parsed.Layers {
 		if layer.MediaType != chartLayerType {
 			continue
 		}
 		if layer.Size > maxChart {
-			return v1.Descriptor{}, fmt.Errorf("the chart has %d bytes and may have %d", layer.Size, int64(maxChart))
+			return v1.Descriptor{}, fmt.Errorf("the chart has %d bytes, but the limit is %d", layer.Size, int64(maxChart))
 		}
 		return layer, nil
 	}
-	return v1.Descriptor{}, fmt.Errorf("it is not a Helm chart: it has no layer of type %q", chartLayerType)
+	return v1.Descriptor{}, fmt.Errorf("the artifact is not a Helm chart: it has no layer of type %q", chartLayerType)
 }
 
 func (s *session) blob(ctx context.Context, repo name.Repository, layer v1.Descriptor) ([]byte, error) {

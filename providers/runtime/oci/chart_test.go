@@ -77,10 +77,10 @@ func TestChartRefused(t *testing.T) {
 		"Unavailable":   {reason: "the registry's status is told", repository: "charts/runtime", version: "1.0.0", fault: on("/manifests/", status(http.StatusBadGateway)), want: "502 Bad Gateway"},
 		"OtherManifest": {reason: "a manifest with another digest is refused", repository: "charts/image", digest: digest, want: "has no such version"},
 		"OtherBlob":     {reason: "an archive with another digest is refused", repository: "charts/runtime", digest: digest, fault: on("/blobs/", body("application/octet-stream", "evil")), want: "the registry served sha256"},
-		"EndlessBlob":   {reason: "an archive is read up to the limit", repository: "charts/runtime", digest: digest, fault: on("/blobs/", endless), want: "longer than is allowed"},
+		"EndlessBlob":   {reason: "an archive is read up to the limit", repository: "charts/runtime", digest: digest, fault: on("/blobs/", endless), want: "exceeds the size limit"},
 		"BrokenArchive": {reason: "what is not an archive is said to be none", repository: "charts/broken", digest: broken, want: "cannot read chart"},
-		"Bomb":          {reason: "an archive is bounded unpacked, too", repository: "charts/bomb", digest: bomb, want: "it unpacks to more than 32 MiB"},
-		"Swarm":         {reason: "and may have so many files", repository: "charts/swarm", digest: swarm, want: "it has more than 4096 files and folders"},
+		"Bomb":          {reason: "an archive is bounded unpacked, too", repository: "charts/bomb", digest: bomb, want: "the chart unpacks to more than 32 MiB"},
+		"Swarm":         {reason: "and may have so many files", repository: "charts/swarm", digest: swarm, want: "the chart has more than 4096 files and directories"},
 		"NotADigest":    {reason: "a digest is checked before it is asked for", repository: "charts/runtime", digest: "latest", want: "cannot pull chart"},
 	}
 	for name, tc := range cases {
@@ -112,7 +112,7 @@ func TestRedirectsReachNoInternalService(t *testing.T) {
 	f := newRegistry(t)
 	digest := f.push(t, "charts/runtime", "1.0.0", chartImage(t, chartLayerType, chartArchive(t, "1.0.0")))
 	for name, tc := range map[string]struct{ registry, to, want string }{
-		"Address":                {named(f.host), secure.URL, "private address"},
+		"Address":                {named(f.host), secure.URL, "private IP address"},
 		"NameWithoutTLS":         {f.host, named(plain.URL), "plain HTTP"},
 		"NameWithoutCertificate": {f.host, named(secure.URL), "certificate"},
 	} {

@@ -135,23 +135,23 @@ func (s *session) notFound(res *http.Response) error {
 	}
 	if body = bytes.TrimSpace(body); len(body) > 0 {
 		if err := json.Unmarshal(body, &structured); err != nil || len(structured.Errors) == 0 {
-			return errors.New("the registry answers 404 Not Found, but not as a registry does")
+			return errors.New("the registry returned 404 Not Found, but the response is not an OCI registry error")
 		}
 	}
 	for _, d := range structured.Errors {
 		switch d.Code {
 		case transport.DeniedErrorCode, transport.UnauthorizedErrorCode, transport.TooManyRequestsErrorCode:
-			return fmt.Errorf("the registry answers 404 Not Found with %s", d.Code)
+			return fmt.Errorf("the registry returned 404 Not Found with %s", d.Code)
 		default:
 		}
 	}
 	if res.Request.URL.Host != s.host {
-		return fmt.Errorf("the registry redirects to %s, which answers 404 Not Found", res.Request.URL.Host)
+		return fmt.Errorf("the registry redirects to %s, which returned 404 Not Found", res.Request.URL.Host)
 	}
 	return ErrAbsent
 }
 
-var errInvalidManifest = errors.New("the registry's answer is not an image manifest")
+var errInvalidManifest = errors.New("the registry's response is not an image manifest")
 
 // check verifies the manifest's format and digest.
 func (m *manifest) check(reference, header string) error {
@@ -172,7 +172,7 @@ func (m *manifest) check(reference, header string) error {
 		return fmt.Errorf("the registry served %s for %s", m.digest, reference)
 	}
 	if header != "" && header != m.digest.String() {
-		return fmt.Errorf("the registry says %s and serves %s", header, m.digest)
+		return fmt.Errorf("the registry reported digest %s but served %s", header, m.digest)
 	}
 	return nil
 }

@@ -16,7 +16,7 @@ import (
 // explain turns a registry error into a message that the user can act on.
 func explain(err error) error {
 	if errors.Is(err, context.DeadlineExceeded) {
-		return errors.New("the registry does not answer in time")
+		return errors.New("the request to the registry timed out")
 	}
 	if errors.Is(err, ErrAbsent) {
 		return err
@@ -25,11 +25,11 @@ func explain(err error) error {
 	case http.StatusUnauthorized, http.StatusForbidden:
 		return errors.New("the registry denies access; check the pull secret's entry for this host")
 	case http.StatusTooManyRequests:
-		return errors.New("the registry limits requests; it is tried again later")
+		return errors.New("the registry is rate limiting requests; the request will be retried")
 	case 0, http.StatusNotFound:
 		return errors.New(reason(err))
 	default:
-		return fmt.Errorf("the registry answers %d %s", status, http.StatusText(status))
+		return fmt.Errorf("the registry returned %d %s", status, http.StatusText(status))
 	}
 }
 
@@ -39,16 +39,16 @@ func reason(err error) string {
 	var untrusted *tls.CertificateVerificationError
 	switch status := statusOf(err); {
 	case errors.Is(err, context.DeadlineExceeded):
-		return "the registry does not answer in time"
+		return "the request to the registry timed out"
 	case errors.As(err, &untrusted):
 		// Check this before errPlainHTTP: requests to private IP addresses fall back to plain HTTP, whose rejection would hide the cause.
-		return fmt.Sprintf("the registry's certificate cannot be verified: %s; a private CA is given to %s by the value caBundle of the install chart", untrusted.Err, names.ProviderRuntime)
+		return fmt.Sprintf("the registry's certificate cannot be verified: %s; to make %s trust a private CA, set the value caBundle of the install chart", untrusted.Err, names.ProviderRuntime)
 	case errors.Is(err, errPlainHTTP) && (!errors.As(err, &network) || network.Op != "dial"): // A failed dial means that the host is down.
 		return errPlainHTTP.Error()
 	case errors.Is(err, ErrAbsent):
 		return err.Error()
 	case status != 0:
-		return fmt.Sprintf("the registry answers %d %s", status, http.StatusText(status))
+		return fmt.Sprintf("the registry returned %d %s", status, http.StatusText(status))
 	case errors.As(err, &network):
 		// Omit the IP addresses and ports, because the local port varies between retries.
 		return fmt.Sprintf("cannot reach the registry: %s: %s", network.Op, network.Err)

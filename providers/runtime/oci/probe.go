@@ -53,20 +53,20 @@ func (c Client) probe(ctx context.Context, control, image string) Finding {
 		return inconclusive("cannot parse the image %s", image)
 	}
 	if controlRepo.RegistryStr() != repo.RegistryStr() {
-		return inconclusive("cannot tell whether %s is published: it is on another registry than the platform's image %s, by which answers are checked", image, control)
+		return inconclusive("cannot determine whether %s is published: it is not in the same registry as the platform's image %s, which is used to verify the registry's responses", image, control)
 	}
 	proven, err := c.readManifest(ctx, controlRepo, controlTag)
 	if err != nil {
-		return inconclusive("cannot tell whether %s is published: the platform's image %s, by which answers are checked, cannot be read: %s", image, control, reason(err))
+		return inconclusive("cannot determine whether %s is published: the platform's image %s, which is used to verify the registry's responses, cannot be read: %s", image, control, reason(err))
 	}
 	_, err = c.readManifest(ctx, repo, tag)
 	switch {
 	case err == nil:
 		return Finding{Answer: Present, Message: fmt.Sprintf("%s is published", image)}
 	case !errors.Is(err, ErrAbsent):
-		return inconclusive("cannot tell whether %s is published: %s", image, reason(err))
+		return inconclusive("cannot determine whether %s is published: %s", image, reason(err))
 	case !proven:
-		return inconclusive("%s is not visible without a credential, which does not mean that it is missing", image)
+		return inconclusive("%s is not visible without a credential, but may still exist", image)
 	default:
 		return Finding{Answer: Missing, Message: fmt.Sprintf("%s is not published", image)}
 	}

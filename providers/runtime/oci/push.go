@@ -57,7 +57,7 @@ func (c Client) Push(ctx context.Context, image string, u Upload) error {
 	p := &push{Upload: u, pusher: pusher, left: u.MaxSize}
 	switch err := p.manifest(ctx, repo.Tag(tag), u.Digest); {
 	case denied(err):
-		return errors.New("the registry denies it: ask the operator to check the Tenant's spec.builds.pushSecretRef")
+		return errors.New("the registry denied the push: ask the operator to check the Tenant's spec.builds.pushSecretRef")
 	case statusOf(err) != 0: // Return the registry's error: it explains the cause, such as a repository that does not exist on ECR.
 		return err
 	case err != nil:
@@ -85,7 +85,7 @@ func (p *push) manifest(ctx context.Context, ref name.Reference, digest string) 
 		return err
 	}
 	if _, tagged := ref.(name.Tag); !m.Type.IsImage() && (!tagged || !m.Type.IsIndex()) || len(m.Layers)+len(m.Manifests) > maxParts {
-		return fmt.Errorf("%s is no image, or has more than %d parts", digest, maxParts)
+		return fmt.Errorf("%s is not an image, or has more than %d parts", digest, maxParts)
 	}
 	for _, part := range m.Manifests {
 		if err := p.manifest(ctx, ref.Context().Digest(part.Digest.String()), part.Digest.String()); err != nil {
@@ -112,7 +112,7 @@ func (p *push) read(digest string) (*builtManifest, error) {
 		return nil, err
 	}
 	if got, _, _ := v1.SHA256(bytes.NewReader(m.raw)); got.String() != digest || json.Unmarshal(m.raw, m) != nil {
-		return nil, fmt.Errorf("%s is no image", digest)
+		return nil, fmt.Errorf("%s is not an image", digest)
 	}
 	// Ignore a list of manifests in an image manifest. It has no meaning there, and could cause endless recursion.
 	if m.Type.IsImage() {

@@ -53,9 +53,9 @@ func TestAPushTakesOnlyAWholeImageOfABoundedSize(t *testing.T) {
 	}{
 		"an image":            {digest: manifest},
 		"an index":            {digest: index},
-		"an index of indexes": {digest: nested, want: "is no image"},
-		"no manifest":         {digest: config, want: "is no image"},
-		"another manifest":    {digest: manifest, swapped: manifest, want: "is no image"},
+		"an index of indexes": {digest: nested, want: "is not an image"},
+		"no manifest":         {digest: config, want: "is not an image"},
+		"another manifest":    {digest: manifest, swapped: manifest, want: "is not an image"},
 		"another layer":       {digest: manifest, swapped: layer, want: "digest"},
 		"too large":           {digest: manifest, room: -9500, want: "more than 500 bytes"},
 		"a wrong password":    {digest: manifest, password: "wrong", want: "spec.builds.pushSecretRef"},

@@ -74,12 +74,12 @@ func (s *session) pageOfTags(ctx context.Context, address string) (tags []string
 		Tags []string `json:"tags"`
 	}
 	if json.NewDecoder(res.Body).Decode(&page) != nil {
-		return nil, "", errors.New("the registry's answer is not a list of tags")
+		return nil, "", errors.New("the registry's response is not a list of tags")
 	}
 	target, _, _ := strings.Cut(strings.TrimPrefix(res.Header.Get("Link"), "<"), ">")
 	link, err := url.Parse(target)
 	if err != nil {
-		return nil, "", errors.New("the registry's link to further tags cannot be read")
+		return nil, "", errors.New("the registry's link to the next page of tags is invalid")
 	}
 	return page.Tags, link.RawQuery, nil
 }

@@ -33,11 +33,11 @@ type guard struct {
 	limit    int64
 }
 
-var errPlainHTTP = errors.New("plain HTTP is spoken only to hosts in spec.insecureRegistries of the ClusterProviderConfig")
+var errPlainHTTP = errors.New("plain HTTP is allowed only for hosts in spec.insecureRegistries of the ClusterProviderConfig")
 
 func (g *guard) RoundTrip(req *http.Request) (*http.Response, error) {
 	if req.URL.Scheme != "https" && !listed(g.insecure, req.URL.Host) {
-		return nil, fmt.Errorf("cannot speak to %s: %w", req.URL.Host, errPlainHTTP)
+		return nil, fmt.Errorf("cannot connect to %s: %w", req.URL.Host, errPlainHTTP)
 	}
 	if req.Header.Get("Authorization") != "" && !listed(g.trusted, req.URL.Host) {
 		req = req.Clone(req.Context())
@@ -58,7 +58,7 @@ type limitedBody struct {
 
 func (b *limitedBody) Read(p []byte) (int, error) {
 	if b.left <= 0 {
-		return 0, errors.New("the registry's answer is longer than is allowed")
+		return 0, errors.New("the registry's response exceeds the size limit")
 	}
 	if int64(len(p)) > b.left {
 		p = p[:b.left]
@@ -84,7 +84,7 @@ func checkRedirect(req *http.Request, via []*http.Request) error {
 		return nil
 	}
 	if ip := net.ParseIP(req.URL.Hostname()); ip != nil && (ip.IsPrivate() || !ip.IsGlobalUnicast()) {
-		return fmt.Errorf("the registry redirects to the private address %s", ip)
+		return fmt.Errorf("the registry redirects to the private IP address %s", ip)
 	}
 	return nil
 }

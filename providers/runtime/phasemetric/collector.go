@@ -19,7 +19,7 @@ import (
 const listTimeout = 5 * time.Second
 
 var environments = prometheus.NewDesc("steading_environments",
-	"Environments by phase (Registered, Pending, Provisioning, Running, Failed, Expired, Deleting, DeletionBlocked). Only the leader counts them.",
+	"Environments by phase (Registered, Pending, Provisioning, Running, Failed, Expired, Deleting, DeletionBlocked). Only the leader reports this metric.",
 	[]string{"phase"}, nil)
 
 // A Collector counts the Environments by phase at each scrape.
@@ -33,7 +33,7 @@ type Collector struct {
 
 // Setup registers the metric.
 func Setup(mgr manager.Manager) error {
-	return errors.Wrap(metrics.Registry.Register(Collector{Claims: mgr.GetCache(), Elected: mgr.Elected()}), "cannot register the count of environments")
+	return errors.Wrap(metrics.Registry.Register(Collector{Claims: mgr.GetCache(), Elected: mgr.Elected()}), "cannot register the metric that counts environments")
 }
 
 // Describe implements prometheus.Collector.

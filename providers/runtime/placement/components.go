@@ -37,7 +37,7 @@ func (p *reconciliation) candidates(a admission.Applicant) []admission.Candidate
 func (p *reconciliation) candidate(r v1alpha1.ComponentRequest, pin *v1alpha1.Chart) admission.Candidate {
 	c := admission.Candidate{Request: r}
 	if n := len(r.CanonicalValues()); n > maxValues {
-		c.Refuse(steading.ReasonComponentRefused, "its values are %d bytes long, %d are allowed: move some of them to a ConfigMap and name it in valuesFrom", n, maxValues)
+		c.Refuse(steading.ReasonComponentRefused, "the values are %d bytes long, but the limit is %d: move some values to a ConfigMap and reference it in valuesFrom", n, maxValues)
 		return c
 	}
 	sources := p.componentSources(r, pin)
@@ -50,7 +50,7 @@ func (p *reconciliation) candidate(r v1alpha1.ComponentRequest, pin *v1alpha1.Ch
 			return c
 		case errors.As(err, &absent):
 			if absent.Hidden {
-				private = "; if " + s.Repository + " is private, its pullSecretRef needs an entry that can read it"
+				private = "; if " + s.Repository + " is private, its pullSecretRef needs a credential with read access"
 			}
 			continue
 		case errors.As(err, new(*charts.IncompatibleError)):
@@ -63,7 +63,7 @@ func (p *reconciliation) candidate(r v1alpha1.ComponentRequest, pin *v1alpha1.Ch
 		pinChart(&c, p.tenant, s, chart)
 		return c
 	}
-	c.Refuse(steading.ReasonComponentRefused, "chart %s version %s is in none of the repositories that the operator allows (%s): correct it, or ask the operator to publish it there or to allow its repository in components of the ClusterProviderConfig%s",
+	c.Refuse(steading.ReasonComponentRefused, "chart %s version %s is in none of the repositories that the operator allows (%s): correct the chart or version, or ask the operator to publish the chart there or to allow its repository in components of the ClusterProviderConfig%s",
 		r.Chart, r.Version, triedIn(sources), private)
 	return c
 }

@@ -39,7 +39,7 @@ func TestComponentIsTakenFromTheFirstRepositoryThatHasIt(t *testing.T) {
 	broken := db
 	broken.MoreValues = true
 	found := charts.Resolved{Digest: "sha256:found"}
-	unclear := charts.Resolved{Digest: "sha256:found", NeedsProblem: "cannot tell what Deployment " + minresources.Release + " needs"}
+	unclear := charts.Resolved{Digest: "sha256:found", NeedsProblem: "cannot determine the resource requirements of Deployment " + minresources.Release}
 	cases := map[string]struct {
 		reason  string
 		asked   v1alpha1.ComponentRequest
@@ -56,9 +56,9 @@ func TestComponentIsTakenFromTheFirstRepositoryThatHasIt(t *testing.T) {
 		"Asking":      {reason: "It is waited for.", asked: db, answers: map[string]any{"a/postgres": errLookupPending, "b/postgres": found}},
 		"Pinned":      {reason: "What was pinned stays where it is, whatever the tag means by now.", asked: db, pin: &v1alpha1.Chart{Repository: "b/postgres", Version: "1.0.0", Digest: "sha256:old"}, answers: map[string]any{"a/postgres": found, "b/postgres": found}, chart: "b/postgres sha256:old"},
 		"NotAllowed":  {reason: "Unless the operator does not allow its repository any more.", asked: db, pin: &v1alpha1.Chart{Repository: "c/postgres", Version: "1.0.0", Digest: "sha256:old"}, answers: map[string]any{"a/postgres": found, "c/postgres": found}, chart: "a/postgres sha256:found"},
-		"Needs":       {reason: "What a chart needs has to be told.", asked: db, answers: map[string]any{"a/postgres": unclear}, refusal: "ComponentRefused: component db: cannot tell what Deployment acme-db needs"},
+		"Needs":       {reason: "What a chart needs has to be told.", asked: db, answers: map[string]any{"a/postgres": unclear}, refusal: "ComponentRefused: component db: cannot determine the resource requirements of Deployment acme-db"},
 		"NeedsUnread": {reason: "But where that may depend on values that are not read here.", asked: broken, answers: map[string]any{"a/postgres": unclear}, chart: "a/postgres sha256:found"},
-		"TooLong":     {reason: "Values are kept while the registry is asked.", asked: dbAsked(`{"a":"` + strings.Repeat("x", maxValues) + `"}`), refusal: "ComponentRefused: component db: its values are"},
+		"TooLong":     {reason: "Values are kept while the registry is asked.", asked: dbAsked(`{"a":"` + strings.Repeat("x", maxValues) + `"}`), refusal: "ComponentRefused: component db: the values are"},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {

@@ -117,10 +117,10 @@ func (p *reconciliation) reportToContexts(ctx context.Context, staleUsage map[cl
 	for c, use := range staleUsage {
 		patch, err := json.Marshal(map[string]any{"status": map[string]any{"atProvider": map[string]any{"environments": use}}})
 		if err != nil {
-			return errors.Wrap(err, "cannot encode how full a context is")
+			return errors.Wrap(err, "cannot encode the context's usage")
 		}
 		if err := p.client.Status().Patch(ctx, c, client.RawPatch(types.MergePatchType, patch)); client.IgnoreNotFound(err) != nil {
-			return errors.Wrapf(err, "cannot report to the context %s", c.GetName())
+			return errors.Wrapf(err, "cannot update the status of context %s", c.GetName())
 		}
 	}
 	return nil

@@ -41,8 +41,8 @@ func TestEnvironmentsArePlacedOnClusters(t *testing.T) {
 		t.Errorf("exposure %+v", o.Exposure)
 	}
 	for env, want := range map[string]v1alpha1.Refusal{
-		"b": {Reason: "AllContextsFull", Placing: true, Message: "all 1 running contexts of the tenant are full: edge holds 1 of 1; delete an environment, raise a context's spec.maxEnvironments, or apply another Context"},
-		"c": {Reason: "ContextNotRunning", Placing: true, Message: `context "down" is not running (TargetUnreachable): see its conditions, or name another in spec.contextRef.name`},
+		"b": {Reason: "AllContextsFull", Placing: true, Message: "all 1 running contexts of the tenant are full: edge has 1 of 1; delete an environment, raise a context's spec.maxEnvironments, or apply another Context"},
+		"c": {Reason: "ContextNotRunning", Placing: true, Message: `context "down" is not running (TargetUnreachable): see its conditions, or specify another context in spec.contextRef.name`},
 	} {
 		if diff := cmp.Diff(&want, w.placement(env).Status.AtProvider.Refusal); diff != "" {
 			t.Errorf("%s: -want, +have:\n%s", env, diff)

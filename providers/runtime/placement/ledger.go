@@ -30,7 +30,7 @@ func (p *reconciliation) writeLedger(ctx context.Context) error {
 		return nil
 	}
 	p.ledger.Entries = entries
-	return errors.Wrapf(p.client.Update(ctx, p.ledger), "cannot write the ledger of tenant %s", p.tenant)
+	return errors.Wrapf(p.client.Update(ctx, p.ledger), "cannot write the Ledger of tenant %s", p.tenant)
 }
 
 func (p *reconciliation) createLedger(ctx context.Context, entries []v1alpha1.LedgerEntry) error {
@@ -42,12 +42,12 @@ func (p *reconciliation) createLedger(ctx context.Context, entries []v1alpha1.Le
 		},
 		Entries: entries,
 	}
-	return errors.Wrapf(p.client.Create(ctx, p.ledger), "cannot make the ledger of tenant %s", p.tenant)
+	return errors.Wrapf(p.client.Create(ctx, p.ledger), "cannot create the Ledger of tenant %s", p.tenant)
 }
 
 func (p *reconciliation) deleteLedger(ctx context.Context) error {
 	err := p.client.Delete(ctx, p.ledger, client.Preconditions{UID: &p.ledger.UID, ResourceVersion: &p.ledger.ResourceVersion})
-	return errors.Wrapf(client.IgnoreNotFound(err), "cannot delete the ledger of tenant %s", p.tenant)
+	return errors.Wrapf(client.IgnoreNotFound(err), "cannot delete the Ledger of tenant %s", p.tenant)
 }
 
 // entries returns the desired Ledger entries, sorted by Placement.

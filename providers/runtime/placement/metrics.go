@@ -13,7 +13,7 @@ var (
 	}, []string{"outcome", "reason"})
 	seconds = prometheus.NewHistogram(prometheus.HistogramOpts{
 		Name:    "steading_admission_seconds",
-		Help:    "Time to read a tenant's state, decide on it and write the decisions.",
+		Help:    "Time to read a tenant's state, evaluate admission and write the decisions.",
 		Buckets: prometheus.ExponentialBuckets(0.002, 2, 13),
 	})
 	conflicts = prometheus.NewCounter(prometheus.CounterOpts{

@@ -76,7 +76,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 		err = p.writeLedger(ctx)
 		if isWriteConflict(err) {
 			conflicts.Inc()
-			r.log.Debug("Another writer changed the ledger; deciding again", "tenant", tenant)
+			r.log.Debug("Another writer changed the Ledger; retrying admission", "tenant", tenant)
 			continue
 		}
 		if err != nil {
@@ -150,13 +150,13 @@ func (r *Reconciler) read(ctx context.Context, tenant string) (*reconciliation, 
 	case err == nil:
 		p.ledger = ledger
 	case !kerrors.IsNotFound(err):
-		return nil, errors.Wrapf(err, "cannot get the ledger of tenant %s", tenant)
+		return nil, errors.Wrapf(err, "cannot get the Ledger of tenant %s", tenant)
 	}
 
 	list := &v1alpha1.PlacementList{}
 	err := r.reader.List(ctx, list, client.InNamespace(names.SystemNamespace), client.MatchingLabels{names.LabelTenant: tenant})
 	if err != nil {
-		return nil, errors.Wrapf(err, "cannot list the placements of tenant %s", tenant)
+		return nil, errors.Wrapf(err, "cannot list the Placements of tenant %s", tenant)
 	}
 	p.placements = list.Items
 	if err := p.readClusters(ctx); err != nil {
@@ -171,7 +171,7 @@ func (r *Reconciler) read(ctx context.Context, tenant string) (*reconciliation, 
 	case err == nil:
 		p.home = home
 	case !kerrors.IsNotFound(err):
-		return nil, errors.Wrapf(err, "cannot get the home of tenant %s", tenant)
+		return nil, errors.Wrapf(err, "cannot get the Home of tenant %s", tenant)
 	}
 	return p, nil
 }

@@ -195,7 +195,7 @@ func TestTheTenantItself(t *testing.T) {
 		"Absent": {
 			"Without a Home nothing is granted.",
 			func(*world) {},
-			"tenant acme does not exist: an operator applies the Tenant in steading-system",
+			"tenant acme does not exist: ask an operator to apply the Tenant in steading-system",
 		},
 		"ForeignNamespace": {
 			"Nor when its namespace is another's, as one that a tenant of the same name has left.",
@@ -213,7 +213,7 @@ func TestTheTenantItself(t *testing.T) {
 				h.Finalizers = []string{finalizer}
 				w.create(h).delete(h)
 			},
-			"tenant acme is being deleted and takes nothing new",
+			"tenant acme is being deleted and accepts no new requests",
 		},
 	}
 	for name, tc := range cases {
@@ -259,7 +259,7 @@ func TestChartProblemsAreTold(t *testing.T) {
 	}
 	w.delete(&v1alpha1.ClusterProviderConfig{ObjectMeta: metav1.ObjectMeta{Name: names.DefaultProviderConfig}})
 	w.reconcile()
-	want := "the operator has not applied the ClusterProviderConfig default of group runtime.steading.dev, which names the runtime's chart"
+	want := "the operator has not applied the ClusterProviderConfig default of group runtime.steading.dev, which specifies the runtime chart"
 	if r := w.placement("dev").Status.AtProvider.Refusal; r == nil || r.Message != want {
 		t.Errorf("refusal %+v", r)
 	}

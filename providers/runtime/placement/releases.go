@@ -25,7 +25,7 @@ func (p *reconciliation) releases(ctx context.Context) (map[types.UID][]*v1alpha
 		uid := l.Items[i].Spec.ForProvider.Identity.UID
 		all[uid] = append(all[uid], &l.Items[i])
 	}
-	return all, errors.Wrapf(err, "cannot list the releases of tenant %s", p.tenant)
+	return all, errors.Wrapf(err, "cannot list the Releases of tenant %s", p.tenant)
 }
 
 // observe copies the Releases' status into the applicant and evaluates its schedule. The parameter gated is the environment's Edge if it

@@ -86,10 +86,10 @@ func (p *reconciliation) report(ctx context.Context) (time.Duration, error) {
 		"recentUsageEvents": want.RecentUsageEvents,
 	}}})
 	if err != nil {
-		return 0, errors.Wrap(err, "cannot encode what is in use")
+		return 0, errors.Wrap(err, "cannot encode the tenant's quota usage")
 	}
 	err = p.client.Status().Patch(ctx, p.home, client.RawPatch(types.MergePatchType, patch))
-	return 0, errors.Wrapf(client.IgnoreNotFound(err), "cannot report to the home of tenant %s", p.tenant)
+	return 0, errors.Wrapf(client.IgnoreNotFound(err), "cannot write the quota usage to the Home of tenant %s", p.tenant)
 }
 
 // A usagePatch is a Usage for a merge patch. It encodes a nil ExtendedResources as an explicit null, because a merge patch removes a field

@@ -53,7 +53,7 @@ func (p *reconciliation) boundaries(ctx context.Context, from client.Reader) (ma
 	l := &v1alpha1.BoundaryList{}
 	err := from.List(ctx, l, client.InNamespace(names.SystemNamespace), client.MatchingLabels{names.LabelTenant: p.tenant})
 	if err != nil {
-		return nil, errors.Wrapf(err, "cannot list the boundaries of tenant %s", p.tenant)
+		return nil, errors.Wrapf(err, "cannot list the Boundaries of tenant %s", p.tenant)
 	}
 	all := make(map[types.UID]*v1alpha1.Boundary, len(l.Items))
 	for i := range l.Items {

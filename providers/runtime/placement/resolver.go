@@ -18,7 +18,7 @@ type lookupCache[Q comparable, A any] interface {
 }
 
 // errLookupPending means that a lookup is in progress.
-var errLookupPending = errors.New("the registry is being asked")
+var errLookupPending = errors.New("waiting for the registry's response")
 
 // A LookupFunc performs a lookup on behalf of a tenant. The tenant is empty for a background refresh.
 type LookupFunc[Q comparable, A any] func(ctx context.Context, tenant string, question Q) (A, error)

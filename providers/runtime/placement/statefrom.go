@@ -43,9 +43,9 @@ func (p *reconciliation) settings() {
 	settings := steading.TenantSpec{}
 	switch {
 	case p.home == nil:
-		p.state.Closed = fmt.Sprintf("tenant %s does not exist: an operator applies the Tenant in %s", p.tenant, names.SystemNamespace)
+		p.state.Closed = fmt.Sprintf("tenant %s does not exist: ask an operator to apply the Tenant in %s", p.tenant, names.SystemNamespace)
 	case meta.WasDeleted(p.home):
-		p.state.Closed = fmt.Sprintf("tenant %s is being deleted and takes nothing new", p.tenant)
+		p.state.Closed = fmt.Sprintf("tenant %s is being deleted and accepts no new requests", p.tenant)
 	case foreign(p.home):
 		// Grant nothing: Environments in that namespace may belong to an earlier tenant of the same name.
 		p.state.Closed = fmt.Sprintf("tenant %s has no namespace of its own: see the condition HomeReady of the Tenant", p.tenant)
@@ -95,7 +95,7 @@ func (p *reconciliation) readConfig(ctx context.Context) error {
 // chart resolves the runtime chart for new grants.
 func (p *reconciliation) chart() {
 	if p.config == nil {
-		p.state.ChartProblem = fmt.Sprintf("the operator has not applied the ClusterProviderConfig %s of group %s, which names the runtime's chart",
+		p.state.ChartProblem = fmt.Sprintf("the operator has not applied the ClusterProviderConfig %s of group %s, which specifies the runtime chart",
 			names.DefaultProviderConfig, v1alpha1.Group)
 		return
 	}

@@ -34,7 +34,7 @@ func (p *reconciliation) writePlacements(ctx context.Context) (settled bool, err
 			continue
 		}
 		if err != nil {
-			return false, errors.Wrapf(err, "cannot write placement %s", p.placements[i].Name)
+			return false, errors.Wrapf(err, "cannot write Placement %s", p.placements[i].Name)
 		}
 	}
 	return settled, nil

@@ -35,7 +35,7 @@ func (p *reconciliation) addFinalizers(ctx context.Context) error {
 			continue
 		}
 		if err != nil {
-			return errors.Wrapf(err, "cannot add the finalizer of placement %s", pl.Name)
+			return errors.Wrapf(err, "cannot add the finalizer to Placement %s", pl.Name)
 		}
 	}
 	return nil

@@ -25,7 +25,7 @@ func (p *reconciliation) gatedEdges(ctx context.Context) (map[types.UID]*v1alpha
 			all[e.Spec.ForProvider.Identity.UID] = e
 		}
 	}
-	return all, errors.Wrapf(err, "cannot list the edges of tenant %s", p.tenant)
+	return all, errors.Wrapf(err, "cannot list the Edges of tenant %s", p.tenant)
 }
 
 // visited selects an Edge whose gate has reported a request, or whose gate settings have changed.

@@ -59,7 +59,7 @@ func runtimeCheck(w *v1alpha1.Workspace) *steading.ReadyCheck {
 func foreignSidecar(pod *corev1.Pod) string {
 	for _, c := range slices.Concat(pod.Status.ContainerStatuses, pod.Status.InitContainerStatuses) {
 		if !slices.Contains([]string{names.RuntimeContainer, names.ServiceContainer, names.LinkContainer}, c.Name) && c.State.Running != nil {
-			return fmt.Sprintf("use cannot be told from the traffic of the sidecar %s; use hours, or turn its injection off for this namespace", c.Name)
+			return fmt.Sprintf("activity cannot be distinguished from the traffic of the sidecar %s; use working hours, or disable sidecar injection for this namespace", c.Name)
 		}
 	}
 	return ""

@@ -116,7 +116,7 @@ func (e *external) rollback(ctx context.Context, p v1alpha1.ReleaseParameters, w
 	delete(l, helm.LabelReason)
 	if err := h.Rollback(to.Revision, l, why); err != nil {
 		// Withhold Helm's error: the secret values of the earlier revision are unknown here, so they cannot be redacted.
-		return &redactedError{msg: fmt.Sprintf("cannot go back to revision %d; Helm's error is withheld, since it may quote values", to.Revision), err: err}
+		return &redactedError{msg: fmt.Sprintf("cannot roll back to revision %d; Helm's error is withheld, because it may contain sensitive values", to.Revision), err: err}
 	}
 	return nil
 }

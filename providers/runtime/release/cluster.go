@@ -50,7 +50,7 @@ func (c connectedCluster) deployer(ctx context.Context, p v1alpha1.ReleaseParame
 		return nil, err
 	}
 	deployer, err := client.New(cfg, client.Options{Scheme: scheme.Scheme, Mapper: c.Mapper})
-	return deployer, errors.Wrap(err, "cannot make the deployer's client")
+	return deployer, errors.Wrap(err, "cannot create a client for the deployer ServiceAccount")
 }
 
 // events lists an object's events as the deployer.
@@ -61,7 +61,7 @@ func (c connectedCluster) events(ctx context.Context, p v1alpha1.ReleaseParamete
 	}
 	cs, err := kubernetes.NewForConfig(cfg)
 	if err != nil {
-		return nil, errors.Wrap(err, "cannot make the deployer's client")
+		return nil, errors.Wrap(err, "cannot create a client for the deployer ServiceAccount")
 	}
 	return rollout.ListEvents(ctx, cs, p.Namespace, of)
 }

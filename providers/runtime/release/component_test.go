@@ -93,7 +93,7 @@ func TestUnusableValuesLeaveWhatServes(t *testing.T) {
 	w.from, w.valuesErr = []string{"2"}, unusable("there is no Secret s")
 	w.settle()
 	st := w.mg.Status.AtProvider
-	if st.State != v1alpha1.ReleaseRolledBack || st.Reason != string(steading.ReasonValuesUnusable) || !strings.Contains(st.Message, "there is no Secret s; version 1 goes on serving") {
+	if st.State != v1alpha1.ReleaseRolledBack || st.Reason != string(steading.ReasonValuesUnusable) || !strings.Contains(st.Message, "there is no Secret s; version 1 is still serving") {
 		t.Fatalf("got %+v", st)
 	}
 	w.from, w.valuesErr = []string{"3"}, nil
@@ -188,9 +188,9 @@ func TestReadValues(t *testing.T) {
 		{Kind: "Secret", Name: "absent"}:                "there is no Secret absent in namespace tenant-acme: create it, or correct valuesFrom of component db",
 		{Kind: "Secret", Name: "theirs"}:                "there is no Secret theirs in namespace tenant-acme",
 		{Kind: "ConfigMap", Name: "low", Key: "absent"}: "ConfigMap low has no key absent",
-		{Kind: "Secret", Name: "high", Key: "list"}:     "key list of Secret high is not a YAML table of values",
-		{Kind: "Secret", Name: "high", Key: "broken"}:   "key broken of Secret high is not a YAML table of values",
-		{Kind: "Secret", Name: "many"}:                  "key values.yaml of Secret many cannot be used: it has more than 20000 names and values",
+		{Kind: "Secret", Name: "high", Key: "list"}:     "key list of Secret high is not a YAML map of values",
+		{Kind: "Secret", Name: "high", Key: "broken"}:   "key broken of Secret high is not a YAML map of values",
+		{Kind: "Secret", Name: "many"}:                  "key values.yaml of Secret many cannot be used: the YAML has more than 20000 keys and values",
 	} {
 		_, _, err := r.read(context.Background(), with(from))
 		if err == nil || !strings.HasPrefix(err.Error(), says) || !errors.As(err, new(*valuesError)) || strings.Contains(err.Error(), "topsecret") {

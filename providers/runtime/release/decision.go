@@ -140,7 +140,7 @@ func (s observation) deployAgain() decision {
 	switch {
 	case serving && s.operation.refused():
 		v.state = v1alpha1.ReleaseRolledBack
-		v.message += fmt.Sprintf("; version %s goes on serving", s.status.Deployed.Version)
+		v.message += fmt.Sprintf("; version %s is still serving", s.status.Deployed.Version)
 	case !serving && (s.operation.refused() || s.operation.attempts >= 3 || errors.As(s.operation.err, new(*helm.HookError))):
 		v.state = v1alpha1.ReleaseFailed
 	}
@@ -210,7 +210,7 @@ func (s observation) rollbackAgain(v decision) decision {
 	if !s.operation.failed(rollingBack, v.failed) {
 		return v
 	}
-	v.message += "; the rollback failed, and is tried again: " + s.whyFailed()
+	v.message += "; the rollback failed and will be retried: " + s.whyFailed()
 	return v.after(s.operation.retry(s.now))
 }
 
@@ -223,7 +223,7 @@ func (s observation) reportedCause() steading.Rollback {
 }
 
 func (s observation) rollbackMessage(restored *v1alpha1.Deployed, why string) string {
-	to := "the version before"
+	to := "the previous version"
 	if restored != nil {
 		to = "version " + restored.Version
 	}

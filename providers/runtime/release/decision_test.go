@@ -130,14 +130,14 @@ func TestJudge(t *testing.T) {
 		"HelmFailedDue":     {reason: "now", observation: observation{history: helm.History{rec(1, helmrelease.StatusFailed, two)}, operation: broken(boom, 1, time.Minute)}, want: decision{act: deploy, state: v1alpha1.ReleaseDeploying, reason: steading.ReasonDeployFailed}},
 		"HelmFailedOften":   {reason: "after a few times it is a failure", observation: observation{operation: broken(boom, 3, 0)}, want: decision{state: v1alpha1.ReleaseFailed, reason: steading.ReasonDeployFailed, again: 20 * time.Second}},
 		"Refused":           {reason: "what may not be deployed fails", observation: observation{operation: broken(refusal, 1, 0)}, want: decision{state: v1alpha1.ReleaseFailed, reason: steading.ReasonChartRefused, again: refusedRetry}, says: "a hook"},
-		"RefusedUpgrade":    {reason: "and what serves goes on", observation: observation{history: helm.History{rec(1, helmrelease.StatusDeployed, one)}, operation: broken(refusal, 1, 0), status: v1alpha1.ReleaseObservation{Deployed: serves}}, want: decision{state: v1alpha1.ReleaseRolledBack, reason: steading.ReasonChartRefused, again: refusedRetry}, says: "version 1 goes on serving"},
+		"RefusedUpgrade":    {reason: "and what serves goes on", observation: observation{history: helm.History{rec(1, helmrelease.StatusDeployed, one)}, operation: broken(refusal, 1, 0), status: v1alpha1.ReleaseObservation{Deployed: serves}}, want: decision{state: v1alpha1.ReleaseRolledBack, reason: steading.ReasonChartRefused, again: refusedRetry}, says: "version 1 is still serving"},
 		"RefusedStart":      {reason: "what is stopped does not", observation: observation{history: restarted(one)[:2], operation: broken(refusal, 1, 0), status: v1alpha1.ReleaseObservation{Deployed: stopped, Ran: ran}}, want: decision{state: v1alpha1.ReleaseFailed, reason: steading.ReasonChartRefused, again: refusedRetry}, says: "a hook"},
 		"RefusedThenNew":    {reason: "another request is tried at once", observation: observation{parameters: fixture.Parameters("3"), operation: broken(refusal, 1, 0)}, want: decision{act: deploy, state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRollingOut}},
 		"RollbackFailed":    {reason: "a rollback that failed is tried again, later, and the request is not", observation: observation{history: helm.History{rec(1, helmrelease.StatusDeployed, one), rec(2, helmrelease.StatusFailed, two), {Revision: 3, Status: helmrelease.StatusFailed, Request: one, Failed: two}}, operation: &operation{kind: rollingBack, request: two, err: boom, attempts: 1, ended: now}, status: v1alpha1.ReleaseObservation{Deployed: serves, FailedRequest: two, Message: "as was said"}}, want: decision{to: 1, state: v1alpha1.ReleaseRolledBack, reason: steading.ReasonRolledBack, failed: two, again: firstRetry}},
 		"RollbackUnbegun": {
 			reason:      "so is one that failed before Helm recorded it, and both failures are said",
 			observation: observation{history: helm.History{rec(1, helmrelease.StatusDeployed, one), rec(2, helmrelease.StatusFailed, two)}, operation: unrolled(boom, 0), status: v1alpha1.ReleaseObservation{Deployed: serves, FailedRequest: two, Rollback: steading.Rollback{Reason: "DeployFailed", Message: "as was said"}}},
-			want:        decision{to: 1, failed: two, state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRolledBack, again: firstRetry}, says: "as was said. Change version, size or state to try again; the rollback failed, and is tried again: boom",
+			want:        decision{to: 1, failed: two, state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRolledBack, again: firstRetry}, says: "as was said. Change version, size or state to try again; the rollback failed and will be retried: boom",
 		},
 		"RollbackUnbegunDue": {
 			reason:      "when it is due",
@@ -147,7 +147,7 @@ func TestJudge(t *testing.T) {
 		"RollbackOfRollout": {
 			reason:      "so is that of a rollout",
 			observation: observation{history: upgraded, rollout: failing, operation: unrolled(boom, 0), status: v1alpha1.ReleaseObservation{Deployed: serves, FailedRequest: two}},
-			want:        decision{to: 1, failed: two, state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRolledBack, again: firstRetry}, says: "ImagePull: no such image. Change version, size or state to try again; the rollback failed, and is tried again: boom",
+			want:        decision{to: 1, failed: two, state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRolledBack, again: firstRetry}, says: "ImagePull: no such image. Change version, size or state to try again; the rollback failed and will be retried: boom",
 		},
 		"RollbackOfMissing": {
 			reason:      "so is what was rolled back to and is gone",

@@ -122,7 +122,7 @@ func (e *external) leftToNamespace(ctx context.Context, mg *v1alpha1.Release, op
 	if err != nil || !due {
 		return false, err
 	}
-	e.o.Claims.Event(ctx, claimOf(mg), event.Warning("UninstallFailed", errors.Errorf("%s; what is left goes with the namespace", framework.CleanMessage(op.err.Error()))))
+	e.o.Claims.Event(ctx, claimOf(mg), event.Warning("UninstallFailed", errors.Errorf("%s; the remaining objects will be deleted with the namespace", framework.CleanMessage(op.err.Error()))))
 	return true, e.forget(ctx, mg)
 }
 

@@ -62,7 +62,7 @@ func substitute(ctx context.Context, r prober, declared, control string, p v1alp
 	own := ownImage(p)
 	i := &steading.ChosenImage{
 		Ref: control, Choice: steading.ImageCanonical, Reason: imageNotPublished,
-		Message: own + " is not published, so that the canonical image stands in for it",
+		Message: own + " is not published, so the canonical image is used instead",
 	}
 	if !p.Operations || declared == "" || declared == p.Identity.Tenant {
 		return i
@@ -72,7 +72,7 @@ func substitute(ctx context.Context, r prober, declared, control string, p v1alp
 		return i
 	}
 	i.Reason = imageSubstituted
-	i.Message = fmt.Sprintf("the platform's own tenant is called %s and has no image %s, so that the canonical image stands in for it; but %s is published, under the name %s that the ClusterProviderConfig declares as platformTenant: give the tenant that name, or publish its image under its own",
+	i.Message = fmt.Sprintf("the platform's own tenant is called %s and has no image %s, so the canonical image is used instead; however, %s is published for %s, the platformTenant of the ClusterProviderConfig: rename the tenant to match platformTenant, or publish the image under the tenant's current name",
 		p.Identity.Tenant, own, published, declared)
 	return i
 }

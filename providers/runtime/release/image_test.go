@@ -33,7 +33,7 @@ func TestChooseImage(t *testing.T) {
 	}{
 		"NoRegistry":   {reason: "a tenant without registry has no image to ask after", want: steading.ChosenImage{Ref: canonical, Choice: steading.ImageCanonical, Reason: imageNoRegistry}},
 		"Present":      {reason: "its own image exists", registry: true, answer: oci.Present, want: steading.ChosenImage{Ref: own, Choice: steading.ImageTenant, Reason: imageConfirmed}},
-		"Missing":      {reason: "it definitely does not", registry: true, answer: oci.Missing, want: steading.ChosenImage{Ref: canonical, Choice: steading.ImageCanonical, Reason: imageNotPublished, Message: own + " is not published, so that the canonical image stands in for it"}},
+		"Missing":      {reason: "it definitely does not", registry: true, answer: oci.Missing, want: steading.ChosenImage{Ref: canonical, Choice: steading.ImageCanonical, Reason: imageNotPublished, Message: own + " is not published, so the canonical image is used instead"}},
 		"Inconclusive": {reason: "nobody knows", registry: true, answer: oci.Inconclusive, want: steading.ChosenImage{Ref: own, Choice: steading.ImageTenant, Reason: imageInconclusive, Message: "so it is"}},
 	}
 	for name, tc := range cases {

@@ -47,8 +47,8 @@ func (e *external) inspectRuntime(ctx context.Context, mg *v1alpha1.Release, r *
 	}
 	notes, container := []string{report.NotKept}, runtimeContainerID(r.Pod)
 	if r.Facts.Digest == "" && !strings.HasPrefix(container, "containerd:") && !strings.HasPrefix(container, "docker:") {
-		notes = append(notes, "the image's volumes are unknown and not kept, since neither its registry nor the node shows them: "+
-			"set spec.runtime.home.path to the folder with the data")
+		notes = append(notes, "the image's volumes are unknown and are not persisted, because neither the registry nor the node reports them: "+
+			"set spec.runtime.home.path to the directory with the data")
 	}
 	var ports []listening.Port
 	for _, p := range runtime.Ports {
@@ -59,13 +59,13 @@ func (e *external) inspectRuntime(ctx context.Context, mg *v1alpha1.Release, r *
 		var i inspection
 		i, again = e.inspection(ctx, mg, r.Pod, ports)
 		if len(i.Passing) > 0 {
-			notes = append(notes, "what is saved in "+strings.Join(i.Passing, ", ")+" is lost at each stop, since the image declares "+
-				"that VOLUME by way of a link: let the Tenant's pull Secret read the image, or declare the real path")
+			notes = append(notes, "data saved in "+strings.Join(i.Passing, ", ")+" is lost at each stop, since the image declares "+
+				"that VOLUME through a symbolic link: give the Tenant's pull Secret read access to the image, or declare the real path")
 		}
 		for _, step := range runtime.Setup {
 			if path := i.Repeated[step.Name]; path != "" {
-				notes = append(notes, fmt.Sprintf("set-up step %s runs at each start, since it writes %.200s, which a stop drops: "+
-					"move that part into the image's Dockerfile", step.Name, path))
+				notes = append(notes, fmt.Sprintf("set-up step %s runs at each start, since it writes %.200s, which is lost at each stop: "+
+					"move that part of the step into the image's Dockerfile", step.Name, path))
 			}
 		}
 		seen.Ports = i.portStatus(ports)
@@ -126,5 +126,5 @@ func (c connectedCluster) inspect(ctx context.Context, pod *corev1.Pod) (agent.I
 		return i, err
 	}
 	err = json.Unmarshal(out, &i)
-	return i, errors.Wrap(err, "cannot read the agent's answer")
+	return i, errors.Wrap(err, "cannot read the agent's response")
 }

@@ -17,7 +17,7 @@ func (e *external) keepLog(ctx context.Context, p v1alpha1.ReleaseParameters, wa
 		return // This is a repeated rollback, so the failed pod is already gone.
 	}
 	if err := e.cluster.keepLog(ctx, p); err != nil {
-		e.o.Log.Info("Cannot keep the log of a version that is rolled back", "namespace", p.Namespace, "error", err)
+		e.o.Log.Info("Cannot save the log of a version that is rolled back", "namespace", p.Namespace, "error", err)
 	}
 }
 
@@ -28,7 +28,7 @@ func (c connectedCluster) keepLog(ctx context.Context, p v1alpha1.ReleaseParamet
 	}
 	core, err := typed.NewForConfig(cfg)
 	if err != nil {
-		return errors.Wrap(err, "cannot make the deployer's client")
+		return errors.Wrap(err, "cannot create a client for the deployer ServiceAccount")
 	}
 	selector := "app.kubernetes.io/instance=" + p.ReleaseName
 	if p.Component != nil {

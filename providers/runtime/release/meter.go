@@ -79,12 +79,12 @@ func (e *external) measure(ctx context.Context, mg *v1alpha1.Release, r *rollout
 
 // notSampled is the message for a failed sample. It is a fixed text, because the underlying error varies between attempts and would cause
 // repeated status writes.
-const notSampled = "use cannot be measured, since the provider cannot run a command in the runtime; see whether kubectl exec can"
+const notSampled = "activity cannot be measured, because the provider cannot run a command in the runtime; check whether kubectl exec works"
 
 // unmeasurable returns the reason why a pod's activity cannot be measured, or "".
 func unmeasurable(mg *v1alpha1.Release, pod *corev1.Pod) string {
 	if mg.Spec.ForProvider.Docker {
-		return "work in the docker sidecar cannot be seen"
+		return "activity in the docker sidecar cannot be measured"
 	}
 	return foreignSidecar(pod)
 }
@@ -114,5 +114,5 @@ func (c connectedCluster) sample(ctx context.Context, pod *corev1.Pod, container
 		return s, err
 	}
 	err = json.Unmarshal(out, &s)
-	return s, errors.Wrap(err, "cannot read the agent's sample")
+	return s, errors.Wrap(err, "cannot read the agent's activity sample")
 }

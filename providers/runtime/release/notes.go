@@ -30,7 +30,7 @@ func (e *external) notes(ctx context.Context, mg *v1alpha1.Release, s observatio
 		}
 	}
 	if s.history.Last().PartlyChecked {
-		all = append(all, "values are checked only in part, since values.schema.json refers to documents that are never fetched: bundle them into it")
+		all = append(all, "values are only partly validated, because values.schema.json refers to external schemas, which are never fetched: inline them in values.schema.json")
 	}
 	pods := &corev1.PodList{}
 	if rollout.List(ctx, e.cache, p, pods) != nil {
@@ -64,23 +64,23 @@ func repeatedNote(pod corev1.Pod) string {
 	if service == "" || !slices.ContainsFunc(pod.Spec.InitContainers, bare) {
 		return ""
 	}
-	return fmt.Sprintf("service %s runs at each start in spite of once, since the platform cannot read its image: "+
+	return fmt.Sprintf("service %s runs at each start although once is set, because the platform cannot read its image: "+
 		"set its command (entrypoint in a compose file), or ask the operator for a pull Secret", service)
 }
 
 // closedNotes explain which parts of a chart were removed because sign-in is required.
 var closedNotes = map[string]string{
-	helm.BypassRoutes: "the chart's Ingresses and routes are left out, since they would lead past the login: name its Service in spec.expose.services",
-	helm.BypassRules:  "rules of the chart's network policies are left out, since only the gate and the environment's own pods may pass the login",
+	helm.BypassRoutes: "the chart's Ingresses and routes are omitted, because they would bypass sign-in: list the chart's Service in spec.expose.services",
+	helm.BypassRules:  "rules of the chart's network policies are omitted, because they would bypass sign-in: only the auth proxy (gate) and the environment's own pods may connect",
 }
 
 // leftOutNotes explains why objects of these kinds were not created.
 func leftOutNotes(kinds []string) (notes []string) {
 	if i := slices.Index(kinds, "RoleBinding"); i >= 0 {
-		kinds, notes = slices.Concat(kinds[:i], kinds[i+1:]), []string{"a RoleBinding was left out, since the chart does not make its Role"}
+		kinds, notes = slices.Concat(kinds[:i], kinds[i+1:]), []string{"a RoleBinding was omitted, because the chart does not create its Role"}
 	}
 	if len(kinds) > 0 {
-		notes = append(notes, "left out, since the cluster does not serve the kind or charts may not make it: "+strings.Join(kinds, ", "))
+		notes = append(notes, "omitted kinds that the cluster does not serve or that charts may not create: "+strings.Join(kinds, ", "))
 	}
 	return notes
 }

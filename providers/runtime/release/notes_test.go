@@ -26,7 +26,7 @@ func (w *world) wantNote(want string) {
 func TestMonitorsAreLeftOut(t *testing.T) {
 	w := newWorld(t)
 	w.template = fixture.Monitor
-	w.wantNote("may not make it: ServiceMonitor")
+	w.wantNote("may not create: ServiceMonitor")
 	w.template = fixture.ConfigMap
 	w.want(fixture.Parameters("2"))
 	w.wantNote("")
@@ -47,9 +47,9 @@ func TestWhatALoginTakesFromAChartIsNoted(t *testing.T) {
 	deploy(policy, "1", false)
 	w.wantNote("")
 	deploy(policy, "1", true)
-	w.wantNote("rules of the chart's network policies are left out")
+	w.wantNote("rules of the chart's network policies are omitted")
 	deploy(policy+"\n---\n"+ingress, "2", true)
-	w.wantNote("name its Service in spec.expose.services")
+	w.wantNote("list the chart's Service in spec.expose.services")
 	deploy(policy, "3", false)
 	w.wantNote("")
 }
@@ -58,9 +58,9 @@ func TestASchemaThatRefersElsewhereIsNoted(t *testing.T) {
 	w := newWorld(t)
 	w.schema = []byte(`{"properties": {"a": {"$ref": "other.json"}}}`)
 	w.want(fixture.Component("1"))
-	w.wantNote("values are checked only in part")
+	w.wantNote("values are only partly validated")
 	w.restart()
-	w.wantNote("values are checked only in part")
+	w.wantNote("values are only partly validated")
 	w.schema = []byte(`{"properties": {"a": {"type": "string"}}}`)
 	w.want(fixture.Component("2"))
 	w.wantNote("")
@@ -77,8 +77,8 @@ func TestNotesOfContainers(t *testing.T) {
 	c.ImageID, c.LastTerminationState.Terminated = "db@sha256:b", &corev1.ContainerStateTerminated{Reason: "OOMKilled"}
 	c.Resources = &corev1.ResourceRequirements{Limits: corev1.ResourceList{corev1.ResourceMemory: resource.MustParse("512Mi")}}
 	must(t, w.Status().Update(t.Context(), &pod))
-	w.wantNote("container java was restarted: it ran out of its 512Mi of memory: set a value such as resources.limits.memory: 1Gi")
-	w.wantNote("tag db:1 has moved: it first ran as sha256:a, and now runs as sha256:b")
+	w.wantNote("container java was restarted: the container ran out of its 512Mi of memory: set a value such as resources.limits.memory: 1Gi")
+	w.wantNote("tag db:1 has moved: its digest was sha256:a at the first start, and is now sha256:b")
 }
 
 func TestTagMovedInTheRegistry(t *testing.T) {

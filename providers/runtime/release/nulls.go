@@ -34,7 +34,7 @@ func (e *external) droppedNulls(ctx context.Context, p v1alpha1.ReleaseParameter
 			continue
 		}
 		if paths := dropped("values", decoded(c.Values), decoded(p.Values)); len(paths) > 0 {
-			return fmt.Sprintf("kubectl apply dropped the null of %s, so the chart's default stays: put the null into a ConfigMap, and name that in valuesFrom", strings.Join(distinct(paths), ", "))
+			return fmt.Sprintf("kubectl apply dropped the null value of %s, so the chart's default applies: set the null value in a ConfigMap, and reference the ConfigMap in valuesFrom", strings.Join(distinct(paths), ", "))
 		}
 	}
 	return ""

@@ -23,7 +23,7 @@ func restoreLargeIntegers(ctx context.Context, claims client.Reader, p v1alpha1.
 	}
 	claim := &steading.Environment{}
 	if err := claims.Get(ctx, client.ObjectKey{Namespace: p.Claim.Namespace, Name: p.Claim.Name}, claim); err != nil {
-		return p, errors.Wrap(err, "cannot read the values' large numbers from the claim")
+		return p, errors.Wrap(err, "cannot read the Environment to get the exact large integers in the component's values")
 	}
 	var written any
 	i := slices.IndexFunc(claim.Spec.Components, func(c steading.Component) bool { return c.Name == p.Component.Name })
@@ -33,7 +33,7 @@ func restoreLargeIntegers(ctx context.Context, claims client.Reader, p v1alpha1.
 	r := restoration{}
 	values := r.restore(decoded(p.Values), written)
 	if r.unknown {
-		return p, errors.New("the component stays as it is until the claim's change is admitted: only the claim has all digits of its large numbers")
+		return p, errors.New("the component is not updated until the change to the Environment is admitted, because its values contain large integers that must be read from the Environment to avoid rounding")
 	}
 	if !r.changed {
 		return p, nil

@@ -31,7 +31,7 @@ func (s *redactor) redact(err error) error {
 	}
 	msg := err.Error()
 	if len(msg) > longestError {
-		return &redactedError{msg: "the error is withheld: it is longer than 32 KiB, and may quote values from Secrets", err: err}
+		return &redactedError{msg: "the error is withheld: it is longer than 32 KiB, and may contain values from Secrets", err: err}
 	}
 	return &redactedError{msg: s.without(msg), err: err}
 }

@@ -147,11 +147,11 @@ func (r tenantValues) readSettings(ctx context.Context, namespace, url string, v
 		}
 	}
 	if bytesIn(variables)+bytesIn(credential) > maxSettings {
-		return settings{}, unusable("the runtime takes more than 256 KiB from Secrets and ConfigMaps; %s: make them smaller", most.describe())
+		return settings{}, unusable("the runtime uses more than 256 KiB from Secrets and ConfigMaps; %s: make them smaller", most.describe())
 	}
 	for _, key := range slices.Sorted(maps.Keys(variables)) {
 		if value := variables[key]; !utf8.Valid(value) || bytes.IndexByte(value, 0) >= 0 {
-			return settings{}, unusable("key %s in spec.runtime.envFrom is binary, which a variable cannot be: encode or remove it", key)
+			return settings{}, unusable("key %s in spec.runtime.envFrom is binary and cannot be used as an environment variable: encode or remove it", key)
 		}
 	}
 	return settings{variables: variables, credential: credential, largest: most, version: settingsVersion(first + "." + second)}, nil

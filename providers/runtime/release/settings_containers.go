@@ -70,7 +70,7 @@ func (s *settings) pick(containers []steading.Container, objects map[steading.Va
 		found, err := stack.SettingsOf(c, objects)
 		size += found.Bytes()
 		if size > steading.MostServiceBytes {
-			problem = fmt.Errorf("the runtime and the services take more than %d KiB from Secrets and ConfigMaps, counted for each; %s: make them smaller",
+			problem = fmt.Errorf("the runtime and the services use more than %d KiB from Secrets and ConfigMaps, counting the data once for each container that uses it; %s: make them smaller",
 				steading.MostServiceBytes>>10, s.largest.describe())
 			break
 		}

@@ -69,11 +69,11 @@ func Setup(mgr ctrl.Manager, o Options) error {
 	}
 	watcher, err := metadata.NewForConfig(mgr.GetConfig())
 	if err != nil {
-		return errors.Wrap(err, "cannot make a client that watches values")
+		return errors.Wrap(err, "cannot create a client that watches values")
 	}
 	valueWatches := tenantrefs.NewWatches(watcher, trigger.Enqueue)
 	if err := mgr.Add(valueWatches); err != nil {
-		return errors.Wrap(err, "cannot add the watches of values")
+		return errors.Wrap(err, "cannot add the watches for valuesFrom sources")
 	}
 	c := &connector{
 		o: o, operations: ops, client: mgr.GetClient(), system: mgr.GetAPIReader(), tags: cache.NewExpiring(),

@@ -45,7 +45,7 @@ func movedOnNode(st *v1alpha1.ReleaseObservation, c corev1.ContainerStatus) stri
 		return ""
 	}
 	(*st.Digests)[v1alpha1.MovedPrefix+c.Image] = digest
-	return fmt.Sprintf("tag %s has moved: it first ran as %.19s, and now runs as %.19s", c.Image, remembered(st, c.Image), digest)
+	return fmt.Sprintf("tag %s has moved: its digest was %.19s at the first start, and is now %.19s", c.Image, remembered(st, c.Image), digest)
 }
 
 // movedInRegistry returns a warning if the tag of a runtime image in the tenant's registry was overwritten.
@@ -60,7 +60,7 @@ func (e *external) movedInRegistry(ctx context.Context, mg *v1alpha1.Release) st
 	if digest == "" || firstDigest(st, key, digest) == digest {
 		return ""
 	}
-	return fmt.Sprintf("tag %s has moved in its registry from %.19s to %.19s, which nodes that have the old image may not pull: publish it as a new version", st.Image.Ref, remembered(st, key), digest)
+	return fmt.Sprintf("tag %s has moved in its registry from %.19s to %.19s, but nodes that cached the old image might not pull the new image: publish the image as a new version", st.Image.Ref, remembered(st, key), digest)
 }
 
 // tagOfTenant reports whether an image is a tag in the tenant's registry. Other registries are not polled.

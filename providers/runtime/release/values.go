@@ -119,7 +119,7 @@ func (r tenantValues) version(ctx context.Context, p v1alpha1.ReleaseParameters,
 	m := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: from.Kind}}
 	err := r.reader.Get(ctx, client.ObjectKey{Namespace: p.Claim.Namespace, Name: from.Name}, m)
 	if client.IgnoreNotFound(err) != nil {
-		return "", errors.Wrapf(err, "cannot check %s %s, which values come from", from.Kind, from.Name)
+		return "", errors.Wrapf(err, "cannot check %s %s, which valuesFrom refers to", from.Kind, from.Name)
 	}
 	return strings.Join([]string{from.Kind, from.Name, keyOfValues(from), string(m.UID), m.ResourceVersion}, "/"), nil
 }
@@ -159,7 +159,7 @@ func (r tenantValues) read(ctx context.Context, p v1alpha1.ReleaseParameters) (m
 		values, err := decodeYAML(raw)
 		if err != nil {
 			// Drop the parser's error, which may quote a line of a Secret.
-			return nil, s, unusable("key %s of %s %s is not a YAML table of values: correct it", keyOfValues(from), from.Kind, from.Name)
+			return nil, s, unusable("key %s of %s %s is not a YAML map of values: correct it", keyOfValues(from), from.Kind, from.Name)
 		}
 		if from.Kind == kindSecret {
 			s.add(values)
@@ -200,7 +200,7 @@ func (r tenantValues) stored(ctx context.Context, p v1alpha1.ReleaseParameters, 
 			from.Kind, from.Name, p.Claim.Namespace, p.Component.Name)
 	}
 	if err != nil {
-		return nil, errors.Wrapf(err, "cannot read %s %s, which values come from", from.Kind, from.Name)
+		return nil, errors.Wrapf(err, "cannot read %s %s, which valuesFrom refers to", from.Kind, from.Name)
 	}
 	raw, ok := data[keyOfValues(from)]
 	if !ok {
@@ -238,7 +238,7 @@ func (r tenantValues) unfollow(ctx context.Context, mg *v1alpha1.Release) error 
 		return nil
 	}
 	if err != nil {
-		return errors.Wrap(err, "cannot look for the right to read the component's values")
+		return errors.Wrap(err, "cannot check for the permission to read the component's values")
 	}
 	return r.rights.Revoke(ctx, valuesRoleBinding(p))
 }

@@ -148,10 +148,10 @@ func (s observation) forVolumes(v decision) decision {
 	held := decision{state: v1alpha1.ReleaseFailed, failed: s.status.FailedRequest}
 	if deleting := s.volumes.Deleting(); len(deleting) > 0 {
 		held.reason = steading.ReasonVolumeDeleting
-		held.message = "the change waits, since volume claim " + deleting[0].Name + " is being deleted"
+		held.message = "the change is postponed, because volume claim " + deleting[0].Name + " is being deleted"
 	} else {
 		held.reason = steading.ReasonVolumeLost
-		held.message = "nothing is started, since volume claim " + s.volumes.Lost()[0].Name + " was deleted"
+		held.message = "no pods are started, because volume claim " + s.volumes.Lost()[0].Name + " was deleted"
 	}
 	return held
 }

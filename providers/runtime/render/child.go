@@ -99,13 +99,13 @@ func (j Job) do(l Limits, a *pipeTransport) (childMessage, error) {
 	if j.Document != nil {
 		values, err := ValuesAsJSON(j.Document)
 		if err != nil {
-			return childMessage{}, errors.New("it is not YAML") // Drop the parser's error, which may quote a line.
+			return childMessage{}, errors.New("the content is not YAML") // Drop the parser's error, which may quote a line.
 		}
 		if len(values) > l.Output {
-			return childMessage{}, fmt.Errorf("it is larger than %s with its aliases written out", size(l.Output))
+			return childMessage{}, fmt.Errorf("the YAML is larger than %s with its aliases expanded", size(l.Output))
 		}
 		if entries(values) > maxEntries {
-			return childMessage{}, fmt.Errorf("it has more than %d names and values", maxEntries)
+			return childMessage{}, fmt.Errorf("the YAML has more than %d keys and values", maxEntries)
 		}
 		return childMessage{Values: values}, nil
 	}
@@ -142,7 +142,7 @@ func (j Job) render(l Limits, a *pipeTransport) (*Rendered, error) {
 	}
 	// This call removes the disabled subcharts, so that their schemas and CRDs are not checked.
 	if err := chartutil.ProcessDependenciesWithMerge(c, values); err != nil {
-		return nil, fmt.Errorf("cannot work out the chart's dependencies: %w", err)
+		return nil, fmt.Errorf("cannot resolve the chart's dependencies: %w", err)
 	}
 	if !j.Loose {
 		r.PartlyChecked = confineSchemas(c)
@@ -156,13 +156,13 @@ func (j Job) render(l Limits, a *pipeTransport) (*Rendered, error) {
 	}
 	hooks, manifests, err := releaseutil.SortManifests(files, nil, releaseutil.InstallOrder)
 	if err != nil {
-		return nil, fmt.Errorf("the chart renders what is not YAML: %w", err)
+		return nil, fmt.Errorf("the chart renders invalid YAML: %w", err)
 	}
 	on := &sizeBudget{left: l.Output}
 	for _, m := range manifests {
 		objs, err := Objects([]byte(m.Content))
 		if err != nil {
-			return nil, fmt.Errorf("cannot read what the chart renders: %w", err)
+			return nil, fmt.Errorf("cannot read the chart's rendered manifests: %w", err)
 		}
 		if err := r.take(&r.Objects, objs, on, l); err != nil {
 			return nil, err
@@ -186,13 +186,13 @@ func (j Job) files(c *chart.Chart, values map[string]any, a *pipeTransport) (map
 	if j.Capabilities != nil {
 		caps = j.Capabilities
 		if v := c.Metadata.KubeVersion; v != "" && !chartutil.IsCompatibleRange(v, caps.KubeVersion.String()) {
-			return nil, fmt.Errorf("the chart wants Kubernetes %s and the cluster is %s", v, caps.KubeVersion.String())
+			return nil, fmt.Errorf("the chart requires Kubernetes %s, but the cluster runs %s", v, caps.KubeVersion.String())
 		}
 	}
 	o := chartutil.ReleaseOptions{Name: j.Release, Namespace: j.Namespace, Revision: j.Revision, IsInstall: !j.Upgrade, IsUpgrade: j.Upgrade}
 	v, err := chartutil.ToRenderValuesWithSchemaValidation(c, values, o, caps, j.Loose)
 	if err != nil {
-		return nil, fmt.Errorf("the chart refuses its values: %w", err)
+		return nil, fmt.Errorf("the values are not valid for the chart: %w", err)
 	}
 	e := engine.Engine{LintMode: j.Loose}
 	if j.LooksUp {
@@ -221,18 +221,18 @@ func (r *Rendered) take(to *[]json.RawMessage, objs []*unstructured.Unstructured
 		switch {
 		case on.weigh(obj.Object, 0):
 		case on.tooDeep:
-			return fmt.Errorf("the chart renders %s %q with more than %d nested levels: correct it", obj.GetKind(), obj.GetName(), maxDepth)
+			return fmt.Errorf("the chart renders %s %q with more than %d nested levels: correct the chart", obj.GetKind(), obj.GetName(), maxDepth)
 		default:
-			return fmt.Errorf("the chart renders more than %s: have it make less, or split it into several components", size(l.Output))
+			return fmt.Errorf("the chart renders more than %s: reduce the chart's output, or split the chart into several components", size(l.Output))
 		}
 		raw, err := obj.MarshalJSON()
 		if err != nil {
-			return fmt.Errorf("cannot read what the chart renders: %w", err)
+			return fmt.Errorf("cannot read the chart's rendered manifests: %w", err)
 		}
 		*to = append(*to, raw)
 	}
 	if len(r.Objects)+len(r.Hooks) > l.Objects {
-		return fmt.Errorf("the chart renders more than %d objects: have it make fewer, or split it into several components", l.Objects)
+		return fmt.Errorf("the chart renders more than %d objects: reduce the number of objects, or split the chart into several components", l.Objects)
 	}
 	return nil
 }
@@ -249,7 +249,7 @@ func (a *pipeTransport) RoundTrip(req *http.Request) (*http.Response, error) {
 		_ = req.Body.Close()
 	}
 	if a.left--; a.left < 0 {
-		return nil, errors.New("the chart looks up too much: have it look up less")
+		return nil, errors.New("the chart exceeds the limit for lookup calls: reduce its use of lookup")
 	}
 	q := lookupRequest{Path: req.URL.Path, Query: req.URL.RawQuery, Accept: req.Header.Get("Accept")}
 	if err := a.to.Encode(childMessage{Lookup: &q}); err != nil {

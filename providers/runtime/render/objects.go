@@ -52,7 +52,7 @@ func flattened(to []*unstructured.Unstructured, obj *unstructured.Unstructured) 
 	err := obj.EachListItem(func(item runtime.Object) error {
 		u, ok := item.(*unstructured.Unstructured)
 		if !ok {
-			return fmt.Errorf("%s %q lists what are not objects", obj.GetKind(), obj.GetName())
+			return fmt.Errorf("%s %q contains items that are not objects", obj.GetKind(), obj.GetName())
 		}
 		var err error
 		to, err = flattened(to, u)

@@ -75,7 +75,7 @@ func decodeAll(all []json.RawMessage) ([]*unstructured.Unstructured, error) {
 	for i, raw := range all {
 		objs[i] = &unstructured.Unstructured{}
 		if err := objs[i].UnmarshalJSON(raw); err != nil {
-			return nil, fmt.Errorf("cannot read what the chart renders: %w", err)
+			return nil, fmt.Errorf("cannot read the chart's rendered manifests: %w", err)
 		}
 	}
 	return objs, nil
@@ -120,7 +120,7 @@ func (r *Renderer) Render(ctx context.Context, tenant string, j Job, config *res
 		return nil, err
 	}
 	if a.Rendered == nil {
-		return nil, errors.New("the process that renders charts gave no answer")
+		return nil, errors.New("the process that renders charts returned no result")
 	}
 	return a.Rendered, nil
 }
@@ -147,7 +147,7 @@ func (r *Renderer) Values(ctx context.Context, document []byte) ([]byte, error) 
 func (r *Renderer) AcquireSlot(ctx context.Context, tenant string) (func(), error) {
 	end, err := r.slots.take(ctx, tenant)
 	if err != nil {
-		return nil, fmt.Errorf("cannot render the chart yet: others are being rendered: %w", err)
+		return nil, fmt.Errorf("cannot render the chart yet: other charts are being rendered: %w", err)
 	}
 	return end, nil
 }
@@ -206,10 +206,10 @@ func (p *process) do(ctx context.Context, j Job) (childMessage, error) {
 	return childMessage{}, err
 }
 
-var errOutputTooLarge = errors.New("too much is printed")
+var errOutputTooLarge = errors.New("the output is too large")
 
 // reduceOutputAdvice is the advice for a chart that exceeds a limit.
-const reduceOutputAdvice = "have it make less, or split it into several components"
+const reduceOutputAdvice = "reduce the chart's output, or split the chart into several components"
 
 // communicate sends the job to the child, serves its lookups and returns its result.
 func (p *process) communicate(ctx context.Context, j Job, in io.WriteCloser, out io.Reader) (childMessage, error) {
@@ -252,9 +252,9 @@ func (p *process) exitError(ctx, within context.Context, err error) error {
 	said := p.stderr.String()
 	switch {
 	case within.Err() != nil:
-		return fmt.Errorf("the chart was not rendered within %s: it is tried again; if that goes on, %s, or ask the operator why the provider is slow", p.limits.Wall, reduceOutputAdvice)
+		return fmt.Errorf("the chart was not rendered within %s: rendering will be retried; if this persists, %s, or ask the operator why the provider is slow", p.limits.Wall, reduceOutputAdvice)
 	case strings.Contains(said, "stack exceeds"):
-		return refuse("the chart takes too much memory to render: its templates include one another without end: correct them")
+		return refuse("the chart takes too much memory to render: its templates include one another in an infinite recursion: correct the templates")
 	// SIGSEGV counts as out of memory: Go's garbage collector segfaults when an allocation fails, and a chart has no other way to cause a
 	// segfault.
 	case strings.HasPrefix(said, "SIGSEGV: "), strings.Contains(said, "out of memory"), strings.Contains(said, "cannot allocate memory"), strings.Contains(said, "failed to create new OS thread"), strings.Contains(said, "failed to commit pages"):
@@ -263,12 +263,12 @@ func (p *process) exitError(ctx, within context.Context, err error) error {
 		// Half of the limit is enough evidence, because the reported CPU time can be lower than the time counted against the limit.
 		return refuse("the chart takes more than %s of CPU time to render: %s", p.limits.CPU, reduceOutputAdvice)
 	case killed:
-		return errors.New("the process that rendered the chart was killed, most likely since memory is short: it is tried again")
+		return errors.New("the process that rendered the chart was killed, most likely because of low memory: rendering will be retried")
 	case state.ExitCode() == 2:
 		// Helm panicked. The panic message may quote values, so it is dropped.
-		return refuse("the chart cannot be rendered: Helm crashes with it: correct it")
+		return refuse("the chart cannot be rendered: it crashes Helm: correct the chart")
 	}
-	return fmt.Errorf("cannot render the chart: the process ended with %s: %w", state, err)
+	return fmt.Errorf("cannot render the chart: the process terminated with %s: %w", state, err)
 }
 
 // lookups performs a chart's API requests.
@@ -280,11 +280,11 @@ type lookups struct {
 func lookupsWith(config *rest.Config) (*lookups, error) {
 	c, err := rest.HTTPClientFor(config)
 	if err != nil {
-		return nil, fmt.Errorf("cannot make the client that charts look up with: %w", err)
+		return nil, fmt.Errorf("cannot create the client for Helm's lookup function: %w", err)
 	}
 	base, _, err := rest.DefaultServerUrlFor(config)
 	if err != nil {
-		return nil, fmt.Errorf("cannot make the client that charts look up with: %w", err)
+		return nil, fmt.Errorf("cannot create the client for Helm's lookup function: %w", err)
 	}
 	plain := *c
 	plain.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
@@ -296,7 +296,7 @@ const maxLookedUp = 4 << 20
 
 func (l *lookups) send(ctx context.Context, q lookupRequest) lookupResponse {
 	if l.http == nil {
-		return lookupResponse{Error: "there is nothing to look up"}
+		return lookupResponse{Error: "lookup is not available without a cluster connection"}
 	}
 	u := *l.base
 	u.Path, u.RawQuery = strings.TrimSuffix(u.Path, "/")+q.Path, q.Query
@@ -315,7 +315,7 @@ func (l *lookups) send(ctx context.Context, q lookupRequest) lookupResponse {
 	case err != nil:
 		return lookupResponse{Error: err.Error()}
 	case len(body) > maxLookedUp:
-		return lookupResponse{Error: fmt.Sprintf("what is looked up is larger than %s: look it up by name", size(maxLookedUp))}
+		return lookupResponse{Error: fmt.Sprintf("the lookup result is larger than %s: look up objects by name", size(maxLookedUp))}
 	}
 	return lookupResponse{Status: res.StatusCode, ContentType: res.Header.Get("Content-Type"), Body: body}
 }

@@ -80,7 +80,7 @@ func TestRequiredMayBeMissing(t *testing.T) {
 	j := jobOf(t, "apiVersion: v1\nkind: ConfigMap\ndata: {p: {{ required `password` .Values.password | quote }}}\n",
 		func(c *chart.Chart) { c.Schema = []byte(`{"required": ["password"]}`) })
 	r := New(Limits{})
-	if _, err := r.Render(t.Context(), "acme", j, nil); err == nil || !strings.Contains(err.Error(), "the chart refuses its values") {
+	if _, err := r.Render(t.Context(), "acme", j, nil); err == nil || !strings.Contains(err.Error(), "the values are not valid for the chart") {
 		t.Errorf("have %v, want it refused", err)
 	}
 	j.Loose = true
@@ -162,10 +162,10 @@ func TestValuesOfADocument(t *testing.T) {
 	}
 	bomb := "a: &a " + strings.Repeat("x", 500000) + "\nb: [" + strings.Repeat("*a,", 100000) + "]\n"
 	for document, want := range map[string]string{
-		"a: [": "it is not YAML",
+		"a: [": "the content is not YAML",
 		bomb:   "parsing the YAML exceeded the memory or time limit",
 		"a: &a " + strings.Repeat("x", 500000) + "\nb: [*a, *a, *a]\n": "larger than 1 MiB",
-		"a: [" + strings.Repeat("{a},", 10000) + "]":                   "more than 20000 names and values",
+		"a: [" + strings.Repeat("{a},", 10000) + "]":                   "more than 20000 keys and values",
 	} {
 		if _, err := r.Values(t.Context(), []byte(document)); !errors.As(err, new(*RefusedError)) || !strings.Contains(err.Error(), want) {
 			t.Errorf("have %v, want %q", err, want)
@@ -206,13 +206,13 @@ metadata: {name: {{ $s.data.a }}}
 	if diff := cmp.Diff([]string{"GET /api/v1 Bearer deployer", "GET /api/v1/namespaces/acme-dev/secrets/there Bearer deployer"}, asked); diff != "" {
 		t.Errorf("-want +have:\n%s", diff)
 	}
-	for name, want := range map[string]string{"denied": `secrets "denied" is forbidden`, "large": "larger than 4 MiB: look it up by name"} {
+	for name, want := range map[string]string{"denied": `secrets "denied" is forbidden`, "large": "larger than 4 MiB: look up objects by name"} {
 		if _, err := look(name); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: have %v, want %q", name, err, want)
 		}
 	}
 	_, err = New(Limits{Lookups: 3}).Render(t.Context(), "acme", jobOf(t, `{{ range until 9 }}{{ lookup "v1" "Secret" "acme-dev" "there" }}{{ end }}`), config)
-	if err == nil || !strings.Contains(err.Error(), "looks up too much") {
+	if err == nil || !strings.Contains(err.Error(), "exceeds the limit for lookup calls") {
 		t.Errorf("have %v, want it refused", err)
 	}
 }

@@ -44,7 +44,7 @@ func (c Component) Mark(ctx context.Context) error {
 	}
 	for _, set := range sets.Items {
 		if err := c.retain(ctx, &set); err != nil {
-			return errors.Wrapf(err, "cannot have StatefulSet %s keep its volumes", set.Name)
+			return errors.Wrapf(err, "cannot configure StatefulSet %s to retain its volumes", set.Name)
 		}
 	}
 	api := c.Deployer.CoreV1().PersistentVolumeClaims(c.Namespace)
@@ -62,7 +62,7 @@ func (c Component) Mark(ctx context.Context) error {
 			_, err = api.Patch(ctx, claim.Name, types.MergePatchType, patch, metav1.PatchOptions{})
 		}
 		if client.IgnoreNotFound(err) != nil {
-			return errors.Wrapf(err, "cannot mark volume %s", claim.Name)
+			return errors.Wrapf(err, "cannot mark volume %s as retained", claim.Name)
 		}
 	}
 	return nil
@@ -114,7 +114,7 @@ func List(ctx context.Context, cluster, system client.Reader, id v1alpha1.Identi
 		err = system.List(ctx, releases, client.InNamespace(names.SystemNamespace), ours)
 	}
 	if err != nil {
-		return nil, errors.Wrap(err, "cannot list the kept volumes")
+		return nil, errors.Wrap(err, "cannot list the retained volumes")
 	}
 	for _, claim := range claims.Items {
 		component := claim.Labels[names.LabelComponent]

@@ -88,7 +88,7 @@ func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	}
 	now, err := r.readRoster(ctx, b.Spec.ForProvider)
 	if err != nil {
-		return reconcile.Result{}, errors.Wrap(client.IgnoreNotFound(err), "cannot read who may enter")
+		return reconcile.Result{}, errors.Wrap(client.IgnoreNotFound(err), "cannot read which users have access")
 	}
 	accounts, err := listAccounts(ctx, r.client, r.clock.Now())
 	if err != nil {
@@ -104,7 +104,7 @@ func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	failed := r.advance(ctx, b)
 	if !equality.Semantic.DeepEqual(before, &b.Status) {
 		if err := r.client.Status().Update(ctx, b); err != nil {
-			return errors.SilentlyRequeueOnConflict(reconcile.Result{}, errors.Wrap(client.IgnoreNotFound(err), "cannot record who may enter"))
+			return errors.SilentlyRequeueOnConflict(reconcile.Result{}, errors.Wrap(client.IgnoreNotFound(err), "cannot record which users have access"))
 		}
 	}
 	if failed != nil {

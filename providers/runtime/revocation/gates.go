@@ -112,7 +112,7 @@ func (r *originPublisher) Reconcile(ctx context.Context, req reconcile.Request) 
 		return reconcile.Result{RequeueAfter: gateRetry}, nil
 	}
 	if err != nil {
-		return reconcile.Result{}, errors.Wrapf(err, "cannot write the valid sessions to the gate of cluster %s", req.Name)
+		return reconcile.Result{}, errors.Wrapf(err, "cannot write the valid sessions to the auth proxy of cluster %s", req.Name)
 	}
 	return reconcile.Result{RequeueAfter: next}, nil
 }

@@ -89,7 +89,7 @@ func (r *sessionCloser) Reconcile(ctx context.Context, req reconcile.Request) (r
 		finished = append(finished, s.ID)
 	}
 	if err := r.remove(ctx, req.Name, finished); err != nil {
-		failures = append(failures, errors.Wrap(err, "cannot remove the sessions that have ended"))
+		failures = append(failures, errors.Wrap(err, "cannot remove the expired or revoked sessions"))
 	}
 	if len(failures) > 0 {
 		// Log the errors instead of returning them. A returned error would replace RequeueAfter with a growing backoff, and so delay the

@@ -54,7 +54,7 @@ func (cs clusters) revokeTokens(ctx context.Context, p v1alpha1.BoundaryParamete
 	}
 	err = c.Client.Delete(ctx, &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace, Name: names.Visitor}})
 	if kerrors.IsForbidden(err) { // Only warn: a Context's credential may not have this permission.
-		cs.warn(ctx, p, fmt.Errorf("somebody has lost access, and their token may last ten more minutes; restart the environment after that: %w", err))
+		cs.warn(ctx, p, fmt.Errorf("a user has lost access, and their token may stay valid for ten more minutes; restart the environment after that time: %w", err))
 		return nil
 	}
 	return errors.Wrap(client.IgnoreNotFound(err), "cannot revoke the environment's tokens")
@@ -69,9 +69,9 @@ func (cs clusters) closeConnections(ctx context.Context, p v1alpha1.BoundaryPara
 		return err
 	}
 	if failed != nil {
-		cs.warn(ctx, p, fmt.Errorf("somebody has lost access, and may still be connected; restart the environment: %w", failed))
+		cs.warn(ctx, p, fmt.Errorf("a user has lost access, and may still be connected; restart the environment: %w", failed))
 	} else {
-		cs.claims.Event(ctx, framework.EnvironmentClaim(p.Claim), event.Normal(reasonRevoked, "somebody has lost access, so all connections of ssh, exec and sync were ended"))
+		cs.claims.Event(ctx, framework.EnvironmentClaim(p.Claim), event.Normal(reasonRevoked, "a user has lost access, so all ssh, exec and sync connections were closed"))
 	}
 	return nil
 }

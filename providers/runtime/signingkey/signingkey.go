@@ -76,7 +76,7 @@ func ensure(ctx context.Context, from client.Reader, to client.Writer, secret st
 		return nil, fmt.Errorf("cannot get the signing key from the Secret %s: %w", at, err)
 	}
 	if len(s.Data[names.KeyField]) != ed25519.SeedSize {
-		return nil, fmt.Errorf("the Secret %s has no entry %s of %d bytes: delete it to get a new one", at, names.KeyField, ed25519.SeedSize)
+		return nil, fmt.Errorf("the Secret %s has no entry %s of %d bytes: delete the Secret to generate a new key", at, names.KeyField, ed25519.SeedSize)
 	}
 	return s, nil
 }

@@ -28,9 +28,9 @@ func FullStartReason(d *appsv1.Deployment, own []corev1.Pod) string {
 		report, found := volumes.ParseReport(ended.Message)
 		switch {
 		case found && report.Agent == "":
-			return "the home's volume runs no programs or is nearly full: read the log of the container " + c.Name
+			return "the home volume does not allow executables or is nearly full: read the log of the container " + c.Name
 		case found && !ran(c, imageconfig.Of(d.Annotations)):
-			return "the node has another image under this tag than the registry: name the image by its digest, or give it a new tag"
+			return "the node and the registry have different images for this tag: specify the image by its digest, or give it a new tag"
 		}
 	}
 	return ""

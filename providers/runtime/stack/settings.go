@@ -82,9 +82,9 @@ func SettingsOf(s steading.Container, objects map[steading.VariablesFrom]Object)
 	for _, name := range slices.Sorted(maps.Keys(found.Variables)) {
 		switch value := found.Variables[name]; {
 		case !utf8.Valid(value) || bytes.IndexByte(value, 0) >= 0:
-			refuse("the value of %s is binary, which a variable cannot be: encode it, or make it a file", name)
+			refuse("the value of %s is binary and cannot be used as an environment variable: encode it, or mount it as a file", name)
 		case len(validation.IsEnvVarName(name)) > 0 || strings.HasPrefix(name, "STEADING_") || len(name) > longestVariable:
-			refuse("key %s of envFrom cannot be the name of a variable: rename it", name)
+			refuse("key %s of envFrom is not a valid environment variable name: rename it", name)
 		default:
 			continue
 		}

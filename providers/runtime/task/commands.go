@@ -14,7 +14,7 @@ import (
 // commandLife is how long a command is tracked. It exceeds the longest hook timeout.
 const commandLife = 7 * time.Hour
 
-var errTimeout = errors.New("the hook's time is over")
+var errTimeout = errors.New("the hook timed out")
 
 // commands tracks the hook commands that this provider process runs, because a hook may take longer than a reconcile. The process that sets
 // a hook's state to Running always has its command here. If a hook is Running but has no command here, the provider was restarted, and the

@@ -77,7 +77,7 @@ func (e *external) refusePartial(ctx context.Context) error {
 	}
 	partial := slices.DeleteFunc(e.seen.Freezes(), func(f *v1alpha1.FreezeObservation) bool { return f.Pod == "" || f.Running == "" })
 	for _, f := range partial {
-		f.Refused = f.Running + " cannot be frozen, and files of the home kept changing"
+		f.Refused = f.Running + " cannot be frozen, and files in the home volume kept changing"
 	}
 	_, err := e.thaw(ctx, partial)
 	return err
@@ -109,7 +109,7 @@ func (e *external) thaw(ctx context.Context, freezes []*v1alpha1.FreezeObservati
 	frozen := slices.DeleteFunc(freezes, func(f *v1alpha1.FreezeObservation) bool { return f.Pod == "" })
 	for _, a := range e.execInPods(ctx, frozen, freeze.ThawCommand(string(e.task.UID))) {
 		if a.err != nil && e.mayBeFrozen(ctx, a.freeze) {
-			err = errors.Join(err, errors.Wrapf(a.err, "cannot thaw pod %s, which thaws by itself within a minute", a.freeze.Pod))
+			err = errors.Join(err, errors.Wrapf(a.err, "cannot unfreeze pod %s, which unfreezes automatically within a minute", a.freeze.Pod))
 			continue
 		}
 		if a.freeze.Refused != "" {
@@ -151,9 +151,9 @@ func (a agentResponse) refusal() string {
 	case a.Running != "":
 		return a.running() + notAlone + a.remedy()
 	case errors.Is(a.err, context.Canceled):
-		return "its agent did not answer in time, as on an overloaded node"
+		return "its agent did not respond in time, possibly because the node is overloaded"
 	default:
-		return "its agent cannot freeze it"
+		return "its agent cannot freeze the container"
 	}
 }
 

@@ -19,7 +19,7 @@ import (
 // This file decides whether the runtime and each service are frozen, stopped, or left running. The decision is based on their actual pods,
 // because an earlier version of the provider may have created those pods.
 
-const notAlone = " cannot be frozen, and other stores have to show the same moment"
+const notAlone = " cannot be frozen, and the backup must be consistent across all volumes and databases"
 
 // isRuntimeOrService reports whether a workload is the runtime or a service. These workloads mount the home volume, and run on one node.
 func (w workload) isRuntimeOrService(tenant string) bool {
@@ -129,23 +129,23 @@ func (e *external) planFreeze(w workload, own []corev1.Pod) v1alpha1.FreezeObser
 // refusal returns the reason why a workload with these pods cannot be frozen, or "".
 func (e *external) refusal(w workload, own []corev1.Pod) string {
 	if len(own) != 1 || own[0].Status.Phase != corev1.PodRunning || own[0].DeletionTimestamp != nil {
-		return "it is starting or stopping"
+		return "its pod is starting or stopping"
 	}
 	// Ignore injected containers. They write to none of the environment's volumes, and may be first in the list.
 	pod, injected := own[0].Spec, pods.Injected(own[0].Spec, w.template.Spec)
 	pod.Containers = slices.DeleteFunc(slices.Clone(pod.Containers), func(c corev1.Container) bool { return slices.Contains(injected, c.Name) })
 	if len(pod.Containers) == 0 {
-		return "it is starting or stopping"
+		return "its pod is starting or stopping"
 	}
 	main := pod.Containers[0]
 	down := slices.IndexFunc(e.seen.Inventory.Stores, func(s v1alpha1.FoundStore) bool { return s.Workload == w.ref() && s.Declaration.Down })
 	switch {
 	case down >= 0:
-		return "its store " + e.seen.Inventory.Stores[down].Name + " is dumped while it is down"
+		return "its store " + e.seen.Inventory.Stores[down].Name + " can only be dumped while the workload is stopped"
 	case !slices.ContainsFunc(main.VolumeMounts, mountsAgent):
-		return "it has no agent, which comes with spec.runtime"
+		return "its pod has no agent, which is added when spec.runtime is set"
 	case main.LivenessProbe != nil && (len(main.Command) > 0 || ptr.Deref(pod.ShareProcessNamespace, false)):
-		return "its liveness probe would fail while it is frozen"
+		return "its liveness probe would fail while the container is frozen"
 	case len(pod.Containers) > 1 && e.want.Hold.Freeze == v1alpha1.FreezeAll:
 		return "docker" + notAlone
 	default:

@@ -123,10 +123,10 @@ func TestAFirstProcessRunsUntilTheHoldAsksForAll(t *testing.T) {
 
 func TestARefusalNamesItsCause(t *testing.T) {
 	for want, a := range map[string]agentResponse{
-		"sh" + notAlone + " (to avoid the restart, set init: true)":  {Report: freeze.Report{Running: "sh", NoInit: true}},
-		"another user's sshd" + notAlone:                             {Report: freeze.Report{Running: "another user's sshd"}},
-		"its agent did not answer in time, as on an overloaded node": {err: context.Canceled},
-		"its agent cannot freeze it":                                 {err: os.ErrNotExist},
+		"sh" + notAlone + " (to avoid the restart, set init: true)":                  {Report: freeze.Report{Running: "sh", NoInit: true}},
+		"another user's sshd" + notAlone:                                             {Report: freeze.Report{Running: "another user's sshd"}},
+		"its agent did not respond in time, possibly because the node is overloaded": {err: context.Canceled},
+		"its agent cannot freeze the container":                                      {err: os.ErrNotExist},
 	} {
 		if have := a.refusal(); have != want {
 			t.Errorf("have %q, want %q", have, want)

@@ -27,7 +27,7 @@ func (e *external) markBroken(ctx context.Context, all workloads, found []v1alph
 		for _, w := range down.where(func(w workload) bool { return s.Host != "" && w.ref() == s.Workload }) {
 			switch why, _ := w.failure(running, 1); {
 			case why != "":
-				found[i].Broken = framework.CleanMessage(w.ref() + " does not run: " + why)
+				found[i].Broken = framework.CleanMessage(w.ref() + " is not running: " + why)
 			case e.now.Sub(e.task.CreationTimestamp.Time) < startTimeout:
 				waiting = "waiting for " + w.ref() + " to be ready"
 			default:

@@ -72,7 +72,7 @@ func (h hook) fail(why string) {
 // begin chooses the pod in which the hook runs. The command starts in a later reconcile, once the pod is recorded in the Task's status.
 func (h hook) begin(running []corev1.Pod) {
 	if h.workload.Object == nil {
-		h.fail("its workload is gone")
+		h.fail("the hook's workload no longer exists")
 		return
 	}
 	i := slices.IndexFunc(running, h.fits)
@@ -81,7 +81,7 @@ func (h hook) begin(running []corev1.Pod) {
 		h.state.State = v1alpha1.HookSucceeded
 	case i < 0 && (h.state.Event == steading.BeforeBackup || h.overdue()):
 		why, _ := h.workload.failure(running, 1)
-		h.fail(strings.TrimSuffix(h.workload.ref()+" has no pod that is up: "+why, ": "))
+		h.fail(strings.TrimSuffix(h.workload.ref()+" has no available pod: "+why, ": "))
 	case i < 0, h.awaitsOthers(running), h.now.Before(h.state.Since.Add(time.Duration(h.state.Tries) * poll)):
 	default:
 		h.state.State = v1alpha1.HookRunning
@@ -114,7 +114,7 @@ func (h hook) awaitsOthers(running []corev1.Pod) bool {
 func (h hook) follow(ctx context.Context) error {
 	c := h.commands.planned(h.key())
 	if c == nil {
-		h.unfinished("provider-runtime was restarted meanwhile", true)
+		h.unfinished("provider-runtime was restarted while the hook was running", true)
 		return nil
 	}
 	namespace, pod, run := h.boundary.Namespace, h.state.Pod, h.run
@@ -150,9 +150,9 @@ func (h hook) succeed(ctx context.Context) error {
 func (h hook) noteError(ctx context.Context, c *command) {
 	switch {
 	case errors.Is(c.err, errTimeout):
-		h.unfinished(fmt.Sprintf("it did not end within %s; raise hooks.timeoutSeconds if it needs longer", h.declared.Timeout()), false)
+		h.unfinished(fmt.Sprintf("the hook did not finish within %s; raise hooks.timeoutSeconds if it needs longer", h.declared.Timeout()), false)
 	case errors.Is(c.err, clusterclient.ErrUnfinished):
-		h.unfinished("the connection to its pod broke", true)
+		h.unfinished("the connection to the hook's pod was lost", true)
 	default:
 		h.fail(strings.TrimSuffix(fmt.Sprintf("%v: %.300s", c.err, h.withoutSecrets(ctx, c.output.Complaint)), ": "))
 		if h.repeatable() && !h.overdue() {

@@ -42,13 +42,13 @@ func placeHooks(name string, declared steading.ComponentHooks, all workloads) (v
 		return w.owner() == name && cmp.Or(declared.Workload, w.GetName()) == w.GetName()
 	})
 	if len(fit) != 1 {
-		return found, errors.Errorf("%d workloads fit: name one Deployment or StatefulSet in hooks.workload", len(fit))
+		return found, errors.Errorf("%d workloads match: specify one Deployment or StatefulSet in hooks.workload", len(fit))
 	}
 	found.Workload = fit[0].ref()
 	for _, need := range declared.Needs {
 		needed := all.where(func(w workload) bool { return w.owner() == need })
 		if len(needed) == 0 {
-			return found, errors.Errorf("hooks.needs names %s, which is no component or service", need)
+			return found, errors.Errorf("hooks.needs refers to %s, which is not a component or service", need)
 		}
 		for _, w := range needed {
 			found.Needs = append(found.Needs, w.ref())
@@ -139,7 +139,7 @@ func (e *external) leaveMaintenance(ctx context.Context) (left bool, _ error) {
 		err = errors.Join(err, failed)
 		left = left && h.state.Ended()
 		if h.state.State == v1alpha1.HookFailed {
-			cause := fmt.Errorf("%s failed, so it may still be in maintenance: %s", h.state.Describe(), h.state.Message)
+			cause := fmt.Errorf("%s failed, so the application may still be in maintenance mode: %s", h.state.Describe(), h.state.Message)
 			e.warn(ctx, event.Warning(event.Reason(steading.ReasonHookFailed), cause))
 		}
 	}

@@ -195,7 +195,7 @@ func TestAMaintenanceThatCannotBeEndedIsReported(t *testing.T) {
 	})
 	w.api.Clock.Step(podStartTimeout)
 	w.until("resumed", func() bool { return w.seen().PausedAt == nil })
-	want := []string{"hook afterBackup of devops failed, so it may still be in maintenance: exit code 1: cannot log in with [redacted]"}
+	want := []string{"hook afterBackup of devops failed, so the application may still be in maintenance mode: exit code 1: cannot log in with [redacted]"}
 	if diff := cmp.Diff(want, w.app.warnings); diff != "" {
 		t.Error(diff)
 	}
@@ -247,7 +247,7 @@ func TestHooksAreToldTheFinalAddress(t *testing.T) {
 	edge.Status.AtProvider.URL = "http://dev.example.org"
 	edge.Status.AtProvider.Certificate.Reason = string(steading.ReasonIssuing)
 	w.must(w.api.Create(t.Context(), edge))
-	w.until("waiting", func() bool { return strings.Contains(w.task.GetCondition("Ready").Message, "address") })
+	w.until("waiting", func() bool { return strings.Contains(w.task.GetCondition("Ready").Message, "URL") })
 	w.must(w.api.Delete(t.Context(), edge))
 	edge.ObjectMeta = inSystem(namespace)
 	edge.Status.AtProvider.URL = "https://dev.example.org"
@@ -268,7 +268,7 @@ func TestHooksThatFitNoContainerHaveAProblem(t *testing.T) {
 	all := workloads{of("web", "shop"), of("worker", "shop"), of("mongo", "db")}
 	for want, declared := range map[string]steading.ComponentHooks{
 		"Deployment/web [Deployment/mongo]": {Workload: "web", Hooks: steading.Hooks{Needs: []string{"db"}}},
-		"2 workloads fit":                   {},
+		"2 workloads match":                 {},
 		"has no container php":              {Workload: "web", Container: "php"},
 		"names cache":                       {Workload: "web", Hooks: steading.Hooks{Needs: []string{"cache"}}},
 	} {

@@ -80,7 +80,7 @@ func (e *external) takeInventory(ctx context.Context, _ workloads) (string, erro
 	}
 	url, final, err := e.environmentURL(ctx)
 	if err != nil || !final {
-		return "waiting for the environment's address, which its hooks are told", err
+		return "waiting for the environment's URL, which is passed to its hooks", err
 	}
 	found.URL = url
 	found.Hooks = findHooks(e.want.DeclaredHooks, in.workloads)
@@ -111,7 +111,7 @@ func (e *external) read(ctx context.Context, in *contents) (err error) {
 	in.services, in.claims = slices.DeleteFunc(services.Items, func(s corev1.Service) bool { return gateconfig.IsBackend(s.Name) }), claims.Items
 	for _, claim := range in.unclaimed(e.want.Expected) {
 		if err := e.deployer.Create(ctx, &claim); err != nil {
-			return errors.Wrapf(err, "cannot claim volume %s", claim.Name)
+			return errors.Wrapf(err, "cannot create PersistentVolumeClaim %s", claim.Name)
 		}
 		in.claims = append(in.claims, claim)
 	}
@@ -154,7 +154,7 @@ func (in contents) inventory() (found v1alpha1.Inventory) {
 		case ptr.Deref(c.Spec.VolumeMode, "") == corev1.PersistentVolumeBlock:
 			omit("volume "+c.Name, "BlockVolume", "a block device has no files to copy; declare a store for it")
 		case ptr.Deref(metav1.GetControllerOf(&c), metav1.OwnerReference{}).Kind == "Pod":
-			omit("volume "+c.Name, "EphemeralVolume", "the volume goes with its pod")
+			omit("volume "+c.Name, "EphemeralVolume", "the volume is deleted with its pod")
 		default:
 			found.Stores = append(found.Stores, in.volume(c, found.Stores))
 		}
@@ -223,7 +223,7 @@ func (in contents) declare(found *v1alpha1.Inventory, component string, s stores
 		return componentOf(w) == component && cmp.Or(s.Workload, w.GetName()) == w.GetName()
 	})
 	if len(fit) != 1 {
-		return errors.Errorf("%d workloads fit the store: name one Deployment or StatefulSet in its field workload", len(fit))
+		return errors.Errorf("%d workloads match the store: specify one Deployment or StatefulSet in the store's workload field", len(fit))
 	}
 	w := fit[0]
 	container, err := w.container(s.Container)
@@ -237,11 +237,11 @@ func (in contents) declare(found *v1alpha1.Inventory, component string, s stores
 		return nil
 	}
 	if claim := w.deletingOf(in.claims); claim != "" && s.Mounts() {
-		return errors.Errorf("its commands cannot mount volume %s, which is being deleted", claim)
+		return errors.Errorf("the store's commands cannot mount volume %s, which is being deleted", claim)
 	}
 	if !s.Mounts() {
 		if declared.Host = in.hostOf(w, container, s); declared.Host == "" {
-			return errors.Errorf("no Service leads to %s", w.ref())
+			return errors.Errorf("no Service selects the pods of %s", w.ref())
 		}
 		if s.Service == "" {
 			declared.Replicas = in.replicaHosts(w)
@@ -264,7 +264,7 @@ func (in contents) declare(found *v1alpha1.Inventory, component string, s stores
 			if further && !v.Covered {
 				found.NotIncluded = append(found.NotIncluded, v1alpha1.Omission{
 					Name: "volume " + v.VolumeClaim, Reason: stores.FurtherReplica,
-					Message: "store " + s.Name + " is dumped from one server; if the replicas hold different data, use the recipe volume",
+					Message: "store " + s.Name + " is dumped from one server; if the replicas hold different data, use recipe: volume",
 				})
 			}
 			v.Covered, v.CoveredBy, declared.Capacity = true, w.ref(), declared.Capacity+v.Capacity

@@ -54,7 +54,7 @@ func (e stepJob) job(all workloads, unitImage string) (*batchv1.Job, error) {
 		mountVolume(&pod, s.VolumeClaim)
 	case s.Workload == "":
 	case like.Object == nil:
-		return nil, errors.Errorf("%s is gone", s.Workload)
+		return nil, errors.Errorf("%s no longer exists", s.Workload)
 	default:
 		if err := runLike(&pod, like, stores.Store(s.Declaration)); err != nil {
 			return nil, err

@@ -41,7 +41,7 @@ func (e *external) pause(ctx context.Context, all workloads) (string, error) {
 		return pausing, nil
 	}
 	if waits, err := e.awaitsGate(ctx); waits || err != nil {
-		return "closing the environment's addresses", err
+		return "blocking requests to the environment's URLs", err
 	}
 	// Wait until each Release confirms that Helm will not change its workloads.
 	releases, err := e.releases(ctx)

@@ -21,5 +21,5 @@ func (e *external) startInFull(ctx context.Context, w workload) error {
 	if !skipinit.Undo(d) {
 		return nil
 	}
-	return errors.Wrapf(e.deployer.Patch(ctx, d, client.MergeFrom(before)), "cannot give %s its init containers back", w.ref())
+	return errors.Wrapf(e.deployer.Patch(ctx, d, client.MergeFrom(before)), "cannot restore the init containers of %s", w.ref())
 }

@@ -35,7 +35,7 @@ func (e *external) saveSecrets(ctx context.Context, found *v1alpha1.Inventory) e
 	if len(others) > 0 {
 		found.NotIncluded = append(found.NotIncluded, v1alpha1.Omission{
 			Name: framework.CleanMessage("Secret " + strings.Join(others, ", ")), Reason: "NotOfAChart",
-			Message: "no chart has rendered it; if it holds a key to the data, keep a copy, or pass the key in valuesFrom",
+			Message: "the Secret was not created by a chart; if it contains a key that is needed to read the data, keep a copy, or pass the key in valuesFrom",
 		})
 	}
 	if len(ofCharts) == 0 {

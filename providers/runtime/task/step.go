@@ -156,7 +156,7 @@ func (e stepJob) overdue(ctx context.Context, job *batchv1.Job, made []corev1.Po
 	default:
 		config, err := framework.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, e.system, e.task)
 		if most := e.schedulingTimeout(config, all); err == nil && waited > most {
-			return "got no node within " + duration.HumanDuration(most), nil
+			return "was not scheduled within " + duration.HumanDuration(most), nil
 		}
 		return "", err
 	}
@@ -185,7 +185,7 @@ func (e stepJob) stepMeta() metav1.ObjectMeta {
 func (e stepJob) startStep(ctx context.Context, all workloads) error {
 	order := &corev1.Secret{}
 	if err := e.system.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: names.Order(e.task.Name, e.step.ID)}, order); err != nil {
-		return errors.Wrap(err, "cannot read the step's order")
+		return errors.Wrap(err, "cannot read the Secret with the step's instructions")
 	}
 	config, err := framework.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, e.system, e.task)
 	if err != nil {
@@ -234,7 +234,7 @@ func (e stepJob) reviseOrder(ctx context.Context) error {
 	if err == nil {
 		e.state.Revision = step.Revision
 	}
-	return errors.Wrap(err, "cannot give the step its new URLs")
+	return errors.Wrap(err, "cannot update the step's URLs")
 }
 
 // openEgress creates a NetworkPolicy that lets a step's pod reach the object storage for backups. The policy is garbage-collected with the
@@ -293,7 +293,7 @@ func (e stepJob) follow(ctx context.Context, pod corev1.Pod, template corev1.Pod
 			why = fmt.Sprintf("%s, exit code %d %s", t.Reason, t.ExitCode, t.Message)
 		}
 	}
-	e.end(v1alpha1.ReasonInterrupted, "the step's pod ended without a result: "+why)
+	e.end(v1alpha1.ReasonInterrupted, "the step's pod terminated without a result: "+why)
 	return ""
 }
 
@@ -305,7 +305,7 @@ func (e *external) whyPending(ctx context.Context, job *batchv1.Job, made []core
 		}
 		switch v := podstate.Judge(&pod); {
 		case v.State == podstate.Unscheduled:
-			return "no node takes the pod: " + v.Detail
+			return "the pod cannot be scheduled: " + v.Detail
 		case v.Failing(), v.State == podstate.Retrying:
 			return v.Message()
 		}

@@ -83,7 +83,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Task) (framework.St
 	case meta.WasDeleted(mg):
 		e.end(v1alpha1.ReasonInterrupted, "the Task was deleted")
 	case e.seen.PausedAt != nil && e.want.Hold != nil && e.left() <= 0:
-		e.end(v1alpha1.ReasonPauseTooLong, "the pause has reached its limit")
+		e.end(v1alpha1.ReasonPauseTooLong, "the pause has reached its time limit")
 	case e.now.After(e.want.RenewedUntil.Time) && !running:
 		e.end(v1alpha1.ReasonInterrupted, "provider-backup has stopped renewing the Task")
 	}
@@ -197,13 +197,13 @@ func (e *external) connectToCluster(ctx context.Context) error {
 	}
 	c, err := client.New(cfg, client.Options{Scheme: t.Client.Scheme(), Mapper: t.Mapper})
 	if err != nil {
-		return errors.Wrap(err, "cannot make the deployer's client")
+		return errors.Wrap(err, "cannot create a client for the deployer ServiceAccount")
 	}
 	e.provider, e.deployer = t.Client, client.NewNamespacedClient(c, ns.Name)
 	e.cluster, e.exec = t, t.Exec
 	e.run = t.Run
 	e.logs, err = kubernetes.NewForConfig(cfg)
-	return errors.Wrap(err, "cannot make the deployer's client")
+	return errors.Wrap(err, "cannot create a client for the deployer ServiceAccount")
 }
 
 // list fills each list with the objects of its kind in the environment's namespace.
@@ -255,7 +255,7 @@ func (e *external) markRestored(ctx context.Context, _ workloads) (string, error
 	}
 	home.Annotations = map[string]string{names.AnnotationRestoredFrom: e.want.RestoredFrom, AnnotationRestoredComponents: strings.Join(components, " ")}
 	if err := e.deployer.Patch(ctx, home, patch); err != nil {
-		return "", errors.Wrap(err, "cannot record the restore on the home's volume claim")
+		return "", errors.Wrap(err, "cannot record the restore on the home volume's PersistentVolumeClaim")
 	}
 	e.seen.RestoredFrom = e.want.RestoredFrom
 	return "", nil

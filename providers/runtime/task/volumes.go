@@ -56,7 +56,7 @@ func (e *external) awaitReplacements(releases []v1alpha1.Release, in contents) (
 			e.refuseToStop(claim)
 			return ""
 		default:
-			waiting = "waiting for volume " + claim + " to go"
+			waiting = "waiting for volume " + claim + " to be deleted"
 		}
 	}
 	for _, r := range releases {
@@ -70,8 +70,8 @@ func (e *external) awaitReplacements(releases []v1alpha1.Release, in contents) (
 }
 
 func (e *external) refuseToStop(claim string) {
-	e.end(v1alpha1.ReasonCannotRun, "volume "+claim+" is being deleted, and a restore would end the pod that still has its files: "+
-		"copy them out, restart the environment, and restore again")
+	e.end(v1alpha1.ReasonCannotRun, "volume "+claim+" is being deleted, and a restore would terminate the pod that still has its files: "+
+		"copy the files out of the pod, restart the environment, and restore again")
 }
 
 // omitMissing moves the volumes that will be missing from a backup from found.Stores to found.NotIncluded. For a restore, the replacement
@@ -81,7 +81,7 @@ func (in contents) omitMissing(found *v1alpha1.Inventory) {
 		found.NotIncluded = append(found.NotIncluded, v1alpha1.Omission{Name: "volume " + claim, Reason: reason, Message: message})
 	}
 	for _, claim := range in.lost {
-		omit(claim, string(steading.ReasonVolumeLost), "it was deleted, and has not been restored")
+		omit(claim, string(steading.ReasonVolumeLost), "the volume was deleted, and has not been restored")
 	}
 	var kept []v1alpha1.FoundStore
 	for _, s := range found.Stores {
@@ -92,7 +92,7 @@ func (in contents) omitMissing(found *v1alpha1.Inventory) {
 		switch lost := slices.Contains(in.lost, s.VolumeClaim); {
 		case lost && !in.restores, deleting && dumped:
 		case deleting:
-			omit(s.VolumeClaim, string(steading.ReasonVolumeDeleting), "it is being deleted, so only its own pod can still read it")
+			omit(s.VolumeClaim, string(steading.ReasonVolumeDeleting), "the volume is being deleted, so only the pod that mounts it can still read it")
 		default:
 			kept = append(kept, s)
 		}

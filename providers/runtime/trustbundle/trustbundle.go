@@ -40,5 +40,5 @@ func Provide(ctx context.Context, deployer client.Client, namespace string, s pr
 	if err == nil && len(changes) > 0 {
 		err = changes[0].Write(ctx, deployer)
 	}
-	return errors.Wrap(client.IgnoreAlreadyExists(err), "cannot provide the CA of spec.outbound")
+	return errors.Wrap(client.IgnoreAlreadyExists(err), "cannot create the CA bundle from spec.outbound")
 }

@@ -41,7 +41,7 @@ func (e *external) backupsSetUp(ctx context.Context) (bool, error) {
 	if kerrors.IsNotFound(err) || meta.IsNoMatchError(err) {
 		return false, nil
 	}
-	return true, errors.Wrap(err, "cannot tell whether backups are set up")
+	return true, errors.Wrap(err, "cannot determine whether backups are set up")
 }
 
 func (e *external) export(ctx context.Context, claim v1alpha1.ClaimReference, a *v1alpha1.UpdateAttempt) (decide.Transfer, error) {
@@ -86,5 +86,5 @@ func transferOf(p backupv1.Progress) decide.Transfer {
 
 // Apply creates the export or the restore that the status names.
 func (e *external) Apply(ctx context.Context, _ *v1alpha1.Updater) error {
-	return errors.Wrapf(client.IgnoreAlreadyExists(e.client.Create(ctx, e.missing)), "cannot ask provider-backup for %s", e.missing.GetName())
+	return errors.Wrapf(client.IgnoreAlreadyExists(e.client.Create(ctx, e.missing)), "cannot create the backup or restore %s", e.missing.GetName())
 }

@@ -109,7 +109,7 @@ func newestThatFits(ctx context.Context, r *catalog.Reader, t v1alpha1.UpdateTar
 		}
 		tags = slices.DeleteFunc(slices.Clone(tags), func(tag string) bool { return tag == tagOf(newest) })
 	}
-	return current, fmt.Errorf("the %d newest versions of %s need a later Steading: narrow update.range, or ask the operator to upgrade Steading", maxUnfit, t.Repository)
+	return current, fmt.Errorf("the %d newest versions of %s need a later Steading version: narrow update.range, or ask the operator to upgrade Steading", maxUnfit, t.Repository)
 }
 
 func digestOf(ctx context.Context, r *catalog.Reader, version string) (string, error) {

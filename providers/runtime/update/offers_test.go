@@ -144,7 +144,7 @@ func TestARegistryThatLimitsRequestsIsLeftAlone(t *testing.T) {
 		s := newShelf(t)
 		patch, end := s.push("1.4.2"), s.clock.Now().Add(wait)
 		s.retryAfter.Store(&retryAfter)
-		if _, err := s.offer(s.reader(), "1.4.x"); err == nil || !strings.Contains(err.Error(), "asked again at "+end.Format(time.RFC3339)) {
+		if _, err := s.offer(s.reader(), "1.4.x"); err == nil || !strings.Contains(err.Error(), "retrying at "+end.Format(time.RFC3339)) {
 			t.Errorf("Retry-After %q: %v", retryAfter, err)
 		}
 		s.retryAfter.Store(nil)

@@ -17,17 +17,17 @@ func notGrown(c *corev1.PersistentVolumeClaim) *v1alpha1.Verdict {
 	if has.IsZero() || has.Cmp(*wants) >= 0 {
 		return nil
 	}
-	v := &v1alpha1.Verdict{Reason: string(steading.ReasonResizing), Message: fmt.Sprintf("has %s, and has yet to grow to %s", has, wants)}
+	v := &v1alpha1.Verdict{Reason: string(steading.ReasonResizing), Message: fmt.Sprintf("has %s, and is waiting to be expanded to %s", has, wants)}
 	for _, condition := range c.Status.Conditions {
 		if condition.Status != corev1.ConditionTrue {
 			continue
 		}
 		switch condition.Type {
 		case corev1.PersistentVolumeClaimControllerResizeError, corev1.PersistentVolumeClaimNodeResizeError:
-			message := fmt.Sprintf("has %s, and has failed to grow to %s: %.300s", has, wants, framework.CleanMessage(condition.Message))
+			message := fmt.Sprintf("has %s, and could not be expanded to %s: %.300s", has, wants, framework.CleanMessage(condition.Message))
 			return &v1alpha1.Verdict{Reason: string(steading.ReasonResizeFailed), Message: message}
 		case corev1.PersistentVolumeClaimFileSystemResizePending:
-			v.Message = fmt.Sprintf("has %s, and grows to %s once a pod mounts it", has, wants)
+			v.Message = fmt.Sprintf("has %s, and will be expanded to %s when a pod mounts it", has, wants)
 		default:
 		}
 	}

@@ -103,10 +103,10 @@ func TestAVolumeIsGrownOnceItHasTheCapacity(t *testing.T) {
 	for status, want := range map[string]string{
 		`{storage: 4Gi}`: "",
 		`{}`:             "",
-		`{storage: 2Gi}`: "Resizing: has 2Gi, and has yet to grow to 4Gi",
-		`{storage: 2Gi}, conditions: [{type: FileSystemResizePending, status: "True"}]`:                  "Resizing: has 2Gi, and grows to 4Gi once a pod mounts it",
-		`{storage: 2Gi}, conditions: [{type: ControllerResizeError, status: "True", message: no quota}]`: "ResizeFailed: has 2Gi, and has failed to grow to 4Gi: no quota",
-		`{storage: 2Gi}, conditions: [{type: NodeResizeError, status: "True", message: bad block}]`:      "ResizeFailed: has 2Gi, and has failed to grow to 4Gi: bad block",
+		`{storage: 2Gi}`: "Resizing: has 2Gi, and is waiting to be expanded to 4Gi",
+		`{storage: 2Gi}, conditions: [{type: FileSystemResizePending, status: "True"}]`:                  "Resizing: has 2Gi, and will be expanded to 4Gi when a pod mounts it",
+		`{storage: 2Gi}, conditions: [{type: ControllerResizeError, status: "True", message: no quota}]`: "ResizeFailed: has 2Gi, and could not be expanded to 4Gi: no quota",
+		`{storage: 2Gi}, conditions: [{type: NodeResizeError, status: "True", message: bad block}]`:      "ResizeFailed: has 2Gi, and could not be expanded to 4Gi: bad block",
 	} {
 		c := parse[corev1.PersistentVolumeClaim](t, `{spec: {resources: {requests: {storage: 4Gi}}}, status: {phase: Bound, capacity: `+status+`}}`)
 		have := ""

@@ -10,18 +10,18 @@ import (
 )
 
 type cli struct {
-	Recipient  []string `required:"" help:"Recipient of the platform, age1... The operator tells it." placeholder:"AGE1"`
+	Recipient  []string `required:"" help:"The platform's age public key (age1...). Ask the operator for it." placeholder:"AGE1"`
 	Tenant     string   `required:"" help:"Tenant that the context belongs to."`
 	Context    string   `required:"" help:"Name of the context."`
-	Server     string   `required:"" help:"Address of the API server, as in spec.server, or spec.machine.endpoint." aliases:"endpoint" placeholder:"URL"`
-	HostKey    []string `sep:"none" help:"Each of spec.machine.hostKeys. What is read is an SSH private key then." placeholder:"KEY"`
-	CA         string   `name:"ca" type:"existingfile" help:"File with the CA bundle, PEM, that spec.caBundle has, or that of a docker daemon." placeholder:"FILE"`
-	ClientCert string   `type:"existingfile" help:"File with a client certificate, PEM. What is read is its key then, instead of a token." placeholder:"FILE"`
+	Server     string   `required:"" help:"URL of the API server, as in spec.server, or the value of spec.machine.endpoint." aliases:"endpoint" placeholder:"URL"`
+	HostKey    []string `sep:"none" help:"Host key from spec.machine.hostKeys; repeat for each key. With this flag, standard input must be an SSH private key." placeholder:"KEY"`
+	CA         string   `name:"ca" type:"existingfile" help:"PEM file with the CA bundle from spec.caBundle, or with the CA bundle of a docker daemon." placeholder:"FILE"`
+	ClientCert string   `type:"existingfile" help:"PEM file with a client certificate. With this flag, standard input must be the certificate's private key instead of a token." placeholder:"FILE"`
 }
 
 func main() {
 	c := &cli{}
 	k := kong.Parse(c, kong.Name("seal"), kong.UsageOnError(),
-		kong.Description("Makes the ciphertext of a context's credential. Reads the token, or a client certificate's key, from standard input."))
+		kong.Description("Encrypts a context's credential. Reads the token, or a client certificate's key, from standard input."))
 	k.FatalIfErrorf(sealing.Request(*c).Seal(os.Stdin, os.Stdout))
 }

@@ -123,8 +123,8 @@ func held(s *stack, now time.Time) Plan {
 	if slices.ContainsFunc(s.holding, func(pod corev1.Pod) bool {
 		return pod.DeletionTimestamp != nil && now.Sub(pod.DeletionTimestamp.Time) > lostAfter
 	}) {
-		plan.Problem = "the services wait for earlier pods, whose node has not confirmed their end: " +
-			"if it is lost, the operator deletes the Node, or gives it the taint node.kubernetes.io/out-of-service"
+		plan.Problem = "the services are waiting for old pods whose node has not confirmed their termination: " +
+			"if the node is lost, ask the operator to delete the Node or to add the taint node.kubernetes.io/out-of-service"
 	}
 	return plan
 }
@@ -153,7 +153,7 @@ func (g *Colocator) Apply(ctx context.Context, deployer client.Writer, plan Plan
 	patch := client.RawPatch(types.MergePatchType, plan.patch(now))
 	for i := range plan.change {
 		if err := deployer.Patch(ctx, &plan.change[i], patch); client.IgnoreNotFound(err) != nil {
-			return errors.Wrapf(err, "cannot change the nodes of Deployment %s", plan.change[i].Name)
+			return errors.Wrapf(err, "cannot change the node affinity of Deployment %s", plan.change[i].Name)
 		}
 	}
 	if plan.restarts {

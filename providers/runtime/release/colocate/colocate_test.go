@@ -59,7 +59,7 @@ func TestAStartingStackMakesWayForAnAutoscaler(t *testing.T) {
 	w.addNode("only", "a", 4)
 	w.fill("only", 2)
 	w.addServices("shop", 3)
-	w.want(time.Hour, `0 of 3 on ""`, 1, "no node that reaches their volumes has room for 3 pods")
+	w.want(time.Hour, `0 of 3 on ""`, 1, "no node that can mount their volumes has room for 3 pods")
 	w.empty("only")
 	w.want(time.Minute, `3 of 3 on "only"`, 2, "")
 }

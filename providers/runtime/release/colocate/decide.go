@@ -83,7 +83,7 @@ func moveToOtherNode(s *stack, c choice) decision {
 func awaitCapacity(s *stack, c choice, need corev1.ResourceList, zonal bool) decision {
 	nodes := "no node"
 	if zonal {
-		nodes = "no node that reaches their volumes"
+		nodes = "no node that can mount their volumes"
 	}
 	d := decision{problem: fmt.Sprintf("the services have to share a node, and %s has room for %s: ask the operator for a node, or lower the size", nodes, describe(need))}
 	if !c.karpenter {

@@ -105,7 +105,7 @@ func takeSurvey(ctx context.Context, c Cluster, s *stack) (survey, error) {
 		return found, errors.Wrap(err, "cannot list the nodes' pods")
 	}
 	found.volumes, err = boundVolumes(ctx, c, movable)
-	return found, errors.Wrap(err, "cannot read where the volumes are")
+	return found, errors.Wrap(err, "cannot read the volumes' node affinity")
 }
 
 func eachPage[L any, P interface {

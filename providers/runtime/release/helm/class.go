@@ -41,7 +41,7 @@ func (s stamp) classify(obj *unstructured.Unstructured) error {
 		err = s.classifyClaim(claims[i])
 	}
 	if err != nil {
-		return refuse("the chart wants %s with %w: leave that out of its values, or choose another spec.class", describe(obj), err)
+		return refuse("the chart contains %s with %w: remove that setting from the chart's values, or choose another spec.class", describe(obj), err)
 	}
 	return nil
 }

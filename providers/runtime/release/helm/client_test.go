@@ -176,21 +176,21 @@ func TestRefuses(t *testing.T) {
 		"Hook":        {reason: "a hook is confined too", template: "apiVersion: v1\nkind: Pod\nmetadata: {name: h, namespace: other, annotations: {helm.sh/hook: post-delete}}\n", want: `Job "h" in namespace other`},
 		"ServingHook": {reason: "a hook that could not be stopped", template: "apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: h, annotations: {helm.sh/hook: pre-install}}\n", want: `StatefulSet "h" as a hook`},
 		"Namespace":   {reason: "another namespace", template: "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, namespace: kube-system}\n", want: `ConfigMap "a" in namespace kube-system`},
-		"ClusterRole": {reason: "a cluster-scoped kind", template: "apiVersion: rbac.authorization.k8s.io/v1\nkind: ClusterRole\nmetadata: {name: root}\n", want: `ClusterRole "root", which is not of a namespace`},
+		"ClusterRole": {reason: "a cluster-scoped kind", template: "apiVersion: rbac.authorization.k8s.io/v1\nkind: ClusterRole\nmetadata: {name: root}\n", want: `ClusterRole "root", which is cluster-scoped`},
 		"CRD":         {reason: "a CRD among the templates", template: "apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nmetadata: {name: a.example.com}\n", want: `CustomResourceDefinition "a.example.com"`},
 		"CRDFolder": {reason: "a CRD in its folder", template: fixture.ConfigMap, change: func(c *chart.Chart) {
 			c.Files = append(c.Files, &chart.File{Name: "crds/a.yaml", Data: []byte("kind: CustomResourceDefinition")})
 		}, want: "CustomResourceDefinition in runtime/crds/a.yaml"},
 		"InList":       {reason: "what hides in a list", template: "apiVersion: v1\nkind: List\nitems:\n- {apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: default}}\n", want: "in namespace default"},
-		"UnknownKind":  {reason: "a kind that the cluster does not know", template: "apiVersion: example.com/v1\nkind: Widget\nmetadata: {name: w}\n", want: `Widget "w", a kind that the cluster does not know`},
-		"HelmRecord":   {reason: "a record of Helm's, which would make a release seem another", template: "apiVersion: v1\nkind: Secret\nmetadata: {name: sh.helm.release.v1.acme-devops.v9}\ntype: helm.sh/release.v1\n", want: `Secret "sh.helm.release.v1.acme-devops.v9", a record of Helm's`},
+		"UnknownKind":  {reason: "a kind that the cluster does not know", template: "apiVersion: example.com/v1\nkind: Widget\nmetadata: {name: w}\n", want: `Widget "w", a kind that the cluster does not serve`},
+		"HelmRecord":   {reason: "a record of Helm's, which would make a release seem another", template: "apiVersion: v1\nkind: Secret\nmetadata: {name: sh.helm.release.v1.acme-devops.v9}\ntype: helm.sh/release.v1\n", want: `Secret "sh.helm.release.v1.acme-devops.v9", which is a Helm release record`},
 		"AccountToken": {reason: "a token of the deployer's without an end", template: "apiVersion: v1\nkind: Secret\nmetadata: {name: t, annotations: {kubernetes.io/service-account.name: steading-deployer}}\ntype: kubernetes.io/service-account-token\n", want: `Secret "t" of type kubernetes.io/service-account-token`},
-		"Endless":      {reason: "a template that counts for ever", template: "{{ range until 2000000 }}{{ range until 2000000 }}{{ end }}{{ end }}", want: "to render: have it make less"},
+		"Endless":      {reason: "a template that counts for ever", template: "{{ range until 2000000 }}{{ range until 2000000 }}{{ end }}{{ end }}", want: "to render: reduce the chart's output"},
 		"Broken":       {reason: "a template that does not render", template: "{{ fail \"nothing fits\" }}", want: "nothing fits"},
-		"NotYAML":      {reason: "what is not YAML", template: "a: b: c", want: "not YAML"},
-		"Schema":       {reason: "values against the schema", template: fixture.ConfigMap, change: func(c *chart.Chart) { c.Schema = []byte(`{"required":["tenant"]}`) }, want: "the chart refuses its values"},
-		"Amount":       {reason: "an amount that would stall the provider", template: "apiVersion: v1\nkind: Pod\nmetadata: {name: p}\nspec: {containers: [{name: c, image: i, resources: {limits: {cpu: \"1e999999999\"}}}]}\n", want: `Pod "p" with an amount that is out of bounds: spec.containers[0].resources.limits.cpu`},
-		"Kubernetes":   {reason: "another Kubernetes", template: fixture.ConfigMap, change: func(c *chart.Chart) { c.Metadata.KubeVersion = ">=99.0.0" }, want: "wants Kubernetes >=99.0.0"},
+		"NotYAML":      {reason: "what is not YAML", template: "a: b: c", want: "invalid YAML"},
+		"Schema":       {reason: "values against the schema", template: fixture.ConfigMap, change: func(c *chart.Chart) { c.Schema = []byte(`{"required":["tenant"]}`) }, want: "the values are not valid for the chart"},
+		"Amount":       {reason: "an amount that would stall the provider", template: "apiVersion: v1\nkind: Pod\nmetadata: {name: p}\nspec: {containers: [{name: c, image: i, resources: {limits: {cpu: \"1e999999999\"}}}]}\n", want: `Pod "p" with a quantity that is out of bounds: spec.containers[0].resources.limits.cpu`},
+		"Kubernetes":   {reason: "another Kubernetes", template: fixture.ConfigMap, change: func(c *chart.Chart) { c.Metadata.KubeVersion = ">=99.0.0" }, want: "requires Kubernetes >=99.0.0"},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {

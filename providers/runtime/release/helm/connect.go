@@ -33,11 +33,11 @@ func Connect(ctx context.Context, t *clusterclient.Cluster, r *render.Renderer, 
 	cfg = memory.of(w.of(cfg))
 	cs, err := kubernetes.NewForConfig(cfg)
 	if err != nil {
-		return nil, errors.Wrap(err, "cannot make the deployer's client")
+		return nil, errors.Wrap(err, "cannot create a client for the deployer ServiceAccount")
 	}
 	objects, err := dynamic.NewForConfig(cfg)
 	if err != nil {
-		return nil, errors.Wrap(err, "cannot make the deployer's client")
+		return nil, errors.Wrap(err, "cannot create a client for the deployer ServiceAccount")
 	}
 	g := getter{namespace: p.Namespace, config: cfg, cluster: t}
 	kc := kube.New(g)

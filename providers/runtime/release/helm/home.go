@@ -20,7 +20,7 @@ func (c *Client) restored() (bool, error) {
 	home.SetName(names.HomeClaim(c.identity.Tenant))
 	found, err := c.live(home)
 	if err != nil || found == nil {
-		return false, errors.Wrap(err, "cannot tell whether the environment was restored")
+		return false, errors.Wrap(err, "cannot determine whether the environment was restored")
 	}
 	return slices.Contains(strings.Fields(found.GetAnnotations()[task.AnnotationRestoredComponents]), c.component), nil
 }

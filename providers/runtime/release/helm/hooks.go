@@ -126,7 +126,7 @@ func annotate(obj *unstructured.Unstructured, key, value string) {
 // hook checks and labels a hook like any other object, and marks it as owned by the release, which Helm does not do for hooks.
 func (c *Client) hook(obj *unstructured.Unstructured) error {
 	if isLongRunning(obj) || obj.GetKind() == "CronJob" {
-		return refuse("the chart wants %s as a hook, which would not stop with the environment; have it rendered without the annotation %s", describe(obj), helmrelease.HookAnnotation)
+		return refuse("the chart contains %s as a hook, which would not stop with the environment; configure the chart to render it without the annotation %s", describe(obj), helmrelease.HookAnnotation)
 	}
 	s := c.stamp
 	s.stopped = false

@@ -111,7 +111,7 @@ func failedHookSaysWhy(t *testing.T, s site) {
 func endlessHookIsEnded(t *testing.T, s site) {
 	job := jobWith("wait", "helm.sh/hook: pre-install", gated)
 	d := of("1", job)
-	for says, wait := range map[string]HookWait{"did not end within 1s": {Timeout: time.Second}, "interrupted": {Progress: func(rollout.Progress) bool { return false }}} {
+	for says, wait := range map[string]HookWait{"did not finish within 1s": {Timeout: time.Second}, "interrupted": {Progress: func(rollout.Progress) bool { return false }}} {
 		d.Wait = wait
 		wantError(t, s.Deploy(t.Context(), d), says)
 		if s.exists(t, job) {

@@ -69,7 +69,7 @@ func (j *hookJob) await(ctx context.Context) error {
 	for waited := range polls() {
 		job, err := jobs.Get(ctx, j.name, metav1.GetOptions{})
 		if kerrors.IsNotFound(err) {
-			return errors.New("it was deleted before it ended")
+			return errors.New("the Job was deleted before it finished")
 		}
 		if err == nil {
 			if ended, err := j.outcome(ctx, job); ended {
@@ -90,16 +90,16 @@ func (j *hookJob) await(ctx context.Context) error {
 		case waited-well > cmp.Or(j.Stuck, time.Minute):
 			why = r.Message
 		case waited-scheduled > timeout:
-			why = fmt.Sprintf("it did not end within %s, the operator's hookTimeout%s", timeout, j.lastOutput(ctx))
+			why = fmt.Sprintf("the Job did not finish within %s (the operator's hookTimeout)%s", timeout, j.lastOutput(ctx))
 		case j.Progress != nil && !j.Progress(rollout.Progress{Reason: r.Reason, Message: fmt.Sprintf("hook Job %q: %s", j.name, r.Message)}):
-			why = "it was interrupted"
+			why = "the Job was interrupted"
 		default:
 			continue
 		}
 		break
 	}
 	if err := jobs.Delete(ctx, j.name, metav1.DeleteOptions{PropagationPolicy: new(metav1.DeletePropagationForeground)}); err != nil {
-		return errors.Wrapf(err, "%s, and cannot be deleted", why)
+		return errors.Wrapf(err, "%s; cannot delete the Job", why)
 	}
 	return errors.New(why)
 }
@@ -135,7 +135,7 @@ func (j *hookJob) outlived(ctx context.Context, job *batchv1.Job) (ended bool, _
 	j.pods = []corev1.Pod{pods.WithoutInjected(j.pods[0], template)}
 	var failure error
 	if slices.ContainsFunc(j.pods[0].Status.ContainerStatuses, func(c corev1.ContainerStatus) bool { return c.State.Terminated.ExitCode != 0 }) {
-		failure = errors.Errorf("it failed, and is not tried again beside the injected container %s%s", injected, j.lastOutput(ctx))
+		failure = errors.Errorf("the Job failed, and cannot be retried because of the injected container %s%s", injected, j.lastOutput(ctx))
 	}
 	err := j.cluster.BatchV1().Jobs(j.namespace).Delete(ctx, j.name, metav1.DeleteOptions{PropagationPolicy: new(metav1.DeletePropagationBackground)})
 	return true, cmp.Or(failure, errors.Wrapf(err, "cannot stop the injected container %s", injected))

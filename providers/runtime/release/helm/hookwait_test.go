@@ -43,7 +43,7 @@ func TestLastWordsFromTheLog(t *testing.T) {
 }
 
 func TestAHookEndsWithItsOwnContainer(t *testing.T) {
-	for code, want := range []string{"<nil>", "it failed, and is not tried again beside the injected container proxy: container c ended with exit code 1: no such table"} {
+	for code, want := range []string{"<nil>", "the Job failed, and cannot be retried because of the injected container proxy: container c ended with exit code 1: no such table"} {
 		job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: "acme-dev", Name: "job"}}
 		job.Spec.Selector, job.Spec.Template.Spec.Containers = &metav1.LabelSelector{MatchLabels: map[string]string{"of": "job"}}, []corev1.Container{{Name: "c"}}
 		pod := fixture.Pod("job", corev1.PodStatus{ContainerStatuses: []corev1.ContainerStatus{

@@ -44,5 +44,5 @@ func (c *Client) excludeRetained(last *helmrelease.Release) error {
 		return err
 	}
 	last.Manifest = string(m)
-	return errors.Wrapf(c.cfg.Releases.Update(last), "cannot take the kept volumes out of the record of Helm release %s", c.name)
+	return errors.Wrapf(c.cfg.Releases.Update(last), "cannot remove the retained volumes from the record of Helm release %s", c.name)
 }

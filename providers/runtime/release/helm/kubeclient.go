@@ -106,7 +106,7 @@ func (c kubeClient) remove(one kube.ResourceList) error {
 			break
 		}
 	}
-	return errors.Errorf("%s is not gone %s after its deletion: see what its finalizers wait for", describe(obj), OperationTimeout)
+	return errors.Errorf("%s still exists %s after its deletion: check its finalizers", describe(obj), OperationTimeout)
 }
 
 // WatchUntilReady waits for a hook. Helm preserves only the text of the error, so the error is also stored in the Client.

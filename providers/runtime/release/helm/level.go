@@ -34,7 +34,7 @@ func (s stamp) giveLevel(obj *unstructured.Unstructured) error {
 		return nil
 	}
 	if err := setNested(pod, s.level, "securityContext", "seLinuxOptions", "level"); err != nil {
-		return refuse("the chart wants %s with a malformed securityContext: %w", describe(obj), err)
+		return refuse("the chart contains %s with a malformed securityContext: %w", describe(obj), err)
 	}
 	return nil
 }

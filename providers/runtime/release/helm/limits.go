@@ -26,7 +26,7 @@ func limit(pod map[string]any, defaultMemory *resource.Quantity) error {
 				continue // Skip the malformed entry: the API server rejects it.
 			}
 			if err := limitContainer(container, defaultMemory); err != nil {
-				return refuse("cannot limit a container to what it requests: %w", err)
+				return refuse("cannot set a container's limits to its requests: %w", err)
 			}
 		}
 	}

@@ -31,7 +31,7 @@ func (c *Client) permissions(ctx context.Context) (permissions, error) {
 	question := &authorizationv1.SelfSubjectRulesReview{Spec: authorizationv1.SelfSubjectRulesReviewSpec{Namespace: c.namespace}}
 	answer, err := c.cluster.AuthorizationV1().SelfSubjectRulesReviews().Create(ctx, question, metav1.CreateOptions{})
 	if err != nil {
-		return nil, errors.Wrap(err, "cannot ask what the deployer may do")
+		return nil, errors.Wrap(err, "cannot query the permissions of the deployer ServiceAccount")
 	}
 	// Ignore a response that does not allow listing Secrets. It must be incomplete, because the deployer has just listed Helm's Secrets.
 	if r := permissions(answer.Status.ResourceRules); r.allow("list", secrets.GroupResource()) {
@@ -60,15 +60,15 @@ func (c *Client) permitted(ctx context.Context, r permissions, obj *unstructured
 	}
 	switch resource := mapping.Resource.GroupResource(); {
 	case !r.allow("create", resource):
-		return refuse("the chart wants %s, a kind that an environment's charts may not make: look for a value that turns it off", describe(obj))
+		return refuse("the chart contains %s, a kind that an environment's charts may not create: look for a chart value that disables the object", describe(obj))
 	case resource == rbacv1.Resource("roles") && !r.allow("escalate", resource):
 		if beyond := r.missing(obj); len(beyond) > 0 {
-			return refuse("the chart wants %s with rights that charts may not grant (%s): %s", describe(obj), strings.Join(beyond, "; "), instead)
+			return refuse("the chart contains %s with permissions that charts may not grant (%s): %s", describe(obj), strings.Join(beyond, "; "), instead)
 		}
 	case resource == rbacv1.Resource("rolebindings"):
 		to, _, _ := unstructured.NestedStringMap(obj.Object, "roleRef")
 		if to["kind"] == "ClusterRole" && strings.Contains(c.forbidden(ctx, obj), "not currently held") {
-			return refuse("the chart wants %s for ClusterRole %s, with rights that charts may not grant: %s", describe(obj), to["name"], instead)
+			return refuse("the chart contains %s for ClusterRole %s, with permissions that charts may not grant: %s", describe(obj), to["name"], instead)
 		}
 	}
 	return nil

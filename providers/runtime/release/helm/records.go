@@ -216,7 +216,7 @@ func ReadHistory(ctx context.Context, t *clusterclient.Cluster, p v1alpha1.Relea
 	}
 	m, err := metadata.NewForConfig(cfg)
 	if err != nil {
-		return nil, errors.Wrap(err, "cannot make the deployer's client")
+		return nil, errors.Wrap(err, "cannot create a client for the deployer ServiceAccount")
 	}
 	return listRecords(ctx, m, p.Namespace, p.ReleaseName)
 }

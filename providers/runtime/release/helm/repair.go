@@ -23,7 +23,7 @@ func (c *Client) repaired() (*helmrelease.Release, error) {
 	case status.IsPending():
 		// Mark the record as failed instead of deleting it, even for a first install, because nothing else lists the created objects.
 		last.SetStatus(helmrelease.StatusFailed, "interrupted")
-		return last, errors.Wrapf(c.cfg.Releases.Update(last), "cannot mark an operation on Helm release %s that was interrupted", c.name)
+		return last, errors.Wrapf(c.cfg.Releases.Update(last), "cannot mark the interrupted operation on Helm release %s as failed", c.name)
 	default:
 		return last, nil
 	}

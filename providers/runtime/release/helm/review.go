@@ -54,7 +54,7 @@ func (c *Client) review(ctx context.Context, rendered *render.Rendered) (*review
 	}
 	r := &review{}
 	if rendered.CRD != "" {
-		r.refuse("", fmt.Sprintf("the chart brings the CustomResourceDefinition in %s; an environment's charts may bring none", rendered.CRD))
+		r.refuse("", fmt.Sprintf("the chart contains a CustomResourceDefinition in %s; an environment's charts may not install CRDs", rendered.CRD))
 	}
 	if idle := c.danglingBindings(ctx, slices.Concat(objs, hooks)); len(idle) > 0 {
 		isIdle := func(obj *unstructured.Unstructured) bool { return idle[obj] }
@@ -119,9 +119,9 @@ func (r *review) err() error {
 	for i, x := range r.refusals {
 		switch all[i] = x.words; {
 		case len(x.others) == 1:
-			all[i] += fmt.Sprintf(" (likewise %s)", x.others[0])
+			all[i] += fmt.Sprintf(" (also applies to %s)", x.others[0])
 		case len(x.others) > 1:
-			all[i] += fmt.Sprintf(" (likewise %d more)", len(x.others))
+			all[i] += fmt.Sprintf(" (also applies to %d more)", len(x.others))
 		}
 	}
 	return refuse("%s", strings.Join(all, ". Also, "))

@@ -23,7 +23,7 @@ func (c *Client) seed(ctx context.Context, d Deployment, from origin) (bool, err
 	}
 	saved, err := d.Saved()
 	if err != nil {
-		return false, errors.Wrap(err, "cannot read the bundle's Secrets")
+		return false, errors.Wrap(err, "cannot read the backup's Secrets")
 	}
 	for _, s := range saved {
 		_, err := c.cluster.CoreV1().Secrets(c.namespace).Create(ctx, chartsecrets.ForRelease(s, c.namespace, c.name), metav1.CreateOptions{})
@@ -47,7 +47,7 @@ func (c *Client) Derived(ctx context.Context, chart []byte) (map[string]map[stri
 	}
 	r, err := c.renderer.Render(ctx, c.identity.Tenant, j, nil)
 	if err != nil {
-		return nil, errors.Errorf("cannot render the chart of Helm release %s; its error is withheld, since it may quote values", c.name)
+		return nil, errors.Errorf("cannot render the chart of Helm release %s; the error is withheld, because it may contain sensitive values", c.name)
 	}
 	derived := map[string]map[string][]byte{}
 	for _, raw := range slices.Concat(r.Objects, r.Hooks) {

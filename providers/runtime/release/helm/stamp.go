@@ -69,7 +69,7 @@ func (s stamp) object(obj *unstructured.Unstructured) error {
 	gvk := obj.GroupVersionKind()
 	mapping, err := s.mapper.RESTMapping(gvk.GroupKind(), gvk.Version)
 	if meta.IsNoMatchError(err) {
-		return refuse("the chart wants %s, a kind that the cluster does not know", describe(obj))
+		return refuse("the chart contains %s, a kind that the cluster does not serve", describe(obj))
 	}
 	if err != nil {
 		return errors.Wrapf(err, "cannot look up the kind of %s", describe(obj))
@@ -79,29 +79,29 @@ func (s stamp) object(obj *unstructured.Unstructured) error {
 		if gvk.Group == rbacv1.GroupName {
 			hint = ": look for a value such as rbac.namespaced or rbac.create, in subcharts too"
 		}
-		return refuse("the chart wants %s, which is not of a namespace; an environment's charts may make namespaced objects only%s", describe(obj), hint)
+		return refuse("the chart contains %s, which is cluster-scoped; an environment's charts may create namespaced objects only%s", describe(obj), hint)
 	}
 	if of, _, _ := unstructured.NestedString(obj.Object, "spec", "type"); gvk.GroupKind().String() == "Service" && (of == "LoadBalancer" || of == "NodePort") {
-		return refuse("the chart wants %s of type %s; environments may have none: set a value such as service.type: ClusterIP, and name the component in spec.expose.services", describe(obj), of)
+		return refuse("the chart contains %s of type %s; environments may not use this type: set a value such as service.type: ClusterIP, and list the component in spec.expose.services", describe(obj), of)
 	}
 	if ns := obj.GetNamespace(); ns != "" && ns != s.namespace {
-		return refuse("the chart wants %s in namespace %s; an environment's charts may make objects in %s only", describe(obj), ns, s.namespace)
+		return refuse("the chart contains %s in namespace %s; an environment's charts may create objects in %s only", describe(obj), ns, s.namespace)
 	}
 	if helmRecord(obj) {
-		return refuse("the chart wants %s, a record of Helm's; an environment's charts may make none", describe(obj))
+		return refuse("the chart contains %s, which is a Helm release record; an environment's charts may not create release records", describe(obj))
 	}
 	if secretType(obj) == corev1.SecretTypeServiceAccountToken {
-		return refuse("the chart wants %s of type %s; an environment's charts may make none: have pods mount their account's token", describe(obj), secretType(obj))
+		return refuse("the chart contains %s of type %s; an environment's charts may not create Secrets of this type: mount the ServiceAccount's token in the pods instead", describe(obj), secretType(obj))
 	}
 	if s.component != "" && names.OfRuntime(s.identity.Tenant, obj.GetName()) {
-		return refuse("the chart wants %s, a name that is kept for the environment's runtime; give the component, or what its chart makes, another", describe(obj))
+		return refuse("the chart contains %s, whose name is reserved for the environment's runtime; rename the component or the object", describe(obj))
 	}
 	if gvk.Kind == "Service" && gateconfig.IsBackend(obj.GetName()) {
-		return refuse("the chart wants %s, a name that is kept for the gate; give it another", describe(obj))
+		return refuse("the chart contains %s, whose name is reserved for the auth proxy (gate); rename the object", describe(obj))
 	}
 	// Reject out-of-bounds quantities now, before Helm parses them when it decodes the object into its Go type.
 	if err := quantitycheck.Check(obj.Object); err != nil {
-		return refuse("the chart wants %s with an amount that is out of bounds: %w", describe(obj), err)
+		return refuse("the chart contains %s with a quantity that is out of bounds: %w", describe(obj), err)
 	}
 	if err := s.keepSize(obj); err != nil {
 		return err
@@ -152,11 +152,11 @@ func secretType(obj *unstructured.Unstructured) corev1.SecretType {
 func (s stamp) mark(obj map[string]any) error {
 	for _, field := range []string{"serviceAccountName", "serviceAccount"} {
 		if account, _, _ := unstructured.NestedString(obj, "spec", field); names.OfSteading(account) {
-			return refuse("the chart wants pods that run as ServiceAccount %s, which is Steading's own: have them run as another", account)
+			return refuse("the chart contains pods that run as ServiceAccount %s, which is reserved for Steading: use another ServiceAccount", account)
 		}
 	}
 	if v := pods.NonClaimVolumes(podVolumes(obj)); v != "" && !s.privileged {
-		return refuse("the chart wants pods in which %s: use a PersistentVolumeClaim", v)
+		return refuse("the chart contains pods in which %s: use a PersistentVolumeClaim", v)
 	}
 	if err := limit(obj, s.memory); err != nil {
 		return err
@@ -200,7 +200,7 @@ func (s stamp) metadata(obj map[string]any) error {
 	for k, v := range marks {
 		for _, in := range []string{"labels", "annotations"} {
 			if err := setNested(obj, v, "metadata", in, k); err != nil {
-				return refuse("cannot stamp an object: its metadata is malformed: %w", err)
+				return refuse("cannot label an object: its metadata is malformed: %w", err)
 			}
 		}
 	}

@@ -170,8 +170,8 @@ func TestPodsMountNoStorageServer(t *testing.T) {
 		docker   bool
 		want     string
 	}{
-		"Pod":        {manifest: "{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {" + nfs + "}}", want: `the chart wants pods in which volume "all" uses restricted volume type "nfs": use a PersistentVolumeClaim`},
-		"CronJob":    {manifest: "{apiVersion: batch/v1, kind: CronJob, metadata: {name: p}, spec: {jobTemplate: {spec: {template: {spec: {" + nfs + "}}}}}}", want: `the chart wants pods in which volume "all" uses restricted volume type "nfs": use a PersistentVolumeClaim`},
+		"Pod":        {manifest: "{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {" + nfs + "}}", want: `the chart contains pods in which volume "all" uses restricted volume type "nfs": use a PersistentVolumeClaim`},
+		"CronJob":    {manifest: "{apiVersion: batch/v1, kind: CronJob, metadata: {name: p}, spec: {jobTemplate: {spec: {template: {spec: {" + nfs + "}}}}}}", want: `the chart contains pods in which volume "all" uses restricted volume type "nfs": use a PersistentVolumeClaim`},
 		"Claim":      {manifest: "{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: p}, spec: {template: {spec: {" + claim + "}}}}"},
 		"Privileged": {manifest: "{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {" + nfs + "}}", docker: true},
 	} {
@@ -228,7 +228,7 @@ func TestComponentsTakeNoNameOfTheRuntimes(t *testing.T) {
 			e.component = component
 			err := e.Deploy(t.Context(), of("r:1", obj))
 			if refused && component != "" {
-				if !errors.As(err, new(*RefusedError)) || !strings.Contains(err.Error(), `ConfigMap "`+name+`", a name that is kept`) {
+				if !errors.As(err, new(*RefusedError)) || !strings.Contains(err.Error(), `ConfigMap "`+name+`", whose name is reserved`) {
 					t.Errorf("component with %s: got %v, want it refused", name, err)
 				}
 				if got := e.records(t); len(got) > 0 {

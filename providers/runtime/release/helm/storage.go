@@ -51,7 +51,7 @@ func (b checkedSecrets) List(ctx context.Context, o metav1.ListOptions) (*corev1
 		return nil, err //nolint:wrapcheck // Helm inspects the error's type.
 	}
 	if l.Continue != "" {
-		return nil, errors.Errorf("more than %d Secrets match %s, and Helm keeps %d records of a release: something in the namespace makes others; delete those", maxRecords, o.LabelSelector, historyMax)
+		return nil, errors.Errorf("more than %d Secrets match %s, but Helm keeps only %d records of a release: delete the extra Secrets, which something else in the namespace has created", maxRecords, o.LabelSelector, historyMax)
 	}
 	for i := range l.Items {
 		if err := checkRecord(&l.Items[i]); err != nil {
@@ -73,7 +73,7 @@ func checkRecord(s *corev1.Secret) error {
 	}
 	n, err := io.Copy(io.Discard, io.LimitReader(r, maxRecordBytes+1))
 	if err == nil && n > maxRecordBytes {
-		return errors.Errorf("Secret %s calls itself a record of Helm and unpacks to more than %d MiB: something in namespace %s made it; delete it", s.Name, maxRecordBytes>>20, s.Namespace)
+		return errors.Errorf("Secret %s is labeled as a Helm release record but unpacks to more than %d MiB: delete the Secret, which something else in namespace %s has created", s.Name, maxRecordBytes>>20, s.Namespace)
 	}
 	return nil
 }

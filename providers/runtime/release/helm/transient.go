@@ -61,7 +61,7 @@ func (r recordingTransport) RoundTrip(req *http.Request) (*http.Response, error)
 	case err != nil:
 		r.failures.record(err)
 	case rsp.StatusCode == http.StatusTooManyRequests, rsp.StatusCode >= http.StatusInternalServerError:
-		r.failures.record(fmt.Errorf("the API server says %s", rsp.Status))
+		r.failures.record(fmt.Errorf("the API server returned %s", rsp.Status))
 	default:
 		rsp.Body = body{ReadCloser: rsp.Body, failures: r.failures}
 	}

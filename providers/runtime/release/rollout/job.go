@@ -11,7 +11,7 @@ import (
 // OfJob returns the progress of an unfinished Job, from its pods and its events. An exited container does not count as a failure, because
 // the Job retries it.
 func OfJob(pods []corev1.Pod, events []corev1.Event, patience time.Duration, now time.Time) Progress {
-	const running = "waiting for it to end"
+	const running = "waiting for the Job to finish"
 	if message := latestRejection(events, time.Time{}); message != "" {
 		return rejectedPod(message)
 	}

@@ -18,11 +18,11 @@ func OutOfMemory(pod corev1.Pod, c corev1.ContainerStatus) string {
 	}
 	if limit, err := resource.ParseQuantity(pod.Annotations[names.AnnotationMemory]); err == nil && pod.Labels[names.LabelService] != "" {
 		twice := resource.NewQuantity(2*limit.Value(), resource.BinarySI)
-		return fmt.Sprintf("it ran out of its %s of memory: set memory: %s for %s in spec.services, or mem_limit: %dm in its compose file",
+		return fmt.Sprintf("the container ran out of its %s of memory: set memory: %s for %s in spec.services, or mem_limit: %dm in its compose file",
 			&limit, twice, pod.Labels[names.LabelService], twice.Value()>>20)
 	}
 	if pod.Labels[names.LabelComponent] == "" {
-		return "it ran out of memory: with spec.runtime, a larger spec.size.memory gives it more"
+		return "the container ran out of memory: raise spec.size.memory, which applies to the container if spec.runtime is set"
 	}
 	// Take the limit from the status or, if available, from the spec. Cached pods have no spec, and older clusters report no resources in
 	// the status.
@@ -33,7 +33,7 @@ func OutOfMemory(pod corev1.Pod, c corev1.ContainerStatus) string {
 		}
 	}
 	if limit.IsZero() {
-		return "it ran out of memory: raise a value such as resources.limits.memory"
+		return "the container ran out of memory: raise a value such as resources.limits.memory"
 	}
-	return fmt.Sprintf("it ran out of its %s of memory: set a value such as resources.limits.memory: %s", limit, resource.NewQuantity(2*limit.Value(), resource.BinarySI))
+	return fmt.Sprintf("the container ran out of its %s of memory: set a value such as resources.limits.memory: %s", limit, resource.NewQuantity(2*limit.Value(), resource.BinarySI))
 }

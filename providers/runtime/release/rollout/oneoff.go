@@ -13,7 +13,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-const heldMessage = "its command waits for kubectl steading run"
+const heldMessage = "the service's command is waiting for kubectl steading run"
 
 // anyIs reports whether one of the pods is in the state s.
 func anyIs(pods []corev1.Pod, s podstate.State) bool {
@@ -45,5 +45,5 @@ func (w Workloads) exhausted(d *appsv1.Deployment) bool {
 // heldPods detects pods whose own command is delayed while a user runs a command with kubectl steading run. This check comes before all
 // checks for failures, because a rollback would terminate the user's command.
 func (w Workloads) heldPods(string, time.Time) (Progress, bool) {
-	return Progress{Reason: steading.ReasonRollingOut, Message: "waiting for kubectl steading run to end"}, anyIs(w.upcoming(), podstate.Held)
+	return Progress{Reason: steading.ReasonRollingOut, Message: "waiting for kubectl steading run to finish"}, anyIs(w.upcoming(), podstate.Held)
 }

@@ -64,7 +64,7 @@ func (w Workloads) Evaluate(expected int, power steading.Power, now time.Time) (
 
 func (w Workloads) evaluate(expected int, power steading.Power, now time.Time) (Progress, error) {
 	if n := len(w.deployments) + len(w.statefulSets); n < expected {
-		return Progress{Missing: true, Reason: steading.ReasonRollingOut, Message: fmt.Sprintf("%d of %d workloads were deleted; they are made anew", expected-n, expected)}, nil
+		return Progress{Missing: true, Reason: steading.ReasonRollingOut, Message: fmt.Sprintf("%d of %d workloads were deleted; recreating them", expected-n, expected)}, nil
 	}
 	waiting, err := w.waiting()
 	if err != nil {
@@ -146,9 +146,9 @@ func (w Workloads) rejectedPods(_ string, now time.Time) (Progress, bool) {
 				continue
 			}
 			r := rejectedPod(c.Message)
-			patience, waiting := sidecarQuotaGrace, "waiting for room in the quota"
+			patience, waiting := sidecarQuotaGrace, "waiting for free quota"
 			if len(w.services) > 0 {
-				patience, waiting = stackQuotaGrace, "waiting for other pods to make room"
+				patience, waiting = stackQuotaGrace, "waiting for other pods to release quota"
 			}
 			if left := c.LastTransitionTime.Add(patience).Sub(now); left > 0 && r.Reason == steading.ReasonQuotaExceeded {
 				r = Progress{Reason: steading.ReasonRollingOut, Message: waiting, Recheck: left}

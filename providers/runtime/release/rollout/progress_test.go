@@ -38,7 +38,7 @@ func TestJudge(t *testing.T) {
 	}{
 		"Done":     {reason: "all are available", w: Workloads{deployments: []appsv1.Deployment{fixture.Deployment(fixture.Available)}}, want: done},
 		"Nothing":  {reason: "a chart without workloads has nothing to roll out", want: done},
-		"Missing":  {reason: "a workload was deleted", expected: 1, want: Progress{Missing: true, Reason: steading.ReasonRollingOut, Message: "1 of 1 workloads were deleted; they are made anew"}},
+		"Missing":  {reason: "a workload was deleted", expected: 1, want: Progress{Missing: true, Reason: steading.ReasonRollingOut, Message: "1 of 1 workloads were deleted; recreating them"}},
 		"Waiting":  {reason: "the Deployment waits", w: Workloads{deployments: []appsv1.Deployment{fixture.Deployment()}}, want: Progress{Reason: steading.ReasonRollingOut, Message: "Deployment acme-devops is rolling out"}},
 		"Unseen":   {reason: "the controller has not seen the change yet, so that its status is of the one before", w: Workloads{deployments: []appsv1.Deployment{fixture.Deployment(unseen)}}, want: Progress{Reason: steading.ReasonRollingOut, Message: "Deployment acme-devops is rolling out"}},
 		"Stopped":  {reason: "scaled to zero with no pod left", w: Workloads{deployments: []appsv1.Deployment{fixture.Deployment(fixture.ScaledToZero)}}, power: steading.PowerStopped, want: done},
@@ -58,11 +58,11 @@ func TestJudge(t *testing.T) {
 		},
 		"Crash": {
 			reason: "how it ended, not how often nor how long the kubelet waits", w: Workloads{deployments: []appsv1.Deployment{fixture.Deployment()}, replicaSets: two, pods: []corev1.Pod{fixture.Pod("new", fixture.WaitingFor("CrashLoopBackOff", "back-off 5m0s restarting failed container", &corev1.ContainerStateTerminated{ExitCode: 137, Reason: "OOMKilled"}))}},
-			want: Progress{Failing: true, Reason: steading.ReasonContainerCrashing, Message: "container devops keeps crashing: exit code 137 (OOMKilled): it ran out of memory: with spec.runtime, a larger spec.size.memory gives it more"},
+			want: Progress{Failing: true, Reason: steading.ReasonContainerCrashing, Message: "container devops keeps crashing: exit code 137 (OOMKilled): the container ran out of memory: raise spec.size.memory, which applies to the container if spec.runtime is set"},
 		},
 		"Quota": {
 			reason: "the pod was never made", w: Workloads{deployments: []appsv1.Deployment{fixture.Deployment()}, replicaSets: []appsv1.ReplicaSet{fixture.ReplicaSet("new", "10", appsv1.ReplicaSetCondition{Type: appsv1.ReplicaSetReplicaFailure, Status: corev1.ConditionTrue, Reason: "FailedCreate", Message: "pods is forbidden: exceeded quota: steading-quota, requested: limits.cpu=8, used: limits.cpu=4, limited: limits.cpu=8"})}},
-			want: Progress{Failing: true, Reason: steading.ReasonQuotaExceeded, Message: "pods is forbidden: exceeded quota: steading-quota, requested: limits.cpu=8, used: limits.cpu=4, limited: limits.cpu=8: raise spec.size.cpu to at least 12, or have less run in the namespace"},
+			want: Progress{Failing: true, Reason: steading.ReasonQuotaExceeded, Message: "pods is forbidden: exceeded quota: steading-quota, requested: limits.cpu=8, used: limits.cpu=4, limited: limits.cpu=8: raise spec.size.cpu to at least 12, or run fewer workloads in the namespace"},
 		},
 		"PodSecurity": {
 			reason: "nor was this one", w: Workloads{deployments: []appsv1.Deployment{fixture.Deployment()}, replicaSets: []appsv1.ReplicaSet{fixture.ReplicaSet("new", "10", appsv1.ReplicaSetCondition{Type: appsv1.ReplicaSetReplicaFailure, Status: corev1.ConditionTrue, Reason: "FailedCreate", Message: "pods is forbidden: violates PodSecurity"})}},
@@ -70,7 +70,7 @@ func TestJudge(t *testing.T) {
 		},
 		"Unschedulable": {
 			reason: "said soon, a failure only after a while", w: Workloads{deployments: []appsv1.Deployment{fixture.Deployment()}, replicaSets: two, pods: []corev1.Pod{fixture.Pod("new", fixture.Unschedulable(10*time.Minute))}},
-			want: Progress{Reason: steading.ReasonUnschedulable, Message: "waiting up to 20m, since no node takes the pod: 0/1 nodes are available: 1 Insufficient cpu.", Recheck: 10 * time.Minute},
+			want: Progress{Reason: steading.ReasonUnschedulable, Message: "waiting up to 20m, since the pod cannot be scheduled: 0/1 nodes are available: 1 Insufficient cpu.", Recheck: 10 * time.Minute},
 		},
 		"UnschedulableForAMoment": {
 			reason: "many pods are", w: Workloads{deployments: []appsv1.Deployment{fixture.Deployment()}, replicaSets: two, pods: []corev1.Pod{fixture.Pod("new", fixture.Unschedulable(time.Second))}},
@@ -78,7 +78,7 @@ func TestJudge(t *testing.T) {
 		},
 		"UnschedulableForLong": {
 			reason: "that is now", w: Workloads{deployments: []appsv1.Deployment{fixture.Deployment()}, replicaSets: two, pods: []corev1.Pod{fixture.Pod("new", fixture.Unschedulable(20*time.Minute))}},
-			want: Progress{Failing: true, Reason: steading.ReasonUnschedulable, Message: "no node takes the pod: 0/1 nodes are available: 1 Insufficient cpu."},
+			want: Progress{Failing: true, Reason: steading.ReasonUnschedulable, Message: "the pod cannot be scheduled: 0/1 nodes are available: 1 Insufficient cpu."},
 		},
 		"VolumeIsMade": {
 			reason: "that is progress", w: Workloads{deployments: []appsv1.Deployment{fixture.Deployment()}, replicaSets: two, pods: []corev1.Pod{fixture.Pod("new", unbound(40*time.Second))}},
@@ -86,7 +86,7 @@ func TestJudge(t *testing.T) {
 		},
 		"VolumeDoesNotCome": {
 			reason: "that is a failure", w: Workloads{deployments: []appsv1.Deployment{fixture.Deployment()}, replicaSets: two, pods: []corev1.Pod{fixture.Pod("new", unbound(time.Minute))}},
-			want: Progress{Failing: true, Reason: steading.ReasonUnschedulable, Message: "no node takes the pod: " + unboundMessage},
+			want: Progress{Failing: true, Reason: steading.ReasonUnschedulable, Message: "the pod cannot be scheduled: " + unboundMessage},
 		},
 		"Deadline": {
 			reason: "the Deployment gave up", w: Workloads{deployments: []appsv1.Deployment{fixture.Deployment(func(d *appsv1.Deployment) {

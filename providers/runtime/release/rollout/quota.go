@@ -24,7 +24,7 @@ const overPriority = "exceeded quota: " + names.PriorityQuota + ","
 // WithRemedy appends a remedy, such as the required size, to a rejection by the environment's quotas.
 func WithRemedy(message string) string {
 	if strings.Contains(message, overPriority) {
-		return message + ": set another priorityClassName, or none; this one is for what the cluster itself cannot do without"
+		return message + ": set another priorityClassName, or none; this priority class is reserved for cluster-critical pods"
 	}
 	m := overQuota.FindStringSubmatch(message)
 	if m == nil {
@@ -60,7 +60,7 @@ func WithRemedy(message string) string {
 		}
 		sizes = append(sizes, field)
 	}
-	return message + ": raise " + strings.Join(sizes, " and ") + ", or have less run in the namespace"
+	return message + ": raise " + strings.Join(sizes, " and ") + ", or run fewer workloads in the namespace"
 }
 
 // sum adds two quantities. It returns zero if either cannot be parsed, for example because it was redacted.

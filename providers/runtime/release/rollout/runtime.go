@@ -79,7 +79,7 @@ func (w Workloads) uncheckedRuntime(_ string, now time.Time) (Progress, bool) {
 			return Progress{Reason: steading.ReasonSettingUp, Message: message, Recheck: within - ran}, true
 		case ran >= within && w.check != nil:
 			return Progress{Failing: true, Reason: steading.ReasonCheckFailing, Message: fmt.Sprintf(
-				"the runtime runs, but its ready check does not pass (%s): read its logs, correct spec.runtime.ready, or raise its withinSeconds",
+				"the runtime is running, but its ready check does not pass (%s): read its logs, correct spec.runtime.ready, or raise its withinSeconds",
 				describe(*w.check))}, true
 		case ran >= moments:
 			message := fmt.Sprintf("waiting for the ready check (%s)", describe(*w.check))

@@ -64,7 +64,7 @@ func (w Workloads) unscheduledPods(waiting string, now time.Time) (Progress, boo
 		return Progress{}, false
 	}
 	c := scheduling(*pod)
-	r := Progress{Reason: steading.ReasonUnschedulable, Message: cmp.Or(w.NoNode, "no node takes the pod: "+preemptionDetails.ReplaceAllString(c.Message, ""))}
+	r := Progress{Reason: steading.ReasonUnschedulable, Message: cmp.Or(w.NoNode, "the pod cannot be scheduled: "+preemptionDetails.ReplaceAllString(c.Message, ""))}
 	silent, patience := schedulingQuiet, cmp.Or(w.Patience, DefaultSchedulingTimeout)
 	switch {
 	case strings.Contains(c.Message, "unbound immediate PersistentVolumeClaims"):
@@ -94,7 +94,7 @@ func (w Workloads) checkAutoscaler(r Progress, read EventReader) (Progress, erro
 	events, err := read(w.unscheduled().UID)
 	r.Recheck = min(r.Recheck, autoscalerAgain)
 	if i := slices.IndexFunc(events, neverFits); i >= 0 && !slices.ContainsFunc(events, nodeComes) {
-		r.Failing, r.Message = true, cmp.Or(w.NoNode, "no node takes the pod, and the autoscaler has none that would: "+events[i].Message)
+		r.Failing, r.Message = true, cmp.Or(w.NoNode, "the pod cannot be scheduled, and the autoscaler cannot add a suitable node: "+events[i].Message)
 	}
 	return r, err
 }

@@ -85,7 +85,7 @@ func (w Workloads) serviceStateOf(s steading.Service, d *appsv1.Deployment, own 
 	case d == nil:
 		st.State = steading.ServicePending
 	case ptr.Deref(d.Spec.Replicas, 1) == 0 && w.stopping(s.Name):
-		st.State, st.Message = steading.ServiceRunning, "it is stopping"
+		st.State, st.Message = steading.ServiceRunning, "the service is stopping"
 	case ptr.Deref(d.Spec.Replicas, 1) == 0:
 		st.State = steading.ServiceStopped
 	case d.Status.ObservedGeneration < d.Generation || len(own) == 0:
@@ -123,7 +123,7 @@ func (s *serviceState) fromPod(w Workloads, service steading.Service, pod corev1
 		left := setupTime(service) + time.Duration(check.WithinSeconds)*time.Second - now.Sub(began)
 		if left <= 0 {
 			return s.fail(Progress{Reason: steading.ReasonCheckFailing, Message: fmt.Sprintf(
-				"it runs, but its ready check does not pass (%s): read its logs, correct its ready, or raise withinSeconds", describe(*check))})
+				"the service is running, but its ready check does not pass (%s): read its logs, correct its ready field, or raise withinSeconds", describe(*check))})
 		}
 		s.State, s.progress.Recheck = steading.ServiceStarting, left
 	case hasBegun, main.State.Terminated != nil:
@@ -140,14 +140,14 @@ func failureOf(s steading.Service, pod corev1.Pod, v podstate.Verdict) string {
 	case why != "":
 		return why
 	case v.Exhausted():
-		return v.Problem() + ": read its logs, and restart it"
+		return v.Problem() + ": read the service's logs, and restart the service"
 	case own && last.ExitCode == 0:
-		return "its command ends at once, and is started again: set once or restart: OnFailure if it is meant to end, or terminal for a shell; " +
-			"in a compose file, that is restart: on-failure or x-steading: {once: true}, or tty: true"
+		return "the command exits immediately and keeps being restarted: if it is meant to exit, set once: true or restart: OnFailure; if it is a shell, set terminal: true; " +
+			"the compose file equivalents are x-steading: {once: true}, restart: on-failure and tty: true"
 	case own && last.ExitCode > 0 && s.Once:
-		return fmt.Sprintf("its command failed with exit code %d, and is tried again: read its logs", last.ExitCode)
+		return fmt.Sprintf("the command failed with exit code %d and will be retried: read its logs", last.ExitCode)
 	case own && last.ExitCode > 0:
-		return fmt.Sprintf("it keeps crashing with exit code %d: read its logs", last.ExitCode)
+		return fmt.Sprintf("the container keeps crashing with exit code %d: read its logs", last.ExitCode)
 	default:
 		return v.Problem()
 	}

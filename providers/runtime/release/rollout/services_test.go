@@ -25,12 +25,12 @@ func TestEachServiceSaysWhereItStands(t *testing.T) {
 	for status, want := range map[string]string{
 		`{}`:                    "db Starting , web Waiting waiting for db, false starting service db",
 		fmt.Sprintf(runs, "09"): "db Starting , web Waiting waiting for db, false starting service db",
-		fmt.Sprintf(runs, "01"): "true service db: it runs, but its ready check does not pass (port 5432)",
+		fmt.Sprintf(runs, "01"): "true service db: the service is running, but its ready check does not pass (port 5432)",
 		`{conditions: [{type: Ready, status: "True"}]}`:                                                           "db Running , web Starting , false starting service web",
-		fmt.Sprintf(crashed, "{exitCode: 2}"):                                                                     "true service db: it keeps crashing with exit code 2",
-		fmt.Sprintf(crashed, "{exitCode: 0}"):                                                                     "if it is meant to end, or terminal for a shell; in a compose file, that is restart: on-failure",
+		fmt.Sprintf(crashed, "{exitCode: 2}"):                                                                     "true service db: the container keeps crashing with exit code 2",
+		fmt.Sprintf(crashed, "{exitCode: 0}"):                                                                     "if it is a shell, set terminal: true; the compose file equivalents are x-steading: {once: true}, restart: on-failure",
 		fmt.Sprintf(crashed, "{exitCode: 0, message: finished}"):                                                  "db Completed , web Starting , false",
-		fmt.Sprintf(crashed, "{exitCode: 137, reason: OOMKilled}"):                                                "db Failed it ran out of its 256Mi of memory: set memory: 512Mi for db in spec.services",
+		fmt.Sprintf(crashed, "{exitCode: 137, reason: OOMKilled}"):                                                "db Failed the container ran out of its 256Mi of memory: set memory: 512Mi for db in spec.services",
 		`{initContainerStatuses: [{name: prepare, image: x, state: {waiting: {reason: ErrImagePull}}}]}`:          "true service db: cannot pull image x",
 		`{initContainerStatuses: [{name: prepare, state: {terminated: {message: '{"missingVolumes":["/v"]}'}}}]}`: "false mounting the image's volumes /v",
 	} {
@@ -65,7 +65,7 @@ conditions: [{type: Available, status: "True"}, {type: Progressing, status: "Tru
 containerStatuses: [{name: service, state: {running: {}}, lastState: {terminated: {exitCode: 3, message: %q}}}]}`
 	for message, want := range map[string]string{
 		"":                    "true false Running ",
-		termination.Exhausted: "false true Failed it failed with exit code 3, and has no retries left: read its logs, and restart it",
+		termination.Exhausted: "false true Failed it failed with exit code 3, and has no retries left: read the service's logs, and restart the service",
 	} {
 		w.pods[0].Status = corev1.PodStatus{}
 		if err := errors.Join(yaml.Unmarshal([]byte(available), &w.deployments[0].Status), yaml.Unmarshal(fmt.Appendf(nil, idle, message), &w.pods[0].Status)); err != nil {

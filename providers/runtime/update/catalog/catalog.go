@@ -122,7 +122,7 @@ func (r *Reader) read(ctx context.Context, tag string, ask func(oci.Client) ([]s
 	case a.turn <- struct{}{}:
 		defer func() { <-a.turn }()
 	case <-ctx.Done():
-		return nil, errors.New("the registry does not answer in time")
+		return nil, errors.New("the request to the registry timed out")
 	}
 	if now := c.clock.Now(); !now.Before(a.until) || a.at.Before(r.Since) {
 		if until, limited := c.limit(q.caller); limited {
@@ -189,5 +189,5 @@ func (c *Catalog) setLimit(of caller, retryAfter string) {
 }
 
 func limitError(until time.Time) error {
-	return fmt.Errorf("the registry limits requests, and is asked again at %s", until.UTC().Format(time.RFC3339))
+	return fmt.Errorf("the registry is rate limiting requests; retrying at %s", until.UTC().Format(time.RFC3339))
 }

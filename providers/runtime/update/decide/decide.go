@@ -200,9 +200,9 @@ func (d *decision) describe(t v1alpha1.UpdateTarget, part *v1alpha1.UpdatedPart)
 	case d.attempts(t) && (a.Step != v1alpha1.StepWaiting || d.report.Outcome == ""):
 		return steading.UpdateUpdating, d.attemptMessage(part)
 	case d.attempts(t) && d.report.Outcome == v1alpha1.OutcomeStopped:
-		return steading.UpdateAvailable, fmt.Sprintf("%s is available, and waits until the environment runs", a.To)
+		return steading.UpdateAvailable, fmt.Sprintf("%s is available, and will be applied when the environment is running", a.To)
 	case d.attempts(t):
-		return steading.UpdateAvailable, fmt.Sprintf("%s is available, and waits until the environment works; kubectl steading update takes it anyway", a.To)
+		return steading.UpdateAvailable, fmt.Sprintf("%s is available, and will be applied when the environment is healthy; run kubectl steading update to apply it anyway", a.To)
 	case part.Failure != nil:
 		return steading.UpdateFailed, part.Failure.Message
 	case problem != "":
@@ -212,13 +212,13 @@ func (d *decision) describe(t v1alpha1.UpdateTarget, part *v1alpha1.UpdatedPart)
 	}
 	switch _, due := d.due(t); {
 	case due && part.Requested:
-		return steading.UpdateUpdating, fmt.Sprintf("%s waits for the update before it", part.Available)
+		return steading.UpdateUpdating, fmt.Sprintf("%s is waiting for the previous update to finish", part.Available)
 	case due:
-		return steading.UpdateAvailable, fmt.Sprintf("%s is available, and waits for the update before it", part.Available)
+		return steading.UpdateAvailable, fmt.Sprintf("%s is available, and is waiting for the previous update to finish", part.Available)
 	case next != "":
-		return steading.UpdateAvailable, fmt.Sprintf("%s is available, and waits for the window at %s", part.Available, next)
+		return steading.UpdateAvailable, fmt.Sprintf("%s is available, and is waiting for the update window at %s", part.Available, next)
 	default:
-		return steading.UpdateAvailable, fmt.Sprintf("%s is available; kubectl steading update takes it", part.Available)
+		return steading.UpdateAvailable, fmt.Sprintf("%s is available; run kubectl steading update to apply it", part.Available)
 	}
 }
 

@@ -116,7 +116,7 @@ func TestAFailedUpdateGoesBackWithItsDataAndIsNotTriedAgain(t *testing.T) {
 		w := newWorld(t, steading.UpdateImmediately).trying().report(v1alpha1.OutcomeFailed).want(v1alpha1.StepStopping, old)
 		w.after(time.Hour).want(v1alpha1.StepStopping, old).report(v1alpha1.OutcomeStopped).want(v1alpha1.StepRestoring, old)
 		w.transfer(Complete).after(24*time.Hour).want("", old)
-		return w.says(steading.UpdateFailed, "1.4.1 (bbb) failed: it crashes. 1.4.0 (aaa) is back, with the data of backup shop-update-20270102-120000")
+		return w.says(steading.UpdateFailed, "1.4.1 (bbb) failed: it crashes. Rolled back to 1.4.0 (aaa), with the data of backup shop-update-20270102-120000")
 	}
 	for name, change := range map[string]func(*world){
 		"a newer version": func(w *world) { w.f.Offers[""] = Offer{Newest: newest} },
@@ -154,17 +154,17 @@ func TestOnAMachineTheVersionGoesBackAfterTheChecksTime(t *testing.T) {
 
 func TestFailuresOfBackupsAreTold(t *testing.T) {
 	w := newWorld(t, steading.UpdateImmediately).decide().report(v1alpha1.OutcomeServes).transfer(Failed)
-	w.want("", old).says(steading.UpdateFailed, "was not made").after(exportAgain).want(v1alpha1.StepWaiting, old)
+	w.want("", old).says(steading.UpdateFailed, "was not applied").after(exportAgain).want(v1alpha1.StepWaiting, old)
 
 	w = newWorld(t, steading.UpdateImmediately).trying().report(v1alpha1.OutcomeFailed).report(v1alpha1.OutcomeStopped).transfer(Failed)
-	w.want("", old).says(steading.UpdateFailed, "but not its data: no bucket. To try that again: kubectl steading restore shop --from shop-update-")
+	w.want("", old).says(steading.UpdateFailed, "but the data could not be restored: no bucket. To retry the restore: kubectl steading restore shop --from shop-update-")
 
 	w = newWorld(t, steading.UpdateImmediately).trying().report(v1alpha1.OutcomeFailed).report(v1alpha1.OutcomeRefused)
-	w.want("", old).says(steading.UpdateFailed, "could not be brought back")
+	w.want("", old).says(steading.UpdateFailed, "The rollback to 1.4.0 (aaa) also failed")
 }
 
 func TestARequestHoldsOnce(t *testing.T) {
-	w := newWorld(t, "").decide().want("", old).says(steading.UpdateAvailable, "kubectl steading update takes it")
+	w := newWorld(t, "").decide().want("", old).says(steading.UpdateAvailable, "kubectl steading update to apply it")
 	w.request("1").trying().report(v1alpha1.OutcomeServes).after(minReadyTime).want("", newer)
 	w.f.Offers[""] = Offer{Newest: newest}
 	w.decide().want("", newer).says(steading.UpdateAvailable, "1.4.2")
@@ -172,15 +172,15 @@ func TestARequestHoldsOnce(t *testing.T) {
 
 func TestOnlyARequestUpdatesWhatDoesNotWork(t *testing.T) {
 	w := newWorld(t, steading.UpdateImmediately).decide()
-	w.report(v1alpha1.OutcomeStopped).says(steading.UpdateAvailable, "until the environment runs")
-	w.report(v1alpha1.OutcomeFailing).want(v1alpha1.StepWaiting, old).says(steading.UpdateAvailable, "until the environment works")
+	w.report(v1alpha1.OutcomeStopped).says(steading.UpdateAvailable, "when the environment is running")
+	w.report(v1alpha1.OutcomeFailing).want(v1alpha1.StepWaiting, old).says(steading.UpdateAvailable, "when the environment is healthy")
 	w.request("1").want(v1alpha1.StepExporting, old)
 }
 
 func TestAnUpdateBeginsOnlyInItsWindow(t *testing.T) {
 	w := newWorld(t, steading.UpdateInWindow)
 	w.p.Targets[0].Policy.Window = &steading.Window{Start: "0 3 * * SUN", DurationSeconds: 3600, TimeZone: "Europe/Berlin"}
-	w.decide().want("", old).says(steading.UpdateAvailable, "the window at 2027-01-03T03:00:00+01:00")
+	w.decide().want("", old).says(steading.UpdateAvailable, "the update window at 2027-01-03T03:00:00+01:00")
 	w.after(w.again.Sub(w.f.Now)).report(v1alpha1.OutcomeStopped).want(v1alpha1.StepWaiting, old)
 	w.after(w.again.Sub(w.f.Now)).want("", old).says(steading.UpdateAvailable, "2027-01-10")
 	w.after(w.again.Sub(w.f.Now)).report(v1alpha1.OutcomeServes).want(v1alpha1.StepExporting, old)
@@ -197,7 +197,7 @@ func TestAnUpdateBeginsOnlyInItsWindow(t *testing.T) {
 func TestATagIsPinnedToWhatTheNodeRuns(t *testing.T) {
 	pushed := steading.Build{Version: old.Version, Digest: "sha256:pushed"}
 	w := newWorld(t, "")
-	w.p.Targets[0].Ran, w.f.Offers[""] = old.Digest, Offer{Problem: "the registry answers 404"}
+	w.p.Targets[0].Ran, w.f.Offers[""] = old.Digest, Offer{Problem: "the registry returned 404"}
 	w.decide().want("", steading.Build{Version: old.Version}).says(steading.UpdateUnknown, "404")
 	w.f.Offers[""] = Offer{Digest: pushed.Digest, Newest: pushed}
 	w.decide().want("", old).says(steading.UpdateAvailable, "1.4.0 (pushed)")
@@ -218,7 +218,7 @@ func TestComponentsGoFirstAndWaitForTheRuntimesCheck(t *testing.T) {
 	w.p.Targets = append([]v1alpha1.UpdateTarget{{Component: "db", Claimed: "postgres:1.4.0", From: old, Source: v1alpha1.SourceChart}}, w.p.Targets...)
 	w.p.ReadyWithinSeconds, w.f.Backups, w.f.Offers["db"] = 120, false, Offer{Newest: newest}
 	w.request("1").report(v1alpha1.OutcomeServes).report(v1alpha1.OutcomeServes).after(minReadyTime)
-	w.want(v1alpha1.StepTrying, old).says(steading.UpdateUpdating, "waits for the update before it")
+	w.want(v1alpha1.StepTrying, old).says(steading.UpdateUpdating, "is waiting for the previous update to finish")
 	if w.after(minReadyTimeWithCheck).want(v1alpha1.StepWaiting, old); w.st.Parts[0].Build != newest {
 		t.Errorf("the component has %s", w.st.Parts[0].Build)
 	}

@@ -15,7 +15,7 @@ import (
 func Newest(source v1alpha1.UpdateSource, current, within string, tags []string) (string, error) {
 	allowed, err := semver.NewConstraint(within)
 	if err != nil {
-		return "", fmt.Errorf("update.range %q is not a range; write one such as 1.4.x, ^1.4 or \">=1.4 <3\"", within)
+		return "", fmt.Errorf("update.range %q is not a version range; use a range such as 1.4.x, ^1.4 or \">=1.4 <3\"", within)
 	}
 	parse := imageVersion
 	if source == v1alpha1.SourceChart {
@@ -23,7 +23,7 @@ func Newest(source v1alpha1.UpdateSource, current, within string, tags []string)
 	}
 	highest, form := parse(current)
 	if highest == nil {
-		return "", fmt.Errorf("%s is not a version, so update.range cannot follow it; name a version such as 1.4.0, or remove the range", current)
+		return "", fmt.Errorf("%s is not a version, so update.range does not apply; specify a version such as 1.4.0, or remove the range", current)
 	}
 	newest := current
 	for _, tag := range tags {

@@ -32,7 +32,7 @@ func TestNewest(t *testing.T) {
 			t.Errorf("%s: got %q, %v; want %s", name, got, err, tc.want)
 		}
 	}
-	for want, in := range map[string][2]string{"latest is not a version": {"latest", "1.x"}, "is not a range": {"1.0.0", "1.x or so"}} {
+	for want, in := range map[string][2]string{"latest is not a version": {"latest", "1.x"}, "is not a version range": {"1.0.0", "1.x or so"}} {
 		if _, err := Newest(image, in[0], in[1], nil); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%v: got %v, want %q", in, err, want)
 		}

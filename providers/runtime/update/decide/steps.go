@@ -88,7 +88,7 @@ func (s step) export() {
 	case NoData:
 		s.Step, s.Export = v1alpha1.StepTrying, ""
 	case Failed:
-		s.fail(fmt.Sprintf("the update to %s was not made, because TenantExport %s failed: %s. It is due again after an hour", s.To, s.Export, s.Transfer.Message))
+		s.fail(fmt.Sprintf("the update to %s was not applied, because TenantExport %s failed: %s. The update can be retried after an hour", s.To, s.Export, s.Transfer.Message))
 		s.part.Failure.RetryAt = stamp(s.Now.Add(exportAgain))
 		s.reached(s.part.Failure.RetryAt.Time)
 	case UnderWay:
@@ -119,7 +119,7 @@ func (s step) try() {
 	case v1alpha1.OutcomeFailed:
 		s.revert()
 	case v1alpha1.OutcomeRefused:
-		s.fail(fmt.Sprintf("%s was refused, and %s goes on: %s", s.To, s.part.Build, s.report.Message))
+		s.fail(fmt.Sprintf("%s was refused, and %s remains deployed: %s", s.To, s.part.Build, s.report.Message))
 	case v1alpha1.OutcomeStopped:
 		s.FailingSince = nil
 	}
@@ -145,7 +145,7 @@ func (s step) revert() {
 	s.Step = v1alpha1.StepStopping
 	s.Why = s.report.Message
 	if s.Export == "" {
-		s.back("with the data as the update left it, since there was no backup")
+		s.back("but the data was not restored, because there was no backup")
 	}
 }
 
@@ -154,7 +154,7 @@ func (s step) stop() {
 	case v1alpha1.OutcomeStopped:
 		s.Step, s.Restore = v1alpha1.StepRestoring, names.UpdateRestore(s.p.Claim.Name, s.Now)
 	case v1alpha1.OutcomeFailed, v1alpha1.OutcomeRefused:
-		s.fail(fmt.Sprintf("%s failed: %s. %s could not be brought back: %s. Backup %s has the data from before",
+		s.fail(fmt.Sprintf("%s failed: %s. The rollback to %s also failed: %s. Backup %s has the data from before the update",
 			s.To, s.Why, s.part.Build, s.report.Message, s.Export))
 	default:
 	}
@@ -163,15 +163,15 @@ func (s step) stop() {
 func (s step) restore() {
 	switch s.Transfer.State {
 	case Complete:
-		s.back(fmt.Sprintf("with the data of backup %s; what was written since is in backup %s", s.Export, s.Transfer.Safety))
+		s.back(fmt.Sprintf("with the data of backup %s; data written after that backup is in backup %s", s.Export, s.Transfer.Safety))
 	case Failed, NoData:
-		s.back(fmt.Sprintf("but not its data: %s. To try that again: kubectl steading restore %s --from %s", s.Transfer.Message, s.p.Claim.Name, s.Export))
+		s.back(fmt.Sprintf("but the data could not be restored: %s. To retry the restore: kubectl steading restore %s --from %s", s.Transfer.Message, s.p.Claim.Name, s.Export))
 	case UnderWay:
 	}
 }
 
 func (s step) back(data string) {
-	s.fail(fmt.Sprintf("%s failed: %s. %s is back, %s", s.To, s.Why, s.part.Build, data))
+	s.fail(fmt.Sprintf("%s failed: %s. Rolled back to %s, %s", s.To, s.Why, s.part.Build, data))
 }
 
 // fail ends the attempt, and prevents its build from being retried.
@@ -185,11 +185,11 @@ func (s step) fail(message string) {
 func (d *decision) attemptMessage(part *v1alpha1.UpdatedPart) string {
 	switch a := d.st.Attempt; a.Step {
 	case v1alpha1.StepExporting:
-		return fmt.Sprintf("updating to %s, after TenantExport %s", a.To, a.Export)
+		return fmt.Sprintf("updating to %s after TenantExport %s completes", a.To, a.Export)
 	case v1alpha1.StepStopping:
-		return fmt.Sprintf("%s failed: %s. Stopping, to go back to %s", a.To, a.Why, part.Build)
+		return fmt.Sprintf("%s failed: %s. Stopping the environment to roll back to %s", a.To, a.Why, part.Build)
 	case v1alpha1.StepRestoring:
-		return fmt.Sprintf("%s failed: %s. TenantRestore %s brings the data back", a.To, a.Why, a.Restore)
+		return fmt.Sprintf("%s failed: %s. TenantRestore %s is restoring the data", a.To, a.Why, a.Restore)
 	default:
 		return fmt.Sprintf("updating to %s", a.To)
 	}

@@ -73,7 +73,7 @@ func (r *Reconciler) deleteSamples(ctx context.Context, s *sources) (kept bool, 
 			continue
 		}
 		if err := r.Client.Delete(ctx, sample.DeepCopy()); client.IgnoreNotFound(err) != nil {
-			return kept, errors.Wrap(err, "cannot delete a sample that is counted")
+			return kept, errors.Wrap(err, "cannot delete a usage sample that has already been counted")
 		}
 	}
 	return kept, nil

@@ -158,7 +158,7 @@ func sum(running []corev1.Pod, measured []podMetrics) (v1alpha1.Use, error) {
 	}
 	for i := range running {
 		if !has[running[i].Name] {
-			return v1alpha1.Use{}, fmt.Errorf("pod %s has no figures", running[i].Name)
+			return v1alpha1.Use{}, fmt.Errorf("pod %s has no metrics", running[i].Name)
 		}
 	}
 	return use, nil
