@@ -76,7 +76,7 @@ func (p *Plane) waitRolledOut(ctx context.Context, objects ...*unstructured.Unst
 			return true, p.rolledOut(ctx, o.GetKind(), client.ObjectKeyFromObject(o))
 		})
 		if err != nil {
-			return fmt.Errorf("cannot wait until %s %s runs: %w", o.GetKind(), client.ObjectKeyFromObject(o), err)
+			return fmt.Errorf("failed waiting for %s %s to run: %w", o.GetKind(), client.ObjectKeyFromObject(o), err)
 		}
 	}
 	return nil

@@ -96,7 +96,7 @@ func (p *Plane) waitEstablished(ctx context.Context, crds ...string) error {
 			}), nil
 		})
 		if err != nil {
-			return fmt.Errorf("cannot wait until CustomResourceDefinition %s is established: %w", name, err)
+			return fmt.Errorf("failed waiting for CustomResourceDefinition %s to be established: %w", name, err)
 		}
 	}
 	return nil

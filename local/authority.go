@@ -53,15 +53,15 @@ func parseAuthority(p pair) (*authority, error) {
 	c, _ := pem.Decode(p.cert)
 	k, _ := pem.Decode(p.key)
 	if c == nil || k == nil {
-		return nil, errors.New("cannot parse authority: its certificate or key is not PEM")
+		return nil, errors.New("cannot parse the certificate authority: its certificate or key is not PEM")
 	}
 	cert, err := x509.ParseCertificate(c.Bytes)
 	if err != nil {
-		return nil, fmt.Errorf("cannot parse authority: %w", err)
+		return nil, fmt.Errorf("cannot parse the certificate authority: %w", err)
 	}
 	key, err := parseKey(k.Bytes)
 	if err != nil {
-		return nil, fmt.Errorf("cannot parse authority: %w", err)
+		return nil, fmt.Errorf("cannot parse the certificate authority: %w", err)
 	}
 	return &authority{cert: cert, key: key, pem: p.cert}, nil
 }
@@ -79,7 +79,7 @@ func parseKey(der []byte) (crypto.Signer, error) {
 	}
 	signer, ok := k.(crypto.Signer)
 	if !ok {
-		return nil, fmt.Errorf("a %T cannot sign", k)
+		return nil, fmt.Errorf("a key of type %T cannot sign", k)
 	}
 	return signer, nil
 }

@@ -56,7 +56,7 @@ func (r *Registry) PushBuildKit(ctx context.Context, progress func(string)) (str
 	}
 	image, err = withRootlessUser(image)
 	if err != nil {
-		return "", fmt.Errorf("cannot make the image %s: %w", buildKitImage, err)
+		return "", fmt.Errorf("cannot build the image %s: %w", buildKitImage, err)
 	}
 	tag, err := name.NewTag(r.BuildKitImage())
 	if err != nil {

@@ -66,7 +66,7 @@ func programImage(ctx context.Context, progress func(string), as string, program
 	}
 	files, err := programArchive(ctx, programs)
 	if err != nil {
-		return nil, fmt.Errorf("cannot make the image %s: %w", as, err)
+		return nil, fmt.Errorf("cannot build the image %s: %w", as, err)
 	}
 	image, err := mutate.ConfigFile(empty.Image, &v1.ConfigFile{
 		OS: "linux", Architecture: runtime.GOARCH, RootFS: v1.RootFS{Type: "layers"},

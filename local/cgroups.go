@@ -54,13 +54,13 @@ func makeCgroups(ctx context.Context, dir string) error {
 	}
 	if all[0] == cgroupRoot {
 		if out, err := host.AsRoot(ctx, "/bin/sh", "-c", cgroupsScript, "sh", cgroupOf(dir)).CombinedOutput(); err != nil {
-			return fmt.Errorf("cannot make the node's cgroup: %w: %s", err, out)
+			return fmt.Errorf("cannot create the node's cgroup: %w: %s", err, out)
 		}
 		return nil
 	}
 	for _, h := range all {
 		if err := os.MkdirAll(filepath.Join(h, cgroupOf(dir)), 0o755); err != nil { //nolint:gosec // This is the usual mode of a cgroup.
-			return fmt.Errorf("cannot make the node's cgroup: %w", err)
+			return fmt.Errorf("cannot create the node's cgroup: %w", err)
 		}
 	}
 	return nil

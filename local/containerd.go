@@ -92,7 +92,7 @@ func (p *Plane) startContainerd(ctx context.Context) error {
 		defer done()
 		conn, err := (&net.Dialer{}).DialContext(ctx, "unix", short)
 		if err != nil {
-			return fmt.Errorf("containerd does not listen: %w", err)
+			return fmt.Errorf("containerd is not listening: %w", err)
 		}
 		return conn.Close()
 	}

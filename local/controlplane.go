@@ -186,13 +186,13 @@ var users = map[string]struct {
 func (p *Plane) makeCertificates() error {
 	ca, err := newAuthority("steading-local-" + p.name)
 	if err != nil {
-		return fmt.Errorf("cannot make certificates: %w", err)
+		return fmt.Errorf("cannot create certificates: %w", err)
 	}
 	p.ca = ca
 	for user, u := range users {
 		c, err := ca.client(u.name, u.groups...)
 		if err != nil {
-			return fmt.Errorf("cannot make certificates: %w", err)
+			return fmt.Errorf("cannot create certificates: %w", err)
 		}
 		if err := c.write(p.file("pki/"+user), ca.pem); err != nil {
 			return fmt.Errorf("cannot write certificates: %w", err)
@@ -205,14 +205,14 @@ func (p *Plane) makeCertificates() error {
 	for _, server := range []string{"etcd", "kube-apiserver", "controllers"} {
 		c, err := ca.server(server, hosts...)
 		if err != nil {
-			return fmt.Errorf("cannot make certificates: %w", err)
+			return fmt.Errorf("cannot create certificates: %w", err)
 		}
 		if err := c.write(p.file("pki/"+server), ca.pem); err != nil {
 			return fmt.Errorf("cannot write certificates: %w", err)
 		}
 	}
 	if err := p.makeFrontProxy(); err != nil {
-		return fmt.Errorf("cannot make certificates: %w", err)
+		return fmt.Errorf("cannot create certificates: %w", err)
 	}
 	return writeServiceAccountKey(p.file("pki/sa.key"), p.file("pki/sa.pub"))
 }

@@ -133,11 +133,11 @@ var relaxedGCEnv = []string{"GOGC=300"}
 func (p *Plane) dumpSecret(ctx context.Context, name, dir string) error {
 	s := &corev1.Secret{}
 	if err := p.client.Get(ctx, client.ObjectKey{Namespace: CrossplaneNamespace, Name: name}, s); err != nil {
-		return fmt.Errorf("cannot read certificates of crossplane: %w", err)
+		return fmt.Errorf("cannot read Crossplane's certificates: %w", err)
 	}
 	for key, content := range s.Data {
 		if err := writePrivate(dir+"/"+key, content); err != nil {
-			return fmt.Errorf("cannot write certificates of crossplane: %w", err)
+			return fmt.Errorf("cannot write Crossplane's certificates: %w", err)
 		}
 	}
 	return nil
@@ -151,7 +151,7 @@ func (p *Plane) waitAggregated(ctx context.Context) error {
 		return len(role.Rules) > 0, err
 	})
 	if err != nil {
-		return fmt.Errorf("cannot wait until ClusterRole %s is aggregated: %w", crossplaneRole, err)
+		return fmt.Errorf("failed waiting for ClusterRole %s to be aggregated: %w", crossplaneRole, err)
 	}
 	return nil
 }
@@ -160,16 +160,16 @@ func (p *Plane) waitAggregated(ctx context.Context) error {
 func renderCrossplaneRBAC(dir string) ([]*unstructured.Unstructured, error) {
 	chart, err := loader.LoadDir(dir)
 	if err != nil {
-		return nil, fmt.Errorf("cannot load the chart of crossplane: %w", err)
+		return nil, fmt.Errorf("cannot load Crossplane's Helm chart: %w", err)
 	}
 	release := chartutil.ReleaseOptions{Name: "crossplane", Namespace: CrossplaneNamespace, IsInstall: true}
 	values, err := chartutil.ToRenderValues(chart, nil, release, chartutil.DefaultCapabilities)
 	if err != nil {
-		return nil, fmt.Errorf("cannot render the chart of crossplane: %w", err)
+		return nil, fmt.Errorf("cannot render Crossplane's Helm chart: %w", err)
 	}
 	rendered, err := engine.Render(chart, values)
 	if err != nil {
-		return nil, fmt.Errorf("cannot render the chart of crossplane: %w", err)
+		return nil, fmt.Errorf("cannot render Crossplane's Helm chart: %w", err)
 	}
 	kinds := []string{"ServiceAccount", "ClusterRole", "ClusterRoleBinding"}
 	var kept []*unstructured.Unstructured
@@ -179,7 +179,7 @@ func renderCrossplaneRBAC(dir string) ([]*unstructured.Unstructured, error) {
 		}
 		objects, err := parseObjects([]byte(rendered[name]))
 		if err != nil {
-			return nil, fmt.Errorf("cannot read %s of the chart of crossplane: %w", name, err)
+			return nil, fmt.Errorf("cannot read %s of Crossplane's Helm chart: %w", name, err)
 		}
 		for _, o := range objects {
 			if slices.Contains(kinds, o.GetKind()) {

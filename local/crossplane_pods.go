@@ -20,7 +20,7 @@ func (p *Plane) installCrossplane(ctx context.Context, args []string) error {
 	p.progress("installing Crossplane's Helm chart")
 	c, err := loader.LoadDir(p.tools.Asset(Crossplane, "cluster/charts/crossplane"))
 	if err != nil {
-		return fmt.Errorf("cannot load the chart of crossplane: %w", err)
+		return fmt.Errorf("cannot load Crossplane's Helm chart: %w", err)
 	}
 	c.Metadata.Version, c.Metadata.AppVersion = toolchain.CrossplaneVersion[1:], toolchain.CrossplaneVersion[1:]
 	// Raise the CPU limits: the chart's defaults are meant for a shared cluster.
@@ -37,7 +37,7 @@ func (p *Plane) installCrossplane(ctx context.Context, args []string) error {
 			return true, p.rolledOut(ctx, "Deployment", client.ObjectKey{Namespace: CrossplaneNamespace, Name: name})
 		})
 		if err != nil {
-			return fmt.Errorf("cannot wait until Deployment %s runs: %w", name, err)
+			return fmt.Errorf("failed waiting for Deployment %s to run: %w", name, err)
 		}
 	}
 	return nil

@@ -60,7 +60,7 @@ func (p *Plane) startKubelet(ctx context.Context) error {
 	}
 	serving, err := p.ca.server("kubelet", NodeName, p.subnet.node())
 	if err != nil {
-		return fmt.Errorf("cannot make the kubelet's certificate: %w", err)
+		return fmt.Errorf("cannot create the kubelet's certificate: %w", err)
 	}
 	if err := serving.write(p.nodeFile("pki"), p.ca.pem); err != nil {
 		return fmt.Errorf("cannot write the kubelet's certificate: %w", err)
@@ -87,7 +87,7 @@ func (p *Plane) startKubelet(ctx context.Context) error {
 func (p *Plane) nodeKubeconfig(file, user string, groups ...string) error {
 	c, err := p.ca.client(user, groups...)
 	if err != nil {
-		return fmt.Errorf("cannot make a certificate for %s: %w", user, err)
+		return fmt.Errorf("cannot create a certificate for %s: %w", user, err)
 	}
 	auth := api.AuthInfo{ClientCertificateData: c.cert, ClientKeyData: c.key}
 	return writeKubeconfig(p.nodeFile(file+".kubeconfig"), p.name, p.server, p.ca.pem, auth)
@@ -98,14 +98,14 @@ func (p *Plane) nodeKubeconfig(file, user string, groups ...string) error {
 func (p *Plane) onNodeProgram(tool Tool) (string, error) {
 	b, err := os.ReadFile(p.tools.Path(tool))
 	if err != nil {
-		return "", fmt.Errorf("cannot bring %s to the node: %w", tool, err)
+		return "", fmt.Errorf("cannot copy %s to the node: %w", tool, err)
 	}
 	to := p.nodeFile("bin/" + string(tool))
 	if err := os.MkdirAll(filepath.Dir(to), 0o700); err != nil {
-		return "", fmt.Errorf("cannot bring %s to the node: %w", tool, err)
+		return "", fmt.Errorf("cannot copy %s to the node: %w", tool, err)
 	}
 	if err := os.WriteFile(to, b, 0o700); err != nil { //nolint:gosec // A program has to be executable.
-		return "", fmt.Errorf("cannot bring %s to the node: %w", tool, err)
+		return "", fmt.Errorf("cannot copy %s to the node: %w", tool, err)
 	}
 	return nodeMountPoint + "/bin/" + string(tool), nil
 }

@@ -123,7 +123,7 @@ func (p *Plane) waitNodeReady(ctx context.Context, meanwhile func(context.Contex
 		}), nil
 	})
 	if err != nil {
-		return fmt.Errorf("cannot wait until node %s is ready: %w", NodeName, err)
+		return fmt.Errorf("failed waiting for node %s to be ready: %w", NodeName, err)
 	}
 	return nil
 }

@@ -107,7 +107,7 @@ func (p *Plane) startNamespaces(ctx context.Context) error {
 	}
 	for _, dir := range []string{"kubelet", "volumes", "containerd"} {
 		if err := os.MkdirAll(p.nodeFile(dir), 0o700); err != nil {
-			return fmt.Errorf("cannot make the node's folders: %w", err)
+			return fmt.Errorf("cannot create the node's directories: %w", err)
 		}
 	}
 	if err := writePrivate(p.nodeFile("namespaces.sh"), namespaces); err != nil {

@@ -131,12 +131,12 @@ func newPlane(o Options) (*Plane, error) {
 	if p.dir == "" {
 		dir, err := os.MkdirTemp("", "steading-"+p.name+"-")
 		if err != nil {
-			return nil, fmt.Errorf("cannot make the plane's folder: %w", err)
+			return nil, fmt.Errorf("cannot create the control plane's directory: %w", err)
 		}
 		p.dir, p.ownsDir = dir, true
 	}
 	if entries, err := os.ReadDir(p.dir); err == nil && len(entries) > 0 {
-		return nil, fmt.Errorf("cannot start a plane in %s: the folder is not empty", p.dir)
+		return nil, fmt.Errorf("cannot start a control plane in %s: the directory is not empty", p.dir)
 	}
 	var err error
 	if p.Supervisor, err = NewSupervisor(p.file("logs")); err != nil {
@@ -196,7 +196,7 @@ func (p *Plane) startKubernetes(ctx context.Context) error {
 	// Suppress API warnings. Every request for a legacy XRD triggers one, which users already see in kubectl.
 	p.config.WarningHandlerWithContext = rest.NoWarnings{}
 	if p.client, err = client.New(p.config, client.Options{Scheme: scheme}); err != nil {
-		return fmt.Errorf("cannot make a client: %w", err)
+		return fmt.Errorf("cannot create a client: %w", err)
 	}
 	p.tokens = newTokens(ctx, p)
 	p.runtimes = newRuntimes(p)
@@ -225,7 +225,7 @@ func (p *Plane) waitControllers(ctx context.Context) error {
 		return true, p.client.Get(ctx, account, &corev1.ServiceAccount{})
 	})
 	if err != nil {
-		return fmt.Errorf("cannot wait for ServiceAccount %s: %w", account, err)
+		return fmt.Errorf("failed waiting for ServiceAccount %s: %w", account, err)
 	}
 	return nil
 }
@@ -256,7 +256,7 @@ func (p *Plane) Config() *rest.Config { return rest.CopyConfig(p.config) }
 func (p *Plane) ConfigFor(user string, groups ...string) (*rest.Config, error) {
 	c, err := p.ca.client(user, groups...)
 	if err != nil {
-		return nil, fmt.Errorf("cannot make a certificate for %s: %w", user, err)
+		return nil, fmt.Errorf("cannot create a certificate for %s: %w", user, err)
 	}
 	config := rest.AnonymousClientConfig(p.config)
 	config.CertData, config.KeyData = c.cert, c.key

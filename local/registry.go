@@ -27,7 +27,7 @@ func StartRegistry(dir string) (*Registry, error) { return startRegistryAt(dir, 
 func startRegistryAt(dir, address string) (*Registry, error) {
 	blobs := filepath.Join(dir, "blobs")
 	if err := os.MkdirAll(blobs, 0o700); err != nil {
-		return nil, fmt.Errorf("cannot make the registry's folder: %w", err)
+		return nil, fmt.Errorf("cannot create the registry's directory: %w", err)
 	}
 	f, err := os.OpenFile(filepath.Join(dir, "registry.log"), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600) //nolint:gosec // The caller chooses the folder.
 	if err != nil {

@@ -55,12 +55,12 @@ func chooseSubnet(routes []netip.Prefix, warn func(string)) (*subnet, error) {
 	}
 	s, err = reserveSubnet(slices.DeleteFunc(routes, func(r netip.Prefix) bool { return r.Bits() < subnetBits }))
 	if err == nil {
-		warn("Warning: the node's network " + s.all() + " is a part of a wider route, such as a VPN's. Hosts in that part are unreachable until `make down`.")
+		warn("Warning: the node's network " + s.all() + " overlaps a wider route, such as a VPN's. Other hosts in the overlapping range are unreachable until `make down`.")
 	}
 	return s, err
 }
 
-var errNoSubnet = fmt.Errorf("this machine has routes into each of 10.%d.0.0/16 to 10.%d.0.0/16. Disconnect the VPN, or run `make up NODE=docker`", firstSubnet, lastSubnet)
+var errNoSubnet = fmt.Errorf("every subnet from 10.%d.0.0/16 to 10.%d.0.0/16 overlaps a route on this machine. Disconnect the VPN, or run `make up NODE=docker`", firstSubnet, lastSubnet)
 
 // reserveSubnet locks the first free network that overlaps none of the routes.
 func reserveSubnet(routes []netip.Prefix) (*subnet, error) {

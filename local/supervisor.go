@@ -61,7 +61,7 @@ type Supervisor struct {
 // folder.
 func NewSupervisor(logs string) (*Supervisor, error) {
 	if err := os.MkdirAll(logs, 0o700); err != nil { //nolint:gosec // The caller chooses the folder.
-		return nil, fmt.Errorf("cannot make the folder for logs: %w", err)
+		return nil, fmt.Errorf("cannot create the log directory: %w", err)
 	}
 	s := &Supervisor{logs: logs, spawn: make(chan func()), done: make(chan struct{})}
 	go s.spawner()
@@ -101,7 +101,7 @@ func (s *Supervisor) Start(ctx context.Context, c Component) error {
 	}
 	if slices.ContainsFunc(s.children, func(o *child) bool { return o.Name == c.Name }) {
 		s.mu.Unlock()
-		return fmt.Errorf("cannot start %s: there is one already", c.Name)
+		return fmt.Errorf("cannot start %s: a component with this name already exists", c.Name)
 	}
 	ch := &child{Component: c, supervisor: s}
 	s.children = append(s.children, ch)
@@ -221,7 +221,7 @@ func (s *Supervisor) forget(ch *child) {
 }
 
 // errNotRunning means that a component is stopped or waits for a restart.
-var errNotRunning = errors.New("it does not run")
+var errNotRunning = errors.New("the process is not running")
 
 // child is a component and its current process.
 type child struct {
@@ -362,9 +362,9 @@ func (c *child) becomesReady(ctx context.Context, p *process) error {
 		}
 		select {
 		case <-p.exited:
-			return fmt.Errorf("it ended: %w", exitError(p.err))
+			return fmt.Errorf("the process exited: %w", exitError(p.err))
 		case <-ctx.Done():
-			return fmt.Errorf("it did not become ready (%w): %w", last, ctx.Err())
+			return fmt.Errorf("the process did not become ready (%w): %w", last, ctx.Err())
 		case <-time.After(pollReady):
 		}
 	}
@@ -386,7 +386,7 @@ func (c *child) waitReady(ctx context.Context) error {
 		}
 		select {
 		case <-ctx.Done():
-			return fmt.Errorf("cannot wait for %s: %w: %w", c.Name, err, ctx.Err())
+			return fmt.Errorf("failed waiting for %s: %w: %w", c.Name, err, ctx.Err())
 		case <-time.After(pollReady):
 		}
 	}
@@ -444,7 +444,7 @@ func (c *child) ended(p *process, backoff time.Duration) {
 		return
 	}
 	defer log.Close() //nolint:errcheck // Losing this log line is harmless.
-	_, _ = fmt.Fprintf(log, "--- ended (%v), starts again in %s\n", exitError(p.err), backoff)
+	_, _ = fmt.Fprintf(log, "--- exited (%v), restarting in %s\n", exitError(p.err), backoff)
 }
 
 // end signals the process group and waits for the process to exit. It sends SIGKILL after the grace period.

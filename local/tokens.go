@@ -47,7 +47,7 @@ func (p *Plane) ServiceAccountKubeconfig(ctx context.Context, namespace, name st
 	if p.front != nil {
 		var err error
 		if server, ca, err = p.front(namespace, name, server, ca); err != nil {
-			return "", fmt.Errorf("cannot put a front before the API server for ServiceAccount %s: %w", sa, err)
+			return "", fmt.Errorf("cannot start a proxy in front of the API server for ServiceAccount %s: %w", sa, err)
 		}
 	}
 	path := filepath.Join(p.tokens.dir(sa), "kubeconfig")

@@ -9,8 +9,8 @@ func TestRefusalsSayWhatToWrite(t *testing.T) {
 	cs := checkers(t)
 	for _, tc := range []struct{ kind, spec, want string }{
 		{"Environment", `{type: runtime, size: {cpu: 8.5, memory: 20Gi, storage: 40Gi}}`, "a fraction in quotes"},
-		{"Environment", `{type: runtime, size: {cpu: "8", memory: 20 GB, storage: 40Gi}}`, "without a space or a final B"},
-		{"Environment", `{type: runtime, size: {cpu: "8", memory: 20gi, storage: 40Gi}}`, "with capitals"},
+		{"Environment", `{type: runtime, size: {cpu: "8", memory: 20 GB, storage: 40Gi}}`, "without a space or a trailing B"},
+		{"Environment", `{type: runtime, size: {cpu: "8", memory: 20gi, storage: 40Gi}}`, "units are case-sensitive"},
 		{"Environment", `{type: runtime, expireAt: "2027-01-31"}`, "a date with time and zone"},
 		{"Environment", `{type: runtime, version: "node:22"}`, "only the image's tag"},
 		{"Environment", `{type: runtime, runtime: {workingDir: ~/app}}`, "an absolute path"},
@@ -19,7 +19,7 @@ func TestRefusalsSayWhatToWrite(t *testing.T) {
 		{"Environment", `{type: runtime, components: [{name: db, chart: "oci://example.com/postgres", version: 1.2.0}]}`, "without oci://"},
 		{"Environment", `{type: runtime, components: [{name: db, chart: postgres, version: ^1.2}]}`, "not a range"},
 		{"Environment", `{type: runtime, services: [{name: a, image: a, cpu: 0.5}]}`, "a fraction in quotes"},
-		{"Environment", `{type: runtime, services: [{name: a, image: a, cpu: "1e9999"}]}`, "cores or thousandths"},
+		{"Environment", `{type: runtime, services: [{name: a, image: a, cpu: "1e9999"}]}`, "cores or millicores"},
 		{"Environment", `{type: runtime, services: [{name: a, image: a, memory: 512m}]}`, "such as 512Mi"},
 		{"Tenant", `{quota: {total: {cpu: 0.5, memory: 20Gi, storage: 40Gi}}}`, "a fraction in quotes"},
 		{"Tenant", `{registry: {prefix: ghcr.io/acme, pullSecretRef: {name: ci/pull}}}`, "without a namespace"},

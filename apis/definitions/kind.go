@@ -47,7 +47,7 @@ var files embed.FS
 var All = sync.OnceValue(func() []Kind {
 	all, err := read()
 	if err != nil {
-		panic(fmt.Sprintf("cannot read the definitions that this was built with: %v", err)) // A test ensures that the files are valid.
+		panic(fmt.Sprintf("cannot read the embedded definitions: %v", err)) // A test ensures that the files are valid.
 	}
 	return all
 })

@@ -53,7 +53,7 @@ func TestJudge(t *testing.T) {
 		"Creating":       {pod: podWith(service(waiting("ContainerCreating"), never)), want: Starting},
 		"NoNode":         {pod: with(podWith(), conditioned(corev1.PodScheduled, corev1.ConditionFalse)), want: Unscheduled},
 		"ReadyAgain":     {pod: with(podWith(service(running, exited(1, ""))), conditioned(corev1.PodReady, corev1.ConditionTrue)), want: Ready},
-		"FirstExit":      {pod: podWith(service(exited(3, ""), never)), want: Retrying, problem: "it ended with exit code 3"},
+		"FirstExit":      {pod: podWith(service(exited(3, ""), never)), want: Retrying, problem: "it terminated with exit code 3"},
 		"UnknownReason":  {pod: podWith(service(waiting("Odd"), never)), want: Retrying, problem: "Odd"},
 		"CrashLoop":      {pod: podWith(crashing), want: Crashing, problem: "it keeps crashing: exit code 3"},
 		"CannotRun":      {pod: podWith(service(waiting("RunContainerError"), never)), want: Crashing, problem: "RunContainerError"},

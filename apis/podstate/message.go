@@ -34,7 +34,7 @@ func (v Verdict) explain(subject, label string) string {
 	case v.Exhausted():
 		return fmt.Sprintf("%s failed with exit code %d, and has no retries left", subject, finalFailure(c).ExitCode)
 	case c.State.Terminated != nil:
-		return joined(fmt.Sprintf("%s ended with exit code %d", subject, c.State.Terminated.ExitCode), v.Detail)
+		return joined(fmt.Sprintf("%s terminated with exit code %d", subject, c.State.Terminated.ExitCode), v.Detail)
 	case v.Reason != crashLoop || last == nil:
 		return joined(label+v.Reason, v.Detail)
 	case last.Reason == "" || last.Reason == "Error":

@@ -84,7 +84,7 @@ func CASHA256(bundle []byte) (string, error) {
 		}
 	}
 	if n == 0 {
-		return "", errors.New("cannot hash the CA bundle: there is no PEM certificate in it")
+		return "", errors.New("cannot hash the CA bundle: it contains no PEM certificate")
 	}
 	return hex.EncodeToString(h.Sum(nil)), nil
 }
@@ -128,16 +128,16 @@ func Open(ciphertext string, want Binding, with ...age.Identity) (Plaintext, err
 	r, err := age.Decrypt(armor.NewReader(strings.NewReader(strings.TrimSpace(ciphertext)+"\n")), with...)
 	if err != nil {
 		if errors.As(err, new(*age.NoIdentityMatchError)) {
-			return Plaintext{}, errors.New("it was not made to this platform's recipient")
+			return Plaintext{}, errors.New("the credential was not encrypted to this platform's recipient (its age public key)")
 		}
-		return Plaintext{}, errors.New("it is not armored age ciphertext, or was cut or changed")
+		return Plaintext{}, errors.New("the value is not armored age ciphertext, or was truncated or modified")
 	}
 	b, err := io.ReadAll(io.LimitReader(r, longest+1))
 	if err != nil {
-		return Plaintext{}, errors.New("it was cut or changed")
+		return Plaintext{}, errors.New("the ciphertext was truncated or modified")
 	}
 	if len(b) > longest {
-		return Plaintext{}, fmt.Errorf("what is in it is longer than %d bytes", longest)
+		return Plaintext{}, fmt.Errorf("the decrypted credential is longer than %d bytes", longest)
 	}
 	return parse(b, want)
 }
@@ -148,7 +148,7 @@ func parse(b []byte, want Binding) (Plaintext, error) {
 	var p Plaintext
 	// Do not return the decoder's errors, because they quote the plaintext.
 	if err := d.Decode(&p); err != nil || d.More() {
-		return Plaintext{}, errors.New("what is in it is not a JSON object of tenant, context, server, caSHA256 and token, or cert and key")
+		return Plaintext{}, errors.New("the decrypted credential is not a JSON object with the fields tenant, context, server, caSHA256, and either token or cert and key")
 	}
 	if err := p.complete(); err != nil {
 		return Plaintext{}, err
@@ -164,7 +164,7 @@ func parse(b []byte, want Binding) (Plaintext, error) {
 		{"list of host keys", p.HostKeysSHA256, want.HostKeysSHA256},
 	} {
 		if f.have != f.want {
-			return Plaintext{}, fmt.Errorf("it was made for another %s", f.name)
+			return Plaintext{}, fmt.Errorf("the credential was sealed for another %s", f.name)
 		}
 	}
 	return p, nil
@@ -176,7 +176,7 @@ func (p Plaintext) complete() error {
 		{"tenant", p.Tenant}, {"context", p.Context}, {"server", p.Server}, {"caSHA256", cmp.Or(p.CASHA256, p.HostKeysSHA256)},
 	} {
 		if f.value == "" {
-			return fmt.Errorf("it names no %s", f.name)
+			return fmt.Errorf("the credential has no %s", f.name)
 		}
 	}
 	if p.SSHKey != "" && len(p.Data()) == 1 {
@@ -184,7 +184,7 @@ func (p Plaintext) complete() error {
 	}
 	token, cert := p.Token != "", p.Cert != "" && p.Key != ""
 	if token == cert || token && (p.Cert != "" || p.Key != "") {
-		return errors.New("it needs either a token, or a cert and its key")
+		return errors.New("the credential needs either a token, or a cert and its key")
 	}
 	return nil
 }

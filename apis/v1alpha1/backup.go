@@ -54,7 +54,7 @@ type BackupSource struct {
 }
 
 // TenantBackup specifies when a tenant's environments are backed up, and how long their bundles are retained.
-// +kubebuilder:validation:XValidation:rule="!self.?recipientsOnly.orValue(false) || size(self.?recipients.orValue([])) > 0",message="recipientsOnly needs at least one of recipients"
+// +kubebuilder:validation:XValidation:rule="!self.?recipientsOnly.orValue(false) || size(self.?recipients.orValue([])) > 0",message="recipientsOnly needs at least one entry in recipients"
 type TenantBackup struct {
 	// Schedule as a cron expression, such as "0 3 * * *". Default: only environments that set their own spec.backup.schedule are backed up.
 	// +kubebuilder:validation:MaxLength=128

@@ -12,7 +12,7 @@ type Builds struct {
 	// Size is the CPU, memory and storage of each builder. The storage holds the build cache. A change restarts running builders, but never
 	// shrinks an existing cache. Default: 2 CPU, 4Gi memory and 20Gi storage, but no more than spec.quota.perEnvironment.
 	// +optional
-	// +kubebuilder:validation:XValidation:rule="[self.cpu, self.memory, self.storage].all(q, string(q).matches('^[0-9]{1,30}([.][0-9]{1,9})?([KMGTPE]i|[numkMGTPE])?$') && quantity(string(q)).compareTo(quantity('1E')) < 0)",message="an amount is zero or more and below 1E, in digits and a unit, without sign and exponent: 8, 500m, 20Gi"
+	// +kubebuilder:validation:XValidation:rule="[self.cpu, self.memory, self.storage].all(q, string(q).matches('^[0-9]{1,30}([.][0-9]{1,9})?([KMGTPE]i|[numkMGTPE])?$') && quantity(string(q)).compareTo(quantity('1E')) < 0)",message="each quantity must be zero or more and below 1E, written without a sign or an exponent, such as 8, 500m or 20Gi"
 	Size *Resources `json:"size,omitempty"`
 
 	// Class selects the nodes on which builders run. spec.classes must allow the class. A change applies when a builder next stops.

@@ -31,10 +31,10 @@ type Context struct {
 
 // ContextSpec specifies how to connect to the cluster or machine, and how it is used.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.ingress) || has(self.zone)",message="ingress needs zone: the DNS zone under which exposed services get their names"
+// +kubebuilder:validation:XValidation:rule="!has(self.ingress) || has(self.zone)",message="ingress needs zone: the DNS zone under which exposed services get their hostnames"
 // +kubebuilder:validation:XValidation:rule="has(self.machine) ? !has(self.server) && !has(self.caBundle) : has(self.server) && has(self.caBundle)",message="set server and caBundle for a cluster, or machine for a host without Kubernetes"
-// +kubebuilder:validation:XValidation:rule="has(self.machine) == has(oldSelf.machine)",message="a cluster cannot become a machine, nor a machine a cluster; create another Context"
-// +kubebuilder:validation:XValidation:rule="!has(self.machine) || !(has(self.ingress) || has(self.zone))",message="ingress and zone need a cluster; remove them, and set machine.address to where ports are published"
+// +kubebuilder:validation:XValidation:rule="has(self.machine) == has(oldSelf.machine)",message="a Context cannot be changed from a cluster to a machine or vice versa; create another Context"
+// +kubebuilder:validation:XValidation:rule="!has(self.machine) || !(has(self.ingress) || has(self.zone))",message="ingress and zone need a cluster; remove them, and set machine.address to the IP address on which ports are published"
 type ContextSpec struct {
 	// Server is the API server's URL, https://host:port, without a path. Loopback and link-local IP addresses are rejected unless the
 	// operator allows them. Redirects are not followed. The URL cannot be changed while environments are on the context. Default: none; set
@@ -42,8 +42,8 @@ type ContextSpec struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^(?i)https://(\[[0-9a-f:.]+\]|[^/?#@\s:\[\]]+)(:[0-9]{1,5})?(/.*)?$')`,message="write the server as https://host or https://host:port, without user or query"
-	// +kubebuilder:validation:XValidation:rule="!self.matches('://[^/]*/.')",message="a server with a path, as behind Rancher's proxy, is not supported; write the API server's own address, https://host:port"
-	// +kubebuilder:validation:XValidation:rule="!isURL(self) || url(self).getPort() == '' || (int(url(self).getPort()) >= 1 && int(url(self).getPort()) <= 65535)",message="the port of server is a number from 1 to 65535"
+	// +kubebuilder:validation:XValidation:rule="!self.matches('://[^/]*/.')",message="a server with a path, as behind Rancher's proxy, is not supported; write the API server's direct URL, https://host:port"
+	// +kubebuilder:validation:XValidation:rule="!isURL(self) || url(self).getPort() == '' || (int(url(self).getPort()) >= 1 && int(url(self).getPort()) <= 65535)",message="the port of server must be a number from 1 to 65535"
 	Server string `json:"server,omitempty"`
 
 	// CABundle is the CA that signed the API server's certificate, as PEM, or as PEM in base64. The server is always verified against it.
@@ -84,7 +84,7 @@ type ContextSpec struct {
 	// and the old hostnames are removed. Case and a trailing dot are ignored.
 	// +optional
 	// +kubebuilder:validation:MaxLength=180
-	// +kubebuilder:validation:XValidation:rule="self.matches('^[A-Za-z0-9]([-A-Za-z0-9]*[A-Za-z0-9])?([.][A-Za-z0-9]([-A-Za-z0-9]*[A-Za-z0-9])?)+[.]?$')",message="write a DNS name such as services.example.com, without https:// or *., and an international name as xn--"
+	// +kubebuilder:validation:XValidation:rule="self.matches('^[A-Za-z0-9]([-A-Za-z0-9]*[A-Za-z0-9])?([.][A-Za-z0-9]([-A-Za-z0-9]*[A-Za-z0-9])?)+[.]?$')",message="write a DNS name such as services.example.com, without https:// or a wildcard; write an internationalized name in Punycode (xn--)"
 	Zone string `json:"zone,omitempty"`
 
 	// Drain stops new environments from being placed on the context while it is true. Existing environments stay: unlike kubectl drain, it
@@ -162,8 +162,8 @@ type ContextIngress struct {
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=16
 	// +kubebuilder:validation:items:MaxLength=254
-	// +kubebuilder:validation:items:XValidation:rule="isIP(self) || self.matches('^(?i)([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?[.])+[a-z][-a-z0-9]{0,61}[a-z0-9][.]?$')",message="addresses are IP addresses or a host name, without scheme, brackets, port or mask: 203.0.113.7, 2001:db8::7 or lb.example.com"
-	// +kubebuilder:validation:XValidation:rule="size(self) == 1 || self.all(a, isIP(a))",message="give IP addresses, or one host name alone: a CNAME record has one target"
+	// +kubebuilder:validation:items:XValidation:rule="isIP(self) || self.matches('^(?i)([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?[.])+[a-z][-a-z0-9]{0,61}[a-z0-9][.]?$')",message="addresses must be IP addresses or a hostname, without scheme, brackets, port or mask, such as 203.0.113.7, 2001:db8::7 or lb.example.com"
+	// +kubebuilder:validation:XValidation:rule="size(self) == 1 || self.all(a, isIP(a))",message="list either IP addresses or a single hostname, because a CNAME record has only one target"
 	// +listType=set
 	Addresses []string `json:"addresses"`
 

@@ -37,24 +37,24 @@ type Environment struct {
 
 // EnvironmentSpec specifies what runs in an environment, its size, and where it runs.
 //
-// +kubebuilder:validation:XValidation:rule="!(self.?network.?isolated.orValue(false) && self.?docker.?enabled.orValue(false))",message="docker is privileged and can leave an isolated network; turn off docker.enabled or network.isolated"
+// +kubebuilder:validation:XValidation:rule="!(self.?network.?isolated.orValue(false) && self.?docker.?enabled.orValue(false))",message="docker is privileged and can bypass network isolation; turn off docker.enabled or network.isolated"
 // +kubebuilder:validation:XValidation:rule="self.type == 'runtime' || !has(self.components)",message="components are deployed with type runtime only; remove them or set type: runtime"
 // +kubebuilder:validation:XValidation:rule="self.type == 'runtime' || !(has(self.runtime) || has(self.repository) || has(self.hours) || has(self.stopAfterIdle) || has(self.expireAfter) || has(self.expireAt))",message="runtime, repository, hours, stopAfterIdle and expiry are for type runtime only; remove them or set type: runtime"
-// +kubebuilder:validation:XValidation:rule="!has(self.components) || !has(self.runtime) || !has(self.runtime.ports) || self.runtime.ports.all(p, self.components.all(c, c.name != p.name))",message="a port and a component have the same name, and would have the same Service; rename one"
-// +kubebuilder:validation:XValidation:rule="!has(self.version) || !has(self.runtime) || !has(self.runtime.image) || self.runtime.image.matches(':[^/]+$')",message="version does not choose the tag of runtime.image; write the tag there, as in node:22"
-// +kubebuilder:validation:XValidation:rule="!has(self.from) || has(oldSelf.from)",message="from is for new environments; to replace the data of this one, create a TenantRestore"
-// +kubebuilder:validation:XValidation:rule="self.type == 'runtime' || !(has(self.from) || has(self.backup))",message="from and backup are for type runtime only; remove them or set type: runtime"
+// +kubebuilder:validation:XValidation:rule="!has(self.components) || !has(self.runtime) || !has(self.runtime.ports) || self.runtime.ports.all(p, self.components.all(c, c.name != p.name))",message="a port and a component have the same name, and would have the same Service; rename the port or the component"
+// +kubebuilder:validation:XValidation:rule="!has(self.version) || !has(self.runtime) || !has(self.runtime.image) || self.runtime.image.matches(':[^/]+$')",message="version does not set the tag of runtime.image; add the tag to runtime.image, as in node:22"
+// +kubebuilder:validation:XValidation:rule="!has(self.from) || has(oldSelf.from)",message="spec.from can be set only on a new environment; to replace the data of an existing environment, create a TenantRestore"
+// +kubebuilder:validation:XValidation:rule="self.type == 'runtime' || !(has(self.from) || has(self.backup))",message="spec.from and spec.backup are for type runtime only; remove them or set type: runtime"
 // +kubebuilder:validation:XValidation:rule="self.type == 'runtime' || !(has(self.services) || has(self.volumes))",message="services and volumes are for type runtime only; remove them or set type: runtime"
 // +kubebuilder:validation:XValidation:rule="!has(self.update) || self.type == 'runtime' && (has(self.runtime) && has(self.runtime.image) || has(self.version) && has(self.update.range))",message="update needs type runtime with runtime.image, or with version and update.range"
-// +kubebuilder:validation:XValidation:rule="!has(self.update) || !has(self.runtime) || !has(self.runtime.image) || !self.runtime.image.contains('@') || self.runtime.image.matches(':[^/@]+@')",message="update follows a tag, and runtime.image has only a digest; add the tag, as in node:22@sha256:..."
-// +kubebuilder:validation:XValidation:rule="!has(self.builder) || self.type == 'runtime' && has(self.person)",message="a builder needs type runtime and a person"
-// +kubebuilder:validation:XValidation:rule="!has(self.builder) || !(has(self.version) || has(self.runtime) || has(self.update) || has(self.services) || has(self.volumes) || has(self.repository) || has(self.from) || has(self.backup) || has(self.hours) || has(self.stopAfterIdle) || has(self.sharedWith) || has(self.size) || has(self.class) || has(self.components) || self.?docker.?enabled.orValue(false))",message="a builder runs only BuildKit, for one person and as the Tenant's spec.builds says; keep only person, contextRef, network, state and the expiry"
-// +kubebuilder:validation:XValidation:rule="has(self.builder) == has(oldSelf.builder) && (!has(self.builder) || has(self.person) && has(oldSelf.person) && self.person == oldSelf.person && has(self.builder.scope) == has(oldSelf.builder.scope) && (!has(self.builder.scope) || self.builder.scope == oldSelf.builder.scope))",message="builder and its person are immutable; delete the environment and create it anew"
+// +kubebuilder:validation:XValidation:rule="!has(self.update) || !has(self.runtime) || !has(self.runtime.image) || !self.runtime.image.contains('@') || self.runtime.image.matches(':[^/@]+@')",message="update needs a tag to track, but runtime.image has only a digest; add the tag, as in node:22@sha256:..."
+// +kubebuilder:validation:XValidation:rule="!has(self.builder) || self.type == 'runtime' && has(self.person)",message="a builder needs type runtime and spec.person"
+// +kubebuilder:validation:XValidation:rule="!has(self.builder) || !(has(self.version) || has(self.runtime) || has(self.update) || has(self.services) || has(self.volumes) || has(self.repository) || has(self.from) || has(self.backup) || has(self.hours) || has(self.stopAfterIdle) || has(self.sharedWith) || has(self.size) || has(self.class) || has(self.components) || self.?docker.?enabled.orValue(false))",message="a builder runs only BuildKit for one user, and is configured by the Tenant's spec.builds; remove all optional fields except builder, person, contextRef, network, state, expireAfter and expireAt"
+// +kubebuilder:validation:XValidation:rule="has(self.builder) == has(oldSelf.builder) && (!has(self.builder) || has(self.person) && has(oldSelf.person) && self.person == oldSelf.person && has(self.builder.scope) == has(oldSelf.builder.scope) && (!has(self.builder.scope) || self.builder.scope == oldSelf.builder.scope))",message="spec.builder and a builder's spec.person are immutable; delete the environment and create it again"
 type EnvironmentSpec struct {
 	// Type is runtime, remote-agent or local-agent. The platform deploys only environments of type runtime. An environment of type
 	// remote-agent or local-agent is a record of an environment that runs elsewhere, and stays in the phase Registered. The type cannot be
 	// changed.
-	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="type is immutable; delete the environment and create it anew"
+	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="type is immutable; delete the environment and create it again"
 	Type EnvironmentType `json:"type"`
 
 	// Version is the tag of the runtime image. Default: none, and the environment stays Registered. A new version must be admitted again.
@@ -138,7 +138,7 @@ type EnvironmentSpec struct {
 	// Tenant's spec.quota.perEnvironment, but no more than the limit of the user in spec.person. A change must be admitted again; if it is
 	// rejected, the environment keeps its previous size.
 	// +optional
-	// +kubebuilder:validation:XValidation:rule="[self.cpu, self.memory, self.storage].all(q, string(q).matches('^[0-9]{1,30}([.][0-9]{1,9})?([KMGTPE]i|[numkMGTPE])?$') && quantity(string(q)).compareTo(quantity('1E')) < 0)",message="an amount is zero or more and below 1E, in digits and a unit, without sign and exponent: 8, 500m, 20Gi"
+	// +kubebuilder:validation:XValidation:rule="[self.cpu, self.memory, self.storage].all(q, string(q).matches('^[0-9]{1,30}([.][0-9]{1,9})?([KMGTPE]i|[numkMGTPE])?$') && quantity(string(q)).compareTo(quantity('1E')) < 0)",message="each quantity must be zero or more and below 1E, written without a sign or an exponent, such as 8, 500m or 20Gi"
 	Size *Resources `json:"size,omitempty"`
 
 	// Class names one of the operator's classes, which determines the environment's nodes, storage, sandbox and number of GPUs. The
@@ -245,7 +245,7 @@ type Expose struct {
 	// +kubebuilder:validation:MaxItems=16
 	// +kubebuilder:validation:items:MaxLength=127
 	// +kubebuilder:validation:items:XValidation:rule="self.matches('^[a-z]([-a-z0-9]{0,61}[a-z0-9])?(:[a-z0-9][-a-z0-9]*)?$')",message="write a name of at most 63 lower-case letters, digits and hyphens, alone or with a port: web, web:8080 or web:http"
-	// +kubebuilder:validation:XValidation:rule="self.all(a, self.exists_one(b, a.find('^[^:]*') == b.find('^[^:]*')))",message="a service has one host, which leads to one port: name each service once"
+	// +kubebuilder:validation:XValidation:rule="self.all(a, self.exists_one(b, a.find('^[^:]*') == b.find('^[^:]*')))",message="each service can be exposed on only one hostname and port: list each service once"
 	// +listType=set
 	Services []string `json:"services,omitempty"`
 
@@ -264,10 +264,10 @@ type Expose struct {
 	// none.
 	// +optional
 	// +kubebuilder:validation:MaxItems=15
-	// +kubebuilder:validation:XValidation:rule="self.all(r, r.path == '/' || !has(r.access) || r.access == 'Public')",message="a path can be Public, and cannot have another access: give the host the login, and make its other paths public"
-	// +kubebuilder:validation:XValidation:rule="self.all(r, r.path != '/' || !has(r.service))",message="a whole host leads to its entry of expose.services: give the route a path, or remove its service"
-	// +kubebuilder:validation:XValidation:rule="self.all(r, r.path != '/.steading' && !r.path.startsWith('/.steading/'))",message="the paths below /.steading are the gate's: choose another"
-	// +kubebuilder:validation:XValidation:rule="self.all(a, !has(a.access) || self.all(b, has(b.access) || b.host != a.host || !b.path.startsWith(a.path + '/')))",message="all that lies below a public path is public: give the longer path the access Public too, or move it"
+	// +kubebuilder:validation:XValidation:rule="self.all(r, r.path == '/' || !has(r.access) || r.access == 'Public')",message="a route for a path other than / can only have access Public: require sign-in for the whole host, and add Public routes for the other paths"
+	// +kubebuilder:validation:XValidation:rule="self.all(r, r.path != '/' || !has(r.service))",message="a route for a whole host always uses the host's entry in expose.services: set the route's path, or remove its service"
+	// +kubebuilder:validation:XValidation:rule="self.all(r, r.path != '/.steading' && !r.path.startsWith('/.steading/'))",message="the paths below /.steading are reserved for the auth proxy: choose another path"
+	// +kubebuilder:validation:XValidation:rule="self.all(a, !has(a.access) || self.all(b, has(b.access) || b.host != a.host || !b.path.startsWith(a.path + '/')))",message="every path below a public path is also public: set access Public on the nested route too, or change its path"
 	// +listType=map
 	// +listMapKey=host
 	// +listMapKey=path
@@ -281,7 +281,7 @@ type Component struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=30
 	// +kubebuilder:validation:Pattern=`^[a-z]([-a-z0-9]*[a-z0-9])?$`
-	// +kubebuilder:validation:XValidation:rule="!(self in ['devops', 'mcp', 'edge']) && !self.startsWith('devops-')",message="devops, mcp, edge and what begins with devops- are names of the runtime's own objects; choose another"
+	// +kubebuilder:validation:XValidation:rule="!(self in ['devops', 'mcp', 'edge']) && !self.startsWith('devops-')",message="the names devops, mcp and edge and the prefix devops- are reserved for the runtime's own objects; choose another name"
 	Name string `json:"name"`
 
 	// Chart is the chart's name, without repository and version. The repositories that the operator allows are searched in order, and the
@@ -301,7 +301,7 @@ type Component struct {
 	// the spec; status.updates shows the version that is running. Removing the field, or naming another version, deploys the version in the
 	// spec, even if that version is older. Default: no updates.
 	// +optional
-	// +kubebuilder:validation:XValidation:rule="has(self.range)",message="a component is updated within a range; set update.range, such as 1.4.x"
+	// +kubebuilder:validation:XValidation:rule="has(self.range)",message="updating a component requires a version range; set update.range, such as 1.4.x"
 	Update *UpdatePolicy `json:"update,omitempty"`
 
 	// Values are Helm values for the chart, at most 32 KiB. They override those of valuesFrom. They are not secret: put secrets into a

@@ -2,13 +2,13 @@ package v1alpha1
 
 // A Machine is a docker host, or a host with systemd and SSH.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.hostKeys) || self.endpoint.startsWith('process://')",message="hostKeys are for process:// endpoints; a docker daemon is verified by ca.crt of the credentials"
+// +kubebuilder:validation:XValidation:rule="!has(self.hostKeys) || self.endpoint.startsWith('process://')",message="hostKeys are for process:// endpoints only; a docker daemon is verified with the ca.crt in the credentials"
 type Machine struct {
 	// Endpoint is tcp://host:port for a docker daemon that serves TLS, or process://[user@]host[:port] for systemd over SSH. Loopback and
 	// link-local IP addresses are rejected unless the operator allows them. It cannot be changed.
 	// +kubebuilder:validation:MaxLength=300
-	// +kubebuilder:validation:XValidation:rule="self.matches('^(tcp://[^/@?#]+:[0-9]{1,5}|process://([^/@?#:]+@)?[^/@?#]+)$') && isURL(self)",message="write tcp://host:2376 for docker over TLS, or process://user@host for systemd over SSH, without a final slash"
-	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="the endpoint is immutable, since environments would stay behind; create another Context"
+	// +kubebuilder:validation:XValidation:rule="self.matches('^(tcp://[^/@?#]+:[0-9]{1,5}|process://([^/@?#:]+@)?[^/@?#]+)$') && isURL(self)",message="write tcp://host:2376 for docker over TLS, or process://user@host for systemd over SSH, without a trailing slash"
+	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="the endpoint is immutable, because existing environments would remain on the old machine; create another Context"
 	Endpoint string `json:"endpoint"`
 
 	// HostKeys are the public keys that the SSH server may present, each as "ssh-ed25519 AAAA...". A change applies immediately. Default:

@@ -5,7 +5,7 @@ type Outbound struct {
 	// CABundle contains the certificates to trust in addition to the public roots, as PEM. Default: none.
 	// +optional
 	// +kubebuilder:validation:MaxLength=65536
-	// +kubebuilder:validation:XValidation:rule="self.contains('-----BEGIN CERTIFICATE-----') && !self.contains('PRIVATE KEY')",message="caBundle holds certificates as PEM, without base64 around it, and no private key"
+	// +kubebuilder:validation:XValidation:rule="self.contains('-----BEGIN CERTIFICATE-----') && !self.contains('PRIVATE KEY')",message="caBundle must contain PEM certificates without extra base64 encoding, and must not contain a private key"
 	CABundle string `json:"caBundle,omitempty"`
 
 	// Proxy for http and https, such as http://proxy.example.com:3128. Every tenant can read it, so it cannot contain a password. Default:

@@ -120,10 +120,10 @@ func (p People) CheckWork(environment string, who *Requester) error {
 		return nil
 	}
 	if p.LetsReadLogs(who.User, who.Groups) { // Refer the user to a tenant owner, because a preview belongs to a CI account.
-		return fmt.Errorf("it belongs to %s, and you may only read its logs: ask an owner of the tenant to run kubectl steading share %s --work --with %s",
+		return fmt.Errorf("the environment belongs to %s, and you may only read its logs: ask an owner of the tenant to run kubectl steading share %s --work --with %s",
 			p.Whose(), environment, who.User)
 	}
-	return fmt.Errorf("it belongs to %s: ask them to run kubectl steading share %s --work --with %s", p.Whose(), environment, who.User)
+	return fmt.Errorf("the environment belongs to %s: ask them to run kubectl steading share %s --work --with %s", p.Whose(), environment, who.User)
 }
 
 // CheckLogs returns an error if a member may not read the environment's logs. A nil requester is an owner.
@@ -131,7 +131,7 @@ func (p People) CheckLogs(environment string, who *Requester) error {
 	if who == nil || p.LetsReadLogs(who.User, who.Groups) {
 		return nil
 	}
-	return fmt.Errorf("it belongs to %s: ask them to run kubectl steading share %s --logs --with %s", p.Whose(), environment, who.User)
+	return fmt.Errorf("the environment belongs to %s: ask them to run kubectl steading share %s --logs --with %s", p.Whose(), environment, who.User)
 }
 
 // Whose returns the person's name, or else "the owners", for use in messages.
@@ -152,6 +152,6 @@ type PersonQuota struct {
 	// Total is the maximum sum of the sizes of a user's environments, including those that are stopped or being deleted. Default: no limit.
 	// Lowering it does not affect existing environments.
 	// +optional
-	// +kubebuilder:validation:XValidation:rule="[self.cpu, self.memory, self.storage].all(q, string(q).matches('^[0-9]{1,30}([.][0-9]{1,9})?([KMGTPE]i|[numkMGTPE])?$') && quantity(string(q)).compareTo(quantity('1E')) < 0)",message="an amount is zero or more and below 1E, in digits and a unit, without sign and exponent: 8, 500m, 20Gi"
+	// +kubebuilder:validation:XValidation:rule="[self.cpu, self.memory, self.storage].all(q, string(q).matches('^[0-9]{1,30}([.][0-9]{1,9})?([KMGTPE]i|[numkMGTPE])?$') && quantity(string(q)).compareTo(quantity('1E')) < 0)",message="each quantity must be zero or more and below 1E, written without a sign or an exponent, such as 8, 500m or 20Gi"
 	Total *Resources `json:"total,omitempty"`
 }

@@ -34,7 +34,7 @@ type RunnerEngine struct {
 	// +listType=map
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=32
-	// +kubebuilder:validation:XValidation:rule="self.all(v, !has(v.from))",message="a runner's variables take no from, since every job could read it; give jobs their secrets in the forge"
+	// +kubebuilder:validation:XValidation:rule="self.all(v, !has(v.from))",message="a runner's variables cannot use the field from, because every job could read the value; store secrets for jobs in Forgejo or Gitea"
 	Env []Variable `json:"env,omitempty"`
 
 	// Resources that each runner is limited to, and that are reserved for it on its node.

@@ -42,13 +42,13 @@ const (
 // RunnerPoolSpec specifies which jobs the pool serves, how its runners run, and their maximum number.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.forgejo) != has(self.gitea)",message="a pool needs exactly one of forgejo and gitea"
-// +kubebuilder:validation:XValidation:rule="!has(self.gitea) || self.assignment == 'Any' && self.fairness == 'None'",message="Gitea cannot give a runner one chosen job, which assignment Targeted and fairness need: leave both out"
-// +kubebuilder:validation:XValidation:rule="!has(self.images) || self.images.all(i, i.label in self.labels)",message="each label of images has to be among labels"
-// +kubebuilder:validation:XValidation:rule="!has(self.images) || size(self.images) == 0 || has(self.vm) || has(self.pod) && has(self.pod.docker)",message="images need a docker daemon: set pod.docker, or use a vm whose guest has one"
+// +kubebuilder:validation:XValidation:rule="!has(self.gitea) || self.assignment == 'Any' && self.fairness == 'None'",message="Gitea cannot assign a specific job to a runner, so assignment Targeted and fairness are not supported: remove both fields"
+// +kubebuilder:validation:XValidation:rule="!has(self.images) || self.images.all(i, i.label in self.labels)",message="each label in spec.images must also be listed in spec.labels"
+// +kubebuilder:validation:XValidation:rule="!has(self.images) || size(self.images) == 0 || has(self.vm) || has(self.pod) && has(self.pod.docker)",message="images need a docker daemon: set pod.docker, or use a vm whose guest runs docker"
 // +kubebuilder:validation:XValidation:rule="[has(self.pod), has(self.vm), has(self.engine)].exists_one(x, x)",message="a pool needs exactly one of pod, vm and engine"
 // +kubebuilder:validation:XValidation:rule="self.minRunners <= self.maxRunners",message="minRunners must not exceed maxRunners"
 // +kubebuilder:validation:XValidation:rule="!has(self.schedule) || self.schedule.all(s, s.minRunners <= self.maxRunners)",message="minRunners of a schedule must not exceed maxRunners"
-// +kubebuilder:validation:XValidation:rule="self.fairness == 'None' || self.assignment == 'Targeted'",message="fairness needs assignment Targeted: a runner that takes any job takes the oldest"
+// +kubebuilder:validation:XValidation:rule="self.fairness == 'None' || self.assignment == 'Targeted'",message="fairness needs assignment Targeted, because with assignment Any a runner always takes the oldest job"
 // +kubebuilder:validation:XValidation:rule="self.startupTimeoutSeconds <= self.jobTimeoutSeconds",message="startupTimeoutSeconds must not exceed jobTimeoutSeconds"
 type RunnerPoolSpec struct {
 	// Forgejo specifies the Forgejo server whose jobs are served, with the scope and the token. It requires Forgejo 15 or newer. Set
@@ -68,7 +68,7 @@ type RunnerPoolSpec struct {
 	// +kubebuilder:validation:MaxItems=32
 	// +kubebuilder:validation:items:MinLength=1
 	// +kubebuilder:validation:items:MaxLength=128
-	// +kubebuilder:validation:items:XValidation:rule="self.matches('^[^\\\\s,:?]([^,:?]*[^\\\\s,:?])?$')",message="a label is the name alone, as jobs have it in runs-on: no kind or image after a colon, no commas or question marks, and no spaces around it"
+	// +kubebuilder:validation:items:XValidation:rule="self.matches('^[^\\\\s,:?]([^,:?]*[^\\\\s,:?])?$')",message="a label must be only the name that jobs use in runs-on, without a :kind or :image suffix, commas, question marks or surrounding spaces"
 	// +listType=set
 	Labels []string `json:"labels"`
 
@@ -201,8 +201,8 @@ type ForgejoServer struct {
 	// URL of the server, https://host[:port][/path]. Loopback and link-local IP addresses, and plain http, are rejected unless the operator
 	// allows them. Redirects are not followed. A change replaces existing runners. A runner with a job finishes it first.
 	// +kubebuilder:validation:MaxLength=512
-	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^https?://(\[[0-9a-fA-F:.]+\]|[^/?#@\s:\[\]]+)(:[0-9]{1,5})?(/[^?#\s]*)?$')`,message="write the address of the server's start page, such as https://git.example.com, without user, password, query or spaces"
-	// +kubebuilder:validation:XValidation:rule="!self.matches('/api/v1/*$')",message="write the address of the server's start page, without /api/v1"
+	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^https?://(\[[0-9a-fA-F:.]+\]|[^/?#@\s:\[\]]+)(:[0-9]{1,5})?(/[^?#\s]*)?$')`,message="write the server's base URL, such as https://git.example.com, without user, password, query or spaces"
+	// +kubebuilder:validation:XValidation:rule="!self.matches('/api/v1/*$')",message="write the server's base URL, without /api/v1"
 	URL string `json:"url"`
 
 	// CABundle is the CA that signed the server's certificate, as PEM, or as PEM in base64. Both the platform and the runners use it. A
@@ -252,7 +252,7 @@ type ForgejoScope struct {
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=40
-	// +kubebuilder:validation:XValidation:rule="self.matches('^[0-9a-zA-Z]([-._]?[0-9a-zA-Z])*$')",message="write the organization's name as its URL has it, such as acme, without slashes or spaces"
+	// +kubebuilder:validation:XValidation:rule="self.matches('^[0-9a-zA-Z]([-._]?[0-9a-zA-Z])*$')",message="write the organization's name as it appears in its URL, such as acme, without slashes or spaces"
 	Organization string `json:"organization,omitempty"`
 
 	// User serves the jobs of all repositories of the user who owns the token. The token needs the scope write:user.

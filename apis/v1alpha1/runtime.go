@@ -6,8 +6,8 @@ import "k8s.io/apimachinery/pkg/api/resource"
 //
 // +kubebuilder:validation:XValidation:rule="has(self.image) || !has(self.ports) || self.ports.all(p, p.name != 'mcp')",message="the default image has a port called mcp already; choose another name"
 // +kubebuilder:validation:XValidation:rule="!has(self.ready) || has(self.image)",message="the default image has health checks of its own; set image, or remove ready"
-// +kubebuilder:validation:XValidation:rule="!has(self.ready) || has(self.ready.port) || has(self.ready.command) || has(self.ports) && size(self.ports) > 0",message="ready has no port to check; set ready.port, or add one to ports"
-// +kubebuilder:validation:XValidation:rule="!has(self.setup) || has(self.image)",message="the default image has no set-up; set image, or remove setup"
+// +kubebuilder:validation:XValidation:rule="!has(self.ready) || has(self.ready.port) || has(self.ready.command) || has(self.ports) && size(self.ports) > 0",message="ready has no port to check; set ready.port, or add an entry to ports"
+// +kubebuilder:validation:XValidation:rule="!has(self.setup) || has(self.image)",message="the default image does not support set-up steps; set image, or remove setup"
 // +kubebuilder:validation:XValidation:rule="!has(self.user) || has(self.image)",message="the default image runs as its own user; set image, or remove user"
 type Runtime struct {
 	// Image to run, such as node:22, from a registry that the operator allows. It runs as the image's own user, without a Kubernetes API
@@ -107,7 +107,7 @@ type Runtime struct {
 
 	// ShmSize is the size of /dev/shm. Data that is written there counts toward the runtime's memory. Default: 64Mi.
 	// +optional
-	// +kubebuilder:validation:XValidation:rule="string(self).matches('^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$')",message="shmSize is a number from 1 with a unit, such as 256Mi or 2Gi"
+	// +kubebuilder:validation:XValidation:rule="string(self).matches('^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$')",message="shmSize must be a number of at least 1 with a unit, such as 256Mi or 2Gi"
 	ShmSize *resource.Quantity `json:"shmSize,omitempty"`
 
 	// Stores specify how to back up a database that runs in the runtime, in the same way as the stores of an entry of spec.services. The
@@ -127,7 +127,7 @@ type Runtime struct {
 
 // A ReadyCheck tests whether the runtime is ready, with a TCP connection, an HTTP request or a command.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.command) || !has(self.port) && !has(self.path)",message="check either a command, or a port and its path"
+// +kubebuilder:validation:XValidation:rule="!has(self.command) || !has(self.port) && !has(self.path)",message="a readiness check can set either command, or port and path, but not both"
 type ReadyCheck struct {
 	// Port that has to accept a TCP connection from outside the container. Default: the first of the runtime's ports.
 	// +optional
@@ -204,13 +204,13 @@ type HomeVolume struct {
 	// Size of the volume, which counts toward spec.size.storage. It can grow if the storage class allows that, and never shrinks. Default:
 	// 2Gi, or the volume's current size.
 	// +optional
-	// +kubebuilder:validation:XValidation:rule="string(self).matches('^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$')",message="a home's size is a number from 1 with a unit, such as 500Mi or 10Gi"
+	// +kubebuilder:validation:XValidation:rule="string(self).matches('^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$')",message="the home volume's size must be a number of at least 1 with a unit, such as 500Mi or 10Gi"
 	Size *resource.Quantity `json:"size,omitempty"`
 	// Path at which the volume is mounted, such as the home of the image's user. The volume is initialized with the image's files at that
 	// path, and unmodified files are updated with a new image. Default: /home/steading, which is then also HOME.
 	// +optional
 	// +kubebuilder:validation:MaxLength=255
-	// +kubebuilder:validation:XValidation:rule="self.matches('^/[A-Za-z0-9_][A-Za-z0-9_.-]*(/[.]?[A-Za-z0-9_][A-Za-z0-9_.-]*)*$')",message="write an absolute path such as /var/lib/data, without ~, .. or a final slash; its first folder may not begin with a dot"
+	// +kubebuilder:validation:XValidation:rule="self.matches('^/[A-Za-z0-9_][A-Za-z0-9_.-]*(/[.]?[A-Za-z0-9_][A-Za-z0-9_.-]*)*$')",message="write an absolute path such as /var/lib/data, without ~, .. or a trailing slash; its first directory may not begin with a dot"
 	Path string `json:"path,omitempty"`
 	// KeepUserHome also stores the home directory of the runtime's user, such as /root, on the volume when the volume is mounted at a
 	// different path. Unmodified files in that directory are updated when the image changes. Default false.
@@ -220,8 +220,8 @@ type HomeVolume struct {
 
 // A Repository is a git repository that is cloned into the home.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.secretRef) || !self.url.startsWith('http://')",message="a credential is sent by https or SSH only; change the url"
-// +kubebuilder:validation:XValidation:rule="has(self.secretRef) || !self.url.matches('^(ssh://|[^:/]+@)')",message="SSH needs a key and the host's keys; set secretRef to a Secret with ssh-privatekey and known_hosts"
+// +kubebuilder:validation:XValidation:rule="!has(self.secretRef) || !self.url.startsWith('http://')",message="credentials can be sent only over HTTPS or SSH; change the url"
+// +kubebuilder:validation:XValidation:rule="has(self.secretRef) || !self.url.matches('^(ssh://|[^:/]+@)')",message="SSH needs a private key and the server's host keys; set secretRef to a Secret with ssh-privatekey and known_hosts"
 type Repository struct {
 	// URL of the repository as git clone accepts it, with https, http or SSH, and without a password. The clone's folder is named after the
 	// last part of the URL, without .git. Changing to another URL of the same repository keeps the clone.

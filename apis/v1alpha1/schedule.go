@@ -8,7 +8,7 @@ import (
 )
 
 // A Period is a whole number of seconds, minutes, hours or days: 90m, 14d.
-// +kubebuilder:validation:XValidation:rule="self.matches('^[1-9][0-9]{0,3}[smhd]$')",message="write one number up to 9999 and one of s, m, h, d, such as 90m or 14d; for no limit, leave the field out"
+// +kubebuilder:validation:XValidation:rule="self.matches('^[1-9][0-9]{0,3}[smhd]$')",message="write one number up to 9999 followed by the unit s, m, h or d, such as 90m or 14d; for no limit, leave the field out"
 // +kubebuilder:validation:MaxLength=32
 type Period string
 

@@ -44,15 +44,15 @@ func (b Bytes) Quantity() *resource.Quantity {
 
 // A Service is an additional container, like a service of a compose file. It is reachable by its name on every port.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.ready) || has(self.ready.port) || has(self.ready.command) || has(self.ports) && size(self.ports) > 0",message="ready has no port to check; set ready.port, or add one to ports"
-// +kubebuilder:validation:XValidation:rule="!has(self.update) || !self.image.contains('@') || self.image.matches(':[^/@]+@')",message="update follows a tag, and the image has only a digest; add the tag, as in redis:8@sha256:..."
-// +kubebuilder:validation:XValidation:rule="!self.?once.orValue(false) || !has(self.ready) && !has(self.stores)",message="a service that runs once has neither a ready check nor stores; remove them, or once"
+// +kubebuilder:validation:XValidation:rule="!has(self.ready) || has(self.ready.port) || has(self.ready.command) || has(self.ports) && size(self.ports) > 0",message="ready has no port to check; set ready.port, or add an entry to ports"
+// +kubebuilder:validation:XValidation:rule="!has(self.update) || !self.image.contains('@') || self.image.matches(':[^/@]+@')",message="update needs a tag to track, but the image has only a digest; add the tag, as in redis:8@sha256:..."
+// +kubebuilder:validation:XValidation:rule="!self.?once.orValue(false) || !has(self.ready) && !has(self.stores)",message="a service that runs once cannot have a readiness check or stores; remove ready and stores, or remove the field once"
 type Service struct {
 	// Name of the service, which is also its hostname within the environment. To use a hostname that contains an underscore or a dot, add
 	// it to aliases.
 	// +kubebuilder:validation:MaxLength=30
 	// +kubebuilder:validation:Pattern=`^[a-z]([-a-z0-9]*[a-z0-9])?$`
-	// +kubebuilder:validation:XValidation:rule="self != 'devops' && !self.startsWith('devops-') && !self.startsWith('steading-')",message="devops, and what begins with devops- or steading-, are names of the platform's own objects; choose another"
+	// +kubebuilder:validation:XValidation:rule="self != 'devops' && !self.startsWith('devops-') && !self.startsWith('steading-')",message="the name devops and the prefixes devops- and steading- are reserved for the platform's own objects; choose another name"
 	Name string `json:"name"`
 
 	// Image to run, from a registry that the operator allows. Each VOLUME that the image declares and that is not in mounts is stored on
@@ -295,7 +295,7 @@ const (
 // A Mount mounts a volume, a part of the cloned repository, or an in-memory folder at a path in a container.
 //
 // +kubebuilder:validation:XValidation:rule="(has(self.volume) ? 1 : 0) + (has(self.source) ? 1 : 0) + (self.?temporary.orValue(false) ? 1 : 0) == 1",message="set one of volume, source and temporary"
-// +kubebuilder:validation:XValidation:rule="!has(self.subPath) || has(self.volume)",message="subPath is a folder of a volume; for a folder of the clone, write it in source"
+// +kubebuilder:validation:XValidation:rule="!has(self.subPath) || has(self.volume)",message="subPath requires volume; to mount a directory of the cloned repository, put its path in source"
 type Mount struct {
 	// Path in the container.
 	// +kubebuilder:validation:MaxLength=255

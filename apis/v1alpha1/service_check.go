@@ -21,10 +21,10 @@ func InClusterDNS(alias string) bool { return hostLabel.MatchString(strings.ToLo
 func (s EnvironmentSpec) ServiceProblems(tenant string) []string {
 	c := serviceCheck{spec: s, tenant: tenant, members: servicesOf(s.Containers()), hosts: map[string]string{}}
 	if raw, err := json.Marshal(cmp.Or(s.Runtime, &Runtime{}).Files); err == nil && len(raw) > MostServiceBytes {
-		return []string{fmt.Sprintf("spec.runtime.files has %d KiB, and may have %d: move files to a ConfigMap", len(raw)>>10, MostServiceBytes>>10)}
+		return []string{fmt.Sprintf("spec.runtime.files is %d KiB, but the limit is %d KiB: move files to a ConfigMap", len(raw)>>10, MostServiceBytes>>10)}
 	}
 	if raw, err := json.Marshal(s.Services); err == nil && len(raw) > MostServiceBytes {
-		return []string{fmt.Sprintf("spec.services has %d KiB, and may have %d: move files to a ConfigMap", len(raw)>>10, MostServiceBytes>>10)}
+		return []string{fmt.Sprintf("spec.services is %d KiB, but the limit is %d KiB: move files to a ConfigMap", len(raw)>>10, MostServiceBytes>>10)}
 	}
 	c.runtime()
 	c.synced()
@@ -38,7 +38,7 @@ func (s EnvironmentSpec) ServiceProblems(tenant string) []string {
 	}
 	for _, m := range c.members {
 		if circle := c.circle([]string{m.Name}, map[string]bool{}); circle != nil {
-			return append(c.problems, fmt.Sprintf("services wait for each other (%s): remove one from dependsOn", strings.Join(circle, ", ")))
+			return append(c.problems, fmt.Sprintf("services have a dependency cycle (%s): remove one of these dependencies from dependsOn", strings.Join(circle, ", ")))
 		}
 	}
 	return c.problems
@@ -78,7 +78,7 @@ func (c *serviceCheck) runtime() {
 	}
 	home := r.Container().HomePath()
 	if slices.ContainsFunc(r.Mounts, func(m Mount) bool { return m.Path == home }) {
-		c.refuse(runtime, "%s is its home and a mount: remove the mount, or set another home.path", home)
+		c.refuse(runtime, "%s is both the home path and a mount path: remove the mount, or set another home.path", home)
 	}
 	if c.spec.ServicesAlone() {
 		// Allow spec.runtime.home even without a runtime: the home volume also stores the cloned repository and the VOLUMEs of the
@@ -86,23 +86,23 @@ func (c *serviceCheck) runtime() {
 		rest := *r
 		rest.Home = nil
 		if raw, err := json.Marshal(rest); err == nil && string(raw) != "{}" {
-			c.refuse(runtime, "nothing would run: set its image, or leave only home")
+			c.refuse(runtime, "no image is set, so nothing would run: set image, or remove all fields except home")
 		}
 	}
 	if len(c.spec.Services)+len(c.spec.Volumes) == 0 && len(r.Aliases)+len(r.DependsOn)+len(r.Localhost)+len(r.Mounts) > 0 {
-		c.refuse(runtime, "aliases, dependsOn, localhost and mounts need spec.services or spec.volumes: add those, or remove these")
+		c.refuse(runtime, "aliases, dependsOn, localhost and mounts need spec.services or spec.volumes: add a service or a volume, or remove these fields")
 	}
 }
 
 func (c *serviceCheck) synced() {
 	synced := SyncedVolume(c.spec.Volumes)
 	if slices.ContainsFunc(c.spec.Volumes, func(v Volume) bool { return v.Synced && v.Name != synced.Name }) {
-		c.problems = append(c.problems, "only one of spec.volumes may be synced: mount its folders with subPath")
+		c.problems = append(c.problems, "only one of spec.volumes may be synced: mount its directories with subPath")
 	}
 	for _, m := range c.members {
 		for _, mount := range m.Mounts {
 			if mount.FollowsImage && (synced == nil || mount.Volume != synced.Name || mount.SubPath == "") {
-				c.refuse(m, "%s is no subPath of a synced volume: remove followsImage", mount.Path)
+				c.refuse(m, "the mount at %s is not a subPath of a synced volume: remove followsImage", mount.Path)
 			}
 		}
 	}
@@ -114,7 +114,7 @@ func (c *serviceCheck) names(m Service) {
 	taken := slices.ContainsFunc(c.spec.Components, func(o Component) bool { return o.Name == m.Name }) ||
 		len(m.Ports) > 0 && (slices.ContainsFunc(r.Ports, func(p Port) bool { return p.Name == m.Name }) || m.Name == "mcp" && r.Image == "" && !c.spec.ServicesAlone())
 	if taken && m.Name != runtimeName {
-		c.refuse(m, "a component or a port of the runtime has the same name: rename one")
+		c.refuse(m, "a component or a port of the runtime has the same name: rename one of them")
 	}
 	for i, written := range append([]string{m.Name}, m.Aliases...) {
 		host := strings.ToLower(written)
@@ -122,9 +122,9 @@ func (c *serviceCheck) names(m Service) {
 		other, exists := c.member(rest)
 		switch owner := cmp.Or(c.hosts[host], m.Name); {
 		case owner != m.Name:
-			c.refuse(m, "%s answers to %s too: remove that alias", owner, written)
+			c.refuse(m, "%s already uses the hostname %s: remove the duplicate alias", owner, written)
 		case prefixed && exists && len(other.Ports) > 0, i > 0 && (strings.HasPrefix(host, "steading-") || strings.HasPrefix(host, runtimeName+"-") || host == "localhost"):
-			c.refuse(m, "the name %s is the platform's: choose another", written)
+			c.refuse(m, "the name %s is reserved by the platform: choose another name", written)
 		}
 		c.hosts[host] = cmp.Or(c.hosts[host], m.Name)
 	}
@@ -134,11 +134,11 @@ func (c *serviceCheck) order(m Service) {
 	for _, d := range m.DependsOn {
 		switch other, exists := c.member(d.Service); {
 		case !exists:
-			c.refuse(m, "it depends on %s, which is no service: correct dependsOn", d.Service)
+			c.refuse(m, "dependency %s is not a service: correct dependsOn", d.Service)
 		case d.Until == UntilCompleted && !other.Once:
-			c.refuse(m, "it waits until %s has completed, which never ends: set once there, or wait until it is Healthy", d.Service)
+			c.refuse(m, "dependency %s keeps running, so it never becomes Completed: set once on that service, or wait until it is Healthy", d.Service)
 		case d.Until == UntilHealthy && other.Once:
-			c.refuse(m, "it waits until %s is healthy, which runs once: wait until it is Completed", d.Service)
+			c.refuse(m, "dependency %s runs once, so it never becomes Healthy: wait until it is Completed", d.Service)
 		}
 	}
 }
@@ -166,11 +166,11 @@ func (c *serviceCheck) localhost(m Service) {
 	for _, name := range m.Localhost {
 		other, _ := c.member(name)
 		if len(other.Ports) == 0 {
-			c.refuse(m, "localhost names %s, which is no service with ports: list its ports, or correct the name", name)
+			c.refuse(m, "localhost lists %s, which is not a service with ports: list its ports, or correct the name", name)
 		}
 		for _, port := range other.Ports {
 			if slices.Contains(taken, port) {
-				c.refuse(m, "port %d of %s is taken on localhost: remove it from the ports of one", port, name)
+				c.refuse(m, "port %d of %s is already in use on localhost: remove the port from one of the services", port, name)
 			}
 			taken = append(taken, port)
 		}
@@ -186,19 +186,19 @@ func (c *serviceCheck) mounts(m Service) {
 		inner := cmp.Or(mount.Source, mount.SubPath)
 		switch {
 		case slices.Contains(paths, mount.Path):
-			c.refuse(m, "%s is a file and a mount: remove one", mount.Path)
+			c.refuse(m, "%s is the path of both a file and a mount: remove one of them", mount.Path)
 		case mount.Volume != "" && !slices.ContainsFunc(c.spec.Volumes, func(v Volume) bool { return v.Name == mount.Volume }):
 			c.refuse(m, "there is no volume %s: add it to spec.volumes", mount.Volume)
 		case mount.Source != "" && c.spec.Repository == nil:
-			c.refuse(m, "%s is a part of the clone, and there is none: set spec.repository", mount.Path)
+			c.refuse(m, "the mount at %s has a source in the repository, but no repository is configured: set spec.repository", mount.Path)
 		case path.IsAbs(inner) || slices.Contains(strings.Split(inner, "/"), ".."):
-			c.refuse(m, "%s leads out of its volume or clone: write a relative path without two dots", inner)
+			c.refuse(m, "path %s is outside its volume or repository: use a relative path without '..'", inner)
 		}
 		paths = append(paths, mount.Path)
 	}
 	for _, p := range paths {
 		if p != path.Clean(p) || strings.HasPrefix(p+"/", "/.steading/") {
-			c.refuse(m, "nothing can be mounted at %s: write a plain path outside /.steading", p)
+			c.refuse(m, "nothing can be mounted at %s: use a normalized path outside /.steading", p)
 		}
 	}
 }
@@ -209,7 +209,7 @@ func (c *serviceCheck) variables(m Service) {
 			c.refuse(m, "variables that begin with STEADING_ are set by the platform: rename %s", v.Name)
 		}
 		if slices.Contains(m.UnsetEnv, v.Name) {
-			c.refuse(m, "%s is in both env and unsetEnv: remove it from one", v.Name)
+			c.refuse(m, "%s is in both env and unsetEnv: remove it from one of them", v.Name)
 		}
 	}
 	for _, name := range m.UnsetEnv {
@@ -224,22 +224,22 @@ func (c *serviceCheck) stores(m Service) {
 	for _, s := range m.Stores {
 		switch {
 		case len(mounted) == 0 && !s.External():
-			c.refuse(m, "store %s needs its data on a volume: add one to mounts", s.Name)
+			c.refuse(m, "store %s needs its data on a volume: add a volume to mounts", s.Name)
 		case s.Workload != "" || s.Container != "" || s.Service != "":
-			c.refuse(m, "store %s is the service's own: remove its workload, container and service", s.Name)
+			c.refuse(m, "store %s always belongs to this service: remove the store's fields workload, container and service", s.Name)
 		case s.External():
 		case len(s.Volumes) == 0 && len(mounted) > 1, slices.ContainsFunc(s.Volumes, func(v string) bool { return !slices.Contains(mounted, v) }):
-			c.refuse(m, "a backup leaves out the volumes that store %s replaces: list those of %s in its volumes", s.Name, strings.Join(mounted, ", "))
+			c.refuse(m, "store %s must list the volumes that contain its data, so that a backup can skip them: set its volumes to one or more of %s", s.Name, strings.Join(mounted, ", "))
 		}
 	}
 }
 
 func (c *serviceCheck) hooks(m Service) {
 	if m.Hooks != nil && m.Once {
-		c.refuse(m, "hooks need a container that keeps running: remove once, or move them to another service")
+		c.refuse(m, "hooks need a container that keeps running: remove the field once, or move the hooks to another service")
 	}
 	if m.HasLifecycleHooks() && m.Once {
-		c.refuse(m, "postStart and preStop need a container that keeps running: remove them, or once")
+		c.refuse(m, "postStart and preStop need a container that keeps running: remove them, or remove the field once")
 	}
 	for _, hook := range slices.Concat(m.PostStart, m.PreStop) {
 		if slices.ContainsFunc(hook.Env, func(entry string) bool { return strings.Index(entry, "=") < 1 }) {
@@ -251,7 +251,7 @@ func (c *serviceCheck) hooks(m Service) {
 func (c *serviceCheck) extraHosts(m Service) {
 	for _, h := range m.ExtraHosts {
 		if address, err := netip.ParseAddr(h.IP); err != nil || address.Zone() != "" || address.Is4In6() {
-			c.refuse(m, "%q is no IP address: correct the entry of %s in extraHosts", h.IP, h.Name)
+			c.refuse(m, "%q is not an IP address: correct the entry of %s in extraHosts", h.IP, h.Name)
 		}
 	}
 }
@@ -259,9 +259,9 @@ func (c *serviceCheck) extraHosts(m Service) {
 func (c *serviceCheck) restart(m Service) {
 	switch {
 	case m.Once && m.Restart != "":
-		c.refuse(m, "once says when it runs again: remove restart")
+		c.refuse(m, "the fields once and restart cannot be combined: remove restart")
 	case m.Restart == RestartOnFailure && m.Init != nil && !*m.Init:
-		c.refuse(m, "only an init sees how the command ends: remove init, or restart")
+		c.refuse(m, "restart: OnFailure needs an init process to read the command's exit code: remove init: false, or remove restart")
 	case m.Retries != nil && !m.Once && m.Restart != RestartOnFailure:
 		c.refuse(m, "retries applies only to a command that may exit: set once or restart: OnFailure, or remove retries")
 	}

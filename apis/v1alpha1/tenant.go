@@ -31,7 +31,7 @@ type Tenant struct {
 // TenantSpec specifies the tenant's users, quota and policies.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.builds) || has(self.registry)",message="builds need a registry for their images; set spec.registry"
-// +kubebuilder:validation:XValidation:rule="!has(self.builds) || !has(self.builds.pushSecretRef) || !has(self.registry) || !has(self.registry.pullSecretRef) || self.registry.pullSecretRef.name != self.builds.pushSecretRef.name",message="builds can read the pull Secret; give builds.pushSecretRef a Secret of its own, and registry.pullSecretRef one that can only pull"
+// +kubebuilder:validation:XValidation:rule="!has(self.builds) || !has(self.builds.pushSecretRef) || !has(self.registry) || !has(self.registry.pullSecretRef) || self.registry.pullSecretRef.name != self.builds.pushSecretRef.name",message="builds can read the pull Secret, so it must not allow pushing; use a separate Secret for builds.pushSecretRef, and a pull-only Secret for registry.pullSecretRef"
 type TenantSpec struct {
 	// DisplayName is a human-readable name. It has no other effect.
 	// +optional
@@ -116,9 +116,9 @@ type TenantSpec struct {
 
 // A Subject of RBAC that has a role in a tenant.
 //
-// +kubebuilder:validation:XValidation:rule="!self.name.startsWith('system:serviceaccount:')",message="write an account as {kind: ServiceAccount, name: NAME, namespace: NAMESPACE}",messageExpression="'write this owner as {kind: ServiceAccount, name: %s, namespace: %s}'.format([self.name.split(':')[3], self.name.split(':')[2]])"
-// +kubebuilder:validation:XValidation:rule="self.name.startsWith('system:') || (self.kind == 'ServiceAccount') == (has(self.__namespace__) && size(self.__namespace__) > 0)",message="a ServiceAccount needs its namespace; users and groups have none"
-// +kubebuilder:validation:XValidation:rule="self.name.startsWith('system:') || self.kind != 'ServiceAccount' || !format.dns1123Subdomain().validate(self.name).hasValue()",message="no ServiceAccount can have that name: use lower-case letters, digits, hyphens and dots"
+// +kubebuilder:validation:XValidation:rule="!self.name.startsWith('system:serviceaccount:')",message="write a ServiceAccount as {kind: ServiceAccount, name: NAME, namespace: NAMESPACE}",messageExpression="'write this owner as {kind: ServiceAccount, name: %s, namespace: %s}'.format([self.name.split(':')[3], self.name.split(':')[2]])"
+// +kubebuilder:validation:XValidation:rule="self.name.startsWith('system:') || (self.kind == 'ServiceAccount') == (has(self.__namespace__) && size(self.__namespace__) > 0)",message="a ServiceAccount needs its namespace; users and groups must not have a namespace"
+// +kubebuilder:validation:XValidation:rule="self.name.startsWith('system:') || self.kind != 'ServiceAccount' || !format.dns1123Subdomain().validate(self.name).hasValue()",message="invalid ServiceAccount name: use lower-case letters, digits, hyphens and dots"
 type Subject struct {
 	// Kind is User, Group or ServiceAccount.
 	// +kubebuilder:validation:Enum=User;Group;ServiceAccount
@@ -159,14 +159,14 @@ type Quota struct {
 	// 72Gi storage. After a change, an environment keeps its size until it requests another size or version.
 	// +optional
 	// +kubebuilder:default={cpu: "16", memory: "36864Mi", storage: "72Gi"}
-	// +kubebuilder:validation:XValidation:rule="[self.cpu, self.memory, self.storage].all(q, string(q).matches('^[0-9]{1,30}([.][0-9]{1,9})?([KMGTPE]i|[numkMGTPE])?$') && quantity(string(q)).compareTo(quantity('1E')) < 0)",message="an amount is zero or more and below 1E, in digits and a unit, without sign and exponent: 8, 500m, 20Gi"
+	// +kubebuilder:validation:XValidation:rule="[self.cpu, self.memory, self.storage].all(q, string(q).matches('^[0-9]{1,30}([.][0-9]{1,9})?([KMGTPE]i|[numkMGTPE])?$') && quantity(string(q)).compareTo(quantity('1E')) < 0)",message="each quantity must be zero or more and below 1E, written without a sign or an exponent, such as 8, 500m or 20Gi"
 	PerEnvironment *Resources `json:"perEnvironment,omitempty"`
 
 	// Total is the maximum sum of the sizes of all environments, including those that are being deleted. Default 160 CPU, 368640Mi memory,
 	// 720Gi storage. Lowering it does not shrink existing environments, but no environment can be added or enlarged until the sum fits.
 	// +optional
 	// +kubebuilder:default={cpu: "160", memory: "368640Mi", storage: "720Gi"}
-	// +kubebuilder:validation:XValidation:rule="[self.cpu, self.memory, self.storage].all(q, string(q).matches('^[0-9]{1,30}([.][0-9]{1,9})?([KMGTPE]i|[numkMGTPE])?$') && quantity(string(q)).compareTo(quantity('1E')) < 0)",message="an amount is zero or more and below 1E, in digits and a unit, without sign and exponent: 8, 500m, 20Gi"
+	// +kubebuilder:validation:XValidation:rule="[self.cpu, self.memory, self.storage].all(q, string(q).matches('^[0-9]{1,30}([.][0-9]{1,9})?([KMGTPE]i|[numkMGTPE])?$') && quantity(string(q)).compareTo(quantity('1E')) < 0)",message="each quantity must be zero or more and below 1E, written without a sign or an exponent, such as 8, 500m or 20Gi"
 	Total *Resources `json:"total,omitempty"`
 
 	// PerPerson limits the environments that have the same spec.person, such as those of one member. Default: none. A change does not
@@ -178,7 +178,7 @@ type Quota struct {
 	// {nvidia.com/gpu: 4}. Default: zero of each. Lowering it does not affect existing environments.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=32
-	// +kubebuilder:validation:XValidation:rule="self.all(k, self[k] >= 0)",message="the amount of an extended resource is zero or more"
+	// +kubebuilder:validation:XValidation:rule="self.all(k, self[k] >= 0)",message="the amount of an extended resource must be zero or more"
 	ExtendedResources *map[string]int64 `json:"extendedResources,omitempty"` // A pointer keeps the struct comparable.
 }
 
@@ -188,7 +188,7 @@ type Registry struct {
 	// there.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=255
-	// +kubebuilder:validation:XValidation:rule="self.matches('^[a-zA-Z0-9]([a-zA-Z0-9.-]*[a-zA-Z0-9])?(:[0-9]+)?(/[a-z0-9]+(([.]|_|__|-+)[a-z0-9]+)*)*$')",message="prefix is host[:port]/path, the path in lower case and without scheme, tag, digest or trailing slash, e.g. ghcr.io/acme"
+	// +kubebuilder:validation:XValidation:rule="self.matches('^[a-zA-Z0-9]([a-zA-Z0-9.-]*[a-zA-Z0-9])?(:[0-9]+)?(/[a-z0-9]+(([.]|_|__|-+)[a-z0-9]+)*)*$')",message="prefix must be host[:port]/path, with a lower-case path and without scheme, tag, digest or trailing slash, e.g. ghcr.io/acme"
 	Prefix string `json:"prefix"`
 
 	// PullSecretRef names a Secret of type kubernetes.io/dockerconfigjson in steading-system with the credential to pull the

@@ -11,7 +11,7 @@ import (
 
 // An UpdatePolicy specifies which newer versions are installed, and when.
 //
-// +kubebuilder:validation:XValidation:rule="has(self.window) == (has(self.when) && self.when == 'InWindow')",message="when: InWindow and window go together; set both or neither"
+// +kubebuilder:validation:XValidation:rule="has(self.window) == (has(self.when) && self.when == 'InWindow')",message="'when: InWindow' and window require each other; set both or neither"
 type UpdatePolicy struct {
 	// Range of the versions that may be installed, such as 1.4.x, ^1.4 or ">=1.4 <3". An image's tag keeps its format: 16.2-alpine is
 	// updated to 16.3-alpine. For spec.runtime.image or a service, a new image under the same tag is also an update. Default: only new

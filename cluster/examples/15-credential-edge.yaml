@@ -1,5 +1,5 @@
-# The credential of acme's contexts: a client certificate, as it comes with the second control plane of `make up`, which fills
-# in what is in ${}. With a cluster of your own: kubectl create secret generic edge-admin -n tenant-acme --from-file=token
+# The credential of acme's contexts: a client certificate for the edge cluster that `make up` starts. `make up` replaces
+# the ${} placeholders. For your own cluster: kubectl create secret generic edge-admin -n tenant-acme --from-file=token
 apiVersion: v1
 kind: Secret
 metadata:

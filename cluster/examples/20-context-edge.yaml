@@ -1,5 +1,5 @@
-# A cluster that acme's environments run on: the second control plane of `make up`, which fills in what is in ${}. With a
-# cluster of your own it is the address of its API server, and the CA that signed its certificate, PEM, in base64.
+# A cluster that acme's environments run on: the second control plane of `make up`, which replaces the ${} placeholders. For
+# your own cluster, set the URL of its API server, and its CA certificate as base64-encoded PEM.
 apiVersion: steading.dev/v1alpha1
 kind: Context
 metadata:

@@ -1,4 +1,4 @@
-# A context that keeps what it has and takes no more, as before its cluster is taken down. Here it is the same cluster.
+# A draining context keeps its environments and accepts no new ones. This example uses the same cluster as the context edge.
 apiVersion: steading.dev/v1alpha1
 kind: Context
 metadata:

@@ -1,4 +1,4 @@
-# Values of the component db of environment dev that are secret. With a password of your own:
+# Secret Helm values for the component db of environment dev. To use your own password:
 # kubectl create secret generic dev-db -n tenant-acme --from-file=values.yaml
 apiVersion: v1
 kind: Secret

@@ -33,9 +33,9 @@ func attemptsOnAccounts() map[string]map[string]attempt {
 			"other resources": role(ada, as("users, serviceaccounts", "'login:ada'"))("It is for people.", onlyAs),
 			"another verb":    role(ada, "rules: [{apiGroups: [''], resources: [secrets], verbs: [get]}]")("Tenants give the rights.", onlyAs),
 			"a label":         role(ada+", labels: {a: b}", as("users", "'login:ada'"))("Another role could take it in.", onlyAs),
-			"another name":    role("name: mine", as("users", "'login:ada'"))("Somebody may have bound that name.", "called steading:account:<name>"),
-			"another role":    bind("RBAC lets it bind any.", "cluster-admin", hers, "the role of its own name"),
-			"another subject": bind("Only accounts act as people.", "steading:account:ada", "{kind: Group, name: 'system:authenticated'}", "of steading-accounts"),
+			"another name":    role("name: mine", as("users", "'login:ada'"))("Somebody may have bound that name.", "named steading:account:<name>"),
+			"another role":    bind("RBAC lets it bind any.", "cluster-admin", hers, "the ClusterRole of the same name"),
+			"another subject": bind("Only accounts act as people.", "steading:account:ada", "{kind: Group, name: 'system:authenticated'}", "ServiceAccounts in steading-accounts"),
 			"another's role":  {reason: "It removes only its own.", as: registrar, do: remove("ClusterRole.rbac.authorization.k8s.io/v1 /view"), want: "ClusterRole view"},
 		},
 	}

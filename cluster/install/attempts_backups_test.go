@@ -24,14 +24,14 @@ func attemptsOnBackups() map[string]map[string]attempt {
 	needs := func(names string) string {
 		return "{type: runtime, services: [{name: db, image: postgres}], components: [{name: cloud, chart: cloud, version: 1.0.0, hooks: {needs: [" + names + "]}}]}"
 	}
-	const role, orders, binds = "steading:backup-secrets", "writes the orders of tasks", "binds only"
+	const role, orders, binds = "steading:backup-secrets", "may write only the Secrets of Tasks", "may bind only"
 	return map[string]map[string]attempt{
 		"refuse-forging-backups": {
 			"an owner exports":       {reason: "It needs no spec.", as: owner, do: create(export("tenant-acme", ""))},
 			"the provider schedules": {reason: "That is its job.", as: own, do: create(export("tenant-acme", "spec: {trigger: Schedule}"))},
 			"the provider reports":   {reason: "It keeps the status.", as: asPackage, do: changeStatus(nightly, "status: {phase: Complete}")},
-			"an owner schedules":     {reason: "It would push good backups out.", as: owner, do: create(export("tenant-acme", "spec: {trigger: Schedule}")), want: "leave it out"},
-			"somebody reports":       {reason: "Retention trusts it.", as: argocd, do: changeStatus(nightly, "status: {phase: Complete}"), want: "writes the status"},
+			"an owner schedules":     {reason: "It would push good backups out.", as: owner, do: create(export("tenant-acme", "spec: {trigger: Schedule}")), want: "may set spec.trigger; remove the field"},
+			"somebody reports":       {reason: "Retention trusts it.", as: argocd, do: changeStatus(nightly, "status: {phase: Complete}"), want: "may write the status"},
 			"an update exports":      {reason: "It asks as an owner does.", as: runtime, do: create(export("tenant-acme", ""))},
 			"an update elsewhere":    {reason: "It serves claims only.", as: runtime, do: create(export("acme-dev", "")), want: "set metadata.namespace"},
 			"an export elsewhere":    {reason: "It is nobody's.", as: argocd, do: create(export("tenant-squatter", "")), want: "set metadata.namespace"},
@@ -49,7 +49,7 @@ func attemptsOnBackups() map[string]map[string]attempt {
 			"an order":              {reason: "Units read it.", as: own, do: create(secret("steading-system", "steading.dev/task-order"))},
 			"its binding":           {reason: "It reads what claims name.", as: own, do: create(binding("tenant-acme", role, "provider-backup"))},
 			"a Secret comes back":   {reason: "A claim names it.", as: asPackage, do: create(secret("tenant-acme", "Opaque"))},
-			"another lease":         {reason: "Others elect leaders.", as: asPackage, do: create(lease("kube-system")), want: "writes no lease"},
+			"another lease":         {reason: "Others elect leaders.", as: asPackage, do: create(lease("kube-system")), want: "may write only the Lease"},
 			"a ConfigMap elsewhere": {reason: "No claim names it.", as: asPackage, do: create(configMap("kube-system")), want: orders},
 			"a Secret of operators": {reason: "It only reads them.", as: own, do: create(secret("steading-system", "Opaque")), want: orders},
 			"deleting a Secret":     {reason: "What exists stays.", as: asPackage, do: remove("Secret.v1 tenant-acme/db-values"), want: orders},
@@ -61,7 +61,7 @@ func attemptsOnBackups() map[string]map[string]attempt {
 			"a task is renewed":        {reason: "provider-backup writes it.", as: own, do: change(task, "spec: {forProvider: {renewedUntil: '2031-01-01T00:00:00Z'}}")},
 			"a task is reported on":    {reason: "provider-runtime runs it.", as: runtime, do: changeStatus(task, "status: {atProvider: {restoredFrom: x}}")},
 			"an origin is reported on": {reason: "provider-backup keeps it.", as: asPackage, do: changeStatus(origin, "status: {atProvider: {phase: Running}}")},
-			"somebody changes a task":  {reason: "It runs code in an environment.", as: argocd, do: change(task, "spec: {forProvider: {unitImage: mine}}"), want: "kept by provider-backup"},
+			"somebody changes a task":  {reason: "It runs code in an environment.", as: argocd, do: change(task, "spec: {forProvider: {unitImage: mine}}"), want: "managed by provider-backup"},
 			"an origin is redirected":  {reason: "The claim decides.", as: asPackage, do: change(origin, "spec: {forProvider: {from: {export: other}}}"), want: "metadata and status only"},
 		},
 		"refuse-deleting-managed-resources": {

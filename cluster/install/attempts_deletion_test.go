@@ -10,7 +10,7 @@ func attemptsToDelete() map[string]map[string]attempt {
 			"protecting":      {reason: "Owners decide.", as: owner, do: change(dev, "metadata: {annotations: {steading.dev/protected: 'true'}}")},
 			"lifting it":      {reason: "That is the first of two steps.", as: owner, do: change(prod, "metadata: {annotations: {steading.dev/protected: null}}")},
 			"by an owner":     {reason: "It may be a mistake.", as: owner, do: remove(prod), want: "environment prod is protected"},
-			"by a prune":      {reason: "As above.", as: argocd, do: remove(prod), want: "in git if it comes from there"},
+			"by a prune":      {reason: "As above.", as: argocd, do: remove(prod), want: "in Git if the manifest is managed there"},
 			"by an admin":     {reason: "As above.", as: admin, do: remove(prod), want: "is protected"},
 			"with its tenant": {reason: "As above.", as: namespaceController, do: remove(prod), want: "is protected"},
 			"another word":    {reason: "It would protect nothing.", as: owner, do: change(dev, "metadata: {annotations: {steading.dev/protected: 'True'}}"), want: `"true" or "false"`},

@@ -4,8 +4,8 @@ func attemptsOnDoors() map[string]map[string]attempt {
 	const (
 		host    = "web.acme-private.services.example.com"
 		backend = "Service.v1 acme-private/steading-gate-0123"
-		opens   = "would open a port past the login of namespace acme-private"
-		kept    = "are kept for the gate"
+		opens   = "would open a port that bypasses sign-in for namespace acme-private"
+		kept    = "are reserved for the auth proxy"
 		scraper = "{ports: [{port: metrics}], from: [{namespaceSelector: {matchLabels: {scraper: x}}}]}"
 	)
 	policy := func(namespace, name, rule string) attempt {
@@ -30,9 +30,9 @@ func attemptsOnDoors() map[string]map[string]attempt {
 		"a chart's metrics":            door(scraper, opens),
 		"the runtime's metrics":        policy("acme-private", "acme-devops", scraper),
 		"an open port without a login": policy("acme-dev", "test", "{ports: [{port: 8080}]}"),
-		"an Ingress": {as: argocd, want: "Ingress test would lead past the login", do: create(
+		"an Ingress": {as: argocd, want: "Ingress test would bypass sign-in", do: create(
 			"apiVersion: networking.k8s.io/v1\nkind: Ingress\nmetadata: {name: test, namespace: acme-private}\nspec: {rules: [" + rule(host) + "]}")},
-		"an HTTPRoute": {as: argocd, want: "HTTPRoute test would lead past the login", do: create(
+		"an HTTPRoute": {as: argocd, want: "HTTPRoute test would bypass sign-in", do: create(
 			"apiVersion: gateway.networking.k8s.io/v1\nkind: HTTPRoute\nmetadata: {name: test, namespace: acme-private}\nspec: {hostnames: [" + host + "]}")},
 		"the gate's Service by the deployer": {as: deployer, do: create(named("acme-dev"))},
 		"the gate's Service by another":      {as: argocd, do: create(named("acme-dev")), want: kept},

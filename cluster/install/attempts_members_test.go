@@ -79,7 +79,7 @@ func attemptsOnRequests() map[string]attempt {
 		"a schedule": names.ScheduledExport("dev", now), "a deletion": names.FinalExport("dev", now), "an update": names.UpdateExport("dev", now),
 		"a rollback": names.UpdateRestore("dev", now), "a found bundle": "first.1a2b3c4d",
 	} {
-		all["the name for "+of] = attempt{reason: "The platform needs it.", as: ada, do: create(export(name)), want: "its own backups"}
+		all["the name for "+of] = attempt{reason: "The platform needs it.", as: ada, do: create(export(name)), want: "the platform's own backups"}
 	}
 	for kind, manifest := range map[string]string{
 		"access":  object("runtime", "AccessRequest", "test", "environment: adas, type: Relay, requester: %s"),
@@ -110,7 +110,7 @@ func attemptsOnColleagues() map[string]attempt {
 		return environment("test", "tenant-acme", "{type: runtime, person: ada, "+more+"}")
 	}
 	all := map[string]attempt{
-		"a session's": {reason: "All who assume the role would share it.", as: member(sharedSession), want: "not one person",
+		"a session's": {reason: "All who assume the role would share it.", as: member(sharedSession), want: "does not identify a single user",
 			do: create(environment("test", "tenant-acme", "{type: runtime, person: '"+sharedSession+"'}"))},
 		"a session's stored one":    {reason: "Its work is not lost.", as: member(sharedSession), do: change("Environment.steading.dev/v1alpha1 tenant-acme/earlier", stop)},
 		"her own":                   {reason: "What it named before may stay.", as: ada, do: change(adas, stop)},
@@ -124,7 +124,7 @@ func attemptsOnColleagues() map[string]attempt {
 		"taking the owners'":        {reason: "The stored claim decides.", as: ada, do: change(dev, "spec: {person: ada}"), want: "belongs to the owners"},
 		"shared to open":            {reason: "That is not work.", as: member("cy"), do: change(adas, stop), want: "belongs to ada"},
 		"a user named as the group": {reason: "Kinds are kept apart.", as: member("pair"), do: change(adas, stop), want: "belongs to ada"},
-		"giving it up":              {reason: "It would escape her limit.", as: ada, do: change(adas, "spec: {person: null}"), want: "hand the environment over"},
+		"giving it up":              {reason: "It would escape her limit.", as: ada, do: change(adas, "spec: {person: null}"), want: "transfer the environment"},
 		"sharing it on":             {reason: "Ada decides.", as: ben, do: change(adas, "spec: {sharedWith: [{kind: User, name: dan}]}"), want: "spec.sharedWith"},
 		"making it public":          {reason: "As above.", as: ben, do: change(adas, "spec: {expose: {access: Public}}"), want: "spec.expose"},
 		"letting it expire":         {reason: "That deletes it.", as: ben, do: change(adas, "spec: {expireAfter: 1h}"), want: "spec.expireAfter"},
@@ -136,19 +136,19 @@ func attemptsOnColleagues() map[string]attempt {
 		"a signed backup":           {reason: "The provider decides.", as: ada, do: create(own("from: {environment: dev, requester: {user: ada}}"))},
 		"a backup as Ben":           {reason: "It would get his.", as: ada, do: create(own("from: {environment: dev, requester: {user: ben}}")), want: "spec.from.requester"},
 		"a backup as his group":     {reason: "As above.", as: ada, do: create(own("from: {requester: {user: ada, groups: [pair]}}")), want: "spec.from.requester"},
-		"applied over hers":         {reason: "She would get its Secrets.", as: owner, do: apply(environment("adas", "tenant-acme", runtimeType)), want: "the manifest names nobody"},
-		"applied by a client":       {reason: "As above.", as: user{name: "ci"}, do: change(adas, lastApplied("")), want: "the manifest names nobody"},
+		"applied over hers":         {reason: "She would get its Secrets.", as: owner, do: apply(environment("adas", "tenant-acme", runtimeType)), want: "the manifest has no spec.person"},
+		"applied by a client":       {reason: "As above.", as: user{name: "ci"}, do: change(adas, lastApplied("")), want: "the manifest has no spec.person"},
 		"applied for her":           {reason: "It is meant for her.", as: owner, do: apply(environment("adas", "tenant-acme", "{type: runtime, person: ada}"))},
 		"applied by herself":        {reason: "As above.", as: ada, do: change(adas, lastApplied(`"person":"ada"`))},
 		"applied over nobody's":     {reason: "As before.", as: owner, do: change(dev, lastApplied(""))},
 		"another backup":            {reason: "As above.", as: ada, do: change(adas, "spec: {from: {environment: placed}}"), want: "spec.from"},
 		"another kind":              {reason: "Only the ConfigMap went along.", as: ada, do: change(adas, "spec: {runtime: {envFrom: [{kind: Secret, name: handed}]}}"), want: "Secret/handed"},
-		"the person's Secret":       {reason: "Only those that it names are shared.", as: ben, do: change(adas, "spec: {runtime: {envFrom: [{kind: Secret, name: user--ada.git}]}}"), want: "not open to you"},
+		"the person's Secret":       {reason: "Only those that it names are shared.", as: ben, do: change(adas, "spec: {runtime: {envFrom: [{kind: Secret, name: user--ada.git}]}}"), want: "not accessible to you"},
 	}
 	for field, spec := range references {
 		all[field+", hers"] = attempt{reason: "She wrote it.", as: ada, do: create(own(fmt.Sprintf(spec, names.PersonalPrefix("ada")+"git")))}
 		all[field+", the team's"] = attempt{reason: "An owner has opened it.", as: ada, do: create(own(fmt.Sprintf(spec, names.TeamPrefix+"npm")))}
-		all[field+", another"] = attempt{reason: "Her container would show it.", as: ada, do: create(own(fmt.Sprintf(spec, "edge"))), want: "/edge is not open to you"}
+		all[field+", another"] = attempt{reason: "Her container would show it.", as: ada, do: create(own(fmt.Sprintf(spec, "edge"))), want: "/edge is not accessible to you"}
 	}
 	return all
 }
@@ -165,7 +165,7 @@ func attemptsOnPersonalSecrets() map[string]attempt {
 		"a free name":   {reason: "A Context may name it later.", as: ada, do: create(object("Secret", "name: later")), want: `begin the name with "user--ada."`},
 		"a longer name": {reason: "It is Adam's.", as: ada, do: create(object("Secret", "name: user--adam.git")), want: "only personal Secrets"},
 		"the team's":    {reason: "Only owners open one.", as: ada, do: create(object("ConfigMap", "name: team--npm")), want: "only personal ConfigMaps"},
-		"a token":       {reason: "Her container would show it.", as: ada, do: create(token), want: "token of a ServiceAccount"},
+		"a token":       {reason: "Her container would show it.", as: ada, do: create(token), want: "may not be a ServiceAccount token"},
 		"a finalizer":   {reason: "Nobody would remove it.", as: ada, do: create(object("Secret", "name: user--ada.a, finalizers: [example.com/a]")), want: "finalizer"},
 	}
 	for _, name := range []string{"ada", "oidc:Ada.L@example.com", "ada-2e", "zoë", "https://id.example.com/#7"} {

@@ -61,7 +61,7 @@ func attemptsWithoutAClass() map[string]attempt {
 		"another value":       tolerating("{key: pool, value: shared}", ""),
 		"another effect":      tolerating("{key: pool, value: gpu, effect: NoExecute}", ""),
 		"another key":         tolerating("{key: arch, operator: Exists}", ""),
-		"the class's GPU":     asking("nvidia.com/gpu: 1", "may not ask for nvidia.com/gpu"),
+		"the class's GPU":     asking("nvidia.com/gpu: 1", "may not request nvidia.com/gpu"),
 		"none of it":          asking("nvidia.com/gpu: 0, cpu: 1", ""),
 		"another resource":    asking("example.com/fuse: 1", ""),
 		"the class's runtime": workload("Job", "runtimeClassName: gvisor, "+oneContainer, "may not set runtimeClassName: gvisor"),
@@ -118,9 +118,9 @@ func attemptsOnClasses() map[string]attempt {
 		"any taint":                tolerating("{operator: Exists}", "may not tolerate *=*:*"),
 		"the class's GPU":          asking("nvidia.com/gpu: 1", ""),
 		"none of another":          asking("amd.com/gpu: 0", ""),
-		"another GPU":              asking("amd.com/gpu: 1", "may not ask for amd.com/gpu"),
+		"another GPU":              asking("amd.com/gpu: 1", "may not request amd.com/gpu"),
 		"the class's storage":      claim("", "storageClassName: fast", ""),
-		"the default storage":      claim("", "", "a volume claim in an environment of class gpu has to set storageClassName: fast"),
+		"the default storage":      claim("", "", "a PersistentVolumeClaim in an environment of class gpu has to set storageClassName: fast"),
 		"storage by an annotation": claim("volume.beta.kubernetes.io/storage-class: slow", "", "storageClassName: fast"),
 	}
 	for _, kind := range []string{"CronJob", "Deployment", "Job", "StatefulSet"} {
@@ -142,7 +142,7 @@ func attemptsOnImages() map[string]attempt {
 			do: create(podIn("acme-night", "containers: [{name: c, image: quay.io/x/y}]"))},
 		"an init container": {reason: "It runs too.", as: admin,
 			do:   create(podIn("acme-listed", oneContainer+", initContainers: [{name: i, image: quay.io/x/y}]")),
-			want: "image quay.io/x/y is in none"},
+			want: "image quay.io/x/y is not from a registry"},
 		"labelling an older pod": {reason: "Controllers have to go on with it.", as: admin, do: change(old, "metadata: {labels: {a: b}}")},
 		"another image for an older pod": {reason: "It would start.", as: admin,
 			do: change(old, "spec: {containers: [{name: c, image: 'quay.io/x/y:2'}]}"), want: "add it to allowedImages"},
@@ -158,7 +158,7 @@ func attemptsOnImages() map[string]attempt {
 		a := attempt{reason: "Names are read as docker reads them.", as: admin,
 			do: create(podIn("acme-listed", "containers: [{name: c, image: '"+image+"'}]"))}
 		if unlisted != "" {
-			a.want = "image " + unlisted + " is in none of the places that the operator allows"
+			a.want = "image " + unlisted + " is not from a registry or repository that the operator allows"
 		}
 		all[image] = a
 	}

@@ -26,10 +26,10 @@ func attemptsOnServices() map[string]map[string]attempt {
 		"an annotation of its own":          {reason: "Charts have annotations.", as: deployer, do: create(annotatedIngress("acme-dev", "{nginx.ingress.kubernetes.io/proxy-body-size: 8m, example.com/snippet-of-text: x}"))},
 		"anything in another's":             {reason: "Namespaces that are not ours are none of our business.", as: argocd, do: create(annotatedIngress("foreign", "{nginx.ingress.kubernetes.io/server-alias: www.example.com}"))},
 		"a controller lets go":              {reason: "Or it would never be gone.", as: argocd, do: change(route, "metadata: {finalizers: null}")},
-		"what leaves takes another host":    {reason: "Controllers serve it until it is gone.", as: argocd, do: change(route, "metadata: {annotations: {nginx.ingress.kubernetes.io/server-alias: b.example.com}}"), want: "server-alias may not be on Ingress leaving"},
-		"a DNS name on a Service":           {reason: "external-dns makes a record of it.", as: deployer, do: create(service("acme-dev", "{external-dns.alpha.kubernetes.io/hostname: www.example.com}", plain)), want: "annotation external-dns.alpha.kubernetes.io/hostname may not be on Service test in namespace acme-dev"},
+		"what leaves takes another host":    {reason: "Controllers serve it until it is gone.", as: argocd, do: change(route, "metadata: {annotations: {nginx.ingress.kubernetes.io/server-alias: b.example.com}}"), want: "server-alias is not allowed on Ingress leaving"},
+		"a DNS name on a Service":           {reason: "external-dns makes a record of it.", as: deployer, do: create(service("acme-dev", "{external-dns.alpha.kubernetes.io/hostname: www.example.com}", plain)), want: "annotation external-dns.alpha.kubernetes.io/hostname is not allowed on Service test in namespace acme-dev"},
 		"a DNS name on a route":             {reason: "As above.", as: deployer, do: create(annotatedRoute("acme-dev", "{external-dns.alpha.kubernetes.io/target: 203.0.113.7}")), want: "on HTTPRoute test in namespace acme-dev"},
-		"another's host by an operator":     {reason: "The policy binds the namespace.", as: admin, do: create(annotatedIngress("acme-dev", "{nginx.ingress.kubernetes.io/server-alias: www.example.com}")), want: "name the service in spec.expose.services of the Environment"},
+		"another's host by an operator":     {reason: "The policy binds the namespace.", as: admin, do: create(annotatedIngress("acme-dev", "{nginx.ingress.kubernetes.io/server-alias: www.example.com}")), want: "list the service in spec.expose.services of the Environment"},
 		"a DNS name where nothing is shown": {reason: "The namespace is ours.", as: argocd, do: create(service("acme-night", "{external-dns.alpha.kubernetes.io/hostname: www.example.com}", plain)), want: "in namespace acme-night"},
 	}
 	for _, key := range []string{
@@ -39,7 +39,7 @@ func attemptsOnServices() map[string]map[string]attempt {
 		"nginx.ingress.kubernetes.io/server-alias", "haproxy-ingress.github.io/server-alias-regex", "konghq.com/host-aliases", "alb.ingress.kubernetes.io/conditions.s", "getambassador.io/config",
 		"nginx.ingress.kubernetes.io/configuration-snippet", "nginx.ingress.kubernetes.io/server-snippet", "nginx.org/server-snippets", "haproxy.org/backend-config-snippet", "haproxy-ingress.github.io/config-backend",
 	} {
-		annotations["annotation "+key] = attempt{reason: "A controller would act on it.", as: deployer, do: create(annotatedIngress("acme-dev", "{"+key+": x}")), want: "annotation " + key + " may not be on Ingress test in namespace acme-dev"}
+		annotations["annotation "+key] = attempt{reason: "A controller would act on it.", as: deployer, do: create(annotatedIngress("acme-dev", "{"+key+": x}")), want: "annotation " + key + " is not allowed on Ingress test in namespace acme-dev"}
 	}
 	services := map[string]attempt{
 		"a service of its own":         {reason: "Charts have services.", as: deployer, do: create(service("acme-dev", "{}", plain))},
@@ -48,7 +48,7 @@ func attemptsOnServices() map[string]map[string]attempt {
 		"no address is taken any more": {reason: "That mends it.", as: argocd, do: change(leaving, "spec: {externalIPs: null}")},
 		"what leaves takes another":    {reason: "It is obeyed until it is gone.", as: argocd, do: change(leaving, "spec: {externalIPs: [203.0.113.8]}"), want: "Service leaving may not have spec.externalIPs"},
 		"an address":                   {reason: "It would take the traffic of whoever has it.", as: deployer, do: create(service("acme-dev", "{}", taking)), want: "Service test may not have spec.externalIPs in namespace acme-dev"},
-		"an address by an operator":    {reason: "The policy binds the namespace.", as: admin, do: create(service("acme-dev", "{}", taking)), want: "name the service in spec.expose.services of the Environment"},
+		"an address by an operator":    {reason: "The policy binds the namespace.", as: admin, do: create(service("acme-dev", "{}", taking)), want: "list the service in spec.expose.services of the Environment"},
 		"another's service":            {reason: "An ingress would fetch it.", as: deployer, do: create(service("acme-dev", "{}", named)), want: "Service test may not be of type ExternalName in namespace acme-dev"},
 	}
 	return map[string]map[string]attempt{"refuse-host-annotations": annotations, "refuse-external-services": services}

@@ -55,7 +55,7 @@ func TestTheLoginIsInstalledOnRequest(t *testing.T) {
 	for values, want := range map[string]string{
 		"login: {url: 'https://login.example.com'}":                                    "needs login.issuer",
 		"login: {" + least + ", apiServer: {url: 'https://k8s.example.com'}}":          "set login.apiServer.trustsIssuer",
-		"login: {" + least + server + "false}, groupsPrefix: 'oidc:'}":                 "always begin with login:",
+		"login: {" + least + server + "false}, groupsPrefix: 'oidc:'}":                 "always have the prefix 'login:'",
 		"login: {" + least + server + "false}}\noperators: {groups: ['login:admins']}": "login:admins cannot be an operator",
 	} {
 		if _, err := renderFiles(loadChart(t), values); err == nil || !strings.Contains(err.Error(), want) {

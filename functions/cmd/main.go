@@ -18,9 +18,9 @@ import (
 type cli struct {
 	Address        string `default:":9443" help:"Address to serve gRPC on."`
 	MetricsAddress string `default:":8080" help:"Address to serve /metrics, /healthz and /readyz on; empty for none."`
-	TLSDir         string `env:"TLS_SERVER_CERTS_DIR" help:"Folder with tls.crt, tls.key and ca.crt." name:"tls-server-certs-dir"`
+	TLSDir         string `env:"TLS_SERVER_CERTS_DIR" help:"Directory with tls.crt, tls.key and ca.crt." name:"tls-server-certs-dir"`
 	Insecure       bool   `help:"Serve without TLS. For tests on one machine only."`
-	Debug          bool   `help:"Log more." short:"d"`
+	Debug          bool   `help:"Enable debug logging." short:"d"`
 }
 
 func main() {

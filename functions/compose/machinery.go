@@ -59,7 +59,7 @@ func TenantOf(xr *unstructured.Unstructured, noun string) (Machinery, string, er
 	}
 	tenant, ok := names.TenantOf(m.Namespace)
 	if !ok {
-		return m, "", fmt.Errorf("%s %q is in namespace %q: %ss live in a tenant's namespace, tenant-<tenant>", noun, m.Name, m.Namespace, noun)
+		return m, "", fmt.Errorf("%s %q is in namespace %q: %ss must be in a tenant's namespace, tenant-<tenant>", noun, m.Name, m.Namespace, noun)
 	}
 	return m, tenant, nil
 }

@@ -83,7 +83,7 @@ func maxEnvironments(spec steading.ContextSpec) int32 {
 // conditions returns Reachable and Guarded.
 func conditions(c *runtimev1.Cluster) []xpv2.Condition {
 	if c == nil {
-		return []xpv2.Condition{compose.False(steading.ConditionReachable, steading.ReasonPendingDecision, "the cluster has not been tried yet")}
+		return []xpv2.Condition{compose.False(steading.ConditionReachable, steading.ReasonPendingDecision, "the connection to the cluster has not been checked yet")}
 	}
 	reachable := compose.NotReady(steading.ConditionReachable, c)
 	if isReachable(c) {
@@ -93,7 +93,7 @@ func conditions(c *runtimev1.Cluster) []xpv2.Condition {
 	if !c.Status.AtProvider.Guarded {
 		why := cmp.Or(tooOld(c.Status.AtProvider.Version), c.Status.AtProvider.GuardMessage)
 		if why == "" && !isReachable(c) {
-			why = "the admission policies are checked once the cluster is reached"
+			why = "the admission policies are checked once the cluster is reachable"
 		}
 		guarded = compose.False(steading.ConditionGuarded, steading.ReasonNotGuarded, why)
 	}
@@ -159,13 +159,13 @@ func transition(noun string, before, now steading.ContextStatus, cs []xpv2.Condi
 	same := before.Phase == now.Phase
 	switch {
 	case now.Phase == steading.ContextRunning && (!same || before.Message != "" && now.Message == ""):
-		return &compose.Event{Reason: "Running", Message: "the " + noun + " answers, version " + now.Version}
+		return &compose.Event{Reason: "Running", Message: "the " + noun + " is reachable, version " + now.Version}
 	case now.Phase == steading.ContextRunning && before.Message != now.Message:
 		return compose.WarningFor(now.Message, cs)
 	case same:
 		return nil
 	case now.Phase == steading.ContextDraining:
-		return &compose.Event{Reason: "Draining", Message: "keeps what it has and takes no more environments"}
+		return &compose.Event{Reason: "Draining", Message: "the context keeps its existing environments and accepts no new ones"}
 	case now.Phase == steading.ContextUnreachable:
 		return &compose.Event{Warning: true, Reason: "Unreachable", Message: now.Message}
 	default:

@@ -38,7 +38,7 @@ func TestCompose(t *testing.T) {
 	}{
 		"NotTried": {
 			reason: "A context whose cluster was not tried is pending.", phase: steading.ContextPending,
-			message: "the cluster has not been tried yet",
+			message: "the connection to the cluster has not been checked yet",
 		},
 		"Running": {
 			reason: "A reached, guarded cluster runs.", phase: steading.ContextRunning, ready: true,

@@ -21,7 +21,7 @@ func composeMachine(in compose.Input, xr *steading.Context, desired *enginev1.En
 		return compose.Output{}, err
 	}
 	status := steading.ContextStatus{Phase: steading.ContextPending}
-	reachable := compose.False(steading.ConditionReachable, steading.ReasonPendingDecision, "the machine has not been tried yet")
+	reachable := compose.False(steading.ConditionReachable, steading.ReasonPendingDecision, "the connection to the machine has not been checked yet")
 	if n != nil {
 		o := n.Status.AtProvider
 		status = steading.ContextStatus{Phase: phaseOf(xr.Spec, n, o.Version != ""), Version: o.Version, Environments: o.Environments}

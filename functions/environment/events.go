@@ -32,15 +32,15 @@ func (c *composition) phaseEvent(now steading.EnvironmentStatus) (compose.Event,
 	e := c.env
 	switch now.Phase {
 	case steading.EnvironmentRegistered:
-		return compose.Event{Reason: "Registered", Message: "recorded; nothing is deployed"}, true
+		return compose.Event{Reason: "Registered", Message: "the environment is registered; nothing is deployed"}, true
 	case steading.EnvironmentProvisioning:
 		return compose.Event{Reason: "Provisioning", Message: "deploying version " + c.releases().Version()}, true
 	case steading.EnvironmentRunning:
 		if now.Power == steading.PowerStopped && e.Tenant().WhileStopped == steading.StoppedGiveBack {
-			return compose.Event{Reason: "Stopped", Message: "scaled to zero; its CPU and memory are free for others"}, true
+			return compose.Event{Reason: "Stopped", Message: "scaled to zero; the environment's CPU and memory no longer count against the quota"}, true
 		}
 		if now.Power == steading.PowerStopped {
-			return compose.Event{Reason: "Stopped", Message: "scaled to zero; it still counts against the quota"}, true
+			return compose.Event{Reason: "Stopped", Message: "scaled to zero; the environment still counts against the quota"}, true
 		}
 		if e.OnMachine() {
 			return compose.Event{Reason: "Running", Message: "version " + now.DeployedVersion + " is running on its machine"}, true

@@ -60,7 +60,7 @@ func TestARemovedComponentStaysUntilItIsExported(t *testing.T) {
 		f.SetConditions(xpv2.Condition{Type: xpv2.TypeReady, Status: "False", Reason: steading.ReasonExportFailed, Message: "no bucket"})
 	})
 	l.run().want(steading.EnvironmentRunning, true, placement, boundary, release, childOf("db"), childOf("cache"), final)
-	if c := condition(l.out, steading.ConditionDeletionSaved); c.Reason != steading.ReasonExportFailed || !strings.Contains(l.status().Message, "db waits for a backup: no bucket") {
+	if c := condition(l.out, steading.ConditionDeletionSaved); c.Reason != steading.ReasonExportFailed || !strings.Contains(l.status().Message, "db is waiting for a backup: no bucket") {
 		t.Errorf("have %+v, and the message %q", c, l.status().Message)
 	}
 	if l.exported().run().wantEvent("DeletionSaved"); l.out.Children[childOf("db")].Object != nil || !l.awaitsOnlyTheClaim() {

@@ -60,12 +60,12 @@ func desiredRunner(m compose.Machinery, tenant string, spec steading.RunnerPoolS
 // conditions returns the Runner's conditions QueueWatched and RunnersMade. If the pool was resumed but the Runner still reports the reason
 // Suspended, RunnersMade gets the reason PendingDecision instead.
 func conditions(spec steading.RunnerPoolSpec, r *forgejov1.Runner) []xpv2.Condition {
-	const undecided = "no runners were decided on yet"
+	const undecided = "the number of runners has not been computed yet"
 	made := condition(r, steading.ConditionRunnersMade, undecided)
 	if made.Reason == steading.ReasonSuspended && !spec.Suspend {
 		made = compose.False(steading.ConditionRunnersMade, steading.ReasonPendingDecision, undecided)
 	}
-	return []xpv2.Condition{condition(r, steading.ConditionQueueWatched, "the queue was not polled yet"), made}
+	return []xpv2.Condition{condition(r, steading.ConditionQueueWatched, "the job queue has not been polled yet"), made}
 }
 
 func condition(r *forgejov1.Runner, t xpv2.ConditionType, before string) xpv2.Condition {
@@ -147,9 +147,9 @@ func transition(before, now steading.RunnerPoolStatus, cs []xpv2.Condition) *com
 	}
 	switch now.Phase {
 	case steading.RunnerPoolReady:
-		return &compose.Event{Reason: "Ready", Message: "the queue is watched, and runners are made for its jobs"}
+		return &compose.Event{Reason: "Ready", Message: "the pool is polling the job queue and creating runners for its jobs"}
 	case steading.RunnerPoolSuspended:
-		return &compose.Event{Reason: "Suspended", Message: "no more runners are made; those that run a job finish it"}
+		return &compose.Event{Reason: "Suspended", Message: "no new runners are created; busy runners finish their jobs"}
 	case steading.RunnerPoolBackingOff:
 		return &compose.Event{Warning: true, Reason: "BackingOff", Message: now.Message}
 	case steading.RunnerPoolUnreachable:

@@ -98,11 +98,11 @@ func TestPhaseAndMessage(t *testing.T) {
 	}{
 		"New": {
 			reason: "A pool whose Runner is not there yet is pending.", spec: settings(),
-			phase: steading.RunnerPoolPending, message: "the queue was not polled yet",
+			phase: steading.RunnerPoolPending, message: "the job queue has not been polled yet",
 		},
 		"Silent": {
 			reason: "So is one whose Runner has nothing to say yet.", spec: settings(), edit: func(*forgejov1.Runner) {},
-			phase: steading.RunnerPoolPending, message: "the queue was not polled yet",
+			phase: steading.RunnerPoolPending, message: "the job queue has not been polled yet",
 		},
 		"Ready": {
 			reason: "A watched queue with room for runners is ready, and says so once.", spec: settings(), edit: saying(polled, making),
@@ -191,7 +191,7 @@ func TestPhaseAndMessage(t *testing.T) {
 		"SuspendedNoMore": {
 			reason: "Nobody is told to do what was just done.", spec: settings(),
 			edit:   saying(polled, unmade(steading.ReasonSuspended, "spec.suspend is true")),
-			before: steading.RunnerPoolSuspended, phase: steading.RunnerPoolPending, message: "no runners were decided on yet",
+			before: steading.RunnerPoolSuspended, phase: steading.RunnerPoolPending, message: "the number of runners has not been computed yet",
 		},
 		"NotYetSuspended": {
 			reason: "It is suspended once the provider has taken note, and not before.", spec: suspended(), edit: saying(polled, making),

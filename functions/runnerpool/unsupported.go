@@ -10,7 +10,7 @@ import (
 // unsupported describes the workflows that a pool cannot run. A runner silently skips a workflow's service containers, so nothing else
 // would report the problem.
 func unsupported(spec steading.RunnerPoolSpec) string {
-	const noDaemon = "container:, Docker actions and docker commands fail, and services: are left out, because jobs have no docker daemon: "
+	const noDaemon = "jobs have no docker daemon, so job containers, Docker actions and docker commands fail, and service containers are skipped: "
 	switch {
 	case spec.Engine != nil:
 		return noDaemon + "use spec.pod.docker or spec.vm"
@@ -23,5 +23,5 @@ func unsupported(spec steading.RunnerPoolSpec) string {
 	if len(onHost) == 0 {
 		return ""
 	}
-	return "services: are left out of jobs that have no container: and run on " + strings.Join(onHost, ", ") + ": give the label an image in spec.images"
+	return "service containers are skipped in jobs that have no job container and run on " + strings.Join(onHost, ", ") + ": give the label an image in spec.images"
 }

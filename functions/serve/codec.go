@@ -168,14 +168,14 @@ func encodeChildren(out compose.Output, rsp *fnv1.RunFunctionResponse) error {
 		child := out.Children[name]
 		obj, err := runtime.DefaultUnstructuredConverter.ToUnstructured(child.Object)
 		if err != nil {
-			return fmt.Errorf("cannot encode composed %q: %w", name, err)
+			return fmt.Errorf("cannot encode composed resource %q: %w", name, err)
 		}
 		obj = runtime.DeepCopyJSON(obj)
 		delete(obj, "status")
 		unstructured.RemoveNestedField(obj, "metadata", "creationTimestamp")
 		s, err := structpb.NewStruct(obj)
 		if err != nil {
-			return fmt.Errorf("cannot encode composed %q: %w", name, err)
+			return fmt.Errorf("cannot encode composed resource %q: %w", name, err)
 		}
 		// Always mark the child as ready, because readiness is set on the composite itself. Marking a child as unready would only cause an
 		// event in each reconcile.

@@ -42,7 +42,7 @@ func frozen(c compose.Composer, why string) compose.Composer {
 		for name, child := range in.Children {
 			kept, err := compose.Keep(child)
 			if err != nil {
-				return compose.Output{}, fmt.Errorf("cannot keep composed %q: %w", name, err)
+				return compose.Output{}, fmt.Errorf("cannot keep composed resource %q: %w", name, err)
 			}
 			out.Add(name, compose.Child{Object: kept})
 		}

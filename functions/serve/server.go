@@ -108,7 +108,7 @@ func stop(srv *grpc.Server) {
 func transport(o Options) ([]grpc.ServerOption, error) {
 	if o.TLSDir == "" {
 		if !o.Insecure {
-			return nil, errors.New("no TLS: set --tls-server-certs-dir to a folder with tls.crt, tls.key and ca.crt, or --insecure for a test")
+			return nil, errors.New("TLS is not configured: set --tls-server-certs-dir to a directory with tls.crt, tls.key and ca.crt, or --insecure for a test")
 		}
 		return nil, nil
 	}
@@ -129,11 +129,11 @@ func loadTLS(dir string) (*tls.Config, error) {
 	}
 	ca, err := os.ReadFile(filepath.Clean(filepath.Join(dir, "ca.crt")))
 	if err != nil {
-		return nil, fmt.Errorf("cannot read the CA of the clients: %w", err)
+		return nil, fmt.Errorf("cannot read the client CA: %w", err)
 	}
 	pool := x509.NewCertPool()
 	if !pool.AppendCertsFromPEM(ca) {
-		return nil, fmt.Errorf("cannot use %s: it holds no PEM certificate", filepath.Join(dir, "ca.crt"))
+		return nil, fmt.Errorf("cannot use %s: it contains no PEM certificate", filepath.Join(dir, "ca.crt"))
 	}
 	return &tls.Config{
 		MinVersion:   tls.VersionTLS12,

@@ -96,7 +96,7 @@ func TestARehearsalGetsItsEnvironment(t *testing.T) {
 		e.Annotations[names.AnnotationSkipFinalExport] != "true" {
 		t.Errorf("have %+v, want a copy of shop in tenant-acme", e)
 	}
-	if _, err := Compose(rehearsing("{")); err == nil || !strings.Contains(err.Error(), "scratch environment rehearsal") {
+	if _, err := Compose(rehearsing("{")); err == nil || !strings.Contains(err.Error(), "temporary environment rehearsal") {
 		t.Errorf("have %v, want the broken spec named", err)
 	}
 }

@@ -25,7 +25,7 @@ func Compose(in compose.Input) (compose.Output, error) {
 		return compose.Output{}, err
 	}
 	if m.Namespace != names.SystemNamespace {
-		return compose.Output{}, fmt.Errorf("tenant %q is in namespace %q: tenants live in %s only", m.Name, m.Namespace, names.SystemNamespace)
+		return compose.Output{}, fmt.Errorf("tenant %q is in namespace %q: tenants must be in %s", m.Name, m.Namespace, names.SystemNamespace)
 	}
 	xr, err := compose.DecodeComposite[steading.Tenant](in)
 	if err != nil {
@@ -82,7 +82,7 @@ func homeReady(h *runtimev1.Home, ready bool) xpv2.Condition {
 	case ready:
 		return compose.True(steading.ConditionHomeReady, steading.ReasonStands, "")
 	case h == nil:
-		return compose.False(steading.ConditionHomeReady, steading.ReasonPendingDecision, "the tenant's namespace is about to be made")
+		return compose.False(steading.ConditionHomeReady, steading.ReasonPendingDecision, "the tenant's namespace has not been created yet")
 	default:
 		return compose.NotReady(steading.ConditionHomeReady, h)
 	}

@@ -17,13 +17,13 @@ import (
 )
 
 type loadCommand struct {
-	Image string `arg:"" help:"A file that docker save wrote, or an image in a registry, which is read with docker's logins."`
+	Image string `arg:"" help:"A file that docker save wrote, or an image in a registry, which is pulled with docker's credentials."`
 }
 
 // Run copies the image into the platform's registry, and prints its name there.
 func (c *loadCommand) Run(ctx context.Context, s *state) error {
 	if c.Image == "" {
-		return errors.New("name an image: make load IMAGE=app.tar, or IMAGE=ghcr.io/you/app:1")
+		return errors.New("no image specified: run make load IMAGE=app.tar, or IMAGE=ghcr.io/you/app:1")
 	}
 	report, err := s.status(ctx)
 	if err != nil {
@@ -57,12 +57,12 @@ func readImage(ctx context.Context, source string) (v1.Image, name.Tag, error) {
 	}
 	tag, err := name.NewTag(source)
 	if err != nil {
-		return nil, tag, errors.New("it is neither a file nor a name with a tag, such as ghcr.io/you/app:1")
+		return nil, tag, errors.New("the argument is neither a file nor an image name with a tag, such as ghcr.io/you/app:1")
 	}
 	image, err := remote.Image(tag, remote.WithContext(ctx), remote.WithAuthFromKeychain(authn.DefaultKeychain),
 		remote.WithPlatform(v1.Platform{OS: "linux", Architecture: runtime.GOARCH}))
 	if err != nil {
-		return nil, tag, fmt.Errorf("%w; if only docker has it, load the file of `docker save -o app.tar %s`", err, source)
+		return nil, tag, fmt.Errorf("%w; if the image exists only in docker, load the file written by `docker save -o app.tar %s`", err, source)
 	}
 	return image, tag, nil
 }
@@ -75,7 +75,7 @@ func readArchive(file string) (v1.Image, name.Tag, error) {
 		return nil, name.Tag{}, fmt.Errorf("%w: %s", err, hint)
 	}
 	if len(manifest) != 1 || len(manifest[0].RepoTags) == 0 {
-		return nil, name.Tag{}, errors.New("the file must hold one image with a name: " + hint)
+		return nil, name.Tag{}, errors.New("the file must contain exactly one tagged image: " + hint)
 	}
 	tag, err := name.NewTag(manifest[0].RepoTags[0])
 	if err != nil {

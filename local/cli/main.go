@@ -19,16 +19,16 @@ import (
 )
 
 type cli struct {
-	Name     string `default:"steading" help:"Name of the platform; each has a state of its own."`
-	StateDir string `help:"Folder that holds everything the platform writes. Default: a folder named after it in the user's cache folder." placeholder:"DIR"`
+	Name     string `default:"steading" help:"Name of the platform. Each platform has separate state."`
+	StateDir string `help:"Directory for the platform's state. Default: a directory named after the platform in the user's cache directory." placeholder:"DIR"`
 
-	Up        upCommand        `cmd:"" help:"Start the platform, or bring one that runs up to this source tree, apply the example claims and wait until they are ready."`
-	Down      downCommand      `cmd:"" help:"End the platform and remove its state."`
-	Status    statusCommand    `cmd:"" help:"Show what runs and how the claims are."`
+	Up        upCommand        `cmd:"" help:"Start the platform, or update a running platform from this source tree. Then apply the example claims and wait until they are ready."`
+	Down      downCommand      `cmd:"" help:"Stop the platform and remove its state."`
+	Status    statusCommand    `cmd:"" help:"Show the status of the platform and its claims."`
 	Load      loadCommand      `cmd:"" help:"Copy an image into the platform's registry."`
-	Forge     forgeCommand     `cmd:"" help:"Give the platform a Gitea with a runner pool, and run a first workflow."`
-	Tools     toolsCommand     `cmd:"" help:"Fetch or build what a platform runs into the user's cache folder, unless it is there. The other commands, and the tests, do that by themselves; this one shows how far it has come."`
-	Supervise superviseCommand `cmd:"" hidden:"" help:"Run the platform in the foreground; up does this."`
+	Forge     forgeCommand     `cmd:"" help:"Add a Gitea server and a runner pool to the platform, and run a first workflow."`
+	Tools     toolsCommand     `cmd:"" help:"Download or build the platform's missing binaries into the user's cache directory, and show the progress. The other commands and the tests do this automatically."`
+	Supervise superviseCommand `cmd:"" hidden:"" help:"Run the platform in the foreground. Used by the up command."`
 }
 
 // Main runs the command that the process was started with.
@@ -56,9 +56,9 @@ func (c *cli) state() (*state, error) {
 }
 
 type upCommand struct {
-	Examples string        `default:"cluster/examples" help:"File or folder of the claims to apply, below the source tree unless absolute." placeholder:"PATH"`
-	Edge     bool          `default:"true" negatable:"" help:"Start a second control plane, a cluster for tenants to register, which the examples do."`
-	Node     string        `default:"kwok" enum:"auto,kwok,containerd" help:"What runs the pods: containerd runs them on this machine, kwok simulates them. auto, which make up passes, takes containerd with root's rights on Debian or Ubuntu."`
+	Examples string        `default:"cluster/examples" help:"File or directory with the claims to apply. A relative path is relative to the source tree." placeholder:"PATH"`
+	Edge     bool          `default:"true" negatable:"" help:"Start a second control plane (the edge cluster), which the examples register as a Context."`
+	Node     string        `default:"kwok" enum:"auto,kwok,containerd" help:"Node type: containerd runs pods on this machine, and kwok simulates them. auto, which make up uses, selects containerd when run as root on Debian or Ubuntu."`
 	Timeout  time.Duration `default:"5m" help:"How long the example claims may take to be ready."`
 }
 
@@ -98,7 +98,7 @@ func (downCommand) Run(ctx context.Context, s *state) error {
 }
 
 type toolsCommand struct {
-	Node string `default:"kwok" enum:"kwok,containerd" help:"What is to run the pods: containerd takes more tools."`
+	Node string `default:"kwok" enum:"kwok,containerd" help:"Node type to get the tools for. containerd needs more tools than kwok."`
 }
 
 // Run builds the tools.

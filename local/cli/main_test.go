@@ -94,7 +94,7 @@ func TestForeignStateFolderIsLeftAlone(t *testing.T) {
 	if err := os.WriteFile(mine, nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if out, code := c.run("up"); code != 1 || !strings.Contains(out, "holds something else") {
+	if out, code := c.run("up"); code != 1 || !strings.Contains(out, "contains unrelated files") {
 		t.Errorf("up: got exit code %d, want 1:\n%s", code, out)
 	}
 	if _, code := c.run("down"); code != 0 {

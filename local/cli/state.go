@@ -49,7 +49,7 @@ func (s *state) isDefault() bool {
 	return err == nil && s.dir == filepath.Join(planes, "steading")
 }
 
-var errNotRunning = errors.New("it is not running: start it with `make up`")
+var errNotRunning = errors.New("the platform is not running: start it with `make up`")
 
 // socket returns a path to the supervisor's socket. The path refers to the state directory through /proc/self/fd, because socket paths are
 // limited to about 100 bytes.
@@ -112,22 +112,22 @@ func (s *state) ensureSupervisor(ctx context.Context, edge bool) error {
 func (s *state) clear(ctx context.Context) error {
 	entries, err := os.ReadDir(s.dir)
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
-		return fmt.Errorf("cannot use state folder: %w", err)
+		return fmt.Errorf("cannot use state directory: %w", err)
 	}
 	if len(entries) > 0 {
 		if _, err := os.Stat(s.lock()); err != nil {
-			return fmt.Errorf("cannot use state folder %s: it holds something else: name an empty one by --state-dir", s.dir)
+			return fmt.Errorf("cannot use state directory %s: it contains unrelated files: pass an empty directory to --state-dir", s.dir)
 		}
 		waiting, cancel := context.WithTimeout(ctx, supervisorStop)
 		defer cancel()
 		unlock, err := local.Lock(waiting, s.lock(), nil)
 		if err != nil {
-			return fmt.Errorf("cannot start: another supervisor holds %s but does not answer; `make down` ends it: %w", s.dir, err)
+			return fmt.Errorf("cannot start: another supervisor has locked %s but does not respond; run `make down` to stop it: %w", s.dir, err)
 		}
 		err = s.remove()
 		unlock()
 		if err != nil {
-			return fmt.Errorf("cannot remove what a former platform left: %w: run `make down`", err)
+			return fmt.Errorf("cannot remove the state of a previous platform: %w: run `make down`", err)
 		}
 	}
 	return os.MkdirAll(s.dir, 0o700)
@@ -185,7 +185,7 @@ func (s *state) down(ctx context.Context) (ran bool, err error) {
 	ran = s.responds(ctx)
 	if ran {
 		if err := s.call(ctx, http.MethodPost, "/down", nil, func(message) error { return nil }); err != nil {
-			return ran, fmt.Errorf("cannot end platform %s: %w", s.name, err)
+			return ran, fmt.Errorf("cannot stop platform %s: %w", s.name, err)
 		}
 	}
 	waiting, cancel := context.WithTimeout(ctx, supervisorStop)
@@ -263,10 +263,10 @@ func (s *state) call(ctx context.Context, method, path string, body []byte, hand
 	for {
 		b, err := lines.ReadBytes('\n')
 		if errors.Is(err, io.EOF) && len(b) == 0 {
-			return errors.New("the supervisor ended: see " + s.log())
+			return errors.New("the supervisor exited: see " + s.log())
 		}
 		if err != nil {
-			return fmt.Errorf("the supervisor ended: %w: see %s", err, s.log())
+			return fmt.Errorf("the supervisor exited: %w: see %s", err, s.log())
 		}
 		var m message
 		if err := json.Unmarshal(b, &m); err != nil {

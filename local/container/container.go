@@ -48,7 +48,7 @@ type Container struct {
 func OfUser() (*Container, error) {
 	cache, err := os.UserCacheDir()
 	if err != nil {
-		return nil, fmt.Errorf("cannot find a cache folder: set HOME or XDG_CACHE_HOME: %w", err)
+		return nil, fmt.Errorf("cannot find a cache directory: set HOME or XDG_CACHE_HOME: %w", err)
 	}
 	return &Container{name: "steading-" + strconv.Itoa(os.Getuid()), dir: filepath.Join(cache, "steading", "container")}, nil
 }
@@ -63,11 +63,11 @@ func Check(ctx context.Context) error {
 		endpoint = host
 	}
 	if endpoint != "" && !strings.HasPrefix(endpoint, "unix://") {
-		return errors.New("docker's daemon is not at a local socket, so it may see neither this folder nor localhost")
+		return errors.New("the docker daemon is not at a local socket, so it may not have access to this directory or to localhost")
 	}
 	// Check with docker version, because some versions of docker info exit with 0 even if no daemon responds.
 	if _, err := docker(ctx, "version"); err != nil {
-		return fmt.Errorf("docker's daemon does not answer: %w", err)
+		return fmt.Errorf("the docker daemon does not respond: %w", err)
 	}
 	if options, _ := docker(ctx, "info", "--format={{.SecurityOptions}}"); strings.Contains(options, "rootless") {
 		return errors.New("docker is rootless, and a node needs a daemon that runs as root")
@@ -127,7 +127,7 @@ func (c *Container) Start(ctx context.Context, source string) error {
 	run := command(ctx, append(args, "--", image, "-c", idle)...)
 	run.Stderr = os.Stderr // The progress of the pull.
 	if err := run.Run(); err != nil {
-		return errors.Join(fmt.Errorf("cannot start a container from %s: %w: %s names another image", image, err, ImageVariable), c.Remove(ctx))
+		return errors.Join(fmt.Errorf("cannot start a container from %s: %w: set %s to use another image", image, err, ImageVariable), c.Remove(ctx))
 	}
 	return nil
 }
@@ -135,7 +135,7 @@ func (c *Container) Start(ctx context.Context, source string) error {
 // Launch runs a command of local/cmd/launch in the container.
 func (c *Container) Launch(ctx context.Context, args ...string) error {
 	if !c.Runs(ctx) {
-		return fmt.Errorf("the docker container %s does not run; `make up` starts it", c.name)
+		return fmt.Errorf("the docker container %s is not running; start it with `make up`", c.name)
 	}
 	// Read GOPROXY and GOSUMDB with "go env", because they may be set in Go's env file. Pass the values through the environment instead of
 	// the arguments, because a proxy URL may contain a password.

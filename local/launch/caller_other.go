@@ -4,4 +4,6 @@ package launch
 
 import "errors"
 
-func runAsCaller([]string) error { return errors.New("only Linux runs containers by itself") }
+func runAsCaller([]string) error {
+	return errors.New("running containers without docker requires Linux")
+}

@@ -73,7 +73,7 @@ func (m machine) choose(node string) (runMode, error) {
 		}
 		return inDocker, nil
 	case !m.linux:
-		return 0, errors.New("cannot simulate pods: that needs Linux; `make up` runs real ones in docker")
+		return 0, errors.New("cannot simulate pods: simulation needs Linux; `make up` runs real containers in docker")
 	case node == nodeKWOK:
 		return simulated, nil
 	case node == nodeAuto:

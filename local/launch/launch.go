@@ -51,7 +51,7 @@ func run(args []string) error {
 	case len(args) == 2 && args[0] == "load":
 		return steadingLocal("load", "--", args[1])
 	case len(args) != 1 || !slices.Contains([]string{"down", "status", "forge"}, args[0]):
-		return errors.New("say what to do: up NODE, down, status, load IMAGE or forge")
+		return errors.New("specify a command: up NODE, down, status, load IMAGE or forge")
 	case args[0] == "down":
 		return down(ctx, box)
 	case box.Started():
@@ -102,7 +102,7 @@ func upInDocker(ctx context.Context, box *container.Container) error {
 		}
 		fmt.Println("The platform runs in one privileged docker container, which `make down` removes.")
 		if err := box.Start(ctx, source); err != nil {
-			return errors.Join(err, errors.New("`make up NODE=kwok` does without docker, and simulates pods"))
+			return errors.Join(err, errors.New("`make up NODE=kwok` simulates pods and does not need docker"))
 		}
 	}
 	return box.Launch(ctx, "up", nodeContainerd)
@@ -117,7 +117,7 @@ func down(ctx context.Context, box *container.Container) error {
 		return nil
 	}
 	if _, err := os.Stat(filepath.Join(stateDir(), "platform", "plane", "node")); err == nil && !platformRuns() && !host.Privileged() {
-		fmt.Println("The last platform has left files of its containers, which only root can remove.")
+		fmt.Println("The previous platform left container files that only root can remove.")
 		return sudo("down")
 	}
 	return steadingLocal("down")

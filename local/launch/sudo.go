@@ -14,7 +14,7 @@ import (
 const asCaller = "as-caller"
 
 const question = `Real containers need root privileges. With sudo, make up installs containerd and a few other packages, and the
-platform keeps these privileges until make down. Its files stay yours. Without sudo it uses docker, or simulates pods.
+platform keeps these privileges until make down. You still own its files. Without sudo, make up uses docker, or simulates pods.
 Use sudo? [Y/n] `
 
 // agreesToSudo prompts the user for permission to use sudo. Without a terminal, it returns false.

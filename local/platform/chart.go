@@ -116,7 +116,7 @@ func (p *Platform) runWith(ctx context.Context, process string, args, env []stri
 	}
 	config := &xppkgv1beta1.DeploymentRuntimeConfig{ObjectMeta: metav1.ObjectMeta{Name: process}}
 	if err := p.Plane.Client().Patch(ctx, config, client.RawPatch(types.JSONPatchType, patch)); client.IgnoreNotFound(err) != nil { // Ignore NotFound: an older release has fewer providers.
-		return fmt.Errorf("cannot give %s its arguments: %w", process, err)
+		return fmt.Errorf("cannot set the arguments of %s: %w", process, err)
 	}
 	return nil
 }

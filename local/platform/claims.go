@@ -222,7 +222,7 @@ func (p *Platform) waitOffered(ctx context.Context) error {
 		}
 		select {
 		case <-ctx.Done():
-			return fmt.Errorf("cannot offer claims: %s: %w", missing, err)
+			return fmt.Errorf("the claim CRDs are not available: %s: %w", missing, err)
 		case <-time.After(pollClaims):
 		}
 	}
@@ -318,7 +318,7 @@ func stateOf(u *unstructured.Unstructured) Claim {
 		return c
 	case r.Status == metav1.ConditionTrue:
 		c.Reason = "Outdated"
-		c.Message = fmt.Sprintf("ready as of generation %d, but it is %d", r.ObservedGeneration, u.GetGeneration())
+		c.Message = fmt.Sprintf("ready as of generation %d, but the current generation is %d", r.ObservedGeneration, u.GetGeneration())
 		return c
 	}
 	worst := worstOf(conditions, r)

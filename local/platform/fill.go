@@ -30,7 +30,7 @@ func (p *Platform) fill(ctx context.Context, objects []*unstructured.Unstructure
 			continue
 		}
 		if p.Edge == nil {
-			return fmt.Errorf("cannot fill in %s: it asks for an edge, and this platform was started without", claimOf(o))
+			return fmt.Errorf("cannot fill in %s: the manifest needs the edge cluster, but this platform was started without an edge cluster", claimOf(o))
 		}
 		if values == nil {
 			var err error
@@ -53,7 +53,7 @@ func (p *Platform) edgeValues(ctx context.Context) (map[string]string, error) {
 		Subjects:   []rbacv1.Subject{{APIGroup: rbacv1.GroupName, Kind: rbacv1.UserKind, Name: edgeAdmin}},
 	})
 	if err != nil && !kerrors.IsAlreadyExists(err) {
-		return nil, fmt.Errorf("cannot make an administrator of the edge: %w", err)
+		return nil, fmt.Errorf("cannot create admin credentials for the edge cluster: %w", err)
 	}
 	config, err := p.Edge.ConfigFor(edgeAdmin)
 	if err != nil {

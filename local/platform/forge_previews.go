@@ -38,7 +38,7 @@ func (p *Platform) startPreviews(ctx context.Context) error {
 	}
 	invitation, err := p.seed(ctx)
 	if err != nil {
-		return fmt.Errorf("cannot make the data that previews start with: %w", err)
+		return fmt.Errorf("cannot create the seed data for previews: %w", err)
 	}
 	front, err := p.serveJobs(ctx, f)
 	if err != nil {

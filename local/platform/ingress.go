@@ -49,7 +49,7 @@ func (p *Platform) startIngress(ctx context.Context) error {
 	}
 	l, err := (&net.ListenConfig{}).Listen(ctx, "tcp", "127.0.0.1:"+strconv.Itoa(port))
 	if err != nil {
-		return fmt.Errorf("cannot serve the addresses of environments: %w", err)
+		return fmt.Errorf("cannot serve the URLs of environments: %w", err)
 	}
 	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	p.ingress = &ingress{objects: objects, port: port}
@@ -84,7 +84,7 @@ func (i *ingress) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 			r.SetXForwarded()
 		},
 		ErrorHandler: func(w http.ResponseWriter, _ *http.Request, err error) {
-			http.Error(w, fmt.Sprintf("the environment does not answer (%v): see kubectl steading why", err), http.StatusBadGateway)
+			http.Error(w, fmt.Sprintf("the environment does not respond (%v): see kubectl steading why", err), http.StatusBadGateway)
 		},
 	}).ServeHTTP(w, r)
 }
@@ -114,7 +114,7 @@ func (i *ingress) find(ctx context.Context, host, path string) (string, error) {
 		}
 	}
 	if key.Name == "" {
-		return "", fmt.Errorf("no environment has the address %s", host)
+		return "", fmt.Errorf("no environment has the hostname %s", host)
 	}
 	service, wanted := &corev1.Service{}, best.Backend.Service.Port
 	if err := i.objects.Get(ctx, key, service); err != nil {

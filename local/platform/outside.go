@@ -46,7 +46,7 @@ func (p *Platform) publishPort(to func(port int) string) (int, error) {
 	defer p.mu.Unlock()
 	ports := p.options.Outside.Ports
 	if len(p.forwards) == len(ports) {
-		return 0, fmt.Errorf("cannot publish a port: all %d of the container are taken", len(ports))
+		return 0, fmt.Errorf("cannot publish a port: all %d published ports of the docker container are in use", len(ports))
 	}
 	port := ports[len(p.forwards)]
 	l, err := p.options.Outside.Forward(port, to(port))

@@ -182,7 +182,7 @@ func newPlatform(ctx context.Context, o Options) (*Platform, error) {
 	}
 	for _, name := range o.Providers {
 		if providers[name] == "" {
-			return nil, fmt.Errorf("cannot start platform %q: there is no provider %q, only %q", p.name, name, known)
+			return nil, fmt.Errorf("cannot start platform %q: there is no provider %q; the known providers are %q", p.name, name, known)
 		}
 	}
 	if len(o.ImageTags) == 0 {
@@ -200,7 +200,7 @@ func newPlatform(ctx context.Context, o Options) (*Platform, error) {
 	}
 	if p.dir == "" {
 		if p.dir, err = os.MkdirTemp("", "steading-platform-"); err != nil {
-			return nil, fmt.Errorf("cannot make the platform's folder: %w", err)
+			return nil, fmt.Errorf("cannot create the platform's directory: %w", err)
 		}
 		p.ownsDir = true
 	}

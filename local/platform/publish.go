@@ -32,7 +32,7 @@ func (p *Platform) sameAsPublished(ctx context.Context) (bool, error) {
 	p.logDetail("checking whether the packages, charts or images have changed")
 	now, err := build.All(ctx, p.buildOptions())
 	if err != nil {
-		return false, fmt.Errorf("cannot compare with what was published: %w", err)
+		return false, fmt.Errorf("cannot compare with the published artifacts: %w", err)
 	}
 	pinned := func(a *build.Artifacts) []string {
 		var all []string

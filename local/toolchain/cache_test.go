@@ -66,7 +66,7 @@ func TestSilentSitesCostOneTimeoutTogether(t *testing.T) {
 	if took := time.Since(began); took < time.Second || took > 10*time.Second {
 		t.Errorf("took %s with a patience of %s, want a second", took, m.timeout)
 	}
-	wantError(t, err, "does not answer; add build to STEADING_SOURCES")
+	wantError(t, err, "does not respond; add build to STEADING_SOURCES")
 	for _, tool := range AllTools {
 		m.wantSaid(t, projectOf(tool).name+": downloading")
 	}
@@ -90,7 +90,7 @@ func TestADownloadThatStallsIsGivenUp(t *testing.T) {
 		<-r.Context().Done()
 	}
 	m.wantFrom(t, Build, Etcd)
-	m.wantSaid(t, "does not answer")
+	m.wantSaid(t, "does not respond")
 }
 
 func TestADownloadFollowsRedirectsAndKeepsItsBytes(t *testing.T) {
@@ -121,7 +121,7 @@ func TestANewPinIsFetchedAgain(t *testing.T) {
 	m.files[address] = archive(t, "etcd", "etcdctl")
 	m.pins[address] = fmt.Sprintf("%x", sha256.Sum256(m.files[address]))
 	_, err := m.Get(t.Context(), Etcd)
-	wantError(t, err, "it has no etcd")
+	wantError(t, err, "the archive has no etcd")
 }
 
 func TestOtherCompilerFlagsGiveAnotherProgram(t *testing.T) {
@@ -205,7 +205,7 @@ func TestAnInstallerThatHangsIsEnded(t *testing.T) {
 	write(t, filepath.Join(m.addInstaller(t), "../../micromamba"), "#!/bin/sh\nexec sleep 600\n")
 	m.timeout = 10 * time.Millisecond
 	m.wantFrom(t, Build, Kubectl)
-	m.wantSaid(t, "micromamba: not done after")
+	m.wantSaid(t, "micromamba: timed out after")
 }
 
 func TestCompileReportsWhatTheCompilerSays(t *testing.T) {

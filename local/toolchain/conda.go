@@ -45,7 +45,7 @@ func (c *Cache) installConda(ctx context.Context, p project, dir string) error {
 	c.logf(p.name, "installing from conda-forge with %s", filepath.Base(installer))
 	defer c.report(p.name, func() string { return "still installing" })()
 	limit := installFactor * c.timeout
-	ctx, cancel := context.WithTimeoutCause(ctx, limit, fmt.Errorf("not done after %s", limit))
+	ctx, cancel := context.WithTimeoutCause(ctx, limit, fmt.Errorf("timed out after %s", limit))
 	defer cancel()
 	cmd := exec.CommandContext(ctx, installer, args...) //nolint:gosec // The user's installer, with our arguments.
 	if _, err := output(cmd); err != nil {

@@ -21,7 +21,7 @@ const (
 	maxDownload = 1 << 30
 )
 
-var errNoResponse = errors.New("the site does not answer")
+var errNoResponse = errors.New("the server does not respond")
 
 // download fetches address from its release site, or from the mirror, into file.
 func (c *Cache) download(ctx context.Context, name, address, file string) error {

@@ -16,7 +16,7 @@ import (
 func ModuleDir(ctx context.Context) (string, error) {
 	out, err := runGo(ctx, "", nil, "list", "-m", "-f", "{{.Dir}}", modulePath)
 	if err != nil {
-		return "", fmt.Errorf("cannot find the source of %s: run this inside a clone of it: %w", modulePath, err)
+		return "", fmt.Errorf("cannot find the source of %s: run this command inside a clone of the repository: %w", modulePath, err)
 	}
 	return out, nil
 }
@@ -25,7 +25,7 @@ func ModuleDir(ctx context.Context) (string, error) {
 func CacheDir(name string) (string, error) {
 	base, err := os.UserCacheDir()
 	if err != nil {
-		return "", fmt.Errorf("cannot find a cache folder: set HOME or XDG_CACHE_HOME: %w", err)
+		return "", fmt.Errorf("cannot find a cache directory: set HOME or XDG_CACHE_HOME: %w", err)
 	}
 	dir := filepath.Join(base, "steading", name)
 	return dir, os.MkdirAll(dir, 0o700)
@@ -39,7 +39,7 @@ func (c *Cache) folder(name string, source Source, content ...string) string {
 
 // fill creates a cache folder atomically, unless another process creates it first.
 func (c *Cache) fill(ctx context.Context, name, dir string, write func(dir string) error) error {
-	unlock, err := flock.Lock(ctx, dir+".lock", func() { c.logf(name, "waiting for another process that gets it") })
+	unlock, err := flock.Lock(ctx, dir+".lock", func() { c.logf(name, "waiting for another process that is fetching or building this tool") })
 	if err != nil {
 		return err
 	}

@@ -26,7 +26,7 @@ func (c *Cache) offers(p project) []offer {
 		}
 		o := offer{source: source}
 		if p.port != "" && !c.options.FixedPorts {
-			o.unusable = fmt.Errorf("it needs port %s for itself", p.port)
+			o.unusable = fmt.Errorf("the prebuilt binary needs exclusive use of port %s", p.port)
 		}
 		var content []string
 		for _, file := range files {

@@ -30,7 +30,7 @@ func parsePins(text string) (pins, error) {
 		}
 		sum, err := hex.DecodeString(fields[0])
 		if err != nil || len(fields) != 2 || (len(sum) != sha256.Size && len(sum) != sha512.Size) {
-			return nil, fmt.Errorf("cannot read line %d of pins.txt: it must be a SHA-256 or SHA-512 and an address", i+1)
+			return nil, fmt.Errorf("cannot read line %d of pins.txt: it must be a SHA-256 or SHA-512 checksum and a URL", i+1)
 		}
 		all[fields[1]] = hex.EncodeToString(sum)
 	}
@@ -58,7 +58,7 @@ func (p pins) verify(address, file string) error {
 		return err
 	}
 	if sum != p[address] {
-		return fmt.Errorf("%s has the wrong checksum: got %s, pinned is %s", address, sum, p[address])
+		return fmt.Errorf("%s has the wrong checksum: got %s, expected %s", address, sum, p[address])
 	}
 	return nil
 }

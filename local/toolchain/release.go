@@ -48,7 +48,7 @@ func unpack(archive, dir string, tools []Tool) error {
 	for missing := slices.Clone(tools); len(missing) > 0; {
 		entry, err := entries.Next()
 		if errors.Is(err, io.EOF) {
-			return fmt.Errorf("it has no %s", missing[0])
+			return fmt.Errorf("the archive has no %s", missing[0])
 		}
 		if err != nil {
 			return err

@@ -57,7 +57,7 @@ func readSettings(releases bool) (settings, error) {
 	for name := range strings.SplitSeq(list, ",") {
 		source := Source(strings.TrimSpace(name))
 		if !slices.Contains(all, source) {
-			return s, fmt.Errorf("cannot use %s: %q is no source: choose from release,conda,build", SourcesVariable, source)
+			return s, fmt.Errorf("cannot use %s: %q is not a valid source: choose from release,conda,build", SourcesVariable, source)
 		}
 		s.allowed = append(s.allowed, source)
 	}
@@ -69,7 +69,7 @@ func readSettings(releases bool) (settings, error) {
 func ownKubernetes(dir string, tools []Tool) (map[Tool]string, error) {
 	for _, tool := range tools {
 		if !filepath.IsAbs(dir) || !exists(filepath.Join(dir, string(tool))) {
-			return nil, fmt.Errorf("%s must be the absolute path of a folder with %s", KubernetesVariable, tool)
+			return nil, fmt.Errorf("%s must be the absolute path of a directory that contains %s", KubernetesVariable, tool)
 		}
 	}
 	return offer{dir: dir}.folders(tools), nil

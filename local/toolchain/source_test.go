@@ -16,7 +16,7 @@ func TestWhichSourcesAreAsked(t *testing.T) {
 		"a mirror":       {ci: "true", mirror: "https://mirror.example.org/", want: "[release conda build]"},
 		"a choice":       {ci: "true", sources: "release, build", want: "[release build]"},
 		"only build":     {releases: true, sources: "build", mirror: "https://mirror.example.org/", want: "[build]"},
-		"unknown source": {sources: "apt", err: `"apt" is no source`},
+		"unknown source": {sources: "apt", err: `"apt" is not a valid source`},
 		"no URL":         {mirror: "mirror.example.org", err: "STEADING_MIRROR: it must be a URL"},
 	} {
 		t.Run(name, func(t *testing.T) {

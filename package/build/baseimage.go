@@ -27,7 +27,7 @@ func (o Options) imageOnBase(ctx context.Context, p v1.Platform) (v1.Image, erro
 	}
 	base, err := remote.Image(ref, remote.WithContext(ctx), remote.WithPlatform(p), remote.WithAuthFromKeychain(authn.DefaultKeychain))
 	if err != nil {
-		return nil, fmt.Errorf("cannot pull the base image %s for %s: %w; name another in BASE, or leave BASE empty for an image without a shell", o.Base, p.String(), err)
+		return nil, fmt.Errorf("cannot pull the base image %s for %s: %w; set BASE to another image, or leave BASE empty for an image without a shell", o.Base, p.String(), err)
 	}
 	system, err := accountFiles(base)
 	if err != nil {
@@ -54,7 +54,7 @@ func stack(p v1.Platform, base, own v1.Image) (v1.Image, error) {
 		return nil, err
 	}
 	if below.Architecture != p.Architecture {
-		return nil, fmt.Errorf("it is for %s, and not for %s: name another, or build for that platform alone", below.Architecture, p.Architecture)
+		return nil, fmt.Errorf("the image is for %s, not for %s: use another image, or build only for the image's platform", below.Architecture, p.Architecture)
 	}
 	config := above.Config
 	config.WorkingDir = home
@@ -124,7 +124,7 @@ func accountFiles(base v1.Image) ([]entry, error) {
 		}
 	}
 	if shell == "" {
-		return nil, errors.New("it has neither /bin/sh nor bash")
+		return nil, errors.New("the image has neither /bin/sh nor bash")
 	}
 	with := func(file, line string) entry {
 		content := []byte{}

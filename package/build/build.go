@@ -205,7 +205,7 @@ var version = regexp.MustCompile(`^v[0-9]+\.[0-9]+\.[0-9]+(-[0-9A-Za-z.-]+)?$`)
 // complete validates the options and fills in their defaults.
 func (o Options) complete() (Options, error) {
 	if !version.MatchString(o.Version) {
-		return o, fmt.Errorf("cannot build version %q: give a semantic version with a v in front, such as v0.1.0", o.Version)
+		return o, fmt.Errorf("cannot build version %q: use a semantic version with the prefix v, such as v0.1.0", o.Version)
 	}
 	if _, err := name.NewRepository(path.Join(o.Registry, o.Repository, DevopsImage), name.StrictValidation); err != nil {
 		return o, fmt.Errorf("cannot build for registry %q and repository %q: %w", o.Registry, o.Repository, err)
@@ -229,7 +229,7 @@ func (o Options) platforms() ([]v1.Platform, error) {
 	for _, s := range o.Platforms {
 		p, err := v1.ParsePlatform(s)
 		if err != nil || p.OS != "linux" || p.Architecture == "" {
-			return nil, fmt.Errorf("cannot build for platform %q: give linux and an architecture, such as linux/amd64", s)
+			return nil, fmt.Errorf("cannot build for platform %q: specify linux and an architecture, such as linux/amd64", s)
 		}
 		out = append(out, *p)
 	}
@@ -254,7 +254,7 @@ func (o Options) artifact(name string, tags []string, content remote.Taggable) (
 	}
 	a := Artifact{Repository: o.repositoryOf(name), Tags: tags, Digest: digest.String(), content: content}
 	if a.Size, err = a.size(); err != nil {
-		return Artifact{}, fmt.Errorf("cannot tell the size of %s: %w", name, err)
+		return Artifact{}, fmt.Errorf("cannot determine the size of %s: %w", name, err)
 	}
 	return a, nil
 }

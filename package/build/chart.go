@@ -101,7 +101,7 @@ func (o Options) versioned(m chart.Metadata) ([]byte, error) {
 	m.Annotations = map[string]string{"steading.dev/built-for": o.path(), "steading.dev/flat": strconv.FormatBool(o.flat())}
 	y, err := yaml.Marshal(m)
 	if err != nil {
-		return nil, fmt.Errorf("cannot give chart %s version %s: %w", m.Name, m.Version, err)
+		return nil, fmt.Errorf("cannot set the version of chart %s to %s: %w", m.Name, m.Version, err)
 	}
 	return y, nil
 }

@@ -111,7 +111,7 @@ func (o Options) programImage(command string, program []byte, p v1.Platform, mor
 	}
 	img, err = mutate.AppendLayers(img, base, bin)
 	if err != nil {
-		return nil, fmt.Errorf("cannot make image %s: %w", command, err)
+		return nil, fmt.Errorf("cannot build image %s: %w", command, err)
 	}
 	return img, nil
 }
@@ -125,7 +125,7 @@ func platformImage(p v1.Platform, c v1.Config) (v1.Image, error) {
 		RootFS: v1.RootFS{Type: "layers", DiffIDs: []v1.Hash{}},
 	})
 	if err != nil {
-		return nil, fmt.Errorf("cannot make an image: %w", err)
+		return nil, fmt.Errorf("cannot build an image: %w", err)
 	}
 	return img, nil
 }

@@ -63,7 +63,7 @@ func gzipLayer(level int, entries []entry) (v1.Layer, error) {
 	}
 	l, err := tarball.LayerFromOpener(open, options...)
 	if err != nil {
-		return nil, fmt.Errorf("cannot make a layer: %w", err)
+		return nil, fmt.Errorf("cannot build a layer: %w", err)
 	}
 	return l, nil
 }

@@ -50,5 +50,5 @@ func (a Artifact) writeLayout(dir string) error {
 	case v1.ImageIndex:
 		return l.AppendIndex(content, tag)
 	}
-	return errors.New("it is neither an image nor an index")
+	return errors.New("the artifact is neither an image nor an index")
 }

@@ -77,7 +77,7 @@ func readPackage(o Options, name string) ([]byte, metadata, error) {
 		return nil, metadata{}, err
 	}
 	if m.name() != name {
-		return nil, metadata{}, fmt.Errorf("cannot build package %s: its %s calls it %q: call it as its folder", name, metadataFile, m.name())
+		return nil, metadata{}, fmt.Errorf("cannot build package %s: its %s has the name %q: use the name of the package's directory", name, metadataFile, m.name())
 	}
 	if err := m.describe(filepath.Join(o.RepoDir, "package", name, readmeFile)); err != nil {
 		return nil, metadata{}, fmt.Errorf("cannot build package %s: %w", name, err)
@@ -150,7 +150,7 @@ func readMetadata(file string) (metadata, error) {
 		return metadata{}, fmt.Errorf("cannot read %s: it has no spec.crossplane.version", file)
 	}
 	if _, err := semver.NewConstraint(c.Version); err != nil {
-		return metadata{}, fmt.Errorf("cannot read %s: its spec.crossplane.version %q is no constraint: %w", file, c.Version, err)
+		return metadata{}, fmt.Errorf("cannot read %s: its spec.crossplane.version %q is not a valid version constraint: %w", file, c.Version, err)
 	}
 	return m, nil
 }
@@ -165,12 +165,12 @@ const (
 func (m metadata) describe(readme string) error {
 	for _, what := range []string{"maintainer", "source", "license", "description"} {
 		if m.GetAnnotations()[annotationPrefix+what] == "" {
-			return fmt.Errorf("its %s has no annotation %s", metadataFile, annotationPrefix+what)
+			return fmt.Errorf("%s has no annotation %s", metadataFile, annotationPrefix+what)
 		}
 	}
 	b, err := os.ReadFile(readme) //nolint:gosec // G304: a file of the source tree.
 	if err != nil {
-		return fmt.Errorf("it has no readme: %w", err)
+		return fmt.Errorf("the package has no readme: %w", err)
 	}
 	annotations := m.GetAnnotations()
 	annotations[annotationReadme] = string(b)
@@ -216,7 +216,7 @@ func decodeFile(file string, kinds []schema.GroupKind) ([]map[string]any, error)
 			continue
 		}
 		if gk := u.GroupVersionKind().GroupKind(); !slices.Contains(kinds, gk) {
-			return nil, fmt.Errorf("a %s cannot be in such a package: only %v can", gk, kinds)
+			return nil, fmt.Errorf("a %s is not allowed in this type of package: the allowed kinds are %v", gk, kinds)
 		}
 		out = append(out, u.Object)
 	}

@@ -30,11 +30,11 @@ type Program struct {
 func ProgramImage(below string, p Program) (Artifact, error) {
 	img, err := p.image()
 	if err != nil {
-		return Artifact{}, fmt.Errorf("cannot make an image of %s: %w", p.Name, err)
+		return Artifact{}, fmt.Errorf("cannot build an image of %s: %w", p.Name, err)
 	}
 	digest, err := img.Digest()
 	if err != nil {
-		return Artifact{}, fmt.Errorf("cannot make an image of %s: %w", p.Name, err)
+		return Artifact{}, fmt.Errorf("cannot build an image of %s: %w", p.Name, err)
 	}
 	return Artifact{Repository: path.Join(below, p.Name), Tags: []string{"local"}, Digest: digest.String(), content: img}, nil
 }
@@ -94,7 +94,7 @@ func wantStatic(file string) error {
 	defer f.Close() //nolint:errcheck // Only read.
 	for _, p := range f.Progs {
 		if p.Type == elf.PT_INTERP {
-			return errors.New("it is linked dynamically: build it with CGO_ENABLED=0")
+			return errors.New("the binary is linked dynamically: build it with CGO_ENABLED=0")
 		}
 	}
 	return nil

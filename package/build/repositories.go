@@ -42,7 +42,7 @@ func Settings(o Options) (string, error) {
 	}
 	example, err := fs.ReadFile(os.DirFS(o.RepoDir), settingsFile)
 	if err != nil {
-		return "", fmt.Errorf("cannot read the example of the settings: %w", err)
+		return "", fmt.Errorf("cannot read the example settings: %w", err)
 	}
 	return published.ReplaceAllStringFunc(string(example), func(name string) string {
 		return o.repositoryOf(strings.TrimPrefix(name, publicRegistry+"/"))

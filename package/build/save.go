@@ -52,7 +52,7 @@ func (a Artifact) images() ([]v1.Image, error) {
 		}
 		return out, nil
 	}
-	return nil, errors.New("it is neither an image nor an index")
+	return nil, errors.New("the artifact is neither an image nor an index")
 }
 
 func (a Artifact) save(img v1.Image, dir string) error {

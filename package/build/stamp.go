@@ -78,7 +78,7 @@ func (o Options) isOwn(pkg string) bool {
 func (o Options) InstalledName(pkg string) (string, error) {
 	r, err := name.NewRepository(path.Join(o.path(), pkg), name.StrictValidation)
 	if err != nil {
-		return "", fmt.Errorf("cannot tell how Crossplane will name package %s: %w", pkg, err)
+		return "", fmt.Errorf("cannot determine how Crossplane will name package %s: %w", pkg, err)
 	}
 	return dnsLabel(r.RepositoryStr()), nil
 }

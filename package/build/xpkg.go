@@ -32,7 +32,7 @@ func packageNames(repoDir string) ([]string, error) {
 		return nil, fmt.Errorf("cannot look for packages: %w", err)
 	}
 	if len(files) == 0 {
-		return nil, fmt.Errorf("cannot find packages: no %s in any folder of %s", metadataFile, filepath.Join(repoDir, "package"))
+		return nil, fmt.Errorf("cannot find packages: no %s in any subdirectory of %s", metadataFile, filepath.Join(repoDir, "package"))
 	}
 	names := make([]string, 0, len(files))
 	for _, f := range files {
@@ -77,7 +77,7 @@ func packageBase(ctx context.Context, o Options, m metadata, p v1.Platform) (v1.
 		return platformImage(p, v1.Config{})
 	}
 	if _, err := os.Stat(filepath.Join(o.RepoDir, command)); err != nil {
-		return nil, fmt.Errorf("its command should be %s: %w", command, err)
+		return nil, fmt.Errorf("cannot find the main package %s: %w", command, err)
 	}
 	shims, err := o.shims(ctx, command)
 	if err != nil {

@@ -26,7 +26,7 @@ type bill struct {
 func (b *bill) add(program []byte) error {
 	info, err := buildinfo.Read(bytes.NewReader(program))
 	if err != nil {
-		return fmt.Errorf("cannot read a program's modules: %w", err)
+		return fmt.Errorf("cannot read a binary's Go modules: %w", err)
 	}
 	b.record(info)
 	return nil

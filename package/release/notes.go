@@ -19,7 +19,7 @@ func Notes(source fs.FS, version string) (string, error) {
 			return absolute(strings.TrimSpace(body), version) + "\n", nil
 		}
 	}
-	return "", fmt.Errorf("CHANGELOG.md has no section %q: tell users there what changed, as contributing/releases.md says", "## "+final)
+	return "", fmt.Errorf("CHANGELOG.md has no section %q: add the section and describe the changes; see contributing/releases.md", "## "+final)
 }
 
 // absolute converts relative links to the documentation into absolute URLs, so that they work outside the source tree.

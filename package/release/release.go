@@ -33,7 +33,7 @@ func Save(ctx context.Context, o build.Options, plugin build.Plugin, dir string)
 		return nil, err
 	}
 	if old, _ := os.ReadDir(dir); len(old) > 0 {
-		return nil, fmt.Errorf("%s has files already, which the checksums would vouch for: name an empty folder", dir)
+		return nil, fmt.Errorf("%s is not empty, and its files would be included in the checksums: use an empty directory", dir)
 	}
 	bill := &bill{}
 	o.Compiled, plugin.Compiled = bill.add, bill.add

@@ -57,7 +57,7 @@ func (s Setup) adopt(ctx context.Context, planned []Package) ([]Package, error) 
 			case has == wants:
 				packages[i].Name = o.GetName()
 			case p.Kind == configurationKind && path.Base(has) == path.Base(wants):
-				return nil, fmt.Errorf("the platform was installed from %s, and this chart was built for %s. Use a chart that was built for the former",
+				return nil, fmt.Errorf("the platform was installed from %s, but this chart was built for %s. Use a chart that was built for the original registry",
 					path.Dir(has), path.Dir(wants))
 			}
 		}
@@ -89,7 +89,7 @@ func (s Setup) unhealthy(ctx context.Context, p Package) (string, error) {
 		return "", err
 	}
 	if why := unmet(o, "Installed"); why != "" || text(o, "status", "currentIdentifier") != p.Source {
-		return cmp.Or(why, "Crossplane has not fetched it yet"), nil
+		return cmp.Or(why, "Crossplane has not fetched the package yet"), nil
 	}
 	revision, err := s.Client.Resource(p.resource("revisions")).Get(ctx, text(o, "status", "currentRevision"), metav1.GetOptions{})
 	if err != nil {

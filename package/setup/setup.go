@@ -68,10 +68,10 @@ func (s Setup) Run(ctx context.Context, plan Plan) error {
 			return err
 		}
 	}
-	if err := s.await(ctx, "the kinds of claims", s.notOffered); err != nil {
+	if err := s.await(ctx, "the claim CRDs", s.notOffered); err != nil {
 		return err
 	}
-	s.Say("the platform takes claims")
+	s.Say("the platform accepts claims")
 	return nil
 }
 

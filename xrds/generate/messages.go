@@ -15,8 +15,8 @@ const objectName = "write a name of lower-case letters, digits, hyphens and dots
 
 // messages maps each pattern to a readable description of the values that it accepts.
 var messages = map[string]string{
-	quantityPattern:                      "write a number and its unit without a space or a final B, and with capitals as here: 2, 500m, 512Mi, 4Gi",
-	`^([0-9]{1,5}(h|m|s|ms)){1,4}$`:      "write a time in hours, minutes or seconds, such as 5m, or 0s for no limit",
+	quantityPattern:                      "write a number and its unit without a space or a trailing B, such as 2, 500m, 512Mi or 4Gi; units are case-sensitive",
+	`^([0-9]{1,5}(h|m|s|ms)){1,4}$`:      "write a duration in hours, minutes or seconds, such as 5m, or 0s for no limit",
 	`^/`:                                 "write an absolute path, such as /home/node/app",
 	`^[-._a-zA-Z0-9]+$`:                  "write a key of letters, digits, hyphens, underscores and dots",
 	`^[A-Za-z0-9_][A-Za-z0-9._+-]*$`:     "write one exact version, such as 1.2.0, not a range",
@@ -31,17 +31,17 @@ var messages = map[string]string{
 	`^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$`:       objectName,
 	`^[a-z0-9]+(([._]|__|-+)[a-z0-9]+)*(/[a-z0-9]+(([._]|__|-+)[a-z0-9]+)*)*$`: "write the chart's name in lower case, such as postgres, without oci://, repository or version",
 
-	`^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$`: "write a number and its unit without a space or a final B, such as 512Mi or 4Gi",
-	`^[0-9]{1,6}([.][0-9]{1,3}|m)?$`:           "write cores or thousandths of one, such as 2, '0.5' or 500m",
-	`^(/[^/:\x00-\x1f]+)+$`:                    "write an absolute path without a colon or a final slash, such as /var/lib/data",
+	`^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$`: "write a number and its unit without a space or a trailing B, such as 512Mi or 4Gi",
+	`^[0-9]{1,6}([.][0-9]{1,3}|m)?$`:           "write cores or millicores, such as 2, '0.5' or 500m",
+	`^(/[^/:\x00-\x1f]+)+$`:                    "write an absolute path without a colon or a trailing slash, such as /var/lib/data",
 	`^[-._A-Za-z0-9]+$`:                        "write a key of letters, digits, hyphens, underscores and dots",
 	`^[A-Za-z0-9][A-Za-z0-9_.-]*$`:             "write a name of letters, digits, hyphens, underscores and dots, which begins with a letter or digit",
-	`^[A-Za-z0-9_][A-Za-z0-9_.-]*$`:            "write a host's name of letters, digits, hyphens, underscores and dots",
+	`^[A-Za-z0-9_][A-Za-z0-9_.-]*$`:            "write a hostname of letters, digits, hyphens, underscores and dots",
 
-	`^/$|^(/[.]?[-A-Za-z0-9_~@][-A-Za-z0-9_~@.]*)+$`:          "write a path of letters, digits and -._~@ without a final slash or a wildcard, such as /api/hooks",
+	`^/$|^(/[.]?[-A-Za-z0-9_~@][-A-Za-z0-9_~@.]*)+$`:          "write a path of letters, digits and -._~@ without a trailing slash or a wildcard, such as /api/hooks",
 	`^[a-z]([-a-z0-9]{0,61}[a-z0-9])?(:[a-z0-9][-a-z0-9]*)?$`: "write a service's name, alone or with a port: api, api:8080 or api:http",
 
-	`^([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*)(:([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*))?$`: "write a user's name or number, and perhaps a group's after a colon, such as postgres or 1000:1000",
+	`^([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*)(:([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*))?$`: "write a user name or UID, optionally followed by a colon and a group name or GID, such as postgres or 1000:1000",
 }
 
 // explain converts every pattern in a schema to a rule with a message, because the API server reports a pattern mismatch by printing the

@@ -26,9 +26,9 @@ type BundleRequest struct {
 }
 
 // BundleRequestSpec describes the request.
-// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="a request cannot be changed; create another"
-// +kubebuilder:validation:XValidation:rule="has(self.from.environment)",message="name the environment in from.environment"
-// +kubebuilder:validation:XValidation:rule="has(self.encryption) == (self.type == 'File')",message="set encryption for type File, and only for that"
+// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="a request cannot be changed; create another BundleRequest"
+// +kubebuilder:validation:XValidation:rule="has(self.from.environment)",message="from.environment is required"
+// +kubebuilder:validation:XValidation:rule="has(self.encryption) == (self.type == 'File')",message="encryption is required for type File, and not allowed for other types"
 type BundleRequestSpec struct {
 	// Type is List to list the files at spec.path, or File to download the whole backup bundle as one file.
 	Type BundleRequestType `json:"type"`

@@ -26,7 +26,7 @@ type TenantExport struct {
 
 	// +optional
 	// +kubebuilder:default={}
-	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="an export cannot be changed; create another"
+	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="an export cannot be changed; create another TenantExport"
 	Spec   TenantExportSpec   `json:"spec"`
 	Status TenantExportStatus `json:"status,omitempty"`
 }

@@ -4,7 +4,7 @@ import "k8s.io/apimachinery/pkg/api/resource"
 
 // An EnvVar is an environment variable.
 //
-// +kubebuilder:validation:XValidation:rule="!(has(self.value) && has(self.secretKeyRef))",message="give either value or secretKeyRef"
+// +kubebuilder:validation:XValidation:rule="!(has(self.value) && has(self.secretKeyRef))",message="set either value or secretKeyRef"
 type EnvVar struct {
 	// Name of the variable.
 	// +kubebuilder:validation:Pattern=`^[A-Za-z_][A-Za-z0-9_.-]*$`
@@ -39,7 +39,7 @@ type EnvSource struct {
 
 // A File describes a file to create in a container. The file is empty unless content, secretKeyRef or fromImage is set.
 //
-// +kubebuilder:validation:XValidation:rule="[has(self.content), has(self.secretKeyRef), has(self.fromImage)].filter(x, x).size() <= 1",message="give one of content, secretKeyRef and fromImage"
+// +kubebuilder:validation:XValidation:rule="[has(self.content), has(self.secretKeyRef), has(self.fromImage)].filter(x, x).size() <= 1",message="set at most one of content, secretKeyRef and fromImage"
 type File struct {
 	// Path in the container. Missing folders are created.
 	// +kubebuilder:validation:Pattern=`^/.`
@@ -167,7 +167,7 @@ type HostAccess struct {
 
 // An IOLimit throttles a workload on one disk. A rate that is absent is not limited.
 //
-// +kubebuilder:validation:XValidation:rule="has(self.readIOPS) || has(self.writeIOPS) || has(self.readBandwidth) || has(self.writeBandwidth)",message="give at least one rate"
+// +kubebuilder:validation:XValidation:rule="has(self.readIOPS) || has(self.writeIOPS) || has(self.readBandwidth) || has(self.writeBandwidth)",message="set at least one rate: readIOPS, writeIOPS, readBandwidth or writeBandwidth"
 type IOLimit struct {
 	// Device is the path of a whole disk on the machine, such as /dev/nvme0n1.
 	// +kubebuilder:validation:Pattern=`^/dev/[^\s]+$`

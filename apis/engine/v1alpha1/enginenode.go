@@ -61,19 +61,19 @@ const (
 
 // EngineNodeParameters specify how to connect to a machine, and who uses it.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.context) || self.endpoint.startsWith('tcp://') || self.endpoint.startsWith('process://')",message="a Context's endpoint is tcp://host:port or process://[user@]host[:port]"
-// +kubebuilder:validation:XValidation:rule="!has(self.context) || !(has(self.credentialsSecretRef) || has(self.groups))",message="a Context's node has neither credentialsSecretRef nor groups"
+// +kubebuilder:validation:XValidation:rule="!has(self.context) || self.endpoint.startsWith('tcp://') || self.endpoint.startsWith('process://')",message="a Context's endpoint must be tcp://host:port or process://[user@]host[:port]"
+// +kubebuilder:validation:XValidation:rule="!has(self.context) || !(has(self.credentialsSecretRef) || has(self.groups))",message="an EngineNode that belongs to a Context must not set credentialsSecretRef or groups"
 type EngineNodeParameters struct {
 	// Endpoint chooses the engine: tcp://host:port or unix:///path for docker, process://[user@]host[:port] for systemd over SSH,
 	// virt-grpc://host:port for yavirt, mock://name for dry runs. Immutable.
 	// +kubebuilder:validation:MaxLength=300
-	// +kubebuilder:validation:XValidation:rule="self.matches('^((tcp|virt-grpc)://[^/@?#]+:[0-9]{1,5}|unix:///[^?#]+|process://([^/@?#:]+@)?[^/@?#]+|mock://[a-z0-9.-]+)$') && isURL(self)",message="the known endpoints are: tcp://host:port, unix:///path, process://[user@]host[:port], virt-grpc://host:port, mock://name"
-	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="the endpoint is immutable, since workloads would stay behind: create another EngineNode"
+	// +kubebuilder:validation:XValidation:rule="self.matches('^((tcp|virt-grpc)://[^/@?#]+:[0-9]{1,5}|unix:///[^?#]+|process://([^/@?#:]+@)?[^/@?#]+|mock://[a-z0-9.-]+)$') && isURL(self)",message="endpoint must have one of these forms: tcp://host:port, unix:///path, process://[user@]host[:port], virt-grpc://host:port, mock://name"
+	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="the endpoint is immutable, because existing workloads would remain on the old machine: create another EngineNode"
 	Endpoint string `json:"endpoint"`
 	// CredentialsSecretRef names a Secret in the same namespace. The keys depend on the endpoint: ca.crt, tls.crt and tls.key for tcp://,
 	// ssh-privatekey for process://, and ca.crt for virt-grpc://. A change applies immediately.
 	// +optional
-	// +kubebuilder:validation:XValidation:rule="size(self.name) > 0",message="name the Secret"
+	// +kubebuilder:validation:XValidation:rule="size(self.name) > 0",message="the Secret's name is required"
 	CredentialsSecretRef *xpv2.LocalSecretReference `json:"credentialsSecretRef,omitempty"`
 	// HostKeys are the SSH host keys that a node with a process:// endpoint may present, each as "type base64".
 	// +optional
@@ -85,7 +85,7 @@ type EngineNodeParameters struct {
 	// +optional
 	// +kubebuilder:default="127.0.0.1"
 	// +kubebuilder:validation:MaxLength=45
-	// +kubebuilder:validation:XValidation:rule="isIP(self) && !ip(self).isUnspecified()",message="give one IP address of the machine"
+	// +kubebuilder:validation:XValidation:rule="isIP(self) && !ip(self).isUnspecified()",message="must be one IP address of the machine"
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="the address is immutable, since containers are bound to it: create another EngineNode"
 	Address string `json:"address,omitempty"`
 

@@ -29,7 +29,7 @@ type ExecutionSpec struct {
 	xpv2.ManagedResourceSpec `json:",inline"`
 
 	// ForProvider is the desired state.
-	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="it runs once, so forProvider is immutable: create another one"
+	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="this resource runs only once, so forProvider is immutable: create a new resource"
 	ForProvider ExecutionParameters `json:"forProvider"`
 }
 

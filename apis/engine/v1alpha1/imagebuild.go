@@ -28,7 +28,7 @@ type ImageBuildSpec struct {
 	xpv2.ManagedResourceSpec `json:",inline"`
 
 	// ForProvider is the desired state.
-	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="it runs once, so forProvider is immutable: create another one"
+	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="this resource runs only once, so forProvider is immutable: create a new resource"
 	ForProvider ImageBuildParameters `json:"forProvider"`
 }
 
@@ -43,7 +43,7 @@ type ImageBuildStatus struct {
 
 // ImageBuildParameters describe an image.
 //
-// +kubebuilder:validation:XValidation:rule="has(self.dockerfile) != has(self.workload)",message="give either dockerfile or workload"
+// +kubebuilder:validation:XValidation:rule="has(self.dockerfile) != has(self.workload)",message="set either dockerfile or workload"
 // +kubebuilder:validation:XValidation:rule="has(self.dockerfile) || !(has(self.files) || has(self.args))",message="files and args need a dockerfile"
 type ImageBuildParameters struct {
 	// Name of the image. It is appended to spec.build.repository of the provider config.

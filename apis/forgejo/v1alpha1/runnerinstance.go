@@ -43,8 +43,8 @@ type RunnerInstanceSpec struct {
 
 // RunnerInstanceParameters are the parameters that a runner was created with.
 //
-// +kubebuilder:validation:XValidation:rule="has(self.job) == has(oldSelf.job) && (!has(self.job) || self.job == oldSelf.job)",message="the job that a runner was made for is immutable"
-// +kubebuilder:validation:XValidation:rule="!has(oldSelf.drain) || !oldSelf.drain || (has(self.drain) && self.drain)",message="drain cannot be taken back"
+// +kubebuilder:validation:XValidation:rule="has(self.job) == has(oldSelf.job) && (!has(self.job) || self.job == oldSelf.job)",message="a runner's job is immutable"
+// +kubebuilder:validation:XValidation:rule="!has(oldSelf.drain) || !oldSelf.drain || (has(self.drain) && self.drain)",message="drain cannot be turned off once it is true"
 type RunnerInstanceParameters struct {
 	// Identity of the tenant, with the UID of the pool's composite.
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="the identity, claim and pool of a runner are immutable"
@@ -56,7 +56,7 @@ type RunnerInstanceParameters struct {
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="the identity, claim and pool of a runner are immutable"
 	Pool PoolReference `json:"pool"`
 	// Config that the runner was created with. It never changes.
-	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="a runner keeps the config that it was made with"
+	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="a runner's config is immutable"
 	Config RunnerConfig `json:"config"`
 	// Job is the queued CI job that the runner was created for. Absent for spare runners. Unless config.assignment is Targeted, the runner
 	// may take a different job.

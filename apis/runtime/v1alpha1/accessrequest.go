@@ -26,11 +26,11 @@ type AccessRequest struct {
 
 // AccessRequestSpec describes the requested access. It cannot be changed.
 // +kubebuilder:validation:XValidation:rule="self == oldSelf",message="spec cannot be changed: create another AccessRequest"
-// +kubebuilder:validation:XValidation:rule="self.type in ['Ticket', 'Logs'] || has(self.recipient) == (self.type == 'Token')",message="set recipient for type Token, and only for that"
-// +kubebuilder:validation:XValidation:rule="self.type == 'Ticket' ? has(self.ticket) && has(self.recipient) : !has(self.ticket)",message="type Ticket needs ticket and recipient, and no other type has a ticket"
+// +kubebuilder:validation:XValidation:rule="self.type in ['Ticket', 'Logs'] || has(self.recipient) == (self.type == 'Token')",message="recipient is required for type Token, and allowed only for types Token, Ticket and Logs"
+// +kubebuilder:validation:XValidation:rule="self.type == 'Ticket' ? has(self.ticket) && has(self.recipient) : !has(self.ticket)",message="type Ticket needs ticket and recipient, and ticket is not allowed for other types"
 // +kubebuilder:validation:XValidation:rule="has(self.workload) ? !has(self.environment) && self.type == 'Relay' : has(self.environment)",message="set environment, or set workload with type Relay"
-// +kubebuilder:validation:XValidation:rule="has(self.image) == (self.type == 'Image')",message="set image for type Image, and only for that"
-// +kubebuilder:validation:XValidation:rule="self.type == 'Logs' ? has(self.log) && has(self.recipient) : !has(self.log)",message="type Logs needs log and recipient, and no other type has log"
+// +kubebuilder:validation:XValidation:rule="has(self.image) == (self.type == 'Image')",message="image is required for type Image, and not allowed for other types"
+// +kubebuilder:validation:XValidation:rule="self.type == 'Logs' ? has(self.log) && has(self.recipient) : !has(self.log)",message="type Logs needs log and recipient, and log is not allowed for other types"
 type AccessRequestSpec struct {
 	// Environment is the name of the Environment to access. It is required unless spec.workload is set.
 	// +optional

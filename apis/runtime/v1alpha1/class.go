@@ -8,10 +8,10 @@ import (
 
 // A Class specifies the nodes, the storage and the sandbox that an environment uses. It applies to every pod of the environment.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.nodeSelector) || self.nodeSelector.all(k, k.matches('^([a-z0-9][-a-z0-9.]*/)?[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$'))",message="a key of nodeSelector is the name of a label, such as example.com/pool"
-// +kubebuilder:validation:XValidation:rule="!has(self.extendedResources) || self.extendedResources.all(k, k.matches('^[a-z0-9][-a-z0-9.]*/[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$'))",message="an extended resource has a domain, as in nvidia.com/gpu; CPU, memory and storage are set in spec.size of an Environment"
-// +kubebuilder:validation:XValidation:rule="!has(self.extendedResources) || self.extendedResources.all(k, self.extendedResources[k] > 0 && self.extendedResources[k] <= 1000000000000)",message="the amount of an extended resource is a whole number from 1 to 1000000000000"
-// +kubebuilder:validation:XValidation:rule="!has(self.tolerations) || self.tolerations.all(t, !has(t.operator) || t.operator != 'Exists' || !has(t.value) || size(t.value) == 0)",message="a toleration with operator Exists has no value"
+// +kubebuilder:validation:XValidation:rule="!has(self.nodeSelector) || self.nodeSelector.all(k, k.matches('^([a-z0-9][-a-z0-9.]*/)?[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$'))",message="each key of nodeSelector must be a label name, such as example.com/pool"
+// +kubebuilder:validation:XValidation:rule="!has(self.extendedResources) || self.extendedResources.all(k, k.matches('^[a-z0-9][-a-z0-9.]*/[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$'))",message="the name of an extended resource must include a domain, as in nvidia.com/gpu; CPU, memory and storage are set in spec.size of an Environment"
+// +kubebuilder:validation:XValidation:rule="!has(self.extendedResources) || self.extendedResources.all(k, self.extendedResources[k] > 0 && self.extendedResources[k] <= 1000000000000)",message="the amount of an extended resource must be a whole number from 1 to 1000000000000"
+// +kubebuilder:validation:XValidation:rule="!has(self.tolerations) || self.tolerations.all(t, !has(t.operator) || t.operator != 'Exists' || !has(t.value) || size(t.value) == 0)",message="a toleration with operator Exists must not have a value"
 type Class struct {
 	// Name of the class. Tenants allow a class, and Environments choose one, by this name.
 	// +kubebuilder:validation:MaxLength=63

@@ -24,7 +24,7 @@ spec:
     reason: Forbidden
     messageExpression: >-
       'Secret ' + object.metadata.name + ' may not be of type kubernetes.io/service-account-token in namespace ' + request.namespace
-      + ': it would hold a provider\'s token; whoever may ask for one that expires uses kubectl create token'
+      + ': it would contain a provider\'s token; authorized users can request an expiring token with kubectl create token'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

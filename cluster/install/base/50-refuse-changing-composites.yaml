@@ -28,8 +28,8 @@ spec:
   - expression: variables.crossplane || variables.controller || (variables.operator && variables.broken)
     reason: Forbidden
     messageExpression: >-
-      request.kind.kind + ' ' + request.name + ' belongs to Crossplane: change or delete the claim it serves;'
-      + ' an operator may go on once it carries the annotation steading.dev/break-glass'
+      request.kind.kind + ' ' + request.name + ' belongs to Crossplane: change or delete its claim;'
+      + ' an operator may override this by setting the annotation steading.dev/break-glass'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

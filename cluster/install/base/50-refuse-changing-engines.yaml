@@ -64,15 +64,15 @@ spec:
       request.kind.kind + ' ' + request.name + ' is composed from a claim: change or delete the claim, or first set the annotation steading.dev/break-glass on it'
   - expression: "!variables.confined || !has(object.spec.forProvider.host)"
     reason: Forbidden
-    message: "a tenant's Workload gets no bind mounts, privileged mode, raw filesystem or networks of its host: remove spec.forProvider.host"
+    message: "a tenant's Workload may not use bind mounts, privileged mode, a raw filesystem or host networks: remove spec.forProvider.host"
   - expression: >-
       !variables.confined || object.spec.forProvider.?capabilities.?add.orValue([]).all(c, c in ['AUDIT_WRITE', 'CHOWN', 'DAC_OVERRIDE',
       'FOWNER', 'FSETID', 'KILL', 'MKNOD', 'NET_BIND_SERVICE', 'SETFCAP', 'SETGID', 'SETPCAP', 'SETUID', 'SYS_CHROOT'])
     reason: Forbidden
-    message: "a tenant's Workload gets no capability beyond the default set: remove it from spec.forProvider.capabilities.add"
+    message: "a tenant's Workload may not add a capability beyond the default set: remove the capability from spec.forProvider.capabilities.add"
   - expression: "!variables.confined || !variables.runner || (has(object.spec.forProvider.group) && !has(object.spec.forProvider.environment))"
     reason: Forbidden
-    message: a Workload outside steading-system names a group that is open to its namespace, and neither a node nor an environment
+    message: a Workload outside steading-system must specify a group that allows its namespace, and must not specify a node or an environment
   - expression: request.operation != 'CREATE' || request.namespace == 'steading-system' || variables.runner
     reason: Forbidden
     messageExpression: request.kind.kind + ' ' + request.name + ' belongs in namespace steading-system'
@@ -82,7 +82,7 @@ spec:
       || (variables.forgejo && variables.runner && request.?subResource.orValue('') == '')
       || ((variables.engine || variables.controller) && request.operation == 'UPDATE' && object.spec == oldObject.spec)
     reason: Forbidden
-    message: only operators, the group steading:operators, may create, change and delete the kinds of engine.steading.dev
+    message: only operators (the group steading:operators) may create, change and delete engine.steading.dev resources
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -59,8 +59,8 @@ spec:
       || !(variables.name.startsWith('steading-') || variables.labelled)
     reason: Forbidden
     messageExpression: >-
-      request.kind.kind + ' ' + variables.name + ' is one of Steading\'s own in namespace ' + request.namespace
-      + ': names that begin with steading- and the label app.kubernetes.io/managed-by: steading are kept for them; use others'
+      request.kind.kind + ' ' + variables.name + ' is reserved for Steading in namespace ' + request.namespace
+      + ': only Steading may use the name prefix steading- and the label app.kubernetes.io/managed-by: steading; use another name or label'
   # Network policies are additive, so another egress rule would bypass steading-egress. Charts' policies are deployed
   # without egress rules; this check stops the accounts that a chart has granted rights to.
   - expression: >-
@@ -69,7 +69,7 @@ spec:
     reason: Forbidden
     messageExpression: >-
       'NetworkPolicy ' + variables.name + ' may not have spec.egress in namespace ' + request.namespace
-      + ': what pods may reach is said by steading-egress; leave it out'
+      + ': egress is controlled by the NetworkPolicy steading-egress; remove spec.egress'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -77,9 +77,9 @@ spec:
     messageExpression: >-
       request.kind.kind + ' ' + request.name
       + (variables.keeper ? ': its provider may change its metadata and status only'
-      : variables.record ? ' is kept by provider-forgejo: change the RunnerPool, or delete it, which kills that runner; an operator may change it once it carries the annotation steading.dev/break-glass'
-      : variables.task ? ' is kept by provider-backup: to stop it, delete its export or restore'
-      : ' is composed from a claim: change the claim; an operator may change it once it carries the annotation steading.dev/break-glass')
+      : variables.record ? ' is managed by provider-forgejo: change the RunnerPool, or delete this object, which kills its runner; an operator may override this by setting the annotation steading.dev/break-glass on this object'
+      : variables.task ? ' is managed by provider-backup: to stop it, delete its export or restore'
+      : ' is composed from a claim: change the claim; an operator may override this by setting the annotation steading.dev/break-glass on this object')
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

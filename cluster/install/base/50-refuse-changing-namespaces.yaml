@@ -47,8 +47,8 @@ spec:
   - expression: variables.operator || variables.provider || variables.controller || variables.decoration
     reason: Forbidden
     messageExpression: >-
-      'namespace ' + request.name + ' carries the label app.kubernetes.io/managed-by: steading, so that only Steading makes, changes and'
-      + ' deletes it: change the Tenant or Environment it belongs to, or leave the label out'
+      'namespace ' + request.name + ' has the label app.kubernetes.io/managed-by: steading, so only Steading may create, change or'
+      + ' delete it: change the Tenant or Environment it belongs to, or omit the label'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -48,8 +48,8 @@ spec:
       || !(variables.name.startsWith('steading-') || variables.labelled)
     reason: Forbidden
     messageExpression: >-
-      request.kind.kind + ' ' + variables.name + ' is one of Steading\'s own in namespace ' + request.namespace
-      + ', which is for runners: names that begin with steading- and the label app.kubernetes.io/managed-by: steading are kept for them; use others'
+      request.kind.kind + ' ' + variables.name + ' is reserved for Steading in namespace ' + request.namespace
+      + ', which is for runners: only Steading may use the name prefix steading- and the label app.kubernetes.io/managed-by: steading; use another name or label'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

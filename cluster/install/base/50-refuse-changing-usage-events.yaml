@@ -33,20 +33,20 @@ spec:
     messageExpression: >-
       request.operation == 'CREATE'
       ? 'usage events are recorded by provider-runtime; nobody else may write one'
-      : 'UsageEvent ' + request.name + ' is a record of what was used: only an operator may change or delete it'
+      : 'UsageEvent ' + request.name + ' is a usage record: only an operator may change or delete it'
   - expression: >-
       request.resource.resource != 'usagedays' || variables.operator
       || (request.operation == 'DELETE'
       ? variables.controller && request.namespace != 'steading-system'
       : variables.provider && request.namespace in ['steading-system', 'tenant-' + dyn(object).spec.tenant])
     reason: Forbidden
-    message: usage days are kept by provider-runtime, in steading-system and in their tenant's namespace; only an operator may change or delete one
+    message: UsageDays are managed by provider-runtime, in steading-system and in their tenant's namespace; only an operator may change or delete one
   - expression: >-
       request.resource.resource != 'usagesamples' || variables.operator || variables.provider
       || (request.operation == 'DELETE' ? variables.controller
       : variables.engine || (variables.forgejo && size(dyn(object).spec.environments) == 0))
     reason: Forbidden
-    message: usage samples are taken by the providers, each of what it runs; nobody else may write one
+    message: UsageSamples are recorded by each provider for its own workloads; nobody else may write one
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

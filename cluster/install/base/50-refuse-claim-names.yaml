@@ -23,15 +23,15 @@ spec:
   - expression: variables.name.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
     reason: Invalid
     messageExpression: >-
-      'name "' + variables.name + '" does not fit: use lower-case letters, digits and hyphens, beginning and ending with a letter or digit, without dots'
+      'name "' + variables.name + '" is invalid: use lower-case letters, digits and hyphens, beginning and ending with a letter or digit, without dots'
   - expression: "!variables.name.contains('--')"
     reason: Invalid
     messageExpression: >-
-      'name "' + variables.name + '" does not fit: it may not contain two hyphens in a row'
+      'name "' + variables.name + '" is invalid: it may not contain two hyphens in a row'
   - expression: size(variables.name) <= variables.most
     reason: Invalid
     messageExpression: >-
-      'name "' + variables.name + '" does not fit: it has ' + string(size(variables.name)) + ' characters, ' + string(variables.most) + ' are allowed'
+      'name "' + variables.name + '" is invalid: it has ' + string(size(variables.name)) + ' characters, but at most ' + string(variables.most) + ' are allowed'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

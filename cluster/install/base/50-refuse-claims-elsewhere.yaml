@@ -22,14 +22,14 @@ spec:
   - expression: variables.tenant != ''
     reason: Invalid
     messageExpression: >-
-      request.kind.kind + ' claims live in their tenant\'s namespace, tenant-<tenant>, not in ' + request.namespace + ': set metadata.namespace'
+      request.kind.kind + ' claims must be in their tenant\'s namespace, tenant-<tenant>, not in ' + request.namespace + ': set metadata.namespace'
   - expression: >-
       variables.tenant == '' || ('app.kubernetes.io/managed-by' in variables.labels
       && variables.labels['app.kubernetes.io/managed-by'] == 'steading'
       && 'steading.dev/tenant' in variables.labels && variables.labels['steading.dev/tenant'] == variables.tenant)
     reason: Invalid
     messageExpression: >-
-      'namespace ' + request.namespace + ' was not made by Steading for a tenant ' + variables.tenant
+      'namespace ' + request.namespace + ' was not created by Steading for tenant ' + variables.tenant
       + ': create Tenant ' + variables.tenant + ' in steading-system and wait until it is Ready'
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -53,7 +53,7 @@ spec:
     messageExpression: >-
       request.kind.kind + ' ' + request.name + ' is deleted with its claim: delete the claim'
       + (!variables.operator ? ''
-      : variables.endless ? '; alone it would wait for ever for the rest of its environment, so the annotation steading.dev/break-glass does not help'
+      : variables.endless ? '; deleting only this object would wait forever for the rest of its environment, so the annotation steading.dev/break-glass does not help'
       : '; or first set the annotation steading.dev/break-glass on it, with the reason as value')
 ---
 apiVersion: admissionregistration.k8s.io/v1

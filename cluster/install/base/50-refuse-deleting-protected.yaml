@@ -23,13 +23,13 @@ spec:
     reason: Forbidden
     messageExpression: >-
       'environment ' + oldObject.metadata.name + ' is protected. To delete it, first remove its annotation steading.dev/protected,'
-      + ' in git if it comes from there'
+      + ' in Git if the manifest is managed there'
   - expression: variables.protected[0] in ['true', 'false', variables.protected[1]]
     reason: Invalid
-    message: the annotation steading.dev/protected is "true" or "false"
+    message: the annotation steading.dev/protected must be "true" or "false"
   - expression: object == null || !dyn(object.metadata).?labels[?'steading.dev/protected'].hasValue()
     reason: Invalid
-    message: a label protects nothing; set steading.dev/protected as an annotation
+    message: a label does not protect the environment; set steading.dev/protected as an annotation
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -26,7 +26,7 @@ spec:
       || has(oldObject.metadata.deletionTimestamp)
     reason: Forbidden
     messageExpression: >-
-      'namespace ' + oldObject.metadata.name + ' belongs to a Tenant, whose environments would be deleted with it, without a last backup:'
+      'namespace ' + oldObject.metadata.name + ' belongs to a Tenant, whose environments would be deleted with it, without a final backup:'
       + ' delete the Tenant first, or set the annotation steading.dev/break-glass on the namespace, with the reason as value'
 ---
 apiVersion: admissionregistration.k8s.io/v1

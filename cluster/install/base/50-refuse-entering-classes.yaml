@@ -53,7 +53,7 @@ spec:
       variables.reserved[2].filter(name, (variables.pod.?containers.orValue([]) + variables.pod.?initContainers.orValue([]))
       .exists(c, string(c.?resources.?limits[?name].orValue('0')) != '0'))
   - name: remedy
-    expression: "', which is reserved for a class: leave it out, or set spec.class of the environment'"
+    expression: "', which is reserved for a class: remove it from the pod, or set spec.class of the environment'"
   validations:
   - expression: variables.skip || size(variables.tolerated) == 0
     reason: Forbidden
@@ -63,7 +63,7 @@ spec:
     messageExpression: "'a pod may not set runtimeClassName: ' + string(variables.pod.runtimeClassName) + variables.remedy"
   - expression: variables.skip || size(variables.asked) == 0
     reason: Forbidden
-    messageExpression: "'a pod may not ask for ' + variables.asked[0] + variables.remedy"
+    messageExpression: "'a pod may not request ' + variables.asked[0] + variables.remedy"
   # A pod that names its node bypasses the scheduler, and so the node's taints.
   - expression: variables.skip || variables.pod.?nodeName.orValue('') == ''
     reason: Forbidden

@@ -28,12 +28,12 @@ spec:
     reason: Forbidden
     messageExpression: >-
       'Service ' + object.metadata.name + ' may not have spec.externalIPs in namespace ' + request.namespace
-      + ': it would take traffic of others; leave them out, and name the service in spec.expose.services of the Environment'
+      + ': the Service could intercept traffic of other workloads; remove the field, and list the service in spec.expose.services of the Environment'
   - expression: variables.leaving || object.spec.type != 'ExternalName'
     reason: Forbidden
     messageExpression: >-
       'Service ' + object.metadata.name + ' may not be of type ExternalName in namespace ' + request.namespace
-      + ': an ingress would fetch what it names; have pods use that name themselves'
+      + ': an Ingress could forward requests to the external host; connect to that host directly from your pods'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -52,9 +52,9 @@ spec:
   - expression: "!variables.bound || variables.leaving || size(variables.foreign) == 0"
     reason: Forbidden
     messageExpression: >-
-      (variables.foreign[0] == '' ? 'a route for every host' : 'host ' + variables.foreign[0]) + ' is not this environment\'s: '
+      (variables.foreign[0] == '' ? 'a route for every host' : 'host ' + variables.foreign[0]) + ' does not belong to this environment: '
       + (variables.suffix == '' ? 'namespace ' + request.namespace + ' exposes nothing; set spec.expose on the environment'
-      : 'hosts in namespace ' + request.namespace + ' end in ' + variables.suffix)
+      : 'hosts in namespace ' + request.namespace + ' must end in ' + variables.suffix)
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

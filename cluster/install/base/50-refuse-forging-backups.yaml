@@ -31,13 +31,13 @@ spec:
   - expression: request.operation != 'CREATE' || variables.claims
     reason: Invalid
     messageExpression: >-
-      'a ' + request.kind.kind + ' lives in its tenant\'s namespace, tenant-<tenant>, not in ' + request.namespace + ': set metadata.namespace'
+      'a ' + request.kind.kind + ' must be in its tenant\'s namespace, tenant-<tenant>, not in ' + request.namespace + ': set metadata.namespace'
   - expression: variables.backup || request.operation == 'CREATE'
     reason: Forbidden
-    message: only provider-backup writes the status of exports and restores
+    message: only provider-backup may write the status of exports and restores
   - expression: variables.backup || request.resource.resource != 'tenantexports' || dyn(object.spec).trigger == 'Request'
     reason: Forbidden
-    message: only provider-backup sets spec.trigger; leave it out
+    message: only provider-backup may set spec.trigger; remove the field
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -51,8 +51,8 @@ spec:
   - expression: "!variables.bound || variables.leaving || size(variables.refused) == 0"
     reason: Forbidden
     messageExpression: >-
-      'annotation ' + variables.refused[0] + ' may not be on ' + request.kind.kind + ' ' + object.metadata.name + ' in namespace ' + request.namespace
-      + ': it could give out hosts, names or certificates of others; leave it out, and name the service in spec.expose.services of the Environment'
+      'annotation ' + variables.refused[0] + ' is not allowed on ' + request.kind.kind + ' ' + object.metadata.name + ' in namespace ' + request.namespace
+      + ': it could claim hostnames, DNS records or certificates that belong to others; remove the annotation, and list the service in spec.expose.services of the Environment'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -77,32 +77,32 @@ spec:
   - expression: variables.skip || variables.pod.?runtimeClassName.orValue('') == variables.runtime
     reason: Forbidden
     messageExpression: >-
-      'a pod' + variables.where + (variables.runtime == '' ? ' has no runtimeClassName: leave it out'
+      'a pod' + variables.where + (variables.runtime == '' ? ' may not set runtimeClassName: remove the field'
       : ' has to set runtimeClassName: ' + variables.runtime)
   - expression: "variables.skip || variables.class[?'steading.dev/user-namespace'].orValue('') == '' || variables.pod.?hostUsers.orValue(true) == false"
     reason: Forbidden
-    messageExpression: "'a pod' + variables.where + ' has to set hostUsers: false, which a cluster keeps from Kubernetes 1.33 on'"
+    messageExpression: "'a pod' + variables.where + ' has to set hostUsers: false, which requires Kubernetes 1.33 or later'"
   - expression: variables.skip || size(variables.unselected) == 0
     reason: Forbidden
     messageExpression: "'a pod' + variables.where + ' has to have ' + variables.unselected[0] + ' in its nodeSelector'"
   # A pod that names its node bypasses the scheduler, and so the node's taints.
   - expression: variables.skip || variables.pod.?nodeName.orValue('') == ''
     reason: Forbidden
-    messageExpression: "'a pod' + variables.where + ' may not set nodeName: leave it out'"
+    messageExpression: "'a pod' + variables.where + ' may not set nodeName: remove the field'"
   - expression: variables.skip || size(variables.untolerated) == 0
     reason: Forbidden
     messageExpression: >-
       'a pod' + variables.where + ' may not tolerate ' + variables.untolerated[0][0] + '=' + variables.untolerated[0][1] + ':'
-      + variables.untolerated[0][2] + ': leave it out, or ask the operator to add it to the class'
+      + variables.untolerated[0][2] + ': remove the toleration, or ask the operator to add it to the class'
   - expression: variables.skip || size(variables.unowned) == 0
     reason: Forbidden
-    messageExpression: "'a pod' + variables.where + ' may not ask for ' + string(variables.unowned[0][0]) + ': choose a class that has it'"
+    messageExpression: "'a pod' + variables.where + ' may not request ' + string(variables.unowned[0][0]) + ': choose a class that provides this resource'"
   # The old annotation takes precedence over the field.
   - expression: >-
       variables.kind != 'PersistentVolumeClaim' || variables.storage == '' || variables.storage ==
       dyn(object).metadata.?annotations[?'volume.beta.kubernetes.io/storage-class'].orValue(dyn(object).spec.?storageClassName.orValue(''))
     reason: Forbidden
-    messageExpression: "'a volume claim' + variables.where + ' has to set storageClassName: ' + variables.storage"
+    messageExpression: "'a PersistentVolumeClaim' + variables.where + ' has to set storageClassName: ' + variables.storage"
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -25,15 +25,15 @@ spec:
   - expression: "!variables.operator || !('resourceRef' in variables.oldSpec) || ('resourceRef' in variables.spec && variables.spec.resourceRef == variables.oldSpec.resourceRef)"
     reason: Invalid
     message: >-
-      spec.resourceRef cannot be changed or removed, since it links the claim to what was made for it; use kubectl apply or patch, not replace.
-      If an earlier manifest had it, run kubectl apply set-last-applied -f on the new one first
+      spec.resourceRef cannot be changed or removed, since it links the claim to its composite resource; use kubectl apply or patch, not replace.
+      If an earlier manifest had the field, first run kubectl apply set-last-applied -f on the new manifest
   # Crossplane names a composite after its claim, with a hyphen and a suffix.
   - expression: >-
       !variables.operator || oldObject != null || !('resourceRef' in variables.spec)
       || variables.spec.resourceRef.name.matches('^' + object.metadata.name + '-[a-z0-9]+$')
     reason: Invalid
     message: >-
-      this looks like the copy of another claim. Take these out of the manifest: spec.resourceRef, spec.compositionRef,
+      this manifest looks like a copy of another claim. Remove these fields from the manifest: spec.resourceRef, spec.compositionRef,
       spec.compositionRevisionRef, metadata.finalizers, metadata.uid, metadata.resourceVersion and status
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -80,26 +80,26 @@ spec:
       variables.spec.ticket.user == request.userInfo.username &&
       sets.equivalent(has(variables.spec.ticket.groups) ? variables.spec.ticket.groups : [], variables.groups)
     reason: Forbidden
-    message: spec.ticket must have your own user and all your groups, as kubectl auth whoami prints them
+    message: spec.ticket must contain your own user and all your groups, as kubectl auth whoami prints them
   - expression: variables.system || size(variables.fields) == 0 || size(variables.all) == size(variables.fields)
     reason: Forbidden
     messageExpression: >-
-      'this looks like a claim that was saved from a cluster, with parts that cannot be set, changed or removed. Take these out of the manifest: '
+      'this looks like a claim that was saved from a cluster, with fields that cannot be set, changed or removed. Remove these fields from the manifest: '
       + variables.all.join(', ') + ', and also metadata.uid, metadata.resourceVersion and status'
-      + (oldObject == null ? '' : '. Then run kubectl apply set-last-applied -f on it, and use kubectl apply or patch, not replace')
+      + (oldObject == null ? '' : '. Then run kubectl apply set-last-applied -f on the manifest, and use kubectl apply or patch, not replace')
   - expression: variables.system || size(variables.fields) == 0
     reason: Forbidden
     messageExpression: >-
-      'spec.' + variables.fields.join(', spec.') + ' cannot be set, changed or removed: Crossplane keeps it; take it out of the manifest,'
+      'spec.' + variables.fields.join(', spec.') + ' cannot be set, changed or removed: Crossplane manages the field; remove it from the manifest,'
       + ' and use kubectl apply or patch, not replace'
-      + (oldObject == null ? '' : '. If an earlier manifest had it, run kubectl apply set-last-applied -f on the new one first')
+      + (oldObject == null ? '' : '. If an earlier manifest had the field, first run kubectl apply set-last-applied -f on the new manifest')
   - expression: variables.system || size(variables.changed) == 0
     reason: Forbidden
     messageExpression: >-
       'annotation or label ' + variables.changed[0] + ' can be set, changed or removed by the platform\'s operators only; ask them, or leave it as it is'
   - expression: variables.system || variables.finalizers == variables.oldFinalizers
     reason: Forbidden
-    message: metadata.finalizers cannot be changed, since they keep the claim until what was made for it is gone; its condition DeletionBlocked says what that waits for
+    message: metadata.finalizers cannot be changed, because they keep the claim until its resources are deleted; the condition DeletionBlocked reports what is blocking the deletion
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -25,7 +25,7 @@ spec:
     reason: Invalid
     messageExpression: >-
       'spec.contextRef cannot be changed: the environment is placed on "' + variables.placed
-      + '" and its volumes with it; delete it and create it anew, or leave spec.contextRef as it was'
+      + '" and its volumes are stored there; delete and recreate the environment, or leave spec.contextRef unchanged'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -24,7 +24,7 @@ spec:
   - expression: variables.written.metadata.name.startsWith('steading:account:')
     reason: Forbidden
     messageExpression: >-
-      request.kind.kind + ' ' + variables.written.metadata.name + ': the registrar may write only those that are called steading:account:<name>'
+      request.kind.kind + ' ' + variables.written.metadata.name + ': the registrar may write only objects named steading:account:<name>'
   # A label could add the role to another, and an aggregationRule others to it.
   - expression: >-
       request.operation == 'DELETE' || request.resource.resource != 'clusterroles'
@@ -41,7 +41,7 @@ spec:
       && variables.written.subjects.all(s, s.kind == 'ServiceAccount' && s['namespace'] == 'steading-accounts'))
     reason: Forbidden
     messageExpression: >-
-      'ClusterRoleBinding ' + variables.written.metadata.name + ' may only give the role of its own name to ServiceAccounts of steading-accounts'
+      'ClusterRoleBinding ' + variables.written.metadata.name + ' may only bind the ClusterRole of the same name to ServiceAccounts in steading-accounts'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -90,28 +90,28 @@ spec:
       || !request.userInfo.username.matches('(^|[/:])(EKSGetTokenAuth|(botocore-session|aws-go-sdk|aws-sdk-js)-[0-9]+|[{][{]SessionName(Raw)?[}][}])$|:assumed-role/.+/[0-9]{13,}$')
     reason: Forbidden
     messageExpression: >-
-      'your name "' + request.userInfo.username + '" is the session of a role, and not one person: ask the operator for a name of your own,'
+      'your name "' + request.userInfo.username + '" is an AWS IAM role session, which does not identify a single user: ask the operator for an individual user name,'
       + ' and sign in with kubectl steading login'
   - expression: variables.exempt || request.operation != 'CREATE' || variables.own
     reason: Forbidden
     messageExpression: >-
-      'the environment of a member has to name that member: set spec.person to "' + request.userInfo.username + '"'
+      'a tenant member may create environments only for themselves: set spec.person to "' + request.userInfo.username + '"'
   - expression: variables.exempt || request.operation == 'CREATE' || variables.own || request.operation == 'UPDATE' && variables.shared
     reason: Forbidden
     messageExpression: >-
       'environment ' + oldObject.metadata.name + ' belongs to ' + (variables.person == '' ? 'the owners' : string(variables.person))
-      + ': ask them to ' + (object == null ? 'delete it' : 'share it with you for work')
+      + ': ask them to ' + (object == null ? 'delete it' : 'share it with you (kubectl steading share --work)')
   - expression: variables.exempt || !('person' in variables.changed)
     reason: Forbidden
-    message: spec.person can be changed by the tenant's owners only; ask one of them to hand the environment over
+    message: spec.person can be changed by the tenant's owners only; ask one of them to transfer the environment
   - expression: variables.exempt || variables.own || size(variables.changed) == 0
     reason: Forbidden
     messageExpression: >-
-      'spec.' + variables.changed.join(', spec.') + ' can be changed only by the person whose environment it is, or by an owner: ask them'
+      'spec.' + variables.changed.join(', spec.') + ' can be changed only by the user in spec.person or by a tenant owner: ask them'
   - expression: variables.exempt || variables.own || size(variables.changedGuards) == 0
     reason: Forbidden
     messageExpression: >-
-      'the annotation ' + variables.changedGuards[0] + ' can be changed only by the person whose environment it is, or by an owner: ask them'
+      'the annotation ' + variables.changedGuards[0] + ' can be changed only by the user in spec.person or by a tenant owner: ask them'
   # provider-runtime lists who has too many such claims. The tenant's quota has one count for everybody.
   - expression: >-
       variables.exempt || request.operation != 'CREATE' || !has(namespaceObject.metadata.annotations)
@@ -125,23 +125,23 @@ spec:
       || has(variables.spec.from.requester) && variables.spec.from.requester.user == request.userInfo.username
       && variables.spec.from.requester.?groups.orValue([]).all(g, g in variables.groups)
     reason: Forbidden
-    message: spec.from.requester must have your own user and groups, as kubectl auth whoami prints them
+    message: spec.from.requester must contain your own user and groups, as kubectl auth whoami prints them
   - expression: variables.exempt || object == null || size(variables.closed) == 0
     reason: Forbidden
     messageExpression: >-
-      variables.closed[0] + ' is not open to you: name one that begins with "' + variables.personalPrefix + '" or "team--"'
+      variables.closed[0] + ' is not accessible to you: use a name that begins with "' + variables.personalPrefix + '" or "team--"'
   # This holds for owners too. A member who has taken the name first would otherwise get the Secrets that the manifest names.
   - expression: variables.person == '' || !variables.appliesNobodys || request.operation == 'CREATE' && variables.exempt
     reason: Forbidden
     messageExpression: >-
       'environment ' + object.metadata.name + ' belongs to ' + string(variables.person)
-      + ', and the manifest names nobody: choose another name, or set spec.person in the manifest if it is meant for them'
+      + ', but the manifest has no spec.person: choose another name, or set spec.person in the manifest if the environment is meant for that user'
   # The garbage collector would delete the environment for somebody who may not.
   - expression: >-
       variables.exempt || variables.own || request.operation != 'UPDATE'
       || dyn(object.metadata).?ownerReferences == dyn(oldObject.metadata).?ownerReferences
     reason: Forbidden
-    message: metadata.ownerReferences can be changed only by the person whose environment it is, or by an owner; ask them
+    message: metadata.ownerReferences can be changed only by the user in spec.person or by a tenant owner; ask them
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -51,30 +51,30 @@ spec:
   validations:
   - expression: variables.exempt || request.operation != 'DELETE' || variables.own
     reason: Forbidden
-    message: a member deletes only what they have asked for themselves; ask an owner
+    message: a member may delete only their own requests; ask a tenant owner
   - expression: "!variables.memberCreates || variables.own && variables.signed.requester.?groups.orValue([]).all(g, g in variables.groups)"
     reason: Forbidden
     messageExpression: >-
       (has(variables.spec.from) ? 'spec.from' : 'spec')
-      + '.requester must have your own user and groups, as kubectl auth whoami prints them; kubectl steading sets it since v0.4.0'
+      + '.requester must contain your own user and groups, as kubectl auth whoami prints them; kubectl steading sets it since v0.4.0'
   - expression: "!variables.memberCreates || !has(variables.spec.all)"
     reason: Forbidden
-    message: only the tenant's owners restore all environments; name one of yours
+    message: only the tenant's owners may restore all environments; specify one of your own environments
   - expression: >-
       !variables.memberCreates || !has(variables.signed.keySecretRef) || variables.signed.keySecretRef.name.startsWith(variables.personalPrefix)
     reason: Forbidden
     messageExpression: >-
-      'spec.from.keySecretRef has to name a Secret of your own, which begins with "' + variables.personalPrefix + '"'
+      'spec.from.keySecretRef must refer to a Secret of your own, whose name begins with "' + variables.personalPrefix + '"'
   # The names of scheduled, final and found backups, and of updates. One that is taken would keep a colleague's
   # backup from being made or found.
   - expression: >-
       !variables.memberCreates
       || !object.metadata.name.matches('[.]|-[0-9]{8}-[0-9]{4}$|-(final|update|back)-[0-9]{8}-[0-9]{6}$')
     reason: Forbidden
-    message: the platform names its own backups like this; choose a name without a dot, and without a date and time at its end
+    message: this name format is reserved for the platform's own backups; choose a name without a dot, and without a date and time at its end
   - expression: "!variables.memberCreates || !has(object.metadata.finalizers)"
     reason: Forbidden
-    message: a finalizer would keep the owners from deleting this; remove metadata.finalizers
+    message: a finalizer would prevent the tenant's owners from deleting this object; remove metadata.finalizers
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -40,13 +40,13 @@ spec:
   - expression: variables.exempt || variables.written.metadata.name.startsWith(variables.personalPrefix)
     reason: Forbidden
     messageExpression: >-
-      'a member writes only personal ' + request.kind.kind + 's: begin the name with "' + variables.personalPrefix + '"'
+      'a member may write only personal ' + request.kind.kind + 's: begin the name with "' + variables.personalPrefix + '"'
   - expression: variables.exempt || object == null || variables.written.?type.orValue('') != 'kubernetes.io/service-account-token'
     reason: Forbidden
-    message: a member's Secret may not ask for the token of a ServiceAccount; choose another type
+    message: a member's Secret may not be a ServiceAccount token; choose another type
   - expression: variables.exempt || object == null || !has(variables.written.metadata.finalizers)
     reason: Forbidden
-    message: a finalizer would keep the owners from deleting this; remove metadata.finalizers
+    message: a finalizer would prevent the tenant's owners from deleting this object; remove metadata.finalizers
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -41,20 +41,20 @@ spec:
   validations:
   - expression: variables.what != 'leases' || (request.namespace == 'steading-system' && request.name == 'provider-backup')
     reason: Forbidden
-    message: provider-backup writes no lease but steading-system/provider-backup
+    message: provider-backup may write only the Lease steading-system/provider-backup
   - expression: >-
       !(variables.what in ['configmaps', 'secrets'])
       || (request.namespace == 'steading-system' && variables.secretType in ['steading.dev/task-order', 'steading.dev/chart-secrets'])
       || (variables.claims && request.operation == 'CREATE' && variables.secretType != 'kubernetes.io/service-account-token')
     reason: Forbidden
-    message: provider-backup writes the orders of tasks in steading-system, and creates Secrets and ConfigMaps beside tenants' claims; no tokens
+    message: provider-backup may write only the Secrets of Tasks in steading-system, and create only Secrets and ConfigMaps in tenant namespaces; it may not create ServiceAccount tokens
   - expression: >-
       variables.what != 'rolebindings' || (variables.claims && request.name.startsWith('steading-backup-')
       && variables.it.roleRef.kind == 'ClusterRole' && variables.it.roleRef.name == 'steading:backup-secrets'
       && (object == null || has(variables.it.subjects) && variables.it.subjects.all(s,
       s.kind == 'ServiceAccount' && s.name == 'provider-backup' && s.namespace in ['steading-system', 'crossplane-system'])))
     reason: Forbidden
-    message: provider-backup binds only steading:backup-secrets, to itself, as steading-backup-<environment> beside tenants' claims
+    message: provider-backup may bind only the ClusterRole steading:backup-secrets, only to itself, in RoleBindings named steading-backup-<environment> in tenant namespaces
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -70,11 +70,11 @@ spec:
   - expression: variables.ours || variables.reader || variables.signingKey || variables.credential || variables.certificate
     reason: Forbidden
     messageExpression: >-
-      'namespace ' + request.namespace + ' does not carry Steading\'s identity: the provider may not write ' + request.resource.resource + ' in it'
+      'namespace ' + request.namespace + ' does not have Steading\'s identity labels: the provider may not write ' + request.resource.resource + ' in it'
   - expression: "!variables.ours || !(request.resource.resource in ['configmaps', 'leases'])"
     reason: Forbidden
     messageExpression: >-
-      request.kind.kind + ' ' + request.name + ': the provider may write no ConfigMaps, and leases in steading-system only'
+      request.kind.kind + ' ' + request.name + ': the provider may not write ConfigMaps, and may write Leases only in steading-system'
   - expression: >-
       variables.ours || !variables.reader || request.operation == 'DELETE'
       || (request.resource.resource == 'rolebindings'
@@ -84,7 +84,7 @@ spec:
       && r.resources.all(x, x in ['tenants', 'tenants/status']) && r.verbs.all(v, v in ['get', 'list', 'watch'])))
     reason: Forbidden
     messageExpression: >-
-      request.kind.kind + ' ' + request.name + ': the provider may let owners read the Tenant that it is named after, and nothing else'
+      request.kind.kind + ' ' + request.name + ': the provider may only grant owners read access to the Tenant that this object is named after'
   - expression: >-
       request.resource.resource != 'rolebindings' || request.operation == 'DELETE'
       || !(variables.written.roleRef.name in ['steading:context-credential-reader', 'steading:component-values-reader'])
@@ -93,7 +93,7 @@ spec:
     reason: Forbidden
     messageExpression: >-
       'RoleBinding ' + request.name + ' in namespace ' + request.namespace
-      + ': the provider may read Secrets in the namespaces of tenants\' claims only, by bindings called steading-context-<context>'
+      + ': the provider may read Secrets only in tenant namespaces, through RoleBindings named steading-context-<context>'
       + ' and steading-values-<environment>.<component>'
   - expression: >-
       request.resource.resource != 'secrets' || variables.signingKey || variables.credential || variables.certificate

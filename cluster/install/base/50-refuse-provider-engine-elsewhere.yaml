@@ -47,8 +47,8 @@ spec:
   - expression: variables.lease || variables.credential || variables.reader
     reason: Forbidden
     messageExpression: >-
-      'provider-engine may not write ' + request.resource.resource + ' such as this: it writes only its lease, the kept credentials of machines,'
-      + ' and its own bindings steading-machine-<context> in the namespaces of tenants'
+      'provider-engine may not write ' + request.resource.resource + ' such as this one: it may write only its Lease, the stored credentials of machines,'
+      + ' and its own RoleBindings steading-machine-<context> in tenant namespaces'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

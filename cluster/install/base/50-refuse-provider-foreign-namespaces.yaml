@@ -34,13 +34,13 @@ spec:
       && variables.before.metadata.name == (variables.environment == '' ? 'tenant-' + variables.tenant : variables.tenant + '-' + variables.environment)
     reason: Forbidden
     messageExpression: >-
-      'namespace ' + request.name + ' does not carry Steading\'s identity (labels app.kubernetes.io/managed-by: steading, steading.dev/tenant'
-      + ' and steading.dev/environment, which its name follows from): the provider may not touch it'
+      'namespace ' + request.name + ' does not have Steading\'s identity labels (app.kubernetes.io/managed-by: steading, steading.dev/tenant'
+      + ' and steading.dev/environment, which must match its name): the provider may not modify it'
   - expression: >-
       request.operation != 'UPDATE' || ['app.kubernetes.io/managed-by', 'steading.dev/tenant', 'steading.dev/environment'].all(k,
       variables.newLabels[?k] == variables.labels[?k])
     reason: Forbidden
-    messageExpression: "'namespace ' + request.name + ': the provider may not change whose it is'"
+    messageExpression: "'namespace ' + request.name + ': the provider may not change the labels that identify its owner'"
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -98,35 +98,35 @@ spec:
   - expression: variables.tenant != '' || variables.left || variables.reader
     reason: Forbidden
     messageExpression: >-
-      'namespace ' + request.namespace + ' does not carry the label steading.dev/runners-for: the provider may not write ' + variables.what + ' in it'
+      'namespace ' + request.namespace + ' does not have the label steading.dev/runners-for: the provider may not write ' + variables.what + ' in it'
   - expression: >-
       request.operation == 'DELETE' || variables.tenant == '' || (variables.labels[?'app.kubernetes.io/managed-by'].orValue('') == 'steading'
       && variables.labels[?'steading.dev/tenant'].orValue('') == variables.tenant)
     reason: Forbidden
     messageExpression: >-
-      request.kind.kind + ' ' + request.name + ': what the provider writes in namespace ' + request.namespace
-      + ' has to carry the labels app.kubernetes.io/managed-by: steading and steading.dev/tenant: ' + variables.tenant
+      request.kind.kind + ' ' + request.name + ': objects that the provider writes in namespace ' + request.namespace
+      + ' must have the labels app.kubernetes.io/managed-by: steading and steading.dev/tenant: ' + variables.tenant
   - expression: >-
       request.operation == 'CREATE' || variables.left || variables.reader
     reason: Forbidden
     messageExpression: >-
-      request.kind.kind + ' ' + request.name + ' in namespace ' + request.namespace + ' was not made by the provider, which may not touch it'
+      request.kind.kind + ' ' + request.name + ' in namespace ' + request.namespace + ' was not created by the provider, which may not modify it'
   - expression: >-
       request.operation == 'DELETE' || variables.cache || variables.protects
       || (variables.what in ['jobs', 'virtualmachines', 'workloads', 'secrets'] ? 'steading.dev/runner' in variables.labels
       : variables.what == 'serviceaccounts' ? !has(request.subResource) || request.subResource == '' : variables.what in ['resourcequotas', 'networkpolicies', 'rolebindings'])
     reason: Forbidden
     messageExpression: >-
-      request.kind.kind + ' ' + request.name + ': the provider may write Jobs, virtual machines, Workloads and Secrets that carry the label steading.dev/runner,'
-      + ' and caches, an account, a quota, network policies and bindings; no tokens, roles or pods'
+      request.kind.kind + ' ' + request.name + ': the provider may write Jobs, virtual machines, Workloads and Secrets that have the label steading.dev/runner,'
+      + ' as well as caches, a ServiceAccount, a ResourceQuota, NetworkPolicies and RoleBindings; it may not write tokens, Roles or pods'
   - expression: >-
       request.operation == 'DELETE' || !(variables.what in ['networkpolicies', 'resourcequotas', 'serviceaccounts'])
       || request.name == (variables.what == 'serviceaccounts' ? 'steading-runner' : 'steading-runners')
       || (variables.what == 'networkpolicies' && request.name == 'steading-runners-egress')
     reason: Forbidden
     messageExpression: >-
-      request.kind.kind + ' ' + request.name + ': the provider may write the account steading-runner, a quota and a network policy called steading-runners,'
-      + ' and a network policy called steading-runners-egress'
+      request.kind.kind + ' ' + request.name + ': the provider may write only the ServiceAccount steading-runner, a ResourceQuota and a NetworkPolicy named steading-runners,'
+      + ' and a NetworkPolicy named steading-runners-egress'
   - expression: >-
       request.operation == 'DELETE' || variables.what != 'services'
       || (variables.written.spec.type == 'ClusterIP' && !has(variables.written.spec.externalIPs))
@@ -147,14 +147,14 @@ spec:
       : request.name == 'steading-runners' && variables.written.roleRef.name == 'steading:runner-spawner'))
     reason: Forbidden
     messageExpression: >-
-      'RoleBinding ' + request.name + ' in namespace ' + request.namespace + ': the provider may read tokens in the namespaces of tenants\' claims, by bindings called'
-      + ' steading-runners-<pool>, and make runners by one called steading-runners where they run'
+      'RoleBinding ' + request.name + ' in namespace ' + request.namespace + ': the provider may write the RoleBindings'
+      + ' steading-runners-<pool> in tenant namespaces (to read tokens) and steading-runners in runner namespaces (to create runners)'
   - expression: >-
       request.operation == 'DELETE' || variables.what != 'rolebindings' || (has(variables.written.subjects) && variables.written.subjects.all(s,
       s.kind == 'ServiceAccount' && s.name == (variables.forEngine ? 'provider-engine' : 'provider-forgejo')
       && s.namespace in ['steading-system', 'crossplane-system']))
     reason: Forbidden
-    messageExpression: "'RoleBinding ' + request.name + ': the provider may give rights to itself only, and steading-runners-engine to provider-engine'"
+    messageExpression: "'RoleBinding ' + request.name + ': the provider may grant permissions only to itself, except that steading-runners-engine must bind provider-engine'"
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

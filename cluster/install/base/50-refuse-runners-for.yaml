@@ -35,7 +35,7 @@ spec:
       || object.metadata.name.startsWith('kube-') || object.metadata.name.startsWith('tenant-'))
     reason: Invalid
     messageExpression: >-
-      'namespace ' + object.metadata.name + ' cannot be for runners: jobs would run beside what they must not reach; create a namespace for runners only'
+      'namespace ' + object.metadata.name + ' cannot be used for runners: jobs would share it with resources that they must not access; create a namespace for runners only'
   - expression: "!variables.now.hasValue() || variables.now == variables.before || variables.now.value().matches('^[a-z0-9]{1,20}$')"
     reason: Invalid
     messageExpression: "'namespace ' + object.metadata.name + ': label steading.dev/runners-for has to be a tenant\\'s name'"

@@ -52,8 +52,8 @@ spec:
   - expression: "!variables.checked || variables.policy"
     reason: Forbidden
     messageExpression: >-
-      request.kind.kind + ' ' + variables.name + ' would lead past the login of namespace ' + request.namespace
-      + ': leave it out, and name the service in spec.expose.services of the Environment'
+      request.kind.kind + ' ' + variables.name + ' would bypass sign-in for namespace ' + request.namespace
+      + ': remove this object, and list the service in spec.expose.services of the Environment'
   - expression: >-
       !variables.checked || !variables.policy || variables.rules.all(r, has(r.from) && size(r.from) > 0 && (
       (variables.runtime && has(r.ports) && size(r.ports) == 1 && has(r.ports[0].port) && string(r.ports[0].port) == 'metrics')
@@ -61,14 +61,14 @@ spec:
       && p.namespaceSelector.matchLabels == {'kubernetes.io/metadata.name': 'steading-gate'})))))
     reason: Forbidden
     messageExpression: >-
-      'NetworkPolicy ' + variables.name + ' would open a port past the login of namespace ' + request.namespace
-      + ': let in only pods of this namespace, and name the service in spec.expose.services of the Environment'
+      'NetworkPolicy ' + variables.name + ' would open a port that bypasses sign-in for namespace ' + request.namespace
+      + ': allow ingress only from pods in this namespace, and list the service in spec.expose.services of the Environment'
   - expression: >-
       !variables.service || !variables.name.startsWith('steading-gate-') || variables.unchanged || variables.operator || variables.controller
       || request.userInfo.username == 'system:serviceaccount:' + request.namespace + ':steading-deployer'
     reason: Forbidden
     messageExpression: >-
-      'Service ' + variables.name + ' in namespace ' + request.namespace + ': names that begin with steading-gate- are kept for the gate; use another'
+      'Service ' + variables.name + ' in namespace ' + request.namespace + ': names that begin with steading-gate- are reserved for the auth proxy; use another name'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

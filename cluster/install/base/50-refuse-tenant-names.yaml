@@ -31,12 +31,12 @@ spec:
   - expression: variables.recovered || size(variables.sessions) == 0
     reason: Invalid
     messageExpression: >-
-      'member "' + variables.sessions[0] + '" is the session of a role, and not one person: give each person a name of their own,'
+      'member "' + variables.sessions[0] + '" is an AWS IAM role session, which does not identify a single user: give each user an individual name,'
       + ' as kubectl steading invite does'
   - expression: request.operation != 'CREATE' || object.metadata.name.matches('^[a-z][a-z0-9]{0,19}$')
     reason: Invalid
     messageExpression: >-
-      'tenant name "' + object.metadata.name + '" does not fit: use at most 20 lower-case letters and digits, a letter first, no hyphens'
+      'tenant name "' + object.metadata.name + '" is invalid: use at most 20 lower-case letters and digits, starting with a letter and without hyphens'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -16,7 +16,7 @@ spec:
   - expression: request.namespace == 'steading-system'
     reason: Invalid
     messageExpression: >-
-      'a Tenant lives in namespace steading-system, not in ' + request.namespace + ': set metadata.namespace'
+      'a Tenant must be in namespace steading-system, not in ' + request.namespace + ': set metadata.namespace'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -33,7 +33,7 @@ spec:
   - expression: size(variables.unknown) == 0
     reason: Invalid
     messageExpression: >-
-      'hooks.needs names "' + string(variables.unknown[0][0]) + '", which is no service or component of the claim: correct the name, or remove it'
+      'hooks.needs names "' + string(variables.unknown[0][0]) + '", which is not a service or component of the claim: correct the name, or remove it'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -41,7 +41,7 @@ spec:
   - expression: variables.places == '' || size(variables.unlisted) == 0
     reason: Forbidden
     messageExpression: >-
-      'image ' + variables.unlisted[0] + ' is in none of the places that the operator allows: choose another, or ask the operator to add it'
+      'image ' + variables.unlisted[0] + ' is not from a registry or repository that the operator allows: choose another image, or ask the operator to add it'
       + ' to allowedImages of the ClusterProviderConfig'
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -32,8 +32,8 @@ spec:
       || (variables.operator && variables.broken)
     reason: Forbidden
     messageExpression: >-
-      'Ledger ' + request.name + ' is written by provider-runtime alone: change the Tenant\'s quota or its environments;'
-      + ' an operator may change it once it carries the annotation steading.dev/break-glass'
+      'Ledger ' + request.name + ' may be written only by provider-runtime: change the Tenant\'s quota or its environments;'
+      + ' an operator may override this by setting the annotation steading.dev/break-glass on this object'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -15,9 +15,9 @@ spec:
       for: 1h
       labels: {severity: warning}
       annotations:
-        summary: "Something holds up the deletion of environments."
+        summary: "The deletion of environments is blocked."
         description: >-
-          {{ $value }} environments wait for their namespaces to go. Their messages say what holds them up: kubectl get environments.steading.dev -A
+          {{ $value }} environments are waiting for their namespaces to be deleted. Their status messages give the cause: kubectl get environments.steading.dev -A
     - alert: SteadingEnvironmentFailed
       expr: >-
         sum(steading_environments{phase="Failed"}) > 0
@@ -26,7 +26,7 @@ spec:
       annotations:
         summary: "An environment has failed to start."
         description: >-
-          {{ $value }} environments are Failed. The first deployment or the restore of a clone has failed, or a volume is lost. Their messages have the cause: kubectl get environments.steading.dev -A
+          {{ $value }} environments are Failed. The first deployment or the restore of a clone has failed, or a volume is lost. Their status messages give the cause: kubectl get environments.steading.dev -A
     - alert: SteadingVolumeLost
       expr: >-
         sum by (tenant) (steading_lost_volumes) > 0
@@ -35,16 +35,16 @@ spec:
       annotations:
         summary: "A volume of an environment was deleted."
         description: >-
-          This concerns {{ $value }} volumes. A pod that still runs may have the last copy of the files. The environments' messages say what to do: kubectl get environments.steading.dev -n tenant-{{ $labels.tenant }}
+          {{ $value }} volumes are affected. A pod that still runs may have the last copy of the files. The environments' status messages give the recovery steps: kubectl get environments.steading.dev -n tenant-{{ $labels.tenant }}
     - alert: SteadingTargetUnreachable
       expr: >-
         max by (target) (steading_target_breakers_open) > 0
       for: 10m
       labels: {severity: warning}
       annotations:
-        summary: "A cluster that environments run on does not answer."
+        summary: "A cluster that environments run on is unreachable."
         description: >-
-          {{ $value }} clusters of kind {{ $labels.target }} get no requests, because they did not answer. Their Contexts say why.
+          Requests to {{ $value }} clusters of kind {{ $labels.target }} are suspended, because the clusters did not respond. See the status of their Contexts.
     - alert: SteadingEdgeRemainders
       expr: >-
         max(steading_edge_remainders) > 0
@@ -53,43 +53,43 @@ spec:
       annotations:
         summary: "DNS records or certificates of deleted environments could not be removed."
         description: >-
-          {{ $value }} remainders are still to be cleaned up: kubectl get edgeremainders -n steading-system
+          {{ $value }} EdgeRemainders are waiting for cleanup: kubectl get edgeremainders -n steading-system
     - alert: SteadingLedgerConflicts
       expr: >-
         sum(rate(steading_ledger_conflicts_total[5m])) > 0
       for: 10m
       labels: {severity: critical}
       annotations:
-        summary: "Two providers decide at once: leader election does not work."
+        summary: "Two provider-runtime instances are active: leader election is not working."
         description: >-
-          Ledgers of tenants are written by two. No grant is wrong, since each write names the version it is based on, but look for a second provider-runtime.
+          Writes to tenants' Ledgers are conflicting. Quota grants remain correct, because each write checks the resourceVersion. Look for a second provider-runtime instance.
     - alert: SteadingRegistryErrors
       expr: >-
         sum by (operation, outcome) (rate(steading_registry_operations_total{outcome!="ok",outcome!="missing"}[10m])) > 0
       for: 10m
       labels: {severity: warning}
       annotations:
-        summary: "A registry does not answer as it should, or refuses the credential."
+        summary: "A registry returns errors or rejects the credential."
         description: >-
-          Requests of kind {{ $labels.operation }} end with {{ $labels.outcome }}.
+          Requests of kind {{ $labels.operation }} are failing with the outcome {{ $labels.outcome }}.
     - alert: SteadingQueueNotWatched
       expr: >-
         max by (tenant, pool) (steading_runners_poll_age_seconds) > 3900
       for: 5m
       labels: {severity: warning}
       annotations:
-        summary: "The queue of a runner pool was not seen for more than an hour."
+        summary: "The queue of a runner pool has not been polled successfully for more than an hour."
         description: >-
-          No poll of the server of pool {{ $labels.pool }} of tenant {{ $labels.tenant }} succeeded. The claim's condition QueueWatched says why.
+          Pool {{ $labels.pool }} of tenant {{ $labels.tenant }} cannot poll its server. The RunnerPool's condition QueueWatched gives the cause.
     - alert: SteadingRunnersFail
       expr: >-
         sum by (tenant, pool) (increase(steading_runners_verdicts_total{reason=~"StartupTimeout|RunnerExited|RegistrationLost|CredentialsLost|CreateFailed"}[1h])) > 2
       for: 10m
       labels: {severity: warning}
       annotations:
-        summary: "Runners of a pool end without a job, so that it backs off."
+        summary: "A pool's runners are failing before they run a job, so the pool is backing off."
         description: >-
-          {{ $value }} runners of pool {{ $labels.pool }} of tenant {{ $labels.tenant }} failed within an hour. The claim's condition RunnersMade and its status.recent say why.
+          {{ $value }} runners of pool {{ $labels.pool }} of tenant {{ $labels.tenant }} failed within an hour. The RunnerPool's condition RunnersMade and its status.recent give the cause.
     - alert: SteadingJobsWait
       expr: >-
         max by (tenant, pool) (last_over_time(steading_runners_oldest_wait_seconds[5m])) > 1800
@@ -98,7 +98,7 @@ spec:
       annotations:
         summary: "A job has waited for a runner for half an hour."
         description: >-
-          Pool {{ $labels.pool }} of tenant {{ $labels.tenant }} is to serve it. The claim's status.reasons say what it waits for.
+          The job is queued for pool {{ $labels.pool }} of tenant {{ $labels.tenant }}. The RunnerPool's status.reasons gives the cause.
     - alert: SteadingBackupsFail
       expr: >-
         max by (tenant) (steading_backup_failing_environments) > 0
@@ -107,52 +107,52 @@ spec:
       annotations:
         summary: "A scheduled backup failed or was missed."
         description: >-
-          {{ $value }} environments of tenant {{ $labels.tenant }} lack it. The Tenant's condition BackedUp says why.
+          {{ $value }} environments of tenant {{ $labels.tenant }} are missing their scheduled backup. The Tenant's condition BackedUp gives the cause.
     - alert: SteadingBackupsOld
       expr: >-
         time() - max by (tenant) (last_over_time(steading_backup_last_success_timestamp_seconds[1h])) > 8 * 86400
       for: 2h
       labels: {severity: critical}
       annotations:
-        summary: "An environment has had no good backup for eight days."
+        summary: "An environment has had no successful backup for eight days."
         description: >-
-          It belongs to tenant {{ $labels.tenant }}. The Tenant's status.backup has the last success.
+          The environment belongs to tenant {{ $labels.tenant }}. The Tenant's status.backup shows the last successful backup.
     - alert: SteadingBackupsShrank
       expr: >-
         max by (tenant) (steading_backup_shrunk_environments) > 0
       for: 15m
       labels: {severity: warning}
       annotations:
-        summary: "A backup has half of its former size, so data may be lost."
+        summary: "A backup has shrunk to half of its previous size, so data may be lost."
         description: >-
-          No bundle of that environment of tenant {{ $labels.tenant }} expires until a newer TenantExport has the annotation steading.dev/size-accepted=true.
+          Backups of the affected environment of tenant {{ $labels.tenant }} do not expire until a newer TenantExport has the annotation steading.dev/size-accepted=true.
     - alert: SteadingRehearsalFailed
       expr: >-
         max by (tenant) (steading_backup_rehearsal_failed) > 0
       for: 15m
       labels: {severity: warning}
       annotations:
-        summary: "A backup could not be restored into a scratch environment."
+        summary: "A backup could not be restored into a temporary test environment."
         description: >-
-          status.backup.rehearsal of Tenant {{ $labels.tenant }} says which, and why.
+          status.backup.rehearsal of Tenant {{ $labels.tenant }} shows which restore test failed, and why.
     - alert: SteadingRecoveryKitLate
       expr: >-
         time() - (max(last_over_time(steading_backup_kit_due_timestamp_seconds[1h])) > 0) > 0
       for: 1h
       labels: {severity: critical}
       annotations:
-        summary: "The platform has not saved its own state on schedule."
+        summary: "The platform has not backed up its own state on schedule."
         description: >-
-          A recovery kit is an hour overdue. kubectl steading doctor says why, and how old the newest is.
+          A recovery kit is an hour overdue. kubectl steading doctor reports the cause and the age of the newest kit.
     - alert: SteadingComponentFailed
       expr: >-
         sum by (tenant) (steading_components{state=~"Failed|RolledBack"}) > 0
       for: 30m
       labels: {severity: warning}
       annotations:
-        summary: "A component does not run as its claim asks."
+        summary: "A component is not running as its Environment specifies."
         description: >-
-          {{ $value }} components of tenant {{ $labels.tenant }} have failed or were rolled back. status.components of its Environments says why.
+          {{ $value }} components of tenant {{ $labels.tenant }} have failed or were rolled back. status.components of its Environments gives the cause.
     - alert: SteadingUpdateFailed
       expr: >-
         sum by (tenant) (steading_updates{state=~"Failed|Unknown"}) > 0
@@ -161,7 +161,7 @@ spec:
       annotations:
         summary: "An automatic update has failed, or its registry cannot be read."
         description: >-
-          {{ $value }} images or charts of tenant {{ $labels.tenant }} are not updated. status.updates of its Environments says why.
+          {{ $value }} images or charts of tenant {{ $labels.tenant }} are not updated. status.updates of its Environments gives the cause.
     - alert: SteadingExternalSecretFails
       expr: >-
         sum by (tenant) (steading_external_secrets{state!="synced"}) > 0
@@ -170,7 +170,7 @@ spec:
       annotations:
         summary: "A Context's credential cannot be fetched from its secret store."
         description: >-
-          The Contexts of tenant {{ $labels.tenant }} say why. They go on with the last credential that worked, until it expires.
+          The Contexts of tenant {{ $labels.tenant }} report the cause. They keep using the last credential that worked, until it expires.
     - alert: SteadingCredentialOld
       expr: >-
         max by (tenant) (steading_credential_age_seconds) > 335 * 86400
@@ -188,7 +188,7 @@ spec:
       annotations:
         summary: "Backups of a tenant keep failing."
         description: >-
-          This counts those by hand, and those before an update or a deletion, too. They say why: kubectl get tenantexports -n tenant-{{ $labels.tenant }}
+          The count includes manual backups and backups before an update or a deletion. The TenantExports give the cause: kubectl get tenantexports -n tenant-{{ $labels.tenant }}
     - alert: SteadingExportsPauseLong
       expr: >-
         histogram_quantile(1, sum by (tenant, le) (increase(steading_backup_pause_seconds_bucket[6h]))) > 300
@@ -197,32 +197,32 @@ spec:
       annotations:
         summary: "A backup has paused an environment for more than five minutes."
         description: >-
-          A backup fails when its pause reaches maxPause. The TenantExports of tenant {{ $labels.tenant }} have each pause in pausedSeconds.
+          A backup fails when its pause reaches maxPause. The TenantExports of tenant {{ $labels.tenant }} record each pause in pausedSeconds.
     - alert: SteadingGateDown
       expr: >-
         sum by (tenant) (steading_gated_environments{reason="GateDown"}) > 0
       for: 5m
       labels: {severity: critical}
       annotations:
-        summary: "No pod of a gate is ready."
+        summary: "The auth proxy (gate) has no ready pod."
         description: >-
-          Addresses behind a login are closed, and no request wakes an environment. The condition GateReady of {{ $value }} environments of tenant {{ $labels.tenant }} names the cluster.
+          URLs that require sign-in are unavailable, and requests do not start stopped environments. The condition GateReady of {{ $value }} environments of tenant {{ $labels.tenant }} names the cluster.
     - alert: SteadingGateCannotWrite
       expr: >-
         sum(rate(steading_gate_failed_writes_total[5m])) > 0
       for: 10m
       labels: {severity: warning}
       annotations:
-        summary: "The gate cannot write to the API server."
+        summary: "The auth proxy (gate) cannot write to the API server."
         description: >-
-          Requests wake no environment and do not count as use. Its log has the cause: kubectl logs -n steading-gate deployment/steading-gate
+          Requests do not start stopped environments and do not count as activity. The proxy's log has the cause: kubectl logs -n steading-gate deployment/steading-gate
     - alert: SteadingGateOverflows
       expr: >-
         sum(rate(steading_gate_overflows_total[5m])) > 0
       for: 10m
       labels: {severity: warning}
       annotations:
-        summary: "The gate turns requests away because too many are waiting."
+        summary: "The auth proxy (gate) is rejecting requests because too many are waiting."
         description: >-
           An environment with many visitors does not start, or its app does not listen: kubectl get environments.steading.dev -A
     - alert: SteadingLoginDown
@@ -231,7 +231,7 @@ spec:
       for: 5m
       labels: {severity: critical}
       annotations:
-        summary: "No pod of the login answers."
+        summary: "No pod of the login service is responding."
         description: >-
           Nobody can sign in at the identity provider. Look at the Deployment steading-login in the namespace steading-system.
     - alert: SteadingSignInsFail
@@ -243,13 +243,13 @@ spec:
       annotations:
         summary: "Sign-ins fail, and none has succeeded for half an hour."
         description: >-
-          The identity provider may be away, or the client's secret may have expired: kubectl logs -n steading-system deployment/steading-login
+          The identity provider may be unavailable, or the client secret may have expired: kubectl logs -n steading-system deployment/steading-login
     - alert: SteadingProviderBehind
       expr: >-
         max by (name) (deriv(workqueue_depth{job=~"steading-system/steading-provider-.*"}[10m])) > 0
       for: 10m
       labels: {severity: warning}
       annotations:
-        summary: "A provider does not keep up."
+        summary: "A provider is falling behind."
         description: >-
-          The queue of controller {{ $labels.name }} grows.
+          The work queue of controller {{ $labels.name }} is growing.

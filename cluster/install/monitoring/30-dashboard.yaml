@@ -240,7 +240,7 @@ data:
         },
         {
           "id": 7,
-          "title": "Decisions of admission",
+          "title": "Admission decisions",
           "type": "timeseries",
           "datasource": {
             "type": "prometheus",
@@ -272,7 +272,7 @@ data:
         },
         {
           "id": 8,
-          "title": "Time of an admission",
+          "title": "Admission duration",
           "type": "timeseries",
           "datasource": {
             "type": "prometheus",
@@ -336,7 +336,7 @@ data:
         },
         {
           "id": 10,
-          "title": "Composing, p99",
+          "title": "Composition duration, p99",
           "type": "timeseries",
           "datasource": {
             "type": "prometheus",
@@ -365,7 +365,7 @@ data:
               "legendFormat": "{{kind}}"
             }
           ],
-          "description": "One call of the function, in process."
+          "description": "Duration of one call of the composition function, measured inside the function."
         },
         {
           "id": 11,
@@ -430,7 +430,7 @@ data:
               "legendFormat": "{{target}}"
             }
           ],
-          "description": "They did not answer. Their Contexts say why."
+          "description": "Clusters that did not respond. See the status of their Contexts."
         },
         {
           "id": 13,
@@ -466,7 +466,7 @@ data:
         },
         {
           "id": 14,
-          "title": "Verdicts of edges",
+          "title": "Edges: check results",
           "type": "timeseries",
           "datasource": {
             "type": "prometheus",
@@ -498,7 +498,7 @@ data:
         },
         {
           "id": 15,
-          "title": "Edges: time to a good verdict, p95",
+          "title": "Edges: time until checks pass, p95",
           "type": "timeseries",
           "datasource": {
             "type": "prometheus",
@@ -530,7 +530,7 @@ data:
         },
         {
           "id": 16,
-          "title": "Edges: what is left",
+          "title": "Edges: leftover resources and cleanups",
           "type": "timeseries",
           "datasource": {
             "type": "prometheus",
@@ -571,7 +571,7 @@ data:
         },
         {
           "id": 17,
-          "title": "Queues",
+          "title": "Work queues",
           "type": "timeseries",
           "datasource": {
             "type": "prometheus",
@@ -600,11 +600,11 @@ data:
               "legendFormat": "{{name}}"
             }
           ],
-          "description": "Of the provider's controllers."
+          "description": "Work queues of the provider's controllers."
         },
         {
           "id": 18,
-          "title": "Reconciles that failed",
+          "title": "Failed reconciles",
           "type": "timeseries",
           "datasource": {
             "type": "prometheus",
@@ -636,7 +636,7 @@ data:
         },
         {
           "id": 19,
-          "title": "Ledgers: lost writes",
+          "title": "Ledgers: write conflicts",
           "type": "timeseries",
           "datasource": {
             "type": "prometheus",
@@ -665,7 +665,7 @@ data:
               "legendFormat": "conflicts"
             }
           ],
-          "description": "Should be none: there is one writer."
+          "description": "Should be zero, because only one process writes Ledgers."
         },
         {
           "id": 20,
@@ -780,7 +780,7 @@ data:
               "legendFormat": "{{tenant}}/{{pool}} active"
             }
           ],
-          "description": "Jobs that wait, runners that are not finished, and those that run a job."
+          "description": "Queued jobs, unfinished runners and busy runners."
         },
         {
           "id": 23,
@@ -816,7 +816,7 @@ data:
         },
         {
           "id": 24,
-          "title": "Runners that ended",
+          "title": "Finished runners",
           "type": "timeseries",
           "datasource": {
             "type": "prometheus",
@@ -845,11 +845,11 @@ data:
               "legendFormat": "{{reason}}"
             }
           ],
-          "description": "By the reason of the verdict."
+          "description": "Finished runners by reason."
         },
         {
           "id": 25,
-          "title": "Runner made",
+          "title": "Runner creation time",
           "type": "timeseries",
           "datasource": {
             "type": "prometheus",
@@ -887,7 +887,7 @@ data:
               "legendFormat": "p95"
             }
           ],
-          "description": "Until it is registered and its Job or VirtualMachine is made."
+          "description": "Time until a runner is registered and its Job or VirtualMachine is created."
         },
         {
           "id": 26,

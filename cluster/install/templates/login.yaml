@@ -5,17 +5,17 @@
 {{- $outbound := .Values.outbound | default dict }}
 {{- $metadata := "{name: steading-login, namespace: steading-system, labels: {app.kubernetes.io/part-of: steading}}" }}
 {{- $server := $login.apiServer | default dict }}
-{{- if not (or $login.issuer $server) }}{{ fail "login.url needs login.issuer, or login.apiServer for invitations alone" }}{{ end }}
+{{- if not (or $login.issuer $server) }}{{ fail "login.url needs login.issuer, or login.apiServer if users sign in only by invitation" }}{{ end }}
 {{- if and $login.issuer $server (not (hasKey $server "trustsIssuer")) }}
-{{- fail "set login.apiServer.trustsIssuer: true if the API server accepts the ID tokens of login.issuer. With false, people's names and groups begin with login:" }}
+{{- fail "set login.apiServer.trustsIssuer: true if the API server accepts the ID tokens of login.issuer. Otherwise set it to false, and user and group names get the prefix 'login:'" }}
 {{- end }}
 {{- $accounts := and $server (not $server.trustsIssuer) }}
 {{- if and $accounts (or $login.usernamePrefix $login.groupsPrefix) }}
-{{- fail "names that the platform issues always begin with login:, so leave login.usernamePrefix and login.groupsPrefix out" }}
+{{- fail "user and group names that the platform issues always have the prefix 'login:'; remove login.usernamePrefix and login.groupsPrefix" }}
 {{- end }}
 {{- $operators := .Values.operators | default dict }}
 {{- range concat ($operators.users | default list) ($operators.groups | default list) }}
-{{- if and $server (hasPrefix "login:" .) }}{{ fail (printf "%s cannot be an operator: the login faces the internet, and issues such names" .) }}{{ end }}
+{{- if and $server (hasPrefix "login:" .) }}{{ fail (printf "%s cannot be an operator: names with the prefix 'login:' are issued by the login service, which is exposed to the internet" .) }}{{ end }}
 {{- end }}
 {{ .Files.Get "login/10-login.yaml" }}
 {{- if $server }}

@@ -96,13 +96,13 @@ func exposed(e *observed.Environment, x Exposure) xpv2.Condition {
 	const t = steading.ConditionExposed
 	switch {
 	case !x.Asked:
-		return compose.False(t, steading.ReasonNotExposed, "expose is not asked for")
+		return compose.False(t, steading.ReasonNotExposed, "exposure is not enabled in spec.expose")
 	case e.Edge != nil:
 		return conditionFromCheck(t, e.Edge, e.Edge.Status.AtProvider.Exposed, steading.ReasonExposed)
 	case !e.IsPlaced():
 		return compose.False(t, steading.ReasonWaitingForPlacement, "")
 	case e.Admission().Exposure == nil:
-		return compose.False(t, steading.ReasonNotExposed, "the context has no ingress and zone to expose services with")
+		return compose.False(t, steading.ReasonNotExposed, "services cannot be exposed, because the context has no ingress and zone")
 	default:
 		return compose.False(t, steading.ReasonExposing, "")
 	}
@@ -115,7 +115,7 @@ func gated(e *observed.Environment) []xpv2.Condition {
 	case !needed && !e.Had(t):
 		return nil
 	case !needed:
-		return []xpv2.Condition{compose.True(t, steading.ReasonGated, "the gate is not needed")}
+		return []xpv2.Condition{compose.True(t, steading.ReasonGated, "the auth proxy is not needed")}
 	case e.Edge.Status.AtProvider.Gate == nil:
 		return []xpv2.Condition{compose.False(t, steading.ReasonExposing, "")}
 	default:

@@ -114,7 +114,7 @@ func (x Export) Conditions() []xpv2.Condition {
 	if !x.BlocksDeletion() {
 		return x.env.ProblemCondition(t, "", "")
 	}
-	reason, message := steading.ReasonExporting, x.subject()+" waits for a backup"
+	reason, message := steading.ReasonExporting, x.subject()+" is waiting for a backup"
 	if x.env.FinalExport != nil {
 		if said := compose.NotReady(t, x.env.FinalExport); said.Message != "" {
 			reason = said.Reason
@@ -123,7 +123,7 @@ func (x Export) Conditions() []xpv2.Condition {
 	}
 	if reason != steading.ReasonExporting {
 		reason = steading.ReasonExportFailed
-		message += "; to go on without a backup, annotate the Environment with " + names.AnnotationSkipFinalExport + "=true"
+		message += "; to continue without a backup, annotate the Environment with " + names.AnnotationSkipFinalExport + "=true"
 	}
 	return []xpv2.Condition{compose.False(t, reason, message)}
 }
@@ -155,7 +155,7 @@ func (x Export) SetStatus(st *steading.EnvironmentStatus) {
 	}
 	for i, c := range st.Components {
 		if slices.ContainsFunc(x.waiting.Components, func(removed steading.Component) bool { return removed.Name == c.Name }) {
-			st.Components[i].Message = "it is uninstalled once it is backed up"
+			st.Components[i].Message = "the component will be uninstalled after it is backed up"
 		}
 	}
 }
@@ -168,6 +168,6 @@ func (x Export) Events() []compose.Event {
 	}
 	return []compose.Event{{
 		Reason:  string(steading.ConditionDeletionSaved),
-		Message: "backup " + export.Status.AtProvider.Export + " keeps what is deleted now for " + string(export.Spec.ForProvider.KeepFor),
+		Message: "backup " + export.Status.AtProvider.Export + " contains the data that is being deleted, and is kept for " + string(export.Spec.ForProvider.KeepFor),
 	}}
 }

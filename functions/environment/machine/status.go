@@ -54,12 +54,12 @@ func (c Container) Exposed() xpv2.Condition {
 	switch {
 	case c.Exposure.Asked && c.Exposure.BehindLogin():
 		return compose.False(t, steading.ReasonGateMissing,
-			"a machine has no login, so its ports stay closed: set spec.expose.access to Public, if the Tenant allows that")
+			"sign-in is not supported on a machine, so the environment's ports stay closed: set spec.expose.access to Public, if the Tenant allows that")
 	case len(unknown) > 0:
 		return compose.False(t, steading.ReasonRouteRefused,
 			"a machine exposes only ports of the runtime: add "+strings.Join(unknown, ", ")+" to spec.runtime.ports, or change spec.expose.services")
 	case len(ports) == 0:
-		return compose.False(t, steading.ReasonNotExposed, "expose is not asked for")
+		return compose.False(t, steading.ReasonNotExposed, "exposure is not enabled in spec.expose")
 	case len(c.addresses()) < len(ports):
 		return compose.False(t, steading.ReasonExposing, "")
 	default:

@@ -56,7 +56,7 @@ func Conditions(e *observed.Environment) []xpv2.Condition {
 	p := progress(e)
 	switch {
 	case accepted(e):
-		return []xpv2.Condition{compose.False(t, steading.ReasonDataKept, "its restore has failed, and the data was accepted as it was")}
+		return []xpv2.Condition{compose.False(t, steading.ReasonDataKept, "the restore failed, and the partially restored data was accepted")}
 	case !restores(e) && restored(e).Status == corev1.ConditionFalse:
 		return []xpv2.Condition{compose.False(t, steading.ReasonDataKept, "")}
 	case !restores(e):

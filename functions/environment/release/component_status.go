@@ -78,7 +78,7 @@ func ComponentEvents(e *observed.Environment, now []steading.ComponentStatus) (e
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(before)) {
-		events = append(events, compose.Event{Reason: "ComponentRemoved", Message: fmt.Sprintf("component %s is gone", name)})
+		events = append(events, compose.Event{Reason: "ComponentRemoved", Message: fmt.Sprintf("component %s was removed", name)})
 	}
 	return events
 }

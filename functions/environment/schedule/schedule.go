@@ -40,7 +40,7 @@ func Conditions(e *observed.Environment, unmeasured string) []xpv2.Condition {
 	case s != nil && s.Problem != "":
 		return e.ProblemCondition(t, steading.ReasonScheduleRefused, s.Problem)
 	case s != nil && s.StopAfterIdle != "" && unmeasured != "":
-		return e.ProblemCondition(t, steading.ReasonUseUnknown, "idleness does not stop it: "+unmeasured)
+		return e.ProblemCondition(t, steading.ReasonUseUnknown, "the idle timeout cannot stop the environment: "+unmeasured)
 	default:
 		return e.ProblemCondition(t, "", "")
 	}

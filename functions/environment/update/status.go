@@ -28,7 +28,7 @@ func (u *Updates) setStatus(out *compose.Output, st *steading.EnvironmentStatus)
 		st.Message = c.Message
 	case u.Unpinned && u.env.Refusal() == nil:
 		out.Ready = false
-		st.Message = cmp.Or(c.Message, "asking the registry for the image's digest")
+		st.Message = cmp.Or(c.Message, "querying the registry for the image's digest")
 	case c.Status == "False":
 		st.Message = cmp.Or(st.Message, c.Message)
 	}

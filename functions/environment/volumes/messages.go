@@ -32,16 +32,16 @@ func Problem(e *observed.Environment) (reason xpv2.ConditionReason, message stri
 	if component := open[0].Spec.ForProvider.Component; len(open) == 1 && component != nil {
 		restore += " --component " + component.Name
 	}
-	reason, remedy := steading.ReasonVolumeLost, "To get the files back run "+restore
+	reason, remedy := steading.ReasonVolumeLost, "To recover the files, run "+restore
 	if len(lost) > 0 {
-		causes = append(causes, subject(lost, "was", "were")+" deleted, and the environment does not start on an empty one")
+		causes = append(causes, subject(lost, "was", "were")+" deleted, and the environment does not start with an empty volume")
 	}
 	if len(deleting) > 0 {
-		causes = append(causes, subject(deleting, "is", "are")+" being deleted, and the files go with the pods that still use them")
+		causes = append(causes, subject(deleting, "is", "are")+" being deleted, and the files will be lost when the pods that use them terminate")
 		reason = steading.ReasonVolumeDeleting
-		remedy = "Copy them out now with kubectl steading cp. Then run kubectl steading restart " + target + ", which ends with the environment stopped, and " + restore
+		remedy = "Copy the files out now with kubectl steading cp. Then run kubectl steading restart " + target + ", which leaves the environment stopped, followed by " + restore
 	}
-	return reason, fmt.Sprintf("%s. %s, or to go on without them run kubectl annotate --overwrite environment %s -n %s %s=%s",
+	return reason, fmt.Sprintf("%s. %s, or, to continue without the files, run kubectl annotate --overwrite environment %s -n %s %s=%s",
 		strings.Join(causes, "; "), remedy, e.Claim.Name, e.Claim.Namespace, names.AnnotationAcceptLoss, losses(e))
 }
 

@@ -26,7 +26,7 @@ func (w Workspace) Observation() runtimev1.WorkspaceObservation {
 }
 
 func observationOnMachine(workload *enginev1.Workload) runtimev1.WorkspaceObservation {
-	seen := runtimev1.WorkspaceObservation{Unmeasured: "use is not measured on a machine"}
+	seen := runtimev1.WorkspaceObservation{Unmeasured: "activity is not measured on a machine"}
 	if workload != nil {
 		o := workload.Status.AtProvider
 		seen.NotKept = cmp.Or(o.Lost, o.NotKept)
@@ -78,7 +78,7 @@ func (w Workspace) serviceStatuses() (all []steading.ServiceStatus) {
 func (w Workspace) Message() string {
 	switch seen := w.Observation(); {
 	case w.env.Release == nil && w.Version() == "" && w.digest != "":
-		return "nothing runs: set spec.runtime.image, or spec.version for the default image"
+		return "there is nothing to run: set spec.runtime.image, or spec.version for the default image"
 	case seen.Ports != nil && !seen.Ports.OK:
 		return seen.Ports.Message
 	default:
@@ -91,9 +91,9 @@ func (w Workspace) Pending() []xpv2.Condition {
 	seen, waiting := w.Observation(), ""
 	switch {
 	case seen.VariablesWait && seen.Unmeasured != "":
-		waiting = "changed variables wait until you stop and start the environment: " + seen.Unmeasured
+		waiting = "changed variables take effect when you stop and start the environment: " + seen.Unmeasured
 	case seen.VariablesWait:
-		waiting = "changed variables wait until nobody uses the runtime; stop and start the environment to get them now"
+		waiting = "changed variables take effect when the runtime is idle; stop and start the environment to apply them now"
 	}
 	return slices.Concat(
 		w.env.ProblemCondition(steading.ConditionVariablesCurrent, steading.ReasonInUse, waiting),

@@ -72,7 +72,7 @@ func Provide(ctx context.Context, progress func(string), what string, needs ...N
 	}
 	command := "apt-get install --no-install-recommends " + strings.Join(missing, " ")
 	if !host.HasPackages() {
-		return fmt.Errorf("cannot run %s: this machine lacks %s, as Debian calls them: install what has the same programs in the same places", what, strings.Join(missing, ", "))
+		return fmt.Errorf("cannot run %s: the Debian packages %s are missing: install equivalent packages that provide the same binaries at the same paths", what, strings.Join(missing, ", "))
 	}
 	progress("Installing packages for " + what + " with apt-get: " + strings.Join(missing, ", "))
 	if err := install(ctx, missing); err != nil {
@@ -118,7 +118,7 @@ func keepStopped() (func(), error) {
 		return func() {}, nil
 	}
 	if err := os.WriteFile(path, []byte("#!/bin/sh\nexit 101\n"), 0o755); err != nil { //nolint:gosec // Debian's tools have to execute it.
-		return nil, fmt.Errorf("cannot keep daemons from being started: %w", err)
+		return nil, fmt.Errorf("cannot prevent apt-get from starting daemons: %w", err)
 	}
 	return func() { _ = os.Remove(path) }, nil
 }

@@ -26,14 +26,14 @@ func Lock(ctx context.Context, path string, waiting func()) (unlock func(), err 
 		}
 		select {
 		case <-ctx.Done():
-			return nil, fmt.Errorf("cannot lock %s: another process holds it: %w", path, ctx.Err())
+			return nil, fmt.Errorf("cannot lock %s: another process holds the lock: %w", path, ctx.Err())
 		case <-time.After(200 * time.Millisecond):
 		}
 	}
 }
 
 // ErrLocked means that another process holds the lock.
-var ErrLocked = errors.New("another process holds it")
+var ErrLocked = errors.New("another process holds the lock")
 
 // Try takes the lock without waiting. Closing the returned file releases the lock. The lock file is never removed, because two processes
 // could then lock different files of the same name.

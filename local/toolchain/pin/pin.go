@@ -23,7 +23,7 @@ func Main() {
 
 func run() error {
 	if len(os.Args) > 1 {
-		return errors.New("it takes no arguments: see contributing/versions.md")
+		return errors.New("this command takes no arguments: see contributing/versions.md")
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()

@@ -18,21 +18,21 @@ import (
 )
 
 type command struct {
-	Registry string   `default:"ghcr.io/steading-dev" help:"Registry and path below which everything is. Loopback addresses are spoken to by plain HTTP."`
+	Registry string   `default:"ghcr.io/steading-dev" help:"Registry and path prefix of all artifacts. Loopback registries are accessed over plain HTTP."`
 	Flat     bool     `help:"Put every artifact directly below the registry's path. Default: only on Docker Hub."`
-	Version  string   `required:"" help:"Version of the packages, of the chart steading and of the canonical image, such as v0.1.0."`
-	ImageTag []string `help:"Tags of the canonical image. Default: the version."`
-	Base     string   `help:"Image below the canonical image, which gives it a shell and tools. Default: none."`
+	Version  string   `required:"" help:"Version of the packages, of the chart steading and of the default image, such as v0.1.0."`
+	ImageTag []string `help:"Tags of the default image. Default: the version."`
+	Base     string   `help:"Base image that provides a shell and tools for the default image. Default: none."`
 	Platform []string `default:"linux/amd64,linux/arm64" help:"Platforms to build for."`
 	External bool     `help:"Leave the binaries out of the packages, for a Crossplane with --package-runtime=External."`
 	Source   string   `default:"." type:"existingdir" help:"Root of the source tree."`
 
 	Push push `cmd:"" help:"Build everything and push it."`
-	Save save `cmd:"" help:"Build everything and write it to a folder: .xpkg files, charts as .tgz, the image's .tar."`
+	Save save `cmd:"" help:"Build everything and write it to a directory: .xpkg files, charts as .tgz, the image's .tar."`
 
-	Settings settings `cmd:"" help:"Print the ClusterProviderConfig that points at what push publishes."`
-	Plugin   plugin   `cmd:"" help:"Build the archives and the krew manifest of kubectl steading, and write them to a folder."`
-	Release  files    `cmd:"" help:"Write all files of a release to a folder, with checksums and a bill of materials."`
+	Settings settings `cmd:"" help:"Print the ClusterProviderConfig that refers to the artifacts published by the push command."`
+	Plugin   plugin   `cmd:"" help:"Build the archives and the krew manifest of kubectl steading, and write them to a directory."`
+	Release  files    `cmd:"" help:"Write all files of a release to a directory, with checksums and a bill of materials."`
 }
 
 func (c *command) options() build.Options {
@@ -55,7 +55,7 @@ func (push) Run(ctx context.Context, c *command) error {
 }
 
 type save struct {
-	Dir string `arg:"" help:"Folder to write to. It is made if need be."`
+	Dir string `arg:"" help:"Output directory. It is created if it does not exist."`
 }
 
 // Run builds everything, writes it to a folder and shows what it built.
@@ -85,8 +85,8 @@ func (settings) Run(c *command) error {
 }
 
 type plugin struct {
-	Dir string `arg:"" help:"Folder to write to. It is made if need be."`
-	URL string `default:"https://github.com/steading-dev/steading/releases/download" help:"Where the archives will be published, without the version."`
+	Dir string `arg:"" help:"Output directory. It is created if it does not exist."`
+	URL string `default:"https://github.com/steading-dev/steading/releases/download" help:"URL at which the archives will be published, without the version."`
 }
 
 // Run builds the plugin for each platform.
@@ -95,8 +95,8 @@ func (p plugin) Run(ctx context.Context, c *command) error {
 }
 
 type files struct {
-	Dir            string   `arg:"" help:"Empty folder to write to. It is made if need be."`
-	URL            string   `default:"https://github.com/steading-dev/steading/releases/download" help:"Where the files will be published, without the version."`
+	Dir            string   `arg:"" help:"Output directory, which must be empty. It is created if it does not exist."`
+	URL            string   `default:"https://github.com/steading-dev/steading/releases/download" help:"URL at which the files will be published, without the version."`
 	PluginPlatform []string `required:"" help:"Platforms to build the plugin for."`
 }
 
@@ -126,6 +126,6 @@ func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM, os.Interrupt)
 	defer stop()
 	c := &command{}
-	k := kong.Parse(c, kong.Description("Builds what Steading is installed from."), kong.BindTo(ctx, (*context.Context)(nil)))
+	k := kong.Parse(c, kong.Description("Builds Steading's packages, charts and images."), kong.BindTo(ctx, (*context.Context)(nil)))
 	k.FatalIfErrorf(k.Run(c))
 }

@@ -17,7 +17,7 @@ func runFreeze(ctx context.Context, self string, args []string) (err error) {
 	c, report := freeze.Container{Dir: "/dev/shm", Program: self}, freeze.Report{}
 	switch {
 	case self != agent.Path:
-		return errors.New("the agent freezes only the container of a runtime")
+		return errors.New("the agent can freeze only a runtime container")
 	case len(args) == 4 && args[0] == freeze.Freeze:
 		var timer time.Duration
 		if timer, err = time.ParseDuration(args[2]); err == nil {

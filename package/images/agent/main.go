@@ -94,7 +94,7 @@ var usersCommands = []string{"session", "sshd", "sample", userprocs.Command}
 func run(ctx context.Context, args []string) error {
 	self, err := os.Executable()
 	if err != nil {
-		return fmt.Errorf("cannot find the agent's own file: %w", err)
+		return fmt.Errorf("cannot find the agent's executable: %w", err)
 	}
 	switch {
 	case len(args) == 2 && args[0] == "install":
@@ -172,7 +172,7 @@ func run(ctx context.Context, args []string) error {
 		_ = session.ParseAuthor(args[1:]).SetAsDefault() // As above.
 		return session.ServeSSH(ctx)
 	}
-	return errors.New("the agent has no such command; it is for Steading's own use")
+	return errors.New("the agent has no such command; this binary is for Steading's internal use")
 }
 
 func install(from, to string) error {

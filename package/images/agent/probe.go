@@ -48,7 +48,7 @@ func openPorts() []int32 {
 func afterSetup(then probe.Check) probe.Check {
 	return func(ctx context.Context) error {
 		if setup.Pending("/proc") {
-			return errors.New("the command has not begun: the container waits for other services, or runs its set-up steps")
+			return errors.New("the command has not started: the container is waiting for other services or running its set-up steps")
 		}
 		if exists(finishedFile) {
 			return nil

@@ -35,7 +35,7 @@ const (
 func prepare(size, home, workingDir string, declared []string) error {
 	bytes, err := strconv.ParseFloat(size, 64)
 	if err != nil {
-		return fmt.Errorf("cannot read the home's size: %w", err)
+		return fmt.Errorf("cannot read the size of the home volume: %w", err)
 	}
 	mounts, err := volumes.ReadMounts()
 	if err != nil {
@@ -61,7 +61,7 @@ func prepare(size, home, workingDir string, declared []string) error {
 func withAgent(report volumes.Report, home string) volumes.Report {
 	folder, err := volumes.KeepAgent(home, agent.Path)
 	if err != nil {
-		fmt.Fprintln(os.Stderr, "the agent is not kept for quicker starts:", err)
+		fmt.Fprintln(os.Stderr, "cannot cache the agent on the home volume, so later starts will be slower:", err)
 		return report
 	}
 	report.Agent = folder

@@ -19,7 +19,7 @@ var stopSignals = []os.Signal{syscall.SIGTERM, syscall.SIGINT, syscall.SIGQUIT}
 
 // errStopped makes a container that is stopped before its command began exit with an error. With exit code 0, the command of a one-off
 // service would count as completed.
-var errStopped = errors.New("stopped before the command began")
+var errStopped = errors.New("stopped before the command started")
 
 func prepareService(ctx context.Context, argument string) error {
 	plan, err := service.Parse[service.Plan](argument)
@@ -54,7 +54,7 @@ func start(ctx context.Context, argument string, command []string) error {
 	case err != nil:
 		return errStopped
 	case len(emptied) > 0:
-		fmt.Fprintln(os.Stderr, "the container starts anew, so that these folders are filled again:", emptied)
+		fmt.Fprintln(os.Stderr, "restarting the container to repopulate these directories:", emptied)
 		return service.ErrUnprepared
 	default:
 		return service.Become(command)

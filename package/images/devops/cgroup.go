@@ -9,8 +9,8 @@ import (
 
 // limits are the resource limits of the process's cgroup. A nil field means unlimited or unreadable.
 type limits struct {
-	CPU         *float64 `json:"cpu,omitempty" jsonschema:"CPU in cores; absent: not limited"`
-	MemoryBytes *int64   `json:"memoryBytes,omitempty" jsonschema:"memory in bytes; absent: not limited"`
+	CPU         *float64 `json:"cpu,omitempty" jsonschema:"CPU in cores; omitted if there is no limit"`
+	MemoryBytes *int64   `json:"memoryBytes,omitempty" jsonschema:"memory in bytes; omitted if there is no limit"`
 }
 
 // readLimits reads the CPU and memory limits from cgroup v2 files, and falls back to cgroup v1.

@@ -10,7 +10,7 @@ import (
 type identity struct {
 	Tenant      string `json:"tenant" jsonschema:"name of the tenant"`
 	Environment string `json:"environment" jsonschema:"name of the tenant's environment"`
-	Namespace   string `json:"namespace" jsonschema:"Kubernetes namespace it runs in"`
+	Namespace   string `json:"namespace" jsonschema:"Kubernetes namespace of the environment"`
 	Version     string `json:"version" jsonschema:"version of the runtime"`
 }
 
@@ -28,22 +28,22 @@ type description struct {
 	identity
 
 	StartedAt     time.Time `json:"startedAt" jsonschema:"when the runtime started"`
-	UptimeSeconds int64     `json:"uptimeSeconds" jsonschema:"seconds since then"`
-	Limits        limits    `json:"limits" jsonschema:"what the runtime's container may use at most"`
+	UptimeSeconds int64     `json:"uptimeSeconds" jsonschema:"seconds since the runtime started"`
+	Limits        limits    `json:"limits" jsonschema:"resource limits of the runtime's container"`
 }
 
 // usage is the result of the MCP tool "usage".
 type usage struct {
 	CPUSeconds  *float64 `json:"cpuSeconds,omitempty" jsonschema:"CPU time used since the container started, in seconds"`
 	MemoryBytes *int64   `json:"memoryBytes,omitempty" jsonschema:"memory in use, page cache included"`
-	Limits      limits   `json:"limits" jsonschema:"what the runtime's container may use at most"`
-	Home        *volume  `json:"home,omitempty" jsonschema:"the volume that outlives restarts"`
+	Limits      limits   `json:"limits" jsonschema:"resource limits of the runtime's container"`
+	Home        *volume  `json:"home,omitempty" jsonschema:"the persistent home volume"`
 }
 
 type volume struct {
-	Path      string `json:"path" jsonschema:"where it is mounted"`
-	SizeBytes uint64 `json:"sizeBytes" jsonschema:"its size"`
-	FreeBytes uint64 `json:"freeBytes" jsonschema:"what is free of it"`
+	Path      string `json:"path" jsonschema:"mount path of the volume"`
+	SizeBytes uint64 `json:"sizeBytes" jsonschema:"size of the volume in bytes"`
+	FreeBytes uint64 `json:"freeBytes" jsonschema:"free space in bytes"`
 }
 
 func (e *environment) describe() description {

@@ -55,7 +55,7 @@ func identityFrom(getenv func(string) string) (identity, error) {
 	} {
 		*v.value = getenv(v.name)
 		if *v.value == "" {
-			return identity{}, fmt.Errorf("cannot start: %s is not set: set the four that say whose runtime this is", v.name)
+			return identity{}, fmt.Errorf("cannot start: %s is not set: set STEADING_TENANT, STEADING_ENVIRONMENT, STEADING_NAMESPACE and STEADING_VERSION", v.name)
 		}
 	}
 	return id, nil
@@ -82,7 +82,7 @@ func addressFrom(getenv func(string) string, name, fallback string) (string, err
 		port = fallback
 	}
 	if n, err := strconv.ParseUint(port, 10, 16); err != nil || n == 0 {
-		return "", fmt.Errorf("cannot start: %s is %q: set it to a port, or leave it away for %s", name, port, fallback)
+		return "", fmt.Errorf("cannot start: %s is %q: set it to a port, or unset it to use %s", name, port, fallback)
 	}
 	return ":" + port, nil
 }

@@ -27,17 +27,17 @@ func newMetrics(id identity) *metrics {
 		registry: prometheus.NewRegistry(),
 		requests: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "steading_devops_mcp_requests_total",
-			Help: "Requests of the model context protocol, by method and outcome (ok, error).",
+			Help: "Number of MCP requests, by method and outcome (ok, error).",
 		}, []string{"method", "outcome"}),
 		duration: prometheus.NewHistogramVec(prometheus.HistogramOpts{
 			Name:    "steading_devops_mcp_request_duration_seconds",
-			Help:    "How long requests of the model context protocol took, by method.",
+			Help:    "Duration of MCP requests, by method.",
 			Buckets: prometheus.ExponentialBuckets(0.0001, 4, 8),
 		}, []string{"method"}),
 	}
 	info := prometheus.NewGauge(prometheus.GaugeOpts{
 		Name:        "steading_devops_info",
-		Help:        "Whose runtime this is. Always 1.",
+		Help:        "Identity of this runtime, as labels. Always 1.",
 		ConstLabels: prometheus.Labels{"tenant": id.Tenant, "environment": id.Environment, "version": id.Version},
 	})
 	info.Set(1)

@@ -97,7 +97,7 @@ func (s *server) serve(ctx context.Context) error {
 	select {
 	case <-ctx.Done():
 	case failed = <-ended:
-		failed = fmt.Errorf("cannot go on serving: %w", failed)
+		failed = fmt.Errorf("cannot continue serving: %w", failed)
 	}
 	s.ready.Store(false)
 	return errors.Join(failed, s.shutdown()) //nolint:contextcheck // The caller's context is over; what is in flight gets one of its own.

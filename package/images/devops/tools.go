@@ -17,17 +17,17 @@ type nothing struct{}
 // newMCP returns an MCP server that describes the environment. Requests are counted, but not logged.
 func newMCP(e *environment, m *metrics) *mcp.Server {
 	s := mcp.NewServer(&mcp.Implementation{Name: "steading-devops", Title: "Steading environment", Version: e.identity.Version}, &mcp.ServerOptions{
-		Instructions: fmt.Sprintf("This is environment %s of tenant %s on the Steading platform, in namespace %s. Its tools only read.",
+		Instructions: fmt.Sprintf("This is environment %s of tenant %s on the Steading platform, in namespace %s. All tools are read-only.",
 			e.identity.Environment, e.identity.Tenant, e.identity.Namespace),
 	})
 	s.AddReceivingMiddleware(m.count)
-	addTool(s, "environment", "Environment", "Whose environment this is, its version, since when it runs and what it may use.", e.describe)
-	addTool(s, "usage", "Usage", "What the environment's runtime uses right now of CPU, memory and its home volume.", e.usage)
+	addTool(s, "environment", "Environment", "The environment's tenant, name, version, start time and resource limits.", e.describe)
+	addTool(s, "usage", "Usage", "The runtime's current usage of CPU, memory and its home volume.", e.usage)
 	s.AddResource(&mcp.Resource{
 		URI:         environmentURI,
 		Name:        "environment",
 		Title:       "Environment",
-		Description: "Whose environment this is, its version, since when it runs and what it may use.",
+		Description: "The environment's tenant, name, version, start time and resource limits.",
 		MIMEType:    "application/json",
 	}, func(_ context.Context, req *mcp.ReadResourceRequest) (*mcp.ReadResourceResult, error) {
 		b, err := json.Marshal(e.describe())

@@ -36,14 +36,14 @@ import (
 const maxScrapes = 4
 
 type command struct {
-	Listen     string `default:":${port}" help:"Address for visitors. It speaks HTTP/1.1 and HTTP/2, without TLS."`
+	Listen     string `default:":${port}" help:"Address to listen on for client requests. Serves HTTP/1.1 and HTTP/2, without TLS."`
 	Health     string `default:":${healthPort}" help:"Address of /healthz, /readyz and /metrics."`
 	Kubeconfig string `type:"existingfile" help:"Kubeconfig to use. Default: the pod's ServiceAccount."`
 	// Drain defaults to less than a pod's default termination grace period.
-	Drain time.Duration `default:"25s" help:"How long open requests may take after the signal to end."`
+	Drain time.Duration `default:"25s" help:"How long in-flight requests may run after a termination signal."`
 
 	Proxy proxyCommand `cmd:"" help:"Serve the routes of this cluster."`
-	Login loginCommand `cmd:"" help:"Sign people in, at an OIDC provider or by invitation."`
+	Login loginCommand `cmd:"" help:"Run the login service, which signs users in through an OIDC provider or by invitation."`
 }
 
 type proxyCommand struct {
@@ -51,29 +51,29 @@ type proxyCommand struct {
 }
 
 type loginCommand struct {
-	URL              string            `required:"" help:"Where browsers reach this login. The redirect URI is URL/callback."`
-	Issuer           string            `help:"URL of the OIDC provider. Default: none, and people come by invitation."`
-	ClientID         string            `help:"ID of the login at the provider."`
-	ClientSecretFile string            `type:"existingfile" help:"File with the client's secret. A public client has none."`
-	CAFile           string            `name:"ca-file" type:"existingfile" help:"Certificates that verify the provider. Default: the public ones."`
+	URL              string            `required:"" help:"External URL of the login service. The redirect URI is URL/callback."`
+	Issuer           string            `help:"URL of the OIDC provider. Default: none, and users sign in by invitation."`
+	ClientID         string            `help:"Client ID of the login service at the OIDC provider."`
+	ClientSecretFile string            `type:"existingfile" help:"File that contains the client secret. Omit it for a public client."`
+	CAFile           string            `name:"ca-file" type:"existingfile" help:"File with the CA certificates of the OIDC provider. Default: the system CAs."`
 	Scope            []string          `help:"Scopes to request in addition to openid. Default: email and profile, and groups if the provider lists that scope."`
-	UsernameClaim    string            `default:"sub" help:"Claim with the user's name."`
-	UsernamePrefix   string            `help:"Prefix of users' names, or - for none. Default: none for the claim email, and otherwise ISSUER#."`
-	GroupsClaim      string            `help:"Claim with the user's groups."`
-	GroupsPrefix     string            `help:"Prefix of groups' names."`
-	RequiredClaim    map[string]string `mapsep:"none" placeholder:"CLAIM=VALUE" help:"Claim that has to have a value. Can be repeated."`
+	UsernameClaim    string            `default:"sub" help:"ID token claim that contains the user's name."`
+	UsernamePrefix   string            `help:"Prefix for user names, or - for none. Default: none for the claim email, and otherwise ISSUER#."`
+	GroupsClaim      string            `help:"ID token claim that contains the user's groups."`
+	GroupsPrefix     string            `help:"Prefix for group names."`
+	RequiredClaim    map[string]string `mapsep:"none" placeholder:"CLAIM=VALUE" help:"Claim that the ID token must contain with the given value. Can be repeated."`
 	Session          time.Duration     `default:"1h" help:"How long a browser stays signed in at one host."`
 
-	APIServer             string `name:"api-server" placeholder:"URL" help:"The API server as people's computers reach it. Turns on invitations and kubectl steading login."`
-	APIServerCA           string `name:"api-server-ca" placeholder:"PEM" help:"Certificates that verify it, or system for the public ones. Default: the cluster's own."`
-	APIServerName         string `name:"api-server-name" help:"Name in its certificate. Default: the URL's host."`
-	APIServerTrustsIssuer bool   `name:"api-server-trusts-issuer" help:"It accepts the provider's ID tokens, so the platform issues none for those people."`
-	PluginURL             string `name:"plugin-url" help:"Where the hosted page sends people for the plugin: a release's folder, such as .../download/v0.5.0, or any page."`
+	APIServer             string `name:"api-server" placeholder:"URL" help:"URL at which users reach the API server. Enables invitations and kubectl steading login."`
+	APIServerCA           string `name:"api-server-ca" placeholder:"PEM" help:"CA certificates of the API server, or 'system' for the system CAs. Default: the cluster's CA."`
+	APIServerName         string `name:"api-server-name" help:"Server name in the API server's certificate. Default: the URL's host."`
+	APIServerTrustsIssuer bool   `name:"api-server-trusts-issuer" help:"The API server accepts the OIDC provider's ID tokens, so the platform issues no tokens for that provider's users."`
+	PluginURL             string `name:"plugin-url" help:"URL to which the hosted web UI links for the kubectl plugin: a release directory, such as .../download/v0.5.0, or any web page."`
 }
 
 func main() {
 	c := &command{}
-	k := kong.Parse(c, kong.Name("gate"), kong.Description("Puts a login and waking in front of exposed services."), kong.Vars{
+	k := kong.Parse(c, kong.Name("gate"), kong.Description("Auth proxy that requires sign-in for exposed services and starts stopped environments on request."), kong.Vars{
 		"port": strconv.Itoa(route.Port), "healthPort": strconv.Itoa(route.HealthPort), "hold": proxy.DefaultHold.String(),
 	})
 	// Requests allocate a lot but retain little, so collect garbage less often. Set Go's memory limit below the pod's memory limit.
@@ -164,7 +164,7 @@ func (c *loginCommand) options() (login.Options, error) {
 			return o, err
 		}
 		if o.Provider.Roots = x509.NewCertPool(); !o.Provider.Roots.AppendCertsFromPEM(bundle) {
-			return o, fmt.Errorf("%s has no certificate in PEM", c.CAFile)
+			return o, fmt.Errorf("%s contains no PEM certificate", c.CAFile)
 		}
 	}
 	return o, nil
@@ -182,7 +182,7 @@ func (c *loginCommand) apiServer(own *rest.Config) (*login.APIServer, error) {
 		}
 		s.CA = string(own.CAData)
 	case !x509.NewCertPool().AppendCertsFromPEM([]byte(s.CA)):
-		return nil, errors.New("--api-server-ca has no certificate in PEM")
+		return nil, errors.New("--api-server-ca contains no PEM certificate")
 	}
 	return s, nil
 }

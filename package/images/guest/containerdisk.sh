@@ -16,7 +16,7 @@ fail() {
 name=$(basename "$1")
 case $name in
 *.qcow2 | *.img | *.raw) ;;
-*) fail "$name: a disk is called .qcow2, .img or .raw" ;;
+*) fail "$name: the disk's file name must end in .qcow2, .img or .raw" ;;
 esac
 # 107 is the user qemu of KubeVirt's launchers.
 tar --create --file "$2" --directory "$(dirname "$1")" --owner 107 --group 107 --mode 0440 --mtime @0 --transform 's,^,disk/,' "$name"

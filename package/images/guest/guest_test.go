@@ -284,7 +284,7 @@ func TestADiskIsALayer(t *testing.T) {
 	if _, err := r.Next(); !errors.Is(err, io.EOF) {
 		t.Errorf("there is more: %v", err)
 	}
-	if out, err := script(t.Context(), layer, layer+".2"); err == nil || !strings.Contains(string(out), "a disk is called") {
+	if out, err := script(t.Context(), layer, layer+".2"); err == nil || !strings.Contains(string(out), "file name must end in") {
 		t.Errorf("a layer is taken for a disk: %s", out)
 	}
 }

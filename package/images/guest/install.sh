@@ -13,8 +13,8 @@ fail() {
 root=$1
 runner=$2
 here=$(cd "$(dirname "$0")" && pwd)
-[ -d "$root/etc" ] || fail "$root is no root file system: it has no etc"
-[ -f "$runner" ] || fail "cannot read $runner: it has to be the program forgejo-runner or gitea-runner"
+[ -d "$root/etc" ] || fail "$root is not a root file system: it has no etc directory"
+[ -f "$runner" ] || fail "cannot read $runner: it must be the forgejo-runner or gitea-runner binary"
 case ${runner##*/} in
 gitea-runner*) program=gitea-runner ;;
 *) program=forgejo-runner ;;

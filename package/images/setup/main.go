@@ -24,7 +24,7 @@ func main() {
 
 func run(ctx context.Context, args []string) error {
 	if len(args) != 1 {
-		return errors.New("name the file with the plan")
+		return errors.New("pass the path of the installation plan as the only argument")
 	}
 	text, err := os.ReadFile(args[0]) //nolint:gosec // The chart names the file.
 	if err != nil {

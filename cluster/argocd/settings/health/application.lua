@@ -8,7 +8,7 @@ local compared = ((sync.comparedTo or {}).source or {})
 if obj.metadata.deletionTimestamp ~= nil then
   return { status = "Progressing", message = "being deleted" }
 elseif sync.status == nil then
-  return { status = "Progressing", message = "not compared yet" }
+  return { status = "Progressing", message = "not compared with its source yet" }
 end
 
 -- Why it cannot be compared: there is no such revision or path, or its project does not allow it. A sync that waits for it
@@ -26,7 +26,7 @@ if sync.status == "Unknown" and next(compared) == nil and incomparable() ~= nil 
 end
 for _, field in ipairs({ "repoURL", "path", "targetRevision", "chart" }) do
   if spec.source ~= nil and spec.source[field] ~= compared[field] then
-    return { status = "Progressing", message = "its source was changed, and it was not compared since" }
+    return { status = "Progressing", message = "the source has changed, and Argo CD has not compared it yet" }
   end
 end
 

@@ -59,10 +59,10 @@ for _, kind in ipairs(order) do
   if c == nil then
     waits = waits or kind .. " is not known yet"
   elseif not current(c) then
-    waits = waits or "its change has not been reconciled yet"
+    waits = waits or "the latest change has not been reconciled yet"
   elseif c.status ~= "True" then
     if c.reason == "InactivePackageRevision" then
-      return { status = "Suspended", message = "its revision waits to be activated by hand" }
+      return { status = "Suspended", message = "the package revision is waiting for manual activation" }
     elseif c.status == "False" and c.message ~= nil and c.message ~= "" and not beginning[c.message] then
       return { status = "Degraded", message = c.message }
     end

@@ -1,6 +1,6 @@
 -- Health of what a deleted environment left behind outside: the provider goes on trying to remove it, and then the record.
 local left = (obj.status or {}).left or {}
 if #left > 0 then
-  return { status = "Degraded", message = "left behind, and tried again: " .. table.concat(left, "; ") }
+  return { status = "Degraded", message = "retrying the cleanup of leftover resources: " .. table.concat(left, "; ") }
 end
-return { status = "Progressing", message = "looking for what is left" }
+return { status = "Progressing", message = "checking for leftover resources" }

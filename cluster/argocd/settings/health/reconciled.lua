@@ -119,9 +119,9 @@ if paused then
 end
 
 if synced == nil then
-  return is("Progressing", "it has not been reconciled yet")
+  return is("Progressing", "the resource has not been reconciled yet")
 elseif not current(synced) then
-  return is("Progressing", "its change has not been reconciled yet")
+  return is("Progressing", "the latest change has not been reconciled yet")
 elseif synced.status ~= "True" then
   return is("Degraded", said(synced))
 end
@@ -132,11 +132,11 @@ local function outdated()
   if spec.type ~= "runtime" or spec.state == "Planned" or status.phase == "Expired" then
     return nil
   elseif spec.version ~= nil and status.deployedVersion ~= spec.version then
-    return "version " .. spec.version .. " is asked for, and " .. (status.deployedVersion or "none") .. " runs"
+    return "version " .. spec.version .. " is requested, but the deployed version is " .. (status.deployedVersion or "none")
   elseif status.schedule ~= nil and spec.state == "Running" then
     return nil -- Its schedule stops and starts it.
   elseif spec.version ~= nil and spec.state ~= nil and status.power ~= spec.state then
-    return spec.state .. " is asked for, and it is " .. (status.power or "not there")
+    return spec.state .. " is requested, but the environment is " .. (status.power or "not deployed")
   end
   return nil
 end
@@ -146,13 +146,13 @@ if own ~= nil and not waiting[own.reason] then
   if current(own) then
     return is("Degraded", faults())
   end
-  return is("Progressing", "its change has not been reconciled yet")
+  return is("Progressing", "the latest change has not been reconciled yet")
 elseif status.phase == "Failed" or status.phase == "Unreachable" then
   return is("Degraded", status.phase, status.message or "")
 elseif ready == nil then
   return is("Progressing", "not ready yet")
 elseif not current(ready) then
-  return is("Progressing", "it was changed, and is not known to be ready since")
+  return is("Progressing", "the resource has not reported readiness since the latest change")
 elseif ready.status ~= "True" then
   if own ~= nil then
     return is("Progressing", said(own))

@@ -26,8 +26,8 @@ elseif definitions ~= nil and definitions.status == "False" then
 elseif synced ~= nil and synced.status == "False" then
   return { status = "Degraded", message = synced.message or synced.reason or "" }
 elseif seen.state == "Idle" then
-  return { status = "Healthy", message = "waits for a job" }
+  return { status = "Healthy", message = "waiting for a job" }
 elseif seen.state == "Active" then
-  return { status = "Healthy", message = "runs a job" }
+  return { status = "Healthy", message = "running a job" }
 end
 return { status = "Progressing", message = said ~= "" and said or "starting" }

@@ -27,14 +27,14 @@ func main() {
 
 func run(out string) error {
 	if out == "" {
-		return errors.New("cannot write the guard: say where to with -out")
+		return errors.New("no output file: set -out")
 	}
 	manifests, err := generate()
 	if err != nil {
 		return err
 	}
 	if err := os.WriteFile(out, manifests, 0o644); err != nil { //nolint:gosec // G306: source is for everybody to read.
-		return fmt.Errorf("cannot write the guard: %w", err)
+		return fmt.Errorf("cannot write the roles and admission policies: %w", err)
 	}
 	return nil
 }
