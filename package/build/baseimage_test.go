@@ -74,7 +74,7 @@ func TestTheDefaultImageHasItsBasesShellAndAccounts(t *testing.T) {
 
 	for want, base := range map[string]string{
 		"neither /bin/sh nor bash":  pushBase(t, runtime.GOARCH, entry{name: "program", mode: 0o755}),
-		"it is for s390x":           pushBase(t, "s390x", entry{name: "bin/sh", mode: 0o755}),
+		"the image is for s390x":    pushBase(t, "s390x", entry{name: "bin/sh", mode: 0o755}),
 		"set BASE to another image": serve(t) + "/absent:1",
 	} {
 		o.Base = base
