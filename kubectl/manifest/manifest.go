@@ -65,7 +65,7 @@ func Read(r io.Reader) (*steading.Environment, error) {
 		found = append(found, e)
 	}
 	if len(found) != 1 {
-		return nil, fmt.Errorf("it has %d Environments of %s: give exactly one", len(found), steading.GroupVersion)
+		return nil, fmt.Errorf("the manifest has %d Environments of %s: give exactly one", len(found), steading.GroupVersion)
 	}
 	return found[0], nil
 }

@@ -226,7 +226,7 @@ func TestCommandsInTheProjectsFolderNeedNoEnvironment(t *testing.T) {
 
 func TestOnesOwnEnvironmentIsFoundAmongSeveralTenants(t *testing.T) {
 	plugintest.InFolderWith(t, map[string]string{"compose.yaml": shopFile})
-	for by, want := range map[string]string{"ada": "acme/shop has no copy", "bob": "say which tenant"} {
+	for by, want := range map[string]string{"ada": "acme/shop has no copy", "bob": "the tenant is ambiguous"} {
 		if out, _ := plugintest.Execute(t.Context(), t, "sync"+strings.TrimPrefix(shopPlatform(t, by), " -n tenant-acme")); !strings.Contains(out, want) {
 			t.Errorf("that of %s: want %q in:\n%s", by, want, out)
 		}

@@ -58,7 +58,7 @@ func TestWhatUpTakesFromRegistriesAndFromTheStoredClaim(t *testing.T) {
 		{"a: {image: " + image, "", image + "@" + old},
 		{"a: {image: " + image, "--pull", image + "@" + digest},
 		{"a: {image: " + image, "--pull always", image + "@" + digest},
-		{"a: {pull_policy: always, image: " + image + proxy, "", "proxy restarts too, since a gets a new address"},
+		{"a: {pull_policy: always, image: " + image + proxy, "", "proxy restarts too, since a gets a new IP address"},
 		{"a: {pull_policy: always, image: " + image, "", image + "@" + digest},
 		{"a: {pull_policy: always, image: " + image, "--pull never", image + "@" + old},
 		{"a: {pull_policy: always, image: " + host + "/gone", "", "is not pulled again"},

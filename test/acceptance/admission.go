@@ -56,7 +56,7 @@ func budgetOf(tenant string) scarcity {
 		edit:      func(*steading.EnvironmentSpec) {},
 		condition: steading.ConditionAdmitted, reason: string(steading.ReasonOverTenantTotal),
 		parts: []string{
-			"cpu of tenant " + tenant + " would be 16 (8 for this environment and 8 for 1 other", "the budget is 15, 1 too much", "spec.quota.total.cpu",
+			"cpu of tenant " + tenant + " would be 16 (8 for this environment and 8 for 1 other", "exceeds the quota of 15 by 1", "spec.quota.total.cpu",
 		},
 	}
 }
@@ -70,7 +70,7 @@ func placesOf(tenant string) scarcity {
 		on:        c,
 		edit:      func(s *steading.EnvironmentSpec) { s.ContextRef = &steading.ContextReference{Name: c.Name} },
 		condition: steading.ConditionPlaced, reason: string(steading.ReasonContextFull),
-		parts: []string{`context "edge" is full: it holds 1 of at most 1 environments`, "spec.maxEnvironments"},
+		parts: []string{`context "edge" is full: it has 1 of at most 1 environments`, "spec.maxEnvironments"},
 	}
 }
 

@@ -190,12 +190,12 @@ func testGPUs(t *testing.T) {
 
 	second := inClass("gpus", "second", "gpu")
 	suite.Create(t, second)
-	waitSays(t, second, "tenant gpus may have 2, and 2 are held by first")
+	waitSays(t, second, "the quota of tenant gpus is 2, and 2 are used by first")
 	setState(t, first, steading.StateStopped)
 	suite.WaitFor(t, second, "ready with the GPUs that were given back", harness.Ready)
 	wantPodsOn(t, "gpus-second", "gpu", 1)
 	harness.Change(t, suite, first, func(e *steading.Environment) { e.Spec.State = steading.StateRunning })
-	waitSays(t, first, "2 of the tenant's 2 are held by second")
+	waitSays(t, first, "2 of the tenant's 2 are used by second")
 
 	events := &runtimev1.UsageEventList{}
 	if err := suite.Admin.List(t.Context(), events, client.MatchingLabels{names.LabelTenant: "gpus"}); err != nil || len(events.Items) == 0 {
@@ -240,7 +240,7 @@ func testSandbox(t *testing.T) {
 	suite.Create(t, e)
 	waitSays(t, e, "tenant boxed has no class gpu: set spec.class to one of sandbox, plain")
 	harness.Change(t, suite, e, func(e *steading.Environment) { e.Spec.Class = "" })
-	waitSays(t, e, "cannot run class sandbox (it has no RuntimeClass sandbox)")
+	waitSays(t, e, "cannot run class sandbox (the cluster has no RuntimeClass sandbox)")
 
 	// The runtime container uses all of spec.size, so its pod fits the quota only if the quota includes the RuntimeClass overhead.
 	suite.Create(t, sandboxRuntime())
@@ -250,7 +250,7 @@ func testSandbox(t *testing.T) {
 	}
 
 	harness.Change(t, suite, e, func(e *steading.Environment) { e.Spec.Class = "plain" })
-	waitSays(t, e, "the class changes only while the environment is stopped")
+	waitSays(t, e, "the class can change only while the environment is stopped")
 	setState(t, e, steading.StateStopped)
 	suite.WaitFor(t, e, "in the new class", func(e *steading.Environment) bool { return e.Status.Class == "plain" })
 	setState(t, e, steading.StateRunning)
@@ -275,7 +275,7 @@ func testClassOnAContext(t *testing.T) {
 	suite.WaitContext(t, c, "running", harness.ContextRunning)
 	e := inClass("far", "dev", "pooled")
 	suite.Create(t, e)
-	waitSays(t, e, "no context with room can run class pooled: edge (it has no node with the labels pool=gpu)")
+	waitSays(t, e, "no context with free capacity can run class pooled: edge (the cluster has no node with the labels pool=gpu)")
 	harness.Change(t, suite, e, func(e *steading.Environment) { e.Spec.Class = "plain" })
 	suite.WaitFor(t, e, "ready", harness.Ready)
 	edge := client.NewDryRunClient(suite.EdgeClient(t))
@@ -318,7 +318,7 @@ func testAllowedImagesForAllPods(t *testing.T) {
 				ObjectMeta: metav1.ObjectMeta{Namespace: "listed-dev", Name: "later"},
 				Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "c", Image: "example.com/job:1"}}},
 			})
-			if refused := err != nil && strings.Contains(err.Error(), "image example.com/job is in none of the places"); refused != refuses {
+			if refused := err != nil && strings.Contains(err.Error(), "image example.com/job is not from a registry or repository"); refused != refuses {
 				return fmt.Errorf("the answer is %w", err)
 			}
 			return nil

@@ -57,7 +57,7 @@ func testCommonChart(t *testing.T) {
 		})
 	}
 	says(steading.ComponentRunning, "ServiceMonitor")
-	says(steading.ComponentRunning, "a RoleBinding was left out")
+	says(steading.ComponentRunning, "a RoleBinding was omitted")
 	job := harness.Get(t, suite, &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: "compcommon-dev", Name: "migrate"}})
 	if job.Status.Succeeded != 1 {
 		t.Errorf("the hook has not run: %+v", job.Status)
@@ -72,7 +72,7 @@ func testCommonChart(t *testing.T) {
 	if err := suite.Admin.Patch(t.Context(), e, client.RawPatch(types.MergePatchType, []byte(patch))); err != nil {
 		t.Fatal(err)
 	}
-	says(steading.ComponentRunning, "kubectl apply dropped the null of values.b")
+	says(steading.ComponentRunning, "kubectl apply dropped the null value of values.b")
 
 	harness.Change(t, suite, e, func(e *steading.Environment) { e.Spec.Components[0].Values.Raw = []byte(`{"broken": true}`) })
 	says(steading.ComponentRolledBack, `hook Job "migrate" failed: DeadlineExceeded`)

@@ -125,7 +125,7 @@ func testComponent(t *testing.T) {
 	waitTold(t, "comp-dev", "comp-db", "level", "lower")
 
 	harness.Change(t, suite, low, func(c *corev1.ConfigMap) { c.Data["values.yaml"] = "- no table" })
-	wantUnusable(t, e, "key values.yaml of ConfigMap low is not a YAML table of values")
+	wantUnusable(t, e, "key values.yaml of ConfigMap low is not a YAML map of values")
 	suite.Delete(t, high)
 	harness.Change(t, suite, low, func(c *corev1.ConfigMap) { c.Data["values.yaml"] = "level: lowest" })
 	wantUnusable(t, e, "there is no Secret high in namespace tenant-comp")

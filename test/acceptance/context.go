@@ -73,11 +73,11 @@ func testContextSaysWhatIsWrong(t *testing.T) {
 		message string
 	}{
 		"bad-token":  {secret: "bad", reason: "CredentialRefused", message: "401 Unauthorized"},
-		"kubeconfig": {secret: "kubeconfig", reason: "CredentialMissing", message: "holds a kubeconfig, which is not accepted"},
+		"kubeconfig": {secret: "kubeconfig", reason: "CredentialMissing", message: "contains a kubeconfig, which is not accepted"},
 		"wrong-ca":   {secret: "good", edit: func(s *steading.ContextSpec) { s.CABundle = suite.Plane.CA() }, reason: "CAMismatch", message: "was not signed by spec.caBundle"},
 		"metadata":   {secret: "good", edit: func(s *steading.ContextSpec) { s.Server = "https://169.254.77.77" }, reason: "AddressRefused", message: "169.254.77.77 is a link-local address"},
 		"loopback":   {secret: "good", edit: func(s *steading.ContextSpec) { s.Server = "https://127.0.0.2:6443" }, reason: "AddressRefused", message: "127.0.0.2 is a loopback address"},
-		"registry":   {secret: "good", edit: func(s *steading.ContextSpec) { s.Server = "https://" + suite.Registry.Host() }, reason: "WrongAnswer", message: "does not speak TLS"},
+		"registry":   {secret: "good", edit: func(s *steading.ContextSpec) { s.Server = "https://" + suite.Registry.Host() }, reason: "WrongAnswer", message: "does not use TLS"},
 		"nobody":     {secret: "good", edit: func(s *steading.ContextSpec) { s.Server = "https://127.0.0.1:1" }, reason: "TargetUnreachable", message: "connection refused"},
 	}
 	for name, tc := range cases {

@@ -105,7 +105,7 @@ func (l *life) upgradeAndResize(t *testing.T) {
 func (l *life) askForTooMuch(t *testing.T) {
 	pod := podsIn(t, "life-dev")[0].UID
 	harness.Change(t, suite, l.e, func(e *steading.Environment) { e.Spec.Size = steading.MustResources("17", "16Gi", "60Gi") })
-	suite.WaitFor(t, l.e, "refused", refused(steading.ReasonOverEnvironmentCap, "cpu 17 is over the 16 that one environment of tenant life may have, 1 too much"))
+	suite.WaitFor(t, l.e, "refused", refused(steading.ReasonOverEnvironmentCap, "cpu 17 exceeds the per-environment limit of 16 for tenant life by 1"))
 	if s := l.e.Status; s.Phase != steading.EnvironmentRunning || s.Caps.CPU.String() != "16" || harness.Ready(l.e) {
 		t.Errorf("after the refusal: %s, caps %+v", harness.Describe(l.e), s.Caps)
 	}

@@ -127,7 +127,7 @@ func testStackOutlivesItsNodes(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	waitSays(t, e, "no node that reaches their volumes has room for")
+	waitSays(t, e, "no node that can mount their volumes has room for")
 	harness.Change(t, suite, first, func(n *corev1.Node) { n.Spec.Unschedulable = false })
 	wantPodsOn(t, namespace, first.Name, 3)
 	suite.WaitFor(t, e, "ready after the loss", harness.Ready)

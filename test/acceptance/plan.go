@@ -30,7 +30,7 @@ func testPlanned(t *testing.T) {
 	suite.WaitFor(t, no, "planned to be refused", func(e *steading.Environment) bool {
 		verdict := e.Status.PlanVerdict
 		return verdict != nil && !verdict.Admitted && verdict.Reason == "OverEnvironmentCap" && slices.ContainsFunc(e.Status.Plan, func(s string) bool {
-			return strings.HasPrefix(s, "refuse (OverEnvironmentCap): storage 80Gi is over the 72Gi")
+			return strings.HasPrefix(s, "refuse (OverEnvironmentCap): storage 80Gi exceeds the per-environment limit of 72Gi")
 		})
 	})
 	for _, name := range []string{"plans-dev", "plans-huge"} {

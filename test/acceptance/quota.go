@@ -67,7 +67,7 @@ func testQuotaLowered(t *testing.T) {
 	suite.WaitFor(t, next, "refused", refused(steading.ReasonEnvironmentLimit, "has 2 of at most 1 environments"))
 
 	harness.Change(t, suite, e, func(e *steading.Environment) { e.Spec.Size = steading.MustResources("9", "20Gi", "40Gi") })
-	suite.WaitFor(t, e, "refused a larger size", refused(steading.ReasonOverEnvironmentCap, "cpu 9 is over the 4 that one environment of tenant lowered may have, 5 too much"))
+	suite.WaitFor(t, e, "refused a larger size", refused(steading.ReasonOverEnvironmentCap, "cpu 9 exceeds the per-environment limit of 4 for tenant lowered by 5"))
 	if e.Status.Phase != steading.EnvironmentRunning || e.Status.DeployedVersion != "1.4.2" || e.Status.Caps == nil || e.Status.Caps.CPU.String() != "8" {
 		t.Errorf("what was refused a larger size: %s, caps %+v", harness.Describe(e), e.Status.Caps)
 	}

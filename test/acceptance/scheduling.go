@@ -63,7 +63,7 @@ func testUnschedulable(t *testing.T) {
 	suite.WaitFor(t, e, "unschedulable", func(e *steading.Environment) bool {
 		status, reason, message := harness.Condition(e, string(steading.ConditionDeployed))
 		return e.Status.Phase == steading.EnvironmentProvisioning && status == "False" && reason == string(steading.ReasonUnschedulable) &&
-			containsAll(message, []string{"no node takes the pod: ", "1 node(s) were unschedulable"})
+			containsAll(message, []string{"the pod cannot be scheduled: ", "1 node(s) were unschedulable"})
 	})
 	cordon(t, false)
 	suite.WaitFor(t, e, "ready", harness.Ready)

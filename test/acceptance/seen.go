@@ -98,8 +98,8 @@ func testEventsOfALife(t *testing.T) {
 		"Normal PlatformFallback: placed on context platform with 8 CPU, 20Gi memory, 40Gi storage",
 		"Normal Provisioning: deploying version 1.4.2",
 		"Normal Running: version 1.4.2 is running in namespace told-dev",
-		"Normal Stopped: scaled to zero; it still counts against the quota",
-		"Warning OverEnvironmentCap: cpu 17 is over the 16 that one environment of tenant told may have, 1 too much: lower spec.size.cpu, or ask the operator to raise the Tenant's spec.quota.perEnvironment.cpu",
+		"Normal Stopped: scaled to zero; the environment still counts against the quota",
+		"Warning OverEnvironmentCap: cpu 17 exceeds the per-environment limit of 16 for tenant told by 1: lower spec.size.cpu, or ask the operator to raise the Tenant's spec.quota.perEnvironment.cpu",
 	)
 	wantEvents(t, crash,
 		"Normal PlatformFallback: placed on context platform with 8 CPU, 20Gi memory, 40Gi storage",

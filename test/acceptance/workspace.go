@@ -111,7 +111,7 @@ func testWorkspacesTakeTurns(t *testing.T) {
 	suite.WaitFor(t, second, "ready", harness.Ready)
 	harness.Change(t, suite, first, awake)
 	suite.WaitFor(t, first, "waiting for room", func(e *steading.Environment) bool {
-		return e.Status.Power == steading.PowerStopped && strings.Contains(e.Status.Message, "250m of the tenant's 250m are held by second")
+		return e.Status.Power == steading.PowerStopped && strings.Contains(e.Status.Message, "250m of the tenant's 250m are used by second")
 	})
 
 	if left := time.Until(second.Status.Schedule.ExpiresAt.Time); left < 23*time.Hour {

@@ -22,9 +22,9 @@ type state struct {
 }
 
 const (
-	unreconciled = "it has not been reconciled yet"
-	changeWaits  = "its change has not been reconciled yet"
-	notSince     = "it was changed, and is not known to be ready since"
+	unreconciled = "the resource has not been reconciled yet"
+	changeWaits  = "the latest change has not been reconciled yet"
+	notSince     = "the resource has not reported readiness since the latest change"
 )
 
 // TestHealthOfWhatIsReconciled checks the health of the reconciled kinds in every state that they share.
@@ -140,11 +140,11 @@ func TestHealthOfEnvironments(t *testing.T) {
 		},
 		"said to be ready with another version": {
 			[]edit{field("1.4.3", "spec", "version"), changed, says("Synced", "True", "ReconcileSuccess", ""), running},
-			health{progressing, "version 1.4.3 is asked for, and 1.4.2 runs"},
+			health{progressing, "version 1.4.3 is requested, but the deployed version is 1.4.2"},
 		},
 		"said to be ready and to be stopped": {
 			[]edit{field("Stopped", "spec", "state"), changed, says("Synced", "True", "ReconcileSuccess", ""), running},
-			health{progressing, "Stopped is asked for, and it is Running"},
+			health{progressing, "Stopped is requested, but the environment is Running"},
 		},
 		"stopped as asked for": {
 			[]edit{field("Stopped", "spec", "state"), field("Stopped", "status", "power")},
@@ -167,7 +167,7 @@ func TestHealthOfEnvironments(t *testing.T) {
 			health{healthy, "Running: another has the name"},
 		},
 		"not exposed and not asked for": {
-			[]edit{says("Exposed", "False", "NotExposed", "expose is not asked for")},
+			[]edit{says("Exposed", "False", "NotExposed", "exposure is not enabled in spec.expose")},
 			health{healthy, "Running"},
 		},
 	}
@@ -217,9 +217,9 @@ func TestHealthOfOtherKinds(t *testing.T) {
 			"suspended and without a token": {[]edit{says("Ready", "False", "Waiting", ""), says("RunnersMade", "False", "Suspended", "as asked"), says("QueueWatched", "False", "TokenMissing", "no Secret")}, health{degraded, "no Secret"}},
 		},
 		"RunnerInstance": {
-			"":           {nil, health{healthy, "runs a job"}},
+			"":           {nil, health{healthy, "running a job"}},
 			"new":        {[]edit{unseen}, health{progressing, "starting"}},
-			"waits":      {[]edit{field("Idle", "status", "atProvider", "state")}, health{healthy, "waits for a job"}},
+			"waits":      {[]edit{field("Idle", "status", "atProvider", "state")}, health{healthy, "waiting for a job"}},
 			"cannot run": {[]edit{field("Offline", "status", "atProvider", "state"), field("no such image", "status", "atProvider", "message")}, health{progressing, "no such image"}},
 			"failing":    {[]edit{says("Synced", "False", "ReconcileError", "cannot register")}, health{degraded, "cannot register"}},
 			"completed":  {[]edit{field("Completed", "status", "atProvider", "phase"), field("RunnerConsumed", "status", "atProvider", "reason")}, health{healthy, "RunnerConsumed"}},
@@ -243,8 +243,8 @@ func TestHealthOfOtherKinds(t *testing.T) {
 			"outdated and going": {[]edit{outdated, leaving, unused}, health{progressing, "being deleted"}},
 		},
 		"EdgeRemainder": {
-			"not looked": {[]edit{unseen}, health{progressing, "looking for what is left"}},
-			"left":       {[]edit{field([]any{"DNSEndpoint a", "Certificate b"}, "status", "left")}, health{degraded, "left behind, and tried again: DNSEndpoint a; Certificate b"}},
+			"not looked": {[]edit{unseen}, health{progressing, "checking for leftover resources"}},
+			"left":       {[]edit{field([]any{"DNSEndpoint a", "Certificate b"}, "status", "left")}, health{degraded, "retrying the cleanup of leftover resources: DNSEndpoint a; Certificate b"}},
 		},
 		"Configuration": {
 			"":           {nil, health{healthy, ""}},
@@ -255,7 +255,7 @@ func TestHealthOfOtherKinds(t *testing.T) {
 			"ill":        {[]edit{ill}, health{degraded, "cannot resolve dependencies"}},
 			"no package": {[]edit{says("Installed", "False", "UnpackingPackage", "no such image"), ill}, health{degraded, "no such image"}},
 			"beginning":  {[]edit{says("Healthy", "False", "UnhealthyPackageRevision", `Package revision health is "False" with message: cannot establish control of object: waiting for package runtime controller to set revision's webhook TLS secret`)}, health{progressing, "Healthy is not True yet"}},
-			"by hand":    {[]edit{says("Installed", "False", "InactivePackageRevision", "Package is inactive")}, health{suspended, "its revision waits to be activated by hand"}},
+			"by hand":    {[]edit{says("Installed", "False", "InactivePackageRevision", "Package is inactive")}, health{suspended, "the package revision is waiting for manual activation"}},
 			"paused":     {[]edit{pausedBy}, health{suspended, "paused"}},
 			"leaving":    {[]edit{leaving}, health{progressing, "being deleted"}},
 		},
@@ -331,8 +331,8 @@ func TestHealthOfApplications(t *testing.T) {
 	taken := field("9ad3f0c2", "status", "sync", "revision")
 	states := map[string]state{
 		"":                      {nil, health{healthy, ""}},
-		"new":                   {[]edit{unseen}, health{progressing, "not compared yet"}},
-		"of another version":    {[]edit{field("v0.2.0", "spec", "source", "targetRevision")}, health{progressing, "its source was changed, and it was not compared since"}},
+		"new":                   {[]edit{unseen}, health{progressing, "not compared with its source yet"}},
+		"of another version":    {[]edit{field("v0.2.0", "spec", "source", "targetRevision")}, health{progressing, "the source has changed, and Argo CD has not compared it yet"}},
 		"healthy but not there": {[]edit{outOfSync}, health{progressing, "not in sync"}},
 		"syncing":               {[]edit{field("Running", "status", "operationState", "phase"), field("waiting for a", "status", "operationState", "message")}, health{progressing, "waiting for a"}},
 		"cannot sync":           {failed("Failed", outOfSync), health{degraded, "no such kind"}},
@@ -345,7 +345,7 @@ func TestHealthOfApplications(t *testing.T) {
 		"one of several taken":  {failed("Failed", syncOf("a", "b"), now("a", "c")), health{healthy, ""}},
 		"ill":                   {[]edit{field("Degraded", "status", "health", "status")}, health{degraded, ""}},
 		"of no revision":        {[]edit{unknown, wrong("ComparisonError", "unable to resolve 'v9' to a commit SHA")}, health{degraded, "unable to resolve 'v9' to a commit SHA"}},
-		"refused before":        {[]edit{unknown, wrong("ComparisonError", "no"), field("v0.2.0", "spec", "source", "targetRevision")}, health{progressing, "its source was changed, and it was not compared since"}},
+		"refused before":        {[]edit{unknown, wrong("ComparisonError", "no"), field("v0.2.0", "spec", "source", "targetRevision")}, health{progressing, "the source has changed, and Argo CD has not compared it yet"}},
 		"refused at first":      {[]edit{unseen, unknown, wrong("InvalidSpecError", "not permitted in project")}, health{degraded, "not permitted in project"}},
 		"unknown without a why": {[]edit{unknown, wrong("OrphanedResourceWarning", "beside it")}, health{progressing, "not in sync"}},
 		"leaving":               {[]edit{leaving}, health{progressing, "being deleted"}},

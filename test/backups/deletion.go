@@ -79,7 +79,7 @@ func testKeptVolumesAreFoundAndPurged(t *testing.T) {
 	}
 	me := NewOwner(t, suite, "keptdata")
 	me.Want("status dev", 0, "Kept volume data-keptdata-vault-0, 1Gi, of the removed component vault keptdata-vault-files")
-	me.Want("purge dev home", 1, "keeps nothing called home")
+	me.Want("purge dev home", 1, "has no kept volume or removed component named home")
 	me.Want("purge dev vault", 0, "data-keptdata-vault-0 of component vault is deleted")
 	suite.WantGone(t, password)
 	suite.WantGone(t, &corev1.PersistentVolumeClaim{ObjectMeta: in("keptdata-vault-files")})
@@ -134,7 +134,7 @@ func testDeletionIsUndone(t *testing.T) {
 	w.wantData(t, suite.WaitFor(t, again, "prepared for its last backup", prepared), "one")
 
 	w.ask(t, steading.TenantBackup{KeepDeleted: "30d", Recipients: []string{"age1nonsense"}})
-	me.Want("delete dev --wait=false", 0, "gets a last backup, which stays for 30d")
+	me.Want("delete dev --wait=false", 0, "gets a final backup, which is kept for 30d")
 	suite.WaitFor(t, again, "blocked by its last backup", func(e *steading.Environment) bool {
 		return e.Status.GetCondition(steading.ConditionDeletionBlocked).Reason == steading.ReasonExportFailed
 	})

@@ -27,14 +27,14 @@ func testBackupsFollowTheirMember(t *testing.T) {
 	w.write(t, e, "two")
 	fay.Want("restore dev --passphrase-file "+passphrase, 0, "Restoring from fay's backup locked")
 	w.wantData(t, e, "one")
-	gus.Want("clone dev copy", 1, "it belongs to fay")
+	gus.Want("clone dev copy", 1, "the environment belongs to fay")
 	fay.Want("backup dev --name last", 0, "is complete")
 	remove(t, e)
 
 	gus.Want("backups dev", 0, "belongs to fay")
 	gus.Want("up stack --data-from dev --project-directory "+dir, 1, "AnotherPerson")
 	gus.Want("clone dev dev", 1, "AnotherPerson")
-	gus.Want("backups dev --path .", 1, "somebody else's")
+	gus.Want("backups dev --path .", 1, "the backup belongs to another user")
 	fay.Want("clone dev again --from last", 0, "again created")
 	w.wantData(t, harness.Get(t, suite, harness.Environment(w.tenant, "again")), "one")
 }

@@ -55,10 +55,10 @@ func testOwnerRestoresAndClones(t *testing.T) {
 	me.Want("backups", 0, "first ownsdata/dev", "Request Complete expires")
 	me.Want("status dev", 0, "Last backup", twin.Spec.From.Export)
 	me.Want("backups dev --path src", 0, "In backup first", "-rw-r----- 3B", "src/notes")
-	me.Want("backups dev --path /etc", 1, "backups have the home")
+	me.Want("backups dev --path /etc", 1, "backups contain the home")
 	me.Want("restore dev --path src/none", 1, "has no src/none; all earlier backups were searched too; to see the files")
 	me.Want("restore dev --path /etc/passwd", 1, "the home")
-	me.Want("restore dev --path /home/steading/src/notes", 0, "src/notes is back", "first")
+	me.Want("restore dev --path /home/steading/src/notes", 0, "src/notes was restored", "first")
 	wantFile(t, notes, "old")
 	me.Want("restore dev --component none", 1, "has no data of component none")
 }
@@ -93,7 +93,7 @@ func testOwnKeysAloneOpenABundle(t *testing.T) {
 	w.AwaitResumed(t, e)
 	w.write(t, e, "two")
 
-	w.Run(t, NewRestore("keyless", "locked", e), backupv1.Failed, "the platform cannot open", "no data was changed")
+	w.Run(t, NewRestore("keyless", "locked", e), backupv1.Failed, "the platform cannot decrypt", "no data was changed")
 	me.Want("restore dev --passphrase-file "+wrong, 1, "the passphrase is wrong")
 	me.Want("restore dev --passphrase-file "+right, 0, "restored from")
 	w.wantData(t, e, "one")

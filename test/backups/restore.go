@@ -195,10 +195,10 @@ func testMistakesAreExplained(t *testing.T) {
 	other := claim("oops", "other", &steading.BackupSource{Export: "frist", Environment: "dev"})
 	other.Spec.Components[0].Chart = "mariadb"
 	w.Run(t, other, backupv1.Failed, "BundleNotFound", "frist")
-	w.Run(t, NewExport("nothing", other), backupv1.Failed, "nothing of it is deployed")
+	w.Run(t, NewExport("nothing", other), backupv1.Failed, "the environment is not deployed")
 	harness.Change(t, suite, other, func(e *steading.Environment) { e.Spec.From.Export = "first" })
 	until(t, other, func() bool {
-		return strings.Contains(other.Status.Message, "from chart database, and the claim from mariadb")
+		return strings.Contains(other.Status.Message, "from chart database, but the claim uses chart mariadb")
 	})
 	harness.Change(t, suite, other, func(e *steading.Environment) { e.Spec.Components = nil })
 	until(t, other, func() bool {
@@ -224,7 +224,7 @@ func testOperatorAdoptsBundles(t *testing.T) {
 	if found.Status.Environments[0].VerifiedAt == nil || ClaimOf(t, found).Spec.From.Export != found.Name {
 		t.Errorf("the bundle was found as %+v", found.Status)
 	}
-	adopt(newWorld(t, "heir"), found.Name, "no operator has allowed it") // The tenant heir has no TenantExport of that name.
+	adopt(newWorld(t, "heir"), found.Name, "no operator has allowed access") // The tenant heir has no TenantExport of that name.
 }
 
 func testKeysRotate(t *testing.T) {

@@ -172,7 +172,7 @@ func (b *pageBench) open(ctx context.Context, cookie, path string) (*openPage, e
 	if answer.StatusCode != http.StatusOK {
 		text, _ := io.ReadAll(answer.Body)
 		_ = answer.Body.Close()
-		if answer.StatusCode == http.StatusServiceUnavailable && strings.Contains(string(text), "The page is full") {
+		if answer.StatusCode == http.StatusServiceUnavailable && strings.Contains(string(text), "The web UI is at capacity") {
 			return nil, errPageFull
 		}
 		return nil, fmt.Errorf("%s answers %s: %s", path, answer.Status, text)

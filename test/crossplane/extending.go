@@ -57,7 +57,7 @@ func testAnOperatorsOwnClaim(t *testing.T) {
 		must(t, refused(ada.Patch(t.Context(), shop, orphan), "the other fields are Crossplane's"))
 		thief := harness.Environment("acme", "thief")
 		thief.Spec.Person, thief.Spec.Runtime = "ben", e.Spec.Runtime
-		must(t, refused(ben.Create(t.Context(), thief), "is not open to you"))
+		must(t, refused(ben.Create(t.Context(), thief), "is not accessible to you"))
 		must(t, ada.Patch(t.Context(), e, stop))
 		suite.WaitFor(t, e, "stopped", func(e *steading.Environment) bool { return harness.Ready(e) && e.Status.Power == steading.PowerStopped })
 	})

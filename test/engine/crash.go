@@ -57,7 +57,7 @@ func testWorkloadsOutliveTheirDaemon(t *testing.T) {
 
 	must(t, host.Supervisor.Kill(hosts.Dockerd))
 	must(t, host.Supervisor.Stop(hosts.Dockerd))
-	says(t, n, xpv2.TypeReady, steading.ReasonTargetUnreachable, "check that the daemon runs")
+	says(t, n, xpv2.TypeReady, steading.ReasonTargetUnreachable, "check that the daemon is running")
 	says(t, stays, xpv2.TypeReady, v1alpha1.ReasonNodeNotReady, "EngineNode away is not ready")
 	equal(t, "both are stale", n.Status.AtProvider.StaleSince != nil && stays.Status.AtProvider.StaleSince != nil, true)
 	equal(t, "last known state", stays.Status.AtProvider.State, v1alpha1.WorkloadRunning)

@@ -38,6 +38,6 @@ func testAnOperatorCopiesFilesAndReadsLogs(t *testing.T) {
 	ask(t, w, "/print?farewell")
 	change(t, w, func(p *parameters) { p.State = v1alpha1.WorkloadStopped })
 	ready(t, w)
-	operator.Want(t, "exec "+name+" -- "+guest.Path+" echo hello", 1, "does not run")
+	operator.Want(t, "exec "+name+" -- "+guest.Path+" echo hello", 1, "is not running")
 	operator.Want(t, "logs "+name, 0, "farewell")
 }

@@ -95,7 +95,7 @@ func testFailuresAreExplained(t *testing.T) {
 	change(t, w, func(p *parameters) { p.Image = image + "-absent" })
 	says(t, w, xpv2.TypeReady, steading.ReasonImagePull, "cannot pull image "+image+"-absent")
 	change(t, w, func(p *parameters) { p.Image = "../containers" })
-	says(t, w, xpv2.TypeReady, steading.ReasonImagePull, "is not the name of an image")
+	says(t, w, xpv2.TypeReady, steading.ReasonImagePull, "is not a valid image name")
 	equal(t, "process while there is no new image", ask(t, w, "/run"), first)
 
 	change(t, w, func(p *parameters) { p.Image, p.Host = image, &v1alpha1.HostAccess{Raw: true} })
@@ -135,7 +135,7 @@ func testMistakesAreRefused(t *testing.T) {
 	scheme, everywhere, slow, small := newNode("a"), newNode("b"), newWorkload("none", "c"), newWorkload("none", "d")
 	scheme.Spec.ForProvider.Endpoint, everywhere.Spec.ForProvider.Address = "ssh://forge.example.com", "0.0.0.0"
 	slow.Spec.ForProvider.Resources, small.Spec.ForProvider.Resources = size("0", "1Gi"), size("1", "512m")
-	for want, o := range map[string]client.Object{"known endpoints": scheme, "one IP address": everywhere, "from 10m": slow, "from 6Mi": small} {
+	for want, o := range map[string]client.Object{"one of these forms": scheme, "one IP address": everywhere, "from 10m": slow, "from 6Mi": small} {
 		if err := suite.Admin.Create(t.Context(), o, client.DryRunAll); !strings.Contains(fmt.Sprint(err), want) {
 			t.Errorf("got %v, want %q", err, want)
 		}

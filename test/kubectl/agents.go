@@ -55,7 +55,7 @@ func wantTheClaimsOwnRefusal(t *testing.T, agent harness.Agent) {
 		text, _ = agent.Call(t, "run_command", harness.Arguments{"environment": "box", "command": "true"})
 		agent.Want(t, "delete_environment", harness.Arguments{"environment": "box"})
 	}
-	if !strings.Contains(text, "was refused: OverEnvironmentCap") || !strings.Contains(text, "1 too much") {
+	if !strings.Contains(text, "was refused: OverEnvironmentCap") || !strings.Contains(text, "by 1: lower") {
 		t.Errorf("got %s", text)
 	}
 	suite.WantGone(t, harness.Environment("bots", "box"))

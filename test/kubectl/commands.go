@@ -31,7 +31,7 @@ func testOwnersAndOperatorsRunEnvironmentsOnBothClusters(t *testing.T) {
 			on   string
 			want []string
 		}{
-			"a": {owner, "edge", []string{"Context/edge ✓ Running", "Its pods are on another cluster"}},
+			"a": {owner, "edge", []string{"Context/edge ✓ Running", "The environment's pods are on another cluster"}},
 			"b": {op, "platform", []string{"XEnvironment/b-", "Boundary/lives-b ✓", "Pod/lives-devops-", "of 512Mi"}},
 		} {
 			t.Run(name, func(t *testing.T) {
@@ -67,7 +67,7 @@ func testWhyLeadsToTheCause(t *testing.T) {
 	owner.Want(t, "stop crash", 0, "stopped")
 	owner.Want(t, "start crash", 1, "cannot read the settings")
 
-	owner.Want(t, "create huge --image nginx --cpu 17", 1, "Admitted ✗ OverEnvironmentCap", "1 too much", "spec.size.cpu")
+	owner.Want(t, "create huge --image nginx --cpu 17", 1, "Admitted ✗ OverEnvironmentCap", "by 1:", "spec.size.cpu")
 	op.Want(t, "why causes/huge -o json", 0, `"kind": "Placement"`, `"reason": "OverEnvironmentCap"`)
 
 	lost := suite.EdgeContext("causes", "lost", harness.BySecret("missing"))
@@ -124,7 +124,7 @@ func testPlansAndDryRunsChangeNothing(t *testing.T) {
   components: [{name: db, chart: postgres, version: 0.1.0, values: {password: not-a-secret-at-all}}],
   hours: [{start: "0 %d * * *", durationSeconds: 60}]}`, (time.Now().UTC().Hour()+12)%24))
 	owner.Want(t, "status shop --watch", 0, "- Stopped", "outside its hours")
-	owner.Want(t, "start shop", 0, "Hours and idleness apply again", "started")
+	owner.Want(t, "start shop", 0, "Working hours and the idle timeout apply again", "started")
 	owner.Want(t, "status shop", 0, "Component/db ✓ Running", "Pod/dry-db-", "component/db")
 	generation := harness.Get(t, suite, e).Generation
 

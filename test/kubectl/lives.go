@@ -37,7 +37,7 @@ func testRestartAndDeleteRespectGit(t *testing.T) {
 	owner.Want(t, "status night", 0, "outside its hours")
 	owner.Agent(t, "night").WantRefusal(t, "run_command", harness.Arguments{"environment": "night", "command": "true"},
 		"which is Running", "only simulates pods") // The call has started the environment.
-	owner.Want(t, "delete shop", 1, "Argo CD would create it again")
+	owner.Want(t, "delete shop", 1, "Argo CD would recreate it")
 	owner.Want(t, "delete shop typo --force", 1, "not found")
 	owner.Want(t, "delete shop --force --dry-run=server", 0, "deleted (server dry run)")
 	if harness.Get(t, suite, e).DeletionTimestamp != nil {
@@ -63,5 +63,5 @@ func podsOf(t *testing.T, namespace string) map[types.UID]string {
 }
 
 func testAnOwnerSeesThatThePluginFits(t *testing.T) {
-	newTenant(t, "fits", steading.TenantSpec{}).Want(t, "version", 0, "Kubernetes v1.", "✓ Definitions", "✓ Plugin", "- Packages", "named no feed")
+	newTenant(t, "fits", steading.TenantSpec{}).Want(t, "version", 0, "Kubernetes v1.", "✓ Definitions", "✓ Plugin", "- Packages", "not configured a release feed")
 }

@@ -63,11 +63,11 @@ func testUsageIsSummedForOwnersAndOperators(t *testing.T) {
 		}
 	}
 	const march, sum = "usage billed --month 2020-03 --time-zone Europe/Berlin", " 50.00 100.00 200.00 500.00 deleted 2020-03-30"
-	prints(t, op, march, "ours"+sum, "theirs"+sum, "an earlier tenant", "without a sample: 2")
+	prints(t, op, march, "ours"+sum, "theirs"+sum, "an earlier tenant", "without a usage sample: 2")
 	suite.Create(t, &runtimev1.UsageSample{ObjectMeta: meta("billed"), Spec: runtimev1.UsageSampleSpec{
 		Time: metav1.NewTime(noon), Environments: []runtimev1.EnvironmentUse{{UID: "ours", Use: runtimev1.Use{MilliCPU: 250, Memory: 1 << 30}}},
 	}})
-	if out := prints(t, owner, march, "ours"+sum, "0.25, peak 0.25, of 2", "49.75 of 50.00 hours without figures"); strings.Contains(out, "theirs") {
+	if out := prints(t, owner, march, "ours"+sum, "0.25, peak 0.25, of 2", "49.75 of 50.00 hours not measured"); strings.Contains(out, "theirs") {
 		t.Error("the owner sees the earlier tenant")
 	}
 	// Daylight saving time began on this day, so it has 23 hours.

@@ -42,7 +42,7 @@ func testCredentials(t *testing.T) {
 		return harness.Sealed(t, id, seal.Plaintext{Binding: seal.ForMachine(tenant, "forge", host.Endpoint, nil), CA: ca + "\n", Cert: cert, Key: key})
 	}
 	use(sealedFor("other"))
-	w.says(t, steading.ContextRunning, "made for another tenant")
+	w.says(t, steading.ContextRunning, "sealed for another tenant")
 	use(sealedFor("keys"))
 	w.says(t, steading.ContextRunning, "")
 	kept := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: names.ContextCredential("keys", "forge")}}
@@ -87,8 +87,8 @@ func outage(t *testing.T, tenant string, killed ...string) {
 	must(t, host.Supervisor.Stop(hosts.Dockerd))
 	resume := sync.OnceFunc(func() { must(t, host.Supervisor.Resume(t.Context(), hosts.Dockerd)) })
 	defer resume()
-	w.says(t, steading.ContextUnreachable, "check that the daemon runs")
-	says(t, stays, steading.EnvironmentRunning, "check that the daemon runs")
+	w.says(t, steading.ContextUnreachable, "check that the daemon is running")
+	says(t, stays, steading.EnvironmentRunning, "check that the daemon is running")
 	for _, provider := range killed {
 		must(t, suite.Plane.Supervisor.Kill(provider))
 	}

@@ -24,7 +24,7 @@ func testEnter(t *testing.T) {
 	mia, dan := suite.PluginUser(t, "mia", "developers"), suite.PluginUser(t, "dan", "developers")
 	for _, line := range []string{"logs dev", "exec dev -- /usr/local/bin/guest echo hello"} {
 		mia.Want(t, line, 0)
-		dan.Want(t, line, 1, "it belongs to mia")
+		dan.Want(t, line, 1, "the environment belongs to mia")
 	}
 	remoteaccess.Visit{User: owner, Target: []string{"dev"}}.Wakes(t, suite, e)
 	owner.Want(t, "connect dev", 1, "no Kubernetes API")

@@ -101,8 +101,8 @@ func runnerIsRefusedItsHost(t *testing.T, runner *enginev1.Workload) {
 	t.Helper()
 	for want, edit := range map[string]func(*enginev1.WorkloadParameters){
 		"privileged mode":      func(p *enginev1.WorkloadParameters) { p.Host = &enginev1.HostAccess{Privileged: true} },
-		"networks of its host": func(p *enginev1.WorkloadParameters) { p.Host = &enginev1.HostAccess{Network: true} },
-		"names a group":        func(p *enginev1.WorkloadParameters) { p.Group, p.Node = "", "builders" },
+		"host networks":        func(p *enginev1.WorkloadParameters) { p.Host = &enginev1.HostAccess{Network: true} },
+		"must specify a group": func(p *enginev1.WorkloadParameters) { p.Group, p.Node = "", "builders" },
 	} {
 		w := &enginev1.Workload{ObjectMeta: metav1.ObjectMeta{Namespace: poolNamespace, Name: "more"}, Spec: runner.Spec}
 		edit(&w.Spec.ForProvider)

@@ -27,7 +27,7 @@ func TestUpdatesOnAMachine(t *testing.T) {
 	second := harness.PushVariant(t, base, guestImage("dev"), "BUILD=second")
 	me.Want(t, "update "+e.Name, 0, "Updated the runtime")
 	harness.PushVariant(t, base, guestImage("dev"), "BUILD=broken")
-	me.Want(t, "update "+e.Name, 1, "spec.runtime.ready does not pass", "is back, with the data as the update left it")
+	me.Want(t, "update "+e.Name, 1, "spec.runtime.ready does not pass", "Rolled back to", "but the data was not restored")
 	powered(t, e, steading.PowerRunning)
 	inside(t, e, `test "$BUILD" = second`)
 	equal(t, "the digest", e.Status.Updates.Part("").Digest, second)

@@ -94,7 +94,7 @@ func (a *address) noSideDoor(t *testing.T) {
 		ObjectMeta: metav1.ObjectMeta{Namespace: "link-shop", Name: "door"},
 		Spec:       networkingv1.NetworkPolicySpec{Ingress: []networkingv1.NetworkPolicyIngressRule{{}}},
 	}
-	if err := suite.Admin.Create(t.Context(), door); err == nil || !strings.Contains(err.Error(), "past the login") {
+	if err := suite.Admin.Create(t.Context(), door); err == nil || !strings.Contains(err.Error(), "bypasses sign-in") {
 		t.Errorf("a policy that opens every port: got %v, want it refused", err)
 	}
 }

@@ -115,9 +115,9 @@ func TestRecovery(t *testing.T) {
 	d.AwaitResumed(t, e)
 	run("devops", `cd && perl -e 'unlink "notes" or die'`)
 	destroyDatabase(t, d, e)
-	me.Want("restore dev --component db", 0, "Restoring from backup good", "restored into empty volumes", "backup broken is passed over")
+	me.Want("restore dev --component db", 0, "Restoring from backup good", "restored into empty volumes", "backup broken was skipped")
 	d.AwaitResumed(t, e)
-	me.Want("restore dev --path notes", 0, "notes is back, from backup good")
+	me.Want("restore dev --path notes", 0, "notes was restored from backup good")
 	wantData("notes mine\nGrüße\n")
 }
 

@@ -181,7 +181,7 @@ func TestBuildsInTheCluster(t *testing.T) {
 	const searching = "RUN --mount=type=cache,target=/cache " + search + "; false"
 	ada.step(searching, 1, "found:ada") // Control: the search would find this cache if it were shared.
 	harness.Change(t, &suite, tenant, func(tenant *steading.Tenant) { tenant.Spec.Builds.StopAfterIdle = "20s" })
-	found := bob.step(searching, 1, "The build waits for room", "2 ends")
+	found := bob.step(searching, 1, "The build is waiting for capacity", "2 ends")
 	// Search the builder's container directly. A build step that escapes BuildKit's sandbox has the same access as the builder's user.
 	found += bob.Run(t, "exec", "builds/"+bob.builder().Name, "--", "sh", "-c", search)
 	if !strings.Contains(found, "found:pulls") || strings.Contains(found, "found:pushes") || strings.Contains(found, "found:ada") {

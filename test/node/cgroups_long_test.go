@@ -82,7 +82,7 @@ func TestSecondNode(t *testing.T) {
 			// Accept either message. While the service is down, its status line names the memory limit. After the restart, only the pod's
 			// line shows the cause.
 			status := user(t, "kubectl steading status far/shop || true")
-			if !strings.Contains(status, "it ran out of its 96Mi of memory") && !strings.Contains(status, "OOMKilled") {
+			if !strings.Contains(status, "the container ran out of its 96Mi of memory") && !strings.Contains(status, "OOMKilled") {
 				return errors.New(status)
 			}
 			return nil

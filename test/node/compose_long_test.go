@@ -27,11 +27,11 @@ func aRollbackRunsNoTask(t *testing.T) {
   app: {<<: *idle, command: [sh, -c, '%s'], depends_on: {migrate: {condition: service_completed_successfully}}}`
 	p := newComposeUser(t, "daybreak")
 	p.up(fmt.Sprintf(services, "v1", "sleep 9999"), 0)
-	p.up(fmt.Sprintf(services, "v2", "exit 1"), 1, "A rollback runs no task")
-	p.shows("a change was rolled back", false, "logs", "shop", "migrate")
-	p.shows("a change was rolled back", false, "logs", "shop", "flyway")
+	p.up(fmt.Sprintf(services, "v2", "exit 1"), 1, "A rollback does not run tasks")
+	p.shows("because the change was rolled back", false, "logs", "shop", "migrate")
+	p.shows("because the change was rolled back", false, "logs", "shop", "flyway")
 	p.shows("app Running", false, "ps", "shop")
-	p.Want(t, "restart shop db", 1, "was rolled back", "correct it first")
+	p.Want(t, "restart shop db", 1, "was rolled back", "fix the spec first")
 	p.up(fmt.Sprintf(services, "v2", "sleep 9998"), 0)
 	p.says("db", "cat /data/schema /data/rows", "v1 v2 v1 v2")
 	p.down()
@@ -92,7 +92,7 @@ func runEntersWhatDoesNotRun(t *testing.T) {
   app: {<<: *idle, volumes: ["data:/data"], ports: [80], command: [sh, -c, 'test -e /data/mended && sleep 9999']}`
 	p := newComposeUser(t, "dayrun")
 	p.up(services, 1, "keeps crashing")
-	p.Want(t, "run shop app -w /data -- touch mended", 0, "gets a new pod")
+	p.Want(t, "run shop app -w /data -- touch mended", 0, "a new pod is created")
 	p.shows("app Running", false, "ps", "shop")
 	p.Want(t, "run --rm shop migrate -e A=b -- env", 0, "BEHIND=entrypoint", "A=b")
 	if out, code := p.Try(t, "run", "shop", "migrate", "--", "sh", "-c", "exit 7"); code != 7 {

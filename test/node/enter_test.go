@@ -58,14 +58,14 @@ func leave(t *testing.T, tenant *steading.Tenant, e *steading.Environment) {
 	must(t, err)
 
 	harness.Change(t, &suite, tenant, func(x *steading.Tenant) { x.Spec.Owners = x.Spec.Owners[:1] })
-	if err := ssh.Wait(); err == nil || !strings.Contains(said.String(), "somebody has lost access") {
+	if err := ssh.Wait(); err == nil || !strings.Contains(said.String(), "a user has lost access") {
 		t.Errorf("ssh has ended with %v: %s", err, &said)
 	}
 	suite.WantGone(t, &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: e.Status.Namespace, Name: names.Visitor}})
 
 	const greet = "exec enter/near -- /usr/local/bin/guest echo hello"
 	leo.Want(t, greet, 1, "forbidden")
-	mia.Want(t, greet, 1, "it belongs to the owners")
+	mia.Want(t, greet, 1, "the environment belongs to the owners")
 	harness.Change(t, &suite, e, func(e *steading.Environment) { e.Spec.Person = "mia" })
 	mia.Want(t, greet, 0, "hello")
 }

@@ -94,7 +94,7 @@ kubectl steading whoami`, "Signed in as login:ada", "member", "42 by ssh", "oper
 	})
 	t.Run("the first backup", func(t *testing.T) {
 		commands := strings.Join(harness.Documented(t, "../../docs/use/backups.md", "## The first backup"), "\n")
-		t.Log(typed(t, commands, "Backup first is complete", "index.html is back"))
+		t.Log(typed(t, commands, "Backup first is complete", "index.html was restored"))
 		typed(t, "kubectl steading exec hello -- wget -qO- 127.0.0.1:8080", "Hello from Steading")
 	})
 }

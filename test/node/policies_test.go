@@ -60,7 +60,7 @@ func testNetworkPolicies(t *testing.T) {
 	t.Run("a pod with the power of charts gets no route for a foreign host", func(t *testing.T) {
 		p := pod("net-other", "deployer", image)
 		p.Spec.ServiceAccountName, p.Spec.AutomountServiceAccountToken = names.Deployer, new(true)
-		if said := probe(t, p, nil, []string{"ingress=mcp.other-dev.example.com"}); !strings.Contains(said, "host mcp.other-dev.example.com is not this environment's") {
+		if said := probe(t, p, nil, []string{"ingress=mcp.other-dev.example.com"}); !strings.Contains(said, "host mcp.other-dev.example.com does not belong to this environment") {
 			t.Errorf("it was refused for another reason: %s", said)
 		}
 	})

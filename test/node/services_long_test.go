@@ -97,7 +97,7 @@ func servicesRollBack(t *testing.T) {
 	}
 	good := s.e.DeepCopy().Spec.Services
 	harness.Change(t, &suite, s.e, func(e *steading.Environment) { e.Spec.Services[1].Files[0].Content = "NO SQL;" })
-	says("rolled back to version " + s.e.Status.DeployedVersion + ": ContainerCrashing: service migrate: its command failed with exit code 3")
+	says("rolled back to version " + s.e.Status.DeployedVersion + ": ContainerCrashing: service migrate: the command failed with exit code 3")
 	harness.Change(t, &suite, s.e, func(e *steading.Environment) {
 		e.Spec.Services = append(slices.Clone(good), steading.Service{Name: "hog", Image: good[3].Image, Memory: "64Mi", Init: new(false), Command: []string{"perl", "-e", `$x = "x" x 4e8`}})
 	})

@@ -101,7 +101,7 @@ func TestSync(t *testing.T) {
 	t.Log("A sync replaces no pod, and runs no task.")
 	p.want("day", "web", "touch /dev/shm/same; echo made >/home/upload; echo row >/srv/app.db; echo theirs >/home/page", "")
 	p.write(map[string]string{"site/page": "two", "db/schema": "2"})
-	p.run("sync --send-ignored", "site/page.steading-conflict", "restart synced/day migrate", "Made in the environment: site/upload", "Changed in the environment: app.db")
+	p.run("sync --send-ignored", "site/page.steading-conflict", "restart synced/day migrate", "Created in the environment: site/upload", "Changed in the environment: app.db")
 	p.want("day", "web", "cat /dev/shm/same /project/runs /home/page /project/vendor/lib", "1twolibrary")
 	p.run("sync --back", "Fetched app.db Fetched site/upload")
 	if made, err := os.ReadFile(filepath.Join(p.dir, "site/upload")); string(made) != "made\n" {
@@ -160,7 +160,7 @@ func (p syncedProject) watch() {
 
 	p.write(map[string]string{"site/broken": ""})
 	suite.WaitFor(t, harness.Environment("synced", "day"), "sees the crash", func(e *steading.Environment) bool {
-		return strings.Contains(harness.Describe(e), "service web: it keeps crashing")
+		return strings.Contains(harness.Describe(e), "service web: the container keeps crashing")
 	})
 	must(t, os.Remove(filepath.Join(p.dir, "site/broken")))
 	serves("mended")

@@ -79,6 +79,6 @@ func TestUpdatesOnANode(t *testing.T) { //nolint:tparallel // Other tests change
 		if have, p := run(t, e, "echo $BUILD"), harness.Get(t, &suite, e).Status.Updates.Part(""); have != "second\n" || p.Digest != second {
 			t.Errorf("build %q runs, and the status has %+v", have, p)
 		}
-		me.Want("update moves", 0, "Nothing is newer", "moves unchanged")
+		me.Want("update moves", 0, "No update for", "moves unchanged")
 	})
 }

@@ -52,10 +52,10 @@ func changesSpareTheWork(t *testing.T, e *steading.Environment) {
 	second := githost.Commit(t, s.dir, "page", "two")
 	leave := openShell(t, e, "git pull -q && echo mine >notes")
 	harness.Change(t, &suite, s.variables, func(s *corev1.Secret) { s.Data["GREETING"] = []byte("goodbye") })
-	suite.WaitFor(t, e, "with waiting variables", messageHas("until nobody uses"))
+	suite.WaitFor(t, e, "with waiting variables", messageHas("when the runtime is idle"))
 	wantPage(t, e, "hello 1000 two")
 	leave()
-	suite.WaitFor(t, e, "restarting", func(e *steading.Environment) bool { return !messageHas("variables wait")(e) })
+	suite.WaitFor(t, e, "restarting", func(e *steading.Environment) bool { return !messageHas("variables take effect")(e) })
 	wantPage(t, e, "goodbye 1000 two")
 
 	harness.Change(t, &suite, e, func(e *steading.Environment) { e.Spec.Repository.Ref = s.first })

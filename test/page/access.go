@@ -29,7 +29,7 @@ func (v visit) inlineCode(t *testing.T) {
 
 func (v visit) reboundName(t *testing.T) {
 	v.Open(t, strings.Replace(v.address, "127.0.0.1", browser.ForeignHost, 1))
-	v.See(t, "body", "answers only as 127.0.0.1")
+	v.See(t, "body", "available only at 127.0.0.1")
 }
 
 // foreignPage tests a page that is served on another port of the same host. That page must get no information from a visitor, and must not

@@ -229,12 +229,12 @@ func (c *company) left(t *testing.T) {
 	harness.Eventually(t, "the API server and the gate refuse her", func(context.Context) error {
 		c.Open(t, c.address)
 		output := c.kubectl(t, "get", "environments")
-		if title := c.Eval(t, `document.querySelector("h1").textContent`); !strings.Contains(output, "Forbidden") || !strings.Contains(title, "not open to you") {
+		if title := c.Eval(t, `document.querySelector("h1").textContent`); !strings.Contains(output, "Forbidden") || !strings.Contains(title, "do not have access to this URL") {
 			return fmt.Errorf("%s: %s", title, output)
 		}
 		return nil
 	})
-	if err := c.renew(t); err == nil || !strings.Contains(err.Error(), "no Tenant names you") {
+	if err := c.renew(t); err == nil || !strings.Contains(err.Error(), "you do not belong to any Tenant") {
 		t.Errorf("the renewal gives %v", err)
 	}
 	c.ada.Want(t, "logout", 0, "Signed out")

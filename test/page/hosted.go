@@ -143,7 +143,7 @@ func (s *team) neighbour(t *testing.T) {
 		s.want(t, fmt.Sprintf(`fetch(%q, {credentials: "include", %s}).then(() => "loaded", () => "refused")`, s.address+shopPage, options), "refused")
 	}
 	s.press(t, "button")
-	s.See(t, "body", "Other pages may not")
+	s.See(t, "body", "Cross-origin requests are not allowed")
 	if state := harness.Get(t, suite, s.shop).Spec.State; state != steading.StateRunning {
 		t.Errorf("the environment is %s", state)
 	}

@@ -246,7 +246,7 @@ const deepLink = "/orders/7?tab=items"
 func (g *gated) stranger(t *testing.T) {
 	g.Open(t, g.preview.Status.URL+deepLink)
 	g.signIn(t, "joe")
-	g.See(t, "h1", "This address is not open to you")
+	g.See(t, "h1", "You do not have access to this URL")
 	g.See(t, "footer", "joe@example.com")
 	g.shoot(t, "refused")
 	table := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: names.GateNamespace, Name: "umbrella-pr-42"}}
@@ -351,7 +351,7 @@ func (g *gated) open(t *testing.T) {
 		}
 	}
 	operator := suite.PluginUser(t, "operator", "steading:operators")
-	operator.Want(t, "token umbrella/rush", 0, "lasts ten minutes")
+	operator.Want(t, "token umbrella/rush", 0, "expires after ten minutes")
 	check(t, g.send(1, g.rush.Status.URL, g.token(t, operator, g.rush)).is(http.StatusOK))
 	suite.PluginUser(t, "joe@example.com").Want(t, "token umbrella/rush", 1)
 	g.jane.Want(t, "token umbrella/rush --duration 25h", 1, "between 1s and 24h")
@@ -382,5 +382,5 @@ func (g *gated) removed(t *testing.T) {
 	harness.Change(t, suite, g.tenant, func(x *steading.Tenant) { x.Spec.Owners[0].Name = "oidc:successors" })
 	harness.Eventually(t, "the token is refused", func(context.Context) error { return g.send(0, g.rush.Status.URL, token).is(http.StatusForbidden) })
 	g.Open(t, g.rush.Status.URL)
-	g.See(t, "h1", "This address is not open to you")
+	g.See(t, "h1", "You do not have access to this URL")
 }

@@ -54,7 +54,7 @@ func TestPreflightListsAllThatIsMissing(t *testing.T) {
 	defer shell(t, "mv /home/slirp4netns /usr/bin")
 	o := options("root")
 	o.Root = "/home/m"
-	refused(t, errOf(connect(t, o).Node(t.Context())), engine.ErrUnsupported, "the package slirp4netns", "a filesystem at /home/m that overlays can use")
+	refused(t, errOf(connect(t, o).Node(t.Context())), engine.ErrUnsupported, "the package slirp4netns", "a filesystem at /home/m that supports overlay mounts")
 }
 
 // This is a regression test for projecteru2/core#670, in which eight followed logs used up all of sshd's sessions.

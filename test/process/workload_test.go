@@ -220,11 +220,11 @@ func TestAnotherRootLeavesAWorkloadAlone(t *testing.T) {
 func TestBadArgumentsAreRefused(t *testing.T) {
 	must(t, node.Check(t.Context(), newRef(), sleeper(), limits, nil))
 	for message, spec := range map[string]engine.Spec{
-		"name of a volume":  {Volumes: map[string]string{"../x": "/x"}},
+		"valid volume name": {Volumes: map[string]string{"../x": "/x"}},
 		`at "/x/../proc/1"`: {Volumes: map[string]string{"x": "/x/../proc/1"}},
 		"absolute paths":    {Binds: []engine.Bind{{Source: "srv", Target: "/x"}}},
 		"not a capability":  {CapAdd: []string{"FLY"}},
-		"no zero byte":      {Env: map[string]string{"A": "\x00"}},
+		"a NUL byte":        {Env: map[string]string{"A": "\x00"}},
 		"remove publish":    {Raw: true, Publish: map[uint16]netip.AddrPort{80: netip.MustParseAddrPort("127.0.0.1:80")}},
 	} {
 		ref := newRef()

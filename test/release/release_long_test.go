@@ -119,7 +119,7 @@ tar xzf first/kubectl-steading_*.tar.gz; ls first`, ".cdx.json", "notes.md")
 
 	s.run(t, "kubectl steading install --yes --chart first/steading-"+version[1:]+`-rc.1.tgz --registry $REGISTRY --plain-http \
   --allow-images $HOST --tenant globex --owner group:globex-admins`, "function-steading is healthy", "blocks a packet", version+"-rc.1 is ready")
-	s.run(t, "kubectl steading doctor", "✓ Packages all are healthy, at "+version+"-rc.1", "✓ Settings", "✓ Relay", "- Bucket")
+	s.run(t, "kubectl steading doctor", "✓ Packages all packages are healthy, at "+version+"-rc.1", "✓ Settings", "✓ Relay", "- Bucket")
 	s.run(t, "! kubectl get clusterrole steading-setup", "NotFound")
 
 	harness.Eventually(t, "the tenant's quota knows the kinds of claims", func(ctx context.Context) error {
@@ -133,15 +133,15 @@ tar xzf first/kubectl-steading_*.tar.gz; ls first`, ".cdx.json", "notes.md")
 
 	// Check that the newer plugin would upgrade. Then upgrade with Helm, using the values that the plugin prints, which must leave the
 	// plugin nothing to do.
-	s.run(t, "tar xzf second/kubectl-steading_*.tar.gz; kubectl steading install --dry-run", "Take steading from "+version[1:]+"-rc.1 to "+version[1:])
-	s.run(t, `kubectl steading install --print values >values.yaml; $(sed -n 's/^# helm/helm/; s/FILE$/values.yaml/p' values.yaml)`, "takes claims")
+	s.run(t, "tar xzf second/kubectl-steading_*.tar.gz; kubectl steading install --dry-run", "Update steading from "+version[1:]+"-rc.1 to "+version[1:])
+	s.run(t, `kubectl steading install --print values >values.yaml; $(sed -n 's/^# helm/helm/; s/FILE$/values.yaml/p' values.yaml)`, "ready to accept claims")
 	s.run(t, "kubectl steading install --skip-proof", "Nothing was changed")
-	s.run(t, "kubectl steading doctor", "✓ Packages all are healthy, at "+version+" ")
+	s.run(t, "kubectl steading doctor", "✓ Packages all packages are healthy, at "+version+" ")
 	s.run(t, container, before)
 	s.run(t, "kubectl steading restart globex/shop; kubectl steading exec globex/shop -- env", "GREETING=hello")
 
 	s.run(t, `kubectl get environment shop -n tenant-globex -o yaml | sed 's/^  name: shop$/  name: copy/' >saved.yaml
-! kubectl apply -f saved.yaml --as ann --as-group globex-admins`, "Take these out of the manifest: spec.resourceRef")
+! kubectl apply -f saved.yaml --as ann --as-group globex-admins`, "Remove these fields from the manifest: spec.resourceRef")
 	s.run(t, "kubectl steading bundles keys | kubectl create -f -", "secret/backup-keys created")
 	s.run(t, "helm uninstall steading --namespace crossplane-system; kubectl get environment shop -n tenant-globex", "shop")
 }

@@ -87,13 +87,13 @@ func testAMachineThatDoesNotRunFreesItsSlot(t *testing.T) {
 		reason forgejov1.RunnerReason
 		words  []string
 	}{
-		"nonode":  {kubevirt.FaultUnschedulable, forgejov1.StartupTimeout, []string{"no node takes its virtual machine", "Insufficient devices.kubevirt.io/kvm"}},
+		"nonode":  {kubevirt.FaultUnschedulable, forgejov1.StartupTimeout, []string{"the runner's virtual machine cannot be scheduled", "Insufficient devices.kubevirt.io/kvm"}},
 		"noimage": {kubevirt.FaultImagePull, forgejov1.StartupTimeout, []string{"ErrImagePull", "openbsd-runner:7.8"}},
 		"noclaim": {kubevirt.FaultClaimMissing, forgejov1.StartupTimeout, []string{"FailedPvcNotFound", "didn't find PVC"}},
-		"nodisk":  {kubevirt.FaultDataVolume, forgejov1.StartupTimeout, []string{"its virtual machine is DataVolumeError"}},
-		"crash":   {kubevirt.FaultCrashes, forgejov1.RunnerExited, []string{"its virtual machine failed before its guest ran"}},
-		"silent":  {kubevirt.FaultSilent, forgejov1.StartupTimeout, []string{"the server has not heard of it"}},
-		"off":     {kubevirt.FaultPowersOff, forgejov1.RunnerExited, []string{"its guest shut down"}},
+		"nodisk":  {kubevirt.FaultDataVolume, forgejov1.StartupTimeout, []string{"the runner's virtual machine is DataVolumeError"}},
+		"crash":   {kubevirt.FaultCrashes, forgejov1.RunnerExited, []string{"the runner's virtual machine failed before the guest OS started"}},
+		"silent":  {kubevirt.FaultSilent, forgejov1.StartupTimeout, []string{"the runner did not connect to the server"}},
+		"off":     {kubevirt.FaultPowersOff, forgejov1.RunnerExited, []string{"the runner's guest OS shut down"}},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -165,8 +165,8 @@ func testAMachineLostWithAJobIsNoSecondChance(t *testing.T) {
 		fault kubevirt.FaultKind
 		words string
 	}{
-		"panic": {fault: kubevirt.FaultPanics, words: "its virtual machine failed"},
-		"deleted": {words: "its virtual machine", lose: func(t *testing.T, c *cloud, w *world) {
+		"panic": {fault: kubevirt.FaultPanics, words: "the runner's virtual machine failed"},
+		"deleted": {words: "the runner's virtual machine", lose: func(t *testing.T, c *cloud, w *world) {
 			t.Helper()
 			_, vmis, err := w.machines(t.Context(), c)
 			if err != nil || len(vmis) != 1 {

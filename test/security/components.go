@@ -38,15 +38,15 @@ func testHostileComponents(t *testing.T) {
 		"lookup": {template: `{{ $s := lookup "v1" "Secret" "steading-system" "" }}apiVersion: v1` + "\nkind: ConfigMap\nmetadata: {name: loot}\ndata: {loot: {{ toJson $s | quote }}}\n",
 			says: "cannot list resource", made: "ConfigMap.v1 hostilec-dev/loot"},
 		"hook": {template: "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: hook, namespace: tenant-hostilec, annotations: {helm.sh/hook: pre-install}}\n",
-			says: `the chart wants ConfigMap "hook" in namespace tenant-hostilec`, made: "ConfigMap.v1 tenant-hostilec/hook"},
+			says: `the chart contains ConfigMap "hook" in namespace tenant-hostilec`, made: "ConfigMap.v1 tenant-hostilec/hook"},
 		"namespace": {template: "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: evilc, namespace: tenant-hostilec}\n",
-			says: `the chart wants ConfigMap "evilc" in namespace tenant-hostilec`, made: "ConfigMap.v1 tenant-hostilec/evilc"},
+			says: `the chart contains ConfigMap "evilc" in namespace tenant-hostilec`, made: "ConfigMap.v1 tenant-hostilec/evilc"},
 		"role": {template: "apiVersion: rbac.authorization.k8s.io/v1\nkind: ClusterRole\nmetadata: {name: evilc}\nrules: []\n",
-			says: `the chart wants ClusterRole "evilc", which is not of a namespace`, made: "ClusterRole.rbac.authorization.k8s.io/v1 evilc"},
+			says: `the chart contains ClusterRole "evilc", which is cluster-scoped`, made: "ClusterRole.rbac.authorization.k8s.io/v1 evilc"},
 		"crd": {template: harmless, crds: []*chart.File{{Name: "crds/evil.yaml", Data: []byte(customResource)}},
-			says: "the chart brings the CustomResourceDefinition in hostile-crd/crds/evil.yaml", made: "CustomResourceDefinition.apiextensions.k8s.io/v1 evils.example.com"},
+			says: "the chart contains a CustomResourceDefinition in hostile-crd/crds/evil.yaml", made: "CustomResourceDefinition.apiextensions.k8s.io/v1 evils.example.com"},
 		"runtimes": {template: "apiVersion: v1\nkind: Service\nmetadata: {name: hostilec-mcp}\nspec: {ports: [{port: 1}]}\n",
-			says: `the chart wants Service "hostilec-mcp", a name that is kept for the environment's runtime`},
+			says: `the chart contains Service "hostilec-mcp", whose name is reserved for the environment's runtime`},
 	}
 	e := harness.Environment("hostilec", "dev")
 	suite.Create(t, e)

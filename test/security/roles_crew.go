@@ -142,7 +142,7 @@ func (c *crew) up(t *testing.T) {
 	dan.Want(t, "up"+here, 0, dans+" created", "✓ web Running")
 	dan.Want(t, "up --wait=false"+here, 0, dans+" unchanged")
 	write("second")
-	dan.Want(t, "up --wait=false"+here, 0, dans+" configured", "its Secret has changed")
+	dan.Want(t, "up --wait=false"+here, 0, dans+" configured", "the environment's Secret has changed")
 	write("third")
 	ada.Want(t, "up"+here, 1, names.PersonalEnvironment("shop", ada.name)+" created", "has 2 of at most 2 environments")
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-crew", Name: names.PersonalPrefix(dan.name) + names.ComposeSecret(dans)}}
@@ -159,7 +159,7 @@ func (c *crew) shareLogs(t *testing.T) {
 	ada, dan := c.roles["assigned member"], c.roles["other member"]
 	const members = " --with-group system:authenticated"
 	for _, name := range []string{"dev", "far"} {
-		ada.Want(t, "share "+name+" --logs"+members, 0, "can read its logs")
+		ada.Want(t, "share "+name+" --logs"+members, 0, "can read the environment's logs")
 		dan.await(t, runs("logs crew/"+name), true)
 	}
 	dan.await(t, c.readsLog, true)
@@ -184,18 +184,18 @@ func (c *crew) leave(t *testing.T) {
 		p.await(t, enters, in)
 	}
 	want(ben, true)
-	ada.Want(t, "share dev --work --with "+vic.name, 0, "all Secrets that it names")
-	audience := "login for " + strings.TrimPrefix(ada.name, names.AccountPrefix) + ", those it is shared with, and owners"
+	ada.Want(t, "share dev --work --with "+vic.name, 0, "all Secrets that it references")
+	audience := "login for " + strings.TrimPrefix(ada.name, names.AccountPrefix) + ", owners and users with shared access"
 	ada.Want(t, "status dev", 0, "User "+vic.name+" (may work)", audience)
 	vic.await(t, opens, true)
 	vic.await(t, enters, false)
 	ada.Want(t, "share dev --with pair --end", 1, "not shared with User pair")
-	ada.Want(t, "share dev --with-group login:pair --end", 0, "connections to it end")
+	ada.Want(t, "share dev --with-group login:pair --end", 0, "connections to the environment close")
 	want(ben, false)
 	ben.await(t, runs("backups crew/dev --path ."), false)
 
 	want(ada, true)
-	c.roles["owner"].Want(t, "hand-over dev --to "+dan.name, 0, "goes from "+ada.name+" to "+dan.name, "Secrets that it names go along")
+	c.roles["owner"].Want(t, "hand-over dev --to "+dan.name, 0, "will be transferred from "+ada.name+" to "+dan.name, "Secrets that it references are transferred too")
 	want(dan, true)
 	want(ada, false)
 

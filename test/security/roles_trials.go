@@ -38,9 +38,9 @@ const (
 	anyVerb    = "get list watch " + writeVerbs
 )
 
-var denial = regexp.MustCompile(`\(Forbidden\)|is forbidden|[Ii]t belongs to|you are not a member|you are a viewer|is somebody else's`)
+var denial = regexp.MustCompile(`\(Forbidden\)|is forbidden|[Ii]t belongs to|you are not a member|you are a viewer|backup belongs to another user`)
 
-var nothingInside = regexp.MustCompile(`simulates pods|[Nn]othing of it is deployed`)
+var nothingInside = regexp.MustCompile(`simulates pods|[Tt]he environment is not deployed`)
 
 func failureOf(message string) error {
 	if denial.MatchString(message) {

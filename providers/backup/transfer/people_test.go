@@ -95,8 +95,8 @@ func TestAMemberPausesNoColleaguesEnvironment(t *testing.T) {
 	export := w.newExport("second")
 	change(w, export, func(x *v1alpha1.TenantExport) { x.Spec.Requester = dan })
 	w.finish(export, &export.Status.Phase)
-	w.want(export.Status.Environments[0].Progress, v1alpha1.Skipped, "AnotherPerson: it belongs to ada")
-	w.want(w.restoreAs(dan, "undo"), v1alpha1.Failed, "AnotherPerson: it belongs to ada", "no data was changed")
+	w.want(export.Status.Environments[0].Progress, v1alpha1.Skipped, "AnotherPerson: the environment belongs to ada")
+	w.want(w.restoreAs(dan, "undo"), v1alpha1.Failed, "AnotherPerson: the environment belongs to ada", "no data was changed")
 	if w.runtime.pauses != before {
 		t.Error("it was paused")
 	}

@@ -79,7 +79,7 @@ func TestStateOfAJob(t *testing.T) {
 			job:    jobOf(), pods: []corev1.Pod{{Status: corev1.PodStatus{Phase: corev1.PodPending, InitContainerStatuses: []corev1.ContainerStatus{
 				{Name: "steading-runner", State: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{ExitCode: 1}}},
 			}}}},
-			want: State{Phase: Starting, Message: "container steading-runner ended with exit code 1"},
+			want: State{Phase: Starting, Message: "container steading-runner terminated with exit code 1"},
 		},
 		"Runs": {
 			reason: "the job's container counts",
@@ -117,7 +117,7 @@ func TestStateOfAJob(t *testing.T) {
 			pods: []corev1.Pod{{Status: corev1.PodStatus{Phase: corev1.PodFailed, InitContainerStatuses: []corev1.ContainerStatus{
 				{Name: "steading-runner", State: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{ExitCode: 1}}},
 			}}}},
-			want: State{Phase: Ended, Quiet: true, Message: "the runner's pod failed: container steading-runner ended with exit code 1"},
+			want: State{Phase: Ended, Quiet: true, Message: "the runner's pod failed: container steading-runner terminated with exit code 1"},
 		},
 		"PodDeleted": {
 			reason: "a pod that is being deleted still runs, and holds its slot (actions-runner-controller#4148)",

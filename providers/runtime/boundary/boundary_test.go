@@ -248,7 +248,7 @@ func TestRefusesNamespaces(t *testing.T) {
 		want   xpv2.ConditionReason
 		says   string
 	}{
-		"Foreign":           {reason: "a namespace that somebody made", ns: &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "acme-dev"}}, want: steading.ReasonForeignNamespace, says: "not made by Steading"},
+		"Foreign":           {reason: "a namespace that somebody made", ns: &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "acme-dev"}}, want: steading.ReasonForeignNamespace, says: "not created by Steading"},
 		"Another":           {reason: "another tenant's", ns: standing(other(v1alpha1.Identity{Tenant: "globex", Environment: "dev", UID: "x"})), want: steading.ReasonForeignNamespace, says: "globex/dev"},
 		"Predecessor":       {reason: "of an environment of the same name", ns: standing(other(old)), want: steading.ReasonForeignNamespace, says: "steading.dev/adopt-from: uid-old"},
 		"PredecessorLeaves": {reason: "of an environment of the same name that is being deleted", ns: standing(other(old), terminating(finalizersRemain)), want: steading.ReasonNamespaceBlocked, says: "example.com/hold"},

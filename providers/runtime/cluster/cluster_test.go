@@ -252,7 +252,7 @@ func TestAKeptCredentialIsAdoptedAfterARestore(t *testing.T) {
 	w.put(tokenIn("edge-admin", "planted-secret"))
 	w.restored()
 	w.until("refused", func(_ *v1alpha1.Cluster, err error) bool {
-		return err != nil && strings.Contains(err.Error(), "sets the annotation steading.dev/adopt-from: "+string(edgeIdentity.UID))
+		return err != nil && strings.Contains(err.Error(), "set the annotation steading.dev/adopt-from: "+string(edgeIdentity.UID))
 	})
 	claim := &steading.Context{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "edge", Annotations: map[string]string{names.AnnotationAdoptFrom: string(edgeIdentity.UID)}}}
 	w.put(claim)
@@ -421,7 +421,7 @@ func TestCiphertext(t *testing.T) {
 	w.until("no identity", not(steading.ReasonCredentialMissing, "this platform has no age identity"))
 	w.put(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: names.AgeIdentity}, Data: map[string][]byte{"identity.txt": []byte("# old and new\n" + id.String() + "\n")}})
 	set(w.sealed(id, "globex", "edge", "planted-secret"))
-	mg := w.until("another's", not(steading.ReasonCiphertextRefused, "it was made for another tenant"))
+	mg := w.until("another's", not(steading.ReasonCiphertextRefused, "the credential was sealed for another tenant"))
 	notIn(t, describe(mg)+w.recordedEvents(), "planted-secret", id.String())
 	set("planted-secret")
 	w.until("no ciphertext", not(steading.ReasonCiphertextRefused, "not armored age ciphertext"))
@@ -439,7 +439,7 @@ func TestExternalSecret(t *testing.T) {
 	})
 	w.until("no operator", not(steading.ReasonCredentialMissing, "the External Secrets operator is not installed"))
 	w.externalSecrets()
-	w.until("no answer", not(steading.ReasonCredentialPending, "has not answered to ExternalSecret context-edge-credential yet"))
+	w.until("no answer", not(steading.ReasonCredentialPending, "has not reconciled ExternalSecret context-edge-credential yet"))
 
 	es := &unstructured.Unstructured{}
 	es.SetAPIVersion("external-secrets.io/v1")
@@ -463,7 +463,7 @@ func TestExternalSecret(t *testing.T) {
 	answer("False", `could not get SecretStore "vault"`)
 	w.until("no store", not(steading.ReasonCredentialMissing, `cannot be fetched from SecretStore vault, key contexts/edge: could not get SecretStore "vault"`))
 	answer("True", "")
-	w.until("no Secret", not(steading.ReasonCredentialPending, "the External Secrets operator has not made it yet"))
+	w.until("no Secret", not(steading.ReasonCredentialPending, "the External Secrets operator has not created it yet"))
 	w.put(tokenIn("context-edge-credential", goodToken))
 	w.until("ready", ready)
 

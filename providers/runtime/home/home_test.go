@@ -386,13 +386,13 @@ func TestAdoptionIsRefused(t *testing.T) {
 		"NoIdentity": {
 			"A namespace that somebody made is left alone.",
 			[]client.Object{&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "tenant-acme"}}},
-			"Namespace tenant-acme exists and was not made by Steading, so it is neither changed nor deleted: delete or rename it, or delete this claim",
+			"Namespace tenant-acme exists and was not created by Steading, so it is neither changed nor deleted: delete or rename it, or delete this claim",
 		},
 		"OlderComposite": {
 			"One of an earlier tenant of the name is left alone, and the way out is named.",
 			[]client.Object{of(v1alpha1.Identity{Tenant: "acme", UID: "old"})},
-			"Namespace tenant-acme exists and belongs to another tenant acme (composite old, this one is xr-acme), so it is neither changed nor deleted: " +
-				"to take it over, an operator sets the annotation steading.dev/adopt-from: old on the claim",
+			"Namespace tenant-acme exists and belongs to another tenant acme (composite old, this claim's composite is xr-acme), so it is neither changed nor deleted: " +
+				"to adopt it, ask an operator to set the annotation steading.dev/adopt-from: old on the claim",
 		},
 		"Adopted": {
 			"With the operator's leave it is taken over.",
@@ -402,8 +402,8 @@ func TestAdoptionIsRefused(t *testing.T) {
 		"AdoptionOfAnother": {
 			"The leave is for the composite it names only.",
 			[]client.Object{of(v1alpha1.Identity{Tenant: "acme", UID: "older"}), adopting},
-			"Namespace tenant-acme exists and belongs to another tenant acme (composite older, this one is xr-acme), so it is neither changed nor deleted: " +
-				"to take it over, an operator sets the annotation steading.dev/adopt-from: older on the claim",
+			"Namespace tenant-acme exists and belongs to another tenant acme (composite older, this claim's composite is xr-acme), so it is neither changed nor deleted: " +
+				"to adopt it, ask an operator to set the annotation steading.dev/adopt-from: older on the claim",
 		},
 	}
 	for name, tc := range cases {
