@@ -39,6 +39,8 @@ type Client struct {
 	// keepSecrets is true if the Secrets of hooks must not be deleted, because a volume may have been initialized with a generated
 	// password.
 	keepSecrets bool
+	// stopping is true during an upgrade that stops a running release.
+	stopping bool
 	// quick is set by [Client.KeepQuickPods].
 	quick map[string]string
 	stamp

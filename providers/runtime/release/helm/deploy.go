@@ -52,6 +52,8 @@ func (c *Client) Deploy(ctx context.Context, d Deployment) error {
 		return err
 	}
 	c.wait, c.failedHook, c.keepSecrets = d.Wait, nil, seeded || from.repeats(d.Content)
+	c.stopping = from.stoppedWith(d.Labels)
+	defer func() { c.stopping = false }()
 	if from.last == nil {
 		err = c.install(p)
 	} else {

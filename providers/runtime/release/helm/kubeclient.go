@@ -120,8 +120,8 @@ func (c kubeClient) WatchUntilReady(l kube.ResourceList, _ time.Duration) error 
 	return nil
 }
 
-// Update updates the objects, with two additions to Helm's behavior. It replaces each Job whose pod template changes, because Kubernetes
-// cannot update that template. It also removes the fields that a restore added to Deployments.
+// Update updates the objects, with three additions to Helm's behavior. It replaces each Job whose pod template changes, because Kubernetes
+// cannot update that template. It removes the fields that a restore added to Deployments. During a stop, it tolerates rejected volumes.
 func (c kubeClient) Update(original, target kube.ResourceList, force bool) (*kube.Result, error) {
 	if first := c.helm.beforeUpdate; first != nil {
 		if err := first(); err != nil {
@@ -142,6 +142,13 @@ func (c kubeClient) Update(original, target kube.ResourceList, force bool) (*kub
 		if err := includeUndone(original); err != nil {
 			return &kube.Result{}, err
 		}
+	}
+	if c.helm.stopping {
+		tried, err := c.tryVolumeChanges(original, target)
+		if err != nil {
+			return &kube.Result{}, err
+		}
+		original, target = original.Difference(tried), target.Difference(tried)
 	}
 	return c.Client.Update(original, target, force)
 }

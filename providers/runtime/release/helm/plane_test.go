@@ -53,6 +53,7 @@ func TestChartsOnAPlane(t *testing.T) { //nolint:tparallel // Other tests of the
 		"endless": endlessHookIsEnded, "foreign": hookTakesNothingOfOthers, "cleanup": failedInstallIsCleanedUp, "job": changedJobIsReplaced,
 		"refusals": allReasonsAtOnce, "typical": typicalChartIsDeployed,
 		"restored": restoredDataIsMigratedAndNotSeeded, "retried": retriedInstallKeepsDataAndPassword,
+		"rejected-volume": rejectedVolumeDoesNotPreventAStop,
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
