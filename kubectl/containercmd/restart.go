@@ -9,6 +9,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/apis/names"
@@ -133,7 +134,7 @@ func (n *namespace) awaitPod(ctx context.Context, container string, timeout time
 		p, err = n.servicePod(ctx, container)
 		switch {
 		case errors.As(err, new(client.MissingError)):
-			return false, nil
+			return false, checkNotDeleted(ctx, n.Client, n.Env)
 		case err != nil && !errors.Is(err, client.ErrSimulated):
 			return false, err
 		case p.DeletionTimestamp != nil || !expected(p):
@@ -157,6 +158,15 @@ func (n *namespace) awaitPod(ctx context.Context, container string, timeout time
 		return p, fmt.Errorf("%s has not started within %s: run kubectl steading why %s", container, timeout, n.Name())
 	}
 	return p, err
+}
+
+// checkNotDeleted returns an error if the environment is being deleted or no longer exists, in which case it gets no new pod.
+func checkNotDeleted(ctx context.Context, c *client.Client, e *steading.Environment) error {
+	now, err := client.Get[steading.Environment](ctx, c, client.RefOf(e))
+	if kerrors.IsNotFound(err) || err == nil && (now.DeletionTimestamp != nil || now.UID != e.UID) {
+		return fmt.Errorf("environment %s was deleted", e.Name)
+	}
+	return err
 }
 
 // checkDependencies returns an error if a container is waiting for a service that has failed. It reads the pods instead of the claim's
