@@ -128,17 +128,29 @@ func (g guard) next(ctx context.Context, want *unstructured.Unstructured) (*unst
 // foreign checks an existing object that this provider did not install, and returns an error unless its content matches want. For example,
 // a Steading installation on that cluster may have created the object.
 func (g guard) foreign(have, want *unstructured.Unstructured) error {
-	for _, part := range []string{"spec", "rules"} {
-		if !ensure.Within(want.Object[part], have.Object[part]) && !matchesEarlierRole(have, want) {
-			return errors.Errorf("%s %s already exists on the cluster with different content, and was not created by Steading: delete or rename it", want.GetKind(), want.GetName())
-		}
+	if !enforces(have, want) && !matchesEarlierRole(have, want) {
+		return errors.Errorf("%s %s already exists on the cluster with different content, and was not created by Steading: delete or rename it", want.GetKind(), want.GetName())
 	}
 	return nil
 }
 
+// enforces reports whether a role or a policy on the cluster has the rules of want. It ignores a policy's messages, so that rewording a message
+// causes no conflict with another version of Steading on the same cluster, and needs no permission to update the policy.
+func enforces(have, want *unstructured.Unstructured) bool {
+	want = want.DeepCopy()
+	field, _, _ := unstructured.NestedFieldNoCopy(want.Object, "spec", "validations")
+	validations, _ := field.([]any)
+	for _, v := range validations {
+		if validation, ok := v.(map[string]any); ok {
+			delete(validation, "message")
+			delete(validation, "messageExpression")
+		}
+	}
+	return ensure.Within(want.Object["spec"], have.Object["spec"]) && ensure.Within(want.Object["rules"], have.Object["rules"])
+}
+
 func same(have, next *unstructured.Unstructured) bool {
-	return ensure.Within(next.Object["spec"], have.Object["spec"]) && ensure.Within(next.Object["rules"], have.Object["rules"]) &&
-		maps.Equal(have.GetLabels(), next.GetLabels()) && maps.Equal(have.GetAnnotations(), next.GetAnnotations())
+	return enforces(have, next) && maps.Equal(have.GetLabels(), next.GetLabels()) && maps.Equal(have.GetAnnotations(), next.GetAnnotations())
 }
 
 // install writes the stale objects and records errors in f. It reports whether a write conflicted with a concurrent one.

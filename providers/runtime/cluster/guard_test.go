@@ -120,6 +120,35 @@ func TestGuardOfSomebodyElse(t *testing.T) {
 	}
 }
 
+func TestOnlyTheRulesOfAPolicyAreCompared(t *testing.T) {
+	for name, tc := range map[string]struct {
+		field                string
+		foreign, wantCurrent bool
+	}{
+		"another message":                     {field: "messageExpression", wantCurrent: true},
+		"another message in a foreign policy": {field: "messageExpression", foreign: true, wantCurrent: true},
+		"another rule":                        {field: "expression"},
+		"another rule in a foreign policy":    {field: "expression", foreign: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newAPIServer(t, nil)
+			g := guardAs(t, s, "acme-edge", "edge-admin")
+			installed(t, g)
+			s.objects.change("refuse-unlisted-images.steading.dev", func(u *unstructured.Unstructured) {
+				validations, _, _ := unstructured.NestedFieldNoCopy(u.Object, "spec", "validations")
+				validations.([]any)[0].(map[string]any)[tc.field] = "changed" //nolint:forcetypeassert // A test.
+				if tc.foreign {
+					u.SetLabels(nil)
+				}
+			})
+			stale, f := g.stale(t.Context())
+			if current := len(stale) == 0 && f == (faults{}); current != tc.wantCurrent {
+				t.Errorf("the policy is current: %t, want %t (%d stale objects, errors %v)", current, tc.wantCurrent, len(stale), f)
+			}
+		})
+	}
+}
+
 func TestAnnotationsOfGuardsFit(t *testing.T) {
 	key := names.AnnotationGuards + names.Context(strings.Repeat("t", 20), strings.Repeat("c", 42))
 	if _, name, _ := strings.Cut(key, "/"); len(name) > 63 {
