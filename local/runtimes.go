@@ -49,7 +49,7 @@ func (p *Plane) PackageCertificates(ctx context.Context, pkg string) (string, er
 	}
 	dir, err := p.runtimes.issue(ctx, pkg)
 	if err != nil {
-		return "", fmt.Errorf("cannot make the certificate of package %s: %w", pkg, err)
+		return "", fmt.Errorf("cannot issue the certificate of package %s: %w", pkg, err)
 	}
 	p.runtimes.certificates[pkg] = dir
 	return dir, nil
@@ -113,7 +113,7 @@ func (p *Plane) WaitPackage(ctx context.Context, pkg xppkgv1.Package, name, sour
 			return false, err
 		}
 		if source != "" && (pkg.GetSource() != source || pkg.GetCurrentIdentifier() != source) {
-			return false, fmt.Errorf("it is asked for from %s and installed from %s, not %s", pkg.GetSource(), pkg.GetCurrentIdentifier(), source)
+			return false, fmt.Errorf("the package requests %s and is installed from %s, but both must be %s", pkg.GetSource(), pkg.GetCurrentIdentifier(), source)
 		}
 		healthy, installed := pkg.GetCondition(xppkgv1.TypeHealthy), pkg.GetCondition(xppkgv1.TypeInstalled)
 		if healthy.Status != corev1.ConditionTrue || installed.Status != corev1.ConditionTrue {

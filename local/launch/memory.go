@@ -12,9 +12,9 @@ import (
 
 const (
 	gibibyte = 1 << 30
-	// minMemory is the least memory, in bytes, that the platform needs. It is below 4 GiB because the kernel of a 4 GiB machine reports
-	// somewhat less.
-	minMemory = 3.5 * gibibyte
+	// minMemory is the least memory, in bytes, that the platform needs. It leaves room for the operating system above the peak
+	// in contributing/benchmarks.md. It is below 6 GiB because the kernel of a 6 GiB machine reports somewhat less.
+	minMemory = 5.5 * gibibyte
 	// memoryCheckVariable is the environment variable that disables checkMemory when it is "false".
 	memoryCheckVariable = "STEADING_MEMORY_CHECK"
 )
@@ -25,11 +25,11 @@ func checkMemory(ctx context.Context, chosen runMode) error {
 		return nil
 	}
 	if chosen == inDocker {
-		return enoughMemory(container.Memory(ctx), "docker's machine",
-			"Give it more, as with `colima stop; colima start --memory 8`, or under Resources in the settings of Docker Desktop")
+		return enoughMemory(container.Memory(ctx), "docker's virtual machine",
+			"Increase its memory, for example with `colima stop; colima start --memory 8`, or under Resources in the settings of Docker Desktop")
 	}
 	meminfo, _ := os.ReadFile("/proc/meminfo")
-	return enoughMemory(totalMemory(string(meminfo)), "this machine", "Use a larger one; under WSL, raise memory in .wslconfig")
+	return enoughMemory(totalMemory(string(meminfo)), "this machine", "Use a machine with more memory, or under WSL, raise the memory setting in .wslconfig")
 }
 
 // enoughMemory returns an error if total is below minMemory. A total of 0 means that the size is unknown, and is accepted.
@@ -37,7 +37,7 @@ func enoughMemory(total int64, machine, remedy string) error {
 	if total == 0 || total >= minMemory {
 		return nil
 	}
-	return fmt.Errorf("%s has %.1f GiB of memory, and the platform needs at least 4 GiB. %s. %s=false skips this check",
+	return fmt.Errorf("%s has %.1f GiB of memory, and the platform needs at least 6 GiB. %s. %s=false skips this check",
 		machine, float64(total)/gibibyte, remedy, memoryCheckVariable)
 }
 

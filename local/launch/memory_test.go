@@ -9,9 +9,10 @@ import (
 
 func TestASmallDockerMachineIsRefused(t *testing.T) {
 	for name, tc := range map[string]struct{ docker, check, want string }{
-		"Colima's default":   {docker: "echo 2054324224", want: "has 1.9 GiB of memory, and the platform needs at least 4 GiB. Give it more, as with `colima stop; colima start --memory 8`"},
+		"Colima's default":   {docker: "echo 2054324224", want: "has 1.9 GiB of memory, and the platform needs at least 6 GiB. Increase its memory, for example with `colima stop; colima start --memory 8`"},
 		"the check is off":   {docker: "echo 2054324224", check: "false"},
-		"a machine of 4 GiB": {docker: "echo 4094320640"},
+		"a machine of 4 GiB": {docker: "echo 4094320640", want: "has 3.8 GiB of memory"},
+		"a machine of 6 GiB": {docker: "echo 6197440512"},
 		"no answer":          {docker: "exit 1"},
 	} {
 		t.Run(name, func(t *testing.T) {
