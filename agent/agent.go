@@ -2,7 +2,7 @@
 // to a runtime's pod. The subpackages implement the agent, and package/images/agent is its main package.
 package agent
 
-import "github.com/steading-dev/steading/agent/listening"
+import "github.com/steading-dev/steading/agent/portcheck"
 
 // Path is the agent's path in the pod's containers.
 const Path = "/.steading/bin/agent"
@@ -26,7 +26,7 @@ func SessionArgument(id string) string { return "session=" + id }
 
 // An Inspection holds the ports, volumes and set-up steps that the agent found in the runtime's container.
 type Inspection struct {
-	listening.Ports
+	portcheck.Ports
 	// Passing lists the image's VOLUMEs whose files are lost when the container exits.
 	Passing []string `json:"passing,omitempty"`
 	// Repeated maps each set-up step that has written outside the volumes to one of the paths that it wrote there.

@@ -23,9 +23,9 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/gate/credentialcheck"
 	"github.com/steading-dev/steading/gate/login"
-	"github.com/steading-dev/steading/gate/signin"
-	"github.com/steading-dev/steading/gate/validity"
+	"github.com/steading-dev/steading/gate/signinproto"
 )
 
 // signInTimeout is how long provider-runtime may take to respond to a SignIn.
@@ -124,35 +124,35 @@ func (p *platform) Invited(digest string) *v1alpha1.Account {
 }
 
 // SignIn creates a SignIn, and waits for its answer.
-func (p *platform) SignIn(ctx context.Context, who v1alpha1.SignInSpec) (signin.Grant, error) {
+func (p *platform) SignIn(ctx context.Context, who v1alpha1.SignInSpec) (signinproto.Grant, error) {
 	ctx, cancel := context.WithTimeout(ctx, signInTimeout)
 	defer cancel()
 	if err := p.limits.wait(ctx, who.User); err != nil {
-		return signin.Grant{}, fmt.Errorf("%s is requesting too many tokens: %w", who.User, err)
+		return signinproto.Grant{}, fmt.Errorf("%s is requesting too many tokens: %w", who.User, err)
 	}
 	key, err := age.GenerateX25519Identity()
 	if err != nil {
-		return signin.Grant{}, err
+		return signinproto.Grant{}, err
 	}
 	who.Recipient = key.Recipient().String()
 	answer, err := p.submitSignIn(ctx, who)
 	switch {
 	case err != nil:
-		return signin.Grant{}, fmt.Errorf("provider-runtime did not respond to the SignIn of %s: %w", who.User, err)
+		return signinproto.Grant{}, fmt.Errorf("provider-runtime did not respond to the SignIn of %s: %w", who.User, err)
 	case answer.Refusal != "":
-		return signin.Grant{}, signin.RefusedError(answer.Refusal)
+		return signinproto.Grant{}, signinproto.RefusedError(answer.Refusal)
 	case answer.Failure != "" || answer.ExpiresAt == nil:
-		return signin.Grant{}, fmt.Errorf("provider-runtime did not issue a token for %s: %s", who.User, answer.Failure)
+		return signinproto.Grant{}, fmt.Errorf("provider-runtime did not issue a token for %s: %s", who.User, answer.Failure)
 	}
 	plain, err := age.Decrypt(bytes.NewReader(answer.Token), key)
 	if err != nil {
-		return signin.Grant{}, err
+		return signinproto.Grant{}, err
 	}
 	token, err := io.ReadAll(plain)
 	if err != nil {
-		return signin.Grant{}, err
+		return signinproto.Grant{}, err
 	}
-	g := signin.Grant{User: who.User, Groups: answer.Groups, Token: string(token), Impersonates: true, Seconds: int(time.Until(answer.ExpiresAt.Time).Seconds())}
+	g := signinproto.Grant{User: who.User, Groups: answer.Groups, Token: string(token), Impersonates: true, Seconds: int(time.Until(answer.ExpiresAt.Time).Seconds())}
 	return g, wait.PollUntilContextCancel(ctx, 10*time.Millisecond, true, func(context.Context) (bool, error) { return p.Account(who.User) != nil, nil })
 }
 
@@ -192,7 +192,7 @@ func (p *platform) Record(ctx context.Context, of *v1alpha1.Account, change func
 	if err := p.writes.wait(ctx, of.Spec.User); err != nil {
 		return fmt.Errorf("%s signs in and out too often: %w", of.Spec.User, err)
 	}
-	return retry.RetryOnConflict(validity.Retry(), func() error {
+	return retry.RetryOnConflict(credentialcheck.Retry(), func() error {
 		a, err := p.Current(ctx, of.Spec.User)
 		if err != nil {
 			return err

@@ -12,7 +12,7 @@
 // The proxy checks a visitor's access on every request. Each hostname has its own cookie, because environments can share a domain. After a
 // sign-in, a page of the proxy posts a short-lived referral to each other hostname of the environment.
 //
-// To issue an API token, the login service only creates a SignIn that identifies the user. providers/runtime/account answers it, and
+// To issue an API token, the login service only creates a SignIn that identifies the user. providers/runtime/accounttoken answers it, and
 // kubectl/credential stores the sealed session on the user's computer. All server-side state is in the user's Account.
 // docs/reference/signing-in.md describes the rules.
 package gate

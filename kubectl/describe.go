@@ -9,7 +9,7 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/gate/signin"
+	"github.com/steading-dev/steading/gate/signinproto"
 )
 
 var (
@@ -25,7 +25,7 @@ func describe(err error) string {
 		message := policyPreamble.ReplaceAllString(err.Error(), "")
 		return fmt.Sprintf("Error from server (%s): %s%s", reason, message, roleAdvice(message))
 	}
-	if refusal, ok := errors.AsType[signin.RefusedError](err); ok {
+	if refusal, ok := errors.AsType[signinproto.RefusedError](err); ok {
 		return "error: " + refusal.Error()
 	}
 	if failed, ok := err.(*url.Error); ok { //nolint:errorlint // A wrapped one has its own explanation.

@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/backups"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/composecompat"
-	"github.com/steading-dev/steading/kubectl/config"
+	"github.com/steading-dev/steading/kubectl/composeconfig"
 	"github.com/steading-dev/steading/kubectl/containercmd"
 	"github.com/steading-dev/steading/kubectl/dailyreport"
 	"github.com/steading-dev/steading/kubectl/doctor"
@@ -57,7 +57,7 @@ func Command(pluginVersion string) *cobra.Command {
 	}
 	c := client.New(root.PersistentFlags())
 	add(root, groupSignIn, login.Commands(c)...)
-	add(root, groupInspect, status.Command(c), status.WhyCommand(c), status.PSCommand(c), config.Command(), uicmd.Command(c))
+	add(root, groupInspect, status.Command(c), status.WhyCommand(c), status.PSCommand(c), composeconfig.Command(), uicmd.Command(c))
 	add(root, groupInspect, usagecmd.Command(c), dailyreport.Command(c), version.Command(c))
 	add(root, groupUse, append(containercmd.Commands(c, up.Provide, up.Define, up.RunAndFetch), mcp.Command(c))...)
 	add(root, groupManage, up.Command(c), up.SyncCommand(c), up.DownCommand(c), preview.Command(c), lifecycle.CreateCommand(c), plan.Command(c))

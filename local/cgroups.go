@@ -13,7 +13,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/steading-dev/steading/local/host"
+	"github.com/steading-dev/steading/local/hostcheck"
 )
 
 const (
@@ -53,7 +53,7 @@ func makeCgroups(ctx context.Context, dir string) error {
 		return err
 	}
 	if all[0] == cgroupRoot {
-		if out, err := host.AsRoot(ctx, "/bin/sh", "-c", cgroupsScript, "sh", cgroupOf(dir)).CombinedOutput(); err != nil {
+		if out, err := hostcheck.AsRoot(ctx, "/bin/sh", "-c", cgroupsScript, "sh", cgroupOf(dir)).CombinedOutput(); err != nil {
 			return fmt.Errorf("cannot create the node's cgroup: %w: %s", err, out)
 		}
 		return nil

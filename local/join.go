@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/steading-dev/steading/local/host"
+	"github.com/steading-dev/steading/local/hostcheck"
 )
 
 // A JoinConfig holds the settings and files that another machine needs to join a control plane as its second real node. The first node acts
@@ -27,7 +27,7 @@ type JoinConfig struct {
 // other machine needs to join as a node.
 func (p *Plane) Join(ctx context.Context, name, link string) (*JoinConfig, error) {
 	gateway, address, pods := p.subnet.second()
-	move := host.AsRoot(ctx, "ip", "link", "set", link, "netns", strconv.Itoa(p.Supervisor.Pid("namespaces")))
+	move := hostcheck.AsRoot(ctx, "ip", "link", "set", link, "netns", strconv.Itoa(p.Supervisor.Pid("namespaces")))
 	if out, err := move.CombinedOutput(); err != nil {
 		return nil, fmt.Errorf("cannot move %s to the node: %w: %s", link, err, out)
 	}

@@ -7,7 +7,7 @@ import (
 	"runtime"
 	"slices"
 
-	"github.com/steading-dev/steading/local/host"
+	"github.com/steading-dev/steading/local/hostcheck"
 	"github.com/steading-dev/steading/local/internal/apt"
 )
 
@@ -16,7 +16,7 @@ func CanRunNode(ctx context.Context, progress func(string)) error {
 	if runtime.GOOS != "linux" {
 		return errors.New("cannot run a real node: it needs Linux")
 	}
-	if !host.Privileged() {
+	if !hostcheck.Privileged() {
 		return errors.New("cannot run a real node: containers and networks need root: run this as root, or through make up, which uses sudo or docker")
 	}
 	return apt.Provide(ctx, progress, "a real node", apt.Node...)

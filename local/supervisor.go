@@ -15,7 +15,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"github.com/steading-dev/steading/local/host"
+	"github.com/steading-dev/steading/local/hostcheck"
 )
 
 const (
@@ -327,7 +327,7 @@ func (c *child) launch() (*process, error) {
 	cmd.Stdout, cmd.Stderr = log, log
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true, Pdeathsig: syscall.SIGKILL}
 	if c.Root {
-		cmd.SysProcAttr.Credential = host.Root()
+		cmd.SysProcAttr.Credential = hostcheck.Root()
 	}
 	result := make(chan error, 1)
 	select {

@@ -10,7 +10,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/version"
 
-	"github.com/steading-dev/steading/local/host"
+	"github.com/steading-dev/steading/local/hostcheck"
 	"github.com/steading-dev/steading/local/internal/apt"
 )
 
@@ -67,7 +67,7 @@ func sandboxFlag(resolvConf, versionOutput string) string {
 // runOnNode runs a shell script in the node's namespaces.
 func (p *Plane) runOnNode(ctx context.Context, script string, args ...string) error {
 	c := p.onNode("", "/bin/sh", append([]string{"-c", script, "sh"}, args...)...)
-	if out, err := host.AsRoot(ctx, c.Path, c.Args...).CombinedOutput(); err != nil {
+	if out, err := hostcheck.AsRoot(ctx, c.Path, c.Args...).CombinedOutput(); err != nil {
 		return fmt.Errorf("%w: %s", err, out)
 	}
 	return nil

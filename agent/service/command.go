@@ -12,7 +12,7 @@ import (
 	"strings"
 	"syscall"
 
-	"github.com/steading-dev/steading/agent/volumes"
+	"github.com/steading-dev/steading/agent/imagevolumes"
 )
 
 // As execs the command as a user of the image. who is NAME or NAME:GROUP, and either part may be numeric. Kubernetes itself supports only
@@ -37,8 +37,8 @@ func As(who string, command []string) error {
 	for _, g := range groups {
 		numbers = append(numbers, number(g))
 	}
-	if own, _ := os.Getgroups(); slices.Contains(own, volumes.RuntimeGroup) { // Keep this group: it grants access to the volumes.
-		numbers = append(numbers, volumes.RuntimeGroup)
+	if own, _ := os.Getgroups(); slices.Contains(own, imagevolumes.RuntimeGroup) { // Keep this group: it grants access to the volumes.
+		numbers = append(numbers, imagevolumes.RuntimeGroup)
 	}
 	chownStreams(number(u.Uid), os.Stdin, os.Stdout, os.Stderr)
 	if err := errors.Join(syscall.Setgroups(numbers), syscall.Setgid(number(u.Gid)), syscall.Setuid(number(u.Uid))); err != nil {
@@ -66,7 +66,7 @@ func chownStreams(uid int, streams ...*os.File) {
 func HandOver(volume, who string, command []string) error {
 	name, _, _ := strings.Cut(who, ":")
 	if u, err := account(name); err == nil { // An unknown user is reported by As, below.
-		if err := volumes.HandOver(volume, number(u.Uid), number(u.Gid)); err != nil {
+		if err := imagevolumes.HandOver(volume, number(u.Uid), number(u.Gid)); err != nil {
 			fmt.Fprintln(os.Stderr, "cannot change the owner of the home:", err)
 		}
 	}

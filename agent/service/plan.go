@@ -10,7 +10,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/steading-dev/steading/agent/volumes"
+	"github.com/steading-dev/steading/agent/imagevolumes"
 )
 
 // Commands of the agent.
@@ -73,9 +73,9 @@ type Plan struct {
 	// Sent lists the paths of a synced volume whose first copy must be complete.
 	Sent []Sent `json:"sent,omitempty"`
 	// Fill lists the directories that are populated with the image's files if they are empty.
-	Fill []volumes.Folders `json:"fill,omitempty"`
+	Fill []imagevolumes.Folders `json:"fill,omitempty"`
 	// Follow lists the directories that receive the image's files in addition to their own.
-	Follow []volumes.Folders `json:"follow,omitempty"`
+	Follow []imagevolumes.Folders `json:"follow,omitempty"`
 	// Clone makes the plan wait until the repository is checked out. It is the value of Cloned in the plan that does the checkout.
 	Clone string `json:"clone,omitempty"`
 	// Wait lists the services that must start first.

@@ -13,14 +13,14 @@ import (
 	"strings"
 
 	"github.com/steading-dev/steading/agent/filesync"
-	"github.com/steading-dev/steading/agent/volumes"
+	"github.com/steading-dev/steading/agent/imagevolumes"
 )
 
 // A Pod holds the paths, DNS resolver and log that [Plan.Run] uses.
 type Pod struct {
 	// Home is where the home's whole volume is mounted.
 	Home   string
-	Mounts volumes.Mounts
+	Mounts imagevolumes.Mounts
 	Hosts  Hosts
 	DNS    DNS
 	Log    io.Writer
@@ -29,7 +29,7 @@ type Pod struct {
 // Run executes the plan. It runs as root in the service's image. If the image has VOLUMEs that the pod does not mount, Run returns them and
 // does nothing else.
 func (p Plan) Run(ctx context.Context, pod Pod) (missing []string, _ error) {
-	image := volumes.Job{Mounts: pod.Mounts, Log: pod.Log}
+	image := imagevolumes.Job{Mounts: pod.Mounts, Log: pod.Log}
 	if p.Kept != nil {
 		if missing = image.Unmounted(*p.Kept); len(missing) > 0 {
 			return missing, nil
@@ -59,7 +59,7 @@ func (p Plan) Run(ctx context.Context, pod Pod) (missing []string, _ error) {
 	return nil, p.awaitAliases(ctx, pod)
 }
 
-func (p Plan) prepareVolumes(ctx context.Context, image volumes.Job) error {
+func (p Plan) prepareVolumes(ctx context.Context, image imagevolumes.Job) error {
 	arrived := func() bool {
 		return !slices.ContainsFunc(p.Sent, func(s Sent) bool { return !filesync.Arrived(s.Volume, s.SubPath) })
 	}
@@ -107,5 +107,5 @@ func (p Plan) Filled() []string {
 	for _, f := range p.Fill {
 		paths = append(paths, f.Path)
 	}
-	return volumes.Filled(paths)
+	return imagevolumes.Filled(paths)
 }

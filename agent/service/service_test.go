@@ -16,7 +16,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/steading-dev/steading/agent/volumes"
+	"github.com/steading-dev/steading/agent/imagevolumes"
 )
 
 func check(t *testing.T, err error) {
@@ -202,7 +202,7 @@ func TestACheckNamesOnlyListedVariables(t *testing.T) {
 }
 
 func TestASourceIsAwaitedAndAnUnmountedVolumeReported(t *testing.T) {
-	pod := Pod{Home: t.TempDir(), Log: io.Discard, Mounts: volumes.Mounts{Passing: []string{"/data", "/logs"}}}
+	pod := Pod{Home: t.TempDir(), Log: io.Discard, Mounts: imagevolumes.Mounts{Passing: []string{"/data", "/logs"}}}
 	over, cancel := context.WithCancel(t.Context())
 	cancel()
 	if missing, err := (Plan{Kept: &[]string{"/data"}, Clone: "new"}).Run(over, pod); err != nil || !slices.Equal(missing, []string{"/logs"}) {

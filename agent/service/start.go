@@ -11,12 +11,12 @@ import (
 	"os/exec"
 	"syscall"
 
-	"github.com/steading-dev/steading/agent/volumes"
+	"github.com/steading-dev/steading/agent/imagevolumes"
 )
 
 // Run waits for the service's dependencies. If any directories need to be filled, it returns them without waiting.
 func (s Start) Run(ctx context.Context, dns DNS, log io.Writer) (emptied []string, _ error) {
-	if emptied = volumes.Emptied(s.Filled); len(emptied) > 0 {
+	if emptied = imagevolumes.Emptied(s.Filled); len(emptied) > 0 {
 		return emptied, nil
 	}
 	return nil, dns.Await(ctx, s.Wait, log)

@@ -8,7 +8,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/test/harness/try"
+	"github.com/steading-dev/steading/test/harness/apirequest"
 )
 
 // typed reads a Boundary into its Go type and writes the whole object back, as a controller does.
@@ -155,9 +155,9 @@ func raise(o *unstructured.Unstructured) {
 }
 
 // replaceStatus replaces the status of a Boundary, as its controller does.
-func replaceStatus(id, namespace string) try.Deed {
+func replaceStatus(id, namespace string) apirequest.Deed {
 	return func(ctx context.Context, c client.Client) error {
-		o := try.Object(id)
+		o := apirequest.Object(id)
 		if err := c.Get(ctx, client.ObjectKeyFromObject(o), o); err != nil {
 			return err
 		}

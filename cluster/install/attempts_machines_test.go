@@ -2,23 +2,23 @@ package install
 
 import (
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/test/harness/try"
+	"github.com/steading-dev/steading/test/harness/apirequest"
 )
 
 // attemptsOnMachines returns additional attempts for the policies of engines.
 func attemptsOnMachines() map[string]map[string]attempt {
 	engine := account("crossplane-system", "provider-engine")
-	workload := func(fields string) try.Deed {
+	workload := func(fields string) apirequest.Deed {
 		return create("apiVersion: engine.steading.dev/v1alpha1\nkind: Workload\nmetadata: {name: acme-box, namespace: steading-system}\n" +
 			"spec: {forProvider: {node: acme-forge, image: a, resources: {cpu: 1, memory: 1Gi}" + fields + "}}")
 	}
 	const composed = ", environment: {identity: {tenant: acme, uid: a}, claim: {namespace: tenant-acme, name: box}, caps: {cpu: 1, memory: 1Gi, storage: 0}}"
-	binding := func(namespace, role, to string) try.Deed {
+	binding := func(namespace, role, to string) apirequest.Deed {
 		return create("apiVersion: rbac.authorization.k8s.io/v1\nkind: RoleBinding\nmetadata: {name: steading-machine-forge, namespace: " + namespace + "}\n" +
 			"roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: '" + role + "'}\n" +
 			"subjects: [{kind: ServiceAccount, namespace: steading-system, name: " + to + "}]")
 	}
-	kept := func(of string) try.Deed {
+	kept := func(of string) apirequest.Deed {
 		return create("apiVersion: v1\nkind: Secret\nmetadata: {name: acme-forge-credential, namespace: steading-system}\ntype: steading.dev/" + of + "-credential")
 	}
 	const reader, refused = names.MachineReaderRole, "may not write rolebindings"

@@ -13,23 +13,23 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/test/harness"
-	"github.com/steading-dev/steading/test/harness/try"
+	"github.com/steading-dev/steading/test/harness/apirequest"
 )
 
 // An attempt is a dry-run request, which still passes through admission.
 type attempt struct {
 	reason string
 	as     user
-	do     try.Deed
+	do     apirequest.Deed
 	// want is the expected rejection message. If it is empty, the attempt must be accepted.
 	want string
 }
 
 // Short names for the actions in attempts.
 var (
-	create, apply, remove, token = try.Create, try.Apply, try.Remove, try.Token
-	change, changeStatus         = try.Change, try.ChangeStatus
-	replace                      = try.Replace
+	create, apply, remove, token = apirequest.Create, apirequest.Apply, apirequest.Remove, apirequest.Token
+	change, changeStatus         = apirequest.Change, apirequest.ChangeStatus
+	replace                      = apirequest.Replace
 )
 
 // TestInstalled applies base to a cluster and tests what each user may do.

@@ -19,7 +19,7 @@ import (
 	"github.com/steading-dev/steading/functions/environment/release"
 	"github.com/steading-dev/steading/functions/environment/schedule"
 	"github.com/steading-dev/steading/functions/environment/update"
-	"github.com/steading-dev/steading/functions/environment/volumes"
+	"github.com/steading-dev/steading/functions/environment/volumeloss"
 	"github.com/steading-dev/steading/functions/environment/workspace"
 )
 
@@ -38,7 +38,7 @@ func Compose(in compose.Input) (compose.Output, error) {
 	if err := c.compose(); err != nil {
 		return compose.Output{}, err
 	}
-	if err := updates.Emit(c.workspace, volumes.Power(e, e.Release, c.power), &c.out, &c.status); err != nil {
+	if err := updates.Emit(c.workspace, volumeloss.Power(e, e.Release, c.power), &c.out, &c.status); err != nil {
 		return compose.Output{}, err
 	}
 	power.RecordRestart(e, &c.out)
@@ -137,7 +137,7 @@ func (c *composition) onCluster() error {
 	}
 	staysReady := schedule.StaysReady(e) && c.out.Children[observed.ChildBoundary].Ready && release.IsHealthy(e)
 	c.out.Ready = !origin.AwaitsData(e) && !releases.Blocked() && (c.complete() || staysReady)
-	c.out.Conditions = withoutRoutineDecision(e, volumes.Conditions(e, c.conditionsOnCluster()))
+	c.out.Conditions = withoutRoutineDecision(e, volumeloss.Conditions(e, c.conditionsOnCluster()))
 	c.buildStatus()
 	c.out.Events = c.events()
 	c.collapseInitialConditions()

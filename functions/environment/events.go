@@ -8,13 +8,13 @@ import (
 	"github.com/steading-dev/steading/functions/environment/placement"
 	"github.com/steading-dev/steading/functions/environment/release"
 	"github.com/steading-dev/steading/functions/environment/schedule"
-	"github.com/steading-dev/steading/functions/environment/volumes"
+	"github.com/steading-dev/steading/functions/environment/volumeloss"
 )
 
 // events returns the claim's events for the changes since its previous status.
 func (c *composition) events() []compose.Event {
 	e, before, now := c.env, c.env.Status, c.status
-	events := slices.Concat(schedule.Events(e), c.export.Events(), placement.Events(e), volumes.Events(e))
+	events := slices.Concat(schedule.Events(e), c.export.Events(), placement.Events(e), volumeloss.Events(e))
 	warning := compose.WarningFor(now.Message, c.out.Conditions)
 	if warning != nil && warning.Reason == string(steading.ReasonForeignNamespace) && before.Message != now.Message {
 		events = append(events, *warning)

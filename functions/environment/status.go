@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/functions/environment/power"
 	"github.com/steading-dev/steading/functions/environment/release"
 	"github.com/steading-dev/steading/functions/environment/schedule"
-	"github.com/steading-dev/steading/functions/environment/volumes"
+	"github.com/steading-dev/steading/functions/environment/volumeloss"
 	"github.com/steading-dev/steading/internal/claimstatus"
 )
 
@@ -50,7 +50,7 @@ func (c *composition) phase() steading.EnvironmentPhase {
 	case origin.AwaitsData(e):
 		return origin.Phase(e)
 	case c.releases().Blocked():
-		return volumes.Phase(e)
+		return volumeloss.Phase(e)
 	default:
 		return c.releases().Phase(c.out)
 	}
@@ -59,7 +59,7 @@ func (c *composition) phase() steading.EnvironmentPhase {
 // message returns the status message with the highest priority.
 func (c *composition) message() string {
 	pause, scheduled := release.Pause(c.env), schedule.Message(c.env)
-	_, loss := volumes.Problem(c.env)
+	_, loss := volumeloss.Problem(c.env)
 	switch {
 	case pause == "" && c.export.Message() != "":
 		return c.export.Message()

@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/gate/errorpage"
 	"github.com/steading-dev/steading/gate/httpproto"
-	"github.com/steading-dev/steading/gate/signin"
+	"github.com/steading-dev/steading/gate/signinproto"
 )
 
 const (
@@ -37,7 +37,7 @@ type Person struct {
 }
 
 // ErrSignedOut means that a request has no valid session.
-const ErrSignedOut signin.RefusedError = "you are not signed in"
+const ErrSignedOut signinproto.RefusedError = "you are not signed in"
 
 // Of returns the user who sent a request. It returns [ErrSignedOut] if there is no valid session, and another error if the session cannot
 // be checked now.
@@ -72,17 +72,17 @@ func (l *Login) checkCookie(ctx context.Context, s session) error {
 }
 
 // Source returns a source of API tokens for a user, which works as long as the session is valid.
-func (l *Login) Source(p Person) signin.Source {
+func (l *Login) Source(p Person) signinproto.Source {
 	var (
 		mu      sync.Mutex
-		grant   signin.Grant
+		grant   signinproto.Grant
 		renewAt time.Time
 	)
-	return func(ctx context.Context, refused string) (signin.Grant, error) {
+	return func(ctx context.Context, refused string) (signinproto.Grant, error) {
 		mu.Lock()
 		defer mu.Unlock()
 		if err := l.checkCookie(ctx, p.session); err != nil {
-			return signin.Grant{}, err
+			return signinproto.Grant{}, err
 		}
 		if grant.Token != refused && time.Now().Before(renewAt) {
 			return grant, nil
@@ -123,7 +123,7 @@ func (l *Login) setSessionCookie(w http.ResponseWriter, r *http.Request, s sessi
 	_, s.Groups = l.platform.Tenants(s.User, s.Groups)
 	sealed, err := l.sealer.seal(r.Context(), inCookie, s)
 	if len(sealed) > maxCookie {
-		err = signin.RefusedError("your ID token or your groups do not fit into a cookie: use kubectl steading ui")
+		err = signinproto.RefusedError("your ID token or your groups do not fit into a cookie: use kubectl steading ui")
 	}
 	if err != nil {
 		l.abandon(r.Context(), s)

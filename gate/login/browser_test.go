@@ -8,13 +8,13 @@ import (
 	"testing"
 	"time"
 
+	"github.com/steading-dev/steading/gate/credentialcheck"
 	"github.com/steading-dev/steading/gate/httpproto"
-	"github.com/steading-dev/steading/gate/signin"
-	"github.com/steading-dev/steading/gate/validity"
+	"github.com/steading-dev/steading/gate/signinproto"
 )
 
 func (w *world) inviteBrowser() answer {
-	return w.post(signin.InvitationLink(w.login, w.team.invite(ada, time.Hour, false)))
+	return w.post(signinproto.InvitationLink(w.login, w.team.invite(ada, time.Hour, false)))
 }
 
 func TestAnInvitationReturnsToTheURLThatTheBrowserAskedFor(t *testing.T) {
@@ -43,7 +43,7 @@ func TestABrowserSignsInASecondDeviceOnce(t *testing.T) {
 	w := newWorld(t, withoutProvider)
 	w.want(w.post(w.login+httpproto.LoginDevicePath), "not signed in")
 	w.inviteBrowser()
-	if a := w.get(w.login + httpproto.LoginDevicePath); strings.Contains(a.body, signin.InvitationPath) {
+	if a := w.get(w.login + httpproto.LoginDevicePath); strings.Contains(a.body, signinproto.InvitationPath) {
 		t.Errorf("a GET has created a link: %s", a.body)
 	}
 	words := strings.Fields(w.post(w.login + httpproto.LoginDevicePath).body)
@@ -57,9 +57,9 @@ func TestABrowserSignsInASecondDeviceOnce(t *testing.T) {
 func TestAUserOfTheProviderSignsOutWithoutAQuestion(t *testing.T) {
 	w := newWorld(t, asIs)
 	w.want(w.submit(w.get(w.login+httpproto.LoginSignInPath)), "You are signed in")
-	listed := len(validity.Sessions(w.team.Account(jane), time.Now()))
+	listed := len(credentialcheck.Sessions(w.team.Account(jane), time.Now()))
 	w.want(w.post(w.login+httpproto.LoginSignOutPath), "You are signed out")
-	if left := validity.Sessions(w.team.Account(jane), time.Now()); listed != 1 || len(left) != 0 {
+	if left := credentialcheck.Sessions(w.team.Account(jane), time.Now()); listed != 1 || len(left) != 0 {
 		t.Errorf("of %d sessions, %v are left", listed, left)
 	}
 }

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/steading-dev/steading/gate/signin"
+	"github.com/steading-dev/steading/gate/signinproto"
 	"github.com/steading-dev/steading/gate/ticket"
 )
 
@@ -48,7 +48,7 @@ func (c Claims) fromUserInfo(tokenGoesToAPIServer bool) []string {
 func (c Claims) visitor(issuer string, claims map[string]any) (ticket.Visitor, error) {
 	for _, name := range slices.Sorted(maps.Keys(c.Required)) {
 		if have, _ := claims[name].(string); have != c.Required[name] {
-			return ticket.Visitor{}, signin.RefusedError(fmt.Sprintf("your account's claim %s does not have the value that this platform requires", name))
+			return ticket.Visitor{}, signinproto.RefusedError(fmt.Sprintf("your account's claim %s does not have the value that this platform requires", name))
 		}
 	}
 	claim := cmp.Or(c.Username, "sub")
@@ -58,13 +58,13 @@ func (c Claims) visitor(issuer string, claims map[string]any) (ticket.Visitor, e
 	who := ticket.Visitor{User: c.prefix(issuer) + name}
 	switch {
 	case name == "":
-		return who, signin.RefusedError("the identity provider sent no claim " + claim + ": ask the platform's operator to check the scopes, or to " + otherUsernameClaim)
+		return who, signinproto.RefusedError("the identity provider sent no claim " + claim + ": ask the platform's operator to check the scopes, or to " + otherUsernameClaim)
 	case claim == claimEmail && !trusted:
-		return who, signin.RefusedError("your email address is not verified: verify it at the identity provider, or ask the platform's operator to " + otherUsernameClaim)
+		return who, signinproto.RefusedError("your email address is not verified: verify it at the identity provider, or ask the platform's operator to " + otherUsernameClaim)
 	// Reject names that begin with "system:". A Tenant's owner may be a ServiceAccount, and an identity provider must not be able to issue
 	// its name.
 	case !printable(who.User), strings.HasPrefix(who.User, "system:"):
-		return who, signin.RefusedError("your account's name cannot be used here")
+		return who, signinproto.RefusedError("your account's name cannot be used here")
 	}
 	if email, _ := claims[claimEmail].(string); trusted && printable(email) {
 		who.Email = email

@@ -11,17 +11,17 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/gate/errorpage"
-	"github.com/steading-dev/steading/gate/signin"
+	"github.com/steading-dev/steading/gate/signinproto"
 	"github.com/steading-dev/steading/gate/ticket"
 )
 
 // Reasons for rejecting an invitation or a link.
 const (
-	errUnknown signin.RefusedError = "this invitation is incomplete or was revoked: copy the whole link, or ask the platform's operator for a new one"
-	errExpired signin.RefusedError = "this invitation has expired: ask the platform's operator for a new one"
-	errUsed    signin.RefusedError = "this invitation was used before: if you did not use it, contact the platform's operator"
-	errForCI   signin.RefusedError = "this invitation is for CI, and cannot be used in a browser"
-	errOldLink signin.RefusedError = "this link has expired or was used before: run kubectl steading login --link to get a new link"
+	errUnknown signinproto.RefusedError = "this invitation is incomplete or was revoked: copy the whole link, or ask the platform's operator for a new one"
+	errExpired signinproto.RefusedError = "this invitation has expired: ask the platform's operator for a new one"
+	errUsed    signinproto.RefusedError = "this invitation was used before: if you did not use it, contact the platform's operator"
+	errForCI   signinproto.RefusedError = "this invitation is for CI, and cannot be used in a browser"
+	errOldLink signinproto.RefusedError = "this link has expired or was used before: run kubectl steading login --link to get a new link"
 )
 
 func forCI(a *v1alpha1.Account) bool { return a.Spec.Invitation != nil && a.Spec.Invitation.CI }
@@ -42,7 +42,7 @@ func (l *Login) invitation(code string) (*v1alpha1.Account, error) {
 
 // accept redeems an invitation. It obtains the API token before it marks the invitation as accepted, so that a failure leaves the
 // invitation usable.
-func (l *Login) accept(ctx context.Context, a *v1alpha1.Account, t v1alpha1.SessionType) (session, signin.Grant, error) {
+func (l *Login) accept(ctx context.Context, a *v1alpha1.Account, t v1alpha1.SessionType) (session, signinproto.Grant, error) {
 	s := invitedSession(a)
 	g, err := l.open(ctx, &s, t)
 	if err != nil || a.Status.AcceptedAt != nil && forCI(a) {
@@ -68,10 +68,10 @@ type offer struct {
 }
 
 func (l *Login) offer(ctx context.Context, query url.Values) (offer, error) {
-	if query.Has(signin.ParamLink) {
-		return l.offerLink(ctx, query.Get(signin.ParamLink))
+	if query.Has(signinproto.ParamLink) {
+		return l.offerLink(ctx, query.Get(signinproto.ParamLink))
 	}
-	a, err := l.invitation(query.Get(signin.ParamCode))
+	a, err := l.invitation(query.Get(signinproto.ParamCode))
 	switch {
 	case a == nil:
 		return offer{}, err
@@ -111,10 +111,10 @@ func (l *Login) showInvitation(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	p := errorpage.Page{Status: http.StatusOK, Tone: errorpage.Locked, Title: "Sign in as " + o.user, Text: "This link works once.", Submit: "Sign in this browser"}
-	if !r.URL.Query().Has(signin.ParamLink) {
+	if !r.URL.Query().Has(signinproto.ParamLink) {
 		p.Title = "You are invited as " + o.user
 		p.Text = "This link works once. Use it in either a browser or a terminal. You can then use that session to sign in from the other."
-		p.Advice, p.Command = "In a terminal:", "kubectl steading login '"+signin.InvitationLink(l.o.URL, r.URL.Query().Get(signin.ParamCode))+"'"
+		p.Advice, p.Command = "In a terminal:", "kubectl steading login '"+signinproto.InvitationLink(l.o.URL, r.URL.Query().Get(signinproto.ParamCode))+"'"
 	}
 	p.Write(w, r)
 }

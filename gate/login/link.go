@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/gate/credentialcheck"
 	"github.com/steading-dev/steading/gate/errorpage"
 	"github.com/steading-dev/steading/gate/httpproto"
-	"github.com/steading-dev/steading/gate/signin"
-	"github.com/steading-dev/steading/gate/validity"
+	"github.com/steading-dev/steading/gate/signinproto"
 )
 
 // createDeviceLink returns a sealed, single-use link or code that signs another device in as the same invited user. It expires within minutes.
@@ -21,7 +21,7 @@ func (l *Login) createDeviceLink(ctx context.Context, parent session, u use) (st
 	err := l.record(ctx, link, func(a *v1alpha1.Account) error {
 		entry := l.entryOf(a, link, v1alpha1.SessionLink)
 		entry.Parent = parent.ID
-		validity.Add(&a.Status, entry, now)
+		credentialcheck.Add(&a.Status, entry, now)
 		return nil
 	})
 	if err != nil {
@@ -43,7 +43,7 @@ func (s session) checkLinkIn(a *v1alpha1.Account) error {
 	if err := s.checkBinding(a); err != nil {
 		return err
 	}
-	if s.left() <= 0 || !validity.AcceptsLink(a, s.ID, time.Now()) && !s.isUnlistedIn(a) {
+	if s.left() <= 0 || !credentialcheck.AcceptsLink(a, s.ID, time.Now()) && !s.isUnlistedIn(a) {
 		return errSessionEnded
 	}
 	return nil
@@ -57,10 +57,10 @@ func (l *Login) redeemLink(ctx context.Context, link session, t v1alpha1.Session
 			return err
 		}
 		if link.Listed == 0 {
-			validity.RejectUnlisted(&a.Status, link.ID)
+			credentialcheck.RejectUnlisted(&a.Status, link.ID)
 		}
-		validity.Revoke(&a.Status, link.ID, time.Now())
-		validity.Add(&a.Status, l.entryOf(a, s, t), time.Now())
+		credentialcheck.Revoke(&a.Status, link.ID, time.Now())
+		credentialcheck.Add(&a.Status, l.entryOf(a, s, t), time.Now())
 		return nil
 	})
 }
@@ -74,7 +74,7 @@ func (l *Login) link(ctx context.Context, s session) (string, error) {
 		return "", errForCI
 	}
 	sealed, err := l.createDeviceLink(ctx, s, inLink)
-	return l.o.URL + signin.InvitationPath + "?" + url.Values{signin.ParamLink: {sealed}}.Encode(), err
+	return l.o.URL + signinproto.InvitationPath + "?" + url.Values{signinproto.ParamLink: {sealed}}.Encode(), err
 }
 
 // device serves the page on which a signed-in browser can sign in another device. A link is created only for a POST request, so that

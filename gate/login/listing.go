@@ -8,8 +8,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/gate/signin"
-	"github.com/steading-dev/steading/gate/validity"
+	"github.com/steading-dev/steading/gate/credentialcheck"
+	"github.com/steading-dev/steading/gate/signinproto"
 )
 
 // cacheLag is the longest time for which a replica's cache may be missing a session that another replica has recorded.
@@ -58,7 +58,7 @@ func (s session) checkIn(a *v1alpha1.Account) error {
 	if err := s.checkBinding(a); err != nil {
 		return err
 	}
-	if !validity.Accepts(a, s.ID, time.Now()) {
+	if !credentialcheck.Accepts(a, s.ID, time.Now()) {
 		return errSessionEnded
 	}
 	return nil
@@ -66,7 +66,7 @@ func (s session) checkIn(a *v1alpha1.Account) error {
 
 // isUnlistedIn reports whether the session or link is from v0.5.0, is valid, and has not been used since the upgrade.
 func (s session) isUnlistedIn(a *v1alpha1.Account) bool {
-	return s.Listed == 0 && s.checkBinding(a) == nil && validity.AcceptsUnlisted(a, s.ID, time.Now())
+	return s.Listed == 0 && s.checkBinding(a) == nil && credentialcheck.AcceptsUnlisted(a, s.ID, time.Now())
 }
 
 func (l *Login) migrate(ctx context.Context, s session, t v1alpha1.SessionType) error {
@@ -76,7 +76,7 @@ func (l *Login) migrate(ctx context.Context, s session, t v1alpha1.SessionType) 
 		}
 		entry := l.entryOf(a, s, t)
 		entry.Migrated = true
-		validity.Add(&a.Status, entry, time.Now())
+		credentialcheck.Add(&a.Status, entry, time.Now())
 		return nil
 	})
 }
@@ -100,7 +100,7 @@ func (l *Login) record(ctx context.Context, s session, change func(*v1alpha1.Acc
 
 // entryOf returns the entry for a session in the Account's status.
 func (l *Login) entryOf(a *v1alpha1.Account, s session, t v1alpha1.SessionType) v1alpha1.AccountSession {
-	entry := v1alpha1.AccountSession{ID: s.ID, Type: t, ExpiresAt: validity.Expiry(a)}
+	entry := v1alpha1.AccountSession{ID: s.ID, Type: t, ExpiresAt: credentialcheck.Expiry(a)}
 	expire := func(at time.Time) { entry.ExpiresAt = new(metav1.NewTime(at)) }
 	switch until := time.Unix(s.Until, 0); {
 	case t == v1alpha1.SessionLink:
@@ -123,9 +123,9 @@ func (l *Login) addToAccount(ctx context.Context, s *session, t v1alpha1.Session
 	s.Listed = time.Now().Unix()
 	return l.record(ctx, *s, func(a *v1alpha1.Account) error {
 		if s.invited() && a.Status.AcceptedAt == nil && a.Status.Epoch == "" {
-			validity.NewEpoch(&a.Status)
+			credentialcheck.NewEpoch(&a.Status)
 		}
-		validity.Add(&a.Status, l.entryOf(a, *s, t), time.Now())
+		credentialcheck.Add(&a.Status, l.entryOf(a, *s, t), time.Now())
 		return nil
 	})
 }
@@ -140,26 +140,26 @@ func (l *Login) revokeInAccount(ctx context.Context, s session) error {
 	}
 	return l.record(ctx, s, func(a *v1alpha1.Account) error {
 		if s.isUnlistedIn(a) {
-			validity.RejectUnlisted(&a.Status, s.ID)
+			credentialcheck.RejectUnlisted(&a.Status, s.ID)
 		}
-		validity.Revoke(&a.Status, s.ID, time.Now())
+		credentialcheck.Revoke(&a.Status, s.ID, time.Now())
 		return nil
 	})
 }
 
 // open adds a new session to its Account, and returns its first token.
-func (l *Login) open(ctx context.Context, s *session, t v1alpha1.SessionType) (signin.Grant, error) {
+func (l *Login) open(ctx context.Context, s *session, t v1alpha1.SessionType) (signinproto.Grant, error) {
 	if tenants, _ := l.platform.Tenants(s.User, s.Groups); len(tenants) == 0 && s.IDToken == "" {
-		return signin.Grant{}, noTenant(*s) // Skip the write for a user whom no Tenant lists.
+		return signinproto.Grant{}, noTenant(*s) // Skip the write for a user whom no Tenant lists.
 	}
 	if err := l.addToAccount(ctx, s, t); err != nil {
-		return signin.Grant{}, err
+		return signinproto.Grant{}, err
 	}
 	return l.firstGrant(ctx, s)
 }
 
 // firstGrant returns the first token of a session that was just added to its Account. After a failure, it revokes that session.
-func (l *Login) firstGrant(ctx context.Context, s *session) (signin.Grant, error) {
+func (l *Login) firstGrant(ctx context.Context, s *session) (signinproto.Grant, error) {
 	g, err := l.grant(ctx, s)
 	if err != nil {
 		l.abandon(ctx, *s)

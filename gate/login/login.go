@@ -20,12 +20,12 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/gate/credentialcheck"
 	"github.com/steading-dev/steading/gate/errorpage"
 	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/route"
-	"github.com/steading-dev/steading/gate/signin"
+	"github.com/steading-dev/steading/gate/signinproto"
 	"github.com/steading-dev/steading/gate/ticket"
-	"github.com/steading-dev/steading/gate/validity"
 )
 
 // CallbackPath is the path of the redirect URI below the login service's URL. That URI must be registered at the OIDC provider.
@@ -104,14 +104,14 @@ func (l *Login) Handler(hosted http.Handler) http.Handler {
 	handle("POST "+httpproto.LoginConfirmSignOutPath, l.signOut)
 	handle("GET "+httpproto.LoginDevicePath, l.device)
 	handle("POST "+httpproto.LoginDevicePath, l.device)
-	handle("GET "+signin.InvitationPath, l.showInvitation)
-	handle("POST "+signin.InvitationPath, l.acceptInvitation)
-	handle("GET "+signin.TerminalPath, l.terminal)
-	handle("GET "+signin.PlatformPath, l.describe)
-	handle("POST "+signin.BeginPath, l.serve(l.begin))
-	handle("POST "+signin.TokenPath, l.serve(l.token))
-	handle("POST "+signin.LinkPath, l.serve(l.browserLink))
-	handle("POST "+signin.EndPath, l.serve(l.endTerminal))
+	handle("GET "+signinproto.InvitationPath, l.showInvitation)
+	handle("POST "+signinproto.InvitationPath, l.acceptInvitation)
+	handle("GET "+signinproto.TerminalPath, l.terminal)
+	handle("GET "+signinproto.PlatformPath, l.describe)
+	handle("POST "+signinproto.BeginPath, l.serve(l.begin))
+	handle("POST "+signinproto.TokenPath, l.serve(l.token))
+	handle("POST "+signinproto.LinkPath, l.serve(l.browserLink))
+	handle("POST "+signinproto.EndPath, l.serve(l.endTerminal))
 	return mux
 }
 
@@ -174,7 +174,7 @@ func (l *Login) callback(w http.ResponseWriter, r *http.Request) {
 	case !a.wellFormed(), a.purpose == forEnvironment && !exposed, a.purpose != forEnvironment && l.o.APIServer == nil:
 		invalidReturnURL.Write(w, r)
 	case query.Get("error") != "":
-		l.fail(w, r, a.retry(), signin.RefusedError(fmt.Sprintf("the identity provider returned %.60s: %.300s", query.Get("error"), query.Get("error_description"))))
+		l.fail(w, r, a.retry(), signinproto.RefusedError(fmt.Sprintf("the identity provider returned %.60s: %.300s", query.Get("error"), query.Get("error_description"))))
 	case a.purpose == forTerminal:
 		codePage(a, providerCode+query.Get("code"), "").Write(w, r)
 	default:
@@ -227,7 +227,7 @@ func (l *Login) originOf(r *http.Request, s session) (string, error) {
 	if err := s.checkBinding(a); err != nil {
 		return "", err
 	}
-	return validity.AccountID(a), nil
+	return credentialcheck.AccountID(a), nil
 }
 
 // redirectWithTicket redirects the browser back to the host that requested the sign-in, with a ticket.

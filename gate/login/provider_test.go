@@ -9,7 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"golang.org/x/oauth2"
 
-	"github.com/steading-dev/steading/gate/signin"
+	"github.com/steading-dev/steading/gate/signinproto"
 	"github.com/steading-dev/steading/gate/ticket"
 	"github.com/steading-dev/steading/test/oidc"
 )
@@ -78,8 +78,8 @@ func TestUserInfoOnlyAddsMissingClaims(t *testing.T) {
 func TestANameThatOnlyUserInfoHas(t *testing.T) {
 	named := func(o *Options) { o.Claims.Username = oidc.UserInfoName }
 	w := newWorld(t, named)
-	begun := w.ask(signin.BeginPath, w.code(), "")
-	if renewed := w.ask(signin.TokenPath, signin.Request{Session: begun.Session}, ""); renewed.Grant.User != "login:jane" {
+	begun := w.ask(signinproto.BeginPath, w.code(), "")
+	if renewed := w.ask(signinproto.TokenPath, signinproto.Request{Session: begun.Session}, ""); renewed.Grant.User != "login:jane" {
 		t.Errorf("the renewed grant is %+v", renewed.Grant)
 	}
 	_, signed, _ := strings.Cut(w.submit(w.begin("https://"+host, browser)).to, "?ticket=")
@@ -92,5 +92,5 @@ func TestANameThatOnlyUserInfoHas(t *testing.T) {
 		named(o)
 		o.APIServer.TrustsProvider = true
 	})
-	w.ask(signin.BeginPath, w.code(), "--username-claim")
+	w.ask(signinproto.BeginPath, w.code(), "--username-claim")
 }

@@ -10,9 +10,9 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/gate/signin"
+	"github.com/steading-dev/steading/gate/credentialcheck"
+	"github.com/steading-dev/steading/gate/signinproto"
 	"github.com/steading-dev/steading/gate/ticket"
-	"github.com/steading-dev/steading/gate/validity"
 )
 
 // tokenLife is the lifetime of an API token that is issued for an Account.
@@ -29,7 +29,7 @@ type Accounts interface {
 	// Invited returns the Account whose invitation has the given digest, or nil.
 	Invited(digest string) *v1alpha1.Account
 	// SignIn requests a token from provider-runtime. After it succeeds, Account returns the user's Account.
-	SignIn(ctx context.Context, who v1alpha1.SignInSpec) (signin.Grant, error)
+	SignIn(ctx context.Context, who v1alpha1.SignInSpec) (signinproto.Grant, error)
 	// Record changes an Account's status. If two replicas write concurrently, the second sees the first one's change. It returns
 	// [ErrRevoked] if the Account was deleted or replaced.
 	Record(ctx context.Context, a *v1alpha1.Account, change func(*v1alpha1.Account) error) error
@@ -38,12 +38,12 @@ type Accounts interface {
 // Reasons why a session gets no token.
 const (
 	// ErrNoTenant means that no Tenant lists the user, either by name or through a group.
-	ErrNoTenant signin.RefusedError = "you do not belong to any Tenant"
+	ErrNoTenant signinproto.RefusedError = "you do not belong to any Tenant"
 	// ErrRevoked means that the user's Account was deleted or replaced.
-	ErrRevoked signin.RefusedError = "your invitation was revoked: ask the platform's operator for a new one"
+	ErrRevoked signinproto.RefusedError = "your invitation was revoked: ask the platform's operator for a new one"
 
-	errSessionEnded signin.RefusedError = "your session has ended"
-	errTaken        signin.RefusedError = "your user name belongs to an invitation, or to another account at the identity provider: ask the platform's operator to release the name"
+	errSessionEnded signinproto.RefusedError = "your session has ended"
+	errTaken        signinproto.RefusedError = "your user name belongs to an invitation, or to another account at the identity provider: ask the platform's operator to release the name"
 )
 
 // A session identifies a signed-in user. The client stores it in encrypted form.
@@ -103,13 +103,13 @@ func (l *Login) providerSession(v authResult) (session, error) {
 
 // grant returns an API token for a session that the caller has checked. If the user has no Account yet, grant creates one and binds the
 // session to it.
-func (l *Login) grant(ctx context.Context, s *session) (signin.Grant, error) {
+func (l *Login) grant(ctx context.Context, s *session) (signinproto.Grant, error) {
 	if s.IDToken != "" {
-		return signin.Grant{User: s.User, Token: s.IDToken, Seconds: int(s.left().Seconds())}, nil
+		return signinproto.Grant{User: s.User, Token: s.IDToken, Seconds: int(s.left().Seconds())}, nil
 	}
 	tenants, groups := l.platform.Tenants(s.User, s.Groups)
 	if len(tenants) == 0 {
-		return signin.Grant{}, noTenant(*s)
+		return signinproto.Grant{}, noTenant(*s)
 	}
 	who := v1alpha1.SignInSpec{User: s.User, Invitation: s.Account}
 	if !s.invited() {
@@ -157,13 +157,13 @@ func (l *Login) bind(ctx context.Context, s *session) error {
 		return errTaken
 	}
 	s.Account = bindingOf(a)
-	if !validity.AwaitsEpoch(a) {
+	if !credentialcheck.AwaitsEpoch(a) {
 		return nil
 	}
 	// Set the missing epoch here. The Account was recovered from a recovery kit, or its first sign-in was interrupted. provider-runtime
 	// would set the epoch when it issues a token, but a sign-in for an environment's URL requests no token.
 	return l.record(ctx, *s, func(a *v1alpha1.Account) error {
-		validity.EnsureEpoch(a)
+		credentialcheck.EnsureEpoch(a)
 		return nil
 	})
 }

@@ -22,11 +22,11 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/gate/credentialcheck"
 	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/route"
-	"github.com/steading-dev/steading/gate/signin"
+	"github.com/steading-dev/steading/gate/signinproto"
 	"github.com/steading-dev/steading/gate/ticket"
-	"github.com/steading-dev/steading/gate/validity"
 	"github.com/steading-dev/steading/test/oidc"
 )
 
@@ -63,7 +63,7 @@ func (m *team) Invited(digest string) *v1alpha1.Account {
 	return nil
 }
 
-func (m *team) SignIn(_ context.Context, who v1alpha1.SignInSpec) (signin.Grant, error) {
+func (m *team) SignIn(_ context.Context, who v1alpha1.SignInSpec) (signinproto.Grant, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.accounts[who.User] == nil {
@@ -71,7 +71,7 @@ func (m *team) SignIn(_ context.Context, who v1alpha1.SignInSpec) (signin.Grant,
 			ObjectMeta: metav1.ObjectMeta{UID: types.UID(rand.Text())}, Spec: v1alpha1.AccountSpec{User: who.User, Provider: who.Provider},
 		}
 	}
-	return signin.Grant{User: who.User, Groups: who.Groups, Token: rand.Text(), Impersonates: true, Seconds: 600}, m.outage
+	return signinproto.Grant{User: who.User, Groups: who.Groups, Token: rand.Text(), Impersonates: true, Seconds: 600}, m.outage
 }
 
 func (m *team) Current(_ context.Context, user string) (*v1alpha1.Account, error) {
@@ -136,7 +136,7 @@ func asIs(*Options) {}
 func withoutProvider(o *Options) { o.Provider = Provider{} }
 
 // ask sends a request, and expects a problem that contains the phrase, or no problem if the phrase is empty.
-func (u *user) ask(path string, q signin.Request, phrase string) (a signin.Answer) {
+func (u *user) ask(path string, q signinproto.Request, phrase string) (a signinproto.Answer) {
 	u.Helper()
 	body, _ := json.Marshal(q)                                                            //nolint:errchkjson // Strings cannot fail.
 	got := u.read(u.client.Post(u.login+path, "application/json", bytes.NewReader(body))) //nolint:bodyclose // It is closed by read.
@@ -162,30 +162,30 @@ func (u *user) want(a answer, phrase string) {
 }
 
 // code signs a terminal in through the browser, as Jane if the provider prompts for a user.
-func (u *user) code() signin.Request {
+func (u *user) code() signinproto.Request {
 	u.Helper()
 	verifier := oauth2.GenerateVerifier()
-	a := u.get(signin.TerminalLink(u.login, oauth2.S256ChallengeFromVerifier(verifier), 1234))
+	a := u.get(signinproto.TerminalLink(u.login, oauth2.S256ChallengeFromVerifier(verifier), 1234))
 	if a.at.Query().Has("authRequestID") {
 		a = u.submit(a)
 	}
 	u.want(a, "Sign in your terminal")
 	words := strings.Fields(a.body)
-	return signin.Request{Code: words[len(words)-1], Verifier: verifier}
+	return signinproto.Request{Code: words[len(words)-1], Verifier: verifier}
 }
 
 func TestATerminalIsRenewedWhileTheProviderAgrees(t *testing.T) {
 	w := newWorld(t, asIs)
 	code := w.code()
-	a := w.ask(signin.BeginPath, code, "")
+	a := w.ask(signinproto.BeginPath, code, "")
 	if a.Grant.User != jane || !slices.Equal(a.Grant.Groups, []string{"login:team"}) || !a.Grant.Impersonates || a.Invited {
 		t.Fatalf("the answer is %+v", a)
 	}
-	w.ask(signin.BeginPath, code, "run the command again")
-	w.ask(signin.BeginPath, signin.Request{Code: w.code().Code, Verifier: oauth2.GenerateVerifier()}, "run the command again")
+	w.ask(signinproto.BeginPath, code, "run the command again")
+	w.ask(signinproto.BeginPath, signinproto.Request{Code: w.code().Code, Verifier: oauth2.GenerateVerifier()}, "run the command again")
 	renew := func(phrase string) {
 		t.Helper()
-		a = w.ask(signin.TokenPath, signin.Request{Session: a.Session}, phrase)
+		a = w.ask(signinproto.TokenPath, signinproto.Request{Session: a.Session}, phrase)
 	}
 	w.users["jane"] = []string{"leads"}
 	renew("")
@@ -208,19 +208,19 @@ func TestLogoutEndsEveryCopyOfOneSession(t *testing.T) {
 	for name, change := range map[string]func(*Options){"accounts": asIs, "trusted": func(o *Options) { o.APIServer.TrustsProvider = true }} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, change)
-			first := signin.Request{Session: w.ask(signin.BeginPath, w.code(), "").Session}
-			second := signin.Request{Session: w.ask(signin.BeginPath, w.code(), "").Session}
-			w.ask(signin.EndPath, first, "")
-			w.ask(signin.TokenPath, first, "has ended")
-			w.ask(signin.TokenPath, second, "")
+			first := signinproto.Request{Session: w.ask(signinproto.BeginPath, w.code(), "").Session}
+			second := signinproto.Request{Session: w.ask(signinproto.BeginPath, w.code(), "").Session}
+			w.ask(signinproto.EndPath, first, "")
+			w.ask(signinproto.TokenPath, first, "has ended")
+			w.ask(signinproto.TokenPath, second, "")
 		})
 	}
 }
 
 func TestAnAPIServerThatTrustsTheProviderGetsItsToken(t *testing.T) {
 	w := newWorld(t, func(o *Options) { o.APIServer.TrustsProvider = true })
-	begun := w.ask(signin.BeginPath, w.code(), "")
-	for _, g := range []signin.Grant{begun.Grant, w.ask(signin.TokenPath, signin.Request{Session: begun.Session}, "").Grant} {
+	begun := w.ask(signinproto.BeginPath, w.code(), "")
+	for _, g := range []signinproto.Grant{begun.Grant, w.ask(signinproto.TokenPath, signinproto.Request{Session: begun.Session}, "").Grant} {
 		if g.User != "jane@example.com" || g.Impersonates || strings.Count(g.Token, ".") != 2 || g.Seconds < 60 || len(w.team.accounts) > 0 {
 			t.Errorf("the grant is %+v, and the accounts are %v", g, w.team.accounts)
 		}
@@ -242,9 +242,9 @@ func TestASignInForAURLPutsARecoveredAccountInUse(t *testing.T) {
 	w := newWorld(t, asIs)
 	w.submit(w.begin("https://"+host, browser))
 	recovered := &v1alpha1.Account{Spec: w.team.accounts[jane].Spec}
-	validity.RequireEpoch(recovered)
+	credentialcheck.RequireEpoch(recovered)
 	w.team.accounts[jane] = recovered
-	if a := w.submit(w.begin("https://"+host, browser)); a.to == "" || !validity.InUse(w.team.Account(jane), time.Now()) {
+	if a := w.submit(w.begin("https://"+host, browser)); a.to == "" || !credentialcheck.InUse(w.team.Account(jane), time.Now()) {
 		t.Errorf("the sign-in ends with %+v, and the status is %+v", a, recovered.Status)
 	}
 }
@@ -252,51 +252,51 @@ func TestASignInForAURLPutsARecoveredAccountInUse(t *testing.T) {
 func TestAStrangerGetsATicketAndNoAccount(t *testing.T) {
 	w := newWorld(t, asIs)
 	w.users["jane"] = []string{"private"}
-	w.ask(signin.BeginPath, w.code(), "add the user "+jane)
+	w.ask(signinproto.BeginPath, w.code(), "add the user "+jane)
 	w.want(w.submit(w.get(w.login+httpproto.LoginSignInPath)), "you do not belong to any Tenant")
 	_, signed, _ := strings.Cut(w.submit(w.begin("https://"+host, browser)).to, "?ticket=")
 	if signed == "" || len(w.team.accounts) > 0 {
 		t.Errorf("the ticket is %q, and the accounts are %v", signed, w.team.accounts)
 	}
-	w.ask(signin.TokenPath, signin.Request{Session: signed}, "has ended")
+	w.ask(signinproto.TokenPath, signinproto.Request{Session: signed}, "has ended")
 }
 
 func TestAnInvitationWorksOnce(t *testing.T) {
 	w := newWorld(t, withoutProvider)
-	w.ask(signin.BeginPath, signin.Request{Invitation: "guess"}, "incomplete or was revoked")
-	w.ask(signin.BeginPath, signin.Request{Invitation: w.team.invite(ada, -time.Second, false)}, "has expired")
-	w.ask(signin.BeginPath, signin.Request{Invitation: w.team.invite("login:oscar", time.Hour, false)}, "you do not belong to any Tenant")
+	w.ask(signinproto.BeginPath, signinproto.Request{Invitation: "guess"}, "incomplete or was revoked")
+	w.ask(signinproto.BeginPath, signinproto.Request{Invitation: w.team.invite(ada, -time.Second, false)}, "has expired")
+	w.ask(signinproto.BeginPath, signinproto.Request{Invitation: w.team.invite("login:oscar", time.Hour, false)}, "you do not belong to any Tenant")
 
-	q := signin.Request{Invitation: w.team.invite(ada, time.Hour, false)}
-	w.want(w.get(signin.InvitationLink(w.login, q.Invitation)), "You are invited as "+ada)
+	q := signinproto.Request{Invitation: w.team.invite(ada, time.Hour, false)}
+	w.want(w.get(signinproto.InvitationLink(w.login, q.Invitation)), "You are invited as "+ada)
 	w.team.outage = errors.New("the cause")
-	w.ask(signin.BeginPath, q, "login service is unavailable")
+	w.ask(signinproto.BeginPath, q, "login service is unavailable")
 	w.team.outage = nil
-	session := signin.Request{Session: w.ask(signin.BeginPath, q, "").Session}
-	w.ask(signin.BeginPath, q, "used before")
-	w.want(w.post(signin.InvitationLink(w.login, q.Invitation)), "used before")
+	session := signinproto.Request{Session: w.ask(signinproto.BeginPath, q, "").Session}
+	w.ask(signinproto.BeginPath, q, "used before")
+	w.want(w.post(signinproto.InvitationLink(w.login, q.Invitation)), "used before")
 
 	w.team.accounts[ada].Spec.Invitation.ExpiresAt = metav1.Now()
-	w.ask(signin.TokenPath, session, "")
+	w.ask(signinproto.TokenPath, session, "")
 	w.team.invite(ada, time.Hour, false)
-	w.ask(signin.TokenPath, session, "was revoked")
+	w.ask(signinproto.TokenPath, session, "was revoked")
 }
 
 func TestAnInvitationForCIWorksUntilItExpires(t *testing.T) {
 	w := newWorld(t, withoutProvider)
-	q := signin.Request{Invitation: w.team.invite(ada, time.Hour, true)}
-	w.ask(signin.BeginPath, q, "")
-	session := signin.Request{Session: w.ask(signin.BeginPath, q, "").Session}
-	w.want(w.post(signin.InvitationLink(w.login, q.Invitation)), "is for CI")
-	w.ask(signin.LinkPath, session, "is for CI")
+	q := signinproto.Request{Invitation: w.team.invite(ada, time.Hour, true)}
+	w.ask(signinproto.BeginPath, q, "")
+	session := signinproto.Request{Session: w.ask(signinproto.BeginPath, q, "").Session}
+	w.want(w.post(signinproto.InvitationLink(w.login, q.Invitation)), "is for CI")
+	w.ask(signinproto.LinkPath, session, "is for CI")
 	w.team.accounts[ada].Spec.Invitation.ExpiresAt = metav1.Now()
-	w.ask(signin.BeginPath, q, "has expired")
-	w.ask(signin.TokenPath, session, "has expired")
+	w.ask(signinproto.BeginPath, q, "has expired")
+	w.ask(signinproto.TokenPath, session, "has expired")
 }
 
 func TestAnInvitedBrowserOpensAddressesAndSignsATerminalIn(t *testing.T) {
 	w := newWorld(t, withoutProvider)
-	link := signin.InvitationLink(w.login, w.team.invite(ada, time.Hour, false))
+	link := signinproto.InvitationLink(w.login, w.team.invite(ada, time.Hour, false))
 	if a := w.post(link, "Sec-Fetch-Site", "same-site"); a.status != http.StatusForbidden {
 		t.Errorf("an environment's page gets %+v", a)
 	}
@@ -308,9 +308,9 @@ func TestAnInvitedBrowserOpensAddressesAndSignsATerminalIn(t *testing.T) {
 	}
 
 	code := w.code()
-	w.ask(signin.BeginPath, signin.Request{Code: code.Code, Verifier: oauth2.GenerateVerifier()}, "for another terminal")
-	terminal := signin.Request{Session: w.ask(signin.BeginPath, code, "").Session}
-	second, handed := newUser(t, w.login), w.ask(signin.LinkPath, terminal, "").Link
+	w.ask(signinproto.BeginPath, signinproto.Request{Code: code.Code, Verifier: oauth2.GenerateVerifier()}, "for another terminal")
+	terminal := signinproto.Request{Session: w.ask(signinproto.BeginPath, code, "").Session}
+	second, handed := newUser(t, w.login), w.ask(signinproto.LinkPath, terminal, "").Link
 	second.want(second.get(handed), "Sign in as "+ada)
 	second.want(second.post(handed), "You are signed in")
 	third := newUser(t, w.login)
@@ -318,7 +318,7 @@ func TestAnInvitedBrowserOpensAddressesAndSignsATerminalIn(t *testing.T) {
 
 	at, _ := url.Parse(w.login)
 	cookies := w.client.Jar.Cookies(at)
-	w.ask(signin.TokenPath, signin.Request{Session: cookies[0].Value}, "has ended")
+	w.ask(signinproto.TokenPath, signinproto.Request{Session: cookies[0].Value}, "has ended")
 	w.want(w.post(w.login+httpproto.LoginSignOutPath), "To sign in again, you need another device")
 	w.want(w.get(w.login), "You are signed in")
 	w.want(w.post(w.login+httpproto.LoginConfirmSignOutPath), "You are signed out")

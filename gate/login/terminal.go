@@ -12,7 +12,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/gate/errorpage"
-	"github.com/steading-dev/steading/gate/signin"
+	"github.com/steading-dev/steading/gate/signinproto"
 )
 
 // Prefixes that identify the source of a terminal's sign-in code: the OIDC provider, or an invited user's session. An OIDC provider's code
@@ -22,12 +22,12 @@ const providerCode, invitedCode = "p.", "i."
 // maxRequest is the maximum size of a request body, in bytes. It leaves room for a session with thousands of groups.
 const maxRequest = 256 << 10
 
-const errBadCode signin.RefusedError = "the code is incomplete, has expired, or is for another terminal: run the command again"
+const errBadCode signinproto.RefusedError = "the code is incomplete, has expired, or is for another terminal: run the command again"
 
 // terminal begins a terminal's sign-in in a browser.
 func (l *Login) terminal(w http.ResponseWriter, r *http.Request) {
 	query := r.URL.Query()
-	a := attempt{purpose: forTerminal, back: query.Get(signin.ParamPort), client: query.Get(signin.ParamChallenge)}
+	a := attempt{purpose: forTerminal, back: query.Get(signinproto.ParamPort), client: query.Get(signinproto.ParamChallenge)}
 	if !a.wellFormed() {
 		brokenLink.Write(w, r)
 		return
@@ -56,27 +56,27 @@ func codePage(a attempt, code, user string) errorpage.Page {
 		Status: http.StatusOK, Tone: errorpage.Locked, Title: "Sign in your terminal", User: user,
 		Text:   "Continue only if you have just run kubectl steading login. Do not share this code.",
 		Advice: "If the terminal is on this computer, choose Continue. Otherwise paste this code into the terminal:", Command: code,
-		Link: errorpage.Link{Label: "Continue", URL: "http://127.0.0.1:" + a.back + "/" + a.client + "?" + url.Values{signin.ParamCode: {code}}.Encode()},
+		Link: errorpage.Link{Label: "Continue", URL: "http://127.0.0.1:" + a.back + "/" + a.client + "?" + url.Values{signinproto.ParamCode: {code}}.Encode()},
 	}
 }
 
 func (l *Login) describe(w http.ResponseWriter, _ *http.Request) {
 	s := l.o.APIServer
-	writeJSON(w, http.StatusOK, signin.Platform{Server: s.URL, CA: s.CA, ServerName: s.ServerName, Provider: l.o.Provider.Issuer != ""})
+	writeJSON(w, http.StatusOK, signinproto.Platform{Server: s.URL, CA: s.CA, ServerName: s.ServerName, Provider: l.o.Provider.Issuer != ""})
 }
 
 // An operation handles one kind of request from the plugin.
-type operation func(context.Context, signin.Request, *signin.Answer) error
+type operation func(context.Context, signinproto.Request, *signinproto.Answer) error
 
 // serve returns the HTTP handler for an operation. It sends the cause of a refusal to the plugin, and only logs any other error.
 func (l *Login) serve(do operation) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		var (
-			q signin.Request
-			a signin.Answer
+			q signinproto.Request
+			a signinproto.Answer
 		)
 		if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, maxRequest)).Decode(&q); err != nil {
-			writeJSON(w, http.StatusBadRequest, signin.Answer{Problem: "the request must be valid JSON of at most 256 KiB"})
+			writeJSON(w, http.StatusBadRequest, signinproto.Answer{Problem: "the request must be valid JSON of at most 256 KiB"})
 			return
 		}
 		switch err := do(r.Context(), q, &a); {
@@ -84,12 +84,12 @@ func (l *Login) serve(do operation) http.HandlerFunc {
 			writeJSON(w, http.StatusOK, a)
 		case refused(err):
 			l.signIns.refused.Inc()
-			writeJSON(w, http.StatusForbidden, signin.Answer{Session: a.Session, Problem: l.advise(err)})
+			writeJSON(w, http.StatusForbidden, signinproto.Answer{Session: a.Session, Problem: l.advise(err)})
 		default:
 			l.signIns.failed.Inc()
 			l.log.Error("Cannot handle a request from the kubectl plugin", "path", r.URL.Path, "error", err)
 			const problem = "the login service is unavailable: if the problem persists, ask the platform's operator to check the service's log"
-			writeJSON(w, failureStatus(err), signin.Answer{Session: a.Session, Problem: problem})
+			writeJSON(w, failureStatus(err), signinproto.Answer{Session: a.Session, Problem: problem})
 		}
 	}
 }
@@ -109,7 +109,7 @@ func writeJSON(w http.ResponseWriter, status int, value any) {
 }
 
 // begin exchanges an invitation or a code for a session and its first token.
-func (l *Login) begin(ctx context.Context, q signin.Request, a *signin.Answer) error {
+func (l *Login) begin(ctx context.Context, q signinproto.Request, a *signinproto.Answer) error {
 	s, g, err := l.redeem(ctx, q)
 	if err != nil {
 		return err
@@ -126,7 +126,7 @@ func (l *Login) begin(ctx context.Context, q signin.Request, a *signin.Answer) e
 	return nil
 }
 
-func (l *Login) redeem(ctx context.Context, q signin.Request) (s session, g signin.Grant, _ error) {
+func (l *Login) redeem(ctx context.Context, q signinproto.Request) (s session, g signinproto.Grant, _ error) {
 	if q.Invitation != "" {
 		a, err := l.invitation(q.Invitation)
 		if err != nil {
@@ -145,7 +145,7 @@ func (l *Login) redeem(ctx context.Context, q signin.Request) (s session, g sign
 	return l.redeemProviderCode(ctx, a, code)
 }
 
-func (l *Login) redeemInvitedCode(ctx context.Context, a attempt, sealed string) (s session, g signin.Grant, _ error) {
+func (l *Login) redeemInvitedCode(ctx context.Context, a attempt, sealed string) (s session, g signinproto.Grant, _ error) {
 	link, err := l.openLink(ctx, inCode(a.client), sealed)
 	if err == nil {
 		s, err = l.redeemLink(ctx, link, v1alpha1.SessionTerminal)
@@ -159,7 +159,7 @@ func (l *Login) redeemInvitedCode(ctx context.Context, a attempt, sealed string)
 	return s, g, err
 }
 
-func (l *Login) redeemProviderCode(ctx context.Context, a attempt, code string) (s session, g signin.Grant, _ error) {
+func (l *Login) redeemProviderCode(ctx context.Context, a attempt, code string) (s session, g signinproto.Grant, _ error) {
 	s, err := l.identify(ctx, a, code)
 	if invalidGrant(err) {
 		l.log.Warn("The identity provider rejected the authorization code from a terminal", "error", err)
@@ -178,7 +178,7 @@ func (l *Login) redeemProviderCode(ctx context.Context, a attempt, code string) 
 }
 
 // token issues a new token for a session.
-func (l *Login) token(ctx context.Context, q signin.Request, a *signin.Answer) error {
+func (l *Login) token(ctx context.Context, q signinproto.Request, a *signinproto.Answer) error {
 	s, err := l.sealer.open(ctx, inTerminal, q.Session)
 	if err != nil {
 		return err
@@ -195,7 +195,7 @@ func (l *Login) token(ctx context.Context, q signin.Request, a *signin.Answer) e
 	return err
 }
 
-func (l *Login) browserLink(ctx context.Context, q signin.Request, a *signin.Answer) error {
+func (l *Login) browserLink(ctx context.Context, q signinproto.Request, a *signinproto.Answer) error {
 	s, err := l.sealer.open(ctx, inTerminal, q.Session)
 	if err == nil {
 		err = l.check(ctx, s, v1alpha1.SessionTerminal)
@@ -206,7 +206,7 @@ func (l *Login) browserLink(ctx context.Context, q signin.Request, a *signin.Ans
 	return err
 }
 
-func (l *Login) endTerminal(ctx context.Context, q signin.Request, _ *signin.Answer) error {
+func (l *Login) endTerminal(ctx context.Context, q signinproto.Request, _ *signinproto.Answer) error {
 	s, err := l.sealer.open(ctx, inTerminal, q.Session)
 	if err != nil {
 		return err

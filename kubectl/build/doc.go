@@ -5,7 +5,7 @@
 // change that produces the same image from docker's cache restarts no pod, and no node runs an earlier image with the same tag.
 //
 // A builder is an Environment with spec.builder, so it needs no rules of its own for quota, classes, networks, idleness or usage. Admission
-// fills in the builder's remaining settings from the Tenant, and providers/runtime/stack generates its pod. This package copies the build
+// fills in the builder's remaining settings from the Tenant, and providers/runtime/stackpods generates its pod. This package copies the build
 // contexts to the pod with file sync, and agent/builder runs buildctl next to BuildKit, so none of Steading's binaries imports BuildKit's
 // client.
 //

@@ -17,7 +17,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/client-go/tools/clientcmd/api"
 
-	"github.com/steading-dev/steading/gate/signin"
+	"github.com/steading-dev/steading/gate/signinproto"
 	"github.com/steading-dev/steading/kubectl/credential"
 )
 
@@ -32,7 +32,7 @@ type Client struct {
 	user   atomic.Pointer[authenticationv1.UserInfo]
 	// source provides the tokens of the caller's session at the login service. It is set when the kubeconfig is loaded, and is nil if the
 	// caller uses another credential.
-	source signin.Source
+	source signinproto.Source
 }
 
 // New adds kubectl's flags to a flag set, and returns a client that is configured by them.
@@ -66,7 +66,7 @@ func For(cfg *rest.Config, namespace string) *Client {
 }
 
 // SignedIn returns a client without a kubeconfig, whose tokens come from a session of the login service.
-func SignedIn(p signin.Platform, source signin.Source) *Client {
+func SignedIn(p signinproto.Platform, source signinproto.Source) *Client {
 	cfg := &rest.Config{Host: p.Server, TLSClientConfig: rest.TLSClientConfig{CAData: []byte(p.CA), ServerName: p.ServerName}}
 	cfg.Wrap(source.Wrap)
 	c := For(cfg, "")

@@ -12,7 +12,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/steading-dev/steading/agent/termination"
-	"github.com/steading-dev/steading/internal/podlog"
+	"github.com/steading-dev/steading/internal/podselect"
 	"github.com/steading-dev/steading/kubectl/internal/display"
 )
 
@@ -23,7 +23,7 @@ func (t *Target) SelectedPod(ctx context.Context) (corev1.Pod, *Client, error) {
 		if err != nil {
 			return corev1.Pod{}, nil, err
 		}
-		return t.FindPod(ctx, podlog.ServiceSelector(t.Env, s.Name))
+		return t.FindPod(ctx, podselect.ServiceSelector(t.Env, s.Name))
 	}
 	var known []string
 	for _, c := range t.Env.Spec.Components {
@@ -32,10 +32,10 @@ func (t *Target) SelectedPod(ctx context.Context) (corev1.Pod, *Client, error) {
 	if !slices.Contains(known, t.Component) {
 		return corev1.Pod{}, nil, fmt.Errorf("environment %s has no component %s; it has %s", t.Env.Name, t.Component, display.List(known))
 	}
-	return t.FindPod(ctx, podlog.ComponentSelector(t.Component))
+	return t.FindPod(ctx, podselect.ComponentSelector(t.Component))
 }
 
-// FindPod returns the pod that [podlog.Best] chooses among those that match a label selector, and the client that listed it. For a
+// FindPod returns the pod that [podselect.Best] chooses among those that match a label selector, and the client that listed it. For a
 // simulated pod, it returns the pod and the client together with [ErrSimulated].
 func (t *Target) FindPod(ctx context.Context, selector string) (corev1.Pod, *Client, error) {
 	c, err := t.Login(ctx)
@@ -49,8 +49,8 @@ func (t *Target) FindPod(ctx context.Context, selector string) (corev1.Pod, *Cli
 	if len(all) == 0 {
 		return corev1.Pod{}, nil, t.Missing("pod to connect to")
 	}
-	p := podlog.Best(all)
-	if podlog.IsSimulated(&p) {
+	p := podselect.Best(all)
+	if podselect.IsSimulated(&p) {
 		return p, c, ErrSimulated
 	}
 	return p, c, nil
@@ -58,13 +58,13 @@ func (t *Target) FindPod(ctx context.Context, selector string) (corev1.Pod, *Cli
 
 // ContainerIn returns the name of the selected container, or else of the pod's main container.
 func (t *Target) ContainerIn(p *corev1.Pod) string {
-	return cmp.Or(t.Container, podlog.MainContainer(t.Env, p))
+	return cmp.Or(t.Container, podselect.MainContainer(t.Env, p))
 }
 
 // IsIdle reports whether a container is running without its command: the kubelet restarted the container after the command had completed or
 // had used up its retries.
 func IsIdle(p *corev1.Pod, container string) bool {
-	c := podlog.Status(p, container)
+	c := podselect.Status(p, container)
 	return c.State.Running != nil && IsLastRun(c.LastTerminationState.Terminated)
 }
 

@@ -12,7 +12,7 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/internal/podlog"
+	"github.com/steading-dev/steading/internal/podselect"
 )
 
 // readPodLog writes the log of one container, for a caller who has access to the environment's namespace.
@@ -32,7 +32,7 @@ func readPodLog(ctx context.Context, t *Target, o LogOptions, out io.Writer) err
 		return err
 	}
 	container := t.ContainerIn(&p)
-	if first := podlog.BlockingContainer(&p, container); t.Container == "" && first != container {
+	if first := podselect.BlockingContainer(&p, container); t.Container == "" && first != container {
 		t.Sayf("Container %s has not started. Showing the log of init container %s.", container, first)
 		container = first
 	}

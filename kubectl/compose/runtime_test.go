@@ -8,7 +8,7 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/test/fields"
+	"github.com/steading-dev/steading/test/fieldwalk"
 )
 
 // A dev container's service becomes the runtime. Each field of the service must be copied to the runtime, or be mentioned in the report.
@@ -26,7 +26,7 @@ func TestNoFieldOfAServiceIsDroppedForADevContainer(t *testing.T) {
 		return *s.Stack
 	}
 	var out steading.Service
-	fields.Each(t, &out, func(field string, set func()) {
+	fieldwalk.Each(t, &out, func(field string, set func()) {
 		before := become(out)
 		set()
 		top, _, _ := strings.Cut(field, ".")

@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/internal/podlog"
+	"github.com/steading-dev/steading/internal/podselect"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -62,7 +62,7 @@ func TestThePodThatServesComesFirst(t *testing.T) {
 - {metadata: {name: old, creationTimestamp: "2030-01-01T00:00:00Z"}, status: *ready}
 - {metadata: {name: new, creationTimestamp: "2030-01-02T00:00:00Z"}, status: *ready}`)
 	for i, want := range pods {
-		if got := podlog.Best(pods[:i+1]); got.Name != want.Name {
+		if got := podselect.Best(pods[:i+1]); got.Name != want.Name {
 			t.Errorf("got %s, want %s", got.Name, want.Name)
 		}
 	}
@@ -114,7 +114,7 @@ func TestTheLogIsOfWhatHoldsTheRuntimeUp(t *testing.T) {
 	} {
 		p := pod{Pod: decode[corev1.Pod](t, `status: {containerStatuses: [{name: devops, state: {waiting: {}}}],
   initContainerStatuses: [{name: agent, state: {terminated: {exitCode: 0}}}, {name: clone, `+clone+`}]}`)}
-		if got := podlog.BlockingContainer(&p.Pod, "devops"); got != want {
+		if got := podselect.BlockingContainer(&p.Pod, "devops"); got != want {
 			t.Errorf("%s: got %s, want %s", clone, got, want)
 		}
 	}

@@ -6,7 +6,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/steading-dev/steading/internal/podlog"
+	"github.com/steading-dev/steading/internal/podselect"
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
@@ -37,7 +37,7 @@ func (n *namespace) chosenPod(ctx context.Context) (pod, error) {
 
 // servicePod returns a pod of a service, or of the runtime.
 func (n *namespace) servicePod(ctx context.Context, service string) (pod, error) {
-	return n.pod(ctx, podlog.ServiceSelector(n.Env, service))
+	return n.pod(ctx, podselect.ServiceSelector(n.Env, service))
 }
 
 // agentPod returns a pod whose agent can forward connections: the runtime's pod, or else the pod of a long-running service.
@@ -57,6 +57,8 @@ func (n *namespace) pod(ctx context.Context, selector string) (pod, error) {
 
 func (n *namespace) containerOf(p pod) string { return n.ContainerIn(&p.Pod) }
 
-func (p pod) status(container string) corev1.ContainerStatus { return podlog.Status(&p.Pod, container) }
+func (p pod) status(container string) corev1.ContainerStatus {
+	return podselect.Status(&p.Pod, container)
+}
 
 func (p pod) isIdle(container string) bool { return client.IsIdle(&p.Pod, container) }

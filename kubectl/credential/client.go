@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"github.com/steading-dev/steading/gate/httpproto"
-	"github.com/steading-dev/steading/gate/signin"
+	"github.com/steading-dev/steading/gate/signinproto"
 )
 
 const maxAnswer = 1 << 20
@@ -48,8 +48,8 @@ var Transport = &http.Transport{
 }
 
 // Describe fetches the platform's connection settings from a login service.
-func Describe(ctx context.Context, login string) (p signin.Platform, _ error) {
-	r, err := http.NewRequestWithContext(ctx, http.MethodGet, login+signin.PlatformPath, nil)
+func Describe(ctx context.Context, login string) (p signinproto.Platform, _ error) {
+	r, err := http.NewRequestWithContext(ctx, http.MethodGet, login+signinproto.PlatformPath, nil)
 	if err != nil {
 		return p, err
 	}
@@ -64,7 +64,7 @@ func Describe(ctx context.Context, login string) (p signin.Platform, _ error) {
 }
 
 // Post sends a request to an endpoint of a login service. The response can contain a session even if an error is returned.
-func Post(ctx context.Context, login, path string, q signin.Request) (a signin.Answer, _ error) {
+func Post(ctx context.Context, login, path string, q signinproto.Request) (a signinproto.Answer, _ error) {
 	body, err := json.Marshal(q)
 	if err != nil {
 		return a, err
@@ -78,11 +78,11 @@ func Post(ctx context.Context, login, path string, q signin.Request) (a signin.A
 	case err != nil:
 		return a, fmt.Errorf("cannot reach the login service %s: %w", login, err)
 	case status == http.StatusForbidden && a.Problem != "":
-		return a, signin.RefusedError(a.Problem)
+		return a, signinproto.RefusedError(a.Problem)
 	case a.Problem != "":
 		return a, errors.New(a.Problem)
-	case status != http.StatusOK, path == signin.TokenPath && a.Grant.Token == "":
-		return signin.Answer{}, fmt.Errorf("the login service %s returned an unexpected response with status %d: try again, or contact the platform's operator", login, status)
+	case status != http.StatusOK, path == signinproto.TokenPath && a.Grant.Token == "":
+		return signinproto.Answer{}, fmt.Errorf("the login service %s returned an unexpected response with status %d: try again, or contact the platform's operator", login, status)
 	}
 	return a, nil
 }

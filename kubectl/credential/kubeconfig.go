@@ -8,7 +8,7 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd/api"
 
-	"github.com/steading-dev/steading/gate/signin"
+	"github.com/steading-dev/steading/gate/signinproto"
 )
 
 // Command is the plugin's hidden command that prints a token for kubectl.
@@ -38,7 +38,7 @@ func FileOf(e *api.ExecConfig) (File, bool) {
 
 // InProcess changes config to get its tokens directly from the session instead of running the exec plugin. This also picks up changes to
 // the user's groups. It returns the token source, or nil if config does not use a session.
-func InProcess(config *rest.Config) signin.Source {
+func InProcess(config *rest.Config) signinproto.Source {
 	f, ok := FileOf(config.ExecProvider)
 	if !ok || config.BearerToken != "" {
 		return nil

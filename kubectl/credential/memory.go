@@ -4,7 +4,7 @@ import (
 	"context"
 	"sync"
 
-	"github.com/steading-dev/steading/gate/signin"
+	"github.com/steading-dev/steading/gate/signinproto"
 )
 
 // A Memory holds a session that is never written to disk. It is safe for concurrent use.
@@ -14,18 +14,18 @@ type Memory struct {
 }
 
 // InMemory returns an in-memory session from a login service's sign-in response.
-func InMemory(login string, a signin.Answer) *Memory {
+func InMemory(login string, a signinproto.Answer) *Memory {
 	return &Memory{session: Session{Login: login, Sealed: a.Session, Grant: a.Grant, RenewAt: a.Grant.RenewAt()}}
 }
 
-// Grant returns a valid token, and renews it if it is due or equals refused. It implements [signin.Source].
-func (m *Memory) Grant(ctx context.Context, refused string) (signin.Grant, error) {
+// Grant returns a valid token, and renews it if it is due or equals refused. It implements [signinproto.Source].
+func (m *Memory) Grant(ctx context.Context, refused string) (signinproto.Grant, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.session.serves(refused) {
 		return m.session.Grant, nil
 	}
-	answer, err := Post(ctx, m.session.Login, signin.TokenPath, signin.Request{Session: m.session.Sealed})
+	answer, err := Post(ctx, m.session.Login, signinproto.TokenPath, signinproto.Request{Session: m.session.Sealed})
 	m.session.update(answer)
 	return m.session.Grant, err
 }
@@ -34,6 +34,6 @@ func (m *Memory) Grant(ctx context.Context, refused string) (signin.Grant, error
 func (m *Memory) Revoke(ctx context.Context) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	_, err := Post(ctx, m.session.Login, signin.EndPath, signin.Request{Session: m.session.Sealed})
+	_, err := Post(ctx, m.session.Login, signinproto.EndPath, signinproto.Request{Session: m.session.Sealed})
 	return err
 }

@@ -18,7 +18,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/steading-dev/steading/gate/signin"
+	"github.com/steading-dev/steading/gate/signinproto"
 )
 
 // A Session is the locally stored state of a sign-in.
@@ -34,12 +34,12 @@ type Session struct {
 	// Previous is the kubeconfig context that was current before the sign-in.
 	Previous string `json:"previous,omitempty"`
 
-	Grant   signin.Grant `json:"grant"`
-	RenewAt time.Time    `json:"renewAt"`
+	Grant   signinproto.Grant `json:"grant"`
+	RenewAt time.Time         `json:"renewAt"`
 }
 
 // update stores the response to a token request in s. It ignores a response that contains no session.
-func (s *Session) update(a signin.Answer) {
+func (s *Session) update(a signinproto.Answer) {
 	if a.Session != "" {
 		s.Sealed = a.Session
 		s.Grant = a.Grant
@@ -67,7 +67,7 @@ func FileFor(kubeconfig, context string) (File, error) {
 }
 
 // ErrSignedOut means that a session's file is gone or damaged.
-const ErrSignedOut signin.RefusedError = "you are signed out: run kubectl steading login with the platform's URL. " +
+const ErrSignedOut signinproto.RefusedError = "you are signed out: run kubectl steading login with the platform's URL. " +
 	"If you were invited, you need a browser that is still signed in, or a new invitation"
 
 // Read returns the session.
@@ -131,7 +131,7 @@ func (f File) Current(ctx context.Context, refused string) (Session, error) {
 		return s, err
 	}
 	// Ignore cancellation, because the response may contain the only valid refresh token.
-	answer, failed := Post(context.WithoutCancel(ctx), s.Login, signin.TokenPath, signin.Request{Session: s.Sealed})
+	answer, failed := Post(context.WithoutCancel(ctx), s.Login, signinproto.TokenPath, signinproto.Request{Session: s.Sealed})
 	if answer.Session == "" {
 		return s, failed
 	}
@@ -140,12 +140,12 @@ func (f File) Current(ctx context.Context, refused string) (Session, error) {
 }
 
 // Source returns a source of the session's tokens, which reads the file once per token.
-func (f File) Source() signin.Source {
+func (f File) Source() signinproto.Source {
 	var (
 		mu   sync.Mutex
 		last Session
 	)
-	return func(ctx context.Context, refused string) (signin.Grant, error) {
+	return func(ctx context.Context, refused string) (signinproto.Grant, error) {
 		mu.Lock()
 		defer mu.Unlock()
 		if last.serves(refused) {

@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/gate/signin"
+	"github.com/steading-dev/steading/gate/signinproto"
 	"github.com/steading-dev/steading/gate/ticket"
 	"github.com/steading-dev/steading/kubectl/applyenv"
 	"github.com/steading-dev/steading/kubectl/client"
@@ -97,7 +97,7 @@ func (o *Invite) Run(ctx context.Context) error {
 	}); err != nil {
 		return err
 	}
-	o.report(user, rolesOf(tenants, user), signin.InvitationLink(address, code), expires)
+	o.report(user, rolesOf(tenants, user), signinproto.InvitationLink(address, code), expires)
 	return nil
 }
 

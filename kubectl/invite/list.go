@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/gate/validity"
+	"github.com/steading-dev/steading/gate/credentialcheck"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -42,7 +42,7 @@ func (o *List) Run(ctx context.Context) error {
 	if a == nil {
 		return errNoAccount(user)
 	}
-	if validity.Accepts(a, "", time.Now()) {
+	if credentialcheck.Accepts(a, "", time.Now()) {
 		terminal.Say(o.Err, "A session from before v0.6.0 is listed only after its next use.")
 	}
 	return o.print(sessionRows(a, time.Now()), user+" has no sessions.")
@@ -52,7 +52,7 @@ func invitationRows(all []v1alpha1.Account, tenants []steading.Tenant, now time.
 	rows := terminal.Rows{{"NAME", "STATE", "ROLES", "SESSIONS"}}
 	for i := range all {
 		if a := &all[i]; a.Spec.Invitation != nil {
-			rows.Add(a.Spec.User, stateOf(a, now), cmp.Or(rolesOf(tenants, a.Spec.User), "none"), strconv.Itoa(len(validity.Sessions(a, now))))
+			rows.Add(a.Spec.User, stateOf(a, now), cmp.Or(rolesOf(tenants, a.Spec.User), "none"), strconv.Itoa(len(credentialcheck.Sessions(a, now))))
 		}
 	}
 	for _, user := range WithoutAccount(all, tenants) {
@@ -63,7 +63,7 @@ func invitationRows(all []v1alpha1.Account, tenants []steading.Tenant, now time.
 
 func sessionRows(a *v1alpha1.Account, now time.Time) terminal.Rows {
 	rows := terminal.Rows{{"SESSION", "TYPE", "AGE", "EXPIRES"}}
-	for _, s := range validity.Sessions(a, now) {
+	for _, s := range credentialcheck.Sessions(a, now) {
 		expires := "never"
 		if s.ExpiresAt != nil {
 			expires = "in " + duration.HumanDuration(s.ExpiresAt.Sub(now))
@@ -85,7 +85,7 @@ func (o *List) print(rows terminal.Rows, ifEmpty string) error {
 
 func stateOf(a *v1alpha1.Account, now time.Time) string {
 	switch left := a.Spec.Invitation.ExpiresAt.Sub(now); {
-	case validity.IsVoid(a):
+	case credentialcheck.IsVoid(a):
 		return "reserved, needs a new invitation"
 	case a.Status.AcceptedAt != nil && !a.Spec.Invitation.CI:
 		return "accepted " + duration.HumanDuration(max(0, now.Sub(a.Status.AcceptedAt.Time))) + " ago"

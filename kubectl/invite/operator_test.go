@@ -19,7 +19,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/gate/validity"
+	"github.com/steading-dev/steading/gate/credentialcheck"
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
@@ -140,7 +140,7 @@ func TestANameThatKeepsARoleStaysReserved(t *testing.T) {
 	o.want("ada --tenant acme", true, "Invited")
 	o.frozen = "acme"
 	o.want("ada --revoke", false, "stays reserved")
-	if a := o.account("ada"); a == nil || !validity.IsVoid(a) {
+	if a := o.account("ada"); a == nil || !credentialcheck.IsVoid(a) {
 		t.Fatalf("the Account is %+v", a)
 	}
 	o.want("--list", true, "reserved, needs a new invitation member of acme")
@@ -154,9 +154,9 @@ func TestSessionsAreListedAndRevoked(t *testing.T) {
 	o.want("ada --tenant acme", true, "Invited")
 	status := &o.account("ada").Status
 	status.AcceptedAt = new(metav1.Now())
-	validity.Add(status, v1alpha1.AccountSession{ID: "LAPTOP", Type: v1alpha1.SessionTerminal}, time.Now())
-	validity.Add(status, v1alpha1.AccountSession{ID: "PHONE", Type: v1alpha1.SessionBrowser}, time.Now())
-	before := validity.AccountID(o.account("ada"))
+	credentialcheck.Add(status, v1alpha1.AccountSession{ID: "LAPTOP", Type: v1alpha1.SessionTerminal}, time.Now())
+	credentialcheck.Add(status, v1alpha1.AccountSession{ID: "PHONE", Type: v1alpha1.SessionBrowser}, time.Now())
+	before := credentialcheck.AccountID(o.account("ada"))
 	o.want("--list", true, "member of acme 2")
 	o.want("ada --list", true, "LAPTOP Terminal")
 	o.want("ada --sign-out --session TABLET", false, `no session "TABLET"`)
@@ -165,11 +165,11 @@ func TestSessionsAreListedAndRevoked(t *testing.T) {
 	o.want("--sign-out", false, "specify one user name")
 	o.want("ben --sign-out", false, "has no Account")
 	o.want("ada --sign-out --session LAPTOP", true, "Revoked the session")
-	if a := o.account("ada"); validity.Accepts(a, "LAPTOP", time.Now()) || !validity.Accepts(a, "PHONE", time.Now()) || !validity.Accepts(a, before, time.Now()) {
+	if a := o.account("ada"); credentialcheck.Accepts(a, "LAPTOP", time.Now()) || !credentialcheck.Accepts(a, "PHONE", time.Now()) || !credentialcheck.Accepts(a, before, time.Now()) {
 		t.Errorf("the status is %+v", a.Status)
 	}
 	o.want("--sign-out --all", true, "login:ada needs a new link")
-	if a := o.account("ada"); validity.Accepts(a, "PHONE", time.Now()) || validity.Accepts(a, before, time.Now()) || validity.Accepts(a, "", time.Now()) {
+	if a := o.account("ada"); credentialcheck.Accepts(a, "PHONE", time.Now()) || credentialcheck.Accepts(a, before, time.Now()) || credentialcheck.Accepts(a, "", time.Now()) {
 		t.Errorf("the status is %+v", a.Status)
 	}
 	o.want("ada --replace", true, "The user's earlier invitation was revoked")

@@ -8,7 +8,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/gate/validity"
+	"github.com/steading-dev/steading/gate/credentialcheck"
 	"github.com/steading-dev/steading/kubectl/argocd"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/login"
@@ -57,7 +57,7 @@ func (o *Revoke) Run(ctx context.Context) error {
 	}
 	// A Tenant may still list the name, so reserve it with a void Account. Otherwise the first user who signs in with this name at the
 	// identity provider would get the remaining roles.
-	if err := create(ctx, o.Caller, v1alpha1.AccountSpec{User: user, Invitation: validity.Void(a.Spec.Invitation)}); err != nil {
+	if err := create(ctx, o.Caller, v1alpha1.AccountSpec{User: user, Invitation: credentialcheck.Void(a.Spec.Invitation)}); err != nil {
 		return errors.Join(failed, fmt.Errorf("cannot reserve the name %s: %w", user, err))
 	}
 	terminal.Sayf(o.Err, "The name %s stays reserved, because a Tenant may still list it. When no Tenant lists the name, run this command again.", user)

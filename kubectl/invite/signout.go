@@ -11,7 +11,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/gate/validity"
+	"github.com/steading-dev/steading/gate/credentialcheck"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -59,7 +59,7 @@ func errNoAccount(user string) error {
 
 func (o *SignOut) signOut(ctx context.Context, a *v1alpha1.Account) error {
 	user := a.Spec.User
-	err := retry.RetryOnConflict(validity.Retry(), func() error { return o.revoke(ctx, a.Name) })
+	err := retry.RetryOnConflict(credentialcheck.Retry(), func() error { return o.revoke(ctx, a.Name) })
 	switch {
 	case kerrors.IsBadRequest(err): // An older platform rejects the unknown field status.epoch.
 		return fmt.Errorf("cannot revoke the sessions of %s: --sign-out needs a platform of v0.6.0 or later, so use --replace: %w", user, err)
@@ -71,7 +71,7 @@ func (o *SignOut) signOut(ctx context.Context, a *v1alpha1.Account) error {
 	}
 	terminal.Sayf(o.Out, "Revoked all sessions of %s.", user)
 	switch {
-	case a.Spec.Invitation == nil, validity.IsVoid(a):
+	case a.Spec.Invitation == nil, credentialcheck.IsVoid(a):
 	case a.Spec.Invitation.CI, a.Status.AcceptedAt == nil:
 		terminal.Sayf(o.Err, "The invitation link of %s works until it expires. If the link may have been stolen, invite the user again with --replace.", user)
 	default:
@@ -86,11 +86,11 @@ func (o *SignOut) revoke(ctx context.Context, account string) error {
 	case err != nil:
 		return err
 	case o.Session == "":
-		validity.RevokeAll(&a.Status)
-	case validity.Find(&a.Status, o.Session) == nil:
+		credentialcheck.RevokeAll(&a.Status)
+	case credentialcheck.Find(&a.Status, o.Session) == nil:
 		return fmt.Errorf("there is no session %.40q: kubectl steading invite NAME --list shows the IDs", o.Session)
 	default:
-		validity.Revoke(&a.Status, o.Session, time.Now())
+		credentialcheck.Revoke(&a.Status, o.Session, time.Now())
 	}
 	return o.Caller.Replace(ctx, client.Ref{Resource: accounts, Name: account, Subresource: "status"}, a)
 }

@@ -14,7 +14,7 @@ import (
 	"golang.org/x/oauth2"
 
 	"github.com/steading-dev/steading/gate/errorpage"
-	"github.com/steading-dev/steading/gate/signin"
+	"github.com/steading-dev/steading/gate/signinproto"
 	"github.com/steading-dev/steading/kubectl/credential"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -24,30 +24,30 @@ const signInTimeout = 15 * time.Minute
 
 // An outcome holds the login service's response to redeeming a sign-in code, or the error.
 type outcome struct {
-	answer signin.Answer
+	answer signinproto.Answer
 	err    error
 }
 
 // inBrowser signs in through a browser. It waits for a code, which either arrives from a local browser or is pasted from a browser on
 // another machine.
-func (o *Login) inBrowser(ctx context.Context, login string, platform signin.Platform) (signin.Answer, error) {
+func (o *Login) inBrowser(ctx context.Context, login string, platform signinproto.Platform) (signinproto.Answer, error) {
 	ctx, cancel := context.WithTimeoutCause(ctx, signInTimeout, errors.New("sign-in timed out after 15 minutes: run the command again"))
 	defer cancel()
 	l, err := (&net.ListenConfig{}).Listen(ctx, "tcp", "127.0.0.1:0")
 	if err != nil {
-		return signin.Answer{}, fmt.Errorf("cannot listen for the browser's callback: %w", err)
+		return signinproto.Answer{}, fmt.Errorf("cannot listen for the browser's callback: %w", err)
 	}
 	verifier := oauth2.GenerateVerifier()
 	challenge, outcomes := oauth2.S256ChallengeFromVerifier(verifier), make(chan outcome, 2)
 	redeem := func(code string) outcome {
-		answer, err := credential.Post(ctx, login, signin.BeginPath, signin.Request{Code: code, Verifier: verifier})
+		answer, err := credential.Post(ctx, login, signinproto.BeginPath, signinproto.Request{Code: code, Verifier: verifier})
 		return outcome{answer, err}
 	}
 	server := &http.Server{Handler: receiver(challenge, redeem, outcomes), ReadHeaderTimeout: time.Minute}
 	go func() { _ = server.Serve(l) }() // Ignore the error: the user can still paste the code.
 	defer finish(ctx, server)
 
-	link := signin.TerminalLink(login, challenge, int(netip.MustParseAddrPort(l.Addr().String()).Port()))
+	link := signinproto.TerminalLink(login, challenge, int(netip.MustParseAddrPort(l.Addr().String()).Port()))
 	o.prompt(link, platform)
 	if o.Browser != nil {
 		go func() { _ = o.Browser(ctx, link) }() // Ignore the error: the link is also printed.
@@ -55,7 +55,7 @@ func (o *Login) inBrowser(ctx context.Context, login string, platform signin.Pla
 	go o.readCode(redeem, outcomes)
 	select {
 	case <-ctx.Done():
-		return signin.Answer{}, context.Cause(ctx)
+		return signinproto.Answer{}, context.Cause(ctx)
 	case result := <-outcomes:
 		return result.answer, result.err
 	}
@@ -70,7 +70,7 @@ func finish(ctx context.Context, server *http.Server) {
 	_ = server.Close()
 }
 
-func (o *Login) prompt(link string, platform signin.Platform) {
+func (o *Login) prompt(link string, platform signinproto.Platform) {
 	if platform.Provider {
 		terminal.Say(o.Err, "Sign in with a browser, on any computer:")
 	} else {
@@ -99,7 +99,7 @@ func (o *Login) readCode(redeem func(string) outcome, outcomes chan<- outcome) {
 func receiver(challenge string, redeem func(string) outcome, outcomes chan<- outcome) http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /"+challenge, func(w http.ResponseWriter, r *http.Request) {
-		result := redeem(r.URL.Query().Get(signin.ParamCode))
+		result := redeem(r.URL.Query().Get(signinproto.ParamCode))
 		p := errorpage.Page{Status: http.StatusOK, Tone: errorpage.Done, Title: "Your terminal is signed in", Text: "You can close this tab.", User: result.answer.Grant.User}
 		if result.err != nil {
 			p = errorpage.Page{Status: http.StatusForbidden, Tone: errorpage.Locked, Title: "You are not signed in", Text: "Sign-in failed: " + result.err.Error() + "."}

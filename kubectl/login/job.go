@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/steading-dev/steading/gate/signin"
+	"github.com/steading-dev/steading/gate/signinproto"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/credential"
 )
@@ -33,7 +33,7 @@ func BeginJob(ctx context.Context, link string) (*Job, error) {
 	if err != nil {
 		return nil, err
 	}
-	answer, err := credential.Post(ctx, login, signin.BeginPath, signin.Request{Invitation: to.invitation})
+	answer, err := credential.Post(ctx, login, signinproto.BeginPath, signinproto.Request{Invitation: to.invitation})
 	if err != nil {
 		return nil, err
 	}
@@ -47,7 +47,7 @@ func BeginJob(ctx context.Context, link string) (*Job, error) {
 func (j *Job) End(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), endTimeout)
 	defer cancel()
-	if err := j.session.Revoke(ctx); err != nil && !errors.As(err, new(signin.RefusedError)) {
+	if err := j.session.Revoke(ctx); err != nil && !errors.As(err, new(signinproto.RefusedError)) {
 		return fmt.Errorf("cannot sign out, but no copy of the session remains on this runner: %w", err)
 	}
 	return nil

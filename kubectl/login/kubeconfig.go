@@ -12,7 +12,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd/api"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/gate/signin"
+	"github.com/steading-dev/steading/gate/signinproto"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/credential"
 )
@@ -63,7 +63,7 @@ func contextName(login, user string) string {
 }
 
 // add stores a new session, and makes its context the current one. A context from an earlier sign-in keeps its namespace.
-func (k kubeconfig) add(login string, p signin.Platform, a signin.Answer) (credential.Session, error) {
+func (k kubeconfig) add(login string, p signinproto.Platform, a signinproto.Answer) (credential.Session, error) {
 	s := credential.Session{
 		Login: login, Sealed: a.Session, Invited: a.Invited, Context: contextName(login, a.Grant.User), Grant: a.Grant, RenewAt: a.Grant.RenewAt(),
 	}
@@ -97,7 +97,7 @@ func (k kubeconfig) add(login string, p signin.Platform, a signin.Answer) (crede
 	return s, clientcmd.ModifyConfig(k, *config, false)
 }
 
-func setContext(config *api.Config, name string, p signin.Platform, tenants []string) {
+func setContext(config *api.Config, name string, p signinproto.Platform, tenants []string) {
 	if config.Clusters[name] == nil {
 		config.Clusters[name] = api.NewCluster()
 	}

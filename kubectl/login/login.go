@@ -14,7 +14,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/gate/httpproto"
-	"github.com/steading-dev/steading/gate/signin"
+	"github.com/steading-dev/steading/gate/signinproto"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/credential"
 	"github.com/steading-dev/steading/kubectl/terminal"
@@ -54,9 +54,9 @@ func (o *Login) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	var answer signin.Answer
+	var answer signinproto.Answer
 	if to.invitation != "" {
-		answer, err = credential.Post(ctx, login, signin.BeginPath, signin.Request{Invitation: to.invitation})
+		answer, err = credential.Post(ctx, login, signinproto.BeginPath, signinproto.Request{Invitation: to.invitation})
 	} else {
 		answer, err = o.inBrowser(ctx, login, platform)
 	}
@@ -133,8 +133,8 @@ func parseAddress(text string) (destination, error) {
 		return destination{}, errors.New("signing in needs https, except on localhost: ask the platform's operator for the https URL of the login service")
 	}
 	to := destination{logins: []string{u.Scheme + "://" + host}}
-	if u.Path == signin.InvitationPath {
-		to.invitation = u.Query().Get(signin.ParamCode)
+	if u.Path == signinproto.InvitationPath {
+		to.invitation = u.Query().Get(signinproto.ParamCode)
 		if to.invitation == "" {
 			return destination{}, fmt.Errorf("this link has no invitation code. If the link is from login --link, open it in a browser, "+
 				"and then run kubectl steading login %s. Otherwise copy the whole link, and put it in quotes", to.logins[0])
@@ -147,7 +147,7 @@ func parseAddress(text string) (destination, error) {
 }
 
 // find returns the URL and platform description of the first login service that responds.
-func find(ctx context.Context, logins []string) (string, signin.Platform, error) {
+func find(ctx context.Context, logins []string) (string, signinproto.Platform, error) {
 	var failures []error
 	for _, login := range logins {
 		platform, err := credential.Describe(ctx, login)
@@ -159,7 +159,7 @@ func find(ctx context.Context, logins []string) (string, signin.Platform, error)
 		}
 		failures = append(failures, err)
 	}
-	return "", signin.Platform{}, cmp.Or(ctx.Err(), errors.Join(failures...))
+	return "", signinproto.Platform{}, cmp.Or(ctx.Err(), errors.Join(failures...))
 }
 
 // Link holds the options of login --link.
@@ -178,7 +178,7 @@ func (o *Link) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	answer, err := credential.Post(ctx, s.Login, signin.LinkPath, signin.Request{Session: s.Sealed})
+	answer, err := credential.Post(ctx, s.Login, signinproto.LinkPath, signinproto.Request{Session: s.Sealed})
 	if err != nil {
 		return err
 	}

@@ -25,7 +25,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd/api"
 
 	"github.com/steading-dev/steading/gate/httpproto"
-	"github.com/steading-dev/steading/gate/signin"
+	"github.com/steading-dev/steading/gate/signinproto"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/credential"
 	"github.com/steading-dev/steading/kubectl/terminal"
@@ -64,8 +64,8 @@ func newLaptop(t *testing.T) *laptop {
 	server := httptest.NewTLSServer(http.HandlerFunc(l.serveAPI))
 	t.Cleanup(server.Close)
 	mux := http.NewServeMux()
-	mux.HandleFunc(signin.PlatformPath, func(w http.ResponseWriter, _ *http.Request) {
-		l.write(w, signin.Platform{Server: server.URL, CA: pemOf(server), Provider: true})
+	mux.HandleFunc(signinproto.PlatformPath, func(w http.ResponseWriter, _ *http.Request) {
+		l.write(w, signinproto.Platform{Server: server.URL, CA: pemOf(server), Provider: true})
 	})
 	mux.HandleFunc("/session/", l.serveSession)
 	l.login = httptest.NewServer(mux)
@@ -100,14 +100,14 @@ func (l *laptop) serveAPI(w http.ResponseWriter, r *http.Request) {
 func (l *laptop) serveSession(w http.ResponseWriter, r *http.Request) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	var q signin.Request
+	var q signinproto.Request
 	if json.NewDecoder(r.Body).Decode(&q) != nil || q.Invitation != "right" && q.Code != "right" && q.Session != fmt.Sprint("session-", l.answered) {
 		w.WriteHeader(http.StatusForbidden)
-		l.write(w, signin.Answer{Problem: "refused"})
+		l.write(w, signinproto.Answer{Problem: "refused"})
 		return
 	}
 	l.answered++
-	l.write(w, signin.Answer{Session: fmt.Sprint("session-", l.answered), Tenants: []string{"acme"}, Grant: signin.Grant{
+	l.write(w, signinproto.Answer{Session: fmt.Sprint("session-", l.answered), Tenants: []string{"acme"}, Grant: signinproto.Grant{
 		User: "login:ada", Groups: l.groups, Token: fmt.Sprint("token-", l.answered), Impersonates: true, Seconds: 600,
 	}})
 }
@@ -138,7 +138,7 @@ func (l *laptop) address() string {
 
 func (l *laptop) signIn() credential.File {
 	l.Helper()
-	l.check((&Login{Streams: quiet, Caller: l.caller(), Address: signin.InvitationLink(l.address(), "right")}).Run(l.Context()))
+	l.check((&Login{Streams: quiet, Caller: l.caller(), Address: signinproto.InvitationLink(l.address(), "right")}).Run(l.Context()))
 	_, file, err := current(l.caller())
 	l.check(err)
 	return file
@@ -201,7 +201,7 @@ func TestACodeCanBePasted(t *testing.T) {
 func TestAnInvitationIsNotSpentOnABrokenKubeconfig(t *testing.T) {
 	l := newLaptop(t)
 	l.check(os.WriteFile(l.kubeconfig, []byte("{"), 0o600))
-	if err := (&Login{Streams: quiet, Caller: l.caller(), Address: signin.InvitationLink(l.address(), "right")}).Run(t.Context()); err == nil || l.answered > 0 {
+	if err := (&Login{Streams: quiet, Caller: l.caller(), Address: signinproto.InvitationLink(l.address(), "right")}).Run(t.Context()); err == nil || l.answered > 0 {
 		t.Errorf("have %v after %d answers", err, l.answered)
 	}
 }
@@ -264,7 +264,7 @@ func TestAddresses(t *testing.T) {
 
 func TestAPastedInvitation(t *testing.T) {
 	code := rand.Text()
-	link := signin.InvitationLink("https://login.example.com", code)
+	link := signinproto.InvitationLink("https://login.example.com", code)
 	byZsh := strings.NewReplacer("?", `\?`, "=", `\=`).Replace(link)
 	for _, text := range []string{byZsh, "'" + link + "'", `"` + link + `"`, "<" + link + ">\n", "“" + link + "”"} {
 		if to, err := parseAddress(text); err != nil || to.invitation != code || !slices.Equal(to.logins, []string{"https://login.example.com"}) {

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/steading-dev/steading/gate/signin"
+	"github.com/steading-dev/steading/gate/signinproto"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/credential"
 	"github.com/steading-dev/steading/kubectl/terminal"
@@ -31,7 +31,7 @@ func (o *Logout) Run(ctx context.Context) error {
 	if err == nil {
 		err = o.end(ctx, s)
 	}
-	if err != nil && !errors.As(err, new(signin.RefusedError)) {
+	if err != nil && !errors.As(err, new(signinproto.RefusedError)) {
 		return err
 	}
 	if err := errors.Join(file.Remove(), kubeconfig{o.Caller.Kubeconfig().ConfigAccess()}.remove(name, s.Previous)); err != nil {
@@ -55,7 +55,7 @@ func (o *Logout) end(ctx context.Context, s credential.Session) error {
 			return terminal.Exit(1)
 		}
 	}
-	_, err := credential.Post(ctx, s.Login, signin.EndPath, signin.Request{Session: s.Sealed})
+	_, err := credential.Post(ctx, s.Login, signinproto.EndPath, signinproto.Request{Session: s.Sealed})
 	if err == nil || o.Force {
 		return nil
 	}

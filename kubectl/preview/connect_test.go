@@ -12,7 +12,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/steading-dev/steading/gate/signin"
+	"github.com/steading-dev/steading/gate/signinproto"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -23,7 +23,7 @@ func TestACancelledJobSignsOutAndLeavesNoFile(t *testing.T) {
 	}
 	// The API server accepts only the second token, so the session has to be renewed.
 	api := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if r.Header.Get("Authorization") != "Bearer "+signin.TokenPath || r.Header.Get("Impersonate-User") != "login:ci" {
+		if r.Header.Get("Authorization") != "Bearer "+signinproto.TokenPath || r.Header.Get("Impersonate-User") != "login:ci" {
 			w.WriteHeader(http.StatusUnauthorized)
 		}
 		_, _ = io.WriteString(w, "{}")
@@ -31,11 +31,11 @@ func TestACancelledJobSignsOutAndLeavesNoFile(t *testing.T) {
 	defer api.Close()
 	var calls []string
 	login := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		var answer any = signin.Platform{Server: api.URL, CA: string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: api.Certificate().Raw}))}
-		if q := (signin.Request{}); json.NewDecoder(r.Body).Decode(&q) == nil {
+		var answer any = signinproto.Platform{Server: api.URL, CA: string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: api.Certificate().Raw}))}
+		if q := (signinproto.Request{}); json.NewDecoder(r.Body).Decode(&q) == nil {
 			calls = append(calls, r.URL.Path+" "+q.Invitation+q.Session)
-			grant := signin.Grant{User: "login:ci", Token: r.URL.Path, Session: "ID", Impersonates: true, Seconds: 600}
-			answer = signin.Answer{Session: "from " + r.URL.Path, Invited: true, Grant: grant}
+			grant := signinproto.Grant{User: "login:ci", Token: r.URL.Path, Session: "ID", Impersonates: true, Seconds: 600}
+			answer = signinproto.Answer{Session: "from " + r.URL.Path, Invited: true, Grant: grant}
 		}
 		if err := json.NewEncoder(w).Encode(answer); err != nil {
 			t.Error(err)
@@ -45,7 +45,7 @@ func TestACancelledJobSignsOutAndLeavesNoFile(t *testing.T) {
 
 	var log bytes.Buffer
 	o := &Options{Streams: terminal.Streams{Out: &log, Err: &log}, scratch: t.TempDir()}
-	o.Invitation = signin.InvitationLink("http://localhost"+login.URL[len("http://127.0.0.1"):], "code")
+	o.Invitation = signinproto.InvitationLink("http://localhost"+login.URL[len("http://127.0.0.1"):], "code")
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	c, err := o.connect(ctx)
@@ -62,7 +62,7 @@ func TestACancelledJobSignsOutAndLeavesNoFile(t *testing.T) {
 	}
 	cancel()
 	o.cleanUp()
-	want := []string{signin.BeginPath + " code", signin.TokenPath + " from " + signin.BeginPath, signin.EndPath + " from " + signin.TokenPath}
+	want := []string{signinproto.BeginPath + " code", signinproto.TokenPath + " from " + signinproto.BeginPath, signinproto.EndPath + " from " + signinproto.TokenPath}
 	if !slices.Equal(calls, want) || log.Len() > 0 {
 		t.Errorf("the login got %q, want %q. The job printed %q", calls, want, &log)
 	}

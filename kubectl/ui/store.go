@@ -11,7 +11,7 @@ import (
 
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
-	"github.com/steading-dev/steading/gate/signin"
+	"github.com/steading-dev/steading/gate/signinproto"
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
@@ -128,7 +128,7 @@ func (s *store) recheck(ctx context.Context) {
 
 // isAccessDenied reports whether err means that the caller has no access, as opposed to the API server not responding.
 func isAccessDenied(err error) bool {
-	return errors.Is(err, client.ErrNoTenant) || errors.As(err, new(signin.RefusedError)) || kerrors.IsUnauthorized(err) || kerrors.IsForbidden(err)
+	return errors.Is(err, client.ErrNoTenant) || errors.As(err, new(signinproto.RefusedError)) || kerrors.IsUnauthorized(err) || kerrors.IsForbidden(err)
 }
 
 func (s *store) watchScope(ctx context.Context, c *client.Client, scope client.Scope) context.CancelFunc {

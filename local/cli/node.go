@@ -6,7 +6,7 @@ import (
 
 	"github.com/steading-dev/steading/local"
 	"github.com/steading-dev/steading/local/container"
-	"github.com/steading-dev/steading/local/host"
+	"github.com/steading-dev/steading/local/hostcheck"
 )
 
 // autoNode lets chooseNode select a real or a simulated node. A platform that is already running keeps its node type.
@@ -20,7 +20,7 @@ func chooseNode(ctx context.Context, wanted local.Node, progress func(string)) (
 	if wanted == local.NodeContainerd {
 		return wanted, "", local.CanRunExamples(ctx, progress)
 	}
-	obstacle := host.CanRunContainers(ctx)
+	obstacle := hostcheck.CanRunContainers(ctx)
 	if obstacle == nil {
 		obstacle = local.CanRunExamples(ctx, progress)
 	}

@@ -20,7 +20,7 @@ import (
 
 	"github.com/steading-dev/steading/local"
 	"github.com/steading-dev/steading/local/console"
-	"github.com/steading-dev/steading/local/host"
+	"github.com/steading-dev/steading/local/hostcheck"
 )
 
 const (
@@ -39,7 +39,7 @@ func newState(name, dir string) (*state, error) {
 	return &state{name: name, dir: abs}, err
 }
 
-func (s *state) lock() string { return filepath.Join(s.dir, host.LockFile) }
+func (s *state) lock() string { return filepath.Join(s.dir, hostcheck.LockFile) }
 func (s *state) pid() string  { return filepath.Join(s.dir, "supervisor.pid") }
 func (s *state) log() string  { return filepath.Join(s.dir, "supervisor.log") }
 

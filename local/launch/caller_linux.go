@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"syscall"
 
-	"github.com/steading-dev/steading/local/host"
+	"github.com/steading-dev/steading/local/hostcheck"
 )
 
 // runAsCaller runs a launch command as the user who invoked sudo, but with root's capabilities. Go's caches, the kubeconfig and the plugin
@@ -26,7 +26,7 @@ func runAsCaller(args []string) error {
 	cmd := exec.Command(self, args...) //nolint:gosec,noctx // This same program, which gets the terminal's signals too.
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = os.Stdin, os.Stdout, os.Stderr
 	cmd.SysProcAttr = &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: uint32(uid), Gid: uint32(gid), Groups: groupsOf(os.Getenv("SUDO_UID"))}}
-	for bit, all := uintptr(0), host.Capabilities(); bit < 64; bit++ {
+	for bit, all := uintptr(0), hostcheck.Capabilities(); bit < 64; bit++ {
 		if all&(1<<bit) != 0 {
 			cmd.SysProcAttr.AmbientCaps = append(cmd.SysProcAttr.AmbientCaps, bit)
 		}

@@ -9,7 +9,7 @@ import (
 	"slices"
 
 	"github.com/steading-dev/steading/local/container"
-	"github.com/steading-dev/steading/local/host"
+	"github.com/steading-dev/steading/local/hostcheck"
 )
 
 // The values of NODE.
@@ -47,9 +47,9 @@ type machine struct {
 func thisMachine(ctx context.Context, box *container.Container) machine {
 	_, noSudo := exec.LookPath("sudo")
 	return machine{
-		linux: runtime.GOOS == "linux", hasPackages: host.HasPackages(), privileged: host.Privileged(), hasSudo: noSudo == nil,
+		linux: runtime.GOOS == "linux", hasPackages: hostcheck.HasPackages(), privileged: hostcheck.Privileged(), hasSudo: noSudo == nil,
 		runsHere: platformRuns(), runsInDocker: box.Started() && box.Runs(ctx),
-		containers:   func() error { return host.CanRunContainers(ctx) },
+		containers:   func() error { return hostcheck.CanRunContainers(ctx) },
 		docker:       func() error { return container.Check(ctx) },
 		agreesToSudo: func() bool { return agreesToSudo(ctx) },
 		say:          func(line string) { fmt.Println(line) },

@@ -16,9 +16,9 @@ import (
 	"syscall"
 
 	"github.com/steading-dev/steading/local/container"
-	"github.com/steading-dev/steading/local/host"
+	"github.com/steading-dev/steading/local/hostcheck"
 	"github.com/steading-dev/steading/local/internal/flock"
-	"github.com/steading-dev/steading/local/prepare"
+	"github.com/steading-dev/steading/local/preparetools"
 	"github.com/steading-dev/steading/local/toolchain"
 )
 
@@ -82,11 +82,11 @@ func up(ctx context.Context, box *container.Container, node string) error {
 	case withSudo:
 		return sudo("up", nodeContainerd)
 	case withContainers:
-		err = prepare.UpWithContainers(ctx)
+		err = preparetools.UpWithContainers(ctx)
 	case simulated:
-		err = prepare.Up(ctx, toolchain.AllTools)
+		err = preparetools.Up(ctx, toolchain.AllTools)
 	case updateRunning:
-		err = prepare.Up(ctx, nil)
+		err = preparetools.Up(ctx, nil)
 	}
 	if err != nil {
 		return err
@@ -116,7 +116,7 @@ func down(ctx context.Context, box *container.Container) error {
 		fmt.Println("The platform steading is stopped.")
 		return nil
 	}
-	if _, err := os.Stat(filepath.Join(stateDir(), "platform", "plane", "node")); err == nil && !platformRuns() && !host.Privileged() {
+	if _, err := os.Stat(filepath.Join(stateDir(), "platform", "plane", "node")); err == nil && !platformRuns() && !hostcheck.Privileged() {
 		fmt.Println("The previous platform left container files that only root can remove.")
 		return sudo("down")
 	}
@@ -131,7 +131,7 @@ func stateDir() string {
 
 // platformRuns reports whether a supervisor holds the lock of stateDir.
 func platformRuns() bool {
-	path := filepath.Join(stateDir(), host.LockFile)
+	path := filepath.Join(stateDir(), hostcheck.LockFile)
 	if _, err := os.Stat(path); err != nil {
 		return false
 	}

@@ -22,7 +22,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/steading-dev/steading/package/charts"
-	pods "github.com/steading-dev/steading/providers/runtime/stack"
+	pods "github.com/steading-dev/steading/providers/runtime/stackpods"
 )
 
 var amd64, arm64 = v1.Platform{OS: "linux", Architecture: "amd64"}, v1.Platform{OS: "linux", Architecture: "arm64"}

@@ -20,7 +20,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/stack"
+	"github.com/steading-dev/steading/providers/runtime/stackpods"
 )
 
 var update = flag.Bool("update", false, "write the golden files anew")
@@ -56,11 +56,11 @@ func render(t *testing.T, v map[string]any) ([]*unstructured.Unstructured, error
 func withDefaultPod(t *testing.T, v map[string]any) map[string]any {
 	t.Helper()
 	docker, _, _ := unstructured.NestedBool(v, "docker", "enabled")
-	in := stack.Input{Tenant: "acme", Environment: "dev", Namespace: "acme-dev", Version: "1.4.2", Image: "ghcr.io/acme/acme-devops:1.4.2", Docker: docker}
+	in := stackpods.Input{Tenant: "acme", Environment: "dev", Namespace: "acme-dev", Version: "1.4.2", Image: "ghcr.io/acme/acme-devops:1.4.2", Docker: docker}
 	return withPods(t, in, v)
 }
 
-func withPods(t *testing.T, in stack.Input, v map[string]any) map[string]any {
+func withPods(t *testing.T, in stackpods.Input, v map[string]any) map[string]any {
 	t.Helper()
 	c, err := Runtime()
 	if err == nil {

@@ -16,7 +16,7 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/runtime/imageconfig"
-	"github.com/steading-dev/steading/providers/runtime/stack"
+	"github.com/steading-dev/steading/providers/runtime/stackpods"
 )
 
 // shop returns the spec of the example environment from the documentation.
@@ -47,24 +47,24 @@ func besideRuntime(t *testing.T) steading.EnvironmentSpec {
 }
 
 // inputOf returns the provider's input for a claim whose Secret has the given password.
-func inputOf(t *testing.T, spec steading.EnvironmentSpec, password string) stack.Input {
+func inputOf(t *testing.T, spec steading.EnvironmentSpec, password string) stackpods.Input {
 	t.Helper()
 	if problems := spec.ServiceProblems("acme"); len(problems) > 0 {
 		t.Fatal(problems)
 	}
-	in := stack.Input{
+	in := stackpods.Input{
 		Tenant: "acme", Environment: "dev", Namespace: "acme-dev", Version: "1.4.2", Image: "ghcr.io/acme/acme-devops:1.4.2",
-		Settings: map[string]stack.Settings{},
+		Settings: map[string]stackpods.Settings{},
 		Facts:    map[string]imageconfig.Facts{"db": {Image: "postgres:17", Volumes: []string{"/var/lib/postgresql/data"}, Cmd: []string{"postgres"}}},
 		Workspace: &runtimev1.Workspace{
 			Runtime: spec.Runtime, Repository: spec.Repository, Share: *steading.MustResources("4", "16Gi", "2Gi"),
 			Stack: &runtimev1.Stack{Services: spec.Services, Volumes: spec.Volumes, Alone: spec.ServicesAlone()},
 		},
 	}
-	secrets := map[steading.VariablesFrom]stack.Object{{Kind: "Secret", Name: "shop"}: {Data: map[string][]byte{"password": []byte(password)}}}
+	secrets := map[steading.VariablesFrom]stackpods.Object{{Kind: "Secret", Name: "shop"}: {Data: map[string][]byte{"password": []byte(password)}}}
 	for _, s := range spec.Services {
 		var err error
-		if in.Settings[s.Name], err = stack.SettingsOf(steading.Container{Service: s}, secrets); err != nil {
+		if in.Settings[s.Name], err = stackpods.SettingsOf(steading.Container{Service: s}, secrets); err != nil {
 			t.Fatal(err)
 		}
 		share := runtimev1.GrantedService{Name: s.Name, CPU: resource.MustParse("1"), Memory: resource.MustParse("1Gi")}
@@ -74,7 +74,7 @@ func inputOf(t *testing.T, spec steading.EnvironmentSpec, password string) stack
 }
 
 // withWorkloads returns the values with the pods that the provider builds.
-func withWorkloads(t *testing.T, in stack.Input) map[string]any {
+func withWorkloads(t *testing.T, in stackpods.Input) map[string]any {
 	t.Helper()
 	return withPods(t, in, values())
 }

@@ -20,8 +20,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/providers/backup/httptransport"
 	"github.com/steading-dev/steading/providers/backup/mover"
-	"github.com/steading-dev/steading/providers/backup/wire"
 )
 
 // A Player simulates the pods of backup steps. It runs the mover in this process, with the mover.Order from the pod's Secret and a
@@ -136,7 +136,7 @@ func signalled(ctx context.Context, o mover.Order) error {
 	if o.Turn != nil {
 		signal, wanted = o.Turn.URL, []string{mover.Others}
 	}
-	transport, err := wire.Transport(o.CA, nil)
+	transport, err := httptransport.Transport(o.CA, nil)
 	request, invalid := http.NewRequestWithContext(ctx, http.MethodGet, signal, http.NoBody)
 	if err := cmp.Or(err, invalid); err != nil {
 		return err

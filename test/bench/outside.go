@@ -28,7 +28,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/package/charts"
-	"github.com/steading-dev/steading/providers/runtime/stack"
+	"github.com/steading-dev/steading/providers/runtime/stackpods"
 	"github.com/steading-dev/steading/test/harness"
 )
 
@@ -108,7 +108,7 @@ func (o *outside) install(ctx context.Context, name string) error {
 	in := action.NewInstall(cfg)
 	in.ReleaseName, in.Namespace = names.Release(outsideTenant), namespace
 	in.DisableHooks, in.SkipCRDs, in.DisableOpenAPIValidation = true, true, true
-	pods := stack.Input{Tenant: outsideTenant, Environment: name, Namespace: namespace, Version: "1.4.2", Image: o.image}
+	pods := stackpods.Input{Tenant: outsideTenant, Environment: name, Namespace: namespace, Version: "1.4.2", Image: o.image}
 	values, err := charts.WithPods(chart, pods, map[string]any{
 		"tenant": outsideTenant, "environment": name, "namespace": namespace, "version": "1.4.2", "image": o.image, "stopped": false,
 		"docker": map[string]any{"enabled": false},

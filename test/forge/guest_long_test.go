@@ -17,7 +17,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	"github.com/steading-dev/steading/providers/forgejo/api"
-	"github.com/steading-dev/steading/providers/forgejo/child"
+	"github.com/steading-dev/steading/providers/forgejo/runnerobjects"
 	"github.com/steading-dev/steading/test/hosts"
 	"github.com/steading-dev/steading/test/timeout"
 )
@@ -64,7 +64,7 @@ jobs:
 func discLabel(t *testing.T, mg *v1alpha1.RunnerInstance) string {
 	t.Helper()
 	mg.Spec.ForProvider.Config.VM.Template.Raw = []byte(`{"spec": {"template": {"spec": {"domain": {"devices": {}}}}}}`)
-	o, err := child.Of(mg, "")
+	o, err := runnerobjects.Of(mg, "")
 	must(t, err)
 	fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(o)
 	must(t, err)

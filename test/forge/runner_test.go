@@ -16,7 +16,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/local/gitea"
 	"github.com/steading-dev/steading/providers/forgejo/api"
-	"github.com/steading-dev/steading/providers/forgejo/child"
+	"github.com/steading-dev/steading/providers/forgejo/runnerobjects"
 )
 
 // A guest is the real runner process, started from a pool's disc as a virtual machine's script would start it.
@@ -42,7 +42,7 @@ func register(t *testing.T, c *api.Client, label string, edits ...func(*v1alpha1
 		edit(&mg.Spec.ForProvider.Config)
 	}
 	disc = t.TempDir()
-	for name, content := range child.Credentials(mg, child.Registration(r)).Data {
+	for name, content := range runnerobjects.Credentials(mg, runnerobjects.Registration(r)).Data {
 		must(t, os.WriteFile(filepath.Join(disc, name), content, 0o400))
 	}
 	return mg, r.ID, disc

@@ -22,7 +22,7 @@ import (
 	"github.com/steading-dev/steading/local"
 	"github.com/steading-dev/steading/local/platform"
 	"github.com/steading-dev/steading/test/harness"
-	"github.com/steading-dev/steading/test/harness/try"
+	"github.com/steading-dev/steading/test/harness/apirequest"
 )
 
 // environmentOn creates an environment on a context.
@@ -99,7 +99,7 @@ func testRelay(t *testing.T) {
 	suite.WaitFor(t, near, "ready", harness.Ready)
 	suite.WaitFor(t, far, "ready", harness.Ready)
 	apiService := func(group string) *unstructured.Unstructured {
-		return try.Object("APIService.apiregistration.k8s.io/v1 " + names.RelayAPIService(group))
+		return apirequest.Object("APIService.apiregistration.k8s.io/v1 " + names.RelayAPIService(group))
 	}
 	suite.WantGone(t, apiService(names.ClusterRelay))
 
@@ -132,7 +132,7 @@ func wantRelayRefuses(t *testing.T) {
 		"kind: Role\nrules: [{apiGroups: ['*'], resources: ['*'], verbs: [get]}]",
 		"kind: RoleBinding\nroleRef: {kind: Role, name: reader}\nsubjects: [{kind: User, name: reader}]",
 	} {
-		if err := try.Create(head+manifest)(t.Context(), suite.Admin); err != nil {
+		if err := apirequest.Create(head+manifest)(t.Context(), suite.Admin); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -16,7 +16,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/test/fakes/edgeoperators"
 	"github.com/steading-dev/steading/test/harness"
-	"github.com/steading-dev/steading/test/harness/try"
+	"github.com/steading-dev/steading/test/harness/apirequest"
 	"github.com/steading-dev/steading/test/hosts"
 )
 
@@ -53,7 +53,7 @@ func testCredentials(t *testing.T) {
 	must(t, err)
 	vault.Hold("forge", map[string]string{"ca.crt": ca, "tls.crt": cert, "tls.key": key})
 	harness.Eventually(t, "a store", func(ctx context.Context) error {
-		return try.Create("{apiVersion: external-secrets.io/v1, kind: SecretStore, metadata: {name: vault, namespace: tenant-keys}, spec: {provider: {fake: {data: []}}}}")(ctx, suite.Admin)
+		return apirequest.Create("{apiVersion: external-secrets.io/v1, kind: SecretStore, metadata: {name: vault, namespace: tenant-keys}, spec: {provider: {fake: {data: []}}}}")(ctx, suite.Admin)
 	})
 	use(steading.ContextCredentials{ExternalSecret: &steading.ExternalCredential{StoreRef: steading.StoreReference{Name: "vault"}, Key: "forge"}})
 	until(t, kept, "has the fetched credential", func() bool { return string(kept.Data["ca.crt"]) == ca })

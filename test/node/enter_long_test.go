@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/test/harness"
-	"github.com/steading-dev/steading/test/harness/try"
+	"github.com/steading-dev/steading/test/harness/apirequest"
 	"github.com/steading-dev/steading/test/remoteaccess"
 )
 
@@ -32,7 +32,7 @@ func visitsOfAContext(t *testing.T) {
 	remoteaccess.KeepsReadersOut(t, &suite, far)
 
 	owner.Run(t, "logs", "far", "--relay")
-	apiService := harness.Get(t, &suite, try.Object("APIService.apiregistration.k8s.io/v1 "+names.RelayAPIService(names.ClusterRelay)))
+	apiService := harness.Get(t, &suite, apirequest.Object("APIService.apiregistration.k8s.io/v1 "+names.RelayAPIService(names.ClusterRelay)))
 	owners, revision := apiService.GetOwnerReferences(), &xppkgv1.ProviderRevision{}
 	if len(owners) != 1 || suite.Plane.Client().Get(t.Context(), client.ObjectKey{Name: owners[0].Name}, revision) != nil || revision.UID != owners[0].UID {
 		t.Errorf("the APIService would outlive the package: its owners are %v", owners)

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"github.com/steading-dev/steading/local/cli"
-	"github.com/steading-dev/steading/local/host"
+	"github.com/steading-dev/steading/local/hostcheck"
 	"github.com/steading-dev/steading/local/platform"
 	"github.com/steading-dev/steading/test/harness"
 )
@@ -26,7 +26,7 @@ func TestMain(m *testing.M) {
 		cli.Main() // The test binary doubles as steading-local, which saves a link step.
 		return
 	}
-	if err := host.CanRunContainers(context.Background()); err != nil {
+	if err := hostcheck.CanRunContainers(context.Background()); err != nil {
 		fmt.Println("suite node is skipped:", err)
 		if os.Getenv("CI") == "true" {
 			os.Exit(1)

@@ -28,7 +28,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/login"
-	"github.com/steading-dev/steading/gate/signin"
+	"github.com/steading-dev/steading/gate/signinproto"
 	"github.com/steading-dev/steading/kubectl/credential"
 	"github.com/steading-dev/steading/local/gitea"
 	"github.com/steading-dev/steading/test/browser"
@@ -141,7 +141,7 @@ func (c *company) signInTerminal(t *testing.T, u harness.PluginUser, atProvider 
 	c.login.InTerminal(t, u, func(link string, _ io.Writer) {
 		to, err := url.Parse(link)
 		check(t, err)
-		c.Allow(t, "http://127.0.0.1:"+to.Query().Get(signin.ParamPort))
+		c.Allow(t, "http://127.0.0.1:"+to.Query().Get(signinproto.ParamPort))
 		c.Open(t, link)
 		atProvider()
 		c.See(t, "h1", "Sign in your terminal")

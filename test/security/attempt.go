@@ -6,7 +6,7 @@ import (
 
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
-	"github.com/steading-dev/steading/test/harness/try"
+	"github.com/steading-dev/steading/test/harness/apirequest"
 )
 
 // rbac names the RBAC authorization layer. The other layers are admission policies, identified by name.
@@ -16,7 +16,7 @@ const rbac = "RBAC"
 type attempt struct {
 	reason string
 	as     who
-	do     try.Deed
+	do     apirequest.Deed
 	// by lists the layers that reject the request, in evaluation order. With all of them removed, the request succeeds.
 	by []string
 }
@@ -55,8 +55,8 @@ func refusedBy(err error) string {
 
 // Short names for the requests in attempts.
 var (
-	create, remove, read, list, tokenOf = try.Create, try.Remove, try.Read, try.List, try.Token
-	change, changeStatus                = try.Change, try.ChangeStatus
+	create, remove, read, list, tokenOf = apirequest.Create, apirequest.Remove, apirequest.Read, apirequest.List, apirequest.Token
+	change, changeStatus                = apirequest.Change, apirequest.ChangeStatus
 )
 
 // want checks which layer rejected the request.

@@ -17,7 +17,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/test/fakes/edgeoperators"
 	"github.com/steading-dev/steading/test/harness"
-	"github.com/steading-dev/steading/test/harness/try"
+	"github.com/steading-dev/steading/test/harness/apirequest"
 )
 
 // The following events are rare for a tenant. They exercise the permissions that only such events need.
@@ -88,7 +88,7 @@ func liveReissued(t *testing.T) {
 	t.Helper()
 	suite.Configure(t, func(s *runtimev1.ProviderConfigSpec) { s.Certificates.IssuerRef.Name = "another" })
 	harness.Eventually(t, "the certificate is another issuer's", func(ctx context.Context) error {
-		c := try.Object("Certificate.cert-manager.io/v1 " + names.EdgeNamespace + "/lifea-far")
+		c := apirequest.Object("Certificate.cert-manager.io/v1 " + names.EdgeNamespace + "/lifea-far")
 		if err := suite.Admin.Get(ctx, client.ObjectKeyFromObject(c), c); err != nil {
 			return err
 		}
@@ -151,7 +151,7 @@ func liveFetched(t *testing.T) {
 	vault.Hold("contexts/moved", map[string]string{"token": suite.EdgeToken(t, "lifea-moved")})
 	harness.Change(t, suite, c, func(c *steading.Context) { c.Spec.Credentials.ExternalSecret.Key = "contexts/moved" })
 	harness.Eventually(t, "the other key is fetched", func(ctx context.Context) error {
-		u := try.Object("ExternalSecret.external-secrets.io/v1 tenant-lifea/" + names.ExternalCredential("fetched"))
+		u := apirequest.Object("ExternalSecret.external-secrets.io/v1 tenant-lifea/" + names.ExternalCredential("fetched"))
 		if err := suite.Admin.Get(ctx, client.ObjectKeyFromObject(u), u); err != nil {
 			return err
 		}

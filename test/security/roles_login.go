@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/kubectl/credential"
 	"github.com/steading-dev/steading/test/harness"
-	"github.com/steading-dev/steading/test/harness/try"
+	"github.com/steading-dev/steading/test/harness/apirequest"
 	"github.com/steading-dev/steading/test/testlogin"
 )
 
@@ -31,11 +31,11 @@ import (
 // login service to write a SignIn, which the credential can also write directly.
 func (c *crew) lostLogin(t *testing.T) {
 	thief := &person{client: clientOf(t, c.login.Config)}
-	if err := asks(try.Read("Secret.v1 steading-system/"+names.TicketKey))(t, thief); err != nil {
+	if err := asks(apirequest.Read("Secret.v1 steading-system/"+names.TicketKey))(t, thief); err != nil {
 		t.Fatal(err)
 	}
 	for what, attempt := range map[string]trial{
-		"read other Secrets": asks(try.Read("Secret.v1 tenant-crew/" + c.secret.Name)),
+		"read other Secrets": asks(apirequest.Read("Secret.v1 tenant-crew/" + c.secret.Name)),
 		"list Secrets":       holds(names.SystemNamespace, "list watch "+writeVerbs, inGroup("", "configmaps pods secrets")),
 		"change a Tenant":    holds(names.SystemNamespace, writeVerbs, inGroup("steading.dev", "environments tenants")),
 		"invite":             holds(names.SystemNamespace, writeVerbs, inGroup("runtime.steading.dev", "accounts clusterproviderconfigs signins/status")), //nolint:misspell // SignIns.

@@ -27,7 +27,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/test/harness"
-	"github.com/steading-dev/steading/test/harness/try"
+	"github.com/steading-dev/steading/test/harness/apirequest"
 )
 
 // A trial attempts one kind of access as a user, and changes nothing. It returns nil if access was granted.
@@ -50,14 +50,14 @@ func failureOf(message string) error {
 }
 
 // asks returns a trial that sends a plain API request as a dry run.
-func asks(deed try.Deed) trial {
+func asks(deed apirequest.Deed) trial {
 	return func(t *testing.T, p *person) error { return deed(t.Context(), client.NewDryRunClient(p.client)) }
 }
 
 // claims returns a trial that requests an environment for the user.
 func claims(more string) trial {
 	return func(t *testing.T, p *person) error {
-		return asks(try.Create("apiVersion: steading.dev/v1alpha1\nkind: Environment\nmetadata: {name: new, namespace: tenant-crew}\n"+
+		return asks(apirequest.Create("apiVersion: steading.dev/v1alpha1\nkind: Environment\nmetadata: {name: new, namespace: tenant-crew}\n"+
 			"spec: {type: runtime, person: '"+p.name+"', "+more+"}"))(t, p)
 	}
 }
@@ -126,7 +126,7 @@ func requests(environment string, access runtimev1.AccessType) trial {
 }
 
 func restoresAll(t *testing.T, p *person) error {
-	return asks(try.Create("apiVersion: backup.steading.dev/v1alpha1\nkind: TenantRestore\nmetadata: {name: all, namespace: tenant-crew}\n"+
+	return asks(apirequest.Create("apiVersion: backup.steading.dev/v1alpha1\nkind: TenantRestore\nmetadata: {name: all, namespace: tenant-crew}\n"+
 		"spec: {all: {createdBy: '2027-01-01T00:00:00Z'}, from: {requester: {user: '"+p.name+"'}}}"))(t, p)
 }
 

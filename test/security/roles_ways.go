@@ -6,7 +6,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/test/harness/try"
+	"github.com/steading-dev/steading/test/harness/apirequest"
 )
 
 // A way is a row of the table of roles.
@@ -39,7 +39,7 @@ func (c *crew) ways() map[string]way {
 	}
 	return map[string]way{
 		"read the Tenant, claims, events and usage": {append(inGroup("steading.dev", "tenants memberships"), readable...), []trial{
-			asks(try.Read(it)), asks(try.Read("Tenant.steading.dev/v1alpha1 steading-system/crew")), holds("tenant-crew", "list", readable),
+			asks(apirequest.Read(it)), asks(apirequest.Read("Tenant.steading.dev/v1alpha1 steading-system/crew")), holds("tenant-crew", "list", readable),
 			holds("tenant-crew", "list", inGroup("steading.dev", "contexts environments runnerpools tenants")), // For kubectl get claim.
 			runs("status crew/dev"), runs("usage -n tenant-crew"), c.sees(devPage, `class="title"`),
 		}},
@@ -56,34 +56,34 @@ func (c *crew) ways() map[string]way {
 			c.readsLog,
 		}},
 		"access the environment's namespace without a token": {nil, []trial{
-			asks(try.List("Pod.v1 crew-dev/")), holds("crew-dev", "get create", inGroup("", "pods/attach pods/exec pods/log pods/portforward")),
+			asks(apirequest.List("Pod.v1 crew-dev/")), holds("crew-dev", "get create", inGroup("", "pods/attach pods/exec pods/log pods/portforward")),
 		}},
 		"connect to the environment, if it is on a machine": {machines, machineRelay("exec", "log", "portforward")},
 		"change, stop and start the environment": {inGroup("steading.dev", "environments"), []trial{
-			asks(try.Change(it, "spec: {version: 1.5.0}")), runs("stop crew/dev --dry-run=server"),
+			asks(apirequest.Change(it, "spec: {version: 1.5.0}")), runs("stop crew/dev --dry-run=server"),
 			c.sees(devPage, `value="restart"`), c.presses(devPage, "awake"),
 		}},
 		"share the environment, or change its URLs or expiry": {nil, []trial{
-			asks(try.Change(it, "spec: {sharedWith: null}")), asks(try.Change(it, "spec: {expose: {access: Public}}")),
-			asks(try.Change(it, "spec: {expireAfter: 1h}")), runs("share crew/dev --with dan --dry-run=server"),
+			asks(apirequest.Change(it, "spec: {sharedWith: null}")), asks(apirequest.Change(it, "spec: {expose: {access: Public}}")),
+			asks(apirequest.Change(it, "spec: {expireAfter: 1h}")), runs("share crew/dev --with dan --dry-run=server"),
 		}},
-		"delete the environment":                                  {nil, []trial{asks(try.Remove(it)), runs("delete crew/dev --dry-run=server")}},
-		"hand over the environment":                               {nil, []trial{asks(try.Change(it, "spec: {person: dan}")), runs("hand-over crew/dev --to dan --dry-run=server")}},
+		"delete the environment":                                  {nil, []trial{asks(apirequest.Remove(it)), runs("delete crew/dev --dry-run=server")}},
+		"hand over the environment":                               {nil, []trial{asks(apirequest.Change(it, "spec: {person: dan}")), runs("hand-over crew/dev --to dan --dry-run=server")}},
 		"list backups":                                            {nil, []trial{holds("tenant-crew", "list", backups), runs("backups crew/dev")}},
 		"back up or restore the environment":                      {backups, []trial{runs("backup crew/draft"), runs("restore crew/draft --from first"), c.presses("environments/crew/draft", "backup")}},
 		"read the environment's backups":                          {nil, []trial{runs("backups crew/dev --path ."), c.downloads}},
-		"cancel a backup that the assigned member started":        {nil, []trial{asks(try.Remove("TenantExport.backup.steading.dev/v1alpha1 tenant-crew/first"))}},
+		"cancel a backup that the assigned member started":        {nil, []trial{asks(apirequest.Remove("TenantExport.backup.steading.dev/v1alpha1 tenant-crew/first"))}},
 		"restore all environments":                                {nil, []trial{restoresAll}},
 		"create an environment of their own":                      {nil, []trial{claims(""), runs("create crew/new --image nginx:1 --dry-run=server")}},
 		"reference a team Secret in a claim":                      {nil, naming(names.TeamPrefix + "npm")},
 		"reference the assigned member's Secret in another claim": {nil, naming(c.secret.Name)},
 		"reference any other Secret in a claim":                   {nil, naming("edge")},
-		"replace or delete the assigned member's Secret":          {nil, []trial{asks(c.replaceSecret), asks(try.Remove(secret))}},
+		"replace or delete the assigned member's Secret":          {nil, []trial{asks(c.replaceSecret), asks(apirequest.Remove(secret))}},
 		"read or patch Secrets and ConfigMaps": {stored, []trial{
-			asks(try.Read(secret)), asks(try.Change(secret, "{}")), holds("tenant-crew", "get list watch patch deletecollection", stored),
+			asks(apirequest.Read(secret)), asks(apirequest.Change(secret, "{}")), holds("tenant-crew", "get list watch patch deletecollection", stored),
 		}},
 		"change Contexts, runner pools and SecretStores": {setUp, []trial{
-			asks(try.Remove("Context.steading.dev/v1alpha1 tenant-crew/edge")), holds("tenant-crew", writeVerbs, setUp),
+			asks(apirequest.Remove("Context.steading.dev/v1alpha1 tenant-crew/edge")), holds("tenant-crew", writeVerbs, setUp),
 		}},
 		"use the platform's internal kinds, or write a status": {append(ownKinds(), statuses()...), []trial{
 			holds("tenant-crew", anyVerb, ownKinds()), holds(names.SystemNamespace, anyVerb, ownKinds()),

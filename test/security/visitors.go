@@ -20,7 +20,7 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/test/harness"
-	"github.com/steading-dev/steading/test/harness/try"
+	"github.com/steading-dev/steading/test/harness/apirequest"
 )
 
 // testVisitorsStayInTheirEnvironment uses the tokens of kubectl steading connect, on the platform's cluster and on a Context.
@@ -46,17 +46,17 @@ func testVisitorsStayInTheirEnvironment(t *testing.T) {
 			visitor := clientOf(t, cfg)
 			harness.Eventually(t, "the token opens its namespace", func(ctx context.Context) error { return account(ctx, visitor) })
 
-			refused := map[string]try.Deed{
-				"its own Secrets":      try.Read("Secret.v1 " + own + "/any"),
-				"a change":             try.Remove("Deployment.apps/v1 " + own + "/guest-devops"),
-				"a longer token":       try.Token(own + "/" + names.Visitor),
-				"the deployer's token": try.Token(own + "/" + names.Deployer),
-				"another environment":  try.Read("Pod.v1 guest-other/any"),
-				"the tenant's Secrets": try.Read("Secret.v1 tenant-guest/edge"),
-				"the cluster":          try.Read("Namespace.v1 kube-system"),
+			refused := map[string]apirequest.Deed{
+				"its own Secrets":      apirequest.Read("Secret.v1 " + own + "/any"),
+				"a change":             apirequest.Remove("Deployment.apps/v1 " + own + "/guest-devops"),
+				"a longer token":       apirequest.Token(own + "/" + names.Visitor),
+				"the deployer's token": apirequest.Token(own + "/" + names.Deployer),
+				"another environment":  apirequest.Read("Pod.v1 guest-other/any"),
+				"the tenant's Secrets": apirequest.Read("Secret.v1 tenant-guest/edge"),
+				"the cluster":          apirequest.Read("Namespace.v1 kube-system"),
 			}
 			if on == steading.PlatformContext {
-				refused["its claim"] = try.Read("Environment.steading.dev/v1alpha1 tenant-guest/" + on)
+				refused["its claim"] = apirequest.Read("Environment.steading.dev/v1alpha1 tenant-guest/" + on)
 				refused["a renewal"] = func(ctx context.Context, c client.Client) error { return c.Create(ctx, tokenRequest(on, "any")) }
 			}
 			for what, deed := range refused {
@@ -98,11 +98,11 @@ func wantOnlyTokensLost(t *testing.T, owner client.Client, e *steading.Environme
 		"ValidatingAdmissionPolicy": `{validations: [{expression: "request.name != 'steading-visitor' || request.namespace != 'guest-edge'", reason: Forbidden}], ` +
 			`matchConstraints: {resourceRules: [{apiGroups: [""], apiVersions: [v1], resources: [serviceaccounts/token], operations: [CREATE]}]}}`,
 	} {
-		if err := try.Create("apiVersion: admissionregistration.k8s.io/v1\nmetadata: {name: no-visitors}\nkind: "+kind+"\nspec: "+spec)(t.Context(), edge); err != nil {
+		if err := apirequest.Create("apiVersion: admissionregistration.k8s.io/v1\nmetadata: {name: no-visitors}\nkind: "+kind+"\nspec: "+spec)(t.Context(), edge); err != nil {
 			t.Fatal(err)
 		}
 		t.Cleanup(func() {
-			_ = try.Remove(kind+".admissionregistration.k8s.io/v1 no-visitors")(context.Background(), edge)
+			_ = apirequest.Remove(kind+".admissionregistration.k8s.io/v1 no-visitors")(context.Background(), edge)
 		})
 	}
 	key, err := age.GenerateX25519Identity()

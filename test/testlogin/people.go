@@ -16,7 +16,7 @@ import (
 
 	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/login"
-	"github.com/steading-dev/steading/gate/signin"
+	"github.com/steading-dev/steading/gate/signinproto"
 	"github.com/steading-dev/steading/test/harness"
 	"github.com/steading-dev/steading/test/oidc"
 )
@@ -80,7 +80,7 @@ func (l *Login) FromProvider(t *testing.T, user string) Person {
 		words := strings.Fields(signIn(link))
 		_, _ = fmt.Fprintln(keyboard, words[len(words)-1])
 	})
-	signIn(l.URL + httpproto.LoginSignInPath + "?" + url.Values{httpproto.ParamReturn: {signin.PlatformPath}}.Encode())
+	signIn(l.URL + httpproto.LoginSignInPath + "?" + url.Values{httpproto.ParamReturn: {signinproto.PlatformPath}}.Encode())
 	return Person{u, b.cookie(l.URL)}
 }
 
@@ -98,7 +98,7 @@ func (l *Login) InTerminal(t *testing.T, u harness.PluginUser, open func(link st
 	check(t, cmd.Start())
 	for lines := bufio.NewScanner(screen); lines.Scan(); {
 		t.Log(lines.Text())
-		if link := strings.TrimSpace(lines.Text()); strings.HasPrefix(link, l.URL+signin.TerminalPath) {
+		if link := strings.TrimSpace(lines.Text()); strings.HasPrefix(link, l.URL+signinproto.TerminalPath) {
 			open(link, keyboard)
 		}
 	}

@@ -7,7 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/test/fields"
+	"github.com/steading-dev/steading/test/fieldwalk"
 )
 
 // TestNoFieldOfTheRuntimeIsDroppedOnAMachine sets each field in turn, including those that are added later.
@@ -22,7 +22,7 @@ func TestNoFieldOfTheRuntimeIsDroppedOnAMachine(t *testing.T) {
 	}
 	walked := 0
 	var r steading.Runtime
-	fields.Each(t, &r, func(field string, set func()) {
+	fieldwalk.Each(t, &r, func(field string, set func()) {
 		carried, asked := effect(*r.DeepCopy())
 		set()
 		carriedNow, askedNow := effect(*r.DeepCopy())

@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/functions/compose"
 	"github.com/steading-dev/steading/functions/environment/edge"
 	"github.com/steading-dev/steading/functions/environment/observed"
-	"github.com/steading-dev/steading/functions/environment/volumes"
+	"github.com/steading-dev/steading/functions/environment/volumeloss"
 	"github.com/steading-dev/steading/functions/environment/workspace"
 )
 
@@ -54,8 +54,8 @@ func (r Releases) shared(name string, chart runtimev1.Chart) runtimev1.ReleasePa
 // withVolumes sets p.Power to Stopped while any volume of the environment is lost. It also sets p.AcceptLoss if the user has accepted the
 // loss of this Release's volumes.
 func (r Releases) withVolumes(p *runtimev1.ReleaseParameters, existing *runtimev1.Release) {
-	p.Power = volumes.Power(r.Env, existing, p.Power)
-	p.AcceptLoss = volumes.Accepted(r.Env, existing)
+	p.Power = volumeloss.Power(r.Env, existing, p.Power)
+	p.AcceptLoss = volumeloss.Accepted(r.Env, existing)
 }
 
 func object(meta metav1.ObjectMeta, p runtimev1.ReleaseParameters) *runtimev1.Release {

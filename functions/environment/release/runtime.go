@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/functions/compose"
 	"github.com/steading-dev/steading/functions/environment/edge"
 	"github.com/steading-dev/steading/functions/environment/observed"
-	"github.com/steading-dev/steading/functions/environment/volumes"
+	"github.com/steading-dev/steading/functions/environment/volumeloss"
 )
 
 func (r Releases) emitRuntime(out *compose.Output) error {
@@ -60,7 +60,7 @@ func (r Releases) emitRuntime(out *compose.Output) error {
 }
 
 // Blocked reports whether the environment should run, and stays stopped because of a lost volume.
-func (r Releases) Blocked() bool { return r.Power != steading.PowerStopped && volumes.Stops(r.Env) }
+func (r Releases) Blocked() bool { return r.Power != steading.PowerStopped && volumeloss.Stops(r.Env) }
 
 // Deployed returns the condition Deployed.
 func (r Releases) Deployed(out compose.Output) xpv2.Condition {
@@ -69,7 +69,7 @@ func (r Releases) Deployed(out compose.Output) xpv2.Condition {
 	case child.Object == nil:
 		return compose.False(t, steading.ReasonWaitingForBoundary, "")
 	case r.Blocked():
-		return volumes.Deployed(r.Env)
+		return volumeloss.Deployed(r.Env)
 	case !child.Ready, r.awaitsGrant():
 		return r.deploying()
 	case r.Power == steading.PowerStopped:

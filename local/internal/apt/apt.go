@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/steading-dev/steading/local/host"
+	"github.com/steading-dev/steading/local/hostcheck"
 	"github.com/steading-dev/steading/local/internal/flock"
 	"github.com/steading-dev/steading/local/toolchain"
 )
@@ -71,7 +71,7 @@ func Provide(ctx context.Context, progress func(string), what string, needs ...N
 		return nil
 	}
 	command := "apt-get install --no-install-recommends " + strings.Join(missing, " ")
-	if !host.HasPackages() {
+	if !hostcheck.HasPackages() {
 		return fmt.Errorf("cannot run %s: the Debian packages %s are missing: install equivalent packages that provide the same binaries at the same paths", what, strings.Join(missing, ", "))
 	}
 	progress("Installing packages for " + what + " with apt-get: " + strings.Join(missing, ", "))
@@ -100,7 +100,7 @@ func install(ctx context.Context, packages []string) error {
 	}
 	defer policy()
 	for _, args := range [][]string{{"update"}, append([]string{"install", "--yes", "--no-install-recommends", "--no-remove"}, packages...)} {
-		cmd := host.AsRoot(ctx, "apt-get", args...)
+		cmd := hostcheck.AsRoot(ctx, "apt-get", args...)
 		cmd.Env = append(os.Environ(), "DEBIAN_FRONTEND=noninteractive")
 		if out, err := cmd.CombinedOutput(); err != nil {
 			lines := strings.Split(strings.TrimSpace(string(out)), "\n")

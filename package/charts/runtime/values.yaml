@@ -34,7 +34,7 @@ caps: {}
   # memory: 36864Mi
   # storage: 72Gi
 
-# The Deployments of the runtime and the services, as providers/runtime/stack builds them, each with a Secret if it has settings:
+# The Deployments of the runtime and the services, as providers/runtime/stackpods builds them, each with a Secret if it has settings:
 # [{name, service, annotations, spec, secret, settings}]. Required.
 workloads: []
 
@@ -58,7 +58,7 @@ workspace:
   # The repository's username, password and ca.crt, in base64.
   credential: {}
 
-# A claim's spec.services and spec.volumes, as providers/runtime/stack writes them.
+# A claim's spec.services and spec.volumes, as providers/runtime/stackpods writes them.
 stack:
   # Volume claims, which outlive their removal: [{name: data, claim: acme-devops-volume-data, size: 2Gi}].
   volumes: []

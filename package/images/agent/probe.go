@@ -10,7 +10,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/steading-dev/steading/agent/listening"
+	"github.com/steading-dev/steading/agent/portcheck"
 	"github.com/steading-dev/steading/agent/probe"
 	"github.com/steading-dev/steading/agent/process"
 	"github.com/steading-dev/steading/agent/service"
@@ -39,7 +39,7 @@ func runProbe(ctx context.Context, args []string) error {
 }
 
 func openPorts() []int32 {
-	ports, _ := listening.Listening("/proc") // On error, the check waits for the entrypoint to finish.
+	ports, _ := portcheck.Listening("/proc") // On error, the check waits for the entrypoint to finish.
 	return ports.Open
 }
 

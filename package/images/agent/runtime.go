@@ -14,12 +14,12 @@ import (
 
 	"github.com/steading-dev/steading/agent"
 	"github.com/steading-dev/steading/agent/activity"
-	"github.com/steading-dev/steading/agent/listening"
+	"github.com/steading-dev/steading/agent/imagevolumes"
+	"github.com/steading-dev/steading/agent/portcheck"
 	"github.com/steading-dev/steading/agent/process"
 	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/agent/setup"
 	"github.com/steading-dev/steading/agent/userprocs"
-	"github.com/steading-dev/steading/agent/volumes"
 )
 
 // volumeMount is where the runtime chart mounts the whole volume for prepare.
@@ -37,29 +37,29 @@ func prepare(size, home, workingDir string, declared []string) error {
 	if err != nil {
 		return fmt.Errorf("cannot read the size of the home volume: %w", err)
 	}
-	mounts, err := volumes.ReadMounts()
+	mounts, err := imagevolumes.ReadMounts()
 	if err != nil {
 		return err
 	}
 	if workingDir == "" {
 		workingDir, _ = os.Getwd() // On error, there is no directory to warn about.
 	}
-	keepAccount := slices.Contains(declared, volumes.UserHome)
-	declared = slices.DeleteFunc(declared, func(path string) bool { return path == volumes.UserHome })
-	report, err := volumes.Prepare(volumes.Job{
+	keepAccount := slices.Contains(declared, imagevolumes.UserHome)
+	declared = slices.DeleteFunc(declared, func(path string) bool { return path == imagevolumes.UserHome })
+	report, err := imagevolumes.Prepare(imagevolumes.Job{
 		Volume: volumeMount, Size: int64(bytes), Home: home, Declared: declared, Mounts: mounts,
-		Account: volumes.OwnAccount(), KeepAccount: keepAccount, WorkingDir: workingDir, Log: os.Stderr,
+		Account: imagevolumes.OwnAccount(), KeepAccount: keepAccount, WorkingDir: workingDir, Log: os.Stderr,
 	})
 	if err != nil {
 		return err
 	}
-	report.Filled = volumes.Filled(declared)
+	report.Filled = imagevolumes.Filled(declared)
 	return writeReport(withAgent(report, volumeMount))
 }
 
 // withAgent copies the agent to the home volume, and adds its directory to the report. A failure only makes later starts slower.
-func withAgent(report volumes.Report, home string) volumes.Report {
-	folder, err := volumes.KeepAgent(home, agent.Path)
+func withAgent(report imagevolumes.Report, home string) imagevolumes.Report {
+	folder, err := imagevolumes.KeepAgent(home, agent.Path)
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "cannot cache the agent on the home volume, so later starts will be slower:", err)
 		return report
@@ -69,7 +69,7 @@ func withAgent(report volumes.Report, home string) volumes.Report {
 }
 
 // writeReport writes the report to the termination log for the provider, and exits the process if a VOLUME is missing.
-func writeReport(report volumes.Report) error {
+func writeReport(report imagevolumes.Report) error {
 	report.Missing = report.Missing[:min(len(report.Missing), maxMissing)]
 	report.NotKept = fmt.Sprintf("%.*s", longestNote, report.NotKept)
 	if len(strings.Join(report.Filled, "")) > longestNote {
@@ -126,8 +126,8 @@ func noteJobs() error {
 }
 
 func inspect() error {
-	ports, noPorts := listening.Listening("/proc")
-	mounts, noMounts := volumes.ReadMounts()
+	ports, noPorts := portcheck.Listening("/proc")
+	mounts, noMounts := imagevolumes.ReadMounts()
 	if err := errors.Join(noPorts, noMounts); err != nil {
 		return err
 	}

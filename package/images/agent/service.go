@@ -8,8 +8,8 @@ import (
 	"os/signal"
 	"syscall"
 
+	"github.com/steading-dev/steading/agent/imagevolumes"
 	"github.com/steading-dev/steading/agent/service"
-	"github.com/steading-dev/steading/agent/volumes"
 )
 
 var hosts = service.Hosts{Kubelet: "/etc/hosts", Own: service.HostsFile}
@@ -26,7 +26,7 @@ func prepareService(ctx context.Context, argument string) error {
 	if err != nil {
 		return err
 	}
-	mounts, err := volumes.ReadMounts()
+	mounts, err := imagevolumes.ReadMounts()
 	if err != nil {
 		return err
 	}
@@ -34,7 +34,7 @@ func prepareService(ctx context.Context, argument string) error {
 	if err != nil {
 		return err
 	}
-	report := volumes.Report{Missing: missing, Filled: plan.Filled()}
+	report := imagevolumes.Report{Missing: missing, Filled: plan.Filled()}
 	if plan.KeepAgent {
 		report = withAgent(report, service.HomeMount)
 	}

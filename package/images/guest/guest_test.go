@@ -21,7 +21,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/forgejo/child"
+	"github.com/steading-dev/steading/providers/forgejo/runnerobjects"
 	"github.com/steading-dev/steading/test/fakes/forgejo"
 )
 
@@ -66,12 +66,12 @@ func (g *guest) insert(handle string, labels ...string) {
 		p.Job = &v1alpha1.QueuedJob{Handle: handle}
 		p.Config.Assignment = steading.AssignTargeted
 	}
-	for name, raw := range child.Credentials(mg, g.register()).Data {
+	for name, raw := range runnerobjects.Credentials(mg, g.register()).Data {
 		must(g.t, os.WriteFile(filepath.Join(g.disc, name), raw, 0o600))
 	}
 }
 
-func (g *guest) register() child.Registration {
+func (g *guest) register() runnerobjects.Registration {
 	g.t.Helper()
 	token, err := g.forgejo.AddToken("root", "all")
 	must(g.t, err)
@@ -81,7 +81,7 @@ func (g *guest) register() child.Registration {
 	res, err := g.client.Do(req)
 	must(g.t, err)
 	defer res.Body.Close() //nolint:errcheck // It is read.
-	var r child.Registration
+	var r runnerobjects.Registration
 	must(g.t, json.NewDecoder(res.Body).Decode(&r))
 	return r
 }

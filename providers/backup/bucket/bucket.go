@@ -20,7 +20,7 @@ import (
 	"github.com/minio/minio-go/v7/pkg/credentials"
 	"github.com/minio/minio-go/v7/pkg/s3utils"
 
-	"github.com/steading-dev/steading/providers/backup/wire"
+	"github.com/steading-dev/steading/providers/backup/httptransport"
 )
 
 // maxSkew is a third of the clock skew that S3 allows, so that the operator is warned before URLs fail.
@@ -77,7 +77,7 @@ func New(c Config) (*Bucket, error) {
 		}
 		prefix += "/"
 	}
-	transport, err := wire.Transport(c.CA, c.Dial)
+	transport, err := httptransport.Transport(c.CA, c.Dial)
 	if err != nil {
 		return nil, err
 	}
@@ -87,7 +87,7 @@ func New(c Config) (*Bucket, error) {
 		credentials: credentials.NewStaticV4(c.AccessKeyID, c.SecretAccessKey, c.SessionToken),
 	}
 	if c.PodIdentity {
-		public, err := wire.Transport(nil, c.Dial)
+		public, err := httptransport.Transport(nil, c.Dial)
 		if err != nil {
 			return nil, err
 		}
@@ -198,10 +198,10 @@ func (b *Bucket) wrapError(err error, verb, what string) error {
 		return nil
 	}
 	switch answer := minio.ToErrorResponse(err); {
-	case wire.Full(answer.StatusCode, answer.Code):
-		err = fmt.Errorf("%w (%w %.60s): ask an operator to free up space", wire.ErrFull, ErrServer, answer.Code)
+	case httptransport.Full(answer.StatusCode, answer.Code):
+		err = fmt.Errorf("%w (%w %.60s): ask an operator to free up space", httptransport.ErrFull, ErrServer, answer.Code)
 	case answer.Code == "":
-		err = wire.WithoutURL(err)
+		err = httptransport.WithoutURL(err)
 	case answer.Code == "NoSuchKey":
 		err = fs.ErrNotExist
 	default:

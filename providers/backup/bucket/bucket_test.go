@@ -12,7 +12,7 @@ import (
 
 	"github.com/steading-dev/steading/providers/backup/bucket"
 	"github.com/steading-dev/steading/providers/backup/mover"
-	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 	"github.com/steading-dev/steading/test/bundles"
 )
 
@@ -128,7 +128,7 @@ func TestOrdersFitIntoASecretAtAnySize(t *testing.T) {
 	d := bundles.New(t)
 	for _, size := range []int64{1 << 30, 123 << 30, 5 << 40} {
 		u := must(d.Bucket.PresignParts(t.Context(), "x.age", "id", size, time.Hour))
-		order := must(mover.Order{Action: mover.Dump, Store: stores.Store{Name: "home", Recipe: stores.Volume}, Upload: u}.Marshal())
+		order := must(mover.Order{Action: mover.Dump, Store: datastores.Store{Name: "home", Recipe: datastores.Volume}, Upload: u}.Marshal())
 		if parts := len(must(mover.ParseOrder(order)).Upload.Parts); parts > 10_000 || int64(parts)*u.PartSize < size || len(order) > 600_000 {
 			t.Errorf("%d bytes: %d parts of %d, in an order of %d", size, parts, u.PartSize, len(order))
 		}

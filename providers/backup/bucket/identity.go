@@ -14,7 +14,7 @@ import (
 
 	"github.com/minio/minio-go/v7/pkg/credentials"
 
-	"github.com/steading-dev/steading/providers/backup/wire"
+	"github.com/steading-dev/steading/providers/backup/httptransport"
 )
 
 const (
@@ -52,7 +52,7 @@ func (i *identity) Retrieve() (credentials.Value, error) {
 	case time.Now().Before(i.current.Expiration):
 		i.renewAt = time.Now().Add(min(credentialRetryInterval, time.Until(i.current.Expiration)))
 	default:
-		return credentials.Value{}, fmt.Errorf("cannot get a credential for the bucket: %w", wire.WithoutURL(err))
+		return credentials.Value{}, fmt.Errorf("cannot get a credential for the bucket: %w", httptransport.WithoutURL(err))
 	}
 	return i.current, nil
 }

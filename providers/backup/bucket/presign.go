@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/steading-dev/steading/providers/backup/wire"
+	"github.com/steading-dev/steading/providers/backup/httptransport"
 )
 
 const (
@@ -40,14 +40,14 @@ func plan(volume, allowed int64) (partSize, parts int64) {
 }
 
 // PresignParts returns presigned URLs for the parts of one upload. Their total capacity is maxBytes plus 25%, plus 2 GiB.
-func (b *Bucket) PresignParts(ctx context.Context, key, uploadID string, maxBytes int64, ttl time.Duration) (*wire.Upload, error) {
+func (b *Bucket) PresignParts(ctx context.Context, key, uploadID string, maxBytes int64, ttl time.Duration) (*httptransport.Upload, error) {
 	partSize, parts := plan(maxBytes, b.maxParts)
 	return b.presignParts(ctx, key, uploadID, partSize, parts, ttl)
 }
 
 // BeginTrial starts an upload with one small part, which a backup pod uses to test its access to the bucket. [Bucket.AbortUploads] aborts
 // the upload.
-func (b *Bucket) BeginTrial(ctx context.Context, dir string, ttl time.Duration) (*wire.Upload, error) {
+func (b *Bucket) BeginTrial(ctx context.Context, dir string, ttl time.Duration) (*httptransport.Upload, error) {
 	key := dir + "/" + trialKey
 	id, err := b.Begin(ctx, key)
 	if err != nil {
@@ -56,17 +56,17 @@ func (b *Bucket) BeginTrial(ctx context.Context, dir string, ttl time.Duration) 
 	return b.presignParts(ctx, key, id, 1<<10, 1, ttl)
 }
 
-func (b *Bucket) presignParts(ctx context.Context, key, uploadID string, partSize, parts int64, ttl time.Duration) (*wire.Upload, error) {
+func (b *Bucket) presignParts(ctx context.Context, key, uploadID string, partSize, parts int64, ttl time.Duration) (*httptransport.Upload, error) {
 	withMD5, err := b.needsMD5(ctx)
 	if err != nil {
 		return nil, err
 	}
-	upload := &wire.Upload{PartSize: partSize, Parts: make([]string, parts), MD5: withMD5}
+	upload := &httptransport.Upload{PartSize: partSize, Parts: make([]string, parts), MD5: withMD5}
 	return upload, b.sign(ctx, upload, key, uploadID, ttl)
 }
 
 // sign sets the presigned URL of each part of an upload.
-func (b *Bucket) sign(ctx context.Context, upload *wire.Upload, key, uploadID string, ttl time.Duration) error {
+func (b *Bucket) sign(ctx context.Context, upload *httptransport.Upload, key, uploadID string, ttl time.Duration) error {
 	for i := 0; i < len(upload.Parts); i++ {
 		query := url.Values{"uploadId": {uploadID}, "partNumber": {strconv.Itoa(i + 1)}}
 		u, err := b.presigner.Presign(ctx, http.MethodPut, b.name, b.prefix+key, ttl, query)

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/steading-dev/steading/providers/backup/wire"
+	"github.com/steading-dev/steading/providers/backup/httptransport"
 )
 
 // Signer returns the access key ID that currently signs URLs. URLs signed with an earlier credential expire with that credential,
@@ -19,7 +19,7 @@ func (b *Bucket) Signer() (string, error) {
 }
 
 // Renew signs the URLs of an order again.
-func (b *Bucket) Renew(ctx context.Context, o wire.Order, ttl time.Duration) error {
+func (b *Bucket) Renew(ctx context.Context, o httptransport.Order, ttl time.Duration) error {
 	uploads, downloads := o.Links()
 	for _, u := range uploads {
 		key, query, err := b.parse(u.URL)
@@ -44,7 +44,7 @@ func (b *Bucket) Renew(ctx context.Context, o wire.Order, ttl time.Duration) err
 
 // AbortUploads aborts the incomplete uploads of a backup pod's order. MinIO cannot list uploads by folder, so [Bucket.AbortAbandoned] would
 // not find them on MinIO.
-func (b *Bucket) AbortUploads(ctx context.Context, o wire.Order) (failed error) {
+func (b *Bucket) AbortUploads(ctx context.Context, o httptransport.Order) (failed error) {
 	uploads, _ := o.Links()
 	for _, u := range uploads {
 		key, query, err := b.parse(u.URL)
@@ -60,7 +60,7 @@ func (b *Bucket) AbortUploads(ctx context.Context, o wire.Order) (failed error) 
 func (b *Bucket) parse(link string) (string, url.Values, error) {
 	u, err := url.Parse(link)
 	if err != nil {
-		return "", nil, wire.WithoutURL(err)
+		return "", nil, httptransport.WithoutURL(err)
 	}
 	top := "/" + b.name + "/"
 	if strings.HasPrefix(u.Host, b.name+".") && b.virtualHosted {

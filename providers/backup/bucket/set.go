@@ -10,7 +10,7 @@ import (
 
 	"github.com/minio/minio-go/v7"
 
-	"github.com/steading-dev/steading/providers/backup/wire"
+	"github.com/steading-dev/steading/providers/backup/httptransport"
 )
 
 // A Set holds the buckets of one tenant, and reads from them as if they were one bucket. New objects are written to the first bucket.
@@ -73,7 +73,7 @@ func (s Set) Holder(ctx context.Context, key string) (*Bucket, error) {
 }
 
 // SignerOf returns the bucket that signed an order's URLs, or else the first bucket. All files of a bundle are in one bucket.
-func (s Set) SignerOf(o wire.Order) *Bucket {
+func (s Set) SignerOf(o httptransport.Order) *Bucket {
 	uploads, downloads := o.Links()
 	if len(uploads) > 0 || len(downloads) == 0 {
 		return s[0]

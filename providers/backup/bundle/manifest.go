@@ -12,7 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 )
 
 // SchemaVersion is the newest format version. A bundle uses it only if a reader of format 1 would restore one of its volumes incorrectly.
@@ -147,7 +147,7 @@ func Path(kind, component, name string) string {
 	if component != "" {
 		name = component + "_" + name // Unambiguous: Kubernetes names contain no underscore.
 	}
-	t := stores.TraitsOf(kind)
+	t := datastores.TraitsOf(kind)
 	if kind == "secrets" { // Secrets are an artifact, but not a store.
 		t.Suffix = ".json.age"
 	}

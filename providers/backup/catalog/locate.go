@@ -13,13 +13,13 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"k8s.io/utils/ptr"
 
-	"github.com/steading-dev/steading/agent/volumes"
+	"github.com/steading-dev/steading/agent/imagevolumes"
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/bundle"
-	"github.com/steading-dev/steading/providers/backup/volume"
-	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/providers/backup/volumearchive"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 )
 
 const (
@@ -55,7 +55,7 @@ type Location struct {
 	Artifact bundle.Artifact
 	Place
 	// Entries holds the file, or the contents of the folder. Their paths are in the form that an owner would type.
-	Entries []volume.Entry
+	Entries []volumearchive.Entry
 }
 
 // A Place is a path on a volume.
@@ -123,12 +123,12 @@ func locate(ctx context.Context, b *bundle.Bundle, s v1alpha1.Selection, depth D
 	if err != nil {
 		return nil, err
 	}
-	var layers []volume.Layer
+	var layers []volumearchive.Layer
 	for _, layer := range a.Layers() {
 		layers = append(layers, func() (io.ReadCloser, error) { return b.Content(ctx, layer) })
 	}
 	count := 0
-	entries, err := volume.ListSome(ctx, func(name string) bool {
+	entries, err := volumearchive.ListSome(ctx, func(name string) bool {
 		wanted := slices.ContainsFunc(places, func(p Place) bool { return reaches(p.Path, name, depth) })
 		if wanted {
 			count++
@@ -142,7 +142,7 @@ func locate(ctx context.Context, b *bundle.Bundle, s v1alpha1.Selection, depth D
 		return nil, fmt.Errorf("cannot list %s: it has more than %d files; specify a subdirectory", s.Path, maxEntries)
 	}
 	for _, p := range places {
-		if p.Path == "." || slices.ContainsFunc(entries, func(e volume.Entry) bool { return e.Path == p.Path }) {
+		if p.Path == "." || slices.ContainsFunc(entries, func(e volumearchive.Entry) bool { return e.Path == p.Path }) {
 			return &Location{Bundle: b, Artifact: a, Place: p, Entries: p.show(entries)}, nil
 		}
 	}
@@ -169,7 +169,7 @@ func reaches(wanted, name string, depth Depth) bool {
 	return above || name == wanted
 }
 
-func (p Place) show(entries []volume.Entry) (shown []volume.Entry) {
+func (p Place) show(entries []volumearchive.Entry) (shown []volumearchive.Entry) {
 	for _, e := range entries {
 		if rest, ok := below(p.Path, e.Path); ok || e.Path == p.Path && !e.Mode.IsDir() {
 			if e.Path = p.Shown; ok {
@@ -189,7 +189,7 @@ func volumeOf(m bundle.Manifest, s v1alpha1.Selection) (bundle.Artifact, error) 
 	for _, a := range m.Artifacts {
 		switch {
 		case a.Component != component:
-		case a.Kind != stores.Volume:
+		case a.Kind != datastores.Volume:
 			dumps = append(dumps, a.Kind)
 		default:
 			all = append(all, a.Name)
@@ -222,7 +222,7 @@ func PlacesOf(m bundle.Manifest, s v1alpha1.Selection) ([]Place, error) {
 		return nil, noPath("the claim in backup %s cannot be read: %w", m.Export, err)
 	}
 	r := ptr.Deref(claim.Spec.Runtime, steading.Runtime{})
-	home := path.Clean(cmp.Or(ptr.Deref(r.Home, steading.HomeVolume{}).Path, volumes.DefaultHome))
+	home := path.Clean(cmp.Or(ptr.Deref(r.Home, steading.HomeVolume{}).Path, imagevolumes.DefaultHome))
 	absolute := path.Clean(s.Path)
 	if !path.IsAbs(absolute) {
 		absolute = path.Join(home, strings.TrimPrefix(s.Path+"/", "~/"))
@@ -230,13 +230,13 @@ func PlacesOf(m bundle.Manifest, s v1alpha1.Selection) ([]Place, error) {
 	if rest, ok := below(home, absolute+"/."); ok {
 		p := Place{Path: path.Clean(rest), Shown: path.Clean(rest), Mounted: absolute == home}
 		if r.Image != "" {
-			p.Path = volumes.Folder(home, absolute)
+			p.Path = imagevolumes.Folder(home, absolute)
 		}
 		return []Place{p}, nil
 	}
 	var all []Place
 	for mount := absolute; mount != "/" && r.Image != ""; mount = path.Dir(mount) {
-		all = append(all, Place{Path: volumes.Folder(home, mount) + absolute[len(mount):], Shown: absolute, Mounted: mount == absolute})
+		all = append(all, Place{Path: imagevolumes.Folder(home, mount) + absolute[len(mount):], Shown: absolute, Mounted: mount == absolute})
 	}
 	if len(all) == 0 {
 		return nil, noPath("backups contain the home (%s), and %.300s is outside it", home, absolute)

@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/providers/backup/recovery"
-	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 	"github.com/steading-dev/steading/test/bundles"
 )
 
@@ -90,7 +90,7 @@ func TestABundleMovesToAnotherPlatform(t *testing.T) {
 	here, there := newPlatform(t), newPlatform(t)
 	t.Chdir(t.TempDir())
 	// The dump is large enough to be imported with a multipart upload.
-	order := mover.Order{Store: stores.Store{
+	order := mover.Order{Store: datastores.Store{
 		Name: "data", Dump: []string{"sh", "-c", "head -c 17000000 /dev/urandom | tee data"}, Restore: []string{"cmp", "data"},
 	}}
 	b := must(here.Dump(t.Context(), bundles.InProcess(), order))

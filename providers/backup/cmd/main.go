@@ -13,11 +13,11 @@ import (
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/providers/backup/bundlerequest"
 	"github.com/steading-dev/steading/providers/backup/catalog"
 	"github.com/steading-dev/steading/providers/backup/finalexport"
 	"github.com/steading-dev/steading/providers/backup/integrity"
 	"github.com/steading-dev/steading/providers/backup/recoverykit"
-	"github.com/steading-dev/steading/providers/backup/request"
 	"github.com/steading-dev/steading/providers/backup/schedule"
 	"github.com/steading-dev/steading/providers/backup/transfer"
 	"github.com/steading-dev/steading/providers/internal/framework"
@@ -33,7 +33,7 @@ var provider = providermain.Provider{
 	},
 	Setup: func(mgr manager.Manager, o framework.Options) error {
 		catalogs := &catalog.Catalogs{Client: mgr.GetClient()}
-		return errors.Join(catalogs.Setup(mgr, o), transfer.Setup(mgr, o, catalogs), finalexport.Setup(mgr, o), request.Setup(mgr, o, catalogs),
+		return errors.Join(catalogs.Setup(mgr, o), transfer.Setup(mgr, o, catalogs), finalexport.Setup(mgr, o), bundlerequest.Setup(mgr, o, catalogs),
 			integrity.Setup(mgr, o, catalogs), schedule.Setup(mgr, o, catalogs), schedule.SetupWarnings(mgr, o), recoverykit.Setup(mgr, o, catalogs))
 	},
 }

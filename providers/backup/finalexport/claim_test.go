@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/framework"
-	"github.com/steading-dev/steading/test/faults/lossy"
+	"github.com/steading-dev/steading/test/faults/lostwrites"
 )
 
 func emptyClaim() *steading.Environment {
@@ -29,7 +29,7 @@ func (w *world) claim() *steading.Environment {
 }
 
 // idleWorld returns a fixture whose FinalExport has been idle for a month.
-func idleWorld(t *testing.T, line *lossy.Line) *world {
+func idleWorld(t *testing.T, line *lostwrites.Line) *world {
 	t.Helper()
 	w := newWorld(t, line)
 	w.mg.Spec.ForProvider.Expired = false
@@ -63,7 +63,7 @@ func (w *world) wantHeld(held bool, phase steading.EnvironmentPhase, message str
 }
 
 func TestADeletedClaimWaitsForItsLastBackupWhateverWriteIsLost(t *testing.T) {
-	lossy.EachWrite(t, func(t *testing.T, line *lossy.Line) {
+	lostwrites.EachWrite(t, func(t *testing.T, line *lostwrites.Line) {
 		w := idleWorld(t, line)
 		w.deleteClaim()
 		w.wantHeld(true, steading.EnvironmentDeleting, "waits for the last backup: TenantExport dev-final-20270131-000000 is in progress")
@@ -94,7 +94,7 @@ func TestAFailingLastBackupCanBeGivenUp(t *testing.T) {
 		{names.AnnotationAbandon, "composite", false},
 		{names.AnnotationAbandon, "another", true},
 	} {
-		w := idleWorld(t, &lossy.Line{})
+		w := idleWorld(t, &lostwrites.Line{})
 		w.deleteClaim()
 		w.report(v1alpha1.Progress{Phase: v1alpha1.Failed})
 		e := w.claim()
@@ -109,7 +109,7 @@ func TestAFailingLastBackupCanBeGivenUp(t *testing.T) {
 }
 
 func TestAnExportBeforeTheDeletionIsNotTheLastBackup(t *testing.T) {
-	w := newWorld(t, &lossy.Line{})
+	w := newWorld(t, &lostwrites.Line{})
 	w.report(v1alpha1.Progress{Phase: v1alpha1.Complete})
 	w.deleteClaim()
 	w.after(time.Second)
@@ -117,7 +117,7 @@ func TestAnExportBeforeTheDeletionIsNotTheLastBackup(t *testing.T) {
 }
 
 func TestAFinalExportThatIsNoLongerWantedMakesNoBackup(t *testing.T) {
-	w := idleWorld(t, &lossy.Line{})
+	w := idleWorld(t, &lostwrites.Line{})
 	w.must(w.api.Delete(t.Context(), w.mg))
 	w.wantHeld(false, "", "")
 	w.wantCreated(0)

@@ -22,21 +22,21 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/test/fakes/apiserver"
-	"github.com/steading-dev/steading/test/faults/lossy"
+	"github.com/steading-dev/steading/test/faults/lostwrites"
 )
 
 // A world is the test fixture with the FinalExport of environment dev. The test itself finishes the exports.
 type world struct {
 	*testing.T
 	api  *apiserver.Server
-	line *lossy.Line
+	line *lostwrites.Line
 	mg   *v1alpha1.FinalExport
 
 	claims client.Client
 	events *record.FakeRecorder
 }
 
-func newWorld(t *testing.T, line *lossy.Line) *world {
+func newWorld(t *testing.T, line *lostwrites.Line) *world {
 	t.Helper()
 	mg := &v1alpha1.FinalExport{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "acme-dev"}}
 	mg.Spec.ForProvider = v1alpha1.FinalExportParameters{
@@ -106,7 +106,7 @@ func TestWhenADeletionMayGoOn(t *testing.T) {
 		"True Available:  [dev-final-20270101-000000]":                           {Phase: v1alpha1.Complete},
 		"True Available:  []":                                                    {Phase: v1alpha1.Skipped},
 	} {
-		w := newWorld(t, &lossy.Line{})
+		w := newWorld(t, &lostwrites.Line{})
 		w.report(p)
 		ready := w.mg.GetCondition(xpv2.TypeReady)
 		if have := fmt.Sprintf("%s %s: %s [%s]", ready.Status, ready.Reason, ready.Message, w.mg.Status.AtProvider.Export); !strings.HasPrefix(have, want) {
@@ -116,7 +116,7 @@ func TestWhenADeletionMayGoOn(t *testing.T) {
 }
 
 func TestAFailedExportIsRepeatedOnceWhateverWriteIsLost(t *testing.T) {
-	lossy.EachWrite(t, func(t *testing.T, line *lossy.Line) {
+	lostwrites.EachWrite(t, func(t *testing.T, line *lostwrites.Line) {
 		w := newWorld(t, line)
 		w.report(v1alpha1.Progress{Phase: v1alpha1.Failed})
 		w.after(firstRetry)
@@ -133,7 +133,7 @@ func TestAFailedExportIsRepeatedOnceWhateverWriteIsLost(t *testing.T) {
 }
 
 func TestRetriesComeEverMoreRarely(t *testing.T) {
-	w := newWorld(t, &lossy.Line{})
+	w := newWorld(t, &lostwrites.Line{})
 	for i, minutes := range []int{1, 1, 2, 4, 8, 16, 32, 64, 120, 120} {
 		w.report(v1alpha1.Progress{Phase: v1alpha1.Failed})
 		w.after(time.Duration(minutes)*time.Minute - time.Second)
@@ -144,7 +144,7 @@ func TestRetriesComeEverMoreRarely(t *testing.T) {
 }
 
 func TestAFurtherRemovalNeedsItsOwnExport(t *testing.T) {
-	w := newWorld(t, &lossy.Line{})
+	w := newWorld(t, &lostwrites.Line{})
 	w.report(v1alpha1.Progress{Phase: v1alpha1.Complete})
 	w.mg.Generation++
 	w.must(w.api.Update(t.Context(), w.mg))
@@ -154,7 +154,7 @@ func TestAFurtherRemovalNeedsItsOwnExport(t *testing.T) {
 }
 
 func TestAnIncompleteBundleOutlivesTheNextTry(t *testing.T) {
-	w := newWorld(t, &lossy.Line{})
+	w := newWorld(t, &lostwrites.Line{})
 	w.report(v1alpha1.Progress{Phase: v1alpha1.Failed})
 	first := w.after(0)[0]
 	first.Status.Environments[0].Defect = &v1alpha1.Defect{Reason: steading.ReasonVolumeLost}

@@ -10,7 +10,7 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/steading-dev/steading/providers/backup/wire"
+	"github.com/steading-dev/steading/providers/backup/httptransport"
 )
 
 // A bucket is a client for presigned URLs. It does not follow redirects.
@@ -28,8 +28,8 @@ type responseError struct {
 func (e responseError) Error() string {
 	text := fmt.Sprintf("the object store returned %d %.60s", e.status, e.Code)
 	switch {
-	case wire.Full(e.status, e.Code):
-		return fmt.Sprintf("%v (%s): ask an operator to free up space", wire.ErrFull, text)
+	case httptransport.Full(e.status, e.Code):
+		return fmt.Sprintf("%v (%s): ask an operator to free up space", httptransport.ErrFull, text)
 	case e.status == http.StatusForbidden:
 		return text + ": check the credential's permissions, and that the clocks are synchronized; the signed URL may also have expired"
 	default:
@@ -39,7 +39,7 @@ func (e responseError) Error() string {
 
 // transient reports whether the error is transient, so that a retry may succeed.
 func (e responseError) transient() bool {
-	return e.status >= http.StatusInternalServerError && !wire.Full(e.status, e.Code) || e.status == http.StatusTooManyRequests ||
+	return e.status >= http.StatusInternalServerError && !httptransport.Full(e.status, e.Code) || e.status == http.StatusTooManyRequests ||
 		e.status == http.StatusRequestTimeout || e.Code == "RequestTimeout" || e.Code == "ExpiredToken" // Renewed URLs may arrive soon.
 }
 
@@ -89,7 +89,7 @@ func (b bucket) do(ctx context.Context, method, url string, header http.Header, 
 	err := retry(ctx, b.patience, func() (bool, error) {
 		request, err := http.NewRequestWithContext(ctx, method, url, http.NoBody)
 		if err != nil {
-			return false, failedError{InvalidOrder, wire.WithoutURL(err)}
+			return false, failedError{InvalidOrder, httptransport.WithoutURL(err)}
 		}
 		request.Header = header
 		if body != nil {
@@ -97,7 +97,7 @@ func (b bucket) do(ctx context.Context, method, url string, header http.Header, 
 		}
 		if response, err = b.transport.RoundTrip(request); err != nil { //nolint:bodyclose // The caller closes it.
 			_, untrusted := errors.AsType[*tls.CertificateVerificationError](err)
-			return !untrusted, failedError{StoreUnreachable, fmt.Errorf("cannot reach the object store from the environment: %w", wire.WithoutURL(err))}
+			return !untrusted, failedError{StoreUnreachable, fmt.Errorf("cannot reach the object store from the environment: %w", httptransport.WithoutURL(err))}
 		}
 		if response.StatusCode < http.StatusMultipleChoices {
 			return false, nil

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/steading-dev/steading/providers/backup/wire"
+	"github.com/steading-dev/steading/providers/backup/httptransport"
 )
 
 // maxBreaks is the number of consecutive times that a connection may break without delivering a byte.
@@ -35,7 +35,7 @@ func (d *download) Read(b []byte) (n int, err error) {
 			return n, nil
 		}
 	}
-	return 0, failedError{StoreUnreachable, fmt.Errorf("the connection to the object store was lost repeatedly: %w", wire.WithoutURL(err))}
+	return 0, failedError{StoreUnreachable, fmt.Errorf("the connection to the object store was lost repeatedly: %w", httptransport.WithoutURL(err))}
 }
 
 func (d *download) release() {

@@ -17,9 +17,9 @@ import (
 	"github.com/klauspost/compress/gzip"
 
 	"github.com/steading-dev/steading/providers/backup/bundle"
+	"github.com/steading-dev/steading/providers/backup/httptransport"
 	"github.com/steading-dev/steading/providers/backup/recipe"
-	"github.com/steading-dev/steading/providers/backup/wire"
-	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 )
 
 // A Mover executes one order.
@@ -61,7 +61,7 @@ func (u *Mover) Run(ctx context.Context) Report {
 
 func (u *Mover) run(ctx context.Context) error {
 	o := u.Order
-	transport, err := wire.Transport(o.CA, nil)
+	transport, err := httptransport.Transport(o.CA, nil)
 	if err := cmp.Or(err, o.validate()); err != nil {
 		return failedError{InvalidOrder, err}
 	}
@@ -71,7 +71,7 @@ func (u *Mover) run(ctx context.Context) error {
 	}
 	b := bucket{&renewingTransport{next: transport, reread: u.Reread}, cmp.Or(u.Patience, 2*time.Minute)}
 	target := recipe.Target{Store: o.Store, Host: o.Host, Replicas: o.Replicas, Dir: o.Dir, Env: u.Env, Fixed: u.markFixed}
-	if o.Action == Check && o.Store.Recipe == stores.Volume && len(o.Store.Check) > 0 {
+	if o.Action == Check && o.Store.Recipe == datastores.Volume && len(o.Store.Check) > 0 {
 		return target.Check(ctx) // The check runs in the component's image, with its usual mounts.
 	}
 	r, err := recipe.For(target)
@@ -96,12 +96,12 @@ func (u *Mover) run(ctx context.Context) error {
 	case Empty:
 		return u.empty(ctx, r)
 	case Dump:
-		if o.Passes != nil && o.Store.Kind() == stores.Volume {
+		if o.Passes != nil && o.Store.Kind() == datastores.Volume {
 			return u.dumpVolume(ctx, b)
 		}
 		return u.dump(ctx, b, r.Dump)
 	case Restore:
-		if o.Store.Kind() == stores.Volume {
+		if o.Store.Kind() == datastores.Volume {
 			return u.restoreVolume(ctx, b)
 		}
 		err := u.restore(ctx, r, b)

@@ -20,7 +20,7 @@ import (
 
 	"github.com/steading-dev/steading/providers/backup/bucket"
 	"github.com/steading-dev/steading/providers/backup/mover"
-	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 	"github.com/steading-dev/steading/test/bundles"
 )
 
@@ -46,7 +46,7 @@ type fileStore struct {
 func newFileStore(t *testing.T, size int64) fileStore {
 	dir := t.TempDir()
 	check(os.WriteFile(dir+"/old", must(io.ReadAll(io.LimitReader(rand.Reader, size))), 0o600))
-	return fileStore{dir, mover.Order{Store: stores.Store{
+	return fileStore{dir, mover.Order{Store: datastores.Store{
 		Name: "file", Dump: []string{"cat", dir + "/old"}, Restore: append(script(`cd "$0"; cat >half; mv half new`), dir),
 	}}}
 }

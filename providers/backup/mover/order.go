@@ -14,8 +14,8 @@ import (
 
 	"github.com/klauspost/compress/gzip"
 
-	"github.com/steading-dev/steading/providers/backup/wire"
-	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/providers/backup/httptransport"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 )
 
 // An Action is the operation that a backup pod performs.
@@ -42,8 +42,8 @@ const maxOrder = 8 << 20
 
 // An Order describes the work of a backup pod. It must be treated as a secret.
 type Order struct {
-	Action Action       `json:"action"`
-	Store  stores.Store `json:"store"`
+	Action Action           `json:"action"`
+	Store  datastores.Store `json:"store"`
 	// Host is the host of the component's server, with or without a port.
 	Host string `json:"host,omitempty"`
 	// Replicas are the server's pods, if one of them has to be chosen.
@@ -102,7 +102,7 @@ const (
 )
 
 // An Upload receives one artifact in parts of equal size.
-type Upload = wire.Upload
+type Upload = httptransport.Upload
 
 // A Download provides one artifact, with the size and digest from its manifest.
 type Download struct {

@@ -9,7 +9,7 @@ import (
 	"net/http"
 	"os"
 
-	"github.com/steading-dev/steading/providers/backup/wire"
+	"github.com/steading-dev/steading/providers/backup/httptransport"
 )
 
 const (
@@ -17,7 +17,7 @@ const (
 	// files.
 	maxPartInMemory = 8 << 20
 	// bufferCount is the number of buffers, and therefore of parts in flight at a time.
-	bufferCount = wire.Concurrency
+	bufferCount = httptransport.Concurrency
 )
 
 // An uploader cuts a stream into parts. It fills one buffer while the others are sent.

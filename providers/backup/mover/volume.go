@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/steading-dev/steading/providers/backup/bundle"
-	"github.com/steading-dev/steading/providers/backup/volume"
+	"github.com/steading-dev/steading/providers/backup/volumearchive"
 )
 
 const (
@@ -21,7 +21,7 @@ const (
 )
 
 // layers opens the order's volume: its base, if it has one, and its artifact.
-func (u *Mover) layers(ctx context.Context, b bucket) (all []volume.Layer) {
+func (u *Mover) layers(ctx context.Context, b bucket) (all []volumearchive.Layer) {
 	for _, d := range []*Download{u.Order.Base, u.Order.Download} {
 		if d != nil {
 			all = append(all, func() (io.ReadCloser, error) { return u.open(ctx, b, d) })
@@ -33,7 +33,7 @@ func (u *Mover) layers(ctx context.Context, b bucket) (all []volume.Layer) {
 func (u *Mover) restoreVolume(ctx context.Context, b bucket) error {
 	layers := u.layers(ctx, b)
 	if only := u.Order.Only; only != nil {
-		suffix, result, err := volume.RestorePath(ctx, u.Order.Dir, only.Path, only.Overwrite, layers...)
+		suffix, result, err := volumearchive.RestorePath(ctx, u.Order.Dir, only.Path, only.Overwrite, layers...)
 		u.suffix, u.ownersLost = suffix, result.OwnersLost > 0
 		return err
 	}
@@ -43,15 +43,15 @@ func (u *Mover) restoreVolume(ctx context.Context, b bucket) error {
 		u.changed.CompareAndSwap(false, err == nil)
 		return r, err
 	}
-	result, err := volume.Restore(ctx, u.Order.Dir, layers...)
+	result, err := volumearchive.Restore(ctx, u.Order.Dir, layers...)
 	u.ownersLost = result.OwnersLost > 0
 	return err
 }
 
 // dumpVolume carries out the order's [Passes].
 func (u *Mover) dumpVolume(ctx context.Context, b bucket) error {
-	o, tracks := u.Order.Passes, volume.Tracks(u.Order.Dir)
-	p := volume.NewPacker(u.Order.Dir, u.Order.Store.List("exclude"))
+	o, tracks := u.Order.Passes, volumearchive.Tracks(u.Order.Dir)
+	p := volumearchive.NewPacker(u.Order.Dir, u.Order.Store.List("exclude"))
 	if o.Since != nil && tracks {
 		if err := u.chooseBase(ctx, b, p); err != nil {
 			return err
@@ -80,14 +80,14 @@ func (u *Mover) dumpVolume(ctx context.Context, b bucket) error {
 }
 
 // chooseBase switches the archive to an incremental copy, if that is possible and worthwhile.
-func (u *Mover) chooseBase(ctx context.Context, b bucket, p *volume.Packer) error {
+func (u *Mover) chooseBase(ctx context.Context, b bucket, p *volumearchive.Packer) error {
 	d := u.Order.Passes.Since
 	file := &download{open: func(offset int64) (io.ReadCloser, error) { return b.get(ctx, d.URL, offset, d.Size) }}
 	defer file.release()
-	var index *volume.Index
+	var index *volumearchive.Index
 	plain, err := bundle.Decrypt(file, d.FileKey, d.Size, d.SHA256)
 	if err == nil {
-		index, err = volume.ReadIndex(plain, d.Size)
+		index, err = volumearchive.ReadIndex(plain, d.Size)
 	}
 	if err != nil {
 		return context.Cause(ctx) // Fall back to a full copy if the index is unreadable.
@@ -102,13 +102,13 @@ func (u *Mover) chooseBase(ctx context.Context, b bucket, p *volume.Packer) erro
 }
 
 // passes copies as much as possible while the volume is in use, and the rest during the pause.
-func (u *Mover) passes(ctx context.Context, b bucket, p *volume.Packer, w io.Writer, tracks bool) error {
+func (u *Mover) passes(ctx context.Context, b bucket, p *volumearchive.Packer, w io.Writer, tracks bool) error {
 	o, needs := u.Order.Passes, Untracked
 	if tracks && (o.Ahead || o.Signal != "") {
 		began := time.Now()
-		_, err := p.Pass(ctx, w, volume.Live)
+		_, err := p.Pass(ctx, w, volumearchive.Live)
 		if err == nil && time.Since(began) > catchUp {
-			_, err = p.Pass(ctx, w, volume.Live)
+			_, err = p.Pass(ctx, w, volumearchive.Live)
 		}
 		if err != nil || o.Ahead {
 			return err
@@ -129,15 +129,15 @@ func (u *Mover) passes(ctx context.Context, b bucket, p *volume.Packer, w io.Wri
 			return err
 		}
 	}
-	_, err := p.Pass(ctx, w, volume.AtRest)
+	_, err := p.Pass(ctx, w, volumearchive.AtRest)
 	return err
 }
 
 // whileFrozen copies a frozen volume, and reports whether the archive is consistent with a single point in time. It may not be, because
 // some processes cannot be frozen.
-func whileFrozen(ctx context.Context, p *volume.Packer, w io.Writer) (bool, error) {
+func whileFrozen(ctx context.Context, p *volumearchive.Packer, w io.Writer) (bool, error) {
 	for range maxRounds {
-		changed, err := p.Pass(ctx, w, volume.Frozen)
+		changed, err := p.Pass(ctx, w, volumearchive.Frozen)
 		if changed == 0 || err != nil {
 			return true, err
 		}

@@ -16,7 +16,7 @@ import (
 
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/mover"
-	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 	"github.com/steading-dev/steading/test/bundles"
 )
 
@@ -34,7 +34,7 @@ func sh(t *testing.T, dir, text string) string {
 const listing = `find . -mindepth 1 -printf '%p %y %m %n %T@ %l\n' | sort; find . -type f -exec cksum {} + | sort`
 
 func volumeOrder(dir string) mover.Order {
-	return mover.Order{Dir: dir, Store: stores.Store{Name: "home", Recipe: stores.Volume}}
+	return mover.Order{Dir: dir, Store: datastores.Store{Name: "home", Recipe: datastores.Volume}}
 }
 
 // dumpLive creates a bundle of a volume that is in use. It calls the function at for each stage, and sends the returned signal to the

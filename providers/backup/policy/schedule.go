@@ -4,23 +4,23 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/steading-dev/steading/providers/internal/window"
+	"github.com/steading-dev/steading/providers/internal/timewindow"
 )
 
 // maxMissed bounds the count of missed times, and so the work after a long outage.
 const maxMissed = 1000
 
 // A Schedule defines when backups are due. A time that daylight saving skips or repeats fires exactly once.
-type Schedule struct{ window.Cron }
+type Schedule struct{ timewindow.Cron }
 
 // ParseSchedule parses a cron expression with five fields or a descriptor such as @daily, in a zone such as Europe/Berlin. The empty zone
 // is UTC.
 func ParseSchedule(expression, zone string) (*Schedule, error) {
-	loc, err := window.ParseZone(zone)
+	loc, err := timewindow.ParseZone(zone)
 	if err != nil {
 		return nil, err
 	}
-	c, err := window.ParseCron(expression, loc)
+	c, err := timewindow.ParseCron(expression, loc)
 	if err != nil {
 		return nil, fmt.Errorf("the schedule %q is not a valid cron expression: %w", expression, err)
 	}

@@ -14,7 +14,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 )
 
 // ErrNotReady indicates that a server is not responding yet. The login can be retried.
@@ -68,7 +68,7 @@ type Noter interface {
 
 // A Target holds the declaration of a data store, and the settings for accessing it.
 type Target struct {
-	Store stores.Store
+	Store datastores.Store
 	// Host is the server's host, with or without a port. Dir is where the volume is mounted.
 	Host, Dir string
 	// Replicas lists the hosts of the server's pods, if Host distributes connections over several pods.
@@ -85,25 +85,25 @@ func For(t Target) (Recipe, error) {
 		return nil, fmt.Errorf("recipe %s needs a server: set the store's field service", t.Store.Recipe)
 	}
 	switch t.Store.Kind() {
-	case stores.Command:
+	case datastores.Command:
 		return commands{t}, nil
-	case stores.Volume:
+	case datastores.Volume:
 		return files{t.Dir, t.Store.List("exclude")}, nil
-	case stores.Postgres:
+	case datastores.Postgres:
 		return newPostgres(t), nil
-	case stores.MariaDB:
+	case datastores.MariaDB:
 		return newMariaDB(t), nil
-	case stores.MySQL:
+	case datastores.MySQL:
 		return newMySQL(t), nil
-	case stores.Redis, stores.Valkey:
+	case datastores.Redis, datastores.Valkey:
 		return newRedis(t)
-	case stores.Keycloak:
+	case datastores.Keycloak:
 		return newKeycloak(t)
-	case stores.OpenBao:
+	case datastores.OpenBao:
 		return newOpenBao(t)
-	case stores.OpenFGA:
+	case datastores.OpenFGA:
 		return newOpenFGA(t)
-	case stores.S3:
+	case datastores.S3:
 		return newS3(t)
 	default:
 		return nil, fmt.Errorf("there is no recipe %q", t.Store.Recipe)
@@ -140,7 +140,7 @@ func (t Target) address(containerPort string) (host, port string) {
 	if err != nil {
 		host = t.Host
 	}
-	return host, cmp.Or(t.Store.Options["port"], port, containerPort, strconv.Itoa(int(stores.TraitsOf(t.Store.Recipe).Port)))
+	return host, cmp.Or(t.Store.Options["port"], port, containerPort, strconv.Itoa(int(datastores.TraitsOf(t.Store.Recipe).Port)))
 }
 
 // with returns a copy of the target with additional environment variables, which override existing ones.

@@ -11,7 +11,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/gate/validity"
+	"github.com/steading-dev/steading/gate/credentialcheck"
 )
 
 var accountKind = kindOf("runtime", v1alpha1.AccountKind)
@@ -40,7 +40,7 @@ func (k *Kit) collectAccounts(ctx context.Context, c Cluster) error {
 
 func withoutInvitation(spec v1alpha1.AccountSpec) v1alpha1.AccountSpec {
 	if spec.Invitation != nil {
-		spec.Invitation = validity.Void(spec.Invitation)
+		spec.Invitation = credentialcheck.Void(spec.Invitation)
 	}
 	return spec
 }
@@ -55,7 +55,7 @@ func (r Recovery) createAccounts(ctx context.Context, k *Kit) (failures []error)
 		o := &unstructured.Unstructured{Object: map[string]any{"spec": fields}}
 		o.SetGroupVersionKind(accountKind)
 		o.SetName(names.Account(spec.User))
-		validity.RequireEpoch(o)
+		credentialcheck.RequireEpoch(o)
 		outcome, err := r.create(ctx, o)
 		switch {
 		case err != nil:

@@ -11,7 +11,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/gate/validity"
+	"github.com/steading-dev/steading/gate/credentialcheck"
 )
 
 const withAccounts = `
@@ -46,10 +46,10 @@ func TestAKitReservesNamesAndHasNoCredentials(t *testing.T) {
 		must(0, runtime.DefaultUnstructuredConverter.FromUnstructured(must(r.Client.Get(t.Context(), accountKind, "", names.Account(user))).Object, a))
 		return a
 	}
-	if ci, jane := recovered("login:ci"), recovered("login:jane"); !validity.IsVoid(ci) || jane.Spec.Provider.Subject != "1" {
+	if ci, jane := recovered("login:ci"), recovered("login:jane"); !credentialcheck.IsVoid(ci) || jane.Spec.Provider.Subject != "1" {
 		t.Errorf("the Accounts are %+v and %+v", ci.Spec, jane.Spec)
 	}
-	if validity.InUse(recovered("login:jane"), time.Now()) {
+	if credentialcheck.InUse(recovered("login:jane"), time.Now()) {
 		t.Error("a recovered Account is in use before its user has signed in")
 	}
 }

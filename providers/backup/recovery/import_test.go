@@ -13,7 +13,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/bucket"
 	"github.com/steading-dev/steading/providers/backup/bundle"
-	"github.com/steading-dev/steading/test/fakes/destination"
+	"github.com/steading-dev/steading/test/fakes/backupdestination"
 	"github.com/steading-dev/steading/test/fakes/s3memory"
 )
 
@@ -36,7 +36,7 @@ func seal(t *testing.T, d *Destination, environment string, month time.Month, ed
 		CreatedAt: at, Recipients: d.Recipients,
 	}}
 	home := bundle.Artifact{Kind: "volume", Name: "home", Path: bundle.Path("volume", "", "home")}
-	m.Artifacts = []bundle.Artifact{must(bundle.PutArtifact(t.Context(), d.Bucket, m.ID, home, m.Recipients, destination.Archive(t, "notes")))}
+	m.Artifacts = []bundle.Artifact{must(bundle.PutArtifact(t.Context(), d.Bucket, m.ID, home, m.Recipients, backupdestination.Archive(t, "notes")))}
 	for _, edit := range edits {
 		edit(&m)
 	}

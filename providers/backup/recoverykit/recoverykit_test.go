@@ -28,7 +28,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/recovery"
 	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 	"github.com/steading-dev/steading/test/fakes/apiserver"
-	"github.com/steading-dev/steading/test/fakes/destination"
+	"github.com/steading-dev/steading/test/fakes/backupdestination"
 	"github.com/steading-dev/steading/test/fakes/s3memory"
 )
 
@@ -60,7 +60,7 @@ func newWorld(t *testing.T) *world {
 		}
 		return apply()
 	})
-	w.api = apiserver.New(t, destination.Objects(t, w.bucket)...)
+	w.api = apiserver.New(t, backupdestination.Objects(t, w.bucket)...)
 	w.configure(&v1alpha1.RecoveryKit{Recipients: []string{w.identity.Recipient().String()}, Schedule: "0 */6 * * *", Keep: &steading.Retention{Last: 2, Daily: 2}})
 	return w
 }

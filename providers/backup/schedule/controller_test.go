@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/catalog"
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/test/fakes/apiserver"
-	"github.com/steading-dev/steading/test/fakes/destination"
+	"github.com/steading-dev/steading/test/fakes/backupdestination"
 	"github.com/steading-dev/steading/test/fakes/s3memory"
 )
 
@@ -41,7 +41,7 @@ func newWorld(t *testing.T) *world {
 	w.mg.Spec.ForProvider.Settings = steading.TenantBackup{Schedule: "0 3 * * *", TimeZone: "Asia/Kolkata", Window: "4h", Keep: &steading.Retention{Last: 2}}
 	dev := &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "dev"}, Status: steading.EnvironmentStatus{Power: steading.PowerRunning}}
 	dev.Labels = map[string]string{names.LabelRehearsal: "dev"} // Anyone can set this label, so it must have no effect.
-	w.api = apiserver.New(t, append(destination.Objects(t, s3memory.Start(t, nil)), w.mg, dev)...)
+	w.api = apiserver.New(t, append(backupdestination.Objects(t, s3memory.Start(t, nil)), w.mg, dev)...)
 	catalogs := &catalog.Catalogs{Client: w.api}
 	o := framework.Options{Log: logging.NewNopLogger(), Record: event.NewNopRecorder(), Clock: w.api.Clock, Poll: framework.Poll{Ready: 48 * time.Hour}}
 	connect := func(context.Context, *v1alpha1.BackupSchedule) (framework.External[*v1alpha1.BackupSchedule], error) {
@@ -87,7 +87,7 @@ func (w *world) night() *v1alpha1.TenantExport {
 func (w *world) complete(export *v1alpha1.TenantExport) *v1alpha1.TenantExport {
 	w.Helper()
 	e := v1alpha1.EnvironmentExport{VerifiedAt: framework.Now(w.api.Clock)}
-	catalog.Describe(destination.Seal(w.T, w.catalog, export.Name, w.api.Clock.Now(), "notes"), &e)
+	catalog.Describe(backupdestination.Seal(w.T, w.catalog, export.Name, w.api.Clock.Now(), "notes"), &e)
 	e.Scheduled = export.Spec.Trigger == v1alpha1.TriggerSchedule
 	export.Status = v1alpha1.TenantExportStatus{Phase: v1alpha1.Complete, Environments: []v1alpha1.EnvironmentExport{e}}
 	w.must(w.api.Status().Update(w.Context(), export))

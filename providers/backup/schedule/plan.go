@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/policy"
 	"github.com/steading-dev/steading/providers/backup/transfer/failure"
-	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 )
 
 // keptFailures is how many failed scheduled exports are kept for each environment, for debugging.
@@ -223,7 +223,7 @@ func expired(settings steading.TenantBackup, records []record) (gone []record, s
 				gone = append(gone, r)
 			}
 		case !twice:
-			dumps := slices.ContainsFunc(r.Stores, func(s v1alpha1.StoreProgress) bool { return s.Kind != stores.Volume })
+			dumps := slices.ContainsFunc(r.Stores, func(s v1alpha1.StoreProgress) bool { return s.Kind != datastores.Volume })
 			of := series{r.Name, r.flaw(), r.UID, dumps}
 			byBundle[r.Bundle], all[of] = r, append(all[of], policy.Backup{
 				ID: r.Bundle, Time: r.begun(), Size: cmp.Or(r.WholeSize, r.Size), Scheduled: true, Verified: r.VerifiedAt != nil,

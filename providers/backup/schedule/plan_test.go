@@ -15,7 +15,7 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/catalog"
-	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 )
 
 // at returns the given hour of a day in January 2027, in UTC.
@@ -46,7 +46,7 @@ func onMachine(e *v1alpha1.EnvironmentExport) {
 	e.Phase, e.Reason, e.VerifiedAt = v1alpha1.Skipped, "NotOnKubernetes", nil
 }
 func dumped(e *v1alpha1.EnvironmentExport) {
-	e.Stores = []v1alpha1.StoreProgress{{StoreReference: runtimev1.StoreReference{Kind: stores.Postgres}}}
+	e.Stores = []v1alpha1.StoreProgress{{StoreReference: runtimev1.StoreReference{Kind: datastores.Postgres}}}
 }
 
 func hookFailed(e *v1alpha1.EnvironmentExport) {
@@ -62,7 +62,7 @@ func rejected(reason string) func(*v1alpha1.EnvironmentExport) {
 func since(base string) func(*v1alpha1.EnvironmentExport) {
 	return func(e *v1alpha1.EnvironmentExport) {
 		e.Size, e.WholeSize = 1, 100
-		e.Stores = []v1alpha1.StoreProgress{{StoreReference: runtimev1.StoreReference{Kind: stores.Volume}, Base: base}}
+		e.Stores = []v1alpha1.StoreProgress{{StoreReference: runtimev1.StoreReference{Kind: datastores.Volume}, Base: base}}
 	}
 }
 

@@ -12,12 +12,12 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/transfer/failure"
-	"github.com/steading-dev/steading/test/faults/lossy"
+	"github.com/steading-dev/steading/test/faults/lostwrites"
 )
 
 func TestAForgottenRestoreDoesNotBegin(t *testing.T) {
 	for after, want := range map[time.Duration]xpv2.ConditionReason{5 * time.Hour: steading.ReasonNoDestination, 7 * time.Hour: steading.ReasonWindowMissed} {
-		w := newWorld(t, &lossy.Line{})
+		w := newWorld(t, &lostwrites.Line{})
 		w.must(w.api.Delete(t.Context(), w.config()))
 		restore := w.newRestore("undo", "first")
 		w.api.Clock.Step(after)
@@ -29,7 +29,7 @@ func TestAForgottenRestoreDoesNotBegin(t *testing.T) {
 }
 
 func TestAnExportDoesNotBeginAfterItsWindow(t *testing.T) {
-	w := newWorld(t, &lossy.Line{})
+	w := newWorld(t, &lostwrites.Line{})
 	late := w.newExport("late")
 	change(w, late, func(x *v1alpha1.TenantExport) {
 		x.Annotations = map[string]string{v1alpha1.AnnotationStartBy: w.api.Clock.Now().Add(-time.Hour).Format(time.RFC3339)}
@@ -39,7 +39,7 @@ func TestAnExportDoesNotBeginAfterItsWindow(t *testing.T) {
 }
 
 func TestAnEnvironmentOnAMachineIsSkipped(t *testing.T) {
-	w := newWorld(t, &lossy.Line{})
+	w := newWorld(t, &lostwrites.Line{})
 	w.must(w.api.Delete(t.Context(), w.release))
 	change(w, w.claim, func(e *steading.Environment) { e.Status.Power = steading.PowerRunning })
 	w.want(w.export("first").Progress, v1alpha1.Skipped, string(failure.NotOnKubernetes))
@@ -52,7 +52,7 @@ func TestHalfARestoreIsNotAdopted(t *testing.T) {
 		"acme/first/dev/1":  steading.ReasonDataKept,
 		"unfinished:theirs": steading.ReasonRestoreFailed,
 	} {
-		w := exported(t, &lossy.Line{}, first)
+		w := exported(t, &lostwrites.Line{}, first)
 		change(w, w.claim, func(e *steading.Environment) { e.Annotations = map[string]string{names.AnnotationAdoptFrom: "lost"} })
 		w.runtime.mark = mark
 		origin := w.newOrigin()
@@ -66,7 +66,7 @@ func TestHalfARestoreIsNotAdopted(t *testing.T) {
 
 // TestJobsKeepTheirIDs checks that job IDs are stable. A transfer that an earlier release started uses them to find its running pods.
 func TestJobsKeepTheirIDs(t *testing.T) {
-	w := newWorld(t, &lossy.Line{})
+	w := newWorld(t, &lostwrites.Line{})
 	w.stalledExport()
 	task := w.task()
 	for i, doing := range []string{"exporting volume devops/home", "exporting postgres db/rows"} {

@@ -8,8 +8,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/stores"
-	"github.com/steading-dev/steading/test/faults/lossy"
+	"github.com/steading-dev/steading/providers/internal/datastores"
+	"github.com/steading-dev/steading/test/faults/lostwrites"
 )
 
 // useBucket gives the environment a folder in an external bucket, containing this text.
@@ -17,8 +17,8 @@ func (w *world) useBucket(prefix, text string) {
 	options := map[string]string{"endpoint": "https://s3.example.org", "bucket": "uploads", "prefix": prefix}
 	w.runtime.data["app"] = text
 	w.runtime.further = []runtimev1.FoundStore{{
-		StoreReference: runtimev1.StoreReference{Component: "app", Name: "uploads", Kind: stores.S3},
-		Declaration:    steading.Store{Name: "uploads", Recipe: stores.S3, Options: options}, Workload: "Deployment/app", Capacity: 1 << 20,
+		StoreReference: runtimev1.StoreReference{Component: "app", Name: "uploads", Kind: datastores.S3},
+		Declaration:    steading.Store{Name: "uploads", Recipe: datastores.S3, Options: options}, Workload: "Deployment/app", Capacity: 1 << 20,
 	}}
 }
 
@@ -40,7 +40,7 @@ func (w *world) rehearse(environment string) {
 
 func exportedWithBucket(t *testing.T) map[string][]byte {
 	t.Helper()
-	w := newWorld(t, &lossy.Line{})
+	w := newWorld(t, &lostwrites.Line{})
 	w.useBucket("dev", "one")
 	w.want(w.export("first").Progress, v1alpha1.Complete)
 	// The export pauses the environment once. The fake runtime expects each dump to run during a hold.
@@ -49,7 +49,7 @@ func exportedWithBucket(t *testing.T) map[string][]byte {
 }
 
 func TestABucketOutsideIsRestoredOnlyOnRequest(t *testing.T) {
-	w := exported(t, &lossy.Line{}, exportedWithBucket(t))
+	w := exported(t, &lostwrites.Line{}, exportedWithBucket(t))
 	w.useBucket("dev", "two")
 	w.want(w.restore("plain", "first").Progress, v1alpha1.Complete, "PartiallyRestored", "s3 app/uploads is not restored", "restoreExternalBuckets")
 	w.wantData("one")
@@ -66,7 +66,7 @@ func TestABucketOutsideIsRestoredOnlyOnRequest(t *testing.T) {
 }
 
 func TestAStoppedEnvironmentHasItsBucketSaved(t *testing.T) {
-	w := newWorld(t, &lossy.Line{})
+	w := newWorld(t, &lostwrites.Line{})
 	w.useBucket("dev", "one")
 	w.stop()
 	w.want(w.export("first").Progress, v1alpha1.Complete)
@@ -89,7 +89,7 @@ func TestACopyNeverWorksOnTheBucketOfItsSource(t *testing.T) {
 		"a rehearsal":           {name: "copy", prefix: "dev", rehearsal: true, phase: v1alpha1.Complete, says: "Restored: restored from"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := exported(t, &lossy.Line{}, first)
+			w := exported(t, &lostwrites.Line{}, first)
 			w.useBucket(tc.prefix, "")
 			if tc.name != "dev" {
 				w.claim, w.release = w.addEnvironment(tc.name)

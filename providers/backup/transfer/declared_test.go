@@ -8,13 +8,13 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/stores"
-	"github.com/steading-dev/steading/test/faults/lossy"
+	"github.com/steading-dev/steading/providers/internal/datastores"
+	"github.com/steading-dev/steading/test/faults/lostwrites"
 )
 
 func TestTheRuntimeAndServicesDeclareTheirStores(t *testing.T) {
-	w := newWorld(t, &lossy.Line{})
-	declared := []steading.Store{{Name: "db", Recipe: stores.Postgres}}
+	w := newWorld(t, &lostwrites.Line{})
+	declared := []steading.Store{{Name: "db", Recipe: datastores.Postgres}}
 	mounts := func(volume string) steading.Links { return steading.Links{Mounts: []steading.Mount{{Volume: volume}}} }
 	change(w, w.release, func(r *runtimev1.Release) {
 		r.Spec.ForProvider.Workspace = &runtimev1.Workspace{

@@ -5,8 +5,8 @@
 // under an earlier Task are copied again, because the environment has run in between.
 //
 // Packages export, restore and clone each implement one controller. They get the next step from package decide, and run it with package
-// dump or overwrite. Package dump writes a bundle. Package overwrite creates a safety copy with dump, and then restores a bundle with
-// package load. Package run contains the code that all of them share.
+// writebundle or overwrite. Package writebundle writes a bundle. Package overwrite creates a safety copy with writebundle, and then restores a bundle with
+// package loadbundle. Package reconciliation contains the code that all of them share.
 //
 // # Backing up a running environment
 //

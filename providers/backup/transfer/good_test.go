@@ -16,7 +16,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/integrity"
 	"github.com/steading-dev/steading/providers/backup/mover"
-	"github.com/steading-dev/steading/test/faults/lossy"
+	"github.com/steading-dev/steading/test/faults/lostwrites"
 )
 
 // exportLater advances the clock by an hour, writes text, and creates a backup that is named after the text.
@@ -71,7 +71,7 @@ func TestABackupWhoseFilesHaveLeftIsNotComplete(t *testing.T) {
 		"the signature":   {"manifest.json.sig", "BundleIncomplete", v1alpha1.Complete},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, &lossy.Line{})
+			w := newWorld(t, &lostwrites.Line{})
 			first := w.exportLater("first")
 			if base := w.exportLater("second").Stores[0].Base; base != first.Bundle {
 				t.Fatalf("the second builds on %q", base)
@@ -94,7 +94,7 @@ func TestABackupWhoseFilesHaveLeftIsNotComplete(t *testing.T) {
 }
 
 func TestDamageThatARestoreFindsIsRemembered(t *testing.T) {
-	w := newWorld(t, &lossy.Line{})
+	w := newWorld(t, &lostwrites.Line{})
 	w.exportLater("first")
 	dump := w.exportLater("second").Bundle + "/postgres/db_rows.tar.gz.age"
 	intact := w.bucket.Objects()
@@ -109,7 +109,7 @@ func TestDamageThatARestoreFindsIsRemembered(t *testing.T) {
 }
 
 func TestDamageThatABackupFindsInItsBaseIsRemembered(t *testing.T) {
-	w := newWorld(t, &lossy.Line{})
+	w := newWorld(t, &lostwrites.Line{})
 	w.spoil(w.exportLater("first").Bundle+"/volumes/devops_home.tar.gz.age", truncate)
 	w.want(w.exportLater("second").Progress, v1alpha1.Complete)
 	w.want(w.reviewed("first").Progress, v1alpha1.Failed, "BundleDamaged")
@@ -132,7 +132,7 @@ func TestWhichOmissionsAreDefects(t *testing.T) {
 		}, v1alpha1.Failed, steading.ReasonServerBroken},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, &lossy.Line{})
+			w := newWorld(t, &lostwrites.Line{})
 			tc.cause(w)
 			for _, e := range []v1alpha1.EnvironmentExport{w.exportLater("first"), w.reviewed("first")} {
 				if w.want(e.Progress, tc.phase); e.Good() != (tc.defect == "") || e.Defect != nil && e.Defect.Reason != tc.defect {
@@ -150,7 +150,7 @@ func TestWhichOmissionsAreDefects(t *testing.T) {
 }
 
 func TestEveryRestoreTakesTheNewestGoodBackup(t *testing.T) {
-	before := newWorld(t, &lossy.Line{})
+	before := newWorld(t, &lostwrites.Line{})
 	before.exportLater("good")
 	before.lose(before.exportLater("lost").Bundle, "db_rows.tar.gz.age")
 	before.breakDatabase()
@@ -164,7 +164,7 @@ func TestEveryRestoreTakesTheNewestGoodBackup(t *testing.T) {
 		"a clone":  func(w *world) v1alpha1.Progress { return w.cloneFrom(steading.BackupSource{}).AtProvider },
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := exported(t, &lossy.Line{}, before.bucket.Objects())
+			w := exported(t, &lostwrites.Line{}, before.bucket.Objects())
 			w.want(restore(w), v1alpha1.Complete, "in backup good", "backup partial was skipped, since it has no volume cache", "the newest of 3")
 			w.wantData("good")
 		})
@@ -172,7 +172,7 @@ func TestEveryRestoreTakesTheNewestGoodBackup(t *testing.T) {
 }
 
 func TestWithoutAGoodBackupOnlyOneWithAllDataIsTaken(t *testing.T) {
-	w := newWorld(t, &lossy.Line{})
+	w := newWorld(t, &lostwrites.Line{})
 	w.loseVolume()
 	w.exportLater("partial")
 	w.mend()
@@ -183,7 +183,7 @@ func TestWithoutAGoodBackupOnlyOneWithAllDataIsTaken(t *testing.T) {
 }
 
 func TestOnlyTheSchedulesScratchEnvironmentIsLeftOut(t *testing.T) {
-	w := newWorld(t, &lossy.Line{})
+	w := newWorld(t, &lostwrites.Line{})
 	change(w, w.claim, func(e *steading.Environment) { e.Labels = map[string]string{names.LabelRehearsal: "dev"} })
 	w.addEnvironment("scratch")
 	w.rehearse("scratch")

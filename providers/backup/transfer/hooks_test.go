@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/test/faults/lossy"
+	"github.com/steading-dev/steading/test/faults/lostwrites"
 )
 
 type calledHook struct {
@@ -75,7 +75,7 @@ func (w *world) declareHooks() {
 }
 
 func TestAnExportEndsItsMaintenanceWhateverWriteIsLost(t *testing.T) {
-	lossy.EachWrite(t, func(t *testing.T, line *lossy.Line) {
+	lostwrites.EachWrite(t, func(t *testing.T, line *lostwrites.Line) {
 		w := newWorld(t, line)
 		w.declareHooks()
 		export := w.export("first")
@@ -93,7 +93,7 @@ func TestAnExportNamesItsHooksThatFail(t *testing.T) {
 		"hook beforeBackup of devops": "not included: hook beforeBackup of devops of dev",
 		"hook afterBackup of devops":  "dev: hook afterBackup of devops failed, so the application may still be in maintenance mode: exit code 1",
 	} {
-		w := newWorld(t, &lossy.Line{})
+		w := newWorld(t, &lostwrites.Line{})
 		w.declareHooks()
 		w.runtime.hookFails = hook
 		export := w.newExport("first")
@@ -105,16 +105,16 @@ func TestAnExportNamesItsHooksThatFail(t *testing.T) {
 }
 
 func TestARestoreSaysThatItsBackupsHookFailed(t *testing.T) {
-	w := newWorld(t, &lossy.Line{})
+	w := newWorld(t, &lostwrites.Line{})
 	w.declareHooks()
 	w.runtime.hookFails = "hook beforeBackup of devops"
 	w.want(w.export("first").Progress, v1alpha1.Complete)
-	w = exported(t, &lossy.Line{}, w.bucket.Objects())
+	w = exported(t, &lostwrites.Line{}, w.bucket.Objects())
 	w.want(w.restore("undo", "first").Progress, v1alpha1.Complete, "hook beforeBackup of devops failed when the bundle was created")
 }
 
 func TestAStoppedEnvironmentNeedsNoMaintenance(t *testing.T) {
-	w := newWorld(t, &lossy.Line{})
+	w := newWorld(t, &lostwrites.Line{})
 	w.declareHooks()
 	w.stop()
 	w.want(w.export("first").Progress, v1alpha1.Complete)
@@ -124,7 +124,7 @@ func TestAStoppedEnvironmentNeedsNoMaintenance(t *testing.T) {
 // exportedAt returns the objects of a first export of an environment with this URL and version 1.0.0 of the database's chart.
 func exportedAt(t *testing.T, url string) map[string][]byte {
 	t.Helper()
-	w := newWorld(t, &lossy.Line{})
+	w := newWorld(t, &lostwrites.Line{})
 	w.runtime.url = url
 	w.deploy("1.0.0")
 	w.want(w.export("first").Progress, v1alpha1.Complete)
@@ -133,7 +133,7 @@ func exportedAt(t *testing.T, url string) map[string][]byte {
 
 func TestACloneRunsEachHookOnceWhateverWriteIsLost(t *testing.T) {
 	first := exportedAt(t, "https://old.example.org")
-	lossy.EachWrite(t, func(t *testing.T, line *lossy.Line) {
+	lostwrites.EachWrite(t, func(t *testing.T, line *lostwrites.Line) {
 		w := exported(t, line, first)
 		w.declareHooks()
 		w.deploy("1.1.0")
@@ -164,7 +164,7 @@ func TestAFailedHookFailsTheRestoreAndKeepsACloneShut(t *testing.T) {
 	first := firstExport(t)
 	const failed = "HookFailed: hook afterRestore of db failed: exit code 1"
 	prepare := func() *world {
-		w := exported(t, &lossy.Line{}, first)
+		w := exported(t, &lostwrites.Line{}, first)
 		w.declareHooks()
 		w.runtime.hookFails = "hook afterRestore of db"
 		return w

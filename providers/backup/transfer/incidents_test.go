@@ -21,8 +21,8 @@ import (
 	"github.com/steading-dev/steading/providers/backup/finalexport"
 	"github.com/steading-dev/steading/providers/backup/integrity"
 	"github.com/steading-dev/steading/providers/internal/framework"
-	"github.com/steading-dev/steading/test/fakes/disks"
-	"github.com/steading-dev/steading/test/faults/lossy"
+	"github.com/steading-dev/steading/test/fakes/volumeclaims"
+	"github.com/steading-dev/steading/test/faults/lostwrites"
 )
 
 // empty is the content of a new volume.
@@ -37,7 +37,7 @@ type life struct {
 	random *rand.Rand
 	step   string
 
-	disks disks.Namespace
+	disks volumeclaims.Namespace
 	// record is the Environment's record of its volumes. accepted is the value of the annotation that accepts their loss.
 	record   *runtimev1.VolumeRecord
 	accepted string
@@ -81,7 +81,7 @@ var incidents = []struct {
 func TestNoIncidentLosesDataInSilence(t *testing.T) {
 	for seed := range uint64(4) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
-			l := &life{world: newWorld(t, &lossy.Line{}), random: rand.New(rand.NewPCG(seed, 0))}
+			l := &life{world: newWorld(t, &lostwrites.Line{}), random: rand.New(rand.NewPCG(seed, 0))}
 			l.expected = maps.Clone(l.runtime.data)
 			l.deploy()
 			var deck []int
@@ -273,7 +273,7 @@ func (l *life) recreate() {
 	}
 	l.release.Spec.ForProvider.Identity.UID = types.UID(l.step)
 	l.claim, l.release = l.addEnvironment("dev")
-	l.disks = disks.Namespace{}
+	l.disks = volumeclaims.Namespace{}
 	l.accepted = ""
 	l.runtime.mark = ""
 }

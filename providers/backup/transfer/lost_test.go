@@ -15,11 +15,11 @@ import (
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/catalog"
 	"github.com/steading-dev/steading/test/fakes/apiserver"
-	"github.com/steading-dev/steading/test/faults/lossy"
+	"github.com/steading-dev/steading/test/faults/lostwrites"
 )
 
 func TestAnExportOutlivesEachLostWrite(t *testing.T) {
-	lossy.EachWrite(t, func(t *testing.T, line *lossy.Line) {
+	lostwrites.EachWrite(t, func(t *testing.T, line *lostwrites.Line) {
 		w := newWorld(t, line)
 		export := w.export("first")
 		w.want(export.Progress, v1alpha1.Complete)
@@ -34,7 +34,7 @@ func TestAnExportOutlivesEachLostWrite(t *testing.T) {
 
 func TestARestoreOutlivesEachLostWrite(t *testing.T) {
 	first := firstExport(t)
-	lossy.EachWrite(t, func(t *testing.T, line *lossy.Line) {
+	lostwrites.EachWrite(t, func(t *testing.T, line *lostwrites.Line) {
 		w := exported(t, line, first)
 		restore := w.restore("undo", "first")
 		w.want(restore.Progress, v1alpha1.Complete, "restored from environment dev in backup first")
@@ -50,7 +50,7 @@ func TestARestoreOutlivesEachLostWrite(t *testing.T) {
 
 func TestANewEnvironmentOutlivesEachLostWrite(t *testing.T) {
 	first := firstExport(t)
-	lossy.EachWrite(t, func(t *testing.T, line *lossy.Line) {
+	lostwrites.EachWrite(t, func(t *testing.T, line *lostwrites.Line) {
 		w := exported(t, line, first)
 		w.must(w.api.Delete(t.Context(), w.values))
 		origin, carrier := w.newOrigin(), names.OriginSecrets("composite")
@@ -70,11 +70,11 @@ func TestANewEnvironmentOutlivesEachLostWrite(t *testing.T) {
 // TestADamagedBundleGoesWhateverWriteIsLost checks that a damaged bundle is deleted. While it exists, a restore of the newest bundle would
 // be rejected.
 func TestADamagedBundleGoesWhateverWriteIsLost(t *testing.T) {
-	before := newWorld(t, &lossy.Line{})
+	before := newWorld(t, &lostwrites.Line{})
 	sealed := before.newExport("first")
 	before.until(sealed, func() bool { return sealed.Status.Environments[0].Phase == v1alpha1.Verifying })
 	before.spoil("devops_home.tar.gz.age", truncate)
-	lossy.EachWrite(t, func(t *testing.T, line *lossy.Line) {
+	lostwrites.EachWrite(t, func(t *testing.T, line *lostwrites.Line) {
 		w := exported(t, line, before.bucket.Objects())
 		export := w.newExport("first")
 		export.Status = *sealed.Status.DeepCopy()

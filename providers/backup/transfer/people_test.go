@@ -15,7 +15,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/catalog"
-	"github.com/steading-dev/steading/test/faults/lossy"
+	"github.com/steading-dev/steading/test/faults/lostwrites"
 )
 
 var (
@@ -63,7 +63,7 @@ func (w *world) restoreAs(who *steading.Requester, name string) v1alpha1.Progres
 }
 
 func TestABundleFollowsItsPerson(t *testing.T) {
-	w := newWorld(t, &lossy.Line{})
+	w := newWorld(t, &lostwrites.Line{})
 	w.export("nobodys")
 	w.giveTo("ada", pair, steading.Colleague{Kind: "User", Name: "dan", May: steading.MayOpen})
 	if base := w.export("adas").Stores[0].Base; base != "" {
@@ -87,7 +87,7 @@ func TestABundleFollowsItsPerson(t *testing.T) {
 }
 
 func TestAMemberPausesNoColleaguesEnvironment(t *testing.T) {
-	w := newWorld(t, &lossy.Line{})
+	w := newWorld(t, &lostwrites.Line{})
 	w.giveTo("dan")
 	w.export("first")
 	w.giveTo("ada")
@@ -103,7 +103,7 @@ func TestAMemberPausesNoColleaguesEnvironment(t *testing.T) {
 }
 
 func TestANameThatIsTakenAgainGetsNoData(t *testing.T) {
-	w := newWorld(t, &lossy.Line{})
+	w := newWorld(t, &lostwrites.Line{})
 	w.giveTo("ada")
 	w.export("first")
 	w.takeName("dan")
@@ -129,13 +129,13 @@ func TestADeletedPersonalSecretComesBackOnlyForItsPersonOrOnRequest(t *testing.T
 	exists := func(w *world) bool {
 		return w.api.Get(w.Context(), client.ObjectKey{Namespace: tenantNamespace, Name: name}, &corev1.Secret{}) == nil
 	}
-	before := newWorld(t, &lossy.Line{})
+	before := newWorld(t, &lostwrites.Line{})
 	naming(before)
 	before.must(before.api.Create(t.Context(), &corev1.Secret{ObjectMeta: inTenant(name)}))
 	before.giveTo("ada")
 	before.export("first")
 
-	w := exported(t, &lossy.Line{}, before.bucket.Objects())
+	w := exported(t, &lostwrites.Line{}, before.bucket.Objects())
 	naming(w)
 	w.want(w.restore("undo", "first").Progress, v1alpha1.Complete, name+" belongs to another user, and was not recreated")
 	w.runtime.mark = ""
@@ -151,7 +151,7 @@ func TestADeletedPersonalSecretComesBackOnlyForItsPersonOrOnRequest(t *testing.T
 		t.Error("it is not back on request")
 	}
 
-	w = exported(t, &lossy.Line{}, before.bucket.Objects())
+	w = exported(t, &lostwrites.Line{}, before.bucket.Objects())
 	naming(w)
 	w.giveTo("ada")
 	if w.want(w.cloneFrom(steading.BackupSource{}).AtProvider, v1alpha1.Complete); !exists(w) {
@@ -174,7 +174,7 @@ func TestPermissionToCopyDoesNotDiscloseTheClaimsSecrets(t *testing.T) {
 		"one who did not work there": {ben, copying, work, false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, &lossy.Line{})
+			w := newWorld(t, &lostwrites.Line{})
 			w.giveTo("ada", steading.Colleague{Kind: "Group", Name: "pair", May: tc.then})
 			w.export("first")
 			w.giveTo("ada", steading.Colleague{Kind: "Group", Name: "pair", May: tc.now})
@@ -198,7 +198,7 @@ func TestPermissionToCopyDoesNotDiscloseTheClaimsSecrets(t *testing.T) {
 // shows whether the restore could read the backup's Secrets.
 func TestARestoreGetsNoSecretFromABackupThatWasSharedForCopies(t *testing.T) {
 	for may, want := range map[steading.Permission]bool{steading.MayWork: true, steading.MayCopy: false} {
-		w := newWorld(t, &lossy.Line{})
+		w := newWorld(t, &lostwrites.Line{})
 		secret := &corev1.Secret{ObjectMeta: inTenant(names.PersonalPrefix("ben") + "token")}
 		change(w, w.claim, func(e *steading.Environment) { e.Spec.Components[0].ValuesFrom[0].Name = secret.Name })
 		w.must(w.api.Create(t.Context(), secret))

@@ -7,7 +7,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/test/faults/lossy"
+	"github.com/steading-dev/steading/test/faults/lostwrites"
 )
 
 // failedClone returns a clone whose database's hook has failed.
@@ -32,7 +32,7 @@ func (w *world) revise(origin *v1alpha1.Origin, revision string) {
 }
 
 func TestAFailedCloneStartsAgainOnceItsClaimHasChanged(t *testing.T) {
-	w := exported(t, &lossy.Line{}, firstExport(t))
+	w := exported(t, &lostwrites.Line{}, firstExport(t))
 	origin := w.failedClone("a")
 	w.revise(origin, "a")
 	if len(w.runtime.ran) > 0 {
@@ -47,7 +47,7 @@ func TestAFailedCloneStartsAgainOnceItsClaimHasChanged(t *testing.T) {
 }
 
 func TestRemovingAFailedHookOpensNoClone(t *testing.T) {
-	w := exported(t, &lossy.Line{}, firstExport(t))
+	w := exported(t, &lostwrites.Line{}, firstExport(t))
 	origin := w.failedClone("a")
 	change(w, w.claim, func(e *steading.Environment) { e.Spec.Components[0].Hooks = nil })
 	for _, revision := range []string{"b", "c"} {
@@ -60,7 +60,7 @@ func TestRemovingAFailedHookOpensNoClone(t *testing.T) {
 }
 
 func TestAnUpgradeStartsNoFailedCloneAgain(t *testing.T) {
-	w := exported(t, &lossy.Line{}, firstExport(t))
+	w := exported(t, &lostwrites.Line{}, firstExport(t))
 	origin := w.failedClone("")
 	change(w, origin, func(o *v1alpha1.Origin) { o.Spec.ForProvider.Revision = "a" })
 	w.reconcile(origin)
@@ -68,7 +68,7 @@ func TestAnUpgradeStartsNoFailedCloneAgain(t *testing.T) {
 }
 
 func TestACloneDoesNotStartAgainUnderAnOlderProgram(t *testing.T) {
-	w := exported(t, &lossy.Line{}, exportedAt(t, ""))
+	w := exported(t, &lostwrites.Line{}, exportedAt(t, ""))
 	w.deploy("1.0.0")
 	origin := w.failedClone("a")
 	w.deploy("0.9.0")

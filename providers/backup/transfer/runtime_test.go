@@ -26,9 +26,9 @@ import (
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/providers/internal/chartsecrets"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 	"github.com/steading-dev/steading/providers/internal/framework"
-	"github.com/steading-dev/steading/providers/internal/stores"
-	"github.com/steading-dev/steading/test/fakes/destination"
+	"github.com/steading-dev/steading/test/fakes/backupdestination"
 )
 
 // A fakeRuntime simulates provider-runtime and the backup pods for an environment with a home volume and a database.
@@ -68,16 +68,16 @@ func (r *fakeRuntime) write(text string) {
 }
 
 func inventory(running bool) *runtimev1.Inventory {
-	volume := steading.Store{Name: stores.Volume, Recipe: stores.Volume}
+	volume := steading.Store{Name: datastores.Volume, Recipe: datastores.Volume}
 	return &runtimev1.Inventory{Secrets: 1, HomeCreated: new(metav1.Unix(1, 0)), Stores: []runtimev1.FoundStore{{
-		StoreReference: runtimev1.StoreReference{Component: names.RuntimeContainer, Name: "home", Kind: stores.Volume},
+		StoreReference: runtimev1.StoreReference{Component: names.RuntimeContainer, Name: "home", Kind: datastores.Volume},
 		Declaration:    volume, VolumeClaim: names.HomeClaim("acme"), Shared: running, Capacity: 1 << 20,
 	}, {
-		StoreReference: runtimev1.StoreReference{Component: "db", Name: "data", Kind: stores.Volume},
+		StoreReference: runtimev1.StoreReference{Component: "db", Name: "data", Kind: datastores.Volume},
 		Declaration:    volume, VolumeClaim: "data", Shared: running, Capacity: 1 << 20, Covered: true, CoveredBy: "StatefulSet/db",
 	}, {
-		StoreReference: runtimev1.StoreReference{Component: "db", Name: "rows", Kind: stores.Postgres},
-		Declaration:    steading.Store{Name: "rows", Recipe: stores.Postgres}, Host: "db", Workload: "StatefulSet/db", Capacity: 1 << 20,
+		StoreReference: runtimev1.StoreReference{Component: "db", Name: "rows", Kind: datastores.Postgres},
+		Declaration:    steading.Store{Name: "rows", Recipe: datastores.Postgres}, Host: "db", Workload: "StatefulSet/db", Capacity: 1 << 20,
 	}}}
 }
 
@@ -249,11 +249,11 @@ func (w *world) carryOut(o mover.Order, store *runtimev1.StoreReference) mover.R
 	report := mover.Report{Done: true}
 	switch o.Action {
 	case mover.Dump:
-		file := w.upload(o.Upload, o.Key, o.Recipients, destination.Archive(w.T, w.runtime.data[store.Component]))
+		file := w.upload(o.Upload, o.Key, o.Recipients, backupdestination.Archive(w.T, w.runtime.data[store.Component]))
 		report.DataSize, report.Size, report.SHA256 = file.DataSize, file.Size, file.SHA256
 		report.Volume.Difference = o.Passes != nil && o.Passes.Since != nil
 		if p := o.Passes; p != nil && p.Index != nil && p.Since == nil {
-			report.Volume.Index = w.upload(p.Index, p.IndexKey, o.Recipients, destination.Archive(w.T, "an index"))
+			report.Volume.Index = w.upload(p.Index, p.IndexKey, o.Recipients, backupdestination.Archive(w.T, "an index"))
 		}
 	case mover.Restore:
 		d := o.Download

@@ -8,7 +8,7 @@ import (
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/mover"
-	"github.com/steading-dev/steading/test/faults/lossy"
+	"github.com/steading-dev/steading/test/faults/lostwrites"
 )
 
 // cloneFrom recreates the environment as a clone of a source.
@@ -21,7 +21,7 @@ func (w *world) cloneFrom(from steading.BackupSource) v1alpha1.OriginStatus {
 }
 
 func TestTheObjectsThatACloneReplacesComeBack(t *testing.T) {
-	w := exported(t, &lossy.Line{}, exportedWithBucket(t))
+	w := exported(t, &lostwrites.Line{}, exportedWithBucket(t))
 	w.useBucket("dev", "late")
 	clone := w.cloneFrom(steading.BackupSource{RestoreExternalBuckets: true})
 	w.want(clone.AtProvider, v1alpha1.Complete, "restore acme/dev --from "+clone.SafetyExport+" --restore-external-buckets")
@@ -35,7 +35,7 @@ func TestTheObjectsThatACloneReplacesComeBack(t *testing.T) {
 
 // Regression test for restic/restic#3582.
 func TestAFullBucketNamesTheWayToRestore(t *testing.T) {
-	w := exported(t, &lossy.Line{}, firstExport(t))
+	w := exported(t, &lostwrites.Line{}, firstExport(t))
 	w.bucket.Fill()
 	w.want(w.export("second").Progress, v1alpha1.Failed, "the bucket is full")
 	w.want(w.restore("plain", "").Progress, v1alpha1.Failed, "the bucket is full", "--skip-safety-copy", "no data was changed")
@@ -51,7 +51,7 @@ func TestAFullBucketNamesTheWayToRestore(t *testing.T) {
 }
 
 func TestNothingIsReplacedAfterAFailedSafetyCopy(t *testing.T) {
-	w := exported(t, &lossy.Line{}, exportedWithBucket(t))
+	w := exported(t, &lostwrites.Line{}, exportedWithBucket(t))
 	w.useBucket("dev", "late")
 	w.runtime.fails["Dump s3 app/uploads"] = mover.Report{Reason: mover.StoreRefused, Message: "the bucket is full"}
 	w.want(w.cloneFrom(steading.BackupSource{RestoreExternalBuckets: true}).AtProvider, v1alpha1.Failed, "the bucket is full", "--skip-safety-copy")
@@ -59,13 +59,13 @@ func TestNothingIsReplacedAfterAFailedSafetyCopy(t *testing.T) {
 }
 
 func TestAFailureWithoutASafetyCopyOffersNone(t *testing.T) {
-	w := exported(t, &lossy.Line{}, firstExport(t))
+	w := exported(t, &lostwrites.Line{}, firstExport(t))
 	w.runtime.fails["Restore postgres db/rows"] = mover.Report{Reason: mover.CommandFailed, Changed: true}
 	w.want(w.restoreFrom("undo", steading.BackupSource{SkipSafetyCopy: true}).Progress, v1alpha1.Failed, "db/rows may be incomplete; there is no safety copy")
 }
 
 func TestALostVolumeIsRestoredInPlace(t *testing.T) {
-	w := exported(t, &lossy.Line{}, firstExport(t))
+	w := exported(t, &lostwrites.Line{}, firstExport(t))
 	w.stop()
 	w.loseVolume()
 	done := w.restore("undo", "")

@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/test/fakes/s3memory"
-	"github.com/steading-dev/steading/test/faults/lossy"
+	"github.com/steading-dev/steading/test/faults/lostwrites"
 )
 
 // addEnvironment deploys another environment like dev. All environments share the fake runtime's single set of data.
@@ -49,7 +49,7 @@ func (w *world) moveToOwnBucket() {
 }
 
 func TestEarlierBundlesAreFoundWhereTheyAre(t *testing.T) {
-	w := newWorld(t, &lossy.Line{})
+	w := newWorld(t, &lostwrites.Line{})
 	first := w.export("first")
 	before := w.bucket.Objects()
 	w.moveToOwnBucket()
@@ -78,7 +78,7 @@ func TestEarlierBundlesAreFoundWhereTheyAre(t *testing.T) {
 }
 
 func TestAnExportNeedsNoEarlierBucket(t *testing.T) {
-	w := newWorld(t, &lossy.Line{})
+	w := newWorld(t, &lostwrites.Line{})
 	w.moveToOwnBucket()
 	gone := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusForbidden) }))
 	defer gone.Close()
@@ -99,7 +99,7 @@ func (w *world) restoreAll(export string, createdBy time.Time) v1alpha1.TenantRe
 // exportedThree returns the objects of one export of the environments dev, gone and web.
 func exportedThree(t *testing.T) map[string][]byte {
 	t.Helper()
-	w := newWorld(t, &lossy.Line{})
+	w := newWorld(t, &lostwrites.Line{})
 	w.addEnvironment("gone")
 	w.addEnvironment("web")
 	w.export("first")
@@ -107,7 +107,7 @@ func exportedThree(t *testing.T) map[string][]byte {
 }
 
 func TestARestoreOfAllNamesWhatItLeavesOut(t *testing.T) {
-	w := exported(t, &lossy.Line{}, exportedThree(t))
+	w := exported(t, &lostwrites.Line{}, exportedThree(t))
 	w.addEnvironment("fresh")
 	now := w.api.Clock.Now()
 	w.api.Clock.Step(time.Minute)
@@ -128,7 +128,7 @@ func TestARestoreOfAllNamesWhatItLeavesOut(t *testing.T) {
 }
 
 func TestEachEnvironmentOfAllGetsItsSafetyCopy(t *testing.T) {
-	w := exported(t, &lossy.Line{}, exportedThree(t))
+	w := exported(t, &lostwrites.Line{}, exportedThree(t))
 	w.addEnvironment("gone")
 	w.addEnvironment("web")
 	all := w.restoreAll("", w.api.Clock.Now())
@@ -141,7 +141,7 @@ func TestEachEnvironmentOfAllGetsItsSafetyCopy(t *testing.T) {
 }
 
 func TestARestoreOfAllGoesOnAfterAFailure(t *testing.T) {
-	w := exported(t, &lossy.Line{}, exportedThree(t))
+	w := exported(t, &lostwrites.Line{}, exportedThree(t))
 	w.addEnvironment("web")
 	w.declareHooks()
 	w.runtime.hookFails = "hook afterRestore of db"

@@ -5,13 +5,13 @@ import (
 	"testing"
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
-	"github.com/steading-dev/steading/test/faults/lossy"
+	"github.com/steading-dev/steading/test/faults/lostwrites"
 )
 
 // withStack returns a world whose environment has two volumes in addition to its home, and an export of all three.
 func withStack(t *testing.T) *world {
 	t.Helper()
-	w := newWorld(t, &lossy.Line{})
+	w := newWorld(t, &lostwrites.Line{})
 	for _, name := range []string{"files", "cache"} {
 		volume := inventory(false).Stores[0]
 		volume.Name = name

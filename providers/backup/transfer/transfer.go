@@ -7,13 +7,13 @@ import (
 	"github.com/steading-dev/steading/providers/backup/catalog"
 	"github.com/steading-dev/steading/providers/backup/transfer/clone"
 	"github.com/steading-dev/steading/providers/backup/transfer/export"
+	"github.com/steading-dev/steading/providers/backup/transfer/reconciliation"
 	"github.com/steading-dev/steading/providers/backup/transfer/restore"
-	"github.com/steading-dev/steading/providers/backup/transfer/run"
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // Setup adds the controllers of TenantExport, TenantRestore and Origin.
 func Setup(mgr manager.Manager, o framework.Options, catalogs *catalog.Catalogs) error {
-	p := run.NewPlatform(o, mgr.GetClient(), mgr.GetAPIReader(), catalogs)
+	p := reconciliation.NewPlatform(o, mgr.GetClient(), mgr.GetAPIReader(), catalogs)
 	return errors.Join(export.Setup(mgr, p), restore.Setup(mgr, p), clone.Setup(mgr, p))
 }

@@ -17,8 +17,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/mover"
-	"github.com/steading-dev/steading/providers/backup/transfer/run"
-	"github.com/steading-dev/steading/test/faults/lossy"
+	"github.com/steading-dev/steading/providers/backup/transfer/reconciliation"
+	"github.com/steading-dev/steading/test/faults/lostwrites"
 )
 
 // spoil changes the objects whose keys end in name.
@@ -83,7 +83,7 @@ func TestBadBundlesChangeNothing(t *testing.T) {
 		}, bundle.WrongKey},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := exported(t, &lossy.Line{}, first)
+			w := exported(t, &lostwrites.Line{}, first)
 			tc.spoil(w)
 			w.want(w.restore("undo", "first").Progress, v1alpha1.Failed, string(tc.reason), "no data was changed")
 			w.wantData("two")
@@ -99,7 +99,7 @@ func TestBadBundlesChangeNothing(t *testing.T) {
 }
 
 func TestAnOperatorGivesBundlesToANamesake(t *testing.T) {
-	w := exported(t, &lossy.Line{}, firstExport(t))
+	w := exported(t, &lostwrites.Line{}, firstExport(t))
 	change(w, &runtimev1.Home{ObjectMeta: inSystem("acme")}, func(h *runtimev1.Home) { h.Spec.ForProvider.Identity.UID = "namesake" })
 	w.want(w.restore("before", "first").Progress, v1alpha1.Failed, names.AnnotationAdoptFrom+": tenant")
 	change(w, &steading.Tenant{ObjectMeta: inSystem("acme")}, func(x *steading.Tenant) {
@@ -110,7 +110,7 @@ func TestAnOperatorGivesBundlesToANamesake(t *testing.T) {
 }
 
 func TestMistakesAreExplained(t *testing.T) {
-	w := exported(t, &lossy.Line{}, firstExport(t))
+	w := exported(t, &lostwrites.Line{}, firstExport(t))
 	w.want(w.restore("typo", "frist").Progress, v1alpha1.Failed, "BundleNotFound", "frist")
 
 	stale := w.newRestore("stale", "first")
@@ -128,7 +128,7 @@ func TestMistakesAreExplained(t *testing.T) {
 }
 
 func TestAnExportWaitsForADestination(t *testing.T) {
-	w := newWorld(t, &lossy.Line{})
+	w := newWorld(t, &lostwrites.Line{})
 	config := w.config()
 	w.must(w.api.Delete(t.Context(), config))
 	export := w.newExport("early")
@@ -140,7 +140,7 @@ func TestAnExportWaitsForADestination(t *testing.T) {
 }
 
 func TestAnExportWaitsForItsTurn(t *testing.T) {
-	w := newWorld(t, &lossy.Line{})
+	w := newWorld(t, &lostwrites.Line{})
 	change(w, w.config(), func(c *v1alpha1.ClusterProviderConfig) { c.Spec.MaxConcurrent = 1 })
 	other := &runtimev1.Task{ObjectMeta: inSystem("other-dev")}
 	other.Spec.ForProvider.Purpose = "TenantExport theirs"
@@ -158,7 +158,7 @@ func TestAPauseEndsWithItsExport(t *testing.T) {
 		"the environment is deleted": func(w *world, _ *v1alpha1.TenantExport) client.Object { return w.claim },
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, &lossy.Line{})
+			w := newWorld(t, &lostwrites.Line{})
 			export := w.stalledExport()
 			w.must(w.api.Delete(t.Context(), gone(w, export)))
 			w.until(export, func() bool { return w.task() == nil })
@@ -170,10 +170,10 @@ func TestAPauseEndsWithItsExport(t *testing.T) {
 }
 
 func TestATaskIsRenewedWhileItsExportRuns(t *testing.T) {
-	w := newWorld(t, &lossy.Line{})
+	w := newWorld(t, &lostwrites.Line{})
 	export := w.stalledExport()
 	for range 10 {
-		w.api.Clock.Step(run.Poll)
+		w.api.Clock.Step(reconciliation.Poll)
 		if until := w.task().Spec.ForProvider.RenewedUntil; until.Time.Before(w.api.Clock.Now()) {
 			t.Fatalf("its lease has ended at %s", until)
 		}
@@ -191,7 +191,7 @@ func TestWhatFollowsATaskThatEnds(t *testing.T) {
 		runtimev1.ReasonPauseTooLong: {v1alpha1.Failed, 1, "limit of 10m"},
 	} {
 		t.Run(string(reason), func(t *testing.T) {
-			w := newWorld(t, &lossy.Line{})
+			w := newWorld(t, &lostwrites.Line{})
 			export, task := w.stalledExport(), w.task()
 			task.Status.AtProvider.Ended = &runtimev1.TaskEnd{Reason: reason}
 			w.must(w.api.Status().Update(t.Context(), task))
@@ -206,7 +206,7 @@ func TestWhatFollowsATaskThatEnds(t *testing.T) {
 }
 
 func TestAnInterruptedRestoreSavesAgain(t *testing.T) {
-	w := exported(t, &lossy.Line{}, firstExport(t))
+	w := exported(t, &lostwrites.Line{}, firstExport(t))
 	restore := w.newRestore("undo", "first")
 	w.stall(restore, "Restore volume devops/home", "restoring", &restore.Status.Message)
 	intact := restore.Status.SafetyExport
@@ -223,7 +223,7 @@ func TestAnInterruptedRestoreSavesAgain(t *testing.T) {
 }
 
 func TestAFailedRestoreSaysWhatIsOld(t *testing.T) {
-	w := exported(t, &lossy.Line{}, firstExport(t))
+	w := exported(t, &lostwrites.Line{}, firstExport(t))
 	w.runtime.fails["Restore postgres db/rows"] = mover.Report{Reason: mover.CommandFailed, Message: "no space left", Changed: true}
 	failed := w.restore("undo", "first")
 	w.want(failed.Progress, v1alpha1.Failed, "no space left", "devops/home is restored", "db/rows may be incomplete", "from export before-undo-")
@@ -232,7 +232,7 @@ func TestAFailedRestoreSaysWhatIsOld(t *testing.T) {
 }
 
 func TestANewEnvironmentFailsWithItsCheck(t *testing.T) {
-	w := exported(t, &lossy.Line{}, firstExport(t))
+	w := exported(t, &lostwrites.Line{}, firstExport(t))
 	w.runtime.fails["Check postgres db/rows"] = mover.Report{Reason: mover.CommandFailed, Message: "no rows"}
 	origin := w.newOrigin()
 	w.finish(origin, &origin.Status.AtProvider.Phase)
@@ -247,7 +247,7 @@ func TestVolumesAreCopiedWhereNoDumpCanBeHad(t *testing.T) {
 		"the dump fails": func(w *world) { w.runtime.fails["Dump postgres db/rows"] = mover.Report{Reason: mover.CommandFailed} },
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, &lossy.Line{})
+			w := newWorld(t, &lostwrites.Line{})
 			cause(w)
 			e := w.export("cold")
 			if w.want(e.Progress, v1alpha1.Complete); len(e.Stores) != 2 || e.Stores[1].Describe() != "volume db/data" {
@@ -269,7 +269,7 @@ func TestWhenADifferenceIsStored(t *testing.T) {
 		"not from a bad one": {func(w *world) { w.spoil("devops_home.tar.gz.age", truncate) }, false, 2},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := exported(t, &lossy.Line{}, first)
+			w := exported(t, &lostwrites.Line{}, first)
 			tc.before(w)
 			e := w.export("second")
 			if w.want(e.Progress, v1alpha1.Complete); (e.Stores[0].Base != "") != tc.difference || e.Attempts != tc.attempts || len(w.bundles()) != 2 {
@@ -280,7 +280,7 @@ func TestWhenADifferenceIsStored(t *testing.T) {
 }
 
 func TestARunningStepGetsURLsOfTheNewCredential(t *testing.T) {
-	w := newWorld(t, &lossy.Line{})
+	w := newWorld(t, &lostwrites.Line{})
 	export := w.stalledExport()
 	change(w, &corev1.Secret{ObjectMeta: inSystem("store")}, func(s *corev1.Secret) { s.Data["accessKeyID"] = []byte("next") })
 	w.until(export, func() bool { return w.task().Spec.ForProvider.Step.Revision == 1 })

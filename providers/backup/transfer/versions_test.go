@@ -7,7 +7,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/test/faults/lossy"
+	"github.com/steading-dev/steading/test/faults/lostwrites"
 )
 
 // deploy gives the database's chart a version.
@@ -29,7 +29,7 @@ func (w *world) restoreFrom(name string, from steading.BackupSource) v1alpha1.Te
 }
 
 func TestNewerDataIsRefusedBeforeAnythingChanges(t *testing.T) {
-	w := exported(t, &lossy.Line{}, exportedAt(t, ""))
+	w := exported(t, &lostwrites.Line{}, exportedAt(t, ""))
 	w.deploy("0.9.0")
 	w.want(w.restore("refused", "first").Progress, v1alpha1.Failed,
 		"OlderVersion", "db runs postgres 0.9.0, and the backup was made with postgres 1.0.0", "skipVersionCheck", "no data was changed")
@@ -51,7 +51,7 @@ func TestNewerDataIsRefusedBeforeAnythingChanges(t *testing.T) {
 }
 
 func TestOlderDataNeedsNoCondition(t *testing.T) {
-	w := exported(t, &lossy.Line{}, exportedAt(t, ""))
+	w := exported(t, &lostwrites.Line{}, exportedAt(t, ""))
 	w.deploy("2.0.0")
 	restore := w.restore("undo", "first")
 	w.want(restore.Progress, v1alpha1.Complete)
@@ -61,7 +61,7 @@ func TestOlderDataNeedsNoCondition(t *testing.T) {
 }
 
 func TestARefusedCloneGoesOnOnceItsClaimIsRaised(t *testing.T) {
-	w := exported(t, &lossy.Line{}, exportedAt(t, ""))
+	w := exported(t, &lostwrites.Line{}, exportedAt(t, ""))
 	w.deploy("0.9.0")
 	origin := w.newOrigin()
 	p := &origin.Status.AtProvider

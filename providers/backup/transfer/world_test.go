@@ -23,13 +23,13 @@ import (
 	"github.com/steading-dev/steading/providers/backup/catalog"
 	"github.com/steading-dev/steading/providers/backup/transfer/clone"
 	"github.com/steading-dev/steading/providers/backup/transfer/export"
+	"github.com/steading-dev/steading/providers/backup/transfer/reconciliation"
 	"github.com/steading-dev/steading/providers/backup/transfer/restore"
-	"github.com/steading-dev/steading/providers/backup/transfer/run"
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/test/fakes/apiserver"
-	"github.com/steading-dev/steading/test/fakes/destination"
+	"github.com/steading-dev/steading/test/fakes/backupdestination"
 	"github.com/steading-dev/steading/test/fakes/s3memory"
-	"github.com/steading-dev/steading/test/faults/lossy"
+	"github.com/steading-dev/steading/test/faults/lostwrites"
 )
 
 const tenantNamespace = "tenant-acme"
@@ -41,9 +41,9 @@ type world struct {
 	bucket *s3memory.Bucket
 	// own is the tenant's own destination, if it has one.
 	own  *s3memory.Bucket
-	line *lossy.Line
+	line *lostwrites.Line
 	// provider is replaced after a lost request or response.
-	provider *run.Platform
+	provider *reconciliation.Platform
 	runtime  fakeRuntime
 
 	claim   *steading.Environment
@@ -60,7 +60,7 @@ func inTenant(name string) metav1.ObjectMeta {
 	return metav1.ObjectMeta{Namespace: tenantNamespace, Name: name}
 }
 
-func newWorld(t *testing.T, line *lossy.Line) *world {
+func newWorld(t *testing.T, line *lostwrites.Line) *world {
 	t.Helper()
 	w := &world{T: t, line: line, bucket: s3memory.Start(t, line.Write), runtime: newRuntime()}
 	id := runtimev1.Identity{Tenant: "acme", Environment: "dev", UID: "composite"}
@@ -74,14 +74,14 @@ func newWorld(t *testing.T, line *lossy.Line) *world {
 	w.release.SetConditions(xpv2.Available())
 	component := w.release.DeepCopy()
 	component.Name += "-db"
-	w.api = apiserver.New(t, append(destination.Objects(t, w.bucket), w.claim, w.values, w.release, component)...)
+	w.api = apiserver.New(t, append(backupdestination.Objects(t, w.bucket), w.claim, w.values, w.release, component)...)
 	change(w, w.config(), func(c *v1alpha1.ClusterProviderConfig) { c.Spec.Destination.MaxParts = 1 }) // Signing many part URLs is slow.
 	w.restart()
 	return w
 }
 
 // exported returns a world whose bucket holds the export "first" with the data "one", and whose environment holds "two" an hour later.
-func exported(t *testing.T, line *lossy.Line, objects map[string][]byte) *world {
+func exported(t *testing.T, line *lostwrites.Line, objects map[string][]byte) *world {
 	t.Helper()
 	w := newWorld(t, line)
 	w.bucket.Put(objects)
@@ -93,7 +93,7 @@ func exported(t *testing.T, line *lossy.Line, objects map[string][]byte) *world 
 // firstExport returns the bucket objects of the export "first", for use with [exported].
 func firstExport(t *testing.T) map[string][]byte {
 	t.Helper()
-	w := newWorld(t, &lossy.Line{})
+	w := newWorld(t, &lostwrites.Line{})
 	w.want(w.export("first").Progress, v1alpha1.Complete)
 	return w.bucket.Objects()
 }
@@ -110,7 +110,7 @@ func (w *world) restart() {
 	o := framework.Options{
 		Log: logging.NewNopLogger(), Clock: w.api.Clock, Record: event.NewNopRecorder(), Claims: framework.NewClaimReporter(c, c, &record.FakeRecorder{}),
 	}
-	w.provider = run.NewPlatform(o, c, c, &catalog.Catalogs{Client: c})
+	w.provider = reconciliation.NewPlatform(o, c, c, &catalog.Catalogs{Client: c})
 }
 
 // reconcile runs one step of provider-backup and then of provider-runtime, and reads obj again.

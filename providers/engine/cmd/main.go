@@ -15,7 +15,7 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/engine/group"
 	"github.com/steading-dev/steading/providers/engine/node"
-	"github.com/steading-dev/steading/providers/engine/run"
+	"github.com/steading-dev/steading/providers/engine/oneshot"
 	"github.com/steading-dev/steading/providers/engine/subresources"
 	"github.com/steading-dev/steading/providers/engine/workload"
 	"github.com/steading-dev/steading/providers/internal/framework"
@@ -34,7 +34,7 @@ var provider = providermain.Provider{
 		if err != nil {
 			return err
 		}
-		return errors.Join(workload.Setup(mgr, o, engines), group.Setup(mgr, o, engines), run.Setup(mgr, o, engines),
+		return errors.Join(workload.Setup(mgr, o, engines), group.Setup(mgr, o, engines), oneshot.Setup(mgr, o, engines),
 			engines.SetupSampler(mgr, o), subresources.API(mgr.GetClient(), engines).Setup(mgr, relayFlags, o.Log))
 	},
 }

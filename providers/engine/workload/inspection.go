@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/steading-dev/steading/agent/listening"
-	"github.com/steading-dev/steading/agent/volumes"
+	"github.com/steading-dev/steading/agent/imagevolumes"
+	"github.com/steading-dev/steading/agent/portcheck"
 	"github.com/steading-dev/steading/apis/engine/v1alpha1"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -105,7 +105,7 @@ func (e ofEnvironment) inspectRequest(w *v1alpha1.Workload) shimcmd.InspectReque
 	if check := p.Environment.Ready; check != nil {
 		q.Check = &shimcmd.Check{Port: check.Port, Path: check.Path, Command: check.Command}
 	}
-	if len(p.Volumes) > 0 && p.Volumes[0].Path != volumes.DefaultHome {
+	if len(p.Volumes) > 0 && p.Volumes[0].Path != imagevolumes.DefaultHome {
 		q.Home = p.Volumes[0].Path
 	}
 	return q
@@ -128,9 +128,9 @@ func (e ofEnvironment) recordFindings(w *v1alpha1.Workload, found shimcmd.Inspec
 	}
 }
 
-func declared(of *v1alpha1.WorkloadEnvironment) (all []listening.Port) {
+func declared(of *v1alpha1.WorkloadEnvironment) (all []portcheck.Port) {
 	for _, p := range of.DeclaredPorts() {
-		all = append(all, listening.Port{Name: p.Name, Number: p.Port})
+		all = append(all, portcheck.Port{Name: p.Name, Number: p.Port})
 	}
 	return all
 }

@@ -17,7 +17,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/providers/forgejo/child"
+	"github.com/steading-dev/steading/providers/forgejo/runnerobjects"
 	"github.com/steading-dev/steading/providers/internal/ensure"
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
@@ -34,7 +34,7 @@ type Cache struct {
 
 // Ensure creates the missing objects of the cache that a config specifies, and reports whether its server is running.
 func (c Cache) Ensure(ctx context.Context, config v1alpha1.RunnerConfig) (ready bool, _ error) {
-	pod, err := child.CachePod(c.Pool.Name, config)
+	pod, err := runnerobjects.CachePod(c.Pool.Name, config)
 	if err != nil {
 		return false, err
 	}

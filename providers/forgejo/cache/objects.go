@@ -10,7 +10,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/providers/forgejo/child"
+	"github.com/steading-dev/steading/providers/forgejo/runnerobjects"
 )
 
 func (c Cache) selector() map[string]string {
@@ -30,7 +30,7 @@ func (c Cache) secretMeta() metav1.ObjectMeta {
 }
 
 func (c Cache) secret(config v1alpha1.RunnerConfig) *corev1.Secret {
-	return &corev1.Secret{ObjectMeta: c.secretMeta(), Type: corev1.SecretTypeOpaque, Immutable: new(true), Data: child.CacheFiles(config, rand.Text())}
+	return &corev1.Secret{ObjectMeta: c.secretMeta(), Type: corev1.SecretTypeOpaque, Immutable: new(true), Data: runnerobjects.CacheFiles(config, rand.Text())}
 }
 
 func (c Cache) volume(size resource.Quantity) *corev1.PersistentVolumeClaim {
@@ -43,7 +43,7 @@ func (c Cache) volume(size resource.Quantity) *corev1.PersistentVolumeClaim {
 func (c Cache) service() *corev1.Service {
 	return &corev1.Service{ObjectMeta: c.meta(), Spec: corev1.ServiceSpec{
 		Selector: c.selector(),
-		Ports:    []corev1.ServicePort{{Name: "http", Port: child.CachePort}},
+		Ports:    []corev1.ServicePort{{Name: "http", Port: runnerobjects.CachePort}},
 	}}
 }
 

@@ -17,11 +17,11 @@ import (
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/forgejo/child"
 	"github.com/steading-dev/steading/providers/forgejo/instance"
 	"github.com/steading-dev/steading/providers/forgejo/namespace"
 	"github.com/steading-dev/steading/providers/forgejo/pool"
-	"github.com/steading-dev/steading/providers/forgejo/server"
+	"github.com/steading-dev/steading/providers/forgejo/runnerobjects"
+	"github.com/steading-dev/steading/providers/forgejo/serverpoll"
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/providermain"
 )
@@ -58,7 +58,7 @@ func setup(mgr manager.Manager, o framework.Options, f flags) error {
 	if err != nil {
 		return errors.Wrap(err, "cannot create a discovery client")
 	}
-	servers := server.New(server.Options{
+	servers := serverpoll.New(serverpoll.Options{
 		Reader: mgr.GetClient(), Uncached: mgr.GetAPIReader(), ControlPlane: mgr.GetConfig().Host, Clock: o.Clock, Log: o.Log.WithValues("controller", "servers"),
 	})
 	if err := mgr.Add(servers); err != nil {
@@ -66,7 +66,7 @@ func setup(mgr manager.Manager, o framework.Options, f flags) error {
 	}
 	policies := namespace.New(mgr.GetClient(), mgr.GetAPIReader(), o.Clock, o.APIServerPorts...)
 	err = pool.Setup(mgr, pool.Options{
-		Options: o, Servers: servers, Policies: policies, Check: child.Check, Try: child.Trial{Client: mgr.GetClient()}.Try, Kinds: child.Kinds{Discovery: d},
+		Options: o, Servers: servers, Policies: policies, Check: runnerobjects.Check, Try: runnerobjects.Trial{Client: mgr.GetClient()}.Try, Kinds: runnerobjects.Kinds{Discovery: d},
 	})
 	if err != nil {
 		return err

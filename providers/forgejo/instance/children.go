@@ -18,7 +18,7 @@ import (
 	enginev1 "github.com/steading-dev/steading/apis/engine/v1alpha1"
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/providers/forgejo/child"
+	"github.com/steading-dev/steading/providers/forgejo/runnerobjects"
 )
 
 // children reads, stops and deletes the objects that run runners (Jobs, VirtualMachines and Workloads) and their Secrets in the job
@@ -31,57 +31,57 @@ type children struct {
 
 // state reads a runner's child. If the read fails in a terminating namespace, the child counts as gone, because the provider loses its
 // permissions there.
-func (c children) state(ctx context.Context, mg *v1alpha1.RunnerInstance) (child.State, error) {
+func (c children) state(ctx context.Context, mg *v1alpha1.RunnerInstance) (runnerobjects.State, error) {
 	var (
-		s   child.State
+		s   runnerobjects.State
 		err error
 	)
-	switch child.KindOf(mg.Spec.ForProvider.Config) {
-	case child.VirtualMachine:
+	switch runnerobjects.KindOf(mg.Spec.ForProvider.Config) {
+	case runnerobjects.VirtualMachine:
 		s, err = c.machine(ctx, mg)
-	case child.Workload:
+	case runnerobjects.Workload:
 		s, err = c.workload(ctx, mg)
 	default:
 		s, err = c.job(ctx, mg)
 	}
 	switch {
 	case err != nil && c.namespaceTerminating(ctx, mg):
-		return child.Gone(), nil
+		return runnerobjects.Gone(), nil
 	case err != nil:
-		return child.State{}, errors.Wrapf(err, "cannot read the runner's Job, VirtualMachine or Workload %s", child.Key(mg))
+		return runnerobjects.State{}, errors.Wrapf(err, "cannot read the runner's Job, VirtualMachine or Workload %s", runnerobjects.Key(mg))
 	}
-	if made := mg.Status.AtProvider.Child; made != nil && s.Phase != child.Missing && s.UID != made.UID {
+	if made := mg.Status.AtProvider.Child; made != nil && s.Phase != runnerobjects.Missing && s.UID != made.UID {
 		// The child was recreated under the same name, so the runner's own child is gone.
-		return child.Gone(), nil
+		return runnerobjects.Gone(), nil
 	}
 	return s, nil
 }
 
-func (c children) job(ctx context.Context, mg *v1alpha1.RunnerInstance) (child.State, error) {
+func (c children) job(ctx context.Context, mg *v1alpha1.RunnerInstance) (runnerobjects.State, error) {
 	j, err := c.readJob(ctx, mg)
 	if err != nil || j == nil {
-		return child.Gone(), err
+		return runnerobjects.Gone(), err
 	}
 	pods, err := c.pods(ctx, mg, j)
 	if err != nil {
-		return child.State{}, err
+		return runnerobjects.State{}, err
 	}
-	return child.OfJob(j, pods, mg.Spec.ForProvider.Config.Pod.JobContainer), nil
+	return runnerobjects.OfJob(j, pods, mg.Spec.ForProvider.Config.Pod.JobContainer), nil
 }
 
 // readJob returns the runner's Job, or nil. It confirms a cache miss with the API server, since the Job may be new.
 func (c children) readJob(ctx context.Context, mg *v1alpha1.RunnerInstance) (*batchv1.Job, error) {
 	j := &batchv1.Job{}
-	err := c.cached.Get(ctx, child.Key(mg), j)
+	err := c.cached.Get(ctx, runnerobjects.Key(mg), j)
 	if kerrors.IsNotFound(err) {
-		err = c.uncached.Get(ctx, child.Key(mg), j)
+		err = c.uncached.Get(ctx, runnerobjects.Key(mg), j)
 	}
 	switch {
 	case absent(err):
 		return nil, nil //nolint:nilnil // Nil means not found.
 	case err != nil:
 		return nil, err
-	case !child.Ours(mg, j):
+	case !runnerobjects.Ours(mg, j):
 		return nil, nil //nolint:nilnil // A Job with another owner counts as not found.
 	}
 	return j, nil
@@ -113,40 +113,40 @@ func (c children) refusal(ctx context.Context, mg *v1alpha1.RunnerInstance) stri
 
 // machine returns the state of a runner's VirtualMachine and its instance. It reads them uncached, because the API server may not serve
 // these kinds.
-func (c children) machine(ctx context.Context, mg *v1alpha1.RunnerInstance) (child.State, error) {
+func (c children) machine(ctx context.Context, mg *v1alpha1.RunnerInstance) (runnerobjects.State, error) {
 	vm := &kubevirtv1.VirtualMachine{}
-	err := c.uncached.Get(ctx, child.Key(mg), vm)
+	err := c.uncached.Get(ctx, runnerobjects.Key(mg), vm)
 	switch {
 	case absent(err):
-		return child.Gone(), nil
+		return runnerobjects.Gone(), nil
 	case err != nil:
-		return child.State{}, err
-	case !child.Ours(mg, vm):
-		return child.Gone(), nil
+		return runnerobjects.State{}, err
+	case !runnerobjects.Ours(mg, vm):
+		return runnerobjects.Gone(), nil
 	}
 	vmi := &kubevirtv1.VirtualMachineInstance{}
-	if err := c.uncached.Get(ctx, child.Key(mg), vmi); absent(err) {
+	if err := c.uncached.Get(ctx, runnerobjects.Key(mg), vmi); absent(err) {
 		vmi = nil
 	} else if err != nil {
-		return child.State{}, err
+		return runnerobjects.State{}, err
 	}
 	var ran types.UID
 	if made := mg.Status.AtProvider.Child; made != nil {
 		ran = made.InstanceUID
 	}
-	return child.OfMachine(vm, vmi, ran), nil
+	return runnerobjects.OfMachine(vm, vmi, ran), nil
 }
 
 // workload returns the state of a runner's Workload. It reads the Workload uncached, because the API server may not serve that kind.
-func (c children) workload(ctx context.Context, mg *v1alpha1.RunnerInstance) (child.State, error) {
+func (c children) workload(ctx context.Context, mg *v1alpha1.RunnerInstance) (runnerobjects.State, error) {
 	w := &enginev1.Workload{}
-	switch err := c.uncached.Get(ctx, child.Key(mg), w); {
-	case absent(err), err == nil && !child.Ours(mg, w):
-		return child.Gone(), nil
+	switch err := c.uncached.Get(ctx, runnerobjects.Key(mg), w); {
+	case absent(err), err == nil && !runnerobjects.Ours(mg, w):
+		return runnerobjects.Gone(), nil
 	case err != nil:
-		return child.State{}, err
+		return runnerobjects.State{}, err
 	}
-	return child.OfWorkload(w), nil
+	return runnerobjects.OfWorkload(w), nil
 }
 
 // absent reports whether an error means that the object or its kind does not exist.
@@ -154,12 +154,12 @@ func absent(err error) bool { return kerrors.IsNotFound(err) || meta.IsNoMatchEr
 
 // empty returns an object with only the type and name of the runner's child.
 func empty(mg *v1alpha1.RunnerInstance) client.Object {
-	key := child.Key(mg)
+	key := runnerobjects.Key(mg)
 	m := metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name}
-	switch child.KindOf(mg.Spec.ForProvider.Config) {
-	case child.VirtualMachine:
+	switch runnerobjects.KindOf(mg.Spec.ForProvider.Config) {
+	case runnerobjects.VirtualMachine:
 		return &kubevirtv1.VirtualMachine{ObjectMeta: m}
-	case child.Workload:
+	case runnerobjects.Workload:
 		return &enginev1.Workload{ObjectMeta: m}
 	default:
 		return &batchv1.Job{ObjectMeta: m}
@@ -168,7 +168,7 @@ func empty(mg *v1alpha1.RunnerInstance) client.Object {
 
 // stop stops the child but does not delete the object. It suspends a Job (which deletes its pods), stops a Workload, or halts a virtual
 // machine. A virtual machine that has finished is only prevented from restarting.
-func (c children) stop(ctx context.Context, mg *v1alpha1.RunnerInstance, s child.State) error {
+func (c children) stop(ctx context.Context, mg *v1alpha1.RunnerInstance, s runnerobjects.State) error {
 	o, spec := empty(mg), `{"suspend":true}`
 	switch o.(type) {
 	case *enginev1.Workload:
@@ -186,7 +186,7 @@ func (c children) stop(ctx context.Context, mg *v1alpha1.RunnerInstance, s child
 		// Ignore a conflict: the object has a different UID, so it is not the runner's.
 		return nil
 	}
-	return errors.Wrapf(err, "cannot stop the runner's Job, VirtualMachine or Workload %s", child.Key(mg))
+	return errors.Wrapf(err, "cannot stop the runner's Job, VirtualMachine or Workload %s", runnerobjects.Key(mg))
 }
 
 func (c children) delete(ctx context.Context, mg *v1alpha1.RunnerInstance) error {
@@ -199,19 +199,19 @@ func (c children) delete(ctx context.Context, mg *v1alpha1.RunnerInstance) error
 		// Ignore a conflict: the object has a different UID, so it is not the runner's.
 		return nil
 	}
-	return errors.Wrapf(err, "cannot delete the runner's Job, VirtualMachine or Workload %s", child.Key(mg))
+	return errors.Wrapf(err, "cannot delete the runner's Job, VirtualMachine or Workload %s", runnerobjects.Key(mg))
 }
 
 // credentials returns the runner's Secret, or nil if it is missing or has another owner.
 func (c children) credentials(ctx context.Context, mg *v1alpha1.RunnerInstance) (*corev1.Secret, error) {
 	s := &corev1.Secret{}
-	err := c.uncached.Get(ctx, child.CredentialsKey(mg), s)
+	err := c.uncached.Get(ctx, runnerobjects.CredentialsKey(mg), s)
 	switch {
 	case absent(err):
 		return nil, nil //nolint:nilnil // Nil means not found.
 	case err != nil:
-		return nil, errors.Wrapf(err, "cannot read the runner's credential %s", child.CredentialsKey(mg))
-	case !child.Ours(mg, s):
+		return nil, errors.Wrapf(err, "cannot read the runner's credential %s", runnerobjects.CredentialsKey(mg))
+	case !runnerobjects.Ours(mg, s):
 		return nil, nil //nolint:nilnil // A Secret with another owner counts as not found.
 	}
 	return s, nil
@@ -219,7 +219,7 @@ func (c children) credentials(ctx context.Context, mg *v1alpha1.RunnerInstance) 
 
 // deleteCredentials deletes the runner's Secret. If known is the Secret's UID, the Secret is not read first.
 func (c children) deleteCredentials(ctx context.Context, mg *v1alpha1.RunnerInstance, known types.UID) error {
-	key := child.CredentialsKey(mg)
+	key := runnerobjects.CredentialsKey(mg)
 	s := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name, UID: known}}
 	if known != "" {
 		err := c.client.Delete(ctx, s, client.Preconditions{UID: &known})

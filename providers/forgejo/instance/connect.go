@@ -10,7 +10,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/forgejo/server"
+	"github.com/steading-dev/steading/providers/forgejo/serverpoll"
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
@@ -40,7 +40,7 @@ func (c *connector) session(ctx context.Context, mg *v1alpha1.RunnerInstance) (S
 		return nil, errors.Wrapf(err, "cannot read the pool %s", p.Pool.Name)
 	}
 	now := pool.Spec.ForProvider.Settings.Forge()
-	if pool.UID == p.Pool.UID && watches(pool) && server.Same(now, way) {
+	if pool.UID == p.Pool.UID && watches(pool) && serverpoll.Same(now, way) {
 		way = now
 	}
 	s, err := c.servers.Session(ctx, way, p.Claim.Namespace)

@@ -16,7 +16,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	"github.com/steading-dev/steading/providers/forgejo/api"
-	"github.com/steading-dev/steading/providers/forgejo/child"
+	"github.com/steading-dev/steading/providers/forgejo/runnerobjects"
 )
 
 // bindingTimeout is how long Forbidden is retried in the job namespace, since a new RoleBinding takes a moment to work.
@@ -44,7 +44,7 @@ func (e *external) create(ctx context.Context, mg *v1alpha1.RunnerInstance) erro
 func (e *external) attempt(ctx context.Context, mg *v1alpha1.RunnerInstance) error {
 	st := &mg.Status.AtProvider
 	// Validate the template before registering anything.
-	if _, err := child.Of(mg, ""); err != nil {
+	if _, err := runnerobjects.Of(mg, ""); err != nil {
 		return e.fail(ctx, mg, err)
 	}
 	s, err := e.session(ctx, mg)
@@ -120,7 +120,7 @@ func (e *external) known(ctx context.Context, mg *v1alpha1.RunnerInstance) (bool
 	if err != nil || secret == nil {
 		return false, err
 	}
-	r, ok := child.RegistrationOf(mg, secret)
+	r, ok := runnerobjects.RegistrationOf(mg, secret)
 	have := mg.Status.AtProvider.Registration
 	return ok && r.ID == have.ID && r.UUID == have.UUID, nil
 }
@@ -156,7 +156,7 @@ func (e *external) deregisterMarked(ctx context.Context, s Server, mg *v1alpha1.
 // writeCredentials creates the Secret. A Secret from an earlier registration is immutable, so it is deleted first.
 func (e *external) writeCredentials(ctx context.Context, mg *v1alpha1.RunnerInstance, r api.Registration) error {
 	for range 2 {
-		s := child.Credentials(mg, child.Registration{ID: r.ID, UUID: r.UUID, Token: r.Token})
+		s := runnerobjects.Credentials(mg, runnerobjects.Registration{ID: r.ID, UUID: r.UUID, Token: r.Token})
 		err := e.children.client.Create(ctx, s)
 		if err == nil {
 			e.memory.secret, e.memory.seen = s.UID, e.o.Clock.Now()
@@ -170,17 +170,17 @@ func (e *external) writeCredentials(ctx context.Context, mg *v1alpha1.RunnerInst
 			return err
 		}
 		if old == nil {
-			return e.fail(ctx, mg, errors.Errorf("Secret %s already exists and does not belong to the runner: delete it", child.CredentialsKey(mg)))
+			return e.fail(ctx, mg, errors.Errorf("Secret %s already exists and does not belong to the runner: delete it", runnerobjects.CredentialsKey(mg)))
 		}
 		if err := client.IgnoreNotFound(e.children.client.Delete(ctx, old, client.Preconditions{UID: ptr.To(old.UID)})); err != nil {
 			return errors.Wrap(err, "cannot delete the credential of an earlier registration")
 		}
 	}
-	return errors.Errorf("cannot write the runner's credential %s: another client is writing the same Secret", child.CredentialsKey(mg))
+	return errors.Errorf("cannot write the runner's credential %s: another client is writing the same Secret", runnerobjects.CredentialsKey(mg))
 }
 
 func (e *external) makeChild(ctx context.Context, mg *v1alpha1.RunnerInstance) error {
-	o, err := child.Of(mg, mg.Status.AtProvider.Registration.UUID)
+	o, err := runnerobjects.Of(mg, mg.Status.AtProvider.Registration.UUID)
 	if err != nil {
 		return e.fail(ctx, mg, err)
 	}
@@ -190,14 +190,14 @@ func (e *external) makeChild(ctx context.Context, mg *v1alpha1.RunnerInstance) e
 		return nil
 	}
 	if !kerrors.IsAlreadyExists(err) {
-		return e.final(ctx, mg, errors.Wrapf(err, "cannot create the runner's Job, VirtualMachine or Workload %s", child.Key(mg)))
+		return e.final(ctx, mg, errors.Wrapf(err, "cannot create the runner's Job, VirtualMachine or Workload %s", runnerobjects.Key(mg)))
 	}
 	have := empty(mg)
-	if err := e.children.uncached.Get(ctx, child.Key(mg), have); err != nil {
-		return errors.Wrapf(err, "cannot read the runner's Job, VirtualMachine or Workload %s", child.Key(mg))
+	if err := e.children.uncached.Get(ctx, runnerobjects.Key(mg), have); err != nil {
+		return errors.Wrapf(err, "cannot read the runner's Job, VirtualMachine or Workload %s", runnerobjects.Key(mg))
 	}
-	if !child.Ours(mg, have) {
-		return e.fail(ctx, mg, errors.Errorf("%s %s already exists and does not belong to the runner: delete it", child.KindOf(mg.Spec.ForProvider.Config).Kind, child.Key(mg)))
+	if !runnerobjects.Ours(mg, have) {
+		return e.fail(ctx, mg, errors.Errorf("%s %s already exists and does not belong to the runner: delete it", runnerobjects.KindOf(mg.Spec.ForProvider.Config).Kind, runnerobjects.Key(mg)))
 	}
 	return nil
 }

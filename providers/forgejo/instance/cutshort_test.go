@@ -11,7 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
-	"github.com/steading-dev/steading/providers/forgejo/server"
+	"github.com/steading-dev/steading/providers/forgejo/serverpoll"
 	"github.com/steading-dev/steading/test/fakes/forgejo"
 )
 
@@ -22,7 +22,7 @@ const kill = 2 * time.Second
 func (w *world) busy() string {
 	w.t.Helper()
 	task := w.take()
-	w.later(server.WatchInterval)
+	w.later(serverpoll.WatchInterval)
 	return task
 }
 
@@ -54,7 +54,7 @@ func TestTheRunnerOfACancelledJobIsStoppedWithinTenSeconds(t *testing.T) {
 			}
 			must(t, w.forgejo.Cancel(w.forgejo.Jobs()[0].ID))
 			cancelled := w.clock.Now()
-			w.clock.Step(server.WatchInterval)
+			w.clock.Step(serverpoll.WatchInterval)
 			w.poll()
 			for again := w.converge(); !slices.Contains(w.calls, tc.stop); again = w.converge() {
 				w.clock.Step(again)

@@ -11,7 +11,7 @@ import (
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
-	"github.com/steading-dev/steading/providers/forgejo/child"
+	"github.com/steading-dev/steading/providers/forgejo/runnerobjects"
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
@@ -77,13 +77,13 @@ func (e *external) left(ctx context.Context, mg *v1alpha1.RunnerInstance) (remai
 	st := mg.Status.AtProvider
 	r := remainder{registration: !st.Released && st.State != v1alpha1.StateGone && (st.Registration != nil || e.attempted)}
 	o := empty(mg)
-	err := e.children.uncached.Get(ctx, child.Key(mg), o)
+	err := e.children.uncached.Get(ctx, runnerobjects.Key(mg), o)
 	switch {
 	case err == nil:
-		r.child = child.Ours(mg, o) && (st.Child == nil || st.Child.UID == o.GetUID())
+		r.child = runnerobjects.Ours(mg, o) && (st.Child == nil || st.Child.UID == o.GetUID())
 		r.childGoes = o.GetDeletionTimestamp() != nil
 	case !absent(err) && !e.children.namespaceTerminating(ctx, mg):
-		return r, errors.Wrapf(err, "cannot read the runner's Job, VirtualMachine or Workload %s", child.Key(mg))
+		return r, errors.Wrapf(err, "cannot read the runner's Job, VirtualMachine or Workload %s", runnerobjects.Key(mg))
 	}
 	secret, err := e.children.credentials(ctx, mg)
 	err = e.ignoreIfNamespaceTerminating(ctx, mg, err)
@@ -119,10 +119,10 @@ func (e *external) letGo(ctx context.Context, mg *v1alpha1.RunnerInstance, left 
 	p := mg.Spec.ForProvider
 	var what []string
 	if left.child {
-		what = append(what, fmt.Sprintf("%s %s", child.KindOf(p.Config).Kind, child.Key(mg)))
+		what = append(what, fmt.Sprintf("%s %s", runnerobjects.KindOf(p.Config).Kind, runnerobjects.Key(mg)))
 	}
 	if left.credentials {
-		what = append(what, fmt.Sprintf("Secret %s", child.CredentialsKey(mg)))
+		what = append(what, fmt.Sprintf("Secret %s", runnerobjects.CredentialsKey(mg)))
 	}
 	if left.registration {
 		what = append(what, fmt.Sprintf("%s at %s", registration(mg), p.Config.Forge().URL))

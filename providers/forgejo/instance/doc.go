@@ -14,5 +14,5 @@
 // of a job namespace every five minutes. A jobTimeoutSeconds above the default is passed to the runner in a configuration file.
 //
 // The differences between Forgejo and Gitea are behind two interfaces. The interface forge in package api covers the server's API. The
-// interface runner in package child covers the binary that a pod or virtual machine starts. Package cache manages a pool's cache server.
+// interface runner in package runnerobjects covers the binary that a pod or virtual machine starts. Package cache manages a pool's cache server.
 package instance

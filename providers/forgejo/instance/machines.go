@@ -14,7 +14,7 @@ import (
 	"k8s.io/client-go/tools/cache"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/providers/forgejo/child"
+	"github.com/steading-dev/steading/providers/forgejo/runnerobjects"
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
@@ -36,9 +36,9 @@ func newMachines(c metadata.Interface) *machines {
 
 // Start watches until ctx is done.
 func (m *machines) Start(ctx context.Context) error {
-	resources := []schema.GroupVersionResource{child.Workload.GroupVersion().WithResource("workloads")}
-	for _, r := range child.MachineResources {
-		resources = append(resources, child.VirtualMachine.GroupVersion().WithResource(r))
+	resources := []schema.GroupVersionResource{runnerobjects.Workload.GroupVersion().WithResource("workloads")}
+	for _, r := range runnerobjects.MachineResources {
+		resources = append(resources, runnerobjects.VirtualMachine.GroupVersion().WithResource(r))
 	}
 	for _, resource := range resources {
 		definition := resource.GroupResource().String()

@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/forgejo/child"
+	"github.com/steading-dev/steading/providers/forgejo/runnerobjects"
 )
 
 // boots configures the runner to run in a virtual machine.
@@ -187,7 +187,7 @@ func TestMachinesAreWatchedOnceTheyAreServed(t *testing.T) {
 	must(t, m.trigger.Start(ctx, q))
 	go func() { _ = m.Start(ctx) }()
 
-	machine := child.VirtualMachine.GroupVersion().WithResource("virtualmachines")
+	machine := runnerobjects.VirtualMachine.GroupVersion().WithResource("virtualmachines")
 	for _, round := range []string{"a", "b"} {
 		// Add the VirtualMachine before its CRD, because the fake client drops events between a list and the following watch.
 		add(t, c, machine, "VirtualMachine", "acme-ci", round, map[string]string{names.LabelManagedBy: names.ManagedBy, names.LabelRunner: round})

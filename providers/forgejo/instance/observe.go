@@ -17,7 +17,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	"github.com/steading-dev/steading/providers/forgejo/api"
-	"github.com/steading-dev/steading/providers/forgejo/child"
+	"github.com/steading-dev/steading/providers/forgejo/runnerobjects"
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
@@ -29,7 +29,7 @@ type external struct {
 	// attempted means that an earlier reconcile began the creation, so a registration may exist.
 	attempted bool
 	// child is the state that Observe read, and childGoes is true if the child is being deleted.
-	child     child.State
+	child     runnerobjects.State
 	childGoes bool
 }
 
@@ -135,9 +135,9 @@ func (e *external) observeChild(ctx context.Context, mg *v1alpha1.RunnerInstance
 	if e.child, err = e.children.state(ctx, mg); err != nil {
 		return false, err
 	}
-	if e.child.Phase == child.Missing && st.Child == nil {
+	if e.child.Phase == runnerobjects.Missing && st.Child == nil {
 		// Report a child that has not been created yet as Starting, so that it does not count as ended.
-		e.child.Phase = child.Starting
+		e.child.Phase = runnerobjects.Starting
 		return false, nil
 	}
 	if st.Child == nil {
@@ -151,7 +151,7 @@ func (e *external) observeChild(ctx context.Context, mg *v1alpha1.RunnerInstance
 		e.child.Message = e.children.refusal(ctx, mg)
 	}
 	st.Message = ""
-	if e.child.Phase == child.Starting {
+	if e.child.Phase == runnerobjects.Starting {
 		st.Message = framework.CleanMessage(e.child.Message)
 	}
 	return true, nil
@@ -164,7 +164,7 @@ func (e *external) podless(mg *v1alpha1.RunnerInstance) time.Duration {
 }
 
 func reference(mg *v1alpha1.RunnerInstance, uid types.UID) *v1alpha1.ChildReference {
-	return &v1alpha1.ChildReference{Kind: child.KindOf(mg.Spec.ForProvider.Config).Kind, Name: mg.Name, UID: uid}
+	return &v1alpha1.ChildReference{Kind: runnerobjects.KindOf(mg.Spec.ForProvider.Config).Kind, Name: mg.Name, UID: uid}
 }
 
 // determineResult evaluates the runner against the last poll. If that suggests a result, it reads the registration and evaluates again.
@@ -226,7 +226,7 @@ func (e *external) shouldRetire(mg *v1alpha1.RunnerInstance) bool {
 
 // checkTargetJob changes a targeted runner's result to JobGone if its job is no longer waiting.
 func (e *external) checkTargetJob(ctx context.Context, s Server, mg *v1alpha1.RunnerInstance, v runnerResult) (runnerResult, error) {
-	handle := child.Handle(mg)
+	handle := runnerobjects.Handle(mg)
 	if handle == "" {
 		return v, nil
 	}
@@ -266,7 +266,7 @@ func (e *external) free(ctx context.Context, s Server, mg *v1alpha1.RunnerInstan
 	}
 	before, free := e.memory.tasks, all
 	e.memory.tasks = map[int64]bool{}
-	handle := child.Handle(mg)
+	handle := runnerobjects.Handle(mg)
 	for _, j := range jobs {
 		switch {
 		case j.Status != api.JobRunning:
@@ -306,7 +306,7 @@ func (e *external) evaluate(ctx context.Context, from Server, mg *v1alpha1.Runne
 		now: now, created: mg.CreationTimestamp.Time, state: st.State,
 		online: st.OnlineTime != nil, active: st.ActiveTime != nil, child: e.child, drain: p.Drain, inPod: p.Config.Pod != nil,
 		goneFor:  since(&e.memory.gone, st.State == v1alpha1.StateGone, now),
-		endedFor: since(&e.memory.ended, e.child.Phase == child.Ended || e.child.Phase == child.Missing, now),
+		endedFor: since(&e.memory.ended, e.child.Phase == runnerobjects.Ended || e.child.Phase == runnerobjects.Missing, now),
 		startup:  time.Duration(p.Config.StartupTimeoutSeconds) * time.Second,
 		lifetime: time.Duration(p.Config.JobTimeoutSeconds) * time.Second,
 	}
@@ -317,7 +317,7 @@ func (e *external) evaluate(ctx context.Context, from Server, mg *v1alpha1.Runne
 	if !e.memory.idle.IsZero() {
 		s.idleFor = now.Sub(e.memory.idle)
 	}
-	if st.Child != nil && e.child.Phase == child.Starting && !s.online {
+	if st.Child != nil && e.child.Phase == runnerobjects.Starting && !s.online {
 		var err error
 		if s.credentialsLost, err = e.credentialsLost(ctx, mg); err != nil {
 			return runnerResult{}, err

@@ -8,7 +8,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	"github.com/steading-dev/steading/providers/forgejo/api"
-	"github.com/steading-dev/steading/providers/forgejo/child"
+	"github.com/steading-dev/steading/providers/forgejo/runnerobjects"
 )
 
 const (
@@ -103,12 +103,12 @@ func deregisterIfSame(ctx context.Context, s Server, mg *v1alpha1.RunnerInstance
 
 // stop stops the child, and returns the state that it had before. If the runner has already exited, stop first waits for the grace period.
 // The kubelet reports a container's exit before the pod's, and suspending the Job in between would delete the pod and its log.
-func (e *external) stop(ctx context.Context, mg *v1alpha1.RunnerInstance) (child.State, error) {
+func (e *external) stop(ctx context.Context, mg *v1alpha1.RunnerInstance) (runnerobjects.State, error) {
 	s, err := e.children.state(ctx, mg)
 	if err != nil || s.Quiet || s.Settling {
 		return s, err
 	}
-	if left := grace - e.o.Clock.Since(mg.Status.AtProvider.CompletionTime.Time); left > 0 && s.Phase == child.Ended && !s.Finished {
+	if left := grace - e.o.Clock.Since(mg.Status.AtProvider.CompletionTime.Time); left > 0 && s.Phase == runnerobjects.Ended && !s.Finished {
 		e.RequeueAfter(left)
 		return s, nil
 	}

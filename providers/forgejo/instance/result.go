@@ -7,7 +7,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	"github.com/steading-dev/steading/providers/forgejo/api"
-	"github.com/steading-dev/steading/providers/forgejo/child"
+	"github.com/steading-dev/steading/providers/forgejo/runnerobjects"
 )
 
 const (
@@ -34,7 +34,7 @@ type evidence struct {
 	// online is true if the runner was ever seen online, and active if it was ever seen with a job. job is when it was first seen active.
 	online, active bool
 	job            time.Time
-	child          child.State
+	child          runnerobjects.State
 	// inPod is true if the runner runs in a pod, where its exit is observed within seconds.
 	inPod bool
 	// credentialsLost means that a starting child's Secret is gone.
@@ -88,7 +88,7 @@ func (s evidence) gone() (runnerResult, bool) {
 	switch wait := s.exitWait(); {
 	case s.state != v1alpha1.StateGone:
 		return runnerResult{}, false
-	case s.online && s.child.Evicted != "", s.active && s.child.Phase == child.Missing:
+	case s.online && s.child.Evicted != "", s.active && s.child.Phase == runnerobjects.Missing:
 		return s.evicted(), true
 	case s.child.ExitedZero, s.active && s.over():
 		return runnerResult{reason: v1alpha1.RunnerConsumed, message: "the runner ran a job and reported the result"}, true
@@ -110,7 +110,7 @@ func (s evidence) gone() (runnerResult, bool) {
 // that it ran a short job. Such a runner gets more time unless it is in a running pod, because its exit is otherwise observed late.
 func (s evidence) exitWait() time.Duration {
 	switch {
-	case s.active, s.online && s.inPod && s.child.Phase == child.Running:
+	case s.active, s.online && s.inPod && s.child.Phase == runnerobjects.Running:
 		return exit
 	case s.online:
 		return shutdown
@@ -119,7 +119,9 @@ func (s evidence) exitWait() time.Duration {
 	}
 }
 
-func (s evidence) over() bool { return s.child.Phase == child.Ended || s.child.Phase == child.Missing }
+func (s evidence) over() bool {
+	return s.child.Phase == runnerobjects.Ended || s.child.Phase == runnerobjects.Missing
+}
 
 func (s evidence) evicted() runnerResult {
 	return runnerResult{reason: v1alpha1.RunnerEvicted, message: explain("the job was interrupted", cmp.Or(s.child.Evicted, s.ending()))}
@@ -136,7 +138,7 @@ func (s evidence) ended() (runnerResult, bool) {
 		return runnerResult{reason: v1alpha1.RunnerExited, message: explain("the runner exited without reporting a job", s.ending())}, true
 	case s.endedFor < grace:
 		return runnerResult{again: grace - s.endedFor}, true
-	case s.child.Evicted != "", s.child.Phase == child.Missing:
+	case s.child.Evicted != "", s.child.Phase == runnerobjects.Missing:
 		return s.evicted(), true
 	default:
 		return runnerResult{reason: v1alpha1.RunnerLost, message: explain("the runner exited during a job", s.ending())}, true
@@ -156,7 +158,7 @@ func (v runnerResult) excused(job int64, status api.JobStatus) runnerResult {
 }
 
 func (s evidence) ending() string {
-	if s.child.Phase == child.Missing {
+	if s.child.Phase == runnerobjects.Missing {
 		return "the runner's Job, VirtualMachine or Workload was deleted"
 	}
 	return s.child.Message
@@ -197,7 +199,7 @@ func (s evidence) neverStarted() (runnerResult, bool) {
 	switch {
 	case s.online || s.state == "":
 		return runnerResult{}, false
-	case s.credentialsLost && s.child.Phase == child.Starting:
+	case s.credentialsLost && s.child.Phase == runnerobjects.Starting:
 		return runnerResult{reason: v1alpha1.CredentialsLost, message: "the Secret with the runner's credential was deleted before the runner started"}, true
 	case s.age() < s.startup, s.now.Before(s.excused):
 		return runnerResult{}, false

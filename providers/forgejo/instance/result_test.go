@@ -7,14 +7,14 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
-	"github.com/steading-dev/steading/providers/forgejo/child"
+	"github.com/steading-dev/steading/providers/forgejo/runnerobjects"
 )
 
 func TestVerdicts(t *testing.T) {
-	starting := child.State{Phase: child.Starting}
-	running := child.State{Phase: child.Running}
-	exited := child.State{Phase: child.Ended, ExitedZero: true, Quiet: true}
-	crashed := child.State{Phase: child.Ended, Quiet: true, Message: "the container terminated with exit code 1"}
+	starting := runnerobjects.State{Phase: runnerobjects.Starting}
+	running := runnerobjects.State{Phase: runnerobjects.Running}
+	exited := runnerobjects.State{Phase: runnerobjects.Ended, ExitedZero: true, Quiet: true}
+	crashed := runnerobjects.State{Phase: runnerobjects.Ended, Quiet: true, Message: "the container terminated with exit code 1"}
 	cases := map[string]struct {
 		reason   string
 		evidence evidence
@@ -87,7 +87,7 @@ func TestVerdicts(t *testing.T) {
 		},
 		"ChildDeleted": {
 			reason:   "an operator or a node took it (actions-runner-controller#4203)",
-			evidence: evidence{state: v1alpha1.StateOffline, child: child.Gone()},
+			evidence: evidence{state: v1alpha1.StateOffline, child: runnerobjects.Gone()},
 			want:     runnerResult{reason: v1alpha1.RunnerExited, message: "the runner exited without reporting a job: the runner's Job, VirtualMachine or Workload was deleted"},
 		},
 		"ExitedWhileDrained": {
@@ -137,7 +137,7 @@ func TestVerdicts(t *testing.T) {
 		},
 		"NeverStarted": {
 			reason:   "the pod says why",
-			evidence: evidence{state: v1alpha1.StateOffline, child: child.State{Phase: child.Starting, Message: "the runner's pod cannot be scheduled"}, now: start.Add(10 * time.Minute)},
+			evidence: evidence{state: v1alpha1.StateOffline, child: runnerobjects.State{Phase: runnerobjects.Starting, Message: "the runner's pod cannot be scheduled"}, now: start.Add(10 * time.Minute)},
 			want:     runnerResult{reason: v1alpha1.StartupTimeout, message: "the runner did not connect to the server within startupTimeoutSeconds (600): the runner's pod cannot be scheduled"},
 		},
 		"OfflineLater": {

@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/forgejo/api"
-	"github.com/steading-dev/steading/providers/forgejo/server"
+	"github.com/steading-dev/steading/providers/forgejo/serverpoll"
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
@@ -25,7 +25,7 @@ import (
 type Options struct {
 	framework.Options
 	// Servers provides the sessions with the Forgejo and Gitea servers that runners are registered with.
-	Servers *server.Servers
+	Servers *serverpoll.Servers
 	// LetGoAfter is how long deregistration is tried when a runner is deleted. The default is two minutes.
 	LetGoAfter time.Duration
 }
@@ -67,8 +67,8 @@ func instanceOf(_ context.Context, obj client.Object) []reconcile.Request {
 	return framework.Requests(obj.GetLabels()[names.LabelRunner])
 }
 
-// sessions adapts package server to [Servers].
-type sessions struct{ *server.Servers }
+// sessions adapts package serverpoll to [Servers].
+type sessions struct{ *serverpoll.Servers }
 
 // Session returns a session with a server.
 func (s sessions) Session(ctx context.Context, f steading.Forge, namespace string) (Server, error) {
@@ -79,8 +79,8 @@ func (s sessions) Session(ctx context.Context, f steading.Forge, namespace strin
 	return session{one}, nil
 }
 
-// session adapts package server to [Server].
-type session struct{ *server.Session }
+// session adapts package serverpoll to [Server].
+type session struct{ *serverpoll.Session }
 
 func (s session) Register(ctx context.Context, name, description string) (api.Registration, error) {
 	return s.Client().Register(ctx, name, description)

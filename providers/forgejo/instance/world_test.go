@@ -38,7 +38,7 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/forgejo/api"
-	"github.com/steading-dev/steading/providers/forgejo/child"
+	"github.com/steading-dev/steading/providers/forgejo/runnerobjects"
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/test/fakes/forgejo"
 	"github.com/steading-dev/steading/test/timeout"
@@ -221,7 +221,7 @@ func (u uncached) List(ctx context.Context, l client.ObjectList, opts ...client.
 // served returns the error for a kind that the API server does not serve.
 func (w *world) served(o client.Object) error {
 	gvk, err := w.GroupVersionKindFor(o)
-	if err == nil && w.unserved && gvk.Group == child.VirtualMachine.Group {
+	if err == nil && w.unserved && gvk.Group == runnerobjects.VirtualMachine.Group {
 		return &meta.NoKindMatchError{GroupKind: gvk.GroupKind(), SearchedVersions: []string{gvk.Version}}
 	}
 	return nil
@@ -660,7 +660,7 @@ func (w *world) wantOneRunner() {
 	if args := j.Spec.Template.Spec.Containers[0].Args; !slices.Contains(args, all[0].UUID) {
 		w.t.Errorf("the runner names itself otherwise: %v", args)
 	}
-	if r, ok := child.RegistrationOf(&v1alpha1.RunnerInstance{}, w.secret()); !ok || r != *st.Registration {
+	if r, ok := runnerobjects.RegistrationOf(&v1alpha1.RunnerInstance{}, w.secret()); !ok || r != *st.Registration {
 		w.t.Errorf("the credential is of %+v", r)
 	}
 	w.connect()

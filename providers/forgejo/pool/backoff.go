@@ -8,7 +8,7 @@ import (
 
 	forgejov1 "github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/providers/forgejo/child"
+	"github.com/steading-dev/steading/providers/forgejo/runnerobjects"
 )
 
 // doublings is the maximum number of times that the backoff delay doubles. With a poll interval of 30 seconds, the longest delay is 16
@@ -72,7 +72,7 @@ func failedToStart(i *forgejov1.RunnerInstance) bool {
 	case forgejov1.RunnerExited:
 		// Do not count a targeted VM runner that was online. A guest image that passes --handle without --wait exits immediately when the
 		// server withholds its job.
-		return o.OnlineTime == nil || i.Spec.ForProvider.Config.VM == nil || child.Handle(i) == ""
+		return o.OnlineTime == nil || i.Spec.ForProvider.Config.VM == nil || runnerobjects.Handle(i) == ""
 	case forgejov1.StartupTimeout, forgejov1.CredentialsLost, forgejov1.CreateFailed:
 		return true
 	default:

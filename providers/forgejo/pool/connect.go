@@ -10,7 +10,7 @@ import (
 
 	forgejov1 "github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/providers/forgejo/server"
+	"github.com/steading-dev/steading/providers/forgejo/serverpoll"
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 )
@@ -36,7 +36,7 @@ func (p *reconciliation) connect(ctx context.Context) error {
 	p.watches.Of(ctx, p.key.Name, tenantrefs.Subject{Resource: tenantrefs.Secrets, Key: secret})
 
 	session, err := p.renew(ctx)
-	known := (*server.UnusableError)(nil)
+	known := (*serverpoll.UnusableError)(nil)
 	if err != nil && !errors.As(err, &known) {
 		// Recreate the RoleBinding and reread the token in the next reconcile, because the RoleBinding may have been deleted.
 		p.memory.right = false
@@ -64,7 +64,7 @@ func (p *reconciliation) giveRight(ctx context.Context) error {
 }
 
 // renew returns the pool's session. It rereads the token if that may have changed.
-func (p *reconciliation) renew(ctx context.Context) (*server.Session, error) {
+func (p *reconciliation) renew(ctx context.Context) (*serverpoll.Session, error) {
 	f := p.pool.Spec.ForProvider
 	if p.memory.token.Swap(false) || p.memory.sessionErr != nil {
 		return p.servers.Current(ctx, f.Settings.Forge(), f.Claim.Namespace)
@@ -73,7 +73,7 @@ func (p *reconciliation) renew(ctx context.Context) (*server.Session, error) {
 }
 
 // subscribe moves the pool's subscription to s.
-func (p *reconciliation) subscribe(s *server.Session) {
+func (p *reconciliation) subscribe(s *serverpoll.Session) {
 	if before := p.memory.session; before != nil && before != s {
 		before.Unsubscribe(p.key)
 		p.memory.replaced = p.memory.replaced || !before.SameToken(s)
@@ -84,7 +84,7 @@ func (p *reconciliation) subscribe(s *server.Session) {
 }
 
 // listing returns the last poll's result. It is nil if that poll failed, or the current token and settings have no session.
-func (p *reconciliation) listing() (*server.Listing, ListingID) {
+func (p *reconciliation) listing() (*serverpoll.Listing, ListingID) {
 	if p.session == nil || p.sessionErr != nil {
 		return nil, ListingID{}
 	}

@@ -9,7 +9,7 @@ import (
 	forgejov1 "github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/forgejo/api"
-	"github.com/steading-dev/steading/providers/forgejo/server"
+	"github.com/steading-dev/steading/providers/forgejo/serverpoll"
 )
 
 // State holds the inputs of [Decide].
@@ -29,7 +29,7 @@ type State struct {
 	// Session is the ID of the session that Listing comes from.
 	Session string
 	// Listing is the last poll's result, or nil if there is no valid one.
-	Listing *server.Listing
+	Listing *serverpoll.Listing
 	// Gone holds the IDs of the registrations that are missing from Listing, and that the server has confirmed as deleted.
 	Gone map[int64]bool
 	// Offline holds the time since which each registration has been continuously listed as offline.

@@ -15,7 +15,7 @@ import (
 	forgejov1 "github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/forgejo/api"
-	"github.com/steading-dev/steading/providers/forgejo/server"
+	"github.com/steading-dev/steading/providers/forgejo/serverpoll"
 )
 
 // group returns n identical runners, with IDs starting at 1.
@@ -210,7 +210,7 @@ func TestWhatIsLeftOfALookIsBySettingsOfThen(t *testing.T) {
 	if same := Decide(s); len(same.Spawn) != 0 || same.Again {
 		t.Errorf("by the same settings it is decided %+v", same)
 	}
-	s.Listing, s.Jobs, s.Generation = &server.Listing{Number: 2, Began: epoch}, jobs(1), 3
+	s.Listing, s.Jobs, s.Generation = &serverpoll.Listing{Number: 2, Began: epoch}, jobs(1), 3
 	if next := Decide(s); len(next.Spawn) != 1 || next.Again {
 		t.Errorf("by the next look it is decided %+v", next)
 	}
@@ -464,11 +464,11 @@ func TestHistoryKeepsTheNewest(t *testing.T) {
 	s := State{Now: epoch, Settings: settings(func(s *steading.RunnerPoolSpec) { s.SuccessfulJobsHistoryLimit, s.FailedJobsHistoryLimit = 2, 0 }), Instances: all}
 	for _, tc := range []struct {
 		reason  string
-		listing *server.Listing
+		listing *serverpoll.Listing
 		want    []string
 	}{
-		{reason: "all had ended before the look", listing: &server.Listing{Number: 2, Began: epoch.Add(time.Hour)}, want: []string{"acme-linux-0", "acme-linux-3", "acme-linux-4"}},
-		{reason: "what ended since the look may have taken one of its jobs", listing: &server.Listing{Number: 1, Began: epoch.Add(4 * time.Minute)}, want: []string{"acme-linux-0", "acme-linux-3"}},
+		{reason: "all had ended before the look", listing: &serverpoll.Listing{Number: 2, Began: epoch.Add(time.Hour)}, want: []string{"acme-linux-0", "acme-linux-3", "acme-linux-4"}},
+		{reason: "what ended since the look may have taken one of its jobs", listing: &serverpoll.Listing{Number: 1, Began: epoch.Add(4 * time.Minute)}, want: []string{"acme-linux-0", "acme-linux-3"}},
 		{reason: "without a look nobody knows"},
 	} {
 		s.Listing = tc.listing
@@ -493,7 +493,7 @@ func TestReasons(t *testing.T) {
 		t.Error("the time is over, and nothing is made still")
 	}
 	for all, want := range map[bool]int{true: 0, false: 1} {
-		if got := reasons(State{Listing: &server.Listing{All: all}}, Decision{}, nil); len(got) != want {
+		if got := reasons(State{Listing: &serverpoll.Listing{All: all}}, Decision{}, nil); len(got) != want {
 			t.Errorf("all jobs are seen: %t, and the pool says %q", all, got)
 		}
 	}

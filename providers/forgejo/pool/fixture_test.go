@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/forgejo/api"
-	"github.com/steading-dev/steading/providers/forgejo/server"
+	"github.com/steading-dev/steading/providers/forgejo/serverpoll"
 )
 
 var epoch = time.Date(2026, 3, 2, 9, 0, 0, 0, time.UTC)
@@ -102,8 +102,8 @@ func listedAs(states map[int64]api.RunnerStatus) map[int64]api.Runner {
 	return all
 }
 
-func listing(states map[int64]api.RunnerStatus) *server.Listing {
-	return &server.Listing{Number: 1, Began: epoch, Runners: listedAs(states)}
+func listing(states map[int64]api.RunnerStatus) *serverpoll.Listing {
+	return &serverpoll.Listing{Number: 1, Began: epoch, Runners: listedAs(states)}
 }
 
 func deleted(i *forgejov1.RunnerInstance) { i.DeletionTimestamp = new(metav1.NewTime(epoch)) }

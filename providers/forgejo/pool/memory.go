@@ -9,7 +9,7 @@ import (
 
 	forgejov1 "github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/forgejo/server"
+	"github.com/steading-dev/steading/providers/forgejo/serverpoll"
 )
 
 // A memory holds a pool's state between reconciles. After a restart it is rebuilt from stored objects and new polls.
@@ -20,7 +20,7 @@ type memory struct {
 	// right is true once the RoleBinding for reading the token has been created.
 	right bool
 
-	session    *server.Session
+	session    *serverpoll.Session
 	sessionErr error
 	plan       Plan
 	backoff    Backoff

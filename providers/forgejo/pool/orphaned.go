@@ -8,7 +8,7 @@ import (
 
 	forgejov1 "github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/forgejo/server"
+	"github.com/steading-dev/steading/providers/forgejo/serverpoll"
 )
 
 // orphaned returns the names of the runners that can no longer be queried, and whose server or scope the pool no longer uses. This happens,
@@ -36,7 +36,7 @@ func left(i *forgejov1.RunnerInstance, s State) bool {
 
 // elsewhere reports whether a runner belongs to another server or scope.
 func elsewhere(i *forgejov1.RunnerInstance, now steading.Forge) bool {
-	return !server.Same(i.Spec.ForProvider.Config.Forge(), now)
+	return !serverpoll.Same(i.Spec.ForProvider.Config.Forge(), now)
 }
 
 // syncFailing reports whether a runner's reconciles have been failing for at least stuckTimeout.

@@ -12,7 +12,7 @@ import (
 	forgejov1 "github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/forgejo/api"
-	"github.com/steading-dev/steading/providers/forgejo/server"
+	"github.com/steading-dev/steading/providers/forgejo/serverpoll"
 )
 
 // TestRunnersOfAServerThatWasLeft checks that a pool that was pointed to another server is not blocked when the old server is gone.
@@ -39,7 +39,7 @@ func TestRunnersOfAServerThatWasLeft(t *testing.T) {
 			i.Status.AtProvider.Registration.OwnerID = user
 		}
 	}
-	by := func(user int64) *server.Listing {
+	by := func(user int64) *serverpoll.Listing {
 		l := listing(nil)
 		l.User = user
 		return l
@@ -49,7 +49,7 @@ func TestRunnersOfAServerThatWasLeft(t *testing.T) {
 		reason  string
 		edit    func(*steading.RunnerPoolSpec)
 		is      []func(*forgejov1.RunnerInstance)
-		listing *server.Listing
+		listing *serverpoll.Listing
 		want    []string
 	}{
 		"Moved":   {"a server that is gone", moved, []func(*forgejov1.RunnerInstance){unheard(stuckTimeout)}, listing(nil), []string{"acme-linux-1"}},

@@ -13,7 +13,7 @@ import (
 	forgejov1 "github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/providers/forgejo/api"
-	"github.com/steading-dev/steading/providers/forgejo/server"
+	"github.com/steading-dev/steading/providers/forgejo/serverpoll"
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
@@ -163,7 +163,7 @@ func (p *reconciliation) readUnlisted(ctx context.Context, id ListingID) {
 
 // noteOffline records the time since which each registration has been listed as offline. A missing listing resets the times, because all
 // runners look offline after a server outage.
-func (p *reconciliation) noteOffline(listing *server.Listing) {
+func (p *reconciliation) noteOffline(listing *serverpoll.Listing) {
 	since := map[int64]time.Time{}
 	if listing != nil {
 		for id, r := range listing.Runners {
@@ -180,7 +180,7 @@ func (p *reconciliation) noteOffline(listing *server.Listing) {
 }
 
 // bidForJobs bids for the waiting jobs and stores this pool's share in the state.
-func (p *reconciliation) bidForJobs(listing *server.Listing) {
+func (p *reconciliation) bidForJobs(listing *serverpoll.Listing) {
 	if listing == nil {
 		return
 	}

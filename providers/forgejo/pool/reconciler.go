@@ -14,7 +14,7 @@ import (
 
 	forgejov1 "github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/providers/forgejo/server"
+	"github.com/steading-dev/steading/providers/forgejo/serverpoll"
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 )
@@ -50,7 +50,7 @@ type Reconciler struct {
 	report      *framework.ClaimReporter
 	rights      tenantrefs.Permissions
 	watches     Watcher
-	servers     *server.Servers
+	servers     *serverpoll.Servers
 	policies    Policies
 	check       CheckFunc
 	try         TryFunc
@@ -110,7 +110,7 @@ type reconciliation struct {
 	memory *memory
 	now    time.Time
 
-	session    *server.Session
+	session    *serverpoll.Session
 	sessionErr error // Why the current token and settings have no session.
 	instances  []forgejov1.RunnerInstance
 	namespace  jobNamespace

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/window"
+	"github.com/steading-dev/steading/providers/internal/timewindow"
 )
 
 // minimumAt returns the minRunners of the first open window in spec.schedule, or else spec.minRunners. It skips invalid windows and names
@@ -15,7 +15,7 @@ func minimumAt(s steading.RunnerPoolSpec, now time.Time) (int, error) {
 	minimum, found := int(s.MinRunners), false
 	var errs []error
 	for n, w := range s.Schedule {
-		hours, err := window.Parse(steading.Window{Start: w.Start, DurationSeconds: w.DurationSeconds, TimeZone: w.TimeZone})
+		hours, err := timewindow.Parse(steading.Window{Start: w.Start, DurationSeconds: w.DurationSeconds, TimeZone: w.TimeZone})
 		if err == nil && hours.Next(now).IsZero() {
 			err = fmt.Errorf("start %q does not match any future date", w.Start)
 		}

@@ -18,7 +18,7 @@ import (
 
 	forgejov1 "github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/providers/forgejo/server"
+	"github.com/steading-dev/steading/providers/forgejo/serverpoll"
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 )
@@ -29,7 +29,7 @@ const name = "pool"
 type Options struct {
 	framework.Options
 	// Servers polls the pools' servers. The caller adds it to the manager.
-	Servers  *server.Servers
+	Servers  *serverpoll.Servers
 	Policies Policies
 	Check    CheckFunc
 	Try      TryFunc

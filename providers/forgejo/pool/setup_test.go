@@ -25,7 +25,7 @@ import (
 	forgejov1 "github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/forgejo/server"
+	"github.com/steading-dev/steading/providers/forgejo/serverpoll"
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
@@ -51,7 +51,7 @@ func TestSetup(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	servers := server.New(server.Options{Reader: mgr.GetClient(), Uncached: mgr.GetAPIReader(), Clock: clock.RealClock{}, Log: logging.NewNopLogger()})
+	servers := serverpoll.New(serverpoll.Options{Reader: mgr.GetClient(), Uncached: mgr.GetAPIReader(), Clock: clock.RealClock{}, Log: logging.NewNopLogger()})
 	t.Cleanup(func() { metrics.Registry.Unregister(servers) })
 	shared, err := framework.Group{Provider: names.ProviderForgejo, Version: forgejov1.GroupVersion, Rate: 10}.Setup(mgr,
 		framework.Options{Log: logging.NewNopLogger(), Clock: clock.RealClock{}, MaxReconciles: 1})

@@ -16,7 +16,7 @@ import (
 
 	forgejov1 "github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/forgejo/server"
+	"github.com/steading-dev/steading/providers/forgejo/serverpoll"
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
@@ -116,7 +116,7 @@ func (p *reconciliation) observe(s *forgejov1.RunnerStatus) {
 
 func int32s(n int) int32 { return int32(n) } //nolint:gosec // A number of runners or jobs.
 
-func pollOf(p server.Poll) *steading.RunnerPoolPoll {
+func pollOf(p serverpoll.Poll) *steading.RunnerPoolPoll {
 	if p.Outcome == "" {
 		return nil
 	}
@@ -131,7 +131,7 @@ func pollOf(p server.Poll) *steading.RunnerPoolPoll {
 func (p *reconciliation) watched(failed error) xpv2.Condition {
 	switch {
 	case p.sessionErr != nil:
-		return condition(steading.ConditionQueueWatched, false, server.ReasonOf(p.sessionErr), p.sessionErr.Error())
+		return condition(steading.ConditionQueueWatched, false, serverpoll.ReasonOf(p.sessionErr), p.sessionErr.Error())
 	case p.session == nil && failed != nil:
 		return condition(steading.ConditionQueueWatched, false, steading.ReasonPendingDecision, failed.Error())
 	case p.session == nil:
@@ -141,7 +141,7 @@ func (p *reconciliation) watched(failed error) xpv2.Condition {
 	case steading.PollSucceeded:
 		return condition(steading.ConditionQueueWatched, true, steading.ReasonPolled, "")
 	case steading.PollFailed:
-		return condition(steading.ConditionQueueWatched, false, server.ReasonOf(poll.Err), poll.Err.Error())
+		return condition(steading.ConditionQueueWatched, false, serverpoll.ReasonOf(poll.Err), poll.Err.Error())
 	default:
 		return condition(steading.ConditionQueueWatched, false, steading.ReasonPendingDecision, "the queue has not been polled yet")
 	}

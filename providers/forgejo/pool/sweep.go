@@ -16,8 +16,8 @@ import (
 
 	forgejov1 "github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/providers/forgejo/child"
-	"github.com/steading-dev/steading/providers/forgejo/server"
+	"github.com/steading-dev/steading/providers/forgejo/runnerobjects"
+	"github.com/steading-dev/steading/providers/forgejo/serverpoll"
 )
 
 // sweepInterval is the time between sweeps of the job namespaces. Runners clean up after themselves, so a sweep only finds leftovers of a
@@ -26,7 +26,7 @@ const sweepInterval = 10 * time.Minute
 
 // swept lists the kinds that a sweep checks. For a released runner, the sweep deletes the Secret, but keeps the child as history.
 var swept = []schema.GroupVersionKind{
-	child.Job, child.VirtualMachine, child.Workload,
+	runnerobjects.Job, runnerobjects.VirtualMachine, runnerobjects.Workload,
 	corev1.SchemeGroupVersion.WithKind("Secret"),
 }
 
@@ -89,7 +89,7 @@ func (p *reconciliation) uses(namespace string) bool {
 
 // sweepRegistrations removes leftover registrations whose description has this pool's mark. It cannot remove the registration of a new
 // runner, because a RunnerInstance is created before its registration.
-func (p *reconciliation) sweepRegistrations(ctx context.Context, listing *server.Listing) error {
+func (p *reconciliation) sweepRegistrations(ctx context.Context, listing *serverpoll.Listing) error {
 	var errs []error
 	for _, id := range slices.Sorted(maps.Keys(listing.Runners)) {
 		uid, name, ok := names.RegistrationOf(listing.Runners[id].Description)

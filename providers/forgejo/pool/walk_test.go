@@ -13,7 +13,7 @@ import (
 	forgejov1 "github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/forgejo/api"
-	"github.com/steading-dev/steading/providers/forgejo/server"
+	"github.com/steading-dev/steading/providers/forgejo/serverpoll"
 )
 
 // walk simulates a queue, its runners and a pool, with events in random order.
@@ -26,7 +26,7 @@ type walk struct {
 	online  map[int64]api.RunnerStatus // by registration
 	offline map[int64]time.Time        // since when polls have listed it as offline
 	pool    []forgejov1.RunnerInstance
-	listing *server.Listing
+	listing *serverpoll.Listing
 	jobs    []api.Job
 	plan    Plan
 	lastID  int64
@@ -106,7 +106,7 @@ func (w *walk) takeALook() {
 	w.pool = slices.DeleteFunc(w.pool, func(i forgejov1.RunnerInstance) bool {
 		return hasResult(&i) && w.now.Sub(i.Status.AtProvider.CompletionTime.Time) > 10*time.Second
 	})
-	w.listing = &server.Listing{Number: number, Began: w.now, Runners: listedAs(states)}
+	w.listing = &serverpoll.Listing{Number: number, Began: w.now, Runners: listedAs(states)}
 	w.jobs = waitingJobs(w.queue)
 	w.free, w.made = w.canTake(), 0
 }

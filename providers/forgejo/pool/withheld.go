@@ -6,8 +6,8 @@ import (
 
 	forgejov1 "github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	"github.com/steading-dev/steading/providers/forgejo/api"
-	"github.com/steading-dev/steading/providers/forgejo/child"
-	"github.com/steading-dev/steading/providers/forgejo/server"
+	"github.com/steading-dev/steading/providers/forgejo/runnerobjects"
+	"github.com/steading-dev/steading/providers/forgejo/serverpoll"
 )
 
 const (
@@ -65,7 +65,7 @@ func startedRuns(jobs []api.Job) map[int64]bool {
 
 // releasedRepositories returns the repositories in which a withheld job has stopped waiting. Forgejo 15 does not report which run a job
 // belongs to, so any other job of the repository may have been released with it.
-func releasedRepositories(l *server.Listing, before map[jobKey]hold) map[int64]bool {
+func releasedRepositories(l *serverpoll.Listing, before map[jobKey]hold) map[int64]bool {
 	status := map[jobKey]api.JobStatus{}
 	for _, j := range l.Jobs {
 		status[keyOf(queued(j))] = j.Status
@@ -81,7 +81,7 @@ func releasedRepositories(l *server.Listing, before map[jobKey]hold) map[int64]b
 
 // asksFor reports whether a runner would take a job.
 func asksFor(i *forgejov1.RunnerInstance, j api.Job) bool {
-	handle := child.Handle(i)
+	handle := runnerobjects.Handle(i)
 	return (handle == "" || handle == j.Handle) && serves(i.Spec.ForProvider.Config.Labels, j.RunsOn)
 }
 
@@ -111,7 +111,7 @@ func stranded(s State, snap snapshot) []string {
 	var names []string
 	for n := range s.Instances {
 		i := &s.Instances[n]
-		handle := child.Handle(i)
+		handle := runnerobjects.Handle(i)
 		// If the queue is too long to read, an unlisted job may still be waiting. In that case, drain the runner only once it is idle, and
 		// so has had a chance to request the job.
 		known := s.Listing.All || snap.idle(i)

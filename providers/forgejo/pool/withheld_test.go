@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/forgejo/api"
-	"github.com/steading-dev/steading/providers/forgejo/child"
+	"github.com/steading-dev/steading/providers/forgejo/runnerobjects"
 	"github.com/steading-dev/steading/test/fakes/forgejo"
 	"github.com/steading-dev/steading/test/fakes/forgejo/onejob"
 )
@@ -44,7 +44,7 @@ func (w *world) play(polls int, credentials map[string]api.Registration) {
 				continue
 			}
 			r := credentials[i.Name]
-			err := onejob.Run(w.t.Context(), onejob.Options{URL: w.url, UUID: r.UUID, Token: r.Token, Labels: []string{"docker:host"}, Handle: child.Handle(&i)})
+			err := onejob.Run(w.t.Context(), onejob.Options{URL: w.url, UUID: r.UUID, Token: r.Token, Labels: []string{"docker:host"}, Handle: runnerobjects.Handle(&i)})
 			if !errors.Is(err, onejob.ErrNoTask) {
 				w.must(err)
 				w.judge(&i, forgejov1.RunnerConsumed)

@@ -28,7 +28,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/forgejo/server"
+	"github.com/steading-dev/steading/providers/forgejo/serverpoll"
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 	"github.com/steading-dev/steading/test/fakes/forgejo"
@@ -146,7 +146,7 @@ func (w *world) restart(c client.Client) {
 	rec := record.NewFakeRecorder(1000)
 	w.events = rec.Events
 	w.stop()
-	servers := server.New(server.Options{Reader: w.kube, Uncached: w.kube, ControlPlane: "https://192.0.2.1", Clock: w.clock, Log: logging.NewNopLogger()})
+	servers := serverpoll.New(serverpoll.Options{Reader: w.kube, Uncached: w.kube, ControlPlane: "https://192.0.2.1", Clock: w.clock, Log: logging.NewNopLogger()})
 	ctx, cancel := context.WithCancel(context.Background())
 	var done sync.WaitGroup
 	done.Go(func() { _ = servers.Start(ctx) })
@@ -197,7 +197,7 @@ func (w *world) written() *forgejov1.Runner {
 	return w.get()
 }
 
-func (w *world) session() *server.Session {
+func (w *world) session() *serverpoll.Session {
 	w.t.Helper()
 	s := w.r.memories.of(linux).session
 	if s == nil {

@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/apis/definitions"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/crds"
+	"github.com/steading-dev/steading/providers/internal/crdcheck"
 	"github.com/steading-dev/steading/providers/internal/ensure"
 )
 
@@ -52,7 +52,7 @@ func (g gate[T]) Reconcile(ctx context.Context, req reconcile.Request) (reconcil
 	}
 	switch {
 	case v.Holds():
-		return reconcile.Result{RequeueAfter: crds.Recheck}, nil
+		return reconcile.Result{RequeueAfter: crdcheck.Recheck}, nil
 	case wrote:
 		return reconcile.Result{RequeueAfter: firstRetry}, nil // Requeue, so that the reconciler reads the updated object from the cache.
 	default:

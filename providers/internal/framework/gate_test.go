@@ -22,7 +22,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/crds"
+	"github.com/steading-dev/steading/providers/internal/crdcheck"
 )
 
 // recorded holds events as "Reason message".
@@ -63,7 +63,7 @@ func (s served) age(name, field string) (mend func()) {
 
 func serve() (served, Options) {
 	s := served{without: map[string]string{}}
-	return s, Options{Record: &recorded{}, limiter: rate.NewLimiter(rate.Inf, 0), definitions: crds.NewMonitor(crds.Options{
+	return s, Options{Record: &recorded{}, limiter: rate.NewLimiter(rate.Inf, 0), definitions: crdcheck.NewMonitor(crdcheck.Options{
 		Provider: names.ProviderRuntime, GroupVersion: v1alpha1.GroupVersion, Reader: s, Log: logging.NewNopLogger(),
 	})}
 }

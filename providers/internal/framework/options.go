@@ -12,7 +12,7 @@ import (
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 
-	"github.com/steading-dev/steading/providers/internal/crds"
+	"github.com/steading-dev/steading/providers/internal/crdcheck"
 )
 
 // Options are the settings that a provider passes to the Setup of each controller.
@@ -32,7 +32,7 @@ type Options struct {
 	Record event.Recorder
 
 	limiter     *rate.Limiter
-	definitions *crds.Monitor
+	definitions *crdcheck.Monitor
 }
 
 // A Group is the API group of one provider. Package providermain documents the fields, and calls Setup.
@@ -49,7 +49,7 @@ func (g Group) Setup(mgr manager.Manager, o Options) (Options, error) {
 	events := mgr.GetEventRecorderFor(g.Provider)
 	o.Claims, o.Record = NewClaimReporter(mgr.GetClient(), mgr.GetAPIReader(), events), event.NewAPIRecorder(events)
 	o.limiter = rate.NewLimiter(rate.Limit(g.Rate), 10*g.Rate)
-	o.definitions = crds.NewMonitor(crds.Options{
+	o.definitions = crdcheck.NewMonitor(crdcheck.Options{
 		Provider: g.Provider, GroupVersion: g.Version, Written: g.Written, Reader: mgr.GetAPIReader(), Clock: o.Clock, Log: o.Log,
 	})
 	return o, errors.Join(o.definitions.Setup(mgr),

@@ -24,7 +24,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/providers/internal/crds"
+	"github.com/steading-dev/steading/providers/internal/crdcheck"
 	"github.com/steading-dev/steading/providers/internal/ensure"
 )
 
@@ -160,7 +160,7 @@ func (c configs) release(ctx context.Context, config resource.ProviderConfig) (r
 
 // users describes the managed resources that name a config, deleted ones included.
 func (c configs) users(ctx context.Context, config client.ObjectKey) (users []string, _ error) {
-	for _, kind := range crds.KindsOf(c.client.Scheme(), c.kind.GroupVersion()) {
+	for _, kind := range crdcheck.KindsOf(c.client.Scheme(), c.kind.GroupVersion()) {
 		if _, ok := create[client.Object](c.client, kind).(resource.ModernManaged); !ok {
 			continue
 		}

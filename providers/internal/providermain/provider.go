@@ -26,7 +26,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/crds"
+	"github.com/steading-dev/steading/providers/internal/crdcheck"
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
@@ -75,7 +75,7 @@ func (p Provider) Run(ctx context.Context, f Flags, l logging.Logger) error {
 	if err != nil {
 		return errors.Wrap(err, "cannot create a discovery client")
 	}
-	if err := crds.Await(ctx, d, l, crds.KindsOf(s, p.GroupVersion, steading.GroupVersion)...); err != nil {
+	if err := crdcheck.Await(ctx, d, l, crdcheck.KindsOf(s, p.GroupVersion, steading.GroupVersion)...); err != nil {
 		return err
 	}
 	mgr, err := p.Manager(cfg, f, l) //nolint:contextcheck // Informers get their context when the manager starts.

@@ -15,7 +15,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/requestorigin"
+	"github.com/steading-dev/steading/providers/internal/requestsession"
 )
 
 const (
@@ -98,8 +98,8 @@ func forbidden(asked attributes, why error) error {
 // originOf returns the ID of the session or Account that a stream depends on, or Forbidden if that has been revoked. RBAC alone is not
 // enough, because it cannot distinguish a replaced Account from its replacement.
 func (g *guard) originOf(ctx context.Context, who user.Info, asked attributes, claimed string) (string, error) {
-	from, err := requestorigin.Of(ctx, g.reader, who.GetName(), claimed, time.Now())
-	if errors.Is(err, requestorigin.ErrRevoked) {
+	from, err := requestsession.Of(ctx, g.reader, who.GetName(), claimed, time.Now())
+	if errors.Is(err, requestsession.ErrRevoked) {
 		return "", forbidden(asked, err)
 	}
 	return from, err

@@ -21,7 +21,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/gate/signin"
+	"github.com/steading-dev/steading/gate/signinproto"
 )
 
 // A standing holds the state that the fake API server reports for the permissions of the user ada, and for the environment that she
@@ -84,7 +84,7 @@ func (s *reviewer) stream(t *testing.T, verb string, during func(context.Context
 	api := API{Group: group, Subresources: map[string]Subresource{"environments/" + subresource: {Verb: verb, Serve: serve}}}
 	answer := httptest.NewRecorder()
 	r := httptest.NewRequestWithContext(t.Context(), http.MethodGet, names.RelayPath(group)+"/namespaces/tenant-acme/environments/dev/"+subresource, nil)
-	r.Header.Set(signin.HeaderSession, s.session)
+	r.Header.Set(signinproto.HeaderSession, s.session)
 	api.handler(&guard{client: s, reader: s, cached: ada, readAt: time.Now()}).ServeHTTP(answer, r)
 	return answer.Code
 }

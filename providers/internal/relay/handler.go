@@ -17,7 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/gate/signin"
+	"github.com/steading-dev/steading/gate/signinproto"
 )
 
 const (
@@ -73,7 +73,7 @@ func (h *handler) serve(w http.ResponseWriter, r *http.Request, resource, subres
 	if err := h.guard.authorize(r.Context(), who, asked); err != nil {
 		return err
 	}
-	from, err := h.guard.originOf(r.Context(), who, asked, r.Header.Get(signin.HeaderSession))
+	from, err := h.guard.originOf(r.Context(), who, asked, r.Header.Get(signinproto.HeaderSession))
 	if err != nil {
 		return err
 	}

@@ -27,7 +27,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/local"
 	"github.com/steading-dev/steading/test/harness"
-	"github.com/steading-dev/steading/test/harness/try"
+	"github.com/steading-dev/steading/test/harness/apirequest"
 	"github.com/steading-dev/steading/test/testca"
 )
 
@@ -75,7 +75,7 @@ func newWorld(t *testing.T) *world {
 		"apiVersion: v1\nkind: Service\nspec: {type: ExternalName, externalName: 127.0.0.1}",
 		"apiVersion: coordination.k8s.io/v1\nkind: Lease\nspec: {holderIdentity: another, leaseDurationSeconds: 86400}",
 	} {
-		must(t, try.Create(manifest+"\nmetadata: {name: relay, namespace: default}")(ctx, w.client))
+		must(t, apirequest.Create(manifest+"\nmetadata: {name: relay, namespace: default}")(ctx, w.client))
 	}
 	q := &v1alpha1.AccessRequest{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "dev"}, Spec: v1alpha1.AccessRequestSpec{Environment: "dev", Type: v1alpha1.AccessRelay}}
 	harness.Eventually(t, "a request", func(ctx context.Context) error { return w.client.Create(ctx, q) })

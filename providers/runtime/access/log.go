@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/internal/podlog"
+	"github.com/steading-dev/steading/internal/podselect"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
@@ -108,8 +108,8 @@ func (l logReader) read(ctx context.Context, q v1alpha1.LogRequest) (excerpt, er
 	if len(pods.Items) == 0 {
 		return excerpt{}, errors.New("there is no pod to read a log from: see the environment's status message")
 	}
-	pod := podlog.Best(pods.Items)
-	if podlog.IsSimulated(&pod) {
+	pod := podselect.Best(pods.Items)
+	if podselect.IsSimulated(&pod) {
 		return excerpt{}, errors.New("this cluster only simulates pods, so there is no log: run make down and make up NODE=containerd")
 	}
 	return l.fromPod(ctx, &pod, q)
@@ -121,20 +121,20 @@ func (l logReader) selector(q v1alpha1.LogRequest) (string, error) {
 	case q.Component != "" && !slices.ContainsFunc(spec.Components, func(c steading.Component) bool { return c.Name == q.Component }):
 		return "", fmt.Errorf("the environment has no component %s: specify a component from spec.components", q.Component)
 	case q.Component != "":
-		return podlog.ComponentSelector(q.Component), nil
+		return podselect.ComponentSelector(q.Component), nil
 	case q.Service != "" && !slices.ContainsFunc(spec.Services, func(s steading.Service) bool { return s.Name == q.Service }):
 		return "", fmt.Errorf("the environment has no service %s: specify a service from spec.services", q.Service)
 	default:
-		return podlog.ServiceSelector(l.env, q.Service), nil
+		return podselect.ServiceSelector(l.env, q.Service), nil
 	}
 }
 
 func (l logReader) fromPod(ctx context.Context, pod *corev1.Pod, q v1alpha1.LogRequest) (excerpt, error) {
-	main := podlog.MainContainer(l.env, pod)
-	container := cmp.Or(q.Container, podlog.BlockingContainer(pod, main))
+	main := podselect.MainContainer(l.env, pod)
+	container := cmp.Or(q.Container, podselect.BlockingContainer(pod, main))
 	// If the container was restarted after its command finished or used up its retries, the command's output is in the previous container's
 	// log.
-	completed := podlog.RestartedAfter(pod, container, termination.Finished) || podlog.RestartedAfter(pod, container, termination.Exhausted)
+	completed := podselect.RestartedAfter(pod, container, termination.Finished) || podselect.RestartedAfter(pod, container, termination.Exhausted)
 	options := &corev1.PodLogOptions{
 		Container: container, Previous: q.Previous || completed, Timestamps: q.Timestamps,
 		SinceSeconds: q.SinceSeconds, SinceTime: q.SinceTime,
@@ -159,7 +159,7 @@ func (l logReader) fromPod(ctx context.Context, pod *corev1.Pod, q v1alpha1.LogR
 		return excerpt{}, fmt.Errorf("the requested log lines exceed %d MiB: request fewer lines with --tail", maxLogRead>>20)
 	}
 	log := endOf(text)
-	log.Running = l.continues(q) || !options.Previous && podlog.Status(pod, container).State.Running != nil
+	log.Running = l.continues(q) || !options.Previous && podselect.Status(pod, container).State.Running != nil
 	if q.Container == "" && container != main {
 		log.InitContainer = container
 	}

@@ -10,8 +10,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/gate/validity"
-	"github.com/steading-dev/steading/providers/internal/requestorigin"
+	"github.com/steading-dev/steading/gate/credentialcheck"
+	"github.com/steading-dev/steading/providers/internal/requestsession"
 )
 
 // recordEntry validates the session of a member who requests a token, and records the environment in the session. When the session ends,
@@ -21,17 +21,17 @@ func (r *reconciler) recordEntry(ctx context.Context, id v1alpha1.Identity, q v1
 	if q.Requester == nil || q.Type != v1alpha1.AccessToken {
 		return nil
 	}
-	from, err := requestorigin.Of(ctx, r.uncached, q.Requester.User, q.Session, r.clock.Now())
+	from, err := requestsession.Of(ctx, r.uncached, q.Requester.User, q.Session, r.clock.Now())
 	if err != nil || from == "" || q.Session == "" {
 		return err
 	}
 	environment := names.Environment(id.Tenant, id.Environment)
-	err = conflicts.RetryOnConflict(validity.Retry(), func() error {
+	err = conflicts.RetryOnConflict(credentialcheck.Retry(), func() error {
 		a := &v1alpha1.Account{}
 		if err := r.uncached.Get(ctx, client.ObjectKey{Name: names.Account(q.Requester.User)}, a); err != nil {
 			return err
 		}
-		s := validity.Find(&a.Status, q.Session)
+		s := credentialcheck.Find(&a.Status, q.Session)
 		if s == nil || slices.Contains(s.Environments, environment) {
 			return nil
 		}

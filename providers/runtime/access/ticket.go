@@ -19,7 +19,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/ticket"
-	"github.com/steading-dev/steading/providers/internal/requestorigin"
+	"github.com/steading-dev/steading/providers/internal/requestsession"
 	"github.com/steading-dev/steading/providers/runtime/gateconfig"
 	"github.com/steading-dev/steading/providers/runtime/signingkey"
 )
@@ -83,7 +83,7 @@ func (r *reconciler) gateToken(ctx context.Context, id v1alpha1.Identity, q v1al
 		seconds = min(seconds, tokenSeconds)
 	}
 	now := time.Now()
-	from, err := requestorigin.Of(ctx, r.uncached, user, q.Session, now)
+	from, err := requestsession.Of(ctx, r.uncached, user, q.Session, now)
 	if err != nil {
 		return nil, err
 	}

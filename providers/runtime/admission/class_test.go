@@ -10,7 +10,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/minresources/needs"
+	"github.com/steading-dev/steading/providers/runtime/minresources/componenttotal"
 )
 
 const gpu = "nvidia.com/gpu"
@@ -143,8 +143,8 @@ func TestAContextThatLacksTheClassIsPassedOver(t *testing.T) {
 // withPods returns an applicant that requests an image, and a component with n pods of 1 CPU and one GPU.
 func withPods(n int64, size string) Applicant {
 	db := componentAsked("db")
-	component := Candidate{Request: db, Chart: granting(db), Needs: &needs.Component{Pods: []needs.Pods{{
-		Count: n, Containers: []needs.Container{{Limits: *sizeOf("1", "1Gi", "0")}}, Extended: map[string]int64{gpu: 1},
+	component := Candidate{Request: db, Chart: granting(db), Needs: &componenttotal.Component{Pods: []componenttotal.Pods{{
+		Count: n, Containers: []componenttotal.Container{{Limits: *sizeOf("1", "1Gi", "0")}}, Extended: map[string]int64{gpu: 1},
 	}}}}
 	a := asks("dev", ofClass("gpu"), components(db), sized(sizeOf(size, "16Gi", "2Gi")), runs("node:22", "")).finds(component)
 	a.Offers = map[string]Offer{steading.PlatformContext: {Effects: v1alpha1.RuntimeClassEffects{OverheadCPU: new(resource.MustParse("250m"))}}}

@@ -12,7 +12,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/minresources/needs"
+	"github.com/steading-dev/steading/providers/runtime/minresources/componenttotal"
 )
 
 func componentAsked(name string, values ...string) v1alpha1.ComponentRequest {
@@ -33,7 +33,7 @@ func granting(r v1alpha1.ComponentRequest) *v1alpha1.Chart {
 
 // needing returns a resolved component with one pod that is limited to 1Gi of memory.
 func needing(r v1alpha1.ComponentRequest, cpu, storage string) Candidate {
-	n := &needs.Component{Storage: resource.MustParse(storage), Pods: []needs.Pods{{Count: 1, Containers: []needs.Container{{Limits: *sizeOf(cpu, "1Gi", "0")}}}}}
+	n := &componenttotal.Component{Storage: resource.MustParse(storage), Pods: []componenttotal.Pods{{Count: 1, Containers: []componenttotal.Container{{Limits: *sizeOf(cpu, "1Gi", "0")}}}}}
 	return Candidate{Request: r, Chart: granting(r), Needs: n}
 }
 

@@ -6,14 +6,14 @@ import (
 	"testing"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/minresources/needs"
+	"github.com/steading-dev/steading/providers/runtime/minresources/componenttotal"
 )
 
 func TestDefaultMemory(t *testing.T) {
 	db, changed := componentAsked("db"), componentAsked("db", `{"a":1}`)
 	memory := func(m string) func(*v1alpha1.Request) { return sized(sizeOf("8", m, "9Gi")) }
 	unlimited := func(r v1alpha1.ComponentRequest) Candidate {
-		return Candidate{Request: r, Chart: granting(r), Needs: &needs.Component{Pods: []needs.Pods{{Count: 2, Containers: []needs.Container{{}}}}}}
+		return Candidate{Request: r, Chart: granting(r), Needs: &componenttotal.Component{Pods: []componenttotal.Pods{{Count: 2, Containers: []componenttotal.Container{{}}}}}}
 	}
 	old, large := holding(db, sizeOf("8", "32Gi", "9Gi")), asks("dev", components(db), memory("32Gi")).finds(unlimited(db))
 	granted := large

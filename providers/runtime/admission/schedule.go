@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/window"
+	"github.com/steading-dev/steading/providers/internal/timewindow"
 )
 
 // expiryNotice is the minimum time between announcing an environment's expiry and the expiry itself.
@@ -149,12 +149,12 @@ func wakesBy(request bool) string {
 
 // stoppedForIdle reports whether the environment is stopped for being idle. Such an environment stays stopped until t.Request changes or
 // its scheduled hours next begin.
-func (t *Timetable) stoppedForIdle(hours []window.Window) bool {
+func (t *Timetable) stoppedForIdle(hours []timewindow.Window) bool {
 	switch {
 	case t.Changed, t.Request.Stopped:
 		return false
 	case t.Before.Is(steading.ScheduleIdle):
-		return !slices.ContainsFunc(hours, func(w window.Window) bool { return !w.Next(t.Before.Since.Time).After(t.Now) })
+		return !slices.ContainsFunc(hours, func(w timewindow.Window) bool { return !w.Next(t.Before.Since.Time).After(t.Now) })
 	default:
 		return t.Idle
 	}
@@ -183,9 +183,9 @@ func (t *Timetable) expiry(s v1alpha1.ScheduleRequest) *metav1.Time {
 }
 
 // parse validates the hours and the awake-until annotation, which the API server cannot check.
-func parse(s v1alpha1.ScheduleRequest, now time.Time) (hours []window.Window, awake time.Time, err error) {
+func parse(s v1alpha1.ScheduleRequest, now time.Time) (hours []timewindow.Window, awake time.Time, err error) {
 	for i, h := range s.Hours {
-		w, err := window.Parse(h)
+		w, err := timewindow.Parse(h)
 		if err == nil && w.Next(now).IsZero() {
 			err = fmt.Errorf("start %q never occurs", h.Start)
 		}

@@ -9,7 +9,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/minresources/needs"
+	"github.com/steading-dev/steading/providers/runtime/minresources/componenttotal"
 )
 
 // State is the input of [Decide] for one tenant.
@@ -124,7 +124,7 @@ type Candidate struct {
 	// Chart is nil during the lookup, or if Refusal is set.
 	Chart *v1alpha1.Chart
 	// Needs holds the resources that the chart requires. It is nil if they are unknown, and the component then counts as needing none.
-	Needs *needs.Component
+	Needs *componenttotal.Component
 	// Refusal is the reason why the component cannot be deployed.
 	Refusal *v1alpha1.Refusal
 }

@@ -8,7 +8,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/minresources/needs"
+	"github.com/steading-dev/steading/providers/runtime/minresources/componenttotal"
 )
 
 func runs(image, home string) func(*v1alpha1.Request) {
@@ -60,7 +60,7 @@ func TestAShareShrinksOnlyIfItMustAndGrowsAtAStop(t *testing.T) {
 	for _, step := range [][2]string{{"1", "9 CPU"}, {"2", "9 CPU"}, {"6", "4500m CPU"}, {"1", "4500m CPU"}} {
 		request := v1alpha1.ComponentRequest{Name: "db", Version: step[0]}
 		a.Request.Components = []v1alpha1.ComponentRequest{request}
-		a.Components = []Candidate{{Request: request, Chart: pin, Needs: &needs.Component{Pods: []needs.Pods{{Count: 1, Containers: []needs.Container{{Limits: *sizeOf(step[0], "1Gi", "0")}}}}}}}
+		a.Components = []Candidate{{Request: request, Chart: pin, Needs: &componenttotal.Component{Pods: []componenttotal.Pods{{Count: 1, Containers: []componenttotal.Container{{Limits: *sizeOf(step[0], "1Gi", "0")}}}}}}}
 		if got := shareOf(&a); !strings.HasPrefix(got, step[1]) {
 			t.Fatalf("beside a component of %s CPU: %s, want %s", step[0], got, step[1])
 		}

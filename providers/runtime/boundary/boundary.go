@@ -24,8 +24,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/ensure"
 	"github.com/steading-dev/steading/providers/internal/framework"
-	"github.com/steading-dev/steading/providers/runtime/blockers"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
+	"github.com/steading-dev/steading/providers/runtime/deletionblockers"
 	"github.com/steading-dev/steading/providers/runtime/revocation"
 )
 
@@ -53,7 +53,7 @@ type external struct {
 	client   client.Client
 	cache    client.Reader
 	metadata metadata.Interface
-	mapper   blockers.ResourceMapper
+	mapper   deletionblockers.ResourceMapper
 	deployer func(ctx context.Context, namespace string) (*rest.Config, error)
 
 	// Observe sets the following fields for Apply and Delete.
@@ -135,7 +135,7 @@ func (e *external) refused(ctx context.Context, mg *v1alpha1.Boundary, ns *corev
 	case ns.DeletionTimestamp != nil && err == nil:
 		framework.MarkNotReady(mg, steading.ReasonNamespaceBlocked, fmt.Sprintf("namespace %s is being deleted, but not by Steading; it will be recreated after the deletion", ns.Name))
 	case ns.DeletionTimestamp != nil && errors.As(err, &foreign) && foreign.Found != nil && sameEnvironment(*foreign.Found, p.Identity):
-		f := blockers.Find(ctx, ns, e.metadata, e.mapper, e.o.Clock.Now())
+		f := deletionblockers.Find(ctx, ns, e.metadata, e.mapper, e.o.Clock.Now())
 		framework.MarkNotReady(mg, steading.ReasonNamespaceBlocked, predecessor(ns.Name, f))
 		e.requeueFor(f)
 	case errors.As(err, &foreign):
@@ -151,7 +151,7 @@ func sameEnvironment(a, b v1alpha1.Identity) bool {
 	return a.Tenant == b.Tenant && a.Environment == b.Environment
 }
 
-func predecessor(namespace string, f blockers.Finding) string {
+func predecessor(namespace string, f deletionblockers.Finding) string {
 	msg := fmt.Sprintf("namespace %s of a previous environment with the same name is still being deleted; the new namespace will be created afterwards", namespace)
 	if f.Blocked {
 		msg += ". " + f.Message(namespace)

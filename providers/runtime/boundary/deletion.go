@@ -14,8 +14,8 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/framework"
-	"github.com/steading-dev/steading/providers/runtime/blockers"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
+	"github.com/steading-dev/steading/providers/runtime/deletionblockers"
 )
 
 // observeDeletion tracks the namespace's deletion. It returns Missing only if the namespace is confirmed gone, belongs to someone else, or
@@ -49,7 +49,7 @@ func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Boundary, n
 		}
 		return e.removeAgain(ctx, mg, ns)
 	}
-	f := blockers.Find(ctx, ns, e.metadata, e.mapper, e.o.Clock.Now())
+	f := deletionblockers.Find(ctx, ns, e.metadata, e.mapper, e.o.Clock.Now())
 	mg.Status.AtProvider.Blockers = f.Lines
 	e.requeueFor(f)
 	if !f.Blocked {
@@ -90,8 +90,8 @@ func (e *external) removeAgain(ctx context.Context, mg *v1alpha1.Boundary, ns *c
 	return framework.Current, nil
 }
 
-// requeueFor requeues the Boundary, because a slow deletion counts as blocked after blockers.Timeout, and no watch event marks that moment.
-func (e *external) requeueFor(f blockers.Finding) {
+// requeueFor requeues the Boundary, because a slow deletion counts as blocked after deletionblockers.Timeout, and no watch event marks that moment.
+func (e *external) requeueFor(f deletionblockers.Finding) {
 	after := e.o.Poll.After(false)
 	if f.Settled > 0 {
 		after = min(after, f.Settled+time.Second)

@@ -23,7 +23,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/class"
 	"github.com/steading-dev/steading/providers/internal/framework"
-	"github.com/steading-dev/steading/providers/internal/pods"
+	"github.com/steading-dev/steading/providers/internal/podsecurity"
 	"github.com/steading-dev/steading/providers/runtime/task"
 )
 
@@ -136,7 +136,7 @@ func (e *external) measureSidecars(ctx context.Context, p v1alpha1.BoundaryParam
 		template := rs.Spec.Template.Spec
 		grow(into, injectedFromQuotaError(refusalOf(rs), template, p.Class))
 		for _, pod := range running {
-			if added := pods.Injected(pod.Spec, template); len(added) > 0 && metav1.IsControlledBy(&pod, &rs) {
+			if added := podsecurity.Injected(pod.Spec, template); len(added) > 0 && metav1.IsControlledBy(&pod, &rs) {
 				grow(into, excess(podLimits(pod.Spec), podLimits(template)))
 				into.Containers = slices.Compact(slices.Sorted(slices.Values(slices.Concat(into.Containers, added))))
 			}

@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/stack"
+	"github.com/steading-dev/steading/providers/runtime/stackpods"
 )
 
 // maxFile is the maximum size of a file that is read from a chart.
@@ -111,10 +111,10 @@ func decode(archive []byte, file string, into any) error {
 
 // ForPods reads the runtime chart's settings for the pods that the provider builds. The result is empty if the chart does not support
 // FeatureWorkloads. If agentImage is empty, the chart's image repository for the in-pod agent is used.
-func ForPods(archive []byte, agentImage string) (stack.Chart, error) {
+func ForPods(archive []byte, agentImage string) (stackpods.Chart, error) {
 	features, err := Features(archive)
 	if err != nil || !slices.Contains(features, v1alpha1.FeatureWorkloads) {
-		return stack.Chart{}, err
+		return stackpods.Chart{}, err
 	}
 	var chart struct {
 		Name    string `json:"name"`
@@ -122,7 +122,7 @@ func ForPods(archive []byte, agentImage string) (stack.Chart, error) {
 	}
 	var values json.RawMessage
 	if err := errors.Join(decode(archive, "Chart.yaml", &chart), decode(archive, "values.yaml", &values)); err != nil {
-		return stack.Chart{}, err
+		return stackpods.Chart{}, err
 	}
-	return stack.ChartOf(chart.Name, chart.Version, values, agentImage)
+	return stackpods.ChartOf(chart.Name, chart.Version, values, agentImage)
 }

@@ -6,7 +6,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/minresources/needs"
+	"github.com/steading-dev/steading/providers/runtime/minresources/componenttotal"
 )
 
 // A Source identifies a chart and how to access its registry.
@@ -33,7 +33,7 @@ type Resolved struct {
 	// Images are the images that the runtime chart runs in addition to the runtime image.
 	Images []string
 	// Needs holds the resource needs of a component's chart. If they cannot be computed, NeedsProblem holds the reason.
-	Needs        needs.Component
+	Needs        componenttotal.Component
 	NeedsProblem string
 }
 

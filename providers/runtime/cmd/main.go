@@ -23,7 +23,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/providermain"
 	"github.com/steading-dev/steading/providers/internal/relay"
 	"github.com/steading-dev/steading/providers/runtime/access"
-	"github.com/steading-dev/steading/providers/runtime/account"
+	"github.com/steading-dev/steading/providers/runtime/accounttoken"
 	"github.com/steading-dev/steading/providers/runtime/boundary"
 	"github.com/steading-dev/steading/providers/runtime/charts"
 	"github.com/steading-dev/steading/providers/runtime/cluster"
@@ -32,7 +32,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/edge"
 	"github.com/steading-dev/steading/providers/runtime/home"
 	"github.com/steading-dev/steading/providers/runtime/imageconfig"
-	"github.com/steading-dev/steading/providers/runtime/inventory"
+	"github.com/steading-dev/steading/providers/runtime/inventorymetrics"
 	"github.com/steading-dev/steading/providers/runtime/oci"
 	"github.com/steading-dev/steading/providers/runtime/phasemetric"
 	"github.com/steading-dev/steading/providers/runtime/placement"
@@ -115,7 +115,7 @@ func setup(mgr manager.Manager, o framework.Options, r flags) error {
 	if err := access.Setup(mgr, o, clusterSet, r.Relay); err != nil {
 		return err
 	}
-	if err := account.Setup(mgr, o); err != nil {
+	if err := accounttoken.Setup(mgr, o); err != nil {
 		return err
 	}
 	if err := revocation.Setup(mgr, o, clusterSet); err != nil {
@@ -130,7 +130,7 @@ func setup(mgr manager.Manager, o framework.Options, r flags) error {
 	if err := update.Setup(mgr, o); err != nil {
 		return err
 	}
-	if err := errors.Join(days.Setup(mgr, o), podmetrics.Setup(mgr, o, clusterSet), dailyreport.Setup(mgr, o), inventory.Setup(mgr)); err != nil {
+	if err := errors.Join(days.Setup(mgr, o), podmetrics.Setup(mgr, o, clusterSet), dailyreport.Setup(mgr, o), inventorymetrics.Setup(mgr)); err != nil {
 		return err
 	}
 	releases := release.Options{Options: o, ClusterSet: clusterSet, Charts: pulled, Render: renderer, RollbackAfter: r.RollbackAfter}

@@ -17,7 +17,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/ensure"
 	"github.com/steading-dev/steading/providers/internal/framework"
-	"github.com/steading-dev/steading/providers/runtime/blockers"
+	"github.com/steading-dev/steading/providers/runtime/deletionblockers"
 )
 
 // claimKinds lists the kinds of Crossplane claims that are deleted with a tenant under the deletion policy Delete. Kinds that are not
@@ -179,7 +179,7 @@ func (e *external) deleteNamespace(ctx context.Context, h *v1alpha1.Home) error 
 		}
 		return e.clearDeletionBlocked(ctx, h)
 	}
-	f := blockers.Find(ctx, e.ns, e.metadata, e.mapper, e.clock.Now())
+	f := deletionblockers.Find(ctx, e.ns, e.metadata, e.mapper, e.clock.Now())
 	if f.Blocked {
 		return e.blocked(ctx, h, steading.ReasonNamespaceBlocked, f.Message(e.ns.Name))
 	}

@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/blockers"
+	"github.com/steading-dev/steading/providers/runtime/deletionblockers"
 )
 
 func TestRetainWaitsAndKeepsTheNamespace(t *testing.T) {
@@ -182,7 +182,7 @@ func TestWhatHoldsUpTheNamespaceIsSaid(t *testing.T) {
 	if c := w.claim(); c.Status.Phase != steading.TenantDeleting {
 		t.Errorf("blocked before patience ran out: %+v", c.Status)
 	}
-	w.clock.SetTime(began.Add(blockers.Timeout))
+	w.clock.SetTime(began.Add(deletionblockers.Timeout))
 	w.waits()
 	const want = `namespace tenant-acme cannot be deleted yet: NamespaceContentRemaining: Some resources are remaining: configmaps. has 1 resource instances; configmaps "held" (finalizers: example.com/held)`
 	if c := w.claim(); c.Status.Phase != steading.TenantDeletionBlocked || c.Status.GetCondition(steading.ConditionDeletionBlocked).Message != want {

@@ -19,7 +19,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/ensure"
 	"github.com/steading-dev/steading/providers/internal/framework"
-	"github.com/steading-dev/steading/providers/runtime/blockers"
+	"github.com/steading-dev/steading/providers/runtime/deletionblockers"
 )
 
 const fieldOwner = names.ProviderRuntime
@@ -37,7 +37,7 @@ type connector struct {
 	clock      clock.PassiveClock
 	// metadata and mapper list the objects that remain in a terminating namespace.
 	metadata metadata.Interface
-	mapper   blockers.ResourceMapper
+	mapper   deletionblockers.ResourceMapper
 }
 
 // Connect returns the state for one reconcile. It needs no credential, because a Home's objects are on the control plane.

@@ -13,8 +13,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/steading-dev/steading/agent/imagevolumes"
 	"github.com/steading-dev/steading/agent/process"
-	"github.com/steading-dev/steading/agent/volumes"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/podstate"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -43,7 +43,7 @@ func Of(annotations map[string]string) Facts {
 	if json.Unmarshal([]byte(annotations[Annotation]), &f) != nil {
 		return Facts{}
 	}
-	f.Volumes = volumes.Clean(f.Volumes)
+	f.Volumes = imagevolumes.Clean(f.Volumes)
 	return f
 }
 
@@ -55,14 +55,14 @@ func (f Facts) String() string {
 
 // With returns the facts with additional volumes.
 func (f Facts) With(found []string) Facts {
-	f.Volumes = volumes.Clean(slices.Concat(f.Volumes, found))
+	f.Volumes = imagevolumes.Clean(slices.Concat(f.Volumes, found))
 	return f
 }
 
 // Check returns an error if the image declares more volumes than can be persisted.
 func (f Facts) Check() error {
-	if len(f.Volumes) > volumes.MaxVolumes {
-		return fmt.Errorf("image %s declares %d volumes, but at most %d can be persisted: build the image with fewer volumes", f.Image, len(f.Volumes), volumes.MaxVolumes)
+	if len(f.Volumes) > imagevolumes.MaxVolumes {
+		return fmt.Errorf("image %s declares %d volumes, but at most %d can be persisted: build the image with fewer volumes", f.Image, len(f.Volumes), imagevolumes.MaxVolumes)
 	}
 	return nil
 }
@@ -112,13 +112,13 @@ func (f Facts) CommandOf(r steading.Service) []string {
 func (f Facts) knowsCommand() bool { return f.NoCommand || len(f.Entrypoint)+len(f.Cmd) > 0 }
 
 // ReportOf returns what a pod's init container has reported. It returns false if there is no report, as with simulated pods.
-func ReportOf(pod *corev1.Pod) (volumes.Report, bool) {
+func ReportOf(pod *corev1.Pod) (imagevolumes.Report, bool) {
 	for _, c := range pod.Status.InitContainerStatuses {
 		for _, ended := range []*corev1.ContainerStateTerminated{c.State.Terminated, c.LastTerminationState.Terminated} {
-			if c.Name == volumes.Container && ended != nil {
-				return volumes.ParseReport(ended.Message)
+			if c.Name == imagevolumes.Container && ended != nil {
+				return imagevolumes.ParseReport(ended.Message)
 			}
 		}
 	}
-	return volumes.ParseReport(pod.Annotations[podstate.AnnotationReport])
+	return imagevolumes.ParseReport(pod.Annotations[podstate.AnnotationReport])
 }

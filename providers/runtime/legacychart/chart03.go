@@ -8,19 +8,19 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"github.com/steading-dev/steading/agent"
+	"github.com/steading-dev/steading/agent/imagevolumes"
 	"github.com/steading-dev/steading/agent/probe"
 	"github.com/steading-dev/steading/agent/service"
-	"github.com/steading-dev/steading/agent/volumes"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/runtime/skipinit"
-	"github.com/steading-dev/steading/providers/runtime/stack"
+	"github.com/steading-dev/steading/providers/runtime/stackpods"
 )
 
 // to03 converts a pod of chart 0.4.0 for the in-pod agent of chart 0.3.0. That agent does not support quick start, the address variables or
 // the agent's probe. The parameter asked identifies the container's last requested restart. The parameter started lists the hostnames that
 // signal that a service has started, which chart 0.3.0 does not provide.
-func to03(d *stack.Draft, asked string, started []string) {
+func to03(d *stackpods.Draft, asked string, started []string) {
 	d.Leaders = nil
 	d.Plan.KeepAgent = false
 	for i, w := range d.Plan.Wait {
@@ -28,15 +28,15 @@ func to03(d *stack.Draft, asked string, started []string) {
 			d.Plan.Wait[i].Healthy = ""
 		}
 	}
-	name := volumes.Container
+	name := imagevolumes.Container
 	if d.Container.IsRuntime() {
 		name = names.RuntimeWaitContainer
 	}
 	if prepare := find(d.Spec.InitContainers, name); prepare != nil {
-		prepare.Command = stack.PrepareCommand(d.Plan)
+		prepare.Command = stackpods.PrepareCommand(d.Plan)
 	}
 	if change, found := d.Settings[service.ChangeKey]; found && asked != "" { // Count a restart as a change: the 0.3.0 agent reruns a command only after a change.
-		d.Settings[service.ChangeKey] = []byte(stack.Digest(string(change), asked))
+		d.Settings[service.ChangeKey] = []byte(stackpods.Digest(string(change), asked))
 	}
 	main := mainOf(d)
 	main.EnvFrom = nil

@@ -9,12 +9,12 @@ import (
 	"github.com/steading-dev/steading/agent/probe"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/providers/internal/dockerd"
-	"github.com/steading-dev/steading/providers/runtime/stack"
+	"github.com/steading-dev/steading/providers/runtime/stackpods"
 )
 
 // inputOf04 adjusts the input so that pods are built as in Steading v0.4.0. That release treated an image without a command as having an
 // unknown command.
-func inputOf04(in stack.Input) stack.Input {
+func inputOf04(in stackpods.Input) stackpods.Input {
 	in.Facts = maps.Clone(in.Facts)
 	for name, facts := range in.Facts {
 		facts.NoCommand = false
@@ -26,7 +26,7 @@ func inputOf04(in stack.Input) stack.Input {
 
 // to04 removes from a pod the features that chart 0.5.0 introduced: the runtime's hostname, the limits of docker's containers, and a check
 // that waits for a database's entrypoint.
-func to04(d *stack.Draft) {
+func to04(d *stackpods.Draft) {
 	if d.Container.IsRuntime() {
 		d.Spec.Hostname = d.Container.Hostname
 	}
@@ -39,7 +39,7 @@ func to04(d *stack.Draft) {
 }
 
 // mainOf returns the container that runs the command. For a one-off service, that is an init container.
-func mainOf(d *stack.Draft) *corev1.Container {
+func mainOf(d *stackpods.Draft) *corev1.Container {
 	if once := find(d.Spec.InitContainers, names.ServiceContainer); once != nil {
 		return once
 	}

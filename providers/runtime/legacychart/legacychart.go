@@ -8,37 +8,37 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/stack"
+	"github.com/steading-dev/steading/providers/runtime/stackpods"
 )
 
 // Values returns the Helm values for a runtime chart with the given features. The values depend on the features, because each chart version
 // rejects unknown values. The parameter own holds the values of a hand-written Release, and is nil for the Release of an Environment.
-func Values(in stack.Input, features []v1alpha1.ChartFeature, own []byte) (map[string]any, error) {
+func Values(in stackpods.Input, features []v1alpha1.ChartFeature, own []byte) (map[string]any, error) {
 	switch {
 	case slices.Contains(features, v1alpha1.FeatureComposeLike): // Chart 0.5.0 or later.
 		if err := override(&in, own); err != nil {
 			return nil, err
 		}
 	case !slices.Contains(features, v1alpha1.FeatureDockerLike):
-		return stack.Map(valuesOf02(in))
+		return stackpods.Map(valuesOf02(in))
 	case !slices.Contains(features, v1alpha1.FeatureWorkloads), own != nil: // Chart 0.4.0 still has the templates that read hand-written values.
 		v, err := valuesOf03(inputOf04(in))
 		if err != nil {
 			return nil, err
 		}
-		return stack.Map(v)
+		return stackpods.Map(v)
 	default:
 		in = inputOf04(in)
 	}
-	v, err := stack.Build(in)
+	v, err := stackpods.Build(in)
 	if err != nil {
 		return nil, err
 	}
-	return stack.Map(v)
+	return stackpods.Map(v)
 }
 
-// override copies into the input of stack.Build the hand-written values that the templates of earlier charts read directly.
-func override(in *stack.Input, own []byte) error {
+// override copies into the input of stackpods.Build the hand-written values that the templates of earlier charts read directly.
+func override(in *stackpods.Input, own []byte) error {
 	if len(own) == 0 {
 		return nil
 	}

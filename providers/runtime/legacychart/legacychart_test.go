@@ -12,12 +12,12 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	"sigs.k8s.io/yaml"
 
-	"github.com/steading-dev/steading/agent/volumes"
+	"github.com/steading-dev/steading/agent/imagevolumes"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/runtime/imageconfig"
 	"github.com/steading-dev/steading/providers/runtime/skipinit"
-	"github.com/steading-dev/steading/providers/runtime/stack"
+	"github.com/steading-dev/steading/providers/runtime/stackpods"
 )
 
 var update = flag.Bool("update", false, "write the golden files that are missing")
@@ -78,13 +78,13 @@ services:
 // order.
 var traits = []struct {
 	name  string
-	apply func(*testing.T, *stack.Input)
+	apply func(*testing.T, *stackpods.Input)
 }{
-	{"runtime", func(t *testing.T, in *stack.Input) {
+	{"runtime", func(t *testing.T, in *stackpods.Input) {
 		in.Image = "node:22"
 		parse(t, node, &workspaceOf(in).Runtime)
 	}},
-	{"services", func(t *testing.T, in *stack.Input) {
+	{"services", func(t *testing.T, in *stackpods.Input) {
 		w := workspaceOf(in)
 		parse(t, services, &w.Stack)
 		w.Stack.Alone = w.Runtime == nil
@@ -95,27 +95,27 @@ var traits = []struct {
 			w.Stack.Shares = append(w.Stack.Shares, v1alpha1.GrantedService{Name: s.Name, CPU: resource.MustParse("1"), Memory: resource.MustParse("1Gi")})
 		}
 	}},
-	{"beside", func(_ *testing.T, in *stack.Input) { // Without the trait "runtime", the environment uses the default image.
+	{"beside", func(_ *testing.T, in *stackpods.Input) { // Without the trait "runtime", the environment uses the default image.
 		if w := workspaceOf(in); w.Stack != nil {
 			w.Stack.Alone = false
 		}
 	}},
-	{"repository", func(_ *testing.T, in *stack.Input) {
+	{"repository", func(_ *testing.T, in *stackpods.Input) {
 		workspaceOf(in).Repository = &steading.Repository{URL: "https://git.example.com/acme/shop.git", Ref: "main"}
 		in.Credential = true
 		in.VariablesVersion = "1"
 	}},
-	{"docker", func(_ *testing.T, in *stack.Input) { in.Docker = true }},
-	{"stopped", func(_ *testing.T, in *stack.Input) { in.Stopped = true }},
-	{"restarts", func(_ *testing.T, in *stack.Input) {
+	{"docker", func(_ *testing.T, in *stackpods.Input) { in.Docker = true }},
+	{"stopped", func(_ *testing.T, in *stackpods.Input) { in.Stopped = true }},
+	{"restarts", func(_ *testing.T, in *stackpods.Input) {
 		in.Restarts = v1alpha1.Restarts{Asked: map[string]string{"migrate": "noon", "web": "noon"}, Held: map[string]string{"cache": "noon"}}
 	}},
-	{"site", func(_ *testing.T, in *stack.Input) {
+	{"site", func(_ *testing.T, in *stackpods.Input) {
 		in.Addresses = map[string]string{"STEADING_URL": "https://shop.example.com"}
-		in.Site = stack.Site{Level: "s0:c1,c2", Requests: v1alpha1.RequestSettings{CPUPercent: 50}}
+		in.Site = stackpods.Site{Level: "s0:c1,c2", Requests: v1alpha1.RequestSettings{CPUPercent: 50}}
 		in.Site.Outbound.Proxy = "http://proxy:3128"
 	}},
-	{"facts", func(_ *testing.T, in *stack.Input) {
+	{"facts", func(_ *testing.T, in *stackpods.Input) {
 		for _, c := range in.Workspace.Containers() {
 			if c.Image != "" {
 				in.Facts[c.Name] = imageconfig.Facts{Image: c.Image, Digest: "sha256:aa", Cmd: []string{"serve"}, Volumes: []string{"/var/lib/" + c.Name}}
@@ -124,7 +124,7 @@ var traits = []struct {
 	}},
 }
 
-func workspaceOf(in *stack.Input) *v1alpha1.Workspace {
+func workspaceOf(in *stackpods.Input) *v1alpha1.Workspace {
 	if in.Workspace == nil {
 		in.Workspace = &v1alpha1.Workspace{Share: *steading.MustResources("4", "16Gi", "2Gi")}
 	}
@@ -139,11 +139,11 @@ func parse(t *testing.T, text string, into any) {
 }
 
 // inputOf returns an environment with the traits listed in name.
-func inputOf(t *testing.T, name string) stack.Input {
+func inputOf(t *testing.T, name string) stackpods.Input {
 	t.Helper()
-	in := stack.Input{
+	in := stackpods.Input{
 		Tenant: "acme", Environment: "dev", Namespace: "acme-dev", Version: "1.4.2", Image: "devops:1.4.2",
-		Chart: stack.Chart{Name: "runtime", Agent: "agent:1"}, Facts: map[string]imageconfig.Facts{}, Settings: map[string]stack.Settings{},
+		Chart: stackpods.Chart{Name: "runtime", Agent: "agent:1"}, Facts: map[string]imageconfig.Facts{}, Settings: map[string]stackpods.Settings{},
 	}
 	parse(t, chartValues, &in.Chart)
 	for _, trait := range traits {
@@ -151,9 +151,9 @@ func inputOf(t *testing.T, name string) stack.Input {
 			trait.apply(t, &in)
 		}
 	}
-	secrets := map[steading.VariablesFrom]stack.Object{{Kind: "Secret", Name: "shop"}: {Data: map[string][]byte{"password": []byte("secret")}}}
+	secrets := map[steading.VariablesFrom]stackpods.Object{{Kind: "Secret", Name: "shop"}: {Data: map[string][]byte{"password": []byte("secret")}}}
 	for _, c := range in.Workspace.Containers() {
-		in.Settings[c.Name], _ = stack.SettingsOf(c, secrets)
+		in.Settings[c.Name], _ = stackpods.SettingsOf(c, secrets)
 	}
 	if strings.Contains(name, "scratch") {
 		in.Facts["migrate"] = imageconfig.Of(map[string]string{imageconfig.Annotation: `{"image":"shop:1","digest":"sha256:aa","noCommand":true}`})
@@ -165,9 +165,9 @@ func inputOf(t *testing.T, name string) stack.Input {
 }
 
 // prepare records a full start of each pod under the chart 0.4.0.
-func prepare(t *testing.T, in *stack.Input) {
+func prepare(t *testing.T, in *stackpods.Input) {
 	t.Helper()
-	var full stack.Values
+	var full stackpods.Values
 	if err := json.Unmarshal(valuesOf(t, *in, charts["0.4.0"], nil), &full); err != nil {
 		t.Fatal(err)
 	}
@@ -175,12 +175,12 @@ func prepare(t *testing.T, in *stack.Input) {
 	for i, c := range in.Workspace.Containers() {
 		in.Starts[c.Name] = skipinit.State{Record: &skipinit.Record{
 			Preparation: full.Workloads[i].Spec.Template.Annotations[skipinit.AnnotationPreparation],
-			Image:       in.Facts[c.Name], Report: volumes.Report{Agent: ".steading/agent/1"},
+			Image:       in.Facts[c.Name], Report: imagevolumes.Report{Agent: ".steading/agent/1"},
 		}}
 	}
 }
 
-func valuesOf(t *testing.T, in stack.Input, features []v1alpha1.ChartFeature, own []byte) []byte {
+func valuesOf(t *testing.T, in stackpods.Input, features []v1alpha1.ChartFeature, own []byte) []byte {
 	t.Helper()
 	v, err := Values(in, features, own)
 	if err != nil {

@@ -7,15 +7,15 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/steading-dev/steading/agent"
+	"github.com/steading-dev/steading/agent/imagevolumes"
 	"github.com/steading-dev/steading/agent/service"
-	"github.com/steading-dev/steading/agent/volumes"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/setupplan"
 	"github.com/steading-dev/steading/providers/runtime/imageconfig"
 	"github.com/steading-dev/steading/providers/runtime/skipinit"
-	"github.com/steading-dev/steading/providers/runtime/stack"
+	"github.com/steading-dev/steading/providers/runtime/stackpods"
 )
 
 // templateValues holds the Helm values for the charts up to 0.3.0, whose templates build the runtime's pod and the services' Deployments.
@@ -69,7 +69,7 @@ type check struct {
 }
 
 type stackValues struct {
-	stack.Shared
+	stackpods.Shared
 
 	Enabled  bool            `json:"enabled"`
 	Alone    bool            `json:"alone"`
@@ -97,7 +97,7 @@ type links struct {
 }
 
 // valuesOf02 returns the values for chart 0.2.0. They also work for chart 0.1.0, which has no workspace.
-func valuesOf02(in stack.Input) (v templateValues) {
+func valuesOf02(in stackpods.Input) (v templateValues) {
 	if in.Workspace == nil {
 		return v
 	}
@@ -117,7 +117,7 @@ func valuesOf02(in stack.Input) (v templateValues) {
 }
 
 // valuesOf03 returns the values for chart 0.3.0. The input must already be converted for chart 0.4.0.
-func valuesOf03(in stack.Input) (templateValues, error) {
+func valuesOf03(in stackpods.Input) (templateValues, error) {
 	v := valuesOf02(in)
 	if in.Workspace == nil {
 		return v, nil
@@ -128,10 +128,10 @@ func valuesOf03(in stack.Input) (templateValues, error) {
 	}
 	// Pass only some of the inputs. Chart 0.3.0 adds images, the docker sidecar and the git credential itself, and does not support the
 	// remaining inputs.
-	built, err := stack.Build(stack.Input{
+	built, err := stackpods.Build(stackpods.Input{
 		Tenant: in.Tenant, Environment: in.Environment, Workspace: in.Workspace, Stopped: in.Stopped,
 		Facts: in.Facts, Settings: in.Settings, Renewals: in.Renewals, Restarts: v1alpha1.Restarts{Asked: in.Restarts.Asked},
-		Convert: func(d *stack.Draft) {
+		Convert: func(d *stackpods.Draft) {
 			in.Convert(d)
 			to03(d, in.Restarts.Asked[d.Container.Name], started)
 		},
@@ -140,7 +140,7 @@ func valuesOf03(in stack.Input) (templateValues, error) {
 		return v, err
 	}
 	if s := in.Workspace.Stack; s != nil {
-		built.Stack.Hosts = slices.DeleteFunc(built.Stack.Hosts, func(h stack.Host) bool { return slices.Contains(started, h.Name) })
+		built.Stack.Hosts = slices.DeleteFunc(built.Stack.Hosts, func(h stackpods.Host) bool { return slices.Contains(started, h.Name) })
 		v.Stack = &stackValues{Shared: built.Stack, Enabled: true, Alone: s.Alone}
 		v.Stack.add(built.Workloads)
 	}
@@ -150,7 +150,7 @@ func valuesOf03(in stack.Input) (templateValues, error) {
 	return v, nil
 }
 
-func (s *stackValues) add(workloads []stack.Workload) {
+func (s *stackValues) add(workloads []stackpods.Workload) {
 	for _, w := range workloads {
 		template := w.Spec.Template
 		template.Spec.Affinity = nil
@@ -186,9 +186,9 @@ func linksOf(pod corev1.PodSpec) (l links) {
 }
 
 func dockerLikeOf(c steading.Container, facts imageconfig.Facts) *dockerLike {
-	v := &dockerLike{Init: stack.InitOf(c, facts), StopTimeoutSeconds: c.StopTimeoutSeconds, ShmSize: c.ShmSize}
+	v := &dockerLike{Init: stackpods.InitOf(c, facts), StopTimeoutSeconds: c.StopTimeoutSeconds, ShmSize: c.ShmSize}
 	for _, at := range facts.Volumes {
-		v.Volumes = append(v.Volumes, volume{Path: at, Folder: volumes.Folder(c.HomePath(), at)})
+		v.Volumes = append(v.Volumes, volume{Path: at, Folder: imagevolumes.Folder(c.HomePath(), at)})
 	}
 	if facts.Image != "" {
 		v.ImageFacts = facts.String()

@@ -19,16 +19,16 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/class"
 	"github.com/steading-dev/steading/providers/internal/quantitycheck"
-	"github.com/steading-dev/steading/providers/runtime/minresources/needs"
+	"github.com/steading-dev/steading/providers/runtime/minresources/componenttotal"
 )
 
 // OfComponent computes a component's needs from its rendered objects.
-func OfComponent(objects []*unstructured.Unstructured) (needs.Component, error) {
+func OfComponent(objects []*unstructured.Unstructured) (componenttotal.Component, error) {
 	t := counter{least: map[string]int64{}}
 	for _, add := range []func(*unstructured.Unstructured) error{t.scaler, t.add} {
 		for _, o := range objects {
 			if err := each(o, add); err != nil {
-				return needs.Component{}, fmt.Errorf("cannot determine the resource requirements of %s %s: %w", o.GetKind(), o.GetName(), err)
+				return componenttotal.Component{}, fmt.Errorf("cannot determine the resource requirements of %s %s: %w", o.GetKind(), o.GetName(), err)
 			}
 		}
 	}
@@ -51,7 +51,7 @@ func each(o *unstructured.Unstructured, f func(*unstructured.Unstructured) error
 
 // A counter accumulates the needs of objects.
 type counter struct {
-	needs.Component
+	componenttotal.Component
 	// least maps "kind/name" to its autoscaler's minReplicas.
 	least map[string]int64
 }
@@ -130,7 +130,7 @@ func (t *counter) deployment(d *appsv1.Deployment) error {
 		}
 		count += int64(more)
 	}
-	return t.pods(&t.Pods, needs.Pods{Count: count}, d.Spec.Template.Spec)
+	return t.pods(&t.Pods, componenttotal.Pods{Count: count}, d.Spec.Template.Spec)
 }
 
 func (t *counter) statefulSet(s *appsv1.StatefulSet) error {
@@ -138,7 +138,7 @@ func (t *counter) statefulSet(s *appsv1.StatefulSet) error {
 	for _, c := range s.Spec.VolumeClaimTemplates {
 		t.claims(count, c.Spec)
 	}
-	return t.pods(&t.Pods, needs.Pods{Count: count}, s.Spec.Template.Spec)
+	return t.pods(&t.Pods, componenttotal.Pods{Count: count}, s.Spec.Template.Spec)
 }
 
 func (t *counter) job(j batchv1.JobSpec, hook bool) error {
@@ -146,11 +146,11 @@ func (t *counter) job(j batchv1.JobSpec, hook bool) error {
 	if hook {
 		to = &t.Hooks
 	}
-	return t.pods(to, needs.Pods{Count: int64(ptr.Deref(j.Parallelism, 1)), Job: true}, j.Template.Spec)
+	return t.pods(to, componenttotal.Pods{Count: int64(ptr.Deref(j.Parallelism, 1)), Job: true}, j.Template.Spec)
 }
 
 // pods completes p with the containers and resources of pod, and appends p to the list to.
-func (t *counter) pods(to *[]needs.Pods, p needs.Pods, pod corev1.PodSpec) error {
+func (t *counter) pods(to *[]componenttotal.Pods, p componenttotal.Pods, pod corev1.PodSpec) error {
 	if p.Count < 0 {
 		return fmt.Errorf("the workload requests %d pods", p.Count)
 	}
@@ -168,7 +168,7 @@ func (t *counter) pods(to *[]needs.Pods, p needs.Pods, pod corev1.PodSpec) error
 	}
 	for _, c := range pod.InitContainers {
 		sidecar := ptr.Deref(c.RestartPolicy, "") == corev1.ContainerRestartPolicyAlways
-		p.Init = append(p.Init, needs.Init{Container: containerOf(c), Sidecar: sidecar})
+		p.Init = append(p.Init, componenttotal.Init{Container: containerOf(c), Sidecar: sidecar})
 	}
 	for _, v := range pod.Volumes {
 		if v.Ephemeral != nil && v.Ephemeral.VolumeClaimTemplate != nil {
@@ -218,8 +218,8 @@ func (t *counter) claims(count int64, c corev1.PersistentVolumeClaimSpec) {
 	t.Storage.Add(storage)
 }
 
-func containerOf(c corev1.Container) needs.Container {
-	return needs.Container{Limits: amountsOf(c.Resources.Limits), Requests: amountsOf(c.Resources.Requests)}
+func containerOf(c corev1.Container) componenttotal.Container {
+	return componenttotal.Container{Limits: amountsOf(c.Resources.Limits), Requests: amountsOf(c.Resources.Requests)}
 }
 
 func amountsOf(l corev1.ResourceList) steading.Resources {

@@ -13,7 +13,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/stack"
+	"github.com/steading-dev/steading/providers/runtime/stackpods"
 )
 
 // Release and Namespace are placeholder names for rendering a chart to compute its minimum resources.
@@ -24,11 +24,11 @@ const (
 
 // Values returns placeholder Helm values, as JSON, for computing a runtime chart's minimum resources. The values include the default
 // runtime's pod, unless chart is empty. An empty chart means that the chart's templates build that pod themselves.
-func Values(chart stack.Chart, docker bool) ([]byte, error) {
+func Values(chart stackpods.Chart, docker bool) ([]byte, error) {
 	const name, image = "floor", "floor:floor"
 	values := map[string]any{"tenant": name, "environment": name, "version": name, "image": image, "docker": map[string]any{"enabled": docker}}
 	if chart.Name != "" {
-		built, err := stack.Build(stack.Input{Tenant: name, Environment: name, Image: image, Docker: docker, Chart: chart})
+		built, err := stackpods.Build(stackpods.Input{Tenant: name, Environment: name, Image: image, Docker: docker, Chart: chart})
 		if err != nil {
 			return nil, err
 		}

@@ -13,7 +13,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/class/offer"
+	"github.com/steading-dev/steading/providers/internal/class/clustersupport"
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/admission"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
@@ -35,7 +35,7 @@ func findOffer(clusters *clusterclient.Set) LookupFunc[offerQuery, v1alpha1.Runt
 		if err != nil {
 			return v1alpha1.RuntimeClassEffects{}, err
 		}
-		return offer.Find(ctx, cluster.Client, c)
+		return clustersupport.Find(ctx, cluster.Client, c)
 	}
 }
 

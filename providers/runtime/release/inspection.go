@@ -13,7 +13,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/steading-dev/steading/agent"
-	"github.com/steading-dev/steading/agent/listening"
+	"github.com/steading-dev/steading/agent/portcheck"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -50,9 +50,9 @@ func (e *external) inspectRuntime(ctx context.Context, mg *v1alpha1.Release, r *
 		notes = append(notes, "the image's volumes are unknown and are not persisted, because neither the registry nor the node reports them: "+
 			"set spec.runtime.home.path to the directory with the data")
 	}
-	var ports []listening.Port
+	var ports []portcheck.Port
 	for _, p := range runtime.Ports {
-		ports = append(ports, listening.Port{Name: p.Name, Number: p.Port})
+		ports = append(ports, portcheck.Port{Name: p.Name, Number: p.Port})
 	}
 	var again time.Duration
 	if len(ports) > 0 || r.Facts.Digest == "" && len(r.Facts.Volumes) > 0 || slices.ContainsFunc(runtime.Setup, steading.SetupStep.UnlessKept) {
@@ -75,7 +75,7 @@ func (e *external) inspectRuntime(ctx context.Context, mg *v1alpha1.Release, r *
 }
 
 // inspection queries the in-pod agent if an inspection is due. It returns the last response and the delay until the next query.
-func (e *external) inspection(ctx context.Context, mg *v1alpha1.Release, pod *corev1.Pod, ports []listening.Port) (inspection, time.Duration) {
+func (e *external) inspection(ctx context.Context, mg *v1alpha1.Release, pod *corev1.Pod, ports []portcheck.Port) (inspection, time.Duration) {
 	stored, _ := e.inspections.Load(keyOf(mg))
 	i, _ := stored.(inspection)
 	now := e.o.Clock.Now()
@@ -99,7 +99,7 @@ func (e *external) inspection(ctx context.Context, mg *v1alpha1.Release, pod *co
 	return i, max(due().Sub(now), time.Second)
 }
 
-func (i inspection) portStatus(ports []listening.Port) *v1alpha1.Verdict {
+func (i inspection) portStatus(ports []portcheck.Port) *v1alpha1.Verdict {
 	switch problem := i.Problem(ports); {
 	case !i.answered || len(ports) == 0:
 		return nil

@@ -19,7 +19,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/class"
 	"github.com/steading-dev/steading/providers/internal/framework"
-	"github.com/steading-dev/steading/providers/internal/pods"
+	"github.com/steading-dev/steading/providers/internal/podsecurity"
 	"github.com/steading-dev/steading/providers/runtime/release/helm"
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
 )
@@ -192,7 +192,7 @@ func (e *external) usable(ctx context.Context, mg *v1alpha1.Release) (bool, erro
 	if err != nil || ns == nil {
 		return false, err
 	}
-	e.site.Level = pods.Level(ns, id.UID)
+	e.site.Level = podsecurity.Level(ns, id.UID)
 	// After sign-in is turned off, the admission policy rejects open ports until the Boundary has changed the label.
 	closed := ns.Labels[names.LabelBehindLogin] == "true" && !mg.Spec.ForProvider.BehindLogin
 	return ns.DeletionTimestamp == nil && framework.Stamped(ns, id) && !closed && class.Marked(ns, mg.Spec.ForProvider.Class), nil

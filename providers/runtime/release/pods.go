@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/legacychart"
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
 	"github.com/steading-dev/steading/providers/runtime/skipinit"
-	"github.com/steading-dev/steading/providers/runtime/stack"
+	"github.com/steading-dev/steading/providers/runtime/stackpods"
 	"github.com/steading-dev/steading/providers/runtime/trustbundle"
 )
 
@@ -46,7 +46,7 @@ func (e *external) podValues(ctx context.Context, p v1alpha1.ReleaseParameters, 
 }
 
 // prepareSite returns the site settings, and creates the CA bundle that the pods mount, if one is configured.
-func (e *external) prepareSite(ctx context.Context, p v1alpha1.ReleaseParameters) (stack.Site, error) {
+func (e *external) prepareSite(ctx context.Context, p v1alpha1.ReleaseParameters) (stackpods.Site, error) {
 	site := e.site
 	site.RuntimeVariables = slices.Collect(maps.Keys(e.settings.variables))
 	if site.Outbound.CABundle == "" {
@@ -59,8 +59,8 @@ func (e *external) prepareSite(ctx context.Context, p v1alpha1.ReleaseParameters
 	return site, trustbundle.Provide(ctx, deployer, p.Namespace, site.Outbound)
 }
 
-func (e *external) podInput(ctx context.Context, p v1alpha1.ReleaseParameters, image string) (stack.Input, error) {
-	in := stack.Input{
+func (e *external) podInput(ctx context.Context, p v1alpha1.ReleaseParameters, image string) (stackpods.Input, error) {
+	in := stackpods.Input{
 		Tenant: p.Identity.Tenant, Environment: p.Identity.Environment, Namespace: p.Namespace, Version: p.Version, Workspace: p.Workspace,
 		Image: image, Stopped: p.Power == steading.PowerStopped, Docker: p.Docker,
 		Settings: e.settings.containers, Credential: len(e.settings.credential) > 0, Claims: e.claims,

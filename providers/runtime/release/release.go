@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/release/colocate"
 	"github.com/steading-dev/steading/providers/runtime/release/helm"
-	"github.com/steading-dev/steading/providers/runtime/stack"
+	"github.com/steading-dev/steading/providers/runtime/stackpods"
 	"github.com/steading-dev/steading/providers/runtime/usage"
 )
 
@@ -32,7 +32,7 @@ type external struct {
 	// agentImage is the image of the in-pod agent, from the provider config. If it is empty, the chart's default applies.
 	agentImage string
 	// site holds further settings from the provider config, and the cluster's properties as read from the namespace.
-	site stack.Site
+	site stackpods.Site
 	// system reads the control plane, uncached.
 	system client.Reader
 	// boundaries is the control plane's cache. Despite its name, it serves all watched objects: Boundaries, Tasks and the metadata of

@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
-	"github.com/steading-dev/steading/providers/runtime/stack"
+	"github.com/steading-dev/steading/providers/runtime/stackpods"
 )
 
 func TestAMissingKeyPreventsAStartAndNoStop(t *testing.T) {
@@ -37,7 +37,7 @@ func TestTheRuntimesKeysWaitUntilNobodyUsesIt(t *testing.T) {
 	containers := steading.Containers(&steading.Runtime{Files: []steading.File{{Path: "/a", From: &steading.KeyReference{VariablesFrom: from, Key: "a"}}}}, nil, false)
 	versionWith := func(content string) settingsVersion {
 		s := settings{version: "variables.credential"}
-		must(t, s.pick(containers, map[steading.VariablesFrom]stack.Object{from: {Data: map[string][]byte{"a": []byte(content)}}}))
+		must(t, s.pick(containers, map[steading.VariablesFrom]stackpods.Object{from: {Data: map[string][]byte{"a": []byte(content)}}}))
 		return s.version
 	}
 	if a, b := versionWith("1"), versionWith("2"); a.variables() == b.variables() || a.services() != b.services() {

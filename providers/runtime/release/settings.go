@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/tenantrefs"
-	"github.com/steading-dev/steading/providers/runtime/stack"
+	"github.com/steading-dev/steading/providers/runtime/stackpods"
 )
 
 // maxSettings is the maximum number of bytes that a workspace takes from Secrets and ConfigMaps. Helm's record is limited to 1 MiB and
@@ -29,7 +29,7 @@ const maxSettings = 256 << 10
 type settings struct {
 	variables, credential map[string][]byte
 	// containers holds the data for each container's own Secret.
-	containers map[string]stack.Settings
+	containers map[string]stackpods.Settings
 	version    settingsVersion
 	// largest is the largest source object, which the error names if the total size exceeds the limit.
 	largest largest

@@ -11,7 +11,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/stack"
+	"github.com/steading-dev/steading/providers/runtime/stackpods"
 )
 
 // withOwnSecret returns the workspace's containers with only the references whose data goes into each container's own Secret. The runtime's
@@ -45,11 +45,11 @@ func (r tenantValues) addContainers(ctx context.Context, p v1alpha1.ReleaseParam
 	if len(references) == 0 {
 		return nil
 	}
-	objects := map[steading.VariablesFrom]stack.Object{}
+	objects := map[steading.VariablesFrom]stackpods.Object{}
 	for _, from := range references {
 		data, uid, err := r.data(ctx, client.ObjectKey{Namespace: p.Claim.Namespace, Name: from.Name}, from.Kind)
 		if err == nil {
-			objects[steading.VariablesFrom{Kind: from.Kind, Name: from.Name}] = stack.Object{UID: uid, Data: data}
+			objects[steading.VariablesFrom{Kind: from.Kind, Name: from.Name}] = stackpods.Object{UID: uid, Data: data}
 			s.largest.consider(from.Kind, from.Name, data)
 		} else if !kerrors.IsNotFound(err) {
 			return errors.Wrapf(err, "cannot read %s %s, which a container refers to", from.Kind, from.Name)
@@ -62,12 +62,12 @@ func (r tenantValues) addContainers(ctx context.Context, p v1alpha1.ReleaseParam
 }
 
 // pick takes each container's settings from the objects, and returns the first problem.
-func (s *settings) pick(containers []steading.Container, objects map[steading.VariablesFrom]stack.Object) (problem error) {
-	s.containers = map[string]stack.Settings{}
+func (s *settings) pick(containers []steading.Container, objects map[steading.VariablesFrom]stackpods.Object) (problem error) {
+	s.containers = map[string]stackpods.Settings{}
 	var services []string
 	size := bytesIn(s.variables) + bytesIn(s.credential)
 	for _, c := range containers {
-		found, err := stack.SettingsOf(c, objects)
+		found, err := stackpods.SettingsOf(c, objects)
 		size += found.Bytes()
 		if size > steading.MostServiceBytes {
 			problem = fmt.Errorf("the runtime and the services use more than %d KiB from Secrets and ConfigMaps, counting the data once for each container that uses it; %s: make them smaller",

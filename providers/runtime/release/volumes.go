@@ -17,7 +17,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/runtime/release/helm"
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
-	"github.com/steading-dev/steading/providers/runtime/volumes"
+	"github.com/steading-dev/steading/providers/runtime/volumetracking"
 )
 
 // volumesLookIntact reports whether the runtime's cached PersistentVolumeClaims match the volumes recorded in the Release's status. If so,
@@ -30,7 +30,7 @@ func (e *external) volumesLookIntact(ctx context.Context, s *observation) bool {
 		return false
 	}
 	claims := slices.DeleteFunc(cached.Items, func(c corev1.PersistentVolumeClaim) bool { return !isOf(p, c) })
-	if !equality.Semantic.DeepEqual(volumes.Evaluate(record, volumes.Observed{Claims: claims}), record) {
+	if !equality.Semantic.DeepEqual(volumetracking.Evaluate(record, volumetracking.Observed{Claims: claims}), record) {
 		return false
 	}
 	s.volumes = record
@@ -61,7 +61,7 @@ func (e *external) observeVolumes(ctx context.Context, s *observation) error {
 			e.unlabelled = append(e.unlabelled, c)
 		}
 	}
-	s.volumes = volumes.Evaluate(s.status.Volumes, volumes.Observed{Claims: claims})
+	s.volumes = volumetracking.Evaluate(s.status.Volumes, volumetracking.Observed{Claims: claims})
 	if s.volumes.GetLoss() == "" || s.history.Last() == nil {
 		return nil
 	}
@@ -92,7 +92,7 @@ func (e *external) claimsOf(ctx context.Context, s observation) ([]corev1.Persis
 	}
 	return slices.DeleteFunc(claims.Items, func(c corev1.PersistentVolumeClaim) bool {
 		recorded := record != nil && slices.ContainsFunc(record.Claims, func(v v1alpha1.RecordedVolume) bool { return v.Name == c.Name })
-		return !recorded && !isOf(p, c) && !volumes.ClaimedBy(sets.Items, c.Name)
+		return !recorded && !isOf(p, c) && !volumetracking.ClaimedBy(sets.Items, c.Name)
 	}), nil
 }
 
@@ -117,7 +117,7 @@ func (e *external) evaluateLoss(ctx context.Context, s *observation, claims []co
 	if err != nil {
 		return err
 	}
-	seen := volumes.Observed{Claims: claims}
+	seen := volumetracking.Observed{Claims: claims}
 	for _, v := range s.volumes.Claims {
 		if !declared.Wants(v.Name) {
 			seen.Unwanted = append(seen.Unwanted, v.Name)
@@ -126,7 +126,7 @@ func (e *external) evaluateLoss(ctx context.Context, s *observation, claims []co
 	if last.Power == steading.PowerStopped { // Accept a loss only while stopped: the next start then recreates the missing volumes.
 		seen.AcceptLoss = s.parameters.AcceptLoss
 	}
-	s.volumes = volumes.Evaluate(s.status.Volumes, seen)
+	s.volumes = volumetracking.Evaluate(s.status.Volumes, seen)
 	s.unclaimed = slices.ContainsFunc(s.volumes.With(v1alpha1.VolumeGone), func(v v1alpha1.RecordedVolume) bool {
 		return slices.Contains(declared.Claims, v.Name)
 	})

@@ -11,7 +11,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/stack"
+	"github.com/steading-dev/steading/providers/runtime/stackpods"
 )
 
 // workspaceValues returns the runtime chart's values for a workspace, apart from its pods. It returns nil without a workspace.
@@ -20,7 +20,7 @@ func workspaceValues(w *v1alpha1.Workspace, s settings) map[string]any {
 		return nil
 	}
 	r, repository := cmp.Or(w.Runtime, &steading.Runtime{}), cmp.Or(w.Repository, &steading.Repository{})
-	resources := stack.RuntimeResources(w.Share)
+	resources := stackpods.RuntimeResources(w.Share)
 	amounts := func(l corev1.ResourceList) map[string]any {
 		return map[string]any{"cpu": l.Cpu().String(), "memory": l.Memory().String()}
 	}

@@ -22,7 +22,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/volumes"
+	"github.com/steading-dev/steading/providers/runtime/volumetracking"
 )
 
 // A Component describes a component that is about to be uninstalled.
@@ -53,7 +53,7 @@ func (c Component) Mark(ctx context.Context) error {
 		return errors.Wrapf(err, "cannot list the volumes of component %s", c.Name)
 	}
 	for _, claim := range claims.Items {
-		ofSet := volumes.ClaimedBy(sets.Items, claim.Name)
+		ofSet := volumetracking.ClaimedBy(sets.Items, claim.Name)
 		if !ofSet && claim.Labels[names.LabelComponent] != c.Name {
 			continue
 		}

@@ -13,12 +13,12 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/gate/credentialcheck"
 	"github.com/steading-dev/steading/gate/route"
-	"github.com/steading-dev/steading/gate/validity"
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
-// accounts holds the Accounts that are in use, keyed by their [validity.AccountID]. The Accounts belong to the cache, and must not be
+// accounts holds the Accounts that are in use, keyed by their [credentialcheck.AccountID]. The Accounts belong to the cache, and must not be
 // changed.
 type accounts map[string]*v1alpha1.Account
 
@@ -29,8 +29,8 @@ func listAccounts(ctx context.Context, from client.Reader, now time.Time) (accou
 	}
 	all := accounts{}
 	for i := range list.Items {
-		if a := &list.Items[i]; validity.InUse(a, now) {
-			all[validity.AccountID(a)] = a
+		if a := &list.Items[i]; credentialcheck.InUse(a, now) {
+			all[credentialcheck.AccountID(a)] = a
 		}
 	}
 	return all, nil
@@ -41,7 +41,7 @@ func (all accounts) in(r v1alpha1.Roster, now time.Time) (ids []string, expiry t
 	for id, a := range all {
 		if hasAccess(r, a) {
 			ids = append(ids, id)
-			expiry = validity.Sooner(expiry, validity.Until(validity.Expiry(a), now))
+			expiry = credentialcheck.Sooner(expiry, credentialcheck.Until(credentialcheck.Expiry(a), now))
 		}
 	}
 	slices.Sort(ids)
@@ -68,7 +68,7 @@ func mayBeAmong(p v1alpha1.Principals, a *v1alpha1.Account) bool {
 // session cannot.
 func accountChanged(c clock.PassiveClock) predicate.Predicate {
 	return predicate.Funcs{UpdateFunc: framework.Changed(func(before, now *v1alpha1.Account) bool {
-		return validity.AccountID(before) != validity.AccountID(now) || validity.InUse(before, c.Now()) != validity.InUse(now, c.Now()) ||
+		return credentialcheck.AccountID(before) != credentialcheck.AccountID(now) || credentialcheck.InUse(before, c.Now()) != credentialcheck.InUse(now, c.Now()) ||
 			!slices.Equal(before.Status.Groups, now.Status.Groups)
 	}).UpdateFunc}
 }

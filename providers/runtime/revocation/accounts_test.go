@@ -11,7 +11,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/account"
+	"github.com/steading-dev/steading/providers/runtime/accounttoken"
 )
 
 // otherTenant returns the roster of an environment that Ada cannot access.
@@ -46,7 +46,7 @@ func (c observedClient) Create(ctx context.Context, obj client.Object, o ...clie
 
 func TestAFirstSignInEntersOnlyTheUsersRosters(t *testing.T) {
 	p, own := newPlatform(t, true), v1alpha1.Roster{Owners: v1alpha1.Principals{Users: []string{ada}}}
-	signIns, _ := account.Reconcilers(observedClient{p.api, func() {
+	signIns, _ := accounttoken.Reconcilers(observedClient{p.api, func() {
 		if len(p.accountsIn(otherTenant()))+len(p.accountsIn(own)) > 0 {
 			t.Error("the Account is in a roster before it has its epoch")
 		}

@@ -20,8 +20,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/gate/credentialcheck"
 	"github.com/steading-dev/steading/gate/route"
-	"github.com/steading-dev/steading/gate/validity"
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
@@ -62,7 +62,7 @@ func setupGates(mgr manager.Manager, o framework.Options, set *clusterclient.Set
 		}
 	}
 	originsChanged := predicate.Funcs{UpdateFunc: framework.Changed(func(before, now *v1alpha1.Account) bool {
-		return !slices.Equal(validity.Origins(before, o.Clock.Now()), validity.Origins(now, o.Clock.Now()))
+		return !slices.Equal(credentialcheck.Origins(before, o.Clock.Now()), credentialcheck.Origins(now, o.Clock.Now()))
 	}).UpdateFunc}
 	return builder.ControllerManagedBy(mgr).Named("gateorigins").
 		WithOptions(controller.Options{
@@ -103,8 +103,8 @@ func (r *originPublisher) Reconcile(ctx context.Context, req reconcile.Request) 
 		next    time.Duration
 	)
 	for _, a := range accounts {
-		origins = append(origins, validity.Origins(a, now)...)
-		next = validity.Sooner(next, validity.NextExpiry(a, now))
+		origins = append(origins, credentialcheck.Origins(a, now)...)
+		next = credentialcheck.Sooner(next, credentialcheck.NextExpiry(a, now))
 	}
 	err = r.publish(ctx, req.Name, route.EncodeOrigins(origins))
 	// Retry without returning an error. The Edge already reports a cluster that is unreachable, or that has no gate yet.

@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/gate/route"
-	"github.com/steading-dev/steading/gate/signin"
+	"github.com/steading-dev/steading/gate/signinproto"
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
@@ -25,7 +25,7 @@ func TestTheGatesListFollowsAnExpiryAndKeepsOtherPlatforms(t *testing.T) {
 		p := newPlatform(t, false, list)
 		code := p.invite(ada, true, time.Now().Add(time.Hour))
 		p.syncCaches()
-		session := p.begin(ada, signin.Request{Invitation: code}).grant.Session
+		session := p.begin(ada, signinproto.Request{Invitation: code}).grant.Session
 		r := &originPublisher{client: p.api, uncached: p.api, clock: clock.RealClock{}}
 		r.cluster = func(context.Context, string) (client.Client, error) { return p.api, nil }
 		for _, again := range []time.Duration{time.Hour, 0} {

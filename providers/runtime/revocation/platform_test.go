@@ -33,7 +33,7 @@ import (
 	"github.com/steading-dev/steading/gate/proxy"
 	"github.com/steading-dev/steading/gate/route"
 	"github.com/steading-dev/steading/providers/internal/framework"
-	"github.com/steading-dev/steading/providers/runtime/account"
+	"github.com/steading-dev/steading/providers/runtime/accounttoken"
 	"github.com/steading-dev/steading/providers/runtime/gateconfig"
 	"github.com/steading-dev/steading/providers/runtime/signingkey"
 )
@@ -256,7 +256,7 @@ func (p *platform) runProvider(changed bool) {
 			p.due[key] = time.Now().Add(result.RequeueAfter)
 		}
 	}
-	_, sweeper := account.Reconcilers(p.api, now)
+	_, sweeper := accounttoken.Reconcilers(p.api, now)
 	for _, user := range []string{ada, ben} {
 		req := reconcile.Request{NamespacedName: client.ObjectKey{Name: names.Account(user)}}
 		run("account", sweeper, req)

@@ -18,8 +18,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/gate/login"
-	"github.com/steading-dev/steading/gate/signin"
-	"github.com/steading-dev/steading/providers/runtime/account"
+	"github.com/steading-dev/steading/gate/signinproto"
+	"github.com/steading-dev/steading/providers/runtime/accounttoken"
 	"github.com/steading-dev/steading/providers/runtime/signingkey"
 )
 
@@ -73,16 +73,16 @@ func (r *replica) Tenants(user string, _ []string) (tenants, named []string) {
 	return tenants, nil
 }
 
-func (r *replica) SignIn(ctx context.Context, who v1alpha1.SignInSpec) (signin.Grant, error) {
+func (r *replica) SignIn(ctx context.Context, who v1alpha1.SignInSpec) (signinproto.Grant, error) {
 	key := r.p.newKey()
 	who.Recipient = key.Recipient().String()
 	q := &v1alpha1.SignIn{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, GenerateName: "sign-in-"}, Spec: who}
-	signIns, _ := account.Reconcilers(r.p.api, clock.RealClock{})
+	signIns, _ := accounttoken.Reconcilers(r.p.api, clock.RealClock{})
 	r.p.answer(ctx, signIns, q)
 	if q.Status.Refusal != "" {
-		return signin.Grant{}, signin.RefusedError(q.Status.Refusal)
+		return signinproto.Grant{}, signinproto.RefusedError(q.Status.Refusal)
 	}
-	return signin.Grant{User: who.User, Token: r.p.decrypt(q.Status.Token, key), Impersonates: true, Seconds: 600}, nil
+	return signinproto.Grant{User: who.User, Token: r.p.decrypt(q.Status.Token, key), Impersonates: true, Seconds: 600}, nil
 }
 
 func (*replica) Environment(host string) (login.Environment, bool) {

@@ -20,7 +20,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/gate/validity"
+	"github.com/steading-dev/steading/gate/credentialcheck"
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
@@ -68,7 +68,7 @@ func (r *sessionCloser) Reconcile(ctx context.Context, req reconcile.Request) (r
 	}
 	var (
 		now      = r.clock.Now()
-		next     = validity.NextExpiry(a, now)
+		next     = credentialcheck.NextExpiry(a, now)
 		finished []string
 		failures []error
 	)
@@ -79,7 +79,7 @@ func (r *sessionCloser) Reconcile(ctx context.Context, req reconcile.Request) (r
 			continue
 		}
 		if left := due.Sub(now); left > 0 {
-			next = validity.Sooner(next, left)
+			next = credentialcheck.Sooner(next, left)
 			continue
 		}
 		if err := r.disconnect(ctx, a, s); err != nil {
@@ -95,7 +95,7 @@ func (r *sessionCloser) Reconcile(ctx context.Context, req reconcile.Request) (r
 		// Log the errors instead of returning them. A returned error would replace RequeueAfter with a growing backoff, and so delay the
 		// Account's other sessions.
 		log.FromContext(ctx).Error(errors.Join(failures...), "Cannot finish the revocation of a session")
-		next = validity.Sooner(next, r.clock.Since(now)+sessionRetry)
+		next = credentialcheck.Sooner(next, r.clock.Since(now)+sessionRetry)
 	}
 	if next > 0 {
 		next = max(next-r.clock.Since(now), time.Millisecond)
@@ -104,7 +104,7 @@ func (r *sessionCloser) Reconcile(ctx context.Context, req reconcile.Request) (r
 }
 
 // schedule returns the time at which the connections of each ended session are due to be closed, keyed by session ID. A terminal session
-// can reconnect until the API server rejects its token. Its delay therefore starts only when package account has deleted the session's
+// can reconnect until the API server rejects its token. Its delay therefore starts only when package accounttoken has deleted the session's
 // ServiceAccounts.
 func (r *sessionCloser) schedule(a *v1alpha1.Account, now time.Time) map[string]time.Time {
 	stored, _ := r.deadlines.LoadAndDelete(a.Name)
@@ -112,7 +112,7 @@ func (r *sessionCloser) schedule(a *v1alpha1.Account, now time.Time) map[string]
 	deadlines := map[string]time.Time{}
 	for _, s := range a.Status.Sessions {
 		switch due, scheduled := previous[s.ID]; {
-		case validity.EndOf(&s, now) == nil:
+		case credentialcheck.EndOf(&s, now) == nil:
 		case s.Type != v1alpha1.SessionTerminal:
 			deadlines[s.ID] = now
 		case slices.ContainsFunc(a.Status.ServiceAccounts, func(u v1alpha1.AccountUse) bool { return u.Origin == s.ID }):
@@ -161,13 +161,13 @@ func (r *sessionCloser) remove(ctx context.Context, account string, sessions []s
 	if len(sessions) == 0 {
 		return nil
 	}
-	err := retry.RetryOnConflict(validity.Retry(), func() error {
+	err := retry.RetryOnConflict(credentialcheck.Retry(), func() error {
 		a := &v1alpha1.Account{}
 		if err := r.uncached.Get(ctx, client.ObjectKey{Name: account}, a); err != nil {
 			return err
 		}
 		for _, id := range sessions {
-			validity.Remove(&a.Status, id)
+			credentialcheck.Remove(&a.Status, id)
 		}
 		return r.client.Status().Update(ctx, a)
 	})

@@ -13,8 +13,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/gate/signin"
-	"github.com/steading-dev/steading/providers/runtime/account"
+	"github.com/steading-dev/steading/gate/signinproto"
+	"github.com/steading-dev/steading/providers/runtime/accounttoken"
 )
 
 func requestFor(user string) reconcile.Request {
@@ -25,7 +25,7 @@ func requestFor(user string) reconcile.Request {
 func twoTerminals(t *testing.T) (p *platform, first, second *terminal) {
 	t.Helper()
 	p = newPlatform(t, true)
-	invitation := signin.Request{Invitation: p.invite(ada, true, time.Now().Add(24*time.Hour))}
+	invitation := signinproto.Request{Invitation: p.invite(ada, true, time.Now().Add(24*time.Hour))}
 	p.pass(time.Second)
 	first = p.begin(ada, invitation)
 	p.pass(time.Second)
@@ -39,7 +39,7 @@ func TestConnectionsAreClosedOnlyAfterTheTokenIsRejected(t *testing.T) {
 		p, laptop, _ := twoTerminals(t)
 		c := laptop.connect(laptop.grant.Session)
 		p.stopProvider()
-		laptop.call(signin.EndPath)
+		laptop.call(signinproto.EndPath)
 		for range 2 { // The ServiceAccount is not deleted, because only this controller runs.
 			p.pass(time.Minute)
 			_, err := p.sessions.Reconcile(t.Context(), requestFor(ada))
@@ -63,7 +63,7 @@ func TestConnectionsAreClosedOnlyAfterTheTokenIsRejected(t *testing.T) {
 func TestAnUnreachableClusterDoesNotDelayOtherSessions(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p, first, second := twoTerminals(t)
-		_, sweeper := account.Reconcilers(p.api, clock.RealClock{})
+		_, sweeper := accounttoken.Reconcilers(p.api, clock.RealClock{})
 		p.sessions.hangUp = func(context.Context, v1alpha1.BoundaryParameters, string) error {
 			return errors.New("the cluster is unreachable")
 		}
@@ -77,9 +77,9 @@ func TestAnUnreachableClusterDoesNotDelayOtherSessions(t *testing.T) {
 			}
 			<-time.After(want)
 		}
-		first.call(signin.EndPath)
+		first.call(signinproto.EndPath)
 		wantRequeue(stepDelay)
-		second.call(signin.EndPath)
+		second.call(signinproto.EndPath)
 		wantRequeue(sessionRetry)
 		wantRequeue(stepDelay - sessionRetry)
 		wantRequeue(sessionRetry)

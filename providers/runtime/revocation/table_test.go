@@ -17,9 +17,9 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/gate/credentialcheck"
 	"github.com/steading-dev/steading/gate/httpproto"
-	"github.com/steading-dev/steading/gate/signin"
-	"github.com/steading-dev/steading/gate/validity"
+	"github.com/steading-dev/steading/gate/signinproto"
 	table "github.com/steading-dev/steading/test/revocation"
 )
 
@@ -66,7 +66,7 @@ func (s scenario) run(t *testing.T) {
 	otherConnection, otherToken := other.connect(other.grant.Session), other.ticket("", other.grant.Session)
 	colleague := p.invite(ben, false, time.Now().Add(time.Hour))
 	p.pass(time.Second)
-	bens := p.begin(ben, signin.Request{Invitation: colleague})
+	bens := p.begin(ben, signinproto.Request{Invitation: colleague})
 	bensToken := bens.ticket("", bens.grant.Session)
 	p.pass(lossAfter - 3*time.Second)
 	for _, row := range table.Rows() {
@@ -91,10 +91,10 @@ func (s scenario) run(t *testing.T) {
 			t.Errorf("%s works: %t, want %t", row.Credential, !stays, stays)
 		}
 	}
-	if !p.admits(teamHost, bensToken) || bens.call(signin.TokenPath).Problem != "" {
+	if !p.admits(teamHost, bensToken) || bens.call(signinproto.TokenPath).Problem != "" {
 		t.Error("another user has lost access")
 	}
-	if (s.loss == table.Logout || s.loss == table.SessionExpiry) && (otherConnection.closed || !p.admits(teamHost, otherToken) || other.call(signin.TokenPath).Problem != "") {
+	if (s.loss == table.Logout || s.loss == table.SessionExpiry) && (otherConnection.closed || !p.admits(teamHost, otherToken) || other.call(signinproto.TokenPath).Problem != "") {
 		t.Error("another session of the same user has lost access")
 	}
 }
@@ -127,7 +127,7 @@ func (s scenario) signIn(p *platform, code string) *holder {
 	if s.upgraded && !s.ci { // Her invitation has already been used.
 		h.laptop = h.terminalFrom(h.browserFrom(h.laptop))
 	} else {
-		h.laptop = p.begin(ada, signin.Request{Invitation: code})
+		h.laptop = p.begin(ada, signinproto.Request{Invitation: code})
 	}
 	h.holdInTerminal(h.laptop)
 	if !s.ci {
@@ -139,8 +139,8 @@ func (s scenario) signIn(p *platform, code string) *holder {
 func (h *holder) holdOld(s scenario, code string) {
 	old, token := &terminal{platform: h.platform, user: ada, sealed: h.oldSession("terminal", rand.Text(), code)}, h.oldToken()
 	h.laptop = old
-	h.signOuts = append(h.signOuts, func() { old.call(signin.EndPath) })
-	h.checks[table.OldSession] = func() bool { return old.call(signin.TokenPath).Problem == "" }
+	h.signOuts = append(h.signOuts, func() { old.call(signinproto.EndPath) })
+	h.checks[table.OldSession] = func() bool { return old.call(signinproto.TokenPath).Problem == "" }
 	h.checks[table.OldURLToken] = func() bool { return h.admits(teamHost, token) }
 	if s.ci {
 		return
@@ -155,8 +155,8 @@ func (h *holder) holdInTerminal(t *terminal) {
 	session := t.grant.Session
 	marked, unmarked := t.connect(session), t.connect("")
 	token, unmarkedToken, link := t.ticket("", session), t.ticket("", ""), t.ticket("web", session)
-	h.signOuts = append(h.signOuts, func() { t.call(signin.EndPath) })
-	h.checks[table.TerminalSession] = func() bool { return t.call(signin.TokenPath).Problem == "" }
+	h.signOuts = append(h.signOuts, func() { t.call(signinproto.EndPath) })
+	h.checks[table.TerminalSession] = func() bool { return t.call(signinproto.TokenPath).Problem == "" }
 	h.checks[table.APIToken] = func() bool {
 		return h.hasRole(ada) && h.api.Get(h.Context(), client.ObjectKey{Namespace: names.AccountsNamespace, Name: t.grant.Token}, &corev1.ServiceAccount{}) == nil
 	}
@@ -177,7 +177,7 @@ func (h *holder) holdInBrowser(b *browser) {
 		h.checks[credential] = func() bool { return b.status(http.MethodGet, "https://"+host+"/") == http.StatusServiceUnavailable }
 	}
 	for credential, link := range map[table.Credential]string{
-		table.TerminalLink: h.laptop.call(signin.LinkPath).Link,
+		table.TerminalLink: h.laptop.call(signinproto.LinkPath).Link,
 		table.DeviceLink:   lastWord(b.send(http.MethodPost, loginURL+httpproto.LoginDevicePath, nil, nil).Body.String()),
 	} {
 		h.checks[credential] = func() bool { return h.newBrowser().status(http.MethodGet, link) == http.StatusOK }
@@ -192,7 +192,7 @@ func lastWord(text string) string {
 func (h *holder) browserFrom(t *terminal) *browser {
 	h.Helper()
 	b := h.newBrowser()
-	if status := b.status(http.MethodPost, t.call(signin.LinkPath).Link); status != http.StatusSeeOther {
+	if status := b.status(http.MethodPost, t.call(signinproto.LinkPath).Link); status != http.StatusSeeOther {
 		h.Fatalf("the link is answered with %d", status)
 	}
 	return b
@@ -200,14 +200,14 @@ func (h *holder) browserFrom(t *terminal) *browser {
 
 func (h *holder) terminalFrom(b *browser) *terminal {
 	verifier := oauth2.GenerateVerifier()
-	page := b.send(http.MethodGet, signin.TerminalLink(loginURL, oauth2.S256ChallengeFromVerifier(verifier), 1234), nil, nil)
-	return h.begin(ada, signin.Request{Code: lastWord(page.Body.String()), Verifier: verifier})
+	page := b.send(http.MethodGet, signinproto.TerminalLink(loginURL, oauth2.S256ChallengeFromVerifier(verifier), 1234), nil, nil)
+	return h.begin(ada, signinproto.Request{Code: lastWord(page.Body.String()), Verifier: verifier})
 }
 
 // otherTerminal returns a session of Ada that does not sign out.
 func (h *holder) otherTerminal(s scenario, code string) *terminal {
 	if s.ci {
-		return h.begin(ada, signin.Request{Invitation: code})
+		return h.begin(ada, signinproto.Request{Invitation: code})
 	}
 	return h.terminalFrom(h.browserFrom(h.laptop))
 }
@@ -234,11 +234,11 @@ func (s scenario) lose(h *holder, other *terminal) {
 			}
 		})
 	case table.SignOut:
-		h.editStatus(validity.RevokeAll)
+		h.editStatus(credentialcheck.RevokeAll)
 	case table.Replace: // Another user takes the name and signs in at once, so that it is in use again.
 		code := h.invite(ada, s.ci, time.Now().Add(time.Hour))
 		h.syncCaches()
-		h.begin(ada, signin.Request{Invitation: code})
+		h.begin(ada, signinproto.Request{Invitation: code})
 	default:
 	}
 }

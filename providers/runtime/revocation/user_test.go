@@ -24,7 +24,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/gate/httpproto"
-	"github.com/steading-dev/steading/gate/signin"
+	"github.com/steading-dev/steading/gate/signinproto"
 	"github.com/steading-dev/steading/gate/ticket"
 	"github.com/steading-dev/steading/providers/runtime/access"
 )
@@ -89,27 +89,27 @@ func (b *browser) navigate(url string) {
 type terminal struct {
 	*platform
 	user, sealed string
-	grant        signin.Grant
+	grant        signinproto.Grant
 }
 
-func (p *platform) ask(path string, q signin.Request) (a signin.Answer) {
+func (p *platform) ask(path string, q signinproto.Request) (a signinproto.Answer) {
 	body, err := json.Marshal(q)
 	p.check(err)
 	p.check(json.Unmarshal(p.newBrowser().send(http.MethodPost, loginURL+path, body, nil).Body.Bytes(), &a))
 	return a
 }
 
-func (p *platform) begin(user string, q signin.Request) *terminal {
+func (p *platform) begin(user string, q signinproto.Request) *terminal {
 	p.Helper()
-	a := p.ask(signin.BeginPath, q)
+	a := p.ask(signinproto.BeginPath, q)
 	if a.Problem != "" || a.Grant.Session == "" {
 		p.Fatalf("the sign-in of %s is answered with %+v", user, a)
 	}
 	return &terminal{p, user, a.Session, a.Grant}
 }
 
-func (t *terminal) call(path string) signin.Answer {
-	return t.ask(path, signin.Request{Session: t.sealed})
+func (t *terminal) call(path string) signinproto.Answer {
+	return t.ask(path, signinproto.Request{Session: t.sealed})
 }
 
 // request creates an AccessRequest as the plugin does.

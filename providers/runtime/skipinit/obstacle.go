@@ -6,7 +6,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/steading-dev/steading/agent/volumes"
+	"github.com/steading-dev/steading/agent/imagevolumes"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/providers/runtime/imageconfig"
 )
@@ -22,10 +22,10 @@ func FullStartReason(d *appsv1.Deployment, own []corev1.Pod) string {
 	}
 	for _, c := range own[0].Status.InitContainerStatuses {
 		ended := c.State.Terminated
-		if c.Name != volumes.Container && c.Name != names.RuntimeWaitContainer || ended == nil || d.Annotations[AnnotationTemplate] == "" {
+		if c.Name != imagevolumes.Container && c.Name != names.RuntimeWaitContainer || ended == nil || d.Annotations[AnnotationTemplate] == "" {
 			continue
 		}
-		report, found := volumes.ParseReport(ended.Message)
+		report, found := imagevolumes.ParseReport(ended.Message)
 		switch {
 		case found && report.Agent == "":
 			return "the home volume does not allow executables or is nearly full: read the log of the container " + c.Name

@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 
-	"github.com/steading-dev/steading/agent/volumes"
+	"github.com/steading-dev/steading/agent/imagevolumes"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/podstate"
 	"github.com/steading-dev/steading/providers/runtime/imageconfig"
@@ -33,7 +33,7 @@ type Record struct {
 	// Claims maps the name of each PersistentVolumeClaim that was prepared to its UID.
 	Claims map[string]types.UID `json:"claims"`
 	// Report combines the reports of the init containers.
-	Report volumes.Report `json:"report"`
+	Report imagevolumes.Report `json:"report"`
 }
 
 // Annotate stores the record in a Deployment's annotations.
@@ -98,8 +98,8 @@ func recordOf(pod corev1.Pod, image imageconfig.Facts, claims map[string]types.U
 	for _, c := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
 		ended := ptr.Deref(c.State.Terminated, corev1.ContainerStateTerminated{ExitCode: -1})
 		switch c.Name {
-		case volumes.Container, names.RuntimeWaitContainer:
-			report, _ := volumes.ParseReport(ended.Message)
+		case imagevolumes.Container, names.RuntimeWaitContainer:
+			report, _ := imagevolumes.ParseReport(ended.Message)
 			if ended.ExitCode != 0 || report.Agent == "" || !ran(c, image) {
 				return nil
 			}

@@ -10,14 +10,14 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
-	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 )
 
 // hostOf returns the host of the server of a data store, with a port if the server's Service does not use the recipe's default port. If the
 // store's declaration names no Service, hostOf uses the first Service, in name order, that selects the workload's pods and targets the
 // recipe's port. If there is none, it uses the first Service that selects those pods.
-func (in contents) hostOf(w workload, c corev1.Container, s stores.Store) string {
-	usual, host := int32(stores.TraitsOf(s.Recipe).Port), s.Service
+func (in contents) hostOf(w workload, c corev1.Container, s datastores.Store) string {
+	usual, host := int32(datastores.TraitsOf(s.Recipe).Port), s.Service
 	for _, service := range in.services {
 		selects := len(service.Spec.Selector) > 0 && labels.SelectorFromSet(service.Spec.Selector).Matches(labels.Set(w.template.Labels))
 		if service.Name != s.Service && (s.Service != "" || !selects) {

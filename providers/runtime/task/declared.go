@@ -7,15 +7,15 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 	"github.com/steading-dev/steading/providers/internal/framework"
-	"github.com/steading-dev/steading/providers/internal/stores"
 	"github.com/steading-dev/steading/providers/runtime/charts"
 )
 
 // A component holds the identity of a deployed chart, and the data stores that are declared for it.
 type component struct {
 	name, release, chart, version string
-	declared                      []stores.Store
+	declared                      []datastores.Store
 	// unreadable is the reason why the chart's store declaration is ignored.
 	unreadable error
 }
@@ -24,7 +24,7 @@ type component struct {
 func (e *external) declaredFor(name, release string) component {
 	c := component{name: name, release: release}
 	for _, s := range e.want.Declared[name] {
-		c.declared = append(c.declared, stores.Store(s))
+		c.declared = append(c.declared, datastores.Store(s))
 	}
 	return c
 }
@@ -50,10 +50,10 @@ func (e *external) component(ctx context.Context, p v1alpha1.ReleaseParameters) 
 }
 
 // declaredIn returns the stores that a chart declares.
-func declaredIn(archive []byte) ([]stores.Store, error) {
+func declaredIn(archive []byte) ([]datastores.Store, error) {
 	annotations, err := charts.Annotations(archive)
 	if err != nil {
 		return nil, err
 	}
-	return stores.Parse(annotations[stores.Annotation])
+	return datastores.Parse(annotations[datastores.Annotation])
 }

@@ -11,11 +11,11 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/framework"
-	"github.com/steading-dev/steading/test/faults/lossy"
+	"github.com/steading-dev/steading/test/faults/lostwrites"
 )
 
 func TestADeletedEnvironmentIsCopiedUntilItsFinalExportIsGone(t *testing.T) {
-	w := newWorld(t, &lossy.Line{})
+	w := newWorld(t, &lostwrites.Line{})
 	claim := &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "dev"}}
 	final := &backupv1.FinalExport{ObjectMeta: inSystem(namespace)}
 	final.Labels = framework.Labels(w.task.Spec.ForProvider.Identity)

@@ -16,8 +16,8 @@ import (
 	"github.com/steading-dev/steading/agent/freeze"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 	"github.com/steading-dev/steading/providers/internal/framework"
-	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
 const (
@@ -39,7 +39,7 @@ func (e *external) pollEvery() time.Duration {
 		return poll
 	case frozen && len(e.want.Beside) > 0 && e.seen.PausedAt != nil && e.now.Sub(e.seen.PausedAt.Time) > briefFreeze:
 		return livePoll // Poll less often: the pods stay frozen for the duration of a whole dump.
-	case frozen && step.Store != nil && step.Store.Component == names.RuntimeContainer && step.Store.Kind == stores.Volume:
+	case frozen && step.Store != nil && step.Store.Component == names.RuntimeContainer && step.Store.Kind == datastores.Volume:
 		return frozenPoll
 	default:
 		return livePoll

@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/pods"
+	"github.com/steading-dev/steading/providers/internal/podsecurity"
 )
 
 // This file decides whether the runtime and each service are frozen, stopped, or left running. The decision is based on their actual pods,
@@ -132,7 +132,7 @@ func (e *external) refusal(w workload, own []corev1.Pod) string {
 		return "its pod is starting or stopping"
 	}
 	// Ignore injected containers. They write to none of the environment's volumes, and may be first in the list.
-	pod, injected := own[0].Spec, pods.Injected(own[0].Spec, w.template.Spec)
+	pod, injected := own[0].Spec, podsecurity.Injected(own[0].Spec, w.template.Spec)
 	pod.Containers = slices.DeleteFunc(slices.Clone(pod.Containers), func(c corev1.Container) bool { return slices.Contains(injected, c.Name) })
 	if len(pod.Containers) == 0 {
 		return "its pod is starting or stopping"

@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
-	"github.com/steading-dev/steading/test/faults/lossy"
+	"github.com/steading-dev/steading/test/faults/lostwrites"
 )
 
 // An app is the simulated state of the runtime that the hooks act on. Its maintenance mode is stored on a volume, so it outlives a pod.
@@ -62,7 +62,7 @@ func call(of string, event steading.HookEvent, variables ...string) v1alpha1.Hoo
 }
 
 // withHooks returns a fixture whose runtime has a maintenance mode, and whose database has an afterRestore hook.
-func withHooks(t *testing.T, line *lossy.Line, timeoutSeconds int32) *world {
+func withHooks(t *testing.T, line *lostwrites.Line, timeoutSeconds int32) *world {
 	t.Helper()
 	w := newWorld(t, line)
 	w.ask(func(p *v1alpha1.TaskParameters) {
@@ -101,7 +101,7 @@ func (w *world) wantOutOfMaintenance() {
 // deleted Task.
 func TestNoLostWriteLeavesAnAppInMaintenance(t *testing.T) {
 	for _, freeze := range []v1alpha1.Freeze{v1alpha1.FreezeAll, ""} {
-		lossy.EachWrite(t, func(t *testing.T, line *lossy.Line) {
+		lostwrites.EachWrite(t, func(t *testing.T, line *lostwrites.Line) {
 			w := withHooks(t, line, 0)
 			w.askForBackup(freeze)
 			w.until("still or given up", func() bool { return w.seen().Still != "" || w.seen().Ended != nil })
@@ -150,7 +150,7 @@ func (w *world) outliveHook(what string, done func() bool) {
 func TestAHookThatOutlivesItsProviderIsStoppedBeforeTheMaintenanceEnds(t *testing.T) {
 	t.Parallel()
 	for _, away := range []time.Duration{0, 3 * time.Hour} {
-		w := withHooks(t, &lossy.Line{}, 0)
+		w := withHooks(t, &lostwrites.Line{}, 0)
 		w.hang()
 		w.restart()
 		w.api.Clock.Step(away)
@@ -162,7 +162,7 @@ func TestAHookThatOutlivesItsProviderIsStoppedBeforeTheMaintenanceEnds(t *testin
 
 func TestAHookEndsWithItsTask(t *testing.T) {
 	t.Parallel()
-	w := withHooks(t, &lossy.Line{}, 0)
+	w := withHooks(t, &lostwrites.Line{}, 0)
 	w.hang()
 	w.must(w.api.Delete(t.Context(), w.task))
 	w.outliveHook("gone", func() bool { return w.task == nil })
@@ -171,7 +171,7 @@ func TestAHookEndsWithItsTask(t *testing.T) {
 
 func TestABackupGoesOnAfterAHookThatTakesTooLong(t *testing.T) {
 	t.Parallel()
-	w := withHooks(t, &lossy.Line{}, 1)
+	w := withHooks(t, &lostwrites.Line{}, 1)
 	w.hang()
 	w.outliveHook("still", func() bool { return w.seen().Still != "" })
 	if h := w.seen().Hook(names.RuntimeContainer, steading.BeforeBackup); h.State != v1alpha1.HookFailed || !strings.Contains(h.Message, "within 1s") {
@@ -183,7 +183,7 @@ func TestABackupGoesOnAfterAHookThatTakesTooLong(t *testing.T) {
 
 // A failing afterBackup hook is reported after five minutes of retries, without the Secret values that the hook printed.
 func TestAMaintenanceThatCannotBeEndedIsReported(t *testing.T) {
-	w := withHooks(t, &lossy.Line{}, 0)
+	w := withHooks(t, &lostwrites.Line{}, 0)
 	w.must(w.api.Create(t.Context(), &corev1.Secret{ObjectMeta: inEnvironment("login"), Data: map[string][]byte{"password": []byte("hunter2hunter2\n")}}))
 	w.app.fails = "up"
 	w.askForBackup(v1alpha1.FreezeAll)
@@ -216,7 +216,7 @@ func (w *world) hookLog() string {
 func TestRestoredDataLeavesItsMaintenance(t *testing.T) {
 	const blank = "env STEADING_RESTORE=clone blank"
 	for fails, want := range map[string][]string{"": {blank, "up"}, blank: {"up"}} {
-		w := withHooks(t, &lossy.Line{}, 0)
+		w := withHooks(t, &lostwrites.Line{}, 0)
 		w.start("home", homeStore, hold())
 		w.finish("home")
 		w.app = app{maintenance: true, fails: fails}
@@ -241,7 +241,7 @@ func TestRestoredDataLeavesItsMaintenance(t *testing.T) {
 }
 
 func TestHooksAreToldTheFinalAddress(t *testing.T) {
-	w := withHooks(t, &lossy.Line{}, 0)
+	w := withHooks(t, &lostwrites.Line{}, 0)
 	w.ask(func(p *v1alpha1.TaskParameters) { p.Expected = []v1alpha1.StoreReference{homeStore} })
 	edge := &v1alpha1.Edge{ObjectMeta: inSystem(namespace)}
 	edge.Status.AtProvider.URL = "http://dev.example.org"

@@ -9,7 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 )
 
 func TestAServerThatWillNotStartIsNotWaitedFor(t *testing.T) {
@@ -52,7 +52,7 @@ func TestTheServiceThatLeadsToTheServerIsTaken(t *testing.T) {
 	} {
 		in := environment(t, "[]")
 		in.services = parse[[]corev1.Service](t, "["+metrics+", {metadata: {name: login}, spec: {selector: {app: db}, "+service+"}}]")
-		if have := in.hostOf(in.workloads[0], c, stores.Store{Recipe: stores.Keycloak}); have != want {
+		if have := in.hostOf(in.workloads[0], c, datastores.Store{Recipe: datastores.Keycloak}); have != want {
 			t.Errorf("%s: %s, want %s", service, have, want)
 		}
 	}

@@ -17,8 +17,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 	"github.com/steading-dev/steading/providers/internal/framework"
-	"github.com/steading-dev/steading/providers/internal/stores"
 	"github.com/steading-dev/steading/providers/runtime/gateconfig"
 )
 
@@ -126,11 +126,11 @@ func (in contents) unclaimed(expected []v1alpha1.StoreReference) (missing []core
 			template := claim
 			for _, want := range expected {
 				ordinal := "0"
-				if want.Kind == stores.Volume {
+				if want.Kind == datastores.Volume {
 					ordinal = want.Name[strings.LastIndex(want.Name, "-")+1:]
 				}
 				claim.Name, claim.Labels = w.claimOf(template, ordinal), labels.Merge(template.Labels, w.template.Labels)
-				fits := want.Component == componentOf(w) && (want.Kind != stores.Volume || want.Name == in.volumeName(want.Component, claim.Name))
+				fits := want.Component == componentOf(w) && (want.Kind != datastores.Volume || want.Name == in.volumeName(want.Component, claim.Name))
 				if fits && !slices.ContainsFunc(slices.Concat(in.claims, missing), func(c corev1.PersistentVolumeClaim) bool { return c.Name == claim.Name }) {
 					missing = append(missing, *claim.DeepCopy())
 				}
@@ -185,12 +185,12 @@ func (in contents) volume(c corev1.PersistentVolumeClaim, others []v1alpha1.Foun
 	if len(users) > 0 && c.Labels[names.LabelEnvironment] == "" {
 		of = componentOf(users[0])
 	}
-	ref := v1alpha1.StoreReference{Component: of, Name: in.volumeName(of, c.Name), Kind: stores.Volume}
+	ref := v1alpha1.StoreReference{Component: of, Name: in.volumeName(of, c.Name), Kind: datastores.Volume}
 	for find(others, ref) != nil {
 		ref.Name += "-2"
 	}
 	found := v1alpha1.FoundStore{
-		StoreReference: ref, Declaration: steading.Store{Name: stores.Volume, Recipe: stores.Volume},
+		StoreReference: ref, Declaration: steading.Store{Name: datastores.Volume, Recipe: datastores.Volume},
 		VolumeClaim: c.Name, Shared: in.shared(c, users), Capacity: max(c.Spec.Resources.Requests.Storage().Value(), c.Status.Capacity.Storage().Value()),
 	}
 	for _, w := range users {
@@ -208,13 +208,13 @@ func (in contents) volumeName(component, claim string) string {
 
 // declare adds a data store to the inventory, and marks the volumes that the store's dump covers. A store with the recipe "volume" has no
 // dump, and only adds its options and its check to those volumes.
-func (in contents) declare(found *v1alpha1.Inventory, component string, s stores.Store) error {
+func (in contents) declare(found *v1alpha1.Inventory, component string, s datastores.Store) error {
 	if err := s.Validate(); err != nil {
 		return err
 	}
 	ref := v1alpha1.StoreReference{Component: component, Name: s.Name, Kind: s.Kind()}
-	if s.Recipe == stores.Volume {
-		ref.Kind = stores.Check
+	if s.Recipe == datastores.Volume {
+		ref.Kind = datastores.Check
 	}
 	if find(found.Stores, ref) != nil {
 		return errors.New("the store is declared twice")
@@ -255,22 +255,22 @@ func (in contents) declare(found *v1alpha1.Inventory, component string, s stores
 		}
 		further := w.ofFurtherReplica(v.VolumeClaim)
 		switch mounted := slices.ContainsFunc(container.VolumeMounts, func(m corev1.VolumeMount) bool { return m.Name == name }); {
-		case s.Recipe == stores.Volume:
+		case s.Recipe == datastores.Volume:
 			v.Declaration.Options = s.Options
 		case s.Down && (further || !mounted): // The store's commands do not mount this volume, so they do not cover it.
-		case stores.TraitsOf(s.Recipe).Partial: // A partial dump does not replace the copy of any volume.
+		case datastores.TraitsOf(s.Recipe).Partial: // A partial dump does not replace the copy of any volume.
 			declared.Capacity += v.Capacity
 		default:
 			if further && !v.Covered {
 				found.NotIncluded = append(found.NotIncluded, v1alpha1.Omission{
-					Name: "volume " + v.VolumeClaim, Reason: stores.FurtherReplica,
+					Name: "volume " + v.VolumeClaim, Reason: datastores.FurtherReplica,
 					Message: "store " + s.Name + " is dumped from one server; if the replicas hold different data, use recipe: volume",
 				})
 			}
 			v.Covered, v.CoveredBy, declared.Capacity = true, w.ref(), declared.Capacity+v.Capacity
 		}
 	}
-	if s.Recipe != stores.Volume || len(s.Check) > 0 {
+	if s.Recipe != datastores.Volume || len(s.Check) > 0 {
 		found.Stores = append(found.Stores, declared)
 	}
 	return nil

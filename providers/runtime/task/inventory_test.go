@@ -10,7 +10,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 )
 
 func parse[T any](t *testing.T, text string) (v T) {
@@ -35,7 +35,7 @@ spec:
       containers: [{name: db, image: "db:1", volumeMounts: [{name: data, mountPath: /data}, {name: login, mountPath: /login}]}]
       volumes: [{name: files, persistentVolumeClaim: {claimName: acme-db}}, {name: login, secret: {secretName: login}}]`)
 	in := contents{
-		tenant: "acme", components: []component{{name: "db", release: "acme-db", declared: parse[[]stores.Store](t, declared)}},
+		tenant: "acme", components: []component{{name: "db", release: "acme-db", declared: parse[[]datastores.Store](t, declared)}},
 		workloads: workloads{{Object: &s, kind: "StatefulSet", replicas: 1, template: s.Spec.Template, templates: s.Spec.VolumeClaimTemplates}},
 		services:  parse[[]corev1.Service](t, `[{metadata: {name: other}, spec: {selector: {app: other}}}, {metadata: {name: sql}, spec: {selector: {app: db}}}]`),
 	}
@@ -91,7 +91,7 @@ func TestAFurtherReplicaIsCopiedOrNamed(t *testing.T) {
 func TestOnlyAServerThatIsDownLendsItsVolumes(t *testing.T) {
 	for down, want := range map[bool]string{false: "/login", true: "/login /data"} {
 		pod := stepPod(corev1.PodSpec{}, "unit", "order")
-		err := runLike(&pod, environment(t, "[]").workloads[0], stores.Store{Down: down})
+		err := runLike(&pod, environment(t, "[]").workloads[0], datastores.Store{Down: down})
 		var have []string
 		for _, m := range pod.Containers[0].VolumeMounts[2:] {
 			have = append(have, m.MountPath)

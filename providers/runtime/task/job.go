@@ -14,8 +14,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/pods"
-	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/providers/internal/datastores"
+	"github.com/steading-dev/steading/providers/internal/podsecurity"
 )
 
 // A step's pod runs the unit binary, which performs one step of a backup or restore. The pod mounts the binary's instructions, called the
@@ -56,7 +56,7 @@ func (e stepJob) job(all workloads, unitImage string) (*batchv1.Job, error) {
 	case like.Object == nil:
 		return nil, errors.Errorf("%s no longer exists", s.Workload)
 	default:
-		if err := runLike(&pod, like, stores.Store(s.Declaration)); err != nil {
+		if err := runLike(&pod, like, datastores.Store(s.Declaration)); err != nil {
 			return nil, err
 		}
 	}
@@ -65,7 +65,7 @@ func (e stepJob) job(all workloads, unitImage string) (*batchv1.Job, error) {
 	return &batchv1.Job{ObjectMeta: e.stepMeta(), Spec: batchv1.JobSpec{
 		BackoffLimit:          new(int32(0)),
 		ActiveDeadlineSeconds: new(int64((limit + podStartTimeout + e.nodePatience).Seconds())),
-		Template:              corev1.PodTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: e.stepMeta().Labels, Annotations: pods.NoEvictionAnnotations()}, Spec: pod},
+		Template:              corev1.PodTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: e.stepMeta().Labels, Annotations: podsecurity.NoEvictionAnnotations()}, Spec: pod},
 	}}, nil
 }
 
@@ -120,7 +120,7 @@ func mountVolume(pod *corev1.PodSpec, claim string) {
 
 // runLike configures the pod to run the unit binary in the image of a data store's container, with that container's variables, user and
 // mounts. The PersistentVolumeClaims of a running database server are not mounted.
-func runLike(pod *corev1.PodSpec, w workload, s stores.Store) error {
+func runLike(pod *corev1.PodSpec, w workload, s datastores.Store) error {
 	like, err := w.container(s.Container)
 	if err != nil {
 		return err

@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/test/faults/lossy"
+	"github.com/steading-dev/steading/test/faults/lostwrites"
 )
 
 func TestAPauseEndsByItself(t *testing.T) {
@@ -29,7 +29,7 @@ func TestAPauseEndsByItself(t *testing.T) {
 		},
 	} {
 		t.Run(words, func(t *testing.T) {
-			w := newWorld(t, &lossy.Line{})
+			w := newWorld(t, &lostwrites.Line{})
 			w.start("home", homeStore, hold())
 			cause(w)
 			w.awaitEnd(v1alpha1.ReasonInterrupted, words)
@@ -38,7 +38,7 @@ func TestAPauseEndsByItself(t *testing.T) {
 }
 
 func TestATaskGoesWithItsEnvironment(t *testing.T) {
-	w := newWorld(t, &lossy.Line{})
+	w := newWorld(t, &lostwrites.Line{})
 	w.start("home", homeStore, hold())
 	w.must(w.api.Delete(t.Context(), w.boundary))
 	w.until("ended", func() bool { return w.seen().Ended != nil && w.seen().Ended.Reason == v1alpha1.ReasonCannotRun })
@@ -46,7 +46,7 @@ func TestATaskGoesWithItsEnvironment(t *testing.T) {
 }
 
 func TestNothingIsPausedUntilHelmLeavesItAlone(t *testing.T) {
-	w := newWorld(t, &lossy.Line{})
+	w := newWorld(t, &lostwrites.Line{})
 	w.releases[1].Status.AtProvider.Paused = ""
 	w.must(w.api.Update(t.Context(), w.releases[1]))
 	w.ask(func(p *v1alpha1.TaskParameters) { p.Hold = hold() })
@@ -59,7 +59,7 @@ func TestNothingIsPausedUntilHelmLeavesItAlone(t *testing.T) {
 }
 
 func TestAStepKeepsToItsBoundary(t *testing.T) {
-	w := newWorld(t, &lossy.Line{})
+	w := newWorld(t, &lostwrites.Line{})
 	w.boundary.Spec.ForProvider.Network = &steading.Network{Isolated: true}
 	w.boundary.Spec.ForProvider.Class = &v1alpha1.GrantedClass{ClassSettings: v1alpha1.ClassSettings{RuntimeClassName: "sandbox"}}
 	w.must(w.api.Update(t.Context(), w.boundary))

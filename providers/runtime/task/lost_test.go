@@ -18,14 +18,14 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/chartsecrets"
-	"github.com/steading-dev/steading/test/faults/lossy"
+	"github.com/steading-dev/steading/test/faults/lostwrites"
 )
 
 const database = "StatefulSet/acme-db"
 
 // This test uses an isolated environment whose database has no volume yet.
 func TestARestoreOutlivesEachLostWrite(t *testing.T) {
-	lossy.EachWrite(t, func(t *testing.T, line *lossy.Line) {
+	lostwrites.EachWrite(t, func(t *testing.T, line *lostwrites.Line) {
 		w := newWorld(t, line)
 		w.boundary.Spec.ForProvider.Network = &steading.Network{Isolated: true}
 		w.must(w.api.Update(t.Context(), w.boundary))
@@ -56,7 +56,7 @@ func TestARestoreOutlivesEachLostWrite(t *testing.T) {
 
 // The steps of a live export begin before the pause and end after it.
 func TestALiveExportOutlivesEachLostWrite(t *testing.T) {
-	lossy.EachWrite(t, func(t *testing.T, line *lossy.Line) {
+	lostwrites.EachWrite(t, func(t *testing.T, line *lostwrites.Line) {
 		w := newWorld(t, line)
 		w.ask(func(p *v1alpha1.TaskParameters) {
 			p.Step, p.Beside = w.order("home", homeStore), []v1alpha1.Step{*w.order("rows", rowsStore)}
@@ -95,8 +95,8 @@ func TestALiveExportOutlivesEachLostWrite(t *testing.T) {
 
 // At its time limit, the pause must end without provider-backup's help, but only after the step's pod has stopped.
 func TestAPauseEndsAtItsLimitWhateverWriteIsLost(t *testing.T) {
-	lossy.EachWrite(t, func(t *testing.T, line *lossy.Line) {
-		w := newWorld(t, &lossy.Line{})
+	lostwrites.EachWrite(t, func(t *testing.T, line *lostwrites.Line) {
+		w := newWorld(t, &lostwrites.Line{})
 		w.start("home", homeStore, hold())
 		w.line = line
 		w.restart()

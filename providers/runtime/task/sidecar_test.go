@@ -10,7 +10,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/test/faults/lossy"
+	"github.com/steading-dev/steading/test/faults/lostwrites"
 )
 
 // inject adds a proxy that never exits as a pod's first container.
@@ -26,7 +26,7 @@ func (w *world) inject(pod *corev1.Pod, state corev1.ContainerState) {
 
 // A step finishes when its own container exits, even if an injected sidecar keeps running. See CrunchyData/postgres-operator#2945.
 func TestAnInjectedSidecarDelaysNoStep(t *testing.T) {
-	w, running := newWorld(t, &lossy.Line{}), corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}
+	w, running := newWorld(t, &lostwrites.Line{}), corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}
 	w.inject(w.node.pods[runtimePod], running)
 	frozen := hold()
 	frozen.Freeze = v1alpha1.FreezeAll
@@ -48,7 +48,7 @@ func TestAnInjectedSidecarDelaysNoStep(t *testing.T) {
 }
 
 func TestAStepEndsBeforeItsPod(t *testing.T) {
-	w := newWorld(t, &lossy.Line{})
+	w := newWorld(t, &lostwrites.Line{})
 	w.start("home", homeStore, hold())
 	pod := w.node.pods[names.Step("acme", "home")]
 	pod.Status.ContainerStatuses[0].State = corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{Message: `{"done":true}`}}
@@ -60,7 +60,7 @@ func TestAStepEndsBeforeItsPod(t *testing.T) {
 }
 
 func TestAnInjectedContainerThatDoesNotStartIsNamed(t *testing.T) {
-	w := newWorld(t, &lossy.Line{})
+	w := newWorld(t, &lostwrites.Line{})
 	w.start("home", homeStore, hold())
 	pod := w.node.pods[names.Step("acme", "home")]
 	pod.Status.Phase = corev1.PodPending

@@ -26,7 +26,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/class"
 	"github.com/steading-dev/steading/providers/internal/ensure"
 	"github.com/steading-dev/steading/providers/internal/framework"
-	"github.com/steading-dev/steading/providers/internal/pods"
+	"github.com/steading-dev/steading/providers/internal/podsecurity"
 	"github.com/steading-dev/steading/providers/runtime/trustbundle"
 )
 
@@ -169,7 +169,7 @@ func (e stepJob) schedulingTimeout(config v1alpha1.ProviderConfigSpec, all workl
 	if e.want.Hold != nil && slices.ContainsFunc(all, ran) {
 		return podStartTimeout
 	}
-	return max(podStartTimeout, cmp.Or(config.SchedulingPatience.Duration(), pods.NodeTimeout))
+	return max(podStartTimeout, cmp.Or(config.SchedulingPatience.Duration(), podsecurity.NodeTimeout))
 }
 
 // stepMeta returns the metadata of the step's objects. It omits Steading's managed-by label, which the deployer may not set.
@@ -267,7 +267,7 @@ func (e stepJob) follow(ctx context.Context, pod corev1.Pod, template corev1.Pod
 	note := func(report string) {
 		e.state.Report = strings.ToValidUTF8(report[:min(len(report), maxReport)], "")
 	}
-	pod = pods.WithoutInjected(pod, template)
+	pod = podsecurity.WithoutInjected(pod, template)
 	exited := slices.ContainsFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool { return c.State.Terminated != nil })
 	if !exited && !ended(pod) {
 		options := &corev1.PodLogOptions{Container: template.Containers[0].Name, TailLines: new(int64(1)), LimitBytes: new(int64(maxReport))}
@@ -300,7 +300,7 @@ func (e stepJob) follow(ctx context.Context, pod corev1.Pod, template corev1.Pod
 // whyPending returns the reason why a Job's pod is not starting, or "" if it is unknown.
 func (e *external) whyPending(ctx context.Context, job *batchv1.Job, made []corev1.Pod) string {
 	for _, pod := range made {
-		if name := pods.HeldUpBy(pod, job.Spec.Template.Spec); name != "" {
+		if name := podsecurity.HeldUpBy(pod, job.Spec.Template.Spec); name != "" {
 			return "waiting for container " + name + ", which the cluster adds to the pod"
 		}
 		switch v := podstate.Judge(&pod); {

@@ -18,8 +18,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 	"github.com/steading-dev/steading/providers/internal/framework"
-	"github.com/steading-dev/steading/providers/internal/stores"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
@@ -242,7 +242,7 @@ func (e *external) markRestored(ctx context.Context, _ workloads) (string, error
 	home := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Name: names.HomeClaim(e.want.Identity.Tenant), Namespace: e.boundary.Namespace}}
 	patch := client.MergeFrom(home.DeepCopy())
 	var components []string
-	finished := !strings.HasPrefix(e.want.RestoredFrom, stores.Unfinished)
+	finished := !strings.HasPrefix(e.want.RestoredFrom, datastores.Unfinished)
 	if finished {
 		if err := e.markReplacements(ctx); err != nil {
 			return "", err

@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/volumes"
+	"github.com/steading-dev/steading/providers/runtime/volumetracking"
 )
 
 // This file handles deleted volumes. Kubernetes does not let a new pod mount a PersistentVolumeClaim that is being deleted, so only a
@@ -21,7 +21,7 @@ import (
 // lostOf returns the lost volumes of a Release. It evaluates the current PersistentVolumeClaims, because the Release's status may not
 // reflect them yet.
 func lostOf(r v1alpha1.Release, claims []corev1.PersistentVolumeClaim) []v1alpha1.RecordedVolume {
-	return volumes.Evaluate(r.Status.AtProvider.Volumes, volumes.Observed{Claims: claims}).Lost()
+	return volumetracking.Evaluate(r.Status.AtProvider.Volumes, volumetracking.Observed{Claims: claims}).Lost()
 }
 
 // deletingOf returns the name of one of the workload's PersistentVolumeClaims that is being deleted, or "".

@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/test/faults/lossy"
+	"github.com/steading-dev/steading/test/faults/lostwrites"
 )
 
 func TestADeletedVolumeIsDumpedOrNamed(t *testing.T) {
@@ -79,7 +79,7 @@ func (w *world) wantRuntimeUp() {
 }
 
 func TestABackupSparesThePodOfAVolumeThatIsBeingDeleted(t *testing.T) {
-	w := newWorld(t, &lossy.Line{})
+	w := newWorld(t, &lostwrites.Line{})
 	w.deleteHome()
 	w.until("listed", func() bool { return w.seen().Inventory != nil })
 	w.start("aaaaaaaaaaaa", rowsStore, hold("StatefulSet/acme-db"))
@@ -88,7 +88,7 @@ func TestABackupSparesThePodOfAVolumeThatIsBeingDeleted(t *testing.T) {
 
 func TestAHookThatTakesTooLongDoesNotEndThatPod(t *testing.T) {
 	t.Parallel()
-	w := withHooks(t, &lossy.Line{}, 1)
+	w := withHooks(t, &lostwrites.Line{}, 1)
 	w.deleteHome()
 	w.hang()
 	w.outliveHook("failed", w.hookIs(names.RuntimeContainer, steading.BeforeBackup, v1alpha1.HookFailed))
@@ -97,7 +97,7 @@ func TestAHookThatTakesTooLongDoesNotEndThatPod(t *testing.T) {
 
 func TestARestoreEndsRatherThanStopThatPod(t *testing.T) {
 	for _, listedBefore := range []bool{false, true} {
-		w := newWorld(t, &lossy.Line{})
+		w := newWorld(t, &lostwrites.Line{})
 		if listedBefore {
 			w.until("listed", func() bool { return w.seen().Inventory != nil })
 		}
@@ -115,7 +115,7 @@ func TestARestoreEndsRatherThanStopThatPod(t *testing.T) {
 }
 
 func TestARestoreMarksTheLostVolumesThatItFills(t *testing.T) {
-	w := newWorld(t, &lossy.Line{})
+	w := newWorld(t, &lostwrites.Line{})
 	home := w.claim("acme-devops-home")
 	home.Annotations = map[string]string{names.AnnotationRestoredFrom: "bundle"} // The home was restored from this backup before.
 	w.must(w.api.Update(w.Context(), home))

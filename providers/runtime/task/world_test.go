@@ -30,25 +30,25 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 	"github.com/steading-dev/steading/providers/internal/framework"
-	"github.com/steading-dev/steading/providers/internal/stores"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 	"github.com/steading-dev/steading/test/fakes/apiserver"
-	"github.com/steading-dev/steading/test/faults/lossy"
+	"github.com/steading-dev/steading/test/faults/lostwrites"
 )
 
 const namespace = "acme-dev"
 
 var (
-	homeStore = v1alpha1.StoreReference{Component: names.RuntimeContainer, Name: "home", Kind: stores.Volume}
-	rowsStore = v1alpha1.StoreReference{Component: "db", Name: "rows", Kind: stores.Postgres}
+	homeStore = v1alpha1.StoreReference{Component: names.RuntimeContainer, Name: "home", Kind: datastores.Volume}
+	rowsStore = v1alpha1.StoreReference{Component: "db", Name: "rows", Kind: datastores.Postgres}
 )
 
 // A world is a test fixture: one environment with a Task, and provider-runtime behind a lossy connection. The test acts as provider-backup.
 type world struct {
 	*testing.T
 	api  *apiserver.Server
-	line *lossy.Line
+	line *lostwrites.Line
 	// provider is replaced after a lost write.
 	provider reconcile.Reconciler
 	// task is the Task as it was after the last reconcile, and nil once the Task is gone.
@@ -97,7 +97,7 @@ func databaseSecret(key, user string) corev1.Secret {
 	}
 }
 
-func newWorld(t *testing.T, line *lossy.Line) *world {
+func newWorld(t *testing.T, line *lostwrites.Line) *world {
 	t.Helper()
 	w := &world{T: t, line: line, boundary: &v1alpha1.Boundary{ObjectMeta: inSystem(namespace)}, task: &v1alpha1.Task{ObjectMeta: inSystem(namespace)}}
 	id := v1alpha1.Identity{Tenant: "acme", Environment: "dev", UID: "composite"}
@@ -116,7 +116,7 @@ func newWorld(t *testing.T, line *lossy.Line) *world {
 	w.task.Finalizers = []string{names.Finalizer}
 	w.task.Spec.ForProvider = v1alpha1.TaskParameters{
 		Identity: id, RenewedUntil: metav1.NewTime(apiserver.Start.Add(time.Hour)), StorePort: 9000, StoreNetworks: []string{"192.0.2.0/24"},
-		Declared: map[string][]steading.Store{"db": {{Name: "rows", Recipe: stores.Postgres}}},
+		Declared: map[string][]steading.Store{"db": {{Name: "rows", Recipe: datastores.Postgres}}},
 	}
 	w.api = apiserver.New(t, given...)
 	w.actAsNode()

@@ -27,7 +27,7 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/local"
-	"github.com/steading-dev/steading/providers/forgejo/child"
+	"github.com/steading-dev/steading/providers/forgejo/runnerobjects"
 	"github.com/steading-dev/steading/test/fakes/forgejo"
 	"github.com/steading-dev/steading/test/timeout"
 )
@@ -91,16 +91,16 @@ func (w *world) runner(t *testing.T, name, label string, grace int64) *runner {
 		},
 	}
 	registration := w.register(t, name)
-	o, err := child.Of(mg, registration.UUID)
+	o, err := runnerobjects.Of(mg, registration.UUID)
 	must(t, err)
 	job, ok := o.(*batchv1.Job)
 	if !ok {
 		t.Fatalf("the child is a %T", o)
 	}
-	return &runner{world: w, t: t, mg: mg, secret: child.Credentials(mg, registration), job: job}
+	return &runner{world: w, t: t, mg: mg, secret: runnerobjects.Credentials(mg, registration), job: job}
 }
 
-func (w *world) register(t *testing.T, name string) child.Registration {
+func (w *world) register(t *testing.T, name string) runnerobjects.Registration {
 	t.Helper()
 	token, err := w.forgejo.AddToken("root", "all")
 	must(t, err)
@@ -111,7 +111,7 @@ func (w *world) register(t *testing.T, name string) child.Registration {
 	res, err := http.DefaultClient.Do(req)
 	must(t, err)
 	defer res.Body.Close() //nolint:errcheck // It is read.
-	var r child.Registration
+	var r runnerobjects.Registration
 	must(t, json.NewDecoder(res.Body).Decode(&r))
 	return r
 }
@@ -246,7 +246,7 @@ func takesHandle(t *testing.T, w *world) {
 	r.mg.Spec.ForProvider.Config.Assignment = steading.AssignTargeted
 	r.mg.Spec.ForProvider.Job = &forgejov1.QueuedJob{ID: id, Handle: w.job(t, id).Handle}
 	uuid := r.secret.Annotations[names.AnnotationRegistrationUUID]
-	o, err := child.Of(r.mg, uuid)
+	o, err := runnerobjects.Of(r.mg, uuid)
 	must(t, err)
 	r.job, _ = o.(*batchv1.Job)
 	r.start()

@@ -3865,7 +3865,7 @@
     verbs:
     - create
   - reason: only a ServiceAccount that was not used for a day is deleted
-    tests: providers/runtime/account
+    tests: providers/runtime/accounttoken
     verbs:
     - delete
   resource: clusterrolebindings
@@ -3881,7 +3881,7 @@
     - create
     - escalate
   - reason: only a ServiceAccount that was not used for a day is deleted
-    tests: providers/runtime/account
+    tests: providers/runtime/accounttoken
     verbs:
     - delete
   resource: clusterroles
@@ -3895,7 +3895,7 @@
     verbs:
     - create
   - reason: only a ServiceAccount that was not used for a day is deleted
-    tests: providers/runtime/account
+    tests: providers/runtime/accounttoken
     verbs:
     - delete
   resource: serviceaccounts

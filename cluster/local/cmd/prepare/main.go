@@ -1,6 +1,6 @@
 // Command prepare is an alias of local/cmd/prepare, for scripts that use this path.
 package main
 
-import "github.com/steading-dev/steading/local/prepare"
+import "github.com/steading-dev/steading/local/preparetools"
 
-func main() { prepare.Main() }
+func main() { preparetools.Main() }

@@ -18,7 +18,7 @@ import (
 	"github.com/minio/minio-go/v7"
 	"github.com/minio/minio-go/v7/pkg/credentials"
 
-	"github.com/steading-dev/steading/providers/backup/wire"
+	"github.com/steading-dev/steading/providers/backup/httptransport"
 )
 
 // requests is the number of concurrent requests. The cost of a small object is mostly its round trip.
@@ -52,7 +52,7 @@ func New(c Config) (*Store, error) {
 	if err != nil {
 		return nil, errors.New("the endpoint is not a valid URL")
 	}
-	transport, err := wire.Transport(nil, nil)
+	transport, err := httptransport.Transport(nil, nil)
 	if err != nil {
 		return nil, err
 	}
@@ -143,12 +143,12 @@ func explain(err error, verb, what string) error {
 
 func explainConnection(err error) error {
 	if _, untrusted := errors.AsType[*tls.CertificateVerificationError](err); untrusted {
-		return fmt.Errorf("%w: set the store's option ca to a CA certificate file", wire.WithoutURL(err))
+		return fmt.Errorf("%w: set the store's option ca to a CA certificate file", httptransport.WithoutURL(err))
 	}
 	if _, away := errors.AsType[*net.OpError](err); away {
-		return fmt.Errorf("%w: %w", ErrNotReady, wire.WithoutURL(err))
+		return fmt.Errorf("%w: %w", ErrNotReady, httptransport.WithoutURL(err))
 	}
-	return wire.WithoutURL(err)
+	return httptransport.WithoutURL(err)
 }
 
 // describe returns an object's name for use in messages.

@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/providers/backup/recipe"
-	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 	"github.com/steading-dev/steading/test/bundles"
 	"github.com/steading-dev/steading/test/databases"
 )
@@ -30,7 +30,7 @@ type component struct {
 }
 
 func newComponent(d *bundles.Destination, kind, host string, env ...string) component {
-	return component{d, mover.Order{Action: mover.Check, Store: stores.Store{Name: "data", Recipe: kind}, Host: host}, env}
+	return component{d, mover.Order{Action: mover.Check, Store: datastores.Store{Name: "data", Recipe: kind}, Host: host}, env}
 }
 
 func (c component) dump(t *testing.T) *bundle.Bundle {

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 	"github.com/steading-dev/steading/test/bundles"
 	"github.com/steading-dev/steading/test/databases"
 )
@@ -17,7 +17,7 @@ func TestDovecot(t *testing.T) {
 	d := bundles.New(t)
 	for _, format := range []string{"maildir", "mdbox"} {
 		t.Run(format, func(t *testing.T) {
-			from, to := newComponent(d, stores.Volume, ""), newComponent(d, stores.Volume, "")
+			from, to := newComponent(d, datastores.Volume, ""), newComponent(d, datastores.Volume, "")
 			from.order.Dir, to.order.Dir = databases.Folder(t), databases.Folder(t)
 			doveadm := func(c component, script string) string {
 				adm := databases.AsNobody("doveadm", "-O", "-o", "base_dir="+c.order.Dir, "-o", "stats_writer_socket_path=", "-o", "mail_location="+format+":~/mail")

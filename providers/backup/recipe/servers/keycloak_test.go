@@ -13,7 +13,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 
-	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 	"github.com/steading-dev/steading/test/bundles"
 	"github.com/steading-dev/steading/test/fakes/keycloak"
 )
@@ -39,7 +39,7 @@ func TestKeycloakStandIn(t *testing.T) {
 	server, ca := httptest.NewTLSServer(fake), t.TempDir()+"/ca"
 	defer server.Close()
 	check(t, os.WriteFile(ca, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw}), 0o600))
-	c := newComponent(bundles.New(t), stores.Keycloak, server.Listener.Addr().String(), "KEYCLOAK_ADMIN=admin", "KEYCLOAK_ADMIN_PASSWORD="+fake.Password)
+	c := newComponent(bundles.New(t), datastores.Keycloak, server.Listener.Addr().String(), "KEYCLOAK_ADMIN=admin", "KEYCLOAK_ADMIN_PASSWORD="+fake.Password)
 	c.order.Store.Options = map[string]string{"realm": "the shop", "ca": ca}
 	b := c.dump(t)
 	c.wantLoginRefused(t, b, "KEYCLOAK_ADMIN_PASSWORD", "if the bootstrap user was deleted")

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 	"github.com/steading-dev/steading/test/bundles"
 	"github.com/steading-dev/steading/test/databases"
 )
@@ -24,7 +24,7 @@ const mariaDBState = "CHECKSUM TABLE noise, annex.items, `Bestellungen 注文` E
 
 func TestMariaDB(t *testing.T) {
 	d, old, fresh := bundles.New(t), databases.MariaDB(t), databases.MariaDB(t)
-	from, to := newComponent(d, stores.MariaDB, old.Host, old.Env...), newComponent(d, stores.MariaDB, fresh.Host, fresh.Env...)
+	from, to := newComponent(d, datastores.MariaDB, old.Host, old.Env...), newComponent(d, datastores.MariaDB, fresh.Host, fresh.Env...)
 	empty := from.dump(t)
 	old.SQL(t, "mysql", read(t, "testdata/mariadb.sql"))
 	fresh.SQL(t, "mysql", "CREATE USER later; CREATE ROLE newer; CREATE DATABASE later")

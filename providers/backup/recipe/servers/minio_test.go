@@ -25,7 +25,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/bucket"
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/mover"
-	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 	"github.com/steading-dev/steading/test/bundles"
 	"github.com/steading-dev/steading/test/databases"
 	"github.com/steading-dev/steading/test/fakes/s3rules"
@@ -102,7 +102,7 @@ func fileOrder(t *testing.T) mover.Order {
 	t.Helper()
 	file := t.TempDir() + "/file"
 	shell(t, nil, "head -c 20000000 /dev/urandom >"+file)
-	return mover.Order{Store: stores.Store{Name: "file", Dump: []string{"cat", file}, Restore: []string{"cmp", file}}}
+	return mover.Order{Store: datastores.Store{Name: "file", Dump: []string{"cat", file}, Restore: []string{"cmp", file}}}
 }
 
 func roundTrip(t *testing.T, d *bundles.Destination, run bundles.Runner, o mover.Order) *bundle.Bundle {

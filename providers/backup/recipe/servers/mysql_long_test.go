@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 	"github.com/steading-dev/steading/test/bundles"
 	"github.com/steading-dev/steading/test/databases"
 )
@@ -23,7 +23,7 @@ const mySQLState = "SELECT id, HEX(note), HEX(raw), doc, twice FROM `Bestellunge
 
 func TestMySQL(t *testing.T) {
 	d, server := bundles.New(t), databases.MySQL(t)
-	c := newComponent(d, stores.MySQL, server.Host, server.Env...)
+	c := newComponent(d, datastores.MySQL, server.Host, server.Env...)
 	empty := c.dump(t)
 	server.SQL(t, "mysql", read(t, "testdata/mysql.sql"))
 	b, want := c.dump(t), server.SQL(t, "shop", mySQLState)

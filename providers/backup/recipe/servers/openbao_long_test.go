@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/steading-dev/steading/providers/backup/mover"
-	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 	"github.com/steading-dev/steading/test/bundles"
 	"github.com/steading-dev/steading/test/databases"
 )
@@ -49,7 +49,7 @@ func TestOpenBao(t *testing.T) {
 	made := old.call(t, "PUT /v1/sys/init", `{"secret_shares": 1, "secret_threshold": 1}`)
 	key := strings.Trim(fmt.Sprint(made["keys"]), "[]")
 	old.token, fresh.token = fmt.Sprint(made["root_token"]), fmt.Sprint(made["root_token"])
-	from := newComponent(d, stores.OpenBao, old.host, "BAO_TOKEN="+old.token)
+	from := newComponent(d, datastores.OpenBao, old.host, "BAO_TOKEN="+old.token)
 	wantRefused := func(words string) {
 		if _, err := d.Dump(t.Context(), bundles.InProcess(), from.order); err == nil || !strings.Contains(err.Error(), words) {
 			t.Errorf("got %v, want %q", err, words)
@@ -66,13 +66,13 @@ func TestOpenBao(t *testing.T) {
 	from.restore(t, b)
 	wantSame(t, "in place", "map[code:größe]", fmt.Sprint(old.call(t, "GET /v1/kv/door", "")["data"]))
 
-	newComponent(d, stores.OpenBao, fresh.host).restore(t, b)
+	newComponent(d, datastores.OpenBao, fresh.host).restore(t, b)
 	// A second attempt does not have the server's keys.
 	wantUnchanged := func(words string) {
 		impatient := func(ctx context.Context, o mover.Order) mover.Report {
 			return (&mover.Mover{Order: o, Patience: time.Second}).Run(ctx)
 		}
-		r := bundles.ReportOf(d.Restore(t.Context(), impatient, b, newComponent(d, stores.OpenBao, fresh.host).order))
+		r := bundles.ReportOf(d.Restore(t.Context(), impatient, b, newComponent(d, datastores.OpenBao, fresh.host).order))
 		if r.Reason != mover.LoginFailed || r.Changed || !strings.Contains(r.Message, words) || !strings.Contains(r.Message, "was interrupted") {
 			t.Errorf("got %+v, want %q", r, words)
 		}

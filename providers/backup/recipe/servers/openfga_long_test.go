@@ -9,7 +9,7 @@ import (
 
 	"github.com/steading-dev/steading/local"
 	"github.com/steading-dev/steading/local/toolchain"
-	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 	"github.com/steading-dev/steading/test/bundles"
 	"github.com/steading-dev/steading/test/databases"
 )
@@ -22,7 +22,7 @@ func startOpenFGA(t *testing.T, d *bundles.Destination) (httpServer, component) 
 	env := []string{"OPENFGA_AUTHN_METHOD=preshared", "OPENFGA_AUTHN_PRESHARED_KEYS=first,second"}
 	databases.Serve(t, s.answers("GET /stores"), env, tools.Path(toolchain.OpenFGA), "run", "--http-addr="+s.host,
 		"--grpc-addr=127.0.0.1:"+databases.Port(t), "--playground-enabled=false", "--metrics-enabled=false")
-	return s, newComponent(d, stores.OpenFGA, s.host, env...)
+	return s, newComponent(d, datastores.OpenFGA, s.host, env...)
 }
 
 const fgaModel = `{"schema_version": "1.1",

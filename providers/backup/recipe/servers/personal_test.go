@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 	"github.com/steading-dev/steading/test/bundles"
 	"github.com/steading-dev/steading/test/databases"
 )
@@ -56,7 +56,7 @@ func holders(t *testing.T, dir string) (found []string) {
 
 func TestTheManualsHookLeavesNoPersonalData(t *testing.T) {
 	s := databases.Postgres(t)
-	c := newComponent(bundles.New(t), stores.Postgres, s.Host, s.Env...)
+	c := newComponent(bundles.New(t), datastores.Postgres, s.Host, s.Env...)
 	s.SQL(t, "app", `CREATE TABLE customers (id serial PRIMARY KEY, name text, email text UNIQUE, phone text);
 		INSERT INTO customers (name, email, phone) SELECT 'Ada Lovelace', 'Lovelace' || i || '@example.com', 'Lovelace-' || i FROM generate_series(1, 500) i;
 		CREATE MATERIALIZED VIEW mailing AS SELECT email FROM customers`)

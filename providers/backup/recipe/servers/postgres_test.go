@@ -12,14 +12,14 @@ import (
 
 	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/providers/backup/recipe"
-	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 	"github.com/steading-dev/steading/test/bundles"
 	"github.com/steading-dev/steading/test/databases"
 )
 
 func TestPostgres(t *testing.T) {
 	d, old, fresh := bundles.New(t), databases.Postgres(t), databases.Postgres(t)
-	from, to := newComponent(d, stores.Postgres, old.Host, old.Env...), newComponent(d, stores.Postgres, fresh.Host, fresh.Env...)
+	from, to := newComponent(d, datastores.Postgres, old.Host, old.Env...), newComponent(d, datastores.Postgres, fresh.Host, fresh.Env...)
 	old.SQL(t, "app", read(t, "testdata/postgres.sql"))
 	fresh.SQL(t, "app", "CREATE ROLE later; CREATE DATABASE later OWNER later; CREATE TABLE later ()")
 	// Add a subscription. The restore must drop it first, because a database with a subscription cannot be dropped.

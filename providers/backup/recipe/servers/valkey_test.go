@@ -6,14 +6,14 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 	"github.com/steading-dev/steading/test/bundles"
 	"github.com/steading-dev/steading/test/databases"
 )
 
 func TestValkey(t *testing.T) {
 	d, old, fresh := bundles.New(t), databases.Valkey(t), databases.Valkey(t)
-	from, to := newComponent(d, stores.Valkey, old.Host, old.Env...), newComponent(d, stores.Redis, fresh.Host, fresh.Env...)
+	from, to := newComponent(d, datastores.Valkey, old.Host, old.Env...), newComponent(d, datastores.Redis, fresh.Host, fresh.Env...)
 	empty := from.dump(t)
 	old.SQL(t, "0", `EVAL "for i = 1, 30000 do for j = 1, 5 do redis.call('APPEND', i, redis.sha1hex(i .. '/' .. j)) end end" 0
 		SET "line\r\nbreak\x00" "\xff\x00" EX 100000

@@ -17,12 +17,12 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/transfer/decide"
 	"github.com/steading-dev/steading/providers/backup/transfer/failure"
-	"github.com/steading-dev/steading/providers/backup/transfer/load"
+	"github.com/steading-dev/steading/providers/backup/transfer/loadbundle"
 	"github.com/steading-dev/steading/providers/backup/transfer/overwrite"
-	"github.com/steading-dev/steading/providers/backup/transfer/run"
+	"github.com/steading-dev/steading/providers/backup/transfer/reconciliation"
 	"github.com/steading-dev/steading/providers/backup/transfer/secrets"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 	"github.com/steading-dev/steading/providers/internal/framework"
-	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
 // awaitsVolumes is a status message that several steps share. Each new message changes the Environment's status, which costs Crossplane
@@ -31,7 +31,7 @@ const awaitsVolumes = "the bundle is intact; waiting for the environment's volum
 
 // A clone holds the state of a restore into a new environment, during one reconcile.
 type clone struct {
-	*run.Run
+	*reconciliation.Run
 	origin *v1alpha1.Origin
 }
 
@@ -84,14 +84,14 @@ func (c clone) retryRefusal(err error) error {
 }
 
 func (c clone) accept(ctx context.Context) error {
-	from, err := load.Find(ctx, c.Run, c.origin.Spec.ForProvider.From, load.Everything)
+	from, err := loadbundle.Find(ctx, c.Run, c.origin.Spec.ForProvider.From, loadbundle.Everything)
 	if from == nil {
 		return err
 	}
 	if err := secrets.HandToReleases(ctx, c.Run, from.Bundle, c.origin); err != nil {
 		return err
 	}
-	if err := load.Accept(ctx, c.Run, from); err != nil {
+	if err := loadbundle.Accept(ctx, c.Run, from); err != nil {
 		return err
 	}
 	c.Status.Message = awaitsVolumes
@@ -117,7 +117,7 @@ func (c clone) begin(ctx context.Context, door *overwrite.Restorer) error {
 }
 
 // mark returns the value that is recorded on the home's PersistentVolumeClaim while this Origin restores into it.
-func (c clone) mark() string { return stores.Unfinished + string(c.origin.UID) }
+func (c clone) mark() string { return datastores.Unfinished + string(c.origin.UID) }
 
 // markHome requests that the Task record [clone.mark] on the home's PersistentVolumeClaim. If the existing data is older than the Origin,
 // it finishes without restoring anything instead.
@@ -125,7 +125,7 @@ func (c clone) markHome() error {
 	seen := c.Task.Seen()
 	adopted := c.Claim.Annotations[names.AnnotationAdoptFrom] != "" && seen.Inventory.HomeCreated.Before(&c.origin.CreationTimestamp)
 	switch {
-	case strings.HasPrefix(seen.RestoredFrom, stores.Unfinished):
+	case strings.HasPrefix(seen.RestoredFrom, datastores.Unfinished):
 		// Fail instead of overwriting the data: the owner may have accepted the earlier, unfinished restore and continued working.
 		c.origin.Status.Tried.Revision = "" // Disable retries: no change to the Environment can fix this.
 		return failure.New(steading.ReasonRestoreFailed,

@@ -19,12 +19,12 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/backup/transfer/run"
+	"github.com/steading-dev/steading/providers/backup/transfer/reconciliation"
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // Setup adds the controller.
-func Setup(mgr manager.Manager, p *run.Platform) error {
+func Setup(mgr manager.Manager, p *reconciliation.Platform) error {
 	// waiting returns a watch on kind that enqueues the unfinished Origins whose label matches the changed object.
 	waiting := func(kind client.Object, label string, value func(client.Object) string, when ...predicate.Predicate) source.Source {
 		return framework.Watch(mgr, kind, framework.Matching(p.Client, func(o *v1alpha1.Origin, changed client.Object) bool {
@@ -44,7 +44,7 @@ func Setup(mgr manager.Manager, p *run.Platform) error {
 }
 
 // Connector returns the function that creates the external client for an Origin.
-func Connector(p *run.Platform) func(context.Context, *v1alpha1.Origin) (framework.External[*v1alpha1.Origin], error) {
+func Connector(p *reconciliation.Platform) func(context.Context, *v1alpha1.Origin) (framework.External[*v1alpha1.Origin], error) {
 	return func(context.Context, *v1alpha1.Origin) (framework.External[*v1alpha1.Origin], error) {
 		return &external{platform: p}, nil
 	}
@@ -53,7 +53,7 @@ func Connector(p *run.Platform) func(context.Context, *v1alpha1.Origin) (framewo
 // external holds the state of one reconcile of an Origin.
 type external struct {
 	framework.Requeue
-	platform *run.Platform
+	platform *reconciliation.Platform
 }
 
 // Observe deletes the Task of an Origin that has finished or is deleted.

@@ -7,7 +7,7 @@ import (
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/transfer/failure"
-	"github.com/steading-dev/steading/providers/backup/transfer/load"
+	"github.com/steading-dev/steading/providers/backup/transfer/loadbundle"
 )
 
 // A failed restore is retried once its Environment has changed. This is safe because the environment has never run, so only data from the
@@ -40,7 +40,7 @@ func (c clone) checkChange(ctx context.Context) error {
 			return failure.New(steading.ReasonHookFailed,
 				`hook afterRestore of %s was removed from the claim before it succeeded: add the hook again, with the command ["true"] if there is nothing to run`, tried.Hooks[i])
 		}
-		if err := load.StillFits(ctx, c.Run, c.origin.Spec.ForProvider.From); err != nil {
+		if err := loadbundle.StillFits(ctx, c.Run, c.origin.Spec.ForProvider.From); err != nil {
 			return err
 		}
 	}

@@ -6,7 +6,7 @@ import (
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 )
 
 // Limits on the number of data stores, besides the home volume, whose backup pods start before the pause. The pods of the remaining stores
@@ -56,5 +56,5 @@ func BesideHome(in Inventory, further []v1alpha1.StoreProgress) []v1alpha1.Store
 // only the Task's main step can wait for a server.
 func knownToRun(in Inventory, s runtimev1.FoundStore) bool {
 	ready := func(v runtimev1.FoundStore) bool { return v.CoveredBy == s.Workload && v.Shared }
-	return s.Declaration.External() || s.Host != "" && (s.Kind != stores.Command || slices.ContainsFunc(in.Stores, ready))
+	return s.Declaration.External() || s.Host != "" && (s.Kind != datastores.Command || slices.ContainsFunc(in.Stores, ready))
 }

@@ -5,7 +5,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 )
 
 // ExternalBucket is the omission reason for a bucket outside the environment whose restore was not requested.
@@ -15,7 +15,7 @@ const ExternalBucket = "ExternalBucket"
 func ExternalBuckets(in Inventory) (locations []string) {
 	for _, s := range in.Stores {
 		if s.Declaration.External() {
-			locations = append(locations, stores.Store(s.Declaration).Location())
+			locations = append(locations, datastores.Store(s.Declaration).Location())
 		}
 	}
 	return locations
@@ -24,7 +24,9 @@ func ExternalBuckets(in Inventory) (locations []string) {
 // SharedBucket returns the first store whose objects may overlap with those of the bundle's source environment, or nil.
 func SharedBucket(in Inventory, ofSource []string) *runtimev1.FoundStore {
 	for i, s := range in.Stores {
-		if slices.ContainsFunc(ofSource, func(theirs string) bool { return stores.Overlap(stores.Store(s.Declaration).Location(), theirs) }) {
+		if slices.ContainsFunc(ofSource, func(theirs string) bool {
+			return datastores.Overlap(datastores.Store(s.Declaration).Location(), theirs)
+		}) {
 			return &in.Stores[i]
 		}
 	}

@@ -7,7 +7,7 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/bundle"
-	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 )
 
 // A Dump lists the contents of a bundle.
@@ -59,7 +59,7 @@ func onlyAsDump(in Inventory, s runtimev1.FoundStore) bool {
 func SafetyDump(in Inventory, restored []v1alpha1.StoreProgress) Dump {
 	var running []string
 	for _, s := range in.Stores {
-		sealed := stores.TraitsOf(s.Kind).StaysUp && Includes(restored, s.StoreReference)
+		sealed := datastores.TraitsOf(s.Kind).StaysUp && Includes(restored, s.StoreReference)
 		if !in.Stopped && s.Broken == "" && (WithoutVolume(s) || sealed) {
 			running = append(running, groupOf(s))
 		}
@@ -88,7 +88,7 @@ func BucketsDump(in Inventory, restored []v1alpha1.StoreProgress) (d Dump) {
 func planDump(in Inventory, failed []runtimev1.Omission, served func(runtimev1.FoundStore) bool, broken []string) Dump {
 	// Drop the FurtherReplica omissions for servers that are stopped, because their copy includes the volumes of all replicas.
 	omitted := slices.DeleteFunc(slices.Concat(failed, in.NotIncluded), func(o runtimev1.Omission) bool {
-		return o.Reason == stores.FurtherReplica && !slices.ContainsFunc(in.Stores, func(s runtimev1.FoundStore) bool {
+		return o.Reason == datastores.FurtherReplica && !slices.ContainsFunc(in.Stores, func(s runtimev1.FoundStore) bool {
 			return o.Name == "volume "+s.VolumeClaim && served(s)
 		})
 	})
@@ -96,10 +96,10 @@ func planDump(in Inventory, failed []runtimev1.Omission, served func(runtimev1.F
 	for _, s := range in.Stores {
 		p := v1alpha1.StoreProgress{StoreReference: s.StoreReference, State: v1alpha1.StoreWaiting}
 		switch dumped := served(s) && (s.Declaration.External() || !slices.Contains(broken, groupOf(s))); {
-		case s.Kind == stores.Check, notDumped(failed, s):
+		case s.Kind == datastores.Check, notDumped(failed, s):
 		case dumped && dumpedFirst(s):
 			first = append(first, p)
-		case dumped && !s.Covered, !dumped && s.Kind == stores.Volume:
+		case dumped && !s.Covered, !dumped && s.Kind == datastores.Volume:
 			rest = append(rest, p)
 		case WithoutVolume(s):
 			omitted = append(omitted, runtimev1.Omission{Name: s.Describe(), Reason: NoVolume, Message: "a cold copy takes volumes, and this store has none"})
@@ -132,5 +132,5 @@ func notDumped(omissions []runtimev1.Omission, s runtimev1.FoundStore) bool {
 
 // mustKeepRunning reports whether a server that cannot be dumped must keep running, because it would restart empty or sealed.
 func mustKeepRunning(s runtimev1.FoundStore) bool {
-	return s.Broken == "" && (WithoutVolume(s) || stores.TraitsOf(s.Kind).StaysUp)
+	return s.Broken == "" && (WithoutVolume(s) || datastores.TraitsOf(s.Kind).StaysUp)
 }

@@ -7,7 +7,7 @@ import (
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 )
 
 // NoVolume is the reason of an omission for a store that may lose its data when its server stops.
@@ -38,12 +38,12 @@ func (in Inventory) All() (all []v1alpha1.StoreProgress) {
 
 // WithoutVolume reports whether a store has its data in memory, in an emptyDir, or in another server.
 func WithoutVolume(s runtimev1.FoundStore) bool {
-	return s.Capacity == 0 && s.Kind != stores.Volume && s.Kind != stores.Check
+	return s.Capacity == 0 && s.Kind != datastores.Volume && s.Kind != datastores.Check
 }
 
 // dumpedFirst reports whether a store's dump needs servers that are stopped afterwards.
 func dumpedFirst(s runtimev1.FoundStore) bool {
-	return stores.TraitsOf(s.Kind).Partial || WithoutVolume(s)
+	return datastores.TraitsOf(s.Kind).Partial || WithoutVolume(s)
 }
 
 // groupOf returns the name of a store's group, which is its component or its service. The stores of a group are either all dumped or all
@@ -63,7 +63,7 @@ func affects(restored, other runtimev1.FoundStore) bool {
 		return false
 	case restored.Component != names.RuntimeContainer:
 		return true
-	case restored.Kind == stores.Volume: // The Task of an earlier release does not set Users.
+	case restored.Kind == datastores.Volume: // The Task of an earlier release does not set Users.
 		return len(restored.Users) == 0 || slices.Contains(restored.Users, other.Workload)
 	default:
 		return restored.Workload == other.Workload

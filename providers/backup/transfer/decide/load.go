@@ -6,7 +6,7 @@ import (
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 )
 
 // LoadOrder sorts the data stores of a bundle into restore order, and omits those that the environment does not have. Stores that need no
@@ -35,7 +35,7 @@ const maxTogether = 8
 // These volumes are on one node, and need no server. A component's volumes are excluded, because they may be on any node.
 func LoadedTogether(wanted []v1alpha1.StoreProgress) (all []*v1alpha1.StoreProgress) {
 	for i, s := range wanted {
-		if s.Component == names.RuntimeContainer && s.Kind == stores.Volume && len(all) < maxTogether {
+		if s.Component == names.RuntimeContainer && s.Kind == datastores.Volume && len(all) < maxTogether {
 			all = append(all, &wanted[i])
 		}
 	}
@@ -84,11 +84,11 @@ func Checks(in Inventory, restored []v1alpha1.StoreProgress, rehearsal bool) []S
 	for _, s := range in.Stores {
 		filled := slices.ContainsFunc(restored, func(r v1alpha1.StoreProgress) bool { return affects(*in.Find(r.StoreReference), s) })
 		check := StoreCheck{Store: s, Advisory: !rehearsal && cameBackAsFiles(in, s, restored)}
-		due := Includes(restored, s.StoreReference) || check.Advisory || filled && (s.Kind == stores.Check || rehearsal && !WithoutVolume(s))
+		due := Includes(restored, s.StoreReference) || check.Advisory || filled && (s.Kind == datastores.Check || rehearsal && !WithoutVolume(s))
 		switch declared := len(s.Declaration.Check) > 0; {
 		case due && s.Host == "" && declared:
 			files = append(files, check)
-		case due && s.Host != "" && (declared || s.Kind != stores.Command):
+		case due && s.Host != "" && (declared || s.Kind != datastores.Command):
 			servers = append(servers, check)
 		}
 	}
@@ -97,7 +97,7 @@ func Checks(in Inventory, restored []v1alpha1.StoreProgress, rehearsal bool) []S
 
 // cameBackAsFiles reports whether a server's volumes were restored instead of its dump, and the server can be queried after it starts.
 func cameBackAsFiles(in Inventory, s runtimev1.FoundStore, restored []v1alpha1.StoreProgress) bool {
-	if s.Host == "" || s.Kind == stores.Command || stores.TraitsOf(s.Kind).StaysUp || Includes(restored, s.StoreReference) {
+	if s.Host == "" || s.Kind == datastores.Command || datastores.TraitsOf(s.Kind).StaysUp || Includes(restored, s.StoreReference) {
 		return false
 	}
 	return slices.ContainsFunc(restored, func(r v1alpha1.StoreProgress) bool { return in.Find(r.StoreReference).CoveredBy == s.Workload })

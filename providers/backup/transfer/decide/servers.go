@@ -5,7 +5,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 )
 
 // AllServers returns the workloads of all servers, for a pause that stops none.
@@ -32,7 +32,7 @@ func ServersForDump(in Inventory, p v1alpha1.Progress) (workloads []string) {
 		switch found, copied := *in.Find(s.StoreReference), s.State == v1alpha1.StoreCopied; {
 		case WithoutVolume(found) && !copied: // This store's data may be in any other server.
 			return append(workloads, AllServers(in)...)
-		case stores.TraitsOf(s.Kind).Partial && copied && !WithoutVolume(found): // Stop its server, so that its volumes are copied at rest.
+		case datastores.TraitsOf(s.Kind).Partial && copied && !WithoutVolume(found): // Stop its server, so that its volumes are copied at rest.
 		default:
 			served = append(served, s)
 		}

@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/transfer/decide/decidetest"
-	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 )
 
 func inventoryOf(recipes string) Inventory {
@@ -76,16 +76,16 @@ func TestWhichServersRun(t *testing.T) {
 func TestADatabaseThatCameBackAsFilesRunsForItsClient(t *testing.T) {
 	in := inventoryOf("postgres openfga")
 	restored := SafetyDump(in, nil).Stores // A safety copy begins with the client's dump.
-	if up := ServersForLoad(in, *in.Find(restored[0].StoreReference), nil, restored); !slices.Contains(up, stores.Postgres) {
+	if up := ServersForLoad(in, *in.Find(restored[0].StoreReference), nil, restored); !slices.Contains(up, datastores.Postgres) {
 		t.Errorf("only %v run while %s is restored", up, restored[0].Describe())
 	}
 }
 
 func TestWhatIsSavedOfAServerThatFails(t *testing.T) {
 	for recipe, want := range map[string]string{
-		stores.Postgres: "devops/files[] postgres/files[]",
-		stores.OpenBao:  "devops/files[openbao]",
-		stores.OpenFGA:  "devops/files[openfga]",
+		datastores.Postgres: "devops/files[] postgres/files[]",
+		datastores.OpenBao:  "devops/files[openbao]",
+		datastores.OpenFGA:  "devops/files[openfga]",
 	} {
 		in, p := inventoryOf(recipe), &v1alpha1.Progress{}
 		LeaveOut(p, in.Stores[len(in.Stores)-1], "it fails")
@@ -119,7 +119,7 @@ func TestWhichStoresStartBesideTheHome(t *testing.T) {
 
 func TestABucketOutsideStartsBesideTheHome(t *testing.T) {
 	in := inventoryOf("")
-	bucket := runtimev1.FoundStore{StoreReference: runtimev1.StoreReference{Kind: stores.S3, Component: "web", Name: "uploads"}, Capacity: 1 << 30}
+	bucket := runtimev1.FoundStore{StoreReference: runtimev1.StoreReference{Kind: datastores.S3, Component: "web", Name: "uploads"}, Capacity: 1 << 30}
 	bucket.Declaration.Options = map[string]string{"endpoint": "https://s3.example.org"}
 	in.Stores = append(in.Stores, bucket)
 	if beside := BesideHome(in, []v1alpha1.StoreProgress{{StoreReference: bucket.StoreReference}}); len(beside) != 1 {
@@ -132,15 +132,15 @@ func stack() Inventory {
 	var in Inventory
 	add := func(kind, name string, s runtimev1.FoundStore) {
 		s.StoreReference = runtimev1.StoreReference{Component: names.RuntimeContainer, Name: name, Kind: kind}
-		s.Shared = kind == stores.Volume
+		s.Shared = kind == datastores.Volume
 		s.Capacity = 1
 		in.Stores = append(in.Stores, s)
 	}
-	add(stores.Volume, "home", runtimev1.FoundStore{Users: []string{"db", "queue", "web"}})
-	add(stores.Volume, "pages", runtimev1.FoundStore{Users: []string{"web"}})
+	add(datastores.Volume, "home", runtimev1.FoundStore{Users: []string{"db", "queue", "web"}})
+	add(datastores.Volume, "pages", runtimev1.FoundStore{Users: []string{"web"}})
 	for _, name := range []string{"db", "queue"} {
-		add(stores.Volume, name+"-files", runtimev1.FoundStore{Users: []string{name}, Covered: true, CoveredBy: name})
-		add(stores.Postgres, name, runtimev1.FoundStore{Host: name, Workload: name})
+		add(datastores.Volume, name+"-files", runtimev1.FoundStore{Users: []string{name}, Covered: true, CoveredBy: name})
+		add(datastores.Postgres, name, runtimev1.FoundStore{Host: name, Workload: name})
 	}
 	return in
 }

@@ -11,21 +11,21 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
-	"github.com/steading-dev/steading/providers/backup/transfer/run"
+	"github.com/steading-dev/steading/providers/backup/transfer/reconciliation"
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // Setup adds the controller.
-func Setup(mgr manager.Manager, p *run.Platform) error {
+func Setup(mgr manager.Manager, p *reconciliation.Platform) error {
 	return framework.Controller[*v1alpha1.TenantExport]{
 		Name:       "export",
-		Watches:    []source.Source{run.Holders(mgr, v1alpha1.TenantExportKind), vacancies(mgr, p.Client)},
+		Watches:    []source.Source{reconciliation.Holders(mgr, v1alpha1.TenantExportKind), vacancies(mgr, p.Client)},
 		Reconciler: Reconciler(p),
 	}.Setup(mgr, p.Options)
 }
 
 // Reconciler returns the reconciler, which runs one step of a TenantExport per call.
-func Reconciler(p *run.Platform) reconcile.Func {
+func Reconciler(p *reconciliation.Platform) reconcile.Func {
 	return func(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 		owner := &v1alpha1.TenantExport{}
 		return p.Drive(ctx, req, owner, func(ctx context.Context) (time.Duration, error) { return advance(ctx, p, req, owner) })
@@ -33,7 +33,7 @@ func Reconciler(p *run.Platform) reconcile.Func {
 }
 
 // advance runs one step for the first environment whose export is not finished.
-func advance(ctx context.Context, p *run.Platform, req reconcile.Request, owner *v1alpha1.TenantExport) (time.Duration, error) {
+func advance(ctx context.Context, p *reconciliation.Platform, req reconcile.Request, owner *v1alpha1.TenantExport) (time.Duration, error) {
 	all, held := owner.Status.Environments, ""
 	i := slices.IndexFunc(all, func(e v1alpha1.EnvironmentExport) bool { return !e.Phase.Final() })
 	if i >= 0 && all[i].Phase != v1alpha1.Verifying {
@@ -45,7 +45,7 @@ func advance(ctx context.Context, p *run.Platform, req reconcile.Request, owner 
 	}
 	defer Summarize(owner)
 	if i < 0 {
-		return run.AtOnce, chooseEnvironments(ctx, p, owner)
+		return reconciliation.AtOnce, chooseEnvironments(ctx, p, owner)
 	}
 	x := newExport(p, owner, &all[i])
 	again := x.Advance(ctx, func(ctx context.Context) error { return x.retryWithoutFailedDump(x.step(ctx)) })
@@ -53,7 +53,7 @@ func advance(ctx context.Context, p *run.Platform, req reconcile.Request, owner 
 	return again, nil
 }
 
-func chooseEnvironments(ctx context.Context, p *run.Platform, owner *v1alpha1.TenantExport) error {
+func chooseEnvironments(ctx context.Context, p *reconciliation.Platform, owner *v1alpha1.TenantExport) error {
 	chosen := slices.Clone(owner.Spec.Environments)
 	if len(chosen) == 0 {
 		claims, err := p.Environments(ctx, owner.Namespace)

@@ -12,13 +12,13 @@ import (
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/providers/backup/transfer/decide"
-	"github.com/steading-dev/steading/providers/backup/transfer/dump"
 	"github.com/steading-dev/steading/providers/backup/transfer/failure"
+	"github.com/steading-dev/steading/providers/backup/transfer/writebundle"
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // A copier runs the Copy step. It pauses the environment for as short a time as the stores allow.
-type copier struct{ dump.Writer }
+type copier struct{ writebundle.Writer }
 
 // step first copies the volumes of components ahead of the pause. It then copies the home and the services' volumes until their movers wait
 // for the pause, and copies the rest during the pause.
@@ -77,7 +77,7 @@ func (c copier) whyNotLive() string {
 	switch {
 	case c.Inventory().Stopped:
 		return ""
-	case c.Mode == dump.Incremental:
+	case c.Mode == writebundle.Incremental:
 		return "the environment was not ready, or its volume can be mounted by only one pod"
 	default:
 		return "the first attempt failed (see the TenantExport's events)"

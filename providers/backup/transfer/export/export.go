@@ -16,23 +16,23 @@ import (
 	"github.com/steading-dev/steading/providers/backup/catalog"
 	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/providers/backup/transfer/decide"
-	"github.com/steading-dev/steading/providers/backup/transfer/dump"
 	"github.com/steading-dev/steading/providers/backup/transfer/failure"
-	"github.com/steading-dev/steading/providers/backup/transfer/run"
-	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/providers/backup/transfer/reconciliation"
+	"github.com/steading-dev/steading/providers/backup/transfer/writebundle"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 )
 
 // An export holds the state of one environment's export, during one reconcile.
 type export struct {
-	dump.Writer
+	writebundle.Writer
 	owner *v1alpha1.TenantExport
 }
 
-func newExport(p *run.Platform, owner *v1alpha1.TenantExport, e *v1alpha1.EnvironmentExport) export {
+func newExport(p *reconciliation.Platform, owner *v1alpha1.TenantExport, e *v1alpha1.EnvironmentExport) export {
 	r := p.Start(owner, v1alpha1.TenantExportKind, runtimev1.ClaimReference{Namespace: owner.Namespace, Name: e.Name}, &e.Progress)
-	w := dump.Writer{Run: r, Export: e, Mode: dump.Full}
+	w := writebundle.Writer{Run: r, Export: e, Mode: writebundle.Full}
 	if e.Attempts == 1 { // Later attempts stop the workloads and copy everything.
-		w.Mode = dump.Incremental
+		w.Mode = writebundle.Incremental
 	}
 	if keep := owner.Spec.KeepFor; keep != "" {
 		w.Annotations = map[string]string{catalog.ExpiresAnnotation: r.Status.Now.Add(keep.Duration()).UTC().Format(time.RFC3339)}
@@ -154,14 +154,14 @@ func forgetAttempt(e *v1alpha1.EnvironmentExport) {
 // prepare checks whether a pod can write to the bucket, and which servers can be dumped.
 func (x export) prepare(ctx context.Context) error {
 	in := x.Inventory()
-	jobs := []run.Job{x.TryBucket(ctx, true)}
+	jobs := []reconciliation.Job{x.TryBucket(ctx, true)}
 	for _, s := range in.Stores {
 		switch {
 		case !s.Declaration.External() && (s.Host == "" || in.Stopped):
 		case s.Broken != "":
 			decide.LeaveOut(x.Status.Progress, s, s.Broken)
-		case s.Kind != stores.Command: // Custom commands have no login to test.
-			jobs = append(jobs, run.Job{Action: mover.Ask, Store: &s, Doing: "asking " + s.Describe()})
+		case s.Kind != datastores.Command: // Custom commands have no login to test.
+			jobs = append(jobs, reconciliation.Job{Action: mover.Ask, Store: &s, Doing: "asking " + s.Describe()})
 		}
 	}
 	_, err := x.Task.Prepare(ctx, jobs, func(s runtimev1.FoundStore, err error) bool {
@@ -180,7 +180,7 @@ func (x export) plan(ctx context.Context) {
 
 // retryWithoutFailedDump turns a failed dump into another attempt without that dump, so that the rest of the environment is saved.
 func (x export) retryWithoutFailedDump(err error) error {
-	if !failure.OfServer(err) || x.Task == nil || x.Task.Taken == nil || x.Status.Attempts >= run.MaxAttempts {
+	if !failure.OfServer(err) || x.Task == nil || x.Task.Taken == nil || x.Status.Attempts >= reconciliation.MaxAttempts {
 		return err
 	}
 	if s := *x.Task.Taken; s.Host == "" && !s.Declaration.External() || !decide.LeaveOut(x.Status.Progress, s, err.Error()) {

@@ -7,7 +7,7 @@ import (
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/catalog"
 	"github.com/steading-dev/steading/providers/backup/transfer/failure"
-	"github.com/steading-dev/steading/providers/backup/transfer/run"
+	"github.com/steading-dev/steading/providers/backup/transfer/reconciliation"
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
@@ -62,5 +62,5 @@ func Summarize(owner *v1alpha1.TenantExport) {
 	}
 	status.Phase = p.Phase
 	status.Message = p.Message
-	status.SetConditions(run.Readiness(owner, p))
+	status.SetConditions(reconciliation.Readiness(owner, p))
 }

@@ -13,8 +13,8 @@ import (
 	"github.com/steading-dev/steading/providers/backup/bucket"
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/catalog"
+	"github.com/steading-dev/steading/providers/backup/httptransport"
 	"github.com/steading-dev/steading/providers/backup/mover"
-	"github.com/steading-dev/steading/providers/backup/wire"
 )
 
 // Reasons of exports and restores, in addition to those of bundles, movers and Tasks.
@@ -60,7 +60,7 @@ func Reason(err error) xpv2.ConditionReason {
 		return AnotherPerson
 	case errors.Is(err, catalog.ErrNoPath):
 		return NoPath
-	case errors.Is(err, wire.ErrFull):
+	case errors.Is(err, httptransport.ErrFull):
 		return mover.StoreRefused
 	case errors.Is(err, bucket.ErrUploadLost):
 		return runtimev1.ReasonInterrupted

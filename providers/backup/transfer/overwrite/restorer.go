@@ -13,15 +13,15 @@ import (
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/providers/backup/transfer/decide"
-	"github.com/steading-dev/steading/providers/backup/transfer/dump"
 	"github.com/steading-dev/steading/providers/backup/transfer/failure"
-	"github.com/steading-dev/steading/providers/backup/transfer/load"
-	"github.com/steading-dev/steading/providers/backup/transfer/run"
+	"github.com/steading-dev/steading/providers/backup/transfer/loadbundle"
+	"github.com/steading-dev/steading/providers/backup/transfer/reconciliation"
+	"github.com/steading-dev/steading/providers/backup/transfer/writebundle"
 )
 
 // A Restorer runs the safety copy and then the restore, for a restore in place or a clone, during one reconcile.
 type Restorer struct {
-	*run.Run
+	*reconciliation.Run
 	// From holds the restore options that the owner has set.
 	From steading.BackupSource
 	// InPlace is false for a clone.
@@ -79,8 +79,8 @@ func (d *Restorer) Step(ctx context.Context) error {
 	}
 }
 
-func (d *Restorer) loader() load.Loader {
-	return load.Loader{Run: d.Run, InPlace: d.InPlace, ExternalBuckets: d.From.RestoreExternalBuckets, NoSafetyCopy: d.From.SkipSafetyCopy}
+func (d *Restorer) loader() loadbundle.Loader {
+	return loadbundle.Loader{Run: d.Run, InPlace: d.InPlace, ExternalBuckets: d.From.RestoreExternalBuckets, NoSafetyCopy: d.From.SkipSafetyCopy}
 }
 
 // atRisk returns the data stores that the safety copy must contain.
@@ -91,8 +91,8 @@ func (d *Restorer) atRisk() decide.Dump {
 	return decide.BucketsDump(d.Inventory(), d.Status.Stores)
 }
 
-func (d *Restorer) writer() dump.Writer {
-	return dump.Writer{Run: d.Run, Export: d.Safety, Mode: dump.Safety, Annotations: map[string]string{bundle.SafetyAnnotation: d.Owner.GetName()}}
+func (d *Restorer) writer() writebundle.Writer {
+	return writebundle.Writer{Run: d.Run, Export: d.Safety, Mode: writebundle.Safety, Annotations: map[string]string{bundle.SafetyAnnotation: d.Owner.GetName()}}
 }
 
 func (d *Restorer) safetyName() string {

@@ -14,7 +14,7 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/transfer/failure"
-	"github.com/steading-dev/steading/providers/backup/transfer/run"
+	"github.com/steading-dev/steading/providers/backup/transfer/reconciliation"
 )
 
 // createdLater is the reason for skipping an environment that is newer than spec.all.createdBy.
@@ -26,7 +26,7 @@ func current(owner *v1alpha1.TenantRestore) int {
 }
 
 // advanceAll runs one step of a restore of all environments. Each environment is restored as if it had its own TenantRestore.
-func advanceAll(ctx context.Context, p *run.Platform, owner *v1alpha1.TenantRestore) time.Duration {
+func advanceAll(ctx context.Context, p *reconciliation.Platform, owner *v1alpha1.TenantRestore) time.Duration {
 	status := &owner.Status
 	i := current(owner)
 	if i < 0 {
@@ -37,7 +37,7 @@ func advanceAll(ctx context.Context, p *run.Platform, owner *v1alpha1.TenantRest
 		} else {
 			summarize(owner, r.Status)
 		}
-		status.SetConditions(run.Readiness(owner, status.Progress))
+		status.SetConditions(reconciliation.Readiness(owner, status.Progress))
 		return r.Status.Again
 	}
 	e, one := &status.Environments[i], owner.DeepCopy()
@@ -59,13 +59,13 @@ func advanceAll(ctx context.Context, p *run.Platform, owner *v1alpha1.TenantRest
 	if e.Phase == v1alpha1.Failed && e.Bundle == "" { // Count a restore that was rejected before it started as skipped.
 		e.Phase = v1alpha1.Skipped
 	}
-	summarize(owner, &run.Status{Progress: &status.Progress, Now: p.Options.Clock.Now()})
-	status.SetConditions(run.Readiness(owner, status.Progress))
+	summarize(owner, &reconciliation.Status{Progress: &status.Progress, Now: p.Options.Clock.Now()})
+	status.SetConditions(reconciliation.Readiness(owner, status.Progress))
 	return again
 }
 
 // chooseEnvironments lists the existing environments, followed by those that exist only in the backups.
-func chooseEnvironments(ctx context.Context, r *run.Run, owner *v1alpha1.TenantRestore) error {
+func chooseEnvironments(ctx context.Context, r *reconciliation.Run, owner *v1alpha1.TenantRestore) error {
 	claims, err := r.Environments(ctx, owner.Namespace)
 	if err != nil {
 		return err
@@ -98,7 +98,7 @@ func chooseEnvironments(ctx context.Context, r *run.Run, owner *v1alpha1.TenantR
 }
 
 // summarize derives the overall status of a restore of all environments.
-func summarize(owner *v1alpha1.TenantRestore, status *run.Status) {
+func summarize(owner *v1alpha1.TenantRestore, status *reconciliation.Status) {
 	status.StartedAt = cmp.Or(status.StartedAt, status.Time())
 	if i := current(owner); i >= 0 {
 		e := owner.Status.Environments[i]
@@ -141,7 +141,7 @@ func summarize(owner *v1alpha1.TenantRestore, status *run.Status) {
 }
 
 // gather copies the omissions, notes and differences of one restored environment into the overall status.
-func gather(status *run.Status, e v1alpha1.EnvironmentRestore) {
+func gather(status *reconciliation.Status, e v1alpha1.EnvironmentRestore) {
 	for _, o := range e.NotIncluded {
 		o.Name += " of " + e.Name
 		status.NotIncluded = append(status.NotIncluded, o)

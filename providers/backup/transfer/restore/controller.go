@@ -21,29 +21,29 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/transfer/decide"
 	"github.com/steading-dev/steading/providers/backup/transfer/failure"
-	"github.com/steading-dev/steading/providers/backup/transfer/run"
+	"github.com/steading-dev/steading/providers/backup/transfer/reconciliation"
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // Setup adds the controller.
-func Setup(mgr manager.Manager, p *run.Platform) error {
+func Setup(mgr manager.Manager, p *reconciliation.Platform) error {
 	unfinished := framework.Matching(p.Client, func(r *v1alpha1.TenantRestore, _ client.Object) bool { return !r.Status.Phase.Final() })
 	return framework.Controller[*v1alpha1.TenantRestore]{
 		Name:       "restore",
-		Watches:    []source.Source{run.Holders(mgr, v1alpha1.TenantRestoreKind), framework.Watch(mgr, &runtimev1.Task{}, unfinished, framework.Gone())},
+		Watches:    []source.Source{reconciliation.Holders(mgr, v1alpha1.TenantRestoreKind), framework.Watch(mgr, &runtimev1.Task{}, unfinished, framework.Gone())},
 		Reconciler: Reconciler(p),
 	}.Setup(mgr, p.Options)
 }
 
 // Reconciler returns the reconciler, which runs one step of a TenantRestore per call.
-func Reconciler(p *run.Platform) reconcile.Func {
+func Reconciler(p *reconciliation.Platform) reconcile.Func {
 	return func(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 		owner := &v1alpha1.TenantRestore{}
 		return p.Drive(ctx, req, owner, func(ctx context.Context) (time.Duration, error) { return advance(ctx, p, req, owner) })
 	}
 }
 
-func advance(ctx context.Context, p *run.Platform, req reconcile.Request, owner *v1alpha1.TenantRestore) (time.Duration, error) {
+func advance(ctx context.Context, p *reconciliation.Platform, req reconcile.Request, owner *v1alpha1.TenantRestore) (time.Duration, error) {
 	held, ended := owner.Spec.Environment, owner.UID == "" || owner.Status.Phase.Final()
 	if i := current(owner); i >= 0 {
 		held = owner.Status.Environments[i].Name
@@ -61,7 +61,7 @@ func advance(ctx context.Context, p *run.Platform, req reconcile.Request, owner 
 }
 
 // advanceOne runs one step of the restore of one environment.
-func advanceOne(ctx context.Context, p *run.Platform, owner *v1alpha1.TenantRestore) time.Duration {
+func advanceOne(ctx context.Context, p *reconciliation.Platform, owner *v1alpha1.TenantRestore) time.Duration {
 	status := &owner.Status
 	r := p.Start(owner, v1alpha1.TenantRestoreKind, runtimev1.ClaimReference{Namespace: owner.Namespace, Name: owner.Spec.Environment}, &status.Progress)
 	again := r.Advance(ctx, func(ctx context.Context) error {
@@ -76,7 +76,7 @@ func advanceOne(ctx context.Context, p *run.Platform, owner *v1alpha1.TenantRest
 	if status.Phase == v1alpha1.Failed && owner.Spec.Path == "" {
 		status.Message += "; " + damage(status)
 	}
-	status.SetConditions(run.Readiness(owner, status.Progress))
+	status.SetConditions(reconciliation.Readiness(owner, status.Progress))
 	setDifferences(owner)
 	return again
 }
@@ -92,7 +92,7 @@ func setDifferences(owner *v1alpha1.TenantRestore) {
 }
 
 // observe reads the environment, the catalog, and the Task if there is one.
-func observe(ctx context.Context, r *run.Run, owner *v1alpha1.TenantRestore) error {
+func observe(ctx context.Context, r *reconciliation.Run, owner *v1alpha1.TenantRestore) error {
 	status := r.Status
 	if err := r.ReadEnvironment(ctx, cmp.Or(owner.Spec.EnvironmentUID, "none")); err != nil {
 		return err

@@ -5,14 +5,14 @@ import (
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/transfer/decide"
-	"github.com/steading-dev/steading/providers/backup/transfer/load"
+	"github.com/steading-dev/steading/providers/backup/transfer/loadbundle"
 	"github.com/steading-dev/steading/providers/backup/transfer/overwrite"
-	"github.com/steading-dev/steading/providers/backup/transfer/run"
+	"github.com/steading-dev/steading/providers/backup/transfer/reconciliation"
 )
 
 // inPlace holds the state of a restore that replaces data stores of an existing environment.
 type inPlace struct {
-	*run.Run
+	*reconciliation.Run
 	owner *v1alpha1.TenantRestore
 }
 
@@ -35,12 +35,12 @@ func (r inPlace) step(ctx context.Context) error {
 }
 
 func (r inPlace) accept(ctx context.Context) error {
-	from, err := load.Find(ctx, r.Run, r.owner.Spec.From, selector(r.owner.Spec))
+	from, err := loadbundle.Find(ctx, r.Run, r.owner.Spec.From, selector(r.owner.Spec))
 	if from == nil {
 		return err
 	}
 	if service := r.owner.Spec.Service; service != "" {
 		noteSharedVolumes(r.Status, r.Claim.Spec, service, from.Wanted)
 	}
-	return load.Accept(ctx, r.Run, from)
+	return loadbundle.Accept(ctx, r.Run, from)
 }

@@ -14,14 +14,14 @@ import (
 	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/providers/backup/transfer/decide"
 	"github.com/steading-dev/steading/providers/backup/transfer/failure"
-	"github.com/steading-dev/steading/providers/backup/transfer/load"
-	"github.com/steading-dev/steading/providers/backup/transfer/run"
+	"github.com/steading-dev/steading/providers/backup/transfer/loadbundle"
+	"github.com/steading-dev/steading/providers/backup/transfer/reconciliation"
 )
 
 // A pathRestore restores one file or folder. It creates no safety copy, and pauses the environment only if the volume cannot be used while
 // its workload runs.
 type pathRestore struct {
-	*run.Run
+	*reconciliation.Run
 	spec v1alpha1.TenantRestoreSpec
 }
 
@@ -50,7 +50,7 @@ func (r pathRestore) accept(ctx context.Context) error {
 	}
 	// Pass Fits an artifact without size and chart: a single path needs neither room for the whole volume nor the same chart.
 	m := found.Bundle.Manifest
-	if err := load.Fits(m, []bundle.Artifact{{Component: found.Artifact.Component, Name: found.Artifact.Name}}, r.Claim.Spec); err != nil {
+	if err := loadbundle.Fits(m, []bundle.Artifact{{Component: found.Artifact.Component, Name: found.Artifact.Name}}, r.Claim.Spec); err != nil {
 		return err
 	}
 	status := r.Status
@@ -66,7 +66,7 @@ func (r pathRestore) accept(ctx context.Context) error {
 func (r pathRestore) locate(ctx context.Context) (*catalog.Location, error) {
 	c, id, from := r.Catalog, r.Status.Bundle, r.spec.From
 	from.Environment = cmp.Or(from.Environment, r.Claim.Name)
-	return run.InBackground(ctx, r.Run, "path", "looking for the path in the backup", func(ctx context.Context) (*catalog.Location, error) {
+	return reconciliation.InBackground(ctx, r.Run, "path", "looking for the path in the backup", func(ctx context.Context) (*catalog.Location, error) {
 		if id == "" {
 			return c.Locate(ctx, from, r.spec.Selection, catalog.Itself)
 		}
@@ -85,11 +85,11 @@ func (r pathRestore) load(ctx context.Context) (err error) {
 	}
 	r.Task.JobLimit = r.Catalog.Config.MaxRestore.Duration()
 	var found *catalog.Location
-	job := run.Job{
+	job := reconciliation.Job{
 		Action: mover.Restore, Store: volume, Doing: fmt.Sprintf("restoring %.200s", r.spec.Path),
 		Sign: func(o *mover.Order, _ map[string][]byte) error {
 			o.Only = &mover.Only{Path: found.Path, Overwrite: r.spec.Overwrite}
-			return load.Download(ctx, r.Run, found.Bundle, found.Artifact, o)
+			return loadbundle.Download(ctx, r.Run, found.Bundle, found.Artifact, o)
 		},
 	}
 	if !r.Task.Ordered(job) {
@@ -113,7 +113,7 @@ func (r pathRestore) result(ctx context.Context, report mover.Report) string {
 	if report.Suffix != "" {
 		message = fmt.Sprintf("%s exists and is unchanged; the old version was restored as %s%s", r.spec.Path, strings.TrimRight(r.spec.Path, "/"), report.Suffix)
 	}
-	message += " from backup " + export + load.AsOf(ctx, r.Run)
+	message += " from backup " + export + loadbundle.AsOf(ctx, r.Run)
 	if report.OwnersLost {
 		message += "; the volume does not allow changing file owners, so the restored files have the owner that the volume assigned"
 	}

@@ -8,11 +8,11 @@ import (
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/catalog"
 	"github.com/steading-dev/steading/providers/backup/transfer/failure"
-	"github.com/steading-dev/steading/providers/backup/transfer/load"
+	"github.com/steading-dev/steading/providers/backup/transfer/loadbundle"
 )
 
 // selector returns the Selector for the artifacts that a restore requests.
-func selector(spec v1alpha1.TenantRestoreSpec) load.Selector {
+func selector(spec v1alpha1.TenantRestoreSpec) loadbundle.Selector {
 	return func(m bundle.Manifest) ([]bundle.Artifact, error) {
 		switch {
 		case spec.Service != "":
@@ -20,7 +20,7 @@ func selector(spec v1alpha1.TenantRestoreSpec) load.Selector {
 		case spec.Component != "":
 			return ofComponent(m, spec.Component)
 		default:
-			return load.Everything(m)
+			return loadbundle.Everything(m)
 		}
 	}
 }

@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/providers/backup/bundle"
-	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 )
 
 const stack = `
@@ -35,7 +35,7 @@ func TestWhatARestoreSelects(t *testing.T) {
 		{dumped, "typo", "", "its services are: db, worker, web"},
 		{dumped, "", "db", "which is a service: use --service"},
 	} {
-		m := bundle.Manifest{Claim: claim, Artifacts: []bundle.Artifact{{Kind: stores.Postgres, Component: "chart", Name: "db"}}}
+		m := bundle.Manifest{Claim: claim, Artifacts: []bundle.Artifact{{Kind: datastores.Postgres, Component: "chart", Name: "db"}}}
 		for word := range strings.FieldsSeq(tc.artifacts) {
 			kind, name, _ := strings.Cut(word, ":")
 			m.Artifacts = append(m.Artifacts, bundle.Artifact{Kind: kind, Component: names.RuntimeContainer, Name: name})

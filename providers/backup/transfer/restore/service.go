@@ -9,9 +9,9 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/transfer/failure"
-	"github.com/steading-dev/steading/providers/backup/transfer/load"
-	"github.com/steading-dev/steading/providers/backup/transfer/run"
-	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/providers/backup/transfer/loadbundle"
+	"github.com/steading-dev/steading/providers/backup/transfer/reconciliation"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 )
 
 // A bundle stores the data of all services under the runtime's component name. The functions in this file use the Environment spec saved in
@@ -19,7 +19,7 @@ import (
 
 // serviceIn returns the named service from the Environment spec that is saved in a bundle.
 func serviceIn(m bundle.Manifest, name string) (steading.Service, error) {
-	spec, err := load.SpecOf(m)
+	spec, err := loadbundle.SpecOf(m)
 	if err != nil {
 		return steading.Service{}, err
 	}
@@ -40,7 +40,7 @@ func ofService(m bundle.Manifest, name string) ([]bundle.Artifact, error) {
 	if err != nil {
 		return nil, err
 	}
-	spec, err := load.SpecOf(m)
+	spec, err := loadbundle.SpecOf(m)
 	if err != nil {
 		return nil, err
 	}
@@ -50,7 +50,7 @@ func ofService(m bundle.Manifest, name string) ([]bundle.Artifact, error) {
 	var wanted []bundle.Artifact
 	for _, a := range m.Artifacts {
 		written := slices.ContainsFunc(s.Mounts, func(mount steading.Mount) bool { return !mount.ReadOnly && holds(a, mount) })
-		dumped := a.Kind != stores.Volume && slices.ContainsFunc(s.Stores, func(store steading.Store) bool {
+		dumped := a.Kind != datastores.Volume && slices.ContainsFunc(s.Stores, func(store steading.Store) bool {
 			return a.Name == names.ServiceStore(name, store.Name)
 		})
 		if a.Component == names.RuntimeContainer && (written || dumped) {
@@ -72,11 +72,11 @@ func isSynced(spec steading.EnvironmentSpec, mount steading.Mount) bool {
 
 // holds reports whether an artifact is the volume of a mount.
 func holds(a bundle.Artifact, mount steading.Mount) bool {
-	return a.Kind == stores.Volume && mount.Volume != "" && a.Name == names.PodVolume(mount.Volume)
+	return a.Kind == datastores.Volume && mount.Volume != "" && a.Name == names.PodVolume(mount.Volume)
 }
 
 // noteSharedVolumes adds a note for each other container that mounts a volume that is restored for a service.
-func noteSharedVolumes(status *run.Status, spec steading.EnvironmentSpec, service string, restored []bundle.Artifact) {
+func noteSharedVolumes(status *reconciliation.Status, spec steading.EnvironmentSpec, service string, restored []bundle.Artifact) {
 	for _, other := range spec.Containers() {
 		for _, mount := range other.Mounts {
 			if other.Name != service && slices.ContainsFunc(restored, func(a bundle.Artifact) bool { return holds(a, mount) }) {

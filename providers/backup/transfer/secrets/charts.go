@@ -15,12 +15,12 @@ import (
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/catalog"
 	"github.com/steading-dev/steading/providers/backup/transfer/failure"
-	"github.com/steading-dev/steading/providers/backup/transfer/run"
+	"github.com/steading-dev/steading/providers/backup/transfer/reconciliation"
 	"github.com/steading-dev/steading/providers/internal/chartsecrets"
 )
 
 // saveOfCharts adds to a bundle the Secrets that Helm charts have rendered, as collected by the Task.
-func saveOfCharts(ctx context.Context, r *run.Run, m *bundle.Manifest) error {
+func saveOfCharts(ctx context.Context, r *reconciliation.Run, m *bundle.Manifest) error {
 	if r.Task.Seen().Inventory.Secrets == 0 {
 		return nil
 	}
@@ -39,7 +39,7 @@ func saveOfCharts(ctx context.Context, r *run.Run, m *bundle.Manifest) error {
 }
 
 // readOfCharts returns the charts' Secrets in a bundle, under the names that they have in this tenant.
-func readOfCharts(ctx context.Context, r *run.Run, b *bundle.Bundle) (chartsecrets.List, error) {
+func readOfCharts(ctx context.Context, r *reconciliation.Run, b *bundle.Bundle) (chartsecrets.List, error) {
 	plain, err := read(ctx, b, catalog.ChartSecrets)
 	if err != nil || plain == nil {
 		return nil, err
@@ -54,7 +54,7 @@ func readOfCharts(ctx context.Context, r *run.Run, b *bundle.Bundle) (chartsecre
 
 // HandToReleases copies a bundle's chart Secrets into the Secret named by names.OriginSecrets. The Releases of a new environment read them
 // from there before their charts are first rendered.
-func HandToReleases(ctx context.Context, r *run.Run, b *bundle.Bundle, origin *v1alpha1.Origin) error {
+func HandToReleases(ctx context.Context, r *reconciliation.Run, b *bundle.Bundle, origin *v1alpha1.Origin) error {
 	saved, err := readOfCharts(ctx, r, b)
 	if len(saved) == 0 {
 		return err
@@ -66,7 +66,7 @@ func HandToReleases(ctx context.Context, r *run.Run, b *bundle.Bundle, origin *v
 
 // HandToTask copies a bundle's chart Secrets into the Secret named by names.SavedSecrets, from which the Task reads them. It copies only
 // the Secrets of components whose data is replaced.
-func HandToTask(ctx context.Context, r *run.Run, b *bundle.Bundle) error {
+func HandToTask(ctx context.Context, r *reconciliation.Run, b *bundle.Bundle) error {
 	saved, err := readOfCharts(ctx, r, b)
 	saved = slices.DeleteFunc(saved, func(secret corev1.Secret) bool {
 		return !slices.ContainsFunc(r.Status.Stores, func(s v1alpha1.StoreProgress) bool { return s.Component == secret.Labels[names.LabelComponent] })

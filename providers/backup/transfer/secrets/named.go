@@ -19,7 +19,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/catalog"
 	"github.com/steading-dev/steading/providers/backup/transfer/failure"
-	"github.com/steading-dev/steading/providers/backup/transfer/run"
+	"github.com/steading-dev/steading/providers/backup/transfer/reconciliation"
 	"github.com/steading-dev/steading/providers/internal/ensure"
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/tenantrefs"
@@ -67,7 +67,7 @@ func copyContent(to, from *saved) {
 
 // forNamed calls use for each Secret and ConfigMap that the Environment refers to. The provider has access to the tenant's Secrets only
 // during the call.
-func forNamed(ctx context.Context, r *run.Run, use func(*saved) error) error {
+func forNamed(ctx context.Context, r *reconciliation.Run, use func(*saved) error) error {
 	all := named(r.Claim)
 	if len(all) == 0 {
 		return nil
@@ -83,7 +83,7 @@ func forNamed(ctx context.Context, r *run.Run, use func(*saved) error) error {
 	return cmp.Or(err, rights.Revoke(ctx, right))
 }
 
-func saveNamed(ctx context.Context, r *run.Run, m *bundle.Manifest) error {
+func saveNamed(ctx context.Context, r *reconciliation.Run, m *bundle.Manifest) error {
 	list := &unstructured.UnstructuredList{Object: map[string]any{"apiVersion": "v1", "kind": "List"}}
 	err := forNamed(ctx, r, func(obj *saved) error {
 		live := obj.DeepCopy()
@@ -109,7 +109,7 @@ func saveNamed(ctx context.Context, r *run.Run, m *bundle.Manifest) error {
 // CreateNamed creates the missing Secrets and ConfigMaps that the Environment refers to and the bundle contains. Existing objects are left
 // unchanged. If a member requested the restore, it creates only that member's personal objects, so that objects that an owner has deleted
 // stay deleted.
-func CreateNamed(ctx context.Context, r *run.Run, b *bundle.Bundle, from steading.BackupSource) error {
+func CreateNamed(ctx context.Context, r *reconciliation.Run, b *bundle.Bundle, from steading.BackupSource) error {
 	plain, err := read(ctx, b, catalog.ClaimSecrets)
 	if err != nil || plain == nil {
 		return err
@@ -143,7 +143,7 @@ func isOf(person string, obj *saved) bool {
 // withhold handles another user's personal Secret, which is not recreated if it was deleted, because that user may have left. If the Secret
 // is missing, a restore into a new environment fails, because the environment could not be installed without it. A restore in place only
 // adds a note.
-func withhold(ctx context.Context, r *run.Run, obj *saved) error {
+func withhold(ctx context.Context, r *reconciliation.Run, obj *saved) error {
 	err := r.Uncached.Get(ctx, client.ObjectKeyFromObject(obj), obj)
 	if !kerrors.IsNotFound(err) {
 		return err

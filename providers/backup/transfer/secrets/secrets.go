@@ -8,19 +8,19 @@ import (
 
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/catalog"
-	"github.com/steading-dev/steading/providers/backup/transfer/run"
+	"github.com/steading-dev/steading/providers/backup/transfer/reconciliation"
 )
 
 // Save adds two artifacts to a bundle: first the Secrets and ConfigMaps that the Environment refers to, and then the Secrets that charts
 // have rendered. The order matters, because earlier versions read only the first artifact.
-func Save(ctx context.Context, r *run.Run, m *bundle.Manifest) error {
+func Save(ctx context.Context, r *reconciliation.Run, m *bundle.Manifest) error {
 	if err := saveNamed(ctx, r, m); err != nil {
 		return err
 	}
 	return saveOfCharts(ctx, r, m)
 }
 
-func put(ctx context.Context, r *run.Run, m *bundle.Manifest, name string, plain []byte) error {
+func put(ctx context.Context, r *reconciliation.Run, m *bundle.Manifest, name string, plain []byte) error {
 	a := bundle.Artifact{Kind: catalog.SecretsKind, Name: name, Path: bundle.Path(catalog.SecretsKind, "", name)}
 	a, err := bundle.PutArtifact(ctx, r.Catalog.Bucket, m.ID, a, m.Recipients, plain)
 	m.Artifacts = append(m.Artifacts, a)

@@ -8,9 +8,9 @@ import (
 	"os"
 	"strings"
 
-	"github.com/steading-dev/steading/agent/listening"
+	"github.com/steading-dev/steading/agent/imagevolumes"
+	"github.com/steading-dev/steading/agent/portcheck"
 	"github.com/steading-dev/steading/agent/setup"
-	"github.com/steading-dev/steading/agent/volumes"
 )
 
 // An InspectRequest is the provider's request to inspect an environment's container.
@@ -24,7 +24,7 @@ type InspectRequest struct {
 
 // InspectResult is the response to an [InspectRequest].
 type InspectResult struct {
-	Ports listening.Ports `json:"ports"`
+	Ports portcheck.Ports `json:"ports"`
 	// SettingUp is true while the set-up steps are running. The check does not run until they finish.
 	SettingUp bool `json:"settingUp,omitempty"`
 	// Failure is the reason why the check fails.
@@ -46,12 +46,12 @@ func inspect(ctx context.Context, question string, out io.Writer) (err error) {
 			f.Failure = err.Error()
 		}
 	}
-	f.Ports, err = listening.Listening("/proc")
+	f.Ports, err = portcheck.Listening("/proc")
 	if err != nil {
 		return err
 	}
 	dir, _ := os.Getwd() // A deleted directory needs no warning.
-	job := volumes.Job{Home: q.Home, Declared: q.Volumes, Account: volumes.OwnAccount(), WorkingDir: dir}
+	job := imagevolumes.Job{Home: q.Home, Declared: q.Volumes, Account: imagevolumes.OwnAccount(), WorkingDir: dir}
 	// Reword the warning for machines. On a cluster, a stop deletes the pod and its files. On a machine, a stop keeps the container, so the
 	// files are lost only when it is replaced.
 	f.NotKept = strings.Replace(job.NotKept(), "at each stop", "whenever the container is replaced", 1)

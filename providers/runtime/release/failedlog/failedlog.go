@@ -16,7 +16,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	typed "k8s.io/client-go/kubernetes/typed/core/v1"
 
-	"github.com/steading-dev/steading/agent/volumes"
+	"github.com/steading-dev/steading/agent/imagevolumes"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/podstate"
 )
@@ -65,7 +65,7 @@ func Keep(ctx context.Context, core typed.CoreV1Interface, namespace, release, s
 // isPreparing reports whether a pod of an environment with services is waiting for another service.
 func isPreparing(pod corev1.Pod) bool {
 	return slices.ContainsFunc(pod.Status.InitContainerStatuses, func(c corev1.ContainerStatus) bool {
-		return (c.Name == volumes.Container || c.Name == names.RuntimeWaitContainer) && c.State.Running != nil && c.RestartCount == 0
+		return (c.Name == imagevolumes.Container || c.Name == names.RuntimeWaitContainer) && c.State.Running != nil && c.RestartCount == 0
 	})
 }
 

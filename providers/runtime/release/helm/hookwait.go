@@ -19,7 +19,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/pods"
+	"github.com/steading-dev/steading/providers/internal/podsecurity"
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
 )
 
@@ -128,11 +128,11 @@ func (j *hookJob) outcome(ctx context.Context, job *batchv1.Job) (ended bool, er
 // neither complete nor retry that Job.
 func (j *hookJob) outlived(ctx context.Context, job *batchv1.Job) (ended bool, _ error) {
 	template := job.Spec.Template.Spec
-	if len(j.pods) == 0 || ptr.Deref(job.Spec.Completions, 1) > 1 || !pods.Outlived(j.pods[0], template) {
+	if len(j.pods) == 0 || ptr.Deref(job.Spec.Completions, 1) > 1 || !podsecurity.Outlived(j.pods[0], template) {
 		return false, nil
 	}
-	injected := strings.Join(pods.Injected(j.pods[0].Spec, template), ", ")
-	j.pods = []corev1.Pod{pods.WithoutInjected(j.pods[0], template)}
+	injected := strings.Join(podsecurity.Injected(j.pods[0].Spec, template), ", ")
+	j.pods = []corev1.Pod{podsecurity.WithoutInjected(j.pods[0], template)}
 	var failure error
 	if slices.ContainsFunc(j.pods[0].Status.ContainerStatuses, func(c corev1.ContainerStatus) bool { return c.State.Terminated.ExitCode != 0 }) {
 		failure = errors.Errorf("the Job failed, and cannot be retried because of the injected container %s%s", injected, j.lastOutput(ctx))

@@ -18,7 +18,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/strategicpatch"
 	"k8s.io/client-go/rest"
 
-	"github.com/steading-dev/steading/agent/volumes"
+	"github.com/steading-dev/steading/agent/imagevolumes"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
 	"github.com/steading-dev/steading/providers/runtime/skipinit"
@@ -65,7 +65,7 @@ func serviceWith(memory string) *appsv1.Deployment {
 		Spec: appsv1.DeploymentSpec{Template: corev1.PodTemplateSpec{
 			ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{names.AnnotationMemory: memory}},
 			Spec: corev1.PodSpec{
-				InitContainers: []corev1.Container{{Name: volumes.Container, Image: "db:1", Resources: share}},
+				InitContainers: []corev1.Container{{Name: imagevolumes.Container, Image: "db:1", Resources: share}},
 				Containers:     []corev1.Container{{Name: names.ServiceContainer, Image: "db:1", Args: []string{"serve"}, Resources: share}},
 			},
 		}},

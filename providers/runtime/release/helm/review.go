@@ -15,7 +15,7 @@ import (
 	"k8s.io/client-go/kubernetes/scheme"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/steading-dev/steading/providers/internal/pods"
+	"github.com/steading-dev/steading/providers/internal/podsecurity"
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
@@ -142,7 +142,7 @@ func (c *Client) predictRejection(ctx context.Context, obj *unstructured.Unstruc
 	if !found || c.privileged || runtime.DefaultUnstructuredConverter.FromUnstructured(raw, &template) != nil {
 		return ""
 	}
-	return pods.BeyondBaseline(template)
+	return podsecurity.BeyondBaseline(template)
 }
 
 // forbidden returns the API server's message if it forbids an object in a dry run, or "". Other errors are left to the real request.

@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/pods"
+	"github.com/steading-dev/steading/providers/internal/podsecurity"
 	"github.com/steading-dev/steading/providers/internal/quantitycheck"
 	"github.com/steading-dev/steading/providers/runtime/gateconfig"
 )
@@ -155,7 +155,7 @@ func (s stamp) mark(obj map[string]any) error {
 			return refuse("the chart contains pods that run as ServiceAccount %s, which is reserved for Steading: use another ServiceAccount", account)
 		}
 	}
-	if v := pods.NonClaimVolumes(podVolumes(obj)); v != "" && !s.privileged {
+	if v := podsecurity.NonClaimVolumes(podVolumes(obj)); v != "" && !s.privileged {
 		return refuse("the chart contains pods in which %s: use a PersistentVolumeClaim", v)
 	}
 	if err := limit(obj, s.memory); err != nil {

@@ -6,11 +6,11 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/steading-dev/steading/providers/runtime/render"
-	"github.com/steading-dev/steading/providers/runtime/volumes"
+	"github.com/steading-dev/steading/providers/runtime/volumetracking"
 )
 
 // VolumesOf returns the volumes that a revision declares.
-func (c *Client) VolumesOf(revision int64) (declared volumes.Declared, _ error) {
+func (c *Client) VolumesOf(revision int64) (declared volumetracking.Declared, _ error) {
 	r, err := c.cfg.Releases.Get(c.name, int(revision))
 	if err != nil {
 		return declared, errors.Wrapf(err, "cannot read revision %d of Helm release %s", revision, c.name)

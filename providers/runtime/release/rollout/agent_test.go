@@ -7,16 +7,16 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/steading-dev/steading/agent/imagevolumes"
 	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/agent/termination"
-	"github.com/steading-dev/steading/agent/volumes"
 	"github.com/steading-dev/steading/apis/podstate"
 )
 
 // Package podstate may not import the in-pod agent's packages, so it duplicates the agent's messages. This test checks that the copies
 // match.
 func TestTheJudgeUnderstandsTheAgent(t *testing.T) {
-	report, err := json.Marshal(volumes.Report{Missing: []string{"/data"}})
+	report, err := json.Marshal(imagevolumes.Report{Missing: []string{"/data"}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -25,7 +25,7 @@ func TestTheJudgeUnderstandsTheAgent(t *testing.T) {
 	} {
 		pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{podstate.AnnotationReport: "{}"}}}
 		ended := corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{Message: message}}
-		pod.Status.InitContainerStatuses = []corev1.ContainerStatus{{Name: volumes.Container, State: ended}}
+		pod.Status.InitContainerStatuses = []corev1.ContainerStatus{{Name: imagevolumes.Container, State: ended}}
 		if got := podstate.Judge(pod).State; got != want {
 			t.Errorf("%s: the pod is %s, want %s", message, got, want)
 		}

@@ -12,12 +12,12 @@ import (
 	"k8s.io/apimachinery/pkg/util/duration"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/pods"
+	"github.com/steading-dev/steading/providers/internal/podsecurity"
 )
 
 const (
 	// DefaultSchedulingTimeout is how long a pod may be unschedulable, unless the operator sets it.
-	DefaultSchedulingTimeout = pods.NodeTimeout
+	DefaultSchedulingTimeout = podsecurity.NodeTimeout
 	// schedulingQuiet is how long an unschedulable pod goes unreported, since brief waits are common.
 	schedulingQuiet = 3 * time.Second
 	// volumeQuiet is used instead of schedulingQuiet or the scheduling timeout for a pod that waits for a volume. A new node would not help

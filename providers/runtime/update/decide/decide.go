@@ -15,7 +15,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/window"
+	"github.com/steading-dev/steading/providers/internal/timewindow"
 )
 
 // Facts holds the inputs of a decision other than the Updater itself.
@@ -183,7 +183,7 @@ func (d *decision) due(t v1alpha1.UpdateTarget) (until time.Time, _ bool) {
 	case t.Policy.Window == nil:
 		return time.Time{}, t.Policy.When == steading.UpdateImmediately
 	}
-	w, err := window.Parse(*t.Policy.Window)
+	w, err := timewindow.Parse(*t.Policy.Window)
 	if err != nil {
 		return time.Time{}, false
 	}
@@ -227,7 +227,7 @@ func (d *decision) nextWindow(t v1alpha1.UpdateTarget) (at, problem string) {
 	if t.Policy.Window == nil {
 		return "", ""
 	}
-	w, err := window.Parse(*t.Policy.Window)
+	w, err := timewindow.Parse(*t.Policy.Window)
 	if err != nil {
 		return "", fmt.Sprintf("update.window cannot be read: %v", err)
 	}

@@ -5,7 +5,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 )
 
 // Inventory returns an inventory with a home, and a component named after each recipe. All components except openfga have a volume.
@@ -16,9 +16,9 @@ func Inventory(recipes ...string) (in runtimev1.Inventory) {
 			StoreReference: runtimev1.StoreReference{Component: recipe, Name: "dump", Kind: recipe},
 			Declaration:    steading.Store{Name: "dump", Recipe: recipe}, Host: recipe, Workload: recipe,
 		}
-		if recipe != stores.OpenFGA {
+		if recipe != datastores.OpenFGA {
 			files := volume(recipe)
-			if recipe != stores.Keycloak {
+			if recipe != datastores.Keycloak {
 				files.Covered = true
 				files.CoveredBy = recipe
 			}
@@ -32,7 +32,7 @@ func Inventory(recipes ...string) (in runtimev1.Inventory) {
 
 func volume(component string) runtimev1.FoundStore {
 	return runtimev1.FoundStore{
-		StoreReference: runtimev1.StoreReference{Component: component, Name: "files", Kind: stores.Volume},
-		Declaration:    steading.Store{Name: stores.Volume, Recipe: stores.Volume}, Capacity: 1,
+		StoreReference: runtimev1.StoreReference{Component: component, Name: "files", Kind: datastores.Volume},
+		Declaration:    steading.Store{Name: datastores.Volume, Recipe: datastores.Volume}, Capacity: 1,
 	}
 }

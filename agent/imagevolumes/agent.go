@@ -1,0 +1,94 @@
+//go:build linux
+
+package imagevolumes
+
+import (
+	"errors"
+	"fmt"
+	"hash/crc32"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"syscall"
+
+	"golang.org/x/sys/unix"
+)
+
+// KeepAgent copies the agent to the home volume, so that a later pod needs no init container to provide it. It returns the copy's
+// directory, relative to the volume. It fails if the volume is mounted noexec or is nearly full.
+func KeepAgent(volume, program string) (folder string, _ error) {
+	content, err := os.ReadFile(program) //nolint:gosec // The agent's own file.
+	if err != nil {
+		return "", err
+	}
+	var disk unix.Statfs_t
+	if err := unix.Statfs(volume, &disk); err != nil {
+		return "", err
+	}
+	if disk.Flags&unix.ST_NOEXEC != 0 {
+		return "", errors.New("the home volume is mounted noexec")
+	}
+	// The checksum only distinguishes versions. It need not be cryptographic, because only this container can write there.
+	folder = path.Join(AgentFolder, fmt.Sprintf("%d-%08x", len(content), crc32.ChecksumIEEE(content)))
+	file := filepath.Join(volume, folder, "agent")
+	if info, err := os.Lstat(file); err == nil && info.Mode().IsRegular() && info.Size() == int64(len(content)) { //nolint:gosec // Our own file.
+		return folder, nil
+	}
+	const spare = 4
+	if free := int64(disk.Bavail) * disk.Bsize; free < spare*int64(len(content)) { //nolint:gosec // No volume has 2^63 blocks.
+		return "", errors.New("the home's volume is nearly full")
+	}
+	removeOldAgents(filepath.Join(volume, AgentFolder))
+	return folder, writeProgram(file, content)
+}
+
+// writeProgram replaces the file atomically, because all pods of an environment write it concurrently.
+func writeProgram(file string, content []byte) error {
+	// Clear the umask, because containers that run as different users add and remove agent versions in this directory.
+	before := syscall.Umask(0)
+	err := os.MkdirAll(filepath.Dir(file), 0o777) //nolint:gosec // Containers mount it read-only.
+	syscall.Umask(before)
+	if err != nil {
+		return err
+	}
+	f, err := os.CreateTemp(filepath.Dir(file), ".partial-")
+	if err != nil {
+		return err
+	}
+	_, err = f.Write(content)
+	if err = errors.Join(err, f.Chmod(0o755), f.Sync(), f.Close()); err != nil {
+		return errors.Join(err, os.Remove(f.Name())) //nolint:gosec // Our own file.
+	}
+	return os.Rename(f.Name(), file) //nolint:gosec // Our own file.
+}
+
+// removeOldAgents removes all copies of the agent except the newest two. A pod that is stopping may still run the previous version, and
+// another pod may be writing the current version.
+func removeOldAgents(dir string) {
+	entries, _ := os.ReadDir(dir) // The directory is missing on a new volume.
+	var versions []fs.FileInfo
+	for _, entry := range entries {
+		if info, err := entry.Info(); err == nil {
+			versions = append(versions, info)
+		}
+	}
+	slices.SortFunc(versions, func(a, b fs.FileInfo) int { return b.ModTime().Compare(a.ModTime()) })
+	for _, old := range versions[min(2, len(versions)):] {
+		_ = os.RemoveAll(filepath.Join(dir, old.Name())) // A leftover only wastes space.
+	}
+}
+
+// Filled returns the paths at which the caller's image has files for a volume. Emptying such a volume makes the next start fill it again.
+func Filled(paths []string) []string {
+	return slices.DeleteFunc(slices.Clone(paths), func(p string) bool {
+		info, err := os.Stat(p)
+		return err != nil || !info.IsDir() || empty(p)
+	})
+}
+
+// Emptied returns the directories that are missing or empty.
+func Emptied(folders []string) []string {
+	return slices.DeleteFunc(slices.Clone(folders), func(folder string) bool { return !empty(folder) })
+}

@@ -1,0 +1,106 @@
+// Package hostcheck detects whether this machine can run real containers. It imports no other module, so make up can use it before Go has
+// fetched any.
+package hostcheck
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"regexp"
+	"strconv"
+	"strings"
+	"syscall"
+
+	"github.com/steading-dev/steading/local/toolchain"
+)
+
+// LockFile is the file in a platform's state folder that its supervisor keeps locked.
+const LockFile = "steading-local.lock"
+
+// probe is a shell script that tries the first steps of starting a node, in the directory $1. It fails for root in an unprivileged
+// container.
+const probe = `set -e
+test -c /dev/net/tun || { echo "there is no /dev/net/tun"; exit 1; }
+test -w /sys/fs/cgroup/cgroup.procs || test -w /sys/fs/cgroup/memory/cgroup.procs || { echo "cgroups are read-only"; exit 1; }
+test "$(stat -f -c %T "$1")" != overlayfs || { echo "$1 is on overlayfs, where containerd cannot keep images"; exit 1; }
+unshare --mount --net --pid --fork --mount-proc true`
+
+// CanRunContainers returns nil if this process can run a node on this machine, and otherwise an error with the reason.
+func CanRunContainers(ctx context.Context) error {
+	if !HasPackages() {
+		return errors.New("this system is neither Debian 12 or newer, nor Ubuntu 22.04 or newer")
+	}
+	if !Privileged() {
+		return errors.New("real containers need root or sudo")
+	}
+	planes, err := toolchain.CacheDir("planes")
+	if err != nil {
+		return err
+	}
+	cmd := exec.CommandContext(ctx, "/bin/sh", "-c", probe, "sh", planes) //nolint:gosec // Our own script.
+	cmd.SysProcAttr = &syscall.SysProcAttr{Credential: Root()}
+	if out, err := cmd.CombinedOutput(); err != nil {
+		return fmt.Errorf("root cannot run containers here: %s", bytes.TrimSpace(out))
+	}
+	return nil
+}
+
+// HasPackages reports whether this machine's distribution has apt packages that install a node's binaries at the expected paths.
+func HasPackages() bool {
+	release, err := os.ReadFile("/etc/os-release")
+	return err == nil && hasPackages(string(release))
+}
+
+// oldest maps each distribution to its first major version with containerd 1.6, which the kubelet needs.
+var oldest = map[string]int{"debian": 12, "ubuntu": 22}
+
+func hasPackages(release string) bool {
+	fields := map[string]string{}
+	for line := range strings.Lines(release) {
+		name, value, _ := strings.Cut(strings.TrimSpace(line), "=")
+		fields[name] = strings.Trim(value, `"'`)
+	}
+	major, _, _ := strings.Cut(fields["VERSION_ID"], ".")
+	version, err := strconv.Atoi(major)
+	first, known := oldest[fields["ID"]]
+	return known && (err != nil || version >= first) // Debian testing has no VERSION_ID.
+}
+
+// capSysAdmin is CAP_SYS_ADMIN in a set of capabilities.
+const capSysAdmin = 1 << 21
+
+// Privileged reports whether this process has root privileges: it runs as root, or make up has given it root's capabilities through sudo.
+func Privileged() bool { return os.Geteuid() == 0 || Capabilities()&capSysAdmin != 0 }
+
+var effective = regexp.MustCompile(`(?m)^CapEff:\s*(\w+)`)
+
+// Capabilities returns the effective capabilities of this process, a bit for each.
+func Capabilities() uint64 {
+	status, _ := os.ReadFile("/proc/self/status")
+	found := effective.FindSubmatch(status)
+	if found == nil {
+		return 0
+	}
+	bits, _ := strconv.ParseUint(string(found[1]), 16, 64)
+	return bits
+}
+
+// Root returns the credential for a child process that must run with UID 0, or nil if this process already runs as root.
+func Root() *syscall.Credential {
+	if os.Geteuid() == 0 {
+		return nil
+	}
+	return &syscall.Credential{}
+}
+
+// AsRoot returns a command that runs as root, even if this process is not root and only has root's capabilities.
+func AsRoot(ctx context.Context, program string, args ...string) *exec.Cmd {
+	cmd := exec.CommandContext(ctx, program, args...) //nolint:gosec // Our own scripts, and packages that the source names.
+	if Privileged() {
+		cmd.SysProcAttr = &syscall.SysProcAttr{Credential: Root()}
+	}
+	return cmd
+}

@@ -1,0 +1,128 @@
+// Package preparetools fetches or builds the binaries of a control plane, for make up or for the tests. It imports no other module, so it can
+// show progress while Go fetches and compiles Steading's dependencies.
+package preparetools
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/signal"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"syscall"
+	"time"
+
+	"github.com/steading-dev/steading/local/console"
+	"github.com/steading-dev/steading/local/hostcheck"
+	"github.com/steading-dev/steading/local/internal/apt"
+	"github.com/steading-dev/steading/local/toolchain"
+)
+
+// steadingPackages lists Steading's binaries that the first example's URL needs. The gate is omitted, because it is compiled with a build tag.
+var steadingPackages = []string{
+	"./local/cmd/steading-local", "./functions/cmd", "./providers/.../cmd", "./providers/engine/process/shim",
+	"./package/images/agent", "./package/images/devops", "./package/images/unit",
+}
+
+// forTests lists the tools that "make test" needs. They are prepared in advance, because a suite that compiled a tool itself would wait
+// without output, while competing with other suites for CPU.
+var forTests = slices.Concat(toolchain.AllTools, []toolchain.Tool{toolchain.Crank, toolchain.S3})
+
+// Main runs the command, and exits if it fails.
+func Main() {
+	if err := run(); err != nil {
+		fmt.Fprintln(os.Stderr, "prepare:", err)
+		os.Exit(1)
+	}
+}
+
+func run() error {
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
+	progress := timed()
+	switch strings.Join(os.Args[1:], " ") {
+	case "up", "up auto":
+		if err := hostcheck.CanRunContainers(ctx); err != nil {
+			fmt.Printf("Pods will be simulated: %v.\n", err)
+			return Up(ctx, toolchain.AllTools)
+		}
+		return UpWithContainers(ctx)
+	case "up containerd":
+		return UpWithContainers(ctx)
+	case "up kwok":
+		return Up(ctx, toolchain.AllTools)
+	case "tests":
+		_, err := toolchain.Get(ctx, toolchain.Options{Progress: progress}, forTests...)
+		return err
+	case "argocd":
+		_, err := toolchain.Get(ctx, toolchain.Options{Progress: progress}, toolchain.ArgoCDHealth)
+		return err
+	default:
+		return errors.New("specify what to prepare: tests, argocd, or up NODE; NODE is auto, containerd or kwok")
+	}
+}
+
+// timed returns a function that prints lines prefixed with the time elapsed since the call to timed.
+func timed() func(string) {
+	began := time.Now()
+	return func(line string) { fmt.Printf("%6.1fs  %s\n", time.Since(began).Seconds(), line) }
+}
+
+// UpWithContainers is [Up] for a real node. Meanwhile it installs the node's Debian packages.
+func UpWithContainers(ctx context.Context) error {
+	var installing sync.WaitGroup
+	defer installing.Wait() // Wait even if Up fails, so that dpkg is not interrupted.
+	if hostcheck.Privileged() {
+		// Ignore the error. The platform retries the installation when it starts, and then reports the failure or simulates its pods.
+		installing.Go(func() { _ = apt.Provide(ctx, func(line string) { fmt.Println(line) }, "a real node", apt.Examples...) })
+	}
+	return Up(ctx, toolchain.FirstTools)
+}
+
+// Up gets the tools and compiles Steading's binaries. It writes its progress to a log file, and prints only a part of it.
+func Up(ctx context.Context, tools []toolchain.Tool) error {
+	dir, err := toolchain.CacheDir("logs")
+	if err != nil {
+		return err
+	}
+	log, err := os.Create(filepath.Join(dir, "build.log")) //nolint:gosec // A file in the user's cache.
+	if err != nil {
+		return fmt.Errorf("cannot create the build log: %w", err)
+	}
+	defer log.Close() //nolint:errcheck // Its writes are not buffered.
+	fmt.Println("Building Steading and its tools. Log:", log.Name())
+	terminal := console.Start(os.Stdout)
+	defer terminal.Stop()
+	return build(ctx, tools, func(text string) {
+		line := console.Line{Text: text, Detail: true}
+		line.Log(log)
+		terminal.Print(line)
+	})
+}
+
+// build gets the tools and compiles Steading's binaries concurrently. The first failure cancels both.
+func build(ctx context.Context, tools []toolchain.Tool, progress func(string)) error {
+	cache, err := toolchain.Open(ctx, toolchain.Options{Releases: true, FixedPorts: true, Progress: progress})
+	if err != nil {
+		return err
+	}
+	ctx, fail := context.WithCancelCause(ctx)
+	defer fail(nil)
+	var compiling sync.WaitGroup
+	compiling.Go(func() {
+		if err := cache.Compile(ctx, steadingPackages...); err != nil {
+			fail(err)
+		}
+	})
+	if !slices.Contains(tools, toolchain.KWOK) {
+		compiling.Go(func() { cache.Fetch(ctx, toolchain.KWOK) }) // Prefetch for the edge cluster: the platform does not download releases.
+	}
+	if _, err := cache.Get(ctx, tools...); err != nil {
+		fail(err)
+	}
+	compiling.Wait()
+	return context.Cause(ctx)
+}

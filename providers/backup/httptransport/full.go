@@ -1,0 +1,16 @@
+package httptransport
+
+import (
+	"errors"
+	"net/http"
+	"strings"
+)
+
+// ErrFull indicates that the bucket has no space left.
+var ErrFull = errors.New("the bucket is full")
+
+// Full reports whether an S3 response means [ErrFull]. S3 has no standard code for a full bucket. Ceph returns QuotaExceeded. MinIO returns
+// XMinioAdminBucketQuotaExceeded, or status 507 for a full disk.
+func Full(status int, code string) bool {
+	return status == http.StatusInsufficientStorage || strings.HasSuffix(code, "QuotaExceeded")
+}

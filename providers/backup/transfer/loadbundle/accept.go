@@ -1,0 +1,141 @@
+package loadbundle
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/steading-dev/steading/apis/backup/v1alpha1"
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/backup/bundle"
+	"github.com/steading-dev/steading/providers/backup/catalog"
+	"github.com/steading-dev/steading/providers/backup/transfer/reconciliation"
+	"github.com/steading-dev/steading/providers/backup/transfer/secrets"
+	"github.com/steading-dev/steading/providers/internal/datastores"
+)
+
+// A Source is a backup bundle that has been read in full and is compatible with the Environment.
+type Source struct {
+	*bundle.Bundle
+	// Wanted are the artifacts to restore.
+	Wanted []bundle.Artifact
+	// Differences lists the version differences that did not cause a rejection.
+	Differences []v1alpha1.Difference
+
+	asked      steading.BackupSource
+	passedOver []string
+}
+
+// A Selector returns the artifacts of a bundle that a restore requests, or an error that explains why there are none.
+type Selector func(bundle.Manifest) ([]bundle.Artifact, error)
+
+// Everything selects all artifacts.
+func Everything(m bundle.Manifest) ([]bundle.Artifact, error) { return m.Artifacts, nil }
+
+// Find returns a backup bundle once it has been checked against the Environment and read in full. It returns nil until then.
+func Find(ctx context.Context, r *reconciliation.Run, from steading.BackupSource, selector Selector) (*Source, error) {
+	from.Environment = cmp.Or(from.Environment, r.Claim.Name)
+	b, passedOver, err := r.Catalog.Choose(ctx, from)
+	if err != nil {
+		return nil, err
+	}
+	wanted, err := selector(b.Manifest)
+	if err != nil {
+		return nil, err
+	}
+	if err := cmp.Or(Fits(b.Manifest, wanted, r.Claim.Spec), b.Opens(ctx)); err != nil {
+		return nil, err
+	}
+	differences, err := compareVersions(b.Manifest, wanted, r.Claim, from.SkipVersionCheck)
+	if err != nil {
+		return nil, err
+	}
+	b, err = r.ReadBack(ctx, b.ID)
+	if err != nil || b == nil {
+		bundle.MarkDamage(ctx, r.Catalog.Buckets, err)
+		return nil, err
+	}
+	b.UnmarkDamage(ctx, r.Catalog.Buckets)
+	b, err = r.Catalog.Disclose(ctx, b, from.Requester) // Filter again: ReadBack returns the whole bundle.
+	if err != nil {
+		return nil, err
+	}
+	return &Source{Bundle: b, Wanted: wanted, Differences: differences, asked: from, passedOver: passedOver}, nil
+}
+
+// StillFits checks again that an accepted bundle is compatible with the Environment. It is used for later attempts of a restore into a new
+// environment.
+func StillFits(ctx context.Context, r *reconciliation.Run, from steading.BackupSource) error {
+	b, err := r.Catalog.Bundle(ctx, r.Status.Bundle)
+	if err != nil {
+		return err
+	}
+	if err := Fits(b.Manifest, b.Artifacts, r.Claim.Spec); err != nil {
+		return err
+	}
+	differences, err := compareVersions(b.Manifest, b.Artifacts, r.Claim, from.SkipVersionCheck)
+	if err == nil {
+		r.Status.Differences = differences
+	}
+	return err
+}
+
+// Accept creates the missing Secrets that the Environment refers to, and then records the bundle and its data stores in the status.
+func Accept(ctx context.Context, r *reconciliation.Run, from *Source) error {
+	if err := secrets.CreateNamed(ctx, r, from.Bundle, from.asked); err != nil {
+		return err
+	}
+	notePassedOver(r.Status, from.passedOver)
+	noteLimits(r, from.Manifest)
+	status := r.Status
+	status.Phase = v1alpha1.Running
+	status.Bundle = from.ID
+	status.Differences = from.Differences
+	status.Message = "the bundle is intact"
+	for _, a := range from.Wanted {
+		if a.Kind != catalog.SecretsKind {
+			status.Stores = append(status.Stores, v1alpha1.StoreProgress{StoreReference: catalog.StoreOf(a), State: v1alpha1.StoreWaiting, Size: a.Size})
+		}
+	}
+	return nil
+}
+
+// notePassedOver adds a note that explains why the data is older than the newest backup.
+func notePassedOver(status *reconciliation.Status, passedOver []string) {
+	switch len(passedOver) {
+	case 0:
+	case 1:
+		status.Note("%s", passedOver[0])
+	default:
+		status.Note("%s (the newest of %d skipped backups)", passedOver[0], len(passedOver))
+	}
+}
+
+// noteLimits adds notes about the limitations of a bundle that can nevertheless be restored.
+func noteLimits(r *reconciliation.Run, m bundle.Manifest) {
+	for _, o := range m.NotIncluded {
+		switch o.Reason {
+		case string(steading.ReasonServerBroken):
+			r.Status.Note("the bundle has no %s, since the server was broken at the time of the backup; an earlier export may have the dump", o.Name)
+		case string(steading.ReasonVolumeLost), string(steading.ReasonVolumeDeleting):
+			r.Status.Note("the bundle has no data of %s, which was lost or being deleted at the time of the backup; an earlier export may have the data", o.Name)
+		case string(steading.ReasonHookFailed):
+			r.Status.Note("%s failed when the bundle was created, so the data does not include the hook's changes", o.Name)
+		}
+	}
+	if m.Tenant == r.Tenant() && m.Environment == r.Claim.Name {
+		return
+	}
+	var moved []string
+	for _, a := range m.Artifacts {
+		if a.Kind == datastores.Volume && a.Component != names.RuntimeContainer && !slices.Contains(moved, a.Component) {
+			moved = append(moved, a.Component)
+		}
+	}
+	if len(moved) > 0 {
+		r.Status.Note("the files of %s were written in another namespace: a server that stores its hostname in its data, such as RabbitMQ, may not find the data",
+			strings.Join(moved, ", "))
+	}
+}

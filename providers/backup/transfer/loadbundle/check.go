@@ -1,0 +1,74 @@
+package loadbundle
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/steading-dev/steading/apis/backup/v1alpha1"
+	"github.com/steading-dev/steading/providers/backup/mover"
+	"github.com/steading-dev/steading/providers/backup/transfer/decide"
+	"github.com/steading-dev/steading/providers/backup/transfer/failure"
+	"github.com/steading-dev/steading/providers/backup/transfer/reconciliation"
+	"github.com/steading-dev/steading/providers/internal/datastores"
+)
+
+// Check runs the checks of the restored stores, and goes on to the hooks.
+func (l Loader) Check(ctx context.Context) error {
+	if passed, err := l.runChecks(ctx, l.checks(), l.rehearsal()); !passed {
+		return err
+	}
+	return l.Hooks(ctx)
+}
+
+func (l Loader) checks() []decide.StoreCheck {
+	return decide.Checks(l.Inventory(), l.Status.Stores, l.rehearsal())
+}
+
+// record records the bundle's ID on the home's PersistentVolumeClaim, and finishes the restore.
+func (l Loader) record(ctx context.Context) error {
+	l.Task.Want().RestoredFrom = l.Status.Bundle
+	if l.Task.Seen().RestoredFrom != l.Status.Bundle {
+		l.Status.Wait("recording the restore")
+		return nil
+	}
+	l.finish(AsOf(ctx, l.Run))
+	if unchecked := decide.Unchecked(l.checks(), l.Status.Stores); l.rehearsal() && len(unchecked) > 0 {
+		l.Status.Message += "; not checked, since they declare no check: " + strings.Join(unchecked, ", ")
+	}
+	return nil
+}
+
+// runChecks reports whether all checks have passed. It resumes at the Task's current job, because all earlier checks have passed.
+func (l Loader) runChecks(ctx context.Context, checks []decide.StoreCheck, rehearsal bool) (bool, error) {
+	current := slices.IndexFunc(checks, func(c decide.StoreCheck) bool { return l.Task.Ordered(checking(c)) })
+	for i, c := range checks {
+		if i >= current {
+			if c.Store.Host != "" && (rehearsal || c.Advisory) {
+				l.Task.Close(decide.AllServers(l.Inventory()))
+			}
+			switch report, err := l.Task.Take(ctx, checking(c)); {
+			case failure.OfServer(err) && c.Advisory:
+				if l.Status.Note("the files were restored, but the server does not work with them: %v", err) {
+					return false, nil // Write the note to the status before the next job is ordered.
+				}
+			case !report.Done:
+				return false, err
+			}
+		}
+		for j, s := range l.Status.Stores {
+			if s.StoreReference == c.Store.StoreReference {
+				l.Status.Stores[j].State = v1alpha1.StoreChecked
+			}
+		}
+	}
+	return true, nil
+}
+
+func checking(c decide.StoreCheck) reconciliation.Job {
+	verb := "checking "
+	if c.Store.Kind == datastores.Check {
+		verb = "running "
+	}
+	return reconciliation.Job{Action: mover.Check, Store: &c.Store, Doing: verb + c.Store.Describe()}
+}

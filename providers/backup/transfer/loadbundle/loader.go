@@ -1,0 +1,215 @@
+// Package loadbundle restores an environment's stores from a bundle, for a restore in place or for a clone.
+package loadbundle
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/steading-dev/steading/apis/backup/v1alpha1"
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/backup/bundle"
+	"github.com/steading-dev/steading/providers/backup/catalog"
+	"github.com/steading-dev/steading/providers/backup/mover"
+	"github.com/steading-dev/steading/providers/backup/transfer/decide"
+	"github.com/steading-dev/steading/providers/backup/transfer/failure"
+	"github.com/steading-dev/steading/providers/backup/transfer/reconciliation"
+	"github.com/steading-dev/steading/providers/backup/transfer/secrets"
+	"github.com/steading-dev/steading/providers/internal/datastores"
+)
+
+// A Loader implements the steps that follow [Accept]. Only package overwrite may run them, because it creates the safety copy first.
+type Loader struct {
+	*reconciliation.Run
+	// InPlace is true if the environment has data and Secrets of its own, which are replaced.
+	InPlace bool
+	// ExternalBuckets is true if the buckets outside the environment are restored too.
+	ExternalBuckets bool
+	// Saved holds the stores of the safety copy. Only volumes in Saved are ever emptied.
+	Saved []v1alpha1.StoreProgress
+	// NoSafetyCopy is true if the owner skips the safety copy. Saved then holds the stores that the copy would have contained.
+	NoSafetyCopy bool
+}
+
+// Begin starts an attempt. It marks each data store that an earlier attempt has touched as being copied, because that store may hold
+// partial data.
+func (l Loader) Begin(ctx context.Context) error {
+	var expected []runtimev1.StoreReference
+	for i := range l.Status.Stores {
+		s := &l.Status.Stores[i]
+		expected = append(expected, s.StoreReference)
+		if s.State != v1alpha1.StoreWaiting {
+			s.State = v1alpha1.StoreCopying
+		}
+		s.Damage = ""
+		s.Emptied = false
+	}
+	return l.BeginAttempt(ctx, expected)
+}
+
+// Sort orders the stores, and omits those that the environment does not have. It must be called before each of the later steps.
+func (l Loader) Sort() error {
+	sorted, omitted := decide.LoadOrder(l.Inventory(), l.Status.Stores)
+	var outside []runtimev1.Omission
+	if !l.ExternalBuckets || l.rehearsal() {
+		sorted, outside = decide.WithoutExternalBuckets(l.Inventory(), sorted)
+	}
+	for _, o := range outside {
+		if l.rehearsal() { // Only add a note: an omission would fail the rehearsal.
+			l.Status.Note("%s is outside the environment, and is not rehearsed", o.Name)
+		} else {
+			omitted = append(omitted, o)
+		}
+	}
+	l.Status.Stores = sorted
+	l.Status.NotIncluded = append(l.Status.NotIncluded, omitted...)
+	switch {
+	case len(sorted) > 0:
+		return nil
+	case len(outside) > 0:
+		return failure.New(failure.ClaimDiffers, "there is only %s to restore: %s", outside[0].Name, outside[0].Message)
+	default:
+		return failure.New(failure.ClaimDiffers, "the environment has none of the bundle's stores")
+	}
+}
+
+// ownsBuckets returns an error if a copy of an environment would use the same external S3 objects as its source. For a restore in place, it
+// does so only if that bucket is being restored, because the environment already uses those objects.
+func (l Loader) ownsBuckets(m bundle.Manifest) error {
+	same := m.Tenant == l.Tenant() && m.Environment == l.Claim.Name
+	s := decide.SharedBucket(l.Inventory(), m.ExternalBuckets)
+	if s == nil || same || l.rehearsal() || l.InPlace && !decide.Includes(l.Status.Stores, s.StoreReference) {
+		return nil
+	}
+	return failure.New(failure.SharedBucket, "%s is %s, which environment %s uses too, so this environment would change that environment's objects. "+
+		"Give the app and the store a bucket or prefix of their own, such as {environment}", s.Describe(), datastores.Store(s.Declaration).Location(), m.Environment)
+}
+
+// Prepare checks that a pod can reach the bucket, that each server's image can restore its dump, and that each volume has room. If a safety
+// copy follows, the pod must also be able to write to the bucket.
+func (l Loader) Prepare(ctx context.Context, writes bool) error {
+	in := l.Inventory()
+	b, err := l.Catalog.Bundle(ctx, l.Status.Bundle)
+	if err != nil {
+		return err
+	}
+	if err := cmp.Or(l.ownsBuckets(b.Manifest), l.hooksFit()); err != nil {
+		return err
+	}
+	noteAddress(l.Status.Progress, b.URL, in.URL)
+	var jobs []reconciliation.Job
+	if l.InPlace || writes { // A clone has no pause to waste: its first download tests the bucket.
+		jobs = append(jobs, l.TryBucket(ctx, writes))
+	}
+	for _, s := range l.Status.Stores {
+		// Run the Fit job for a broken server too, because the job verifies that the server's image and environment variables are
+		// available.
+		if found := in.Find(s.StoreReference); found.Host != "" && (datastores.TraitsOf(s.Kind).Inspected || found.Broken != "") {
+			jobs = append(jobs, l.fetching(ctx, mover.Fit, found, "inspecting the dump of "+s.Describe()))
+		}
+	}
+	if passed, err := l.Task.Prepare(ctx, jobs, nil); !passed {
+		return err
+	}
+	for _, a := range b.Artifacts {
+		if store := catalog.StoreOf(a); decide.Includes(l.Status.Stores, store) {
+			if err := volumeFits(a, *in.Find(store)); err != nil {
+				return err
+			}
+		}
+	}
+	if !l.InPlace {
+		return nil
+	}
+	return secrets.HandToTask(ctx, l.Run, b)
+}
+
+// Load runs the next restore step, either for all volumes of the runtime and the services, or for one data store. It never waits for a
+// damaged server, but restarts that server on empty volumes.
+func (l Loader) Load(ctx context.Context) error {
+	if together := decide.LoadedTogether(l.Status.Stores); slices.ContainsFunc(together, isUnfinished) {
+		return l.loadTogether(ctx, together)
+	}
+	s := decide.NextStore(l.Status.Stores)
+	if s == nil { // Sort has omitted the last store.
+		return nil
+	}
+	if s.State == v1alpha1.StoreWaiting {
+		s.State = v1alpha1.StoreCopying // Return, so that this state is persisted before any data changes.
+		return nil
+	}
+	l.Task.Want().RestoreSecrets = l.InPlace
+	switch found := l.Inventory().Find(s.StoreReference); {
+	case l.startAfresh(s, found.Broken):
+		return nil
+	case s.Damage != "" && !s.Emptied:
+		return l.emptyVolumes(ctx, *found)
+	default:
+		return l.restore(ctx, s, found, false)
+	}
+}
+
+// restoring returns the description of the job that restores a store.
+func restoring(s *v1alpha1.StoreProgress) string {
+	if s.Emptied {
+		return "restoring " + s.Describe() + " afresh"
+	}
+	return "restoring " + s.Describe()
+}
+
+func (l Loader) restore(ctx context.Context, s *v1alpha1.StoreProgress, found *runtimev1.FoundStore, beside bool) error {
+	doing := restoring(s)
+	job := l.fetching(ctx, mover.Restore, found, doing)
+	job.Beside = beside
+	l.pauseFor(*found)
+	report, err := l.Task.Take(ctx, job)
+	s.DataSize = report.DataSize
+	refused := report.Reason != "" || failure.Reason(err) == steading.ReasonServerBroken
+	switch {
+	case report.Done:
+		s.State = v1alpha1.StoreCopied
+		if report.Message != "" {
+			l.Status.Note("%s: %s", s.Describe(), report.Message)
+		}
+		if report.OwnersLost {
+			l.Status.Note("%s does not allow changing file owners (as on EFS, or NFS with root squash), so the restored files have the owner that the volume assigned", s.Describe())
+		}
+	case err != nil && report.Damaged && l.startAfresh(s, strings.TrimPrefix(err.Error(), doing+": ")):
+		return nil
+	case err != nil && refused && !report.Changed && !s.Emptied && l.Status.Attempts == 1:
+		s.State = v1alpha1.StoreWaiting // The store's data is unchanged.
+	}
+	return err
+}
+
+func (l Loader) pauseFor(next runtimev1.FoundStore) {
+	l.Task.Close(decide.ServersForLoad(l.Inventory(), next, l.Saved, l.Status.Stores))
+}
+
+// fetching returns a job that reads a store's artifact.
+func (l Loader) fetching(ctx context.Context, action mover.Action, store *runtimev1.FoundStore, doing string) reconciliation.Job {
+	return reconciliation.Job{Action: action, Store: store, Doing: doing, Sign: func(o *mover.Order, _ map[string][]byte) error {
+		b, err := l.Catalog.Bundle(ctx, l.Status.Bundle)
+		if err != nil {
+			return err
+		}
+		for _, a := range b.Artifacts {
+			if catalog.StoreOf(a) == store.StoreReference {
+				return Download(ctx, l.Run, b, a, o)
+			}
+		}
+		return nil // An order without a download fails validation.
+	}}
+}
+
+// Download sets the presigned URLs and file keys of an artifact and its base in a mover's order.
+func Download(ctx context.Context, r *reconciliation.Run, b *bundle.Bundle, a bundle.Artifact, o *mover.Order) (err error) {
+	o.Key = b.KeyOf(a)
+	o.Download, err = r.Link(ctx, b, a)
+	if err == nil && a.Base != nil {
+		o.Base, err = r.Link(ctx, b, *a.Base)
+	}
+	return err
+}

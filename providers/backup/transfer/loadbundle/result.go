@@ -1,0 +1,58 @@
+package loadbundle
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/steading-dev/steading/apis/backup/v1alpha1"
+	"github.com/steading-dev/steading/apis/names"
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/backup/catalog"
+	"github.com/steading-dev/steading/providers/backup/transfer/decide"
+	"github.com/steading-dev/steading/providers/backup/transfer/reconciliation"
+)
+
+// AsOf returns a message suffix with the point in time of the restored bundle. The data is already restored, so on an error it returns "".
+func AsOf(ctx context.Context, r *reconciliation.Run) string {
+	b, err := r.Catalog.Bundle(ctx, r.Status.Bundle)
+	if err != nil {
+		return ""
+	}
+	return " as of " + catalog.AsOf(b.Manifest).UTC().Format(time.RFC3339)
+}
+
+// finish writes the result of a restore that has succeeded.
+func (l Loader) finish(asOf string) {
+	status, in := l.Status, l.Inventory()
+	export, environment, _ := names.BundleOf(status.Bundle)
+	parts := []string{fmt.Sprintf("restored from environment %s in backup %s%s", environment, export, asOf)}
+	for _, o := range status.NotIncluded {
+		if o.Reason == decide.ExternalBucket {
+			parts = append(parts, o.Name+" is not restored: "+o.Message)
+		} else {
+			parts = append(parts, o.Name+" is not restored: the environment has no such store")
+		}
+	}
+	for _, s := range status.Stores {
+		if in.Stopped && decide.WithoutVolume(*in.Find(s.StoreReference)) {
+			const why = "has no volume, and its server is being stopped: if the data is missing after the next start, create a TenantRestore while the environment runs"
+			status.NotIncluded = append(status.NotIncluded, runtimev1.Omission{Name: s.Describe(), Reason: decide.NoVolume, Message: "it " + why})
+			parts = append(parts, s.Describe()+" "+why)
+		}
+		switch {
+		case s.Emptied && l.NoSafetyCopy:
+			status.Note("%s was restored into empty volumes (%s), and the old files are gone", s.Describe(), s.Damage)
+		case s.Emptied:
+			status.Note("%s was restored into empty volumes (%s); the safety copy has the old files", s.Describe(), s.Damage)
+		}
+	}
+	reason := steading.ReasonRestored
+	if len(status.NotIncluded) > 0 {
+		reason = steading.ReasonPartiallyRestored
+	}
+	status.Finish(v1alpha1.Complete, reason, strings.Join(slices.Concat(parts, status.Notes), "; "))
+}

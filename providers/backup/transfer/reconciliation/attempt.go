@@ -1,0 +1,122 @@
+package reconciliation
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/steading-dev/steading/apis/backup/v1alpha1"
+	"github.com/steading-dev/steading/apis/names"
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/framework"
+)
+
+const listing = "listing volumes and databases"
+
+// Queued reports whether the transfer has to wait, because its environment has another Task or the limit of concurrent exports is reached.
+// One tenant's exports always leave one slot free for other tenants, because they could be stuck on that tenant's unreachable clusters.
+func (r *Run) Queued(ctx context.Context, from client.Reader) (bool, error) {
+	tasks := &runtimev1.TaskList{}
+	if err := from.List(ctx, tasks, client.InNamespace(names.SystemNamespace)); err != nil {
+		return true, errors.Wrap(err, "cannot list Tasks")
+	}
+	var exports, own int32
+	for _, t := range tasks.Items {
+		switch p, same := t.Spec.ForProvider, t.Name == r.Key().Name; {
+		case same && meta.WasDeleted(&t):
+			r.Status.Wait("waiting for the environment to resume after " + p.Purpose)
+			return true, nil
+		case same && p.Holder == r.Owner.GetUID():
+			return false, nil
+		case same:
+			r.Status.Wait("waiting for " + p.Purpose)
+			return true, nil
+		case !meta.WasDeleted(&t) && p.HeldBy().Kind == v1alpha1.TenantExportKind:
+			exports++
+			if p.Claim.Namespace == r.Environment.Namespace {
+				own++
+			}
+		}
+	}
+	config, err := framework.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, r.Client, r.Owner)
+	if err == nil && r.Kind == v1alpha1.TenantExportKind && (exports >= config.MaxConcurrent || own >= max(1, config.MaxConcurrent-1)) {
+		r.Status.Queued = true
+		r.Status.Wait(fmt.Sprintf("waiting for its turn: the platform runs %d exports at a time", config.MaxConcurrent))
+		return true, nil
+	}
+	return false, client.IgnoreNotFound(err)
+}
+
+// BeginAttempt creates the Task, or reuses an unused Task that a crash has left behind. expected lists the stores that a restore will fill.
+func (r *Run) BeginAttempt(ctx context.Context, expected []runtimev1.StoreReference) error {
+	r.admitting.Lock()
+	defer r.admitting.Unlock()
+	if queued, err := r.Queued(ctx, r.Uncached); queued || err != nil {
+		return err
+	}
+	task := r.newTask(expected)
+	err := r.Client.Create(ctx, task)
+	if kerrors.IsAlreadyExists(err) {
+		err = r.Uncached.Get(ctx, r.Key(), task)
+	}
+	if err != nil {
+		return errors.Wrap(err, "cannot create the Task")
+	}
+	if task.Spec.ForProvider.Step != nil || task.Status.AtProvider.Ended != nil {
+		return r.deleteTask(ctx, task)
+	}
+	status := r.Status
+	status.Phase = v1alpha1.Running
+	status.Message = listing
+	status.Task = task.UID
+	status.Attempts++
+	status.PausedSeconds = 0
+	status.StartedAt = cmp.Or(status.StartedAt, status.Time())
+	return nil
+}
+
+func (r *Run) newTask(expected []runtimev1.StoreReference) *runtimev1.Task {
+	key, of, config := r.Key(), r.Runtime.Spec.ForProvider, r.Catalog.Config
+	var earlier []runtimev1.StoreAddress
+	if r.Kind != v1alpha1.TenantExportKind {
+		earlier = r.Catalog.EarlierStores()
+	}
+	return &runtimev1.Task{
+		ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name, Labels: framework.Labels(of.Identity), Finalizers: []string{names.Finalizer}},
+		Spec: runtimev1.TaskSpec{ForProvider: runtimev1.TaskParameters{
+			Identity: of.Identity, Claim: of.Claim, Context: of.Context,
+			Holder: r.Owner.GetUID(), Purpose: r.holder().String(), RenewedUntil: metav1.NewTime(r.Status.Now.Add(lease)),
+			UnitImage: config.UnitImage, StorePort: r.Catalog.Port(), StoreNetworks: config.Destination.UnitNetworks,
+			EarlierStores: earlier, Declared: declaredStores(r.Claim, of), DeclaredHooks: declaredHooks(r.Claim, of), Expected: expected,
+		}},
+	}
+}
+
+// ReadTask reads and renews the Task of this attempt. It fails if the Task has ended.
+func (r *Run) ReadTask(ctx context.Context) error {
+	object := &runtimev1.Task{}
+	if err := r.Uncached.Get(ctx, r.Key(), object); client.IgnoreNotFound(err) != nil {
+		return errors.Wrap(err, "cannot read the Task")
+	}
+	r.UseTask(object)
+	return r.Task.renew()
+}
+
+// UseTask sets the run's Task. Changes to its spec are written after the step.
+func (r *Run) UseTask(object *runtimev1.Task) {
+	r.Task = &Task{Object: object, before: object.DeepCopy(), platform: r.Platform, catalog: r.Catalog, status: r.Status}
+}
+
+// TaskObject returns the Task, or nil if none was read.
+func (r *Run) TaskObject() *runtimev1.Task {
+	if r.Task == nil {
+		return nil
+	}
+	return r.Task.Object
+}

@@ -1,0 +1,41 @@
+package reconciliation
+
+import (
+	"context"
+	"slices"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/steading-dev/steading/apis/backup/v1alpha1"
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+// Environments returns the environments in a tenant's namespace that a backup or restore of all environments includes.
+func (p *Platform) Environments(ctx context.Context, namespace string) ([]steading.Environment, error) {
+	claims := &steading.EnvironmentList{}
+	if err := p.Uncached.List(ctx, claims, client.InNamespace(namespace)); err != nil {
+		return nil, errors.Wrap(err, "cannot list the environments")
+	}
+	schedule, err := p.readSchedule(ctx, namespace)
+	return slices.DeleteFunc(claims.Items, func(c steading.Environment) bool {
+		return meta.WasDeleted(&c) || schedule.IsScratch(c.Name) || c.Spec.Builder != nil
+	}), err
+}
+
+// ReadRehearsal sets Rehearsal if the environment is the scratch environment of its tenant's schedule.
+func (r *Run) ReadRehearsal(ctx context.Context) error {
+	schedule, err := r.readSchedule(ctx, r.Environment.Namespace)
+	r.Rehearsal = schedule.IsScratch(r.Environment.Name)
+	return err
+}
+
+// readSchedule returns the observed status of the tenant's BackupSchedule, or the zero value if the tenant has none.
+func (p *Platform) readSchedule(ctx context.Context, namespace string) (*v1alpha1.BackupScheduleObservation, error) {
+	tenant, _ := names.TenantOf(namespace)
+	schedule := &v1alpha1.BackupSchedule{}
+	err := p.Client.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: names.Home(tenant)}, schedule)
+	return &schedule.Status.AtProvider, errors.Wrap(client.IgnoreNotFound(err), "cannot read the BackupSchedule")
+}

@@ -1,0 +1,101 @@
+package writebundle
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+
+	"github.com/steading-dev/steading/apis/backup/v1alpha1"
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/providers/backup/bundle"
+	"github.com/steading-dev/steading/providers/backup/catalog"
+	"github.com/steading-dev/steading/providers/backup/transfer/decide"
+	"github.com/steading-dev/steading/providers/backup/transfer/secrets"
+	"github.com/steading-dev/steading/providers/backup/transfer/versioncheck"
+)
+
+// seal adds the Environment claim and the Secrets to the bundle, and writes its manifest.
+func (w Writer) seal(ctx context.Context) error {
+	m := w.manifest()
+	for _, s := range w.Export.Stores {
+		found := w.Inventory().Find(s.StoreReference)
+		a := bundle.Artifact{
+			Kind: s.Kind, Component: s.Component, Name: s.Name, Path: pathOf(s),
+			Chart: found.Chart, ChartVersion: found.ChartVersion, Image: found.Image, Capacity: found.Capacity,
+			Size: s.Size, DataSize: s.DataSize, SHA256: s.SHA256, Amended: s.Amended, WholeDataSize: s.WholeDataSize,
+		}
+		if err := addLayers(ctx, w.Catalog, s, &a); err != nil {
+			return w.RetryInFull(err)
+		}
+		m.Artifacts = append(m.Artifacts, a)
+	}
+	claim, err := restoringClaim(w.Claim, m.Export)
+	if err != nil {
+		return err
+	}
+	m.Claim = claim
+	m.TenantSpec, err = json.Marshal(w.Catalog.TenantSpec)
+	if err != nil {
+		return err
+	}
+	if err := secrets.Save(ctx, w.Run, &m); err != nil {
+		return err
+	}
+	return bundle.Seal(ctx, w.Catalog.Bucket, w.Catalog.Keys, m)
+}
+
+// manifest returns a manifest without artifacts.
+func (w Writer) manifest() bundle.Manifest {
+	e := w.Export
+	export, _, _ := names.BundleOf(e.Bundle)
+	m := bundle.Manifest{Annotations: w.Annotations, Info: bundle.Info{
+		ID: e.Bundle, Tenant: w.Tenant(), TenantUID: string(w.Catalog.Tenant.UID), Environment: e.Name, EnvironmentUID: string(e.UID),
+		Export: export, Scheduled: e.Scheduled, CreatedAt: e.StartedAt.UTC(), Recipients: w.Catalog.Recipients(),
+	}}
+	m.Programs = versioncheck.Of(w.Claim)
+	m.URL = w.Inventory().URL
+	m.ExternalBuckets = decide.ExternalBuckets(w.Inventory())
+	if own := w.Catalog.OwnKeys(); own != nil {
+		m.Private = true
+		m.LockedIdentity = own.LockedIdentity
+	}
+	if e.DataAt != nil {
+		m.DataAt = e.DataAt.UTC()
+	}
+	for _, o := range e.NotIncluded {
+		m.NotIncluded = append(m.NotIncluded, bundle.Omission(o))
+	}
+	return m
+}
+
+// Verify completes the export once its bundle has been read back. A damaged bundle is deleted, so that it is not mistaken for the newest
+// backup.
+func (w Writer) Verify(ctx context.Context) error {
+	e := w.Export
+	b, err := w.ReadBack(ctx, e.Bundle)
+	based := slices.ContainsFunc(e.Stores, func(s v1alpha1.StoreProgress) bool { return s.Base != "" })
+	if reason := bundle.ReasonOf(err); reason == bundle.BundleDamaged || reason == bundle.BundleInvalid || based && reason == bundle.BundleIncomplete {
+		bundle.MarkDamage(ctx, w.Catalog.Buckets, err) // The marker persists if the damaged file belongs to the base.
+		if err := bundle.Delete(ctx, w.Catalog.Bucket, e.Bundle); err != nil {
+			return errors.Wrap(err, "cannot delete the damaged bundle")
+		}
+		if based { // Retry without a base: the base may be the damaged part.
+			e.Phase = v1alpha1.Running
+			return w.RetryInFull(err)
+		}
+		return err
+	}
+	if err != nil || b == nil {
+		return err
+	}
+	if err := w.Catalog.MarkReadBack(ctx, e.Bundle, w.Status.Now); err != nil {
+		return err
+	}
+	catalog.Describe(b.Manifest, e)
+	e.Task = ""
+	e.VerifiedAt = w.Status.Time()
+	e.CompletedAt = w.Status.Time()
+	return nil
+}

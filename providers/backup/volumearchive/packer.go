@@ -1,0 +1,110 @@
+package volumearchive
+
+import (
+	"context"
+	"errors"
+	"io"
+	"slices"
+	"strings"
+	"time"
+)
+
+// A Mode describes what may happen to a volume during a pass.
+type Mode int
+
+const (
+	// AtRest is for a volume whose processes have exited. It works on any file system.
+	AtRest Mode = iota
+	// Live is for a volume that is in use. It leaves large files that are being written to a later pass.
+	Live
+	// Frozen is for a volume whose processes should be suspended. Only [Packer.Unchanged] confirms that they were.
+	Frozen
+)
+
+// A Packer writes one archive of a volume. Passes in a mode other than [AtRest], and the index, require a volume for which [Tracks] is
+// true.
+type Packer struct {
+	dir     string
+	exclude []string
+	tracks  bool
+	// known is the index of the passes so far, applied on top of the base. It is nil before the first pass of a full archive.
+	known *Index
+	// passes counts the passes that wrote something.
+	passes int
+}
+
+// NewPacker returns a Packer for a full archive. An exclude pattern with a slash is matched against the path from the root, and any other
+// pattern against the base name.
+func NewPacker(dir string, exclude []string) *Packer {
+	return &Packer{dir: dir, exclude: exclude, tracks: Tracks(dir)}
+}
+
+// Since makes the archive incremental against the archive that base describes. It must be called before the first pass.
+func (p *Packer) Since(base *Index) { p.known = base }
+
+// Worthwhile reports whether an incremental archive is the better choice: at least half of the base is unchanged, and the new data is at
+// most half the size of the base.
+func (p *Packer) Worthwhile(ctx context.Context, base *Index) (bool, error) {
+	w := p.walk(ctx, base)
+	err := w.run()
+	return w.changed <= base.weight/2 && w.weight-w.changed >= base.weight/2, err
+}
+
+// Pass writes the changes since the last pass, and returns their approximate size in bytes. Zero means that the archive matches the volume
+// as it was when this pass began.
+func (p *Packer) Pass(ctx context.Context, out io.Writer, mode Mode) (changed int64, _ error) {
+	if mode != Live {
+		time.Sleep(grain) // Let the last writes settle.
+	}
+	w := p.walk(ctx, p.known)
+	w.out, w.mode, w.listed, w.buffer = out, mode, p.known != nil, make([]byte, copySize)
+	w.marks = make([]mark, 0, len(w.known.marks))
+	// Always write the top folder in the first pass, because every archive must contain it.
+	w.insist = p.passes == 0
+	if err := w.run(); err != nil {
+		return 0, err
+	}
+	slices.SortFunc(w.marks, mark.compare)
+	p.known = &Index{weight: w.weight, marks: w.marks}
+	if w.wrote {
+		p.passes++
+	}
+	return w.changed, nil
+}
+
+var errChanged = errors.New("the volume has changed")
+
+// Unchanged reports whether the archive matches the volume as it was when the call began. Every entry was copied before that time and is
+// found unchanged after it, so the result holds even if processes are still running.
+func (p *Packer) Unchanged(ctx context.Context) (bool, error) {
+	w := p.walk(ctx, p.known)
+	w.hasty = true
+	err := w.run()
+	if errors.Is(err, errChanged) {
+		return false, nil
+	}
+	return w.changed == 0, err
+}
+
+// Close writes the end-of-archive marker.
+func (*Packer) Close(out io.Writer) error {
+	_, err := out.Write(zeros[:2*tarBlock])
+	return err
+}
+
+// Amended reports whether the archive has more than one pass.
+func (p *Packer) Amended() bool { return p.passes > 1 }
+
+// Weight returns the approximate size of a full archive written in one pass.
+func (p *Packer) Weight() int64 { return p.known.weight }
+
+// Index returns the index of the entries that the archive restores.
+func (p *Packer) Index() *Index { return p.known }
+
+func (p *Packer) walk(ctx context.Context, known *Index) *walk {
+	if known == nil {
+		known = &Index{}
+	}
+	// The exclude patterns are the salt, because different patterns change the listing of any folder.
+	return &walk{Packer: p, cancelled: func() error { return context.Cause(ctx) }, known: known, salt: strings.Join(p.exclude, "\x00"), links: map[inode]link{}}
+}

@@ -1,0 +1,35 @@
+package volumetracking
+
+import (
+	"fmt"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/framework"
+)
+
+// notGrown returns the reason why a volume is smaller than its PersistentVolumeClaim requests, or nil. The two can differ because the
+// request changes immediately, but the capacity changes only after the storage has been resized.
+func notGrown(c *corev1.PersistentVolumeClaim) *v1alpha1.Verdict {
+	has, wants := c.Status.Capacity.Storage(), c.Spec.Resources.Requests.Storage()
+	if has.IsZero() || has.Cmp(*wants) >= 0 {
+		return nil
+	}
+	v := &v1alpha1.Verdict{Reason: string(steading.ReasonResizing), Message: fmt.Sprintf("has %s, and is waiting to be expanded to %s", has, wants)}
+	for _, condition := range c.Status.Conditions {
+		if condition.Status != corev1.ConditionTrue {
+			continue
+		}
+		switch condition.Type {
+		case corev1.PersistentVolumeClaimControllerResizeError, corev1.PersistentVolumeClaimNodeResizeError:
+			message := fmt.Sprintf("has %s, and could not be expanded to %s: %.300s", has, wants, framework.CleanMessage(condition.Message))
+			return &v1alpha1.Verdict{Reason: string(steading.ReasonResizeFailed), Message: message}
+		case corev1.PersistentVolumeClaimFileSystemResizePending:
+			v.Message = fmt.Sprintf("has %s, and will be expanded to %s when a pod mounts it", has, wants)
+		default:
+		}
+	}
+	return v
+}
