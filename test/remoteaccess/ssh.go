@@ -107,7 +107,7 @@ func (v Visit) Wakes(t *testing.T, s *harness.Suite, e *steading.Environment) {
 	}
 	other := v.computer(t)
 	out, err = other.openSSH(t, "ssh", other.host, guest.Path, "echo", "awake").CombinedOutput()
-	if err != nil || !strings.Contains(string(out), "which is outside its hours") || !strings.HasSuffix(string(out), "awake\n") {
+	if err != nil || !strings.Contains(string(out), "which is outside its working hours") || !strings.HasSuffix(string(out), "awake\n") {
 		t.Errorf("connecting: %q, %v", out, err)
 	}
 }
