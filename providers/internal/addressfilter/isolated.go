@@ -45,7 +45,7 @@ func IsolatedEgress(allow []steading.Destination) []networkingv1.NetworkPolicyEg
 			continue // A rule without peers would open every address.
 		}
 		if d.Port != 0 {
-			rule.Ports = append(rule.Ports, port(corev1.ProtocolTCP, uint16(d.Port))) //nolint:gosec // The schema limits it.
+			rule.Ports = append(rule.Ports, port(corev1.ProtocolTCP, uint16(d.Port))) //nolint:gosec // The schema limits the port's range.
 		}
 		rules = append(rules, rule)
 	}

@@ -33,7 +33,7 @@ func Digest(c *v1alpha1.GrantedClass) string {
 	}
 	raw, err := json.Marshal(v1alpha1.GrantedClass{Name: c.Name, ClassSettings: c.ClassSettings})
 	if err != nil {
-		raw = []byte(err.Error()) // Strings and numbers always encode.
+		raw = []byte(err.Error()) // Not reached: a class holds only strings and numbers, which always encode.
 	}
 	sum := sha256.Sum256(raw)
 	return hex.EncodeToString(sum[:16])

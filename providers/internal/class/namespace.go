@@ -14,8 +14,9 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// Mark records a class in the label and annotations of the namespace ns, for the admission policy. have is the existing namespace. Keys
-// that have contains from an earlier class, and that c does not use, are set to empty strings. c and have may be nil.
+// Mark records a class in the label and annotations of the namespace ns, for the admission policy. The parameter "have" is the existing
+// namespace. Keys that remain there from an earlier class, and that c does not use, are set to empty strings. Both c and "have" may be
+// nil.
 func Mark(ns, have *corev1.Namespace, c *v1alpha1.GrantedClass) {
 	have = cmp.Or(have, &corev1.Namespace{})
 	if c != nil || have.Labels[names.LabelClass] != "" {

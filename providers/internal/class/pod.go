@@ -90,8 +90,8 @@ func Extended(r corev1.ResourceRequirements) map[string]int64 {
 	return all
 }
 
-// Volume returns the storage class for a PersistentVolumeClaim that requests the storage class asked, which may be empty. An empty result
-// means that the PersistentVolumeClaim stays unchanged.
+// Volume returns the storage class for a PersistentVolumeClaim, given the storage class that it requests, which may be empty. An empty
+// result means that the PersistentVolumeClaim stays unchanged.
 func Volume(c *v1alpha1.GrantedClass, asked string) (string, error) {
 	if c == nil || c.StorageClassName == "" {
 		return "", nil

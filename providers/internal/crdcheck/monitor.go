@@ -1,4 +1,5 @@
-// Package crdcheck compares the CRDs that the API server serves with those that a provider was built with. Controllers do not call it directly.
+// Package crdcheck compares the CRDs that the API server serves with those that a provider was built with. Controllers do not call it
+// directly.
 package crdcheck
 
 import (
@@ -30,9 +31,9 @@ import (
 const (
 	// Recheck is the interval while a CRD is missing, outdated or unreadable.
 	Recheck = 30 * time.Second
-	// usual applies while all CRDs are current.
+	// usual is the interval while all CRDs are current.
 	usual = 5 * time.Minute
-	// starting applies until the API server has responded once.
+	// starting is the interval until the API server has responded once.
 	starting = time.Second
 )
 
@@ -103,8 +104,8 @@ func (m *Monitor) Result(ctx context.Context, kind string) (definitions.Verdict,
 	return definitions.Judge(m.o.Provider, found...), nil
 }
 
-// Changes returns a source that fires whenever the result of [Monitor.Result] may have changed. The source calls the function all, and
-// enqueues the requests that it returns.
+// Changes returns a source that fires whenever the result of [Monitor.Result] may have changed. The source enqueues the requests that the
+// given function returns.
 func (m *Monitor) Changes(all handler.MapFunc) source.Source {
 	m.mu.Lock()
 	defer m.mu.Unlock()

@@ -61,8 +61,8 @@ func externalSecret(c Context, m *meta.RESTMapping) *esv1.ExternalSecret {
 	return es
 }
 
-// A stored holds an ExternalSecret in the API version that the cluster serves. It is read unstructured, because a typed client supports
-// only one version per Go type. The fields used here are the same in v1 and v1beta1.
+// stored holds an ExternalSecret in the API version that the cluster serves. It is read unstructured, because a typed client supports only
+// one version per Go type. The fields used here are the same in v1 and v1beta1.
 type stored struct {
 	*unstructured.Unstructured
 	typed esv1.ExternalSecret

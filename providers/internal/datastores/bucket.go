@@ -75,7 +75,7 @@ func (s Store) Room() int64 {
 	if parts == nil {
 		return 0
 	}
-	n, _ := strconv.ParseInt(parts[1], 10, 64) // Cannot fail: it has at most four digits.
+	n, _ := strconv.ParseInt(parts[1], 10, 64) // Cannot fail: the number has at most four digits.
 	if parts[2] == "T" {
 		return n << 40
 	}

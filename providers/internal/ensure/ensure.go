@@ -45,7 +45,7 @@ func Missing(wanted ...client.Object) []Change {
 	return changes
 }
 
-// Find reads the object with the same kind and name as the argument like. If the API server does not serve the kind, the object counts as
+// Find reads the object with the same kind and name as the given object. If the API server does not serve the kind, the object counts as
 // not found.
 func Find[T client.Object](ctx context.Context, r client.Reader, like T) (have T, found bool, err error) {
 	have, _ = like.DeepCopyObject().(T)

@@ -132,7 +132,7 @@ func (r *ClaimReporter) Blocked(ctx context.Context, c Claim, reason xpv2.Condit
 	return r.blocked(ctx, c, reason, message, func(*claimStatus) bool { return true })
 }
 
-// blocked is like Blocked, but does nothing unless the callback speaks returns true for the claim's current status.
+// blocked is like Blocked, but does nothing unless the given callback returns true for the claim's current status.
 func (r *ClaimReporter) blocked(ctx context.Context, c Claim, reason xpv2.ConditionReason, message string, speaks func(*claimStatus) bool) error {
 	message = CleanMessage(message)
 	said := false

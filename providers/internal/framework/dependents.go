@@ -36,10 +36,10 @@ func (d Dependents) Standing(ctx context.Context, label, value string) (Standing
 	return slices.Compact(s), err
 }
 
-// StandingBefore is like Standing, for the deleted resource waiting. It skips dependents that were created after that deletion, unless they
-// are being deleted too. If waiting is deleted without its composite, the composite recreates each deleted dependent, and the new dependent
-// depends on the replacement of waiting. Timestamps have whole seconds, and a dependent created in the same second counts as created after
-// the deletion.
+// StandingBefore is like Standing, for a deleted resource that waits for its dependents. It skips dependents that were created after that
+// deletion, unless they are being deleted too. If the resource is deleted without its composite, the composite recreates each deleted
+// dependent, and the new dependent depends on the resource's replacement. Timestamps have whole seconds, and a dependent created in the
+// same second counts as created after the deletion.
 func (d Dependents) StandingBefore(ctx context.Context, waiting metav1.Object, label, value string) (Standing, error) {
 	var s Standing
 	err := d.each(ctx, label, value, func(what string, o *metav1.PartialObjectMetadata) {

@@ -36,7 +36,7 @@ func (r *recorded) WithAnnotations(...string) event.Recorder { return r }
 
 const boundaries = "boundaries.runtime.steading.dev"
 
-// served is a reader for the CRDs of this build. The field named without maps a CRD's name to the spec field that is omitted from it.
+// served is a reader for the CRDs of this build. The field "without" maps a CRD's name to the spec field that is omitted from it.
 type served struct {
 	client.Reader
 	without map[string]string

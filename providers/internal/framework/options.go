@@ -40,7 +40,7 @@ type Group struct {
 	Provider string
 	Version  schema.GroupVersion
 	Written  map[string][]string
-	Rate     int // reconciles a second
+	Rate     int // reconciles per second
 }
 
 // Setup adds the components that the group's controllers share to the manager, and returns their completed options.

@@ -87,7 +87,7 @@ func (r *reconciler[T]) Reconcile(ctx context.Context, req reconcile.Request) (r
 	}
 	if mg.GetCondition(xpv2.TypeSynced).Reason == "" {
 		r.timings.seen(mg)
-		mark(mg, xpv2.ReconcileSuccess()) // Not written by itself: a write would reconcile the composite again.
+		mark(mg, xpv2.ReconcileSuccess()) // This change alone causes no status write, which would reconcile the composite again.
 	}
 	before := mg.DeepCopyObject()
 	result, write := r.run(ctx, mg)
@@ -168,7 +168,7 @@ func (r *reconciler[T]) converge(ctx context.Context, mg T, e External[T], polic
 			return r.failed(mg, "update", err)
 		}
 		r.timings.drifted(mg)
-		if wasReady { // Before it is ready, updates are routine and not worth an event.
+		if wasReady { // Before the resource is ready, updates are routine and not worth an event.
 			r.o.Record.Event(mg, event.Normal("UpdatedExternalResource", "Successfully requested update of external resource"))
 		}
 	}
@@ -218,7 +218,7 @@ func (r *reconciler[T]) removeFinalizer(ctx context.Context, mg T) (_ reconcile.
 	return reconcile.Result{}, false
 }
 
-// synced completes a successful reconcile. It returns usual, unless e requested another delay.
+// synced completes a successful reconcile. It returns the given result, unless e requested another delay.
 func (r *reconciler[T]) synced(mg T, e External[T], usual reconcile.Result) reconcile.Result {
 	mark(mg, xpv2.ReconcileSuccess())
 	if d := e.Delay(); d > 0 {

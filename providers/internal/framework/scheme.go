@@ -24,7 +24,7 @@ func kindOf(c client.Client, obj client.Object) schema.GroupVersionKind {
 
 // create returns a new object of a kind. It panics like kindOf.
 func create[T any](c client.Client, kind schema.GroupVersionKind) T {
-	return resource.MustCreateObject(kind, c.Scheme()).(T) //nolint:forcetypeassert // A programming error too.
+	return resource.MustCreateObject(kind, c.Scheme()).(T) //nolint:forcetypeassert // A wrong type is a programming error.
 }
 
 // list returns the objects of a kind that are a T.

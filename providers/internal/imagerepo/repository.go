@@ -2,7 +2,7 @@
 package imagerepo
 
 import (
-	_ "crypto/sha256" // Package reference accepts only digests whose hash is linked in.
+	_ "crypto/sha256" // The package "reference" accepts a digest only if its hash function is linked into the binary.
 	"strings"
 
 	"github.com/distribution/reference"

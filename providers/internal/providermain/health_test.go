@@ -77,7 +77,7 @@ func freeAddress(t *testing.T) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer l.Close() //nolint:errcheck // It only told an address.
+	defer l.Close() //nolint:errcheck // The listener was only used to find a free port.
 	return l.Addr().String()
 }
 

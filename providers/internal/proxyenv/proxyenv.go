@@ -30,7 +30,8 @@ var trusting = []string{"SSL_CERT_FILE", "CURL_CA_BUNDLE", "GIT_SSL_CAINFO", "RE
 var alwaysDirect = []string{"localhost", "127.0.0.1", "::1", ".svc", ".cluster.local", "$(KUBERNETES_SERVICE_HOST)"}
 
 // Bundle returns a PEM bundle with the given certificates and Mozilla's roots. The roots are included because most of the variables in
-// trusting replace an image's own roots. Bundle omits blocks that are not valid certificates, because OpenSSL would reject the whole file.
+// [trusting] replace an image's own roots. Bundle omits blocks that are not valid certificates, because OpenSSL would reject the whole
+// file.
 func Bundle(own ...string) []byte {
 	all := &bytes.Buffer{}
 	add := func(der []byte) { all.Write(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der})) }
@@ -57,7 +58,7 @@ type Settings struct {
 }
 
 // AddTo applies the settings to a container of the pod. It does not set a variable that the container already has, or whose name is listed
-// in own. Names are compared case-insensitively, because tools disagree on whether case matters.
+// in the parameter "own". Names are compared case-insensitively, because tools disagree on whether case matters.
 func (s Settings) AddTo(pod *corev1.PodSpec, c *corev1.Container, own ...string) {
 	for _, v := range c.Env {
 		own = append(slices.Clip(own), v.Name)

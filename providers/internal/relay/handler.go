@@ -122,5 +122,5 @@ func statusOf(err error) metav1.Status {
 func writeJSON(w http.ResponseWriter, code int, body any) {
 	w.Header().Set("Content-Type", "application/json")
 	w.WriteHeader(code)
-	_ = json.NewEncoder(w).Encode(body) //nolint:errchkjson // It fails only when the caller has left.
+	_ = json.NewEncoder(w).Encode(body) //nolint:errchkjson // Encode fails only if the caller has disconnected.
 }

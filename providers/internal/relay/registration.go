@@ -25,8 +25,8 @@ const (
 	RequestTTL = 5 * time.Minute
 	// recheck is the time between two checks of the APIService while it is needed.
 	recheck = 5 * time.Second
-	// If the APIService has been unavailable for the duration timeout, it is deleted for the duration pause. An unavailable APIService
-	// blocks the deletion of namespaces, which can proceed during the pause.
+	// timeout is how long the APIService may be unavailable before it is deleted, and pause is how long it then stays deleted. An
+	// unavailable APIService blocks the deletion of namespaces, which can proceed during the pause.
 	timeout = time.Minute
 	pause   = 5 * time.Minute
 	// stopTimeout limits the deletion of the APIService at shutdown. It fits into a pod's termination grace period of 30 seconds.
@@ -61,7 +61,7 @@ func apiService(group string, at service, f Flags) *unstructured.Unstructured {
 		},
 	}}
 	u.SetName(names.RelayAPIService(group))
-	if f.RevisionName != "" && f.RevisionUID != "" { // The APIService is then deleted with the package, even if the provider is killed.
+	if f.RevisionName != "" && f.RevisionUID != "" { // An owned APIService is deleted with its package, even if the provider is killed.
 		u.SetOwnerReferences([]metav1.OwnerReference{{APIVersion: "pkg.crossplane.io/v1", Kind: "ProviderRevision", Name: f.RevisionName, UID: types.UID(f.RevisionUID)}})
 	}
 	return u

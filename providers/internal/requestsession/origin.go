@@ -1,4 +1,5 @@
-// Package requestsession finds and checks the session or Account that a user's request depends on. Package gate/credentialcheck defines the rules.
+// Package requestsession finds and checks the session or Account that a user's request depends on. Package gate/credentialcheck defines
+// the rules.
 package requestsession
 
 import (
@@ -18,9 +19,9 @@ import (
 // ErrRevoked means that the session or Account ID that a request depends on is no longer valid for the user's Account.
 var ErrRevoked = errors.New("your session has ended, or your access was revoked: run kubectl steading login")
 
-// Of returns the origin of a user's request, which is the ID of the session or Account that the request depends on. That is claimed if it
-// is not empty, and otherwise the ID of the user's Account. Of returns [ErrRevoked] unless the origin is valid. Users whose names the
-// platform does not issue have no Account, and an empty origin.
+// Of returns the origin of a user's request, which is the ID of the session or Account that the request depends on. The origin is the
+// parameter "claimed" if that is not empty, and otherwise the ID of the user's Account. Of returns [ErrRevoked] unless the origin is
+// valid. Users whose names the platform does not issue have no Account, and an empty origin.
 //
 // The reader must not be a cache, which could be missing a new session.
 func Of(ctx context.Context, from client.Reader, user, claimed string, now time.Time) (string, error) {

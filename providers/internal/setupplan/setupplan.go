@@ -22,6 +22,6 @@ func Encode(home, image string, steps []steading.SetupStep) string {
 		}
 		p.Steps = append(p.Steps, step)
 	}
-	text, _ := json.Marshal(p) //nolint:errchkjson // It holds only text and whole numbers.
+	text, _ := json.Marshal(p) //nolint:errchkjson // The plan holds only strings and integers.
 	return string(text)
 }

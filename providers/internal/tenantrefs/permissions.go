@@ -18,8 +18,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
-// tries and between are the number of attempts and the delay between them in AwaitPermission. The API server's authorizer takes a moment to
-// see a new RoleBinding.
+// tries is the number of attempts that AwaitPermission makes, and "between" is the delay between two attempts. The API server's authorizer
+// takes a moment to see a new RoleBinding.
 const tries, between = 20, 50 * time.Millisecond
 
 // Binding returns a RoleBinding of a provider to a ClusterRole in a claim's namespace. The provider's ServiceAccount is in

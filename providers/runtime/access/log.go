@@ -150,7 +150,7 @@ func (l logReader) fromPod(ctx context.Context, pod *corev1.Pod, q v1alpha1.LogR
 	if err != nil {
 		return excerpt{}, fmt.Errorf("cannot read the log of container %s: %w", container, err)
 	}
-	defer stream.Close() //nolint:errcheck // It was only read.
+	defer stream.Close() //nolint:errcheck // The stream is only read, so a failed Close loses no data.
 	text, err := io.ReadAll(io.LimitReader(stream, maxLogRead))
 	if err != nil {
 		return excerpt{}, fmt.Errorf("cannot read the log of container %s: %w", container, err)

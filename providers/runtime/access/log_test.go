@@ -76,9 +76,9 @@ func serveLogs(w http.ResponseWriter, r *http.Request) {
 		if strings.Contains(r.URL.Query().Get("labelSelector"), names.LabelService+"=web") {
 			list.Items = []corev1.Pod{pod}
 		}
-		_ = json.NewEncoder(w).Encode(list) //nolint:errchkjson // The client reports a broken answer.
+		_ = json.NewEncoder(w).Encode(list) //nolint:errchkjson // The client reports a malformed response.
 	case names.FailedLog(names.Release("acme")):
-		_ = json.NewEncoder(w).Encode(corev1.ConfigMap{BinaryData: map[string][]byte{names.FailedLogKey: []byte("starting\npanic\n")}}) //nolint:errchkjson // Likewise.
+		_ = json.NewEncoder(w).Encode(corev1.ConfigMap{BinaryData: map[string][]byte{names.FailedLogKey: []byte("starting\npanic\n")}}) //nolint:errchkjson // The client reports a malformed response.
 	default:
 		w.WriteHeader(http.StatusNotFound)
 	}

@@ -21,7 +21,7 @@ var (
 	newChart = configured("0.3.0", v1alpha1.FeatureWorkspace, v1alpha1.FeatureDockerLike)
 )
 
-// grantedWith returns the applicant with the grant that it gets from a State that the function chart has modified.
+// grantedWith returns the applicant with the grant that it gets from a State that the given function has modified.
 func (a Applicant) grantedWith(chart func(*State)) Applicant {
 	a.Granted = Decide(tenant(chart, with(a)))[0].Granted
 	return a

@@ -27,7 +27,7 @@ func (d *decider) othersOfTenant(a Applicant) iter.Seq2[Applicant, *Allocation] 
 }
 
 // usedBy returns the last sentence of a quota error, which lists the largest consumers of a resource, or "" if there are no consumers. The
-// parameter counted returns the part of an allocation that counts towards the quota, or nil.
+// callback "counted" returns the part of an allocation that counts towards the quota, or nil.
 func usedBy(others iter.Seq2[Applicant, *Allocation], counted func(*Allocation) *steading.Resources, resourceName string) string {
 	type consumer struct {
 		name   string

@@ -24,7 +24,7 @@ func (t *decider) allowImage(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	return nil
 }
 
-// allowed reports whether image belongs to one of places, each of which is a registry, a path in a registry, or a repository.
+// allowed reports whether image belongs to one of the given places, each of which is a registry, a path in a registry, or a repository.
 func allowed(image string, places []string) bool {
 	name, valid := imagerepo.Of(image)
 	return valid && slices.ContainsFunc(places, func(p string) bool {

@@ -57,8 +57,8 @@ func (d *decider) freeMemory(a Applicant, g v1alpha1.Grant) int64 {
 	return left.Memory.Value() - runtime.Memory.Value()
 }
 
-// raise grants the component the largest limit in defaultMemories that is no higher than most and needs no more than room additional bytes.
-// It returns the additional bytes. It never lowers a limit.
+// raise grants the component the largest limit in defaultMemories that does not exceed the parameter "most", and whose additional bytes
+// fit into the parameter "room". It returns the additional bytes. It never lowers a limit.
 func (c *Candidate) raise(g *v1alpha1.Grant, most, room int64) int64 {
 	granted := g.Component(c.Request.Name)
 	i := slices.IndexFunc(defaultMemories, func(limit int64) bool { return limit <= most && c.extra(*g, limit) <= room })

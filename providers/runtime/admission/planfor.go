@@ -2,9 +2,9 @@ package admission
 
 import "iter"
 
-// subject returns the applicant to evaluate in place of a. A dry run that plans for another environment takes that environment's name and
-// allocation, so that a change can be planned without modifying that Environment. The parameter granted returns the allocation of the
-// applicant at an index.
+// subject returns the applicant to evaluate in place of the given applicant. A dry run that plans for another environment takes that
+// environment's name and allocation, so that a change can be planned without modifying that Environment. The callback returns the
+// allocation of the applicant at an index.
 func (s *State) subject(a Applicant, granted func(int) *Allocation) Applicant {
 	if !a.Request.DryRun || a.Request.PlanFor == "" || a.Granted != nil {
 		return a

@@ -167,8 +167,8 @@ func (a Applicant) runtimeParticipant(least, had int64) participant {
 	}
 }
 
-// split divides the amount room among the participants, and returns the amount of each. It retains previously granted amounts, unless a new
-// participant would then get less than half of its weighted share.
+// split divides the available amount among the participants, and returns the amount of each. It retains previously granted amounts, unless
+// a new participant would then get less than half of its weighted share.
 func (m measure) split(room int64, takers []participant) []int64 {
 	due, settled := m.byWeight(room, takers), slices.Clone(takers)
 	for i, t := range takers {

@@ -95,8 +95,8 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Boundary) (framewor
 	return e.observeContents(ctx, mg)
 }
 
-// newNamespacePeriod is how long a new namespace takes to be populated. During that time each new object changes the quota's status, which enqueues the
-// Boundary.
+// newNamespacePeriod is how long a new namespace takes to be populated. During that time each new object changes the quota's status, which
+// enqueues the Boundary.
 const newNamespacePeriod = 2 * time.Minute
 
 // newAndUpToDate reports whether a new Boundary is ready and the cache shows no drift, in which case Observe needs no API request. It

@@ -90,7 +90,8 @@ func (e *external) removeAgain(ctx context.Context, mg *v1alpha1.Boundary, ns *c
 	return framework.Current, nil
 }
 
-// requeueFor requeues the Boundary, because a slow deletion counts as blocked after deletionblockers.Timeout, and no watch event marks that moment.
+// requeueFor requeues the Boundary, because a slow deletion counts as blocked after deletionblockers.Timeout, and no watch event marks
+// that moment.
 func (e *external) requeueFor(f deletionblockers.Finding) {
 	after := e.o.Poll.After(false)
 	if f.Settled > 0 {

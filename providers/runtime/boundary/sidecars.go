@@ -61,7 +61,8 @@ func isOwn(obj client.Object) bool {
 	return obj.GetLabels()[labelInstance] == names.Release(tenant)
 }
 
-// injectedContainers returns the names of the pod's containers that Steading did not define. It reads the status, because cached pods have no spec.
+// injectedContainers returns the names of the pod's containers that Steading did not define. It reads the status, because cached pods have
+// no spec.
 func injectedContainers(pod corev1.Pod) []string {
 	var all []string
 	for _, c := range pod.Status.InitContainerStatuses {
@@ -128,8 +129,8 @@ func (e *external) findSidecars(ctx context.Context, p v1alpha1.BoundaryParamete
 	}
 }
 
-// measureSidecars adds the injected containers and their limits to into. It finds them by comparing pods and quota errors with the template
-// of their ReplicaSet. A chart cannot fake a difference, because charts can neither write ReplicaSets nor create pods.
+// measureSidecars adds the injected containers and their limits to the given Sidecars. It finds them by comparing pods and quota errors
+// with the template of their ReplicaSet. A chart cannot fake a difference, because charts can neither write ReplicaSets nor create pods.
 func (e *external) measureSidecars(ctx context.Context, p v1alpha1.BoundaryParameters, into *v1alpha1.Sidecars) error {
 	running, sets, err := ownPods(ctx, e.client, p)
 	for _, rs := range sets {
@@ -155,7 +156,8 @@ func ownPods(ctx context.Context, from client.Reader, p v1alpha1.BoundaryParamet
 	return running.Items, sets.Items, nil
 }
 
-// injectedFromQuotaError returns the resources that a pod rejected by the quota requested beyond its template. It returns zero for any other message.
+// injectedFromQuotaError returns the resources that a pod rejected by the quota requested beyond its template. It returns zero for any
+// other message.
 func injectedFromQuotaError(refusal string, template corev1.PodSpec, c *v1alpha1.GrantedClass) steading.Resources {
 	m := overQuota.FindStringSubmatch(refusal)
 	if m == nil {
@@ -180,7 +182,7 @@ func podLimits(spec corev1.PodSpec) steading.Resources {
 	return steading.Resources{CPU: *limits.Cpu(), Memory: *limits.Memory()}
 }
 
-// excess returns the CPU and memory in have minus those in own. The result may be negative.
+// excess returns the CPU and memory of the first argument minus those of the second. The result may be negative.
 func excess(have, own steading.Resources) steading.Resources {
 	more := *have.DeepCopy()
 	more.CPU.Sub(own.CPU)

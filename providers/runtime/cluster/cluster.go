@@ -148,7 +148,7 @@ func (e *external) observeFirst(ctx context.Context, mg *v1alpha1.Cluster, of *o
 		return framework.Current, nil
 	case s.problem != nil:
 		e.notReached(ctx, mg, s.problem)
-		return framework.Current, nil //nolint:nilerr // The status reports it.
+		return framework.Current, nil //nolint:nilerr // The Cluster's status reports the problem.
 	}
 	e.proof = of
 	return framework.Missing, nil

@@ -216,7 +216,7 @@ func TestARenewedCredentialIsReadAgainSoon(t *testing.T) {
 	if next := w.next(); next <= retryInterval {
 		t.Errorf("it is looked at after %s", next)
 	}
-	w.c.offers.Reader = interceptor.NewClient(w.kube.(client.WithWatch), interceptor.Funcs{ //nolint:forcetypeassert // It is one.
+	w.c.offers.Reader = interceptor.NewClient(w.kube.(client.WithWatch), interceptor.Funcs{ //nolint:forcetypeassert // The fake has Watch.
 		Get: func(context.Context, client.WithWatch, client.ObjectKey, client.Object, ...client.GetOption) error {
 			return errors.New("etcd has no leader")
 		},

@@ -77,7 +77,7 @@ func (e Endpoint) sameConnection(o Endpoint) bool {
 func (e Endpoint) key() string {
 	h := sha256.New()
 	for _, part := range [][]byte{[]byte(e.Server), e.CA, []byte(e.Credential.token), e.Credential.cert, e.Credential.key, []byte(e.Policy.Key())} {
-		fmt.Fprintf(h, "%d:", len(part)) //nolint:errcheck // A hash never fails.
+		fmt.Fprintf(h, "%d:", len(part)) //nolint:errcheck // Writing to a hash never fails.
 		h.Write(part)
 	}
 	return hex.EncodeToString(h.Sum(nil))

@@ -209,7 +209,7 @@ func (s *apiServer) watch(w http.ResponseWriter, r *http.Request) {
 	s.mu.Unlock()
 	w.Header().Set("Content-Type", "application/json")
 	w.WriteHeader(http.StatusOK)
-	w.(http.Flusher).Flush() //nolint:forcetypeassert // It is one.
+	w.(http.Flusher).Flush() //nolint:forcetypeassert // The test server's ResponseWriter is a Flusher.
 	select {
 	case <-end:
 	case <-r.Context().Done():

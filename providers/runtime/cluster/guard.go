@@ -120,7 +120,7 @@ func (g guard) next(ctx context.Context, want *unstructured.Unstructured) (*unst
 		return nil, err
 	}
 	if same(have, next) {
-		return nil, nil //nolint:nilnil // Nothing is to be done.
+		return nil, nil //nolint:nilnil // Nil means that no write is needed.
 	}
 	return next, nil
 }
@@ -134,8 +134,8 @@ func (g guard) foreign(have, want *unstructured.Unstructured) error {
 	return nil
 }
 
-// enforces reports whether a role or a policy on the cluster has the rules of want. It ignores a policy's messages, so that rewording a message
-// causes no conflict with another version of Steading on the same cluster, and needs no permission to update the policy.
+// enforces reports whether a role or a policy on the cluster has the rules of want. It ignores a policy's messages, so that rewording a
+// message causes no conflict with another version of Steading on the same cluster, and needs no permission to update the policy.
 func enforces(have, want *unstructured.Unstructured) bool {
 	want = want.DeepCopy()
 	field, _, _ := unstructured.NestedFieldNoCopy(want.Object, "spec", "validations")

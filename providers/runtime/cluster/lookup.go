@@ -66,6 +66,6 @@ func (e Endpoint) Dial(ctx context.Context) (net.Conn, error) {
 	if err != nil {
 		return nil, err
 	}
-	defer verified.Close() //nolint:errcheck // Nothing was sent.
+	defer verified.Close() //nolint:errcheck // This connection only verifies the certificate, and carries no data.
 	return d.NetDialer.DialContext(ctx, "tcp", verified.RemoteAddr().String())
 }

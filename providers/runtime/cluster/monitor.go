@@ -210,7 +210,7 @@ func (l *monitor) open(ctx context.Context, c *http.Client, path string) (*http.
 // read drains a watch and, if guard is true, enqueues the Cluster on each event. The events are not decoded, because the controller reads
 // the objects itself.
 func (l *monitor) read(stream io.ReadCloser, guard bool) {
-	defer stream.Close() //nolint:errcheck // It has ended.
+	defer stream.Close() //nolint:errcheck // The watch has already ended when Close runs.
 	buf := make([]byte, 32<<10)
 	for {
 		n, err := stream.Read(buf)

@@ -104,7 +104,7 @@ func (e Endpoint) requestJSON(ctx context.Context, c *http.Client, method, path 
 	if err != nil {
 		return e.failed(err)
 	}
-	defer res.Body.Close() //nolint:errcheck // It was read, or is not wanted.
+	defer res.Body.Close() //nolint:errcheck // By then the body has been read, or is not needed.
 	b, err := io.ReadAll(io.LimitReader(res.Body, maxResponseBytes))
 	if err != nil {
 		return e.failed(err)

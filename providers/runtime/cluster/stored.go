@@ -31,7 +31,7 @@ type storedOffer struct {
 	offer
 }
 
-// isOther reports whether the cluster UID seen differs from the stored cluster UID. It returns false if either UID is unknown.
+// isOther reports whether the given cluster UID differs from the stored cluster UID. It returns false if either UID is unknown.
 func (k *storedOffer) isOther(seen types.UID) bool {
 	return k.cluster != "" && seen != "" && seen != k.cluster
 }

@@ -326,7 +326,7 @@ func TestWhatJSONTakes(t *testing.T) {
 
 // Completed watch events no longer count against the memory budget, so a watch can run indefinitely.
 func TestAWatchMayLastForEver(t *testing.T) {
-	event, _ := json.Marshal(map[string]any{"type": "ADDED", "object": map[string]string{"a": strings.Repeat("a", 1<<16)}}) //nolint:errchkjson // It is plain.
+	event, _ := json.Marshal(map[string]any{"type": "ADDED", "object": map[string]string{"a": strings.Repeat("a", 1<<16)}}) //nolint:errchkjson // Strings always encode.
 	b := &budget{}
 	a := &answerBody{bounded: &bounded{budget: b}, watch: true, json: &jsonCost{}, body: http.NoBody}
 	for range 2 * maxAnswers / len(event) {

@@ -62,7 +62,7 @@ func exec(ctx context.Context, transport http.RoundTripper, address string) ([]b
 	if err != nil {
 		return nil, err
 	}
-	defer conn.CloseNow() //nolint:errcheck // It was only read.
+	defer conn.CloseNow() //nolint:errcheck // The connection is only read, so a failed close loses no data.
 	conn.SetReadLimit(maxOutput)
 	var out []byte
 	for len(out) <= maxOutput {

@@ -46,5 +46,5 @@ func (c *Cluster) watchGate(ctx context.Context) {
 	}
 	c.inform(ctx, c.gate, GateTable())
 	c.inform(ctx, c.gate, GateDeployment())
-	_ = c.gate.Start(ctx) // It returns when ctx is done.
+	_ = c.gate.Start(ctx) // Start blocks until ctx is done.
 }

@@ -12,7 +12,7 @@ import (
 
 // Registering an unresponsive cluster must not block.
 func TestAClusterIsSetUpWithoutAskingIt(t *testing.T) {
-	l, err := net.Listen("tcp", "127.0.0.1:0") // It accepts connections and never responds.
+	l, err := net.Listen("tcp", "127.0.0.1:0") // The listener accepts connections and never responds.
 	if err != nil {
 		t.Fatal(err)
 	}

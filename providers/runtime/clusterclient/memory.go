@@ -51,7 +51,7 @@ type part struct {
 	all  *atomic.Int64
 }
 
-// add adds more to the cluster's counter and to the tenant's counter, and returns the tenant's total.
+// add adds an amount to the cluster's counter and to the tenant's counter, and returns the tenant's total.
 func (p *part) add(more int64) int64 {
 	p.mine.Add(more)
 	return p.all.Add(more)
@@ -115,7 +115,7 @@ func (g *listAccountant) list(ctx context.Context, o metav1.ListOptions) (runtim
 		g.done()
 	}
 	if o.ResourceVersion == "0" {
-		o.ResourceVersion = "" // Clear it: with "0", the API server's watch cache returns everything in one page.
+		o.ResourceVersion = "" // With resource version "0", the API server's watch cache returns everything in one page.
 	}
 	page, err := g.from.ListWithContext(ctx, o)
 	g.recordListError(err)

@@ -35,7 +35,7 @@ func TestWhatIsWatchedHasACap(t *testing.T) {
 			t.Cleanup(w.Stop)
 			go func() {
 				for e := range w.ResultChan() {
-					_ = e // An informer would store it.
+					_ = e // Discard the event, whose object a real informer would store.
 				}
 			}()
 			return func() { from.Add(large) }
@@ -93,7 +93,7 @@ func TestATenantsContextsShareWhatTheyMayTake(t *testing.T) {
 		t.Error("one is stopped for the other")
 	}
 	a.memory.store(&metav1.PartialObjectMetadata{}, nil)
-	b.memory.store(nil, most) // Its watches have not stopped yet.
+	b.memory.store(nil, most) // The watches of cluster b have not stopped yet.
 	b.memory.giveBack()
 	if have, want := a.holdings.stored.Load(), weight(most); have != want {
 		t.Errorf("%d bytes are counted of what is gone", have-want)

@@ -61,7 +61,7 @@ func (g *growing) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		}
 		out = list
 	}
-	_ = json.NewEncoder(w).Encode(out) //nolint:errchkjson // A test's own.
+	_ = json.NewEncoder(w).Encode(out) //nolint:errchkjson // The test defines the encoded value itself.
 }
 
 // serving returns a Cluster backed by a growing discovery server, that server, and the Cluster's fake clock.

@@ -56,7 +56,7 @@ func run(ctx context.Context, transport http.RoundTripper, address string) (Outp
 	case err != nil: // Do not return err: it contains the URL, which includes the command.
 		return Output{}, ErrUnfinished
 	}
-	defer conn.CloseNow() //nolint:errcheck // It was only read.
+	defer conn.CloseNow() //nolint:errcheck // The connection is only read, so a failed close loses no data.
 	conn.SetReadLimit(maxMessage)
 	go keepAlive(ctx, conn)
 	printed := &transcript{}

@@ -128,7 +128,7 @@ func (s *Set) Start(ctx context.Context) error {
 	s.mu.Lock()
 	s.run, s.started = ctx, time.Now()
 	for _, r := range s.byName {
-		s.start(r) //nolint:contextcheck // It uses s.run, which is ctx.
+		s.start(r) //nolint:contextcheck // s.start uses s.run, which was just set to ctx.
 	}
 	s.mu.Unlock()
 	<-ctx.Done()
@@ -235,7 +235,7 @@ func (s *Set) stop(name string) {
 // milliseconds apart.
 const debounceDelay = 50 * time.Millisecond
 
-// Subscribe returns a source for the events of a kind on all clusters. For each event, it enqueues the requests that the function mapped
+// Subscribe returns a source for the events of a kind on all clusters. For each event, it enqueues the requests that the given function
 // returns. Except for Namespaces, only objects with an environment label are watched.
 func (s *Set) Subscribe(kind client.Object, mapped func(name string, obj client.Object) []reconcile.Request) source.Source {
 	return source.Func(func(_ context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {

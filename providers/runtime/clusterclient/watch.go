@@ -95,7 +95,7 @@ func (c *Cluster) watch(ctx context.Context) {
 	}
 	go c.inform(ctx, c.informers, HTTPRoute())
 	go c.watchGate(ctx)
-	_ = c.informers.Start(ctx) // It returns when ctx is done.
+	_ = c.informers.Start(ctx) // Start blocks until ctx is done.
 }
 
 // inform adds the event handler for a kind, retrying until the kind is discovered.

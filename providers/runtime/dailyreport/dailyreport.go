@@ -1,5 +1,5 @@
-// Package dailyreport posts the platform's daily report, if the operator has enabled it. The schedule is stored in the ClusterProviderConfig's
-// status, so a restart does not send a second report.
+// Package dailyreport posts the platform's daily report, if the operator has enabled it. The schedule is stored in the
+// ClusterProviderConfig's status, so a restart does not send a second report.
 package dailyreport
 
 import (

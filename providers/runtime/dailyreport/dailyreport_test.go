@@ -153,7 +153,7 @@ func TestFailuresAreRetriedEverMoreSeldomAndASuccessAfterADay(t *testing.T) {
 		if accepted := status.Attempt.Outcome == v1alpha1.ReportAccepted; accepted != (i == 8) || status.Sent.Sequence != int64(i+1) {
 			t.Errorf("report %d: %+v", status.Sent.Sequence, status.Attempt)
 		}
-		w.clock.Step(minutes*time.Minute - time.Second) //nolint:durationcheck // The list counts minutes.
+		w.clock.Step(minutes*time.Minute - time.Second) //nolint:durationcheck // The variable is a number of minutes.
 		if w.reconcile(t, &w.to); len(w.received) != i+1 {
 			t.Fatalf("%d requests in %d attempts", len(w.received), i+1)
 		}

@@ -168,8 +168,8 @@ func (a *addons) watch(ctx context.Context, obj client.Object) {
 	_ = a.objects.RemoveInformer(context.WithoutCancel(ctx), obj) // Ignore the error: the informer may never have started.
 }
 
-// Subscribe returns a source for the events of the watched CRDs and objects. For each event, it enqueues the requests that the function
-// mapped returns.
+// Subscribe returns a source for the events of the watched CRDs and objects. For each event, it enqueues the requests that the given
+// function returns.
 func (a *addons) Subscribe(mapped func(ctx context.Context, obj client.Object) []reconcile.Request) source.Source {
 	return source.Func(func(ctx context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
 		a.mu.Lock()

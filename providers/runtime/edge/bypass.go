@@ -40,7 +40,7 @@ func (e *external) findLoginBypass(ctx context.Context, p v1alpha1.EdgeParameter
 		}
 	}
 	if len(doors) == 0 {
-		return nil, nil //nolint:nilnil // There is no problem.
+		return nil, nil //nolint:nilnil // Nil means that no problem was found.
 	}
 	releases, err := e.releases(ctx, p.Identity)
 	if err != nil {

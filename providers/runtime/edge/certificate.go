@@ -146,7 +146,7 @@ func (e *external) certificateProblem(ctx context.Context, p v1alpha1.EdgeParame
 		}
 	}
 	if ready.status == "True" && ready.generation == have.GetGeneration() && issued {
-		return nil, nil //nolint:nilnil // There is no problem.
+		return nil, nil //nolint:nilnil // Nil means that no problem was found.
 	}
 	if attempts, _, _ := unstructured.NestedInt64(have.Object, "status", "failedIssuanceAttempts"); attempts > 0 && ongoing.status != "True" {
 		return problemf(steading.ReasonIssueFailed, "cert-manager failed to issue the certificate and will retry: %s", ongoing.text()), nil

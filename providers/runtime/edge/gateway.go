@@ -75,7 +75,7 @@ func observeGateway(ctx context.Context, p v1alpha1.EdgeParameters, pl *targetNa
 			}
 		}
 	}
-	return nil, nil //nolint:nilnil // There is no problem.
+	return nil, nil //nolint:nilnil // Nil means that no problem was found.
 }
 
 // certifies reports whether the listener is configured specifically for the host, or uses the environment's certificate. A wildcard

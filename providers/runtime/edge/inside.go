@@ -111,7 +111,7 @@ func (e *external) refusePlace(ctx context.Context, p v1alpha1.EdgeParameters, p
 	if pl.deployer == nil {
 		return problemf(steading.ReasonExposing, "namespace %s does not yet have the ServiceAccount %s, which creates the routes", p.Namespace, names.Deployer), nil
 	}
-	return nil, nil //nolint:nilnil // There is no problem.
+	return nil, nil //nolint:nilnil // Nil means that no problem was found.
 }
 
 // annotate returns a patch that sets the namespace's host suffix, or removes it if suffix is empty.
@@ -121,7 +121,7 @@ func annotate(pl *targetNamespace, suffix string) change {
 		value = &suffix
 	}
 	// The UID makes the patch fail if the namespace was replaced.
-	raw, _ := json.Marshal(map[string]any{"metadata": map[string]any{ //nolint:errchkjson // Strings cannot fail.
+	raw, _ := json.Marshal(map[string]any{"metadata": map[string]any{ //nolint:errchkjson // Strings always encode.
 		"uid": pl.namespace.UID, "annotations": map[string]*string{names.AnnotationHostSuffix: value},
 	}})
 	return change{as: pl.provider, have: pl.namespace, patch: client.RawPatch(types.MergePatchType, raw)}
@@ -225,7 +225,7 @@ func (e *external) observeRoute(ctx context.Context, p v1alpha1.EdgeParameters, 
 		}
 		return pr, nil
 	}
-	return nil, nil //nolint:nilnil // There is no problem.
+	return nil, nil //nolint:nilnil // Nil means that no problem was found.
 }
 
 // accepted returns a problem if the Gateway has not processed the route, rejects it, or cannot resolve its backend.

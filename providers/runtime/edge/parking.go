@@ -20,8 +20,8 @@ const annotationPolicy = "steading.dev/dns-policy"
 // ingress's IP address.
 var parkingTargets = map[any]string{"A": "192.0.2.1", "AAAA": "100::1", "CNAME": "gone.invalid"}
 
-// park adds to the DNSEndpoint want the names that only have still contains, and points them at parkingTargets. A parked name is dropped
-// once external-dns has processed it.
+// park adds to the desired DNSEndpoint the names that only the existing one still contains, and points them at parkingTargets. A parked
+// name is dropped once external-dns has processed it.
 func park(want, have *unstructured.Unstructured) {
 	wanted := endpointsOf(want)
 	all := slices.Clone(wanted)

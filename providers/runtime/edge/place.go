@@ -28,7 +28,8 @@ type targetNamespace struct {
 	watchGate func()
 }
 
-// A namespaceLookup looks up a namespace on the cluster named by [clusterclient.NameOf]. It returns a [clusterclient.UnreachableError] if the cluster is down.
+// A namespaceLookup looks up a namespace on the cluster named by [clusterclient.NameOf]. It returns a [clusterclient.UnreachableError] if
+// the cluster is down.
 type namespaceLookup func(ctx context.Context, cluster, namespace string) (*targetNamespace, error)
 
 func newNamespaceLookup(clusterSet *clusterclient.Set) namespaceLookup {

@@ -61,7 +61,7 @@ func first(ps ...*problem) *problem {
 	return nil
 }
 
-// verdict converts a problem to a v1alpha1.Verdict. A nil problem is OK, with the reason given in good.
+// verdict converts a problem to a v1alpha1.Verdict. A nil problem is OK, with the given reason.
 func (p *problem) verdict(good xpv2.ConditionReason) v1alpha1.Verdict {
 	if p == nil {
 		return v1alpha1.Verdict{OK: true, Reason: string(good)}
@@ -78,7 +78,7 @@ func asProblem(err error) (*problem, error) {
 	var network net.Error
 	switch {
 	case err == nil:
-		return nil, nil //nolint:nilnil // There is no problem.
+		return nil, nil //nolint:nilnil // Nil means that no problem was found.
 	case stderrors.As(err, &foreign):
 		return &problem{steading.ReasonNotOurs, err.Error()}, nil
 	case stderrors.As(err, &unreachable), stderrors.As(err, &failed), stderrors.As(err, &network):

@@ -45,8 +45,9 @@ func hasTimeouts(route *unstructured.Unstructured) bool {
 	return slices.ContainsFunc(rulesOf(route), func(rule map[string]any) bool { return rule["timeouts"] != nil })
 }
 
-// dropGiven removes from have the annotations that came from ingress.annotations and are no longer configured. It reports whether it
-// removed any, or whether have has a timeout that is no longer configured, which ensure.Differs would ignore as a server default.
+// dropGiven removes from the existing route the annotations that came from ingress.annotations and are no longer configured. It reports
+// whether it removed any, or whether that route has a timeout that is no longer configured, which ensure.Differs would ignore as a server
+// default.
 func dropGiven(have, want *unstructured.Unstructured) bool {
 	all, wanted := have.GetAnnotations(), want.GetAnnotations()
 	before := len(all)

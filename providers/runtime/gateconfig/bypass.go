@@ -23,8 +23,8 @@ func Peer() networkingv1.NetworkPolicyPeer {
 	}
 }
 
-// BypassesGate reports whether a rule of a tenant's network policy allows traffic from sources other than the gate and the namespace's own pods.
-// The runtime chart's rule for metrics scrapers does not count. The admission policy refuse-side-doors applies the same check.
+// BypassesGate reports whether a rule of a tenant's network policy allows traffic from sources other than the gate and the namespace's own
+// pods. The runtime chart's rule for metrics scrapers does not count. The admission policy refuse-side-doors applies the same check.
 func BypassesGate(tenant, policy string, rule networkingv1.NetworkPolicyIngressRule) bool {
 	if len(rule.From) == 0 {
 		return true

@@ -56,8 +56,8 @@ type Installation struct {
 	Pods int32
 }
 
-// Inspect compares a cluster's gate with the desired state. It returns a [framework.NotOursError] if the gate's namespace does not belong to
-// Steading.
+// Inspect compares a cluster's gate with the desired state. It returns a [framework.NotOursError] if the gate's namespace does not belong
+// to Steading.
 func Inspect(ctx context.Context, cluster client.Reader, image Image, ports addressfilter.APIServerPorts) (Installation, error) {
 	wanted, err := objects(image, ports)
 	if err != nil {

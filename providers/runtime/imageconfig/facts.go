@@ -49,7 +49,7 @@ func Of(annotations map[string]string) Facts {
 
 // String returns the value of [Annotation].
 func (f Facts) String() string {
-	raw, _ := json.Marshal(f) //nolint:errchkjson // It holds only text.
+	raw, _ := json.Marshal(f) //nolint:errchkjson // Strings and booleans always encode.
 	return string(raw)
 }
 

@@ -1,5 +1,5 @@
-// Package inventorymetrics exports metrics that count tenants, components, lost volumes, updates and environments behind the gate. It computes
-// them from the cache at each scrape.
+// Package inventorymetrics exports metrics that count tenants, components, lost volumes, updates and environments behind the gate. It
+// computes them from the cache at each scrape.
 package inventorymetrics
 
 import (

@@ -17,9 +17,9 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/stackpods"
 )
 
-// to03 converts a pod of chart 0.4.0 for the in-pod agent of chart 0.3.0. That agent does not support quick start, the address variables or
-// the agent's probe. The parameter asked identifies the container's last requested restart. The parameter started lists the hostnames that
-// signal that a service has started, which chart 0.3.0 does not provide.
+// to03 converts a pod of chart 0.4.0 for the in-pod agent of chart 0.3.0. That agent does not support quick start, the address variables
+// or the agent's probe. The parameter "asked" identifies the container's last requested restart. The parameter "started" lists the
+// hostnames that signal that a service has started, which chart 0.3.0 does not provide.
 func to03(d *stackpods.Draft, asked string, started []string) {
 	d.Leaders = nil
 	d.Plan.KeepAgent = false

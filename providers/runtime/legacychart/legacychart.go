@@ -11,8 +11,9 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/stackpods"
 )
 
-// Values returns the Helm values for a runtime chart with the given features. The values depend on the features, because each chart version
-// rejects unknown values. The parameter own holds the values of a hand-written Release, and is nil for the Release of an Environment.
+// Values returns the Helm values for a runtime chart with the given features. The values depend on the features, because each chart
+// version rejects unknown values. The parameter "own" holds the values of a hand-written Release, and is nil for the Release of an
+// Environment.
 func Values(in stackpods.Input, features []v1alpha1.ChartFeature, own []byte) (map[string]any, error) {
 	switch {
 	case slices.Contains(features, v1alpha1.FeatureComposeLike): // Chart 0.5.0 or later.

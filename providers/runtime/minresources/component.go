@@ -149,7 +149,7 @@ func (t *counter) job(j batchv1.JobSpec, hook bool) error {
 	return t.pods(to, componenttotal.Pods{Count: int64(ptr.Deref(j.Parallelism, 1)), Job: true}, j.Template.Spec)
 }
 
-// pods completes p with the containers and resources of pod, and appends p to the list to.
+// pods completes p with the containers and resources of pod, and appends p to the given list.
 func (t *counter) pods(to *[]componenttotal.Pods, p componenttotal.Pods, pod corev1.PodSpec) error {
 	if p.Count < 0 {
 		return fmt.Errorf("the workload requests %d pods", p.Count)

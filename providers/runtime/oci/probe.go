@@ -72,7 +72,7 @@ func (c Client) probe(ctx context.Context, control, image string) Finding {
 	}
 }
 
-// readManifest reads an image's manifest. The result proven is true if a credential was sent or none is required.
+// readManifest reads an image's manifest. The result "proven" is true if a credential was sent or none is required.
 func (c Client) readManifest(ctx context.Context, repo name.Repository, tag string) (proven bool, err error) {
 	ctx, cancel := context.WithTimeout(ctx, c.timeout())
 	defer cancel()

@@ -105,7 +105,7 @@ func (p *push) read(digest string) (*builtManifest, error) {
 	if err != nil {
 		return nil, err
 	}
-	defer blob.Close() //nolint:errcheck // It was only read.
+	defer blob.Close() //nolint:errcheck // The blob is only read, so a failed Close loses no data.
 	m := &builtManifest{}
 	m.raw, err = io.ReadAll(io.LimitReader(blob, maxManifest))
 	if err != nil {
@@ -176,7 +176,7 @@ func (b builtBlob) Compressed() (io.ReadCloser, error) {
 	if err != nil {
 		return nil, err
 	}
-	defer blob.Close() //nolint:errcheck // It was only read.
+	defer blob.Close() //nolint:errcheck // The blob is only read, so a failed Close loses no data.
 	content, err := io.ReadAll(blob)
 	return io.NopCloser(bytes.NewReader(content)), err
 }

@@ -84,7 +84,7 @@ func (s *session) pageOfTags(ctx context.Context, address string) (tags []string
 	return page.Tags, link.RawQuery, nil
 }
 
-// OnLimit returns a copy of the client that calls the function limited with the Retry-After header of each 429 Too Many Requests response.
+// OnLimit returns a copy of the client that calls the given function with the Retry-After header of each 429 Too Many Requests response.
 func (c Client) OnLimit(limited func(retryAfter string)) Client {
 	c.Transport = limitWatch{inner: c.transport(), limited: limited}
 	return c

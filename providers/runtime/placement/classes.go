@@ -48,7 +48,7 @@ func (p *reconciliation) offersFor(a admission.Applicant) map[string]admission.O
 	}
 	class, err := json.Marshal(next)
 	if err != nil {
-		return nil // Strings and numbers always encode.
+		return nil // Not reached: a class holds only strings and numbers, which always encode.
 	}
 	all := map[string]admission.Offer{}
 	for _, name := range p.state.ContextsToQuery(a) {

@@ -29,7 +29,7 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.Release) error {
 		return e.move(ctx, mg)
 	case deploy:
 		image := mg.Status.AtProvider.Image.DeepCopy()
-		e.operations.begin(keyOf(mg), deploying, want, func(ctx context.Context) (*steading.ChosenImage, error) { //nolint:contextcheck // It outlives the reconcile.
+		e.operations.begin(keyOf(mg), deploying, want, func(ctx context.Context) (*steading.ChosenImage, error) { //nolint:contextcheck // The operation outlives the reconcile.
 			if p.Component != nil {
 				return nil, e.deployComponent(ctx, p, want)
 			}
@@ -38,7 +38,7 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.Release) error {
 		e.operations.noteAsked(keyOf(mg), e.asked)
 	case rollback:
 		to, why := *e.history.Get(e.verdict.to), e.verdict.message
-		e.operations.begin(keyOf(mg), rollingBack, want, func(ctx context.Context) (*steading.ChosenImage, error) { //nolint:contextcheck // It outlives the reconcile.
+		e.operations.begin(keyOf(mg), rollingBack, want, func(ctx context.Context) (*steading.ChosenImage, error) { //nolint:contextcheck // The operation outlives the reconcile.
 			e.keepLog(ctx, p, want)
 			return nil, e.rollback(ctx, p, want, to, why)
 		})

@@ -41,7 +41,7 @@ type decision struct {
 	message string
 	// failed is the digest of a request that was rolled back and is not retried.
 	failed string
-	// cause is the reason why the request in the field failed was rolled back.
+	// cause is the reason why the failed request was rolled back.
 	cause steading.Rollback
 	// served is true if the last revision has rolled out.
 	served bool

@@ -177,7 +177,7 @@ func (e *external) Delete(_ context.Context, mg *v1alpha1.Release) error {
 		return nil
 	}
 	p := *mg.Spec.ForProvider.DeepCopy()
-	e.operations.begin(keyOf(mg), uninstalling, "", func(ctx context.Context) (*steading.ChosenImage, error) { //nolint:contextcheck // It outlives the reconcile.
+	e.operations.begin(keyOf(mg), uninstalling, "", func(ctx context.Context) (*steading.ChosenImage, error) { //nolint:contextcheck // The operation outlives the reconcile.
 		h, err := e.cluster.helm(ctx, p)
 		if err != nil {
 			return nil, err

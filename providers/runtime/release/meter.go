@@ -89,7 +89,7 @@ func unmeasurable(mg *v1alpha1.Release, pod *corev1.Pod) string {
 	return foreignSidecar(pod)
 }
 
-// follows reports whether the sample of m can be compared with the sample of the earlier meter before.
+// follows reports whether the sample of m can be compared with the sample of an earlier meter.
 func (m *meter) follows(before meter) bool {
 	return before.pod == m.pod && before.problem == "" && m.problem == "" && m.at.Sub(before.at) <= longestGap
 }

@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// A sampled holds a pod whose activity is sampled in an environment with services, and the settings for sampling it.
+// sampled holds a pod whose activity is sampled in an environment with services, and the settings for sampling it.
 type sampled struct {
 	pod       *corev1.Pod
 	container string
@@ -45,7 +45,7 @@ func sampledOf(w *v1alpha1.Workspace, running []corev1.Pod) (all []sampled) {
 		for _, other := range containers {
 			for _, port := range other.Ports {
 				if slices.Contains(c.Localhost, other.Name) {
-					s.inside.Forwarded = append(s.inside.Forwarded, uint64(port)) //nolint:gosec // A port is positive.
+					s.inside.Forwarded = append(s.inside.Forwarded, uint64(port)) //nolint:gosec // Port numbers are positive.
 				}
 			}
 		}

@@ -66,7 +66,8 @@ func decoded(values *apiextensionsv1.JSON) (v any) {
 // A restoration records whether a large number was replaced, and whether a large number was not found in the Environment.
 type restoration struct{ changed, unknown bool }
 
-// restore replaces each large number in value with the number at the same path in written, if both round to the same float64.
+// restore replaces each large number in value with the number at the same path in the Environment's original values, if both round to the
+// same float64.
 func (r *restoration) restore(value, written any) any {
 	switch v := value.(type) {
 	case map[string]any:

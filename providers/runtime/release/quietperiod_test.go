@@ -97,7 +97,7 @@ func TestTheLossOfAPodIsNotKeptSilent(t *testing.T) {
 }
 
 func TestTheWaitForTheBoundaryDoesNotCount(t *testing.T) {
-	w := newWorld(t) // Its Boundary has been ready for an hour.
+	w := newWorld(t) // The fixture's Boundary has been ready for an hour.
 	for age, want := range map[time.Duration]time.Duration{2 * time.Hour: time.Hour, time.Minute: time.Minute} {
 		w.mg.CreationTimestamp.Time = now.Add(-age)
 		if have := now.Sub(w.e.begun(t.Context(), w.mg)); have != want {

@@ -145,7 +145,7 @@ func (e *external) reportImage(ctx context.Context, mg *v1alpha1.Release, s obse
 func (e *external) reportRepositories(ctx context.Context, mg *v1alpha1.Release, s observation) error {
 	p, st, last := mg.Spec.ForProvider, &mg.Status.AtProvider, s.history.Last()
 	if p.Component == nil || last == nil || s.foreign != nil || st.Repositories != nil && st.Revision == last.Revision {
-		return nil //nolint:nilerr // The verdict reports a foreign release.
+		return nil //nolint:nilerr // The reconcile's decision already reports a Helm release that has another owner.
 	}
 	h, err := e.cluster.helm(ctx, p)
 	if err != nil {

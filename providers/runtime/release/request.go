@@ -16,8 +16,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
-// digest returns a hash that identifies a request. The parameter from lists the versions of referenced objects. An unchanged digest causes
-// no deployment. The digest covers the spec rather than derived Helm values, so that upgrading the provider redeploys nothing.
+// digest returns a hash that identifies a request. The parameter "from" lists the versions of referenced objects. An unchanged digest
+// causes no deployment. The digest covers the spec rather than derived Helm values, so that upgrading the provider redeploys nothing.
 func digest(p v1alpha1.ReleaseParameters, from ...string) string {
 	if p.Component != nil {
 		return digestOf(componentRequestOf(p, from))

@@ -131,7 +131,7 @@ func namespaceOf(i v1alpha1.Identity) *corev1.Namespace {
 func readyBoundary() *v1alpha1.Boundary {
 	b := &v1alpha1.Boundary{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "acme-dev", Finalizers: []string{"x"}}}
 	framework.MarkReady(b)
-	b.Status.Conditions[0].LastTransitionTime = metav1.NewTime(now.Add(-time.Hour)) // By the fake clock.
+	b.Status.Conditions[0].LastTransitionTime = metav1.NewTime(now.Add(-time.Hour)) // An hour ago on the fake clock.
 	return b
 }
 

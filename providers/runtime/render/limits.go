@@ -5,7 +5,7 @@ import (
 	"runtime/debug"
 	"syscall"
 	"time"
-	_ "time/tzdata" // Templates know time zones, and the process opens no files.
+	_ "time/tzdata" // Embed the time zones: templates can use them, but the child process cannot open files.
 )
 
 // Limits holds the limits for rendering one chart. The zero value of a field selects its default.
@@ -64,8 +64,8 @@ func (l Limits) enforce() error {
 	// Use a timer now, so that the Go runtime opens its poller. Opening the poller would fail once RLIMIT_NOFILE is zero.
 	time.Sleep(time.Nanosecond)
 	for resource, most := range map[int]uint64{
-		syscall.RLIMIT_DATA:   uint64(l.Memory),            //nolint:gosec // It is positive.
-		syscall.RLIMIT_CPU:    uint64(l.CPU / time.Second), //nolint:gosec // It is positive.
+		syscall.RLIMIT_DATA:   uint64(l.Memory),            //nolint:gosec // The limit is positive.
+		syscall.RLIMIT_CPU:    uint64(l.CPU / time.Second), //nolint:gosec // The limit is positive.
 		syscall.RLIMIT_NOFILE: 0,                           // No files or sockets except the open pipes.
 		syscall.RLIMIT_FSIZE:  0,
 		syscall.RLIMIT_CORE:   0,

@@ -76,7 +76,7 @@ func ValuesAsJSON(file []byte) ([]byte, error) {
 	return json.Marshal(merged)
 }
 
-// Merge deep-merges the map over into a copy of the map under. It keeps null values, which remove chart defaults. Helm's own merge is
+// Merge deep-merges the map "over" into a copy of the map "under". It keeps null values, which remove chart defaults. Helm's own merge is
 // avoided because it logs conflicting values.
 func Merge(over, under map[string]any) map[string]any {
 	merged := maps.Clone(under)

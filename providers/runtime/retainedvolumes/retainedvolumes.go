@@ -1,5 +1,5 @@
-// Package retainedvolumes manages the volumes that are retained after a component is removed. It labels them before the component is uninstalled,
-// lists them, and deletes them on request.
+// Package retainedvolumes manages the volumes that are retained after a component is removed. It labels them before the component is
+// uninstalled, lists them, and deletes them on request.
 package retainedvolumes
 
 import (

@@ -18,8 +18,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
-// accounts holds the Accounts that are in use, keyed by their [credentialcheck.AccountID]. The Accounts belong to the cache, and must not be
-// changed.
+// accounts holds the Accounts that are in use, keyed by their [credentialcheck.AccountID]. The Accounts belong to the cache, and must not
+// be changed.
 type accounts map[string]*v1alpha1.Account
 
 func listAccounts(ctx context.Context, from client.Reader, now time.Time) (accounts, error) {

@@ -86,7 +86,7 @@ func (cs clusters) closeSessionConnections(ctx context.Context, p v1alpha1.Bound
 	return client.IgnoreNotFound(err)
 }
 
-// runAgents runs the in-pod agent with args once in each container. The result failed is the first failure of such a command. The result
+// runAgents runs the in-pod agent with args once in each container. The result "failed" is the first failure of such a command. The result
 // err is set if no command could be tried.
 func (cs clusters) runAgents(ctx context.Context, p v1alpha1.BoundaryParameters, args ...string) (failed, err error) {
 	c, err := cs.of(ctx, p)

@@ -14,8 +14,8 @@ import (
 // AnnotationObstacle on a Deployment gives the reason why its pods always need a full start.
 const AnnotationObstacle = "steading.dev/full-start"
 
-// FullStartReason returns the reason why the next start of a Deployment will be a full start even if nothing changes, or "". It does not read the
-// pods' specs.
+// FullStartReason returns the reason why the next start of a Deployment will be a full start even if nothing changes, or "". It does not
+// read the pods' specs.
 func FullStartReason(d *appsv1.Deployment, own []corev1.Pod) string {
 	if why := d.Annotations[AnnotationObstacle]; why != "" || len(own) != 1 {
 		return why

@@ -38,7 +38,7 @@ type Record struct {
 
 // Annotate stores the record in a Deployment's annotations.
 func (r Record) Annotate(annotations map[string]string) {
-	raw, _ := json.Marshal(r) //nolint:errchkjson // It holds only text.
+	raw, _ := json.Marshal(r) //nolint:errchkjson // Strings always encode.
 	annotations[annotationRecord] = string(raw)
 }
 

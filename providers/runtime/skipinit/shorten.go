@@ -44,11 +44,11 @@ type Settings struct {
 // [Undo].
 func Apply(d *appsv1.Deployment, s Settings) {
 	pod := &d.Spec.Template.Spec
-	full, _ := json.Marshal(leftOut{InitContainers: pod.InitContainers, Main: pod.Containers[0]}) //nolint:errchkjson // They are of the Kubernetes API.
+	full, _ := json.Marshal(leftOut{InitContainers: pod.InitContainers, Main: pod.Containers[0]}) //nolint:errchkjson // Kubernetes types always encode.
 	if len(full) > maxLeftOut {
 		return
 	}
-	report, _ := json.Marshal(s.Record.Report) //nolint:errchkjson // It holds only text.
+	report, _ := json.Marshal(s.Record.Report) //nolint:errchkjson // Strings always encode.
 	d.Annotations[annotationLeftOut] = string(full)
 	d.Spec.Template.Annotations[podstate.AnnotationReport] = string(report)
 	s.Record.Annotate(d.Annotations)

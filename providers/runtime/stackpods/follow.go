@@ -39,8 +39,8 @@ func (p *pod) findLeaders() []string {
 	return distinct(all)
 }
 
-// transitiveDependencies returns the containers that a container depends on, directly or transitively. It follows only the dependencies for
-// which the function counts returns true.
+// transitiveDependencies returns the containers that a container depends on, directly or transitively. It follows only the dependencies
+// for which the given function returns true.
 func (b builder) transitiveDependencies(from steading.Container, counts func(steading.Dependency) bool) (all []string) {
 	for queue := slices.Clone(from.DependsOn); len(queue) > 0; queue = queue[1:] {
 		if d := queue[0]; counts(d) && !slices.Contains(all, d.Service) {

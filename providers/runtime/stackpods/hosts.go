@@ -48,7 +48,7 @@ func (b builder) hosts(m steading.Container, of, revision string) (all []Host) {
 	return all
 }
 
-// awaits reports whether any container waits for the hostname sign, which signals that another container has started or is healthy.
+// awaits reports whether any container waits for the given hostname, which signals that another container has started or is healthy.
 func (b builder) awaits(sign string) bool {
 	return slices.ContainsFunc(b.containers, func(c steading.Container) bool {
 		return slices.ContainsFunc(b.waits(c), func(w service.Wait) bool { return w.Healthy == sign })

@@ -48,9 +48,10 @@ func digests(of []string) string {
 	return strings.Join(all, " ")
 }
 
-// dataOf describes where the services that a one-off service depends on store their data. The result kept lists their persistent locations.
-// The result forgetful lists the services that lose their data with their pod. A service without any volume counts as forgetful only if no
-// other dependency has a volume, because that service is then the only place where the one-off command can store its results.
+// dataOf describes where the services that a one-off service depends on store their data. The result "kept" lists their persistent
+// locations. The result "forgetful" lists the services that lose their data with their pod. A service without any volume counts as
+// forgetful only if no other dependency has a volume, because that service is then the only place where the one-off command can store its
+// results.
 func (b builder) dataOf(oneOff steading.Container) (kept, forgetful []string) {
 	var lasting []string
 	for _, name := range b.transitiveDependencies(oneOff, func(steading.Dependency) bool { return true }) {

@@ -182,7 +182,7 @@ func distinct(all []string) []string { return slices.Compact(slices.Sorted(slice
 
 // Digest returns a hash of the values' JSON encoding.
 func Digest(of ...any) string {
-	raw, _ := json.Marshal(of) //nolint:errchkjson // All of it was read from JSON, or is of the Kubernetes API.
+	raw, _ := json.Marshal(of) //nolint:errchkjson // Each value was decoded from JSON or is a Kubernetes type, so it always encodes.
 	sum := sha256.Sum256(raw)
 	return hex.EncodeToString(sum[:12])
 }

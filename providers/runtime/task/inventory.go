@@ -99,7 +99,7 @@ func (e *external) takeInventory(ctx context.Context, _ workloads) (string, erro
 	return "", nil
 }
 
-// read fills the parameter in with the namespace's objects. It also creates the missing PersistentVolumeClaims that a restore needs.
+// read fills the given contents with the namespace's objects. It also creates the missing PersistentVolumeClaims that a restore needs.
 func (e *external) read(ctx context.Context, in *contents) (err error) {
 	if in.workloads, err = e.workloads(ctx); err != nil {
 		return err

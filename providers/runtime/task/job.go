@@ -69,8 +69,9 @@ func (e stepJob) job(all workloads, unitImage string) (*batchv1.Job, error) {
 	}}, nil
 }
 
-// stepPod returns a pod that runs the unit binary's image. The parameter like is the pod spec of a workload, and the new pod may use the
-// same nodes. It also gets the same SELinux level, because starting it would otherwise relabel the volumes and lock the workload's pod out.
+// stepPod returns a pod that runs the unit binary's image. The parameter "like" is the pod spec of a workload, and the new pod may use the
+// same nodes. It also gets the same SELinux level, because starting it would otherwise relabel the volumes and lock the workload's pod
+// out.
 func stepPod(like corev1.PodSpec, image, order string) corev1.PodSpec {
 	return corev1.PodSpec{
 		SecurityContext: &corev1.PodSecurityContext{SELinuxOptions: seLinuxOf(like)},

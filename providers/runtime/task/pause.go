@@ -160,7 +160,7 @@ func (e *external) scale(ctx context.Context, all workloads) (changed bool, _ er
 		if w.replicas == want {
 			continue
 		}
-		if paused && want == 0 && before > 0 { // If before is zero, this Task scaled the workload up itself.
+		if paused && want == 0 && before > 0 { // If the workload had no replicas before the pause, this Task scaled it up.
 			e.end(v1alpha1.ReasonInterrupted, "something scaled "+w.ref()+" up during the pause")
 			return true, nil
 		}

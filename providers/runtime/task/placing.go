@@ -13,8 +13,8 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// place sets the affinity of a step's pod, so that the pod is scheduled where its volumes are. The parameter like is the workload that the
-// step is for.
+// place sets the affinity of a step's pod, so that the pod is scheduled where its volumes are. The parameter "like" is the workload that
+// the step is for.
 func (e stepJob) place(pod *corev1.PodSpec, like workload, all workloads) {
 	claims := claimsOf(*pod)
 	if len(claims) == 0 {

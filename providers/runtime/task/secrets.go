@@ -48,7 +48,7 @@ func (e *external) saveSecrets(ctx context.Context, found *v1alpha1.Inventory) e
 	case err != nil:
 		return errors.Wrap(err, "cannot copy the components' Secrets")
 	default:
-		found.Secrets = int32(len(ofCharts)) //nolint:gosec // They fit into one Secret.
+		found.Secrets = int32(len(ofCharts)) //nolint:gosec // The count is small, because the whole list fits into one Secret.
 	}
 	return nil
 }
@@ -62,7 +62,7 @@ func sortSecrets(tenant string, all []corev1.Secret) (ofCharts chartsecrets.List
 		case s.Type == corev1.SecretTypeServiceAccountToken, s.Annotations["cert-manager.io/certificate-name"] != "", len(s.OwnerReferences) > 0:
 		case s.Labels[names.LabelComponent] != "":
 			ofCharts = ofCharts.With(s)
-		case s.Labels[names.LabelEnvironment] != "": // Steading created it, such as the copy of a certificate.
+		case s.Labels[names.LabelEnvironment] != "": // Skip Steading's own Secrets, such as the copy of a certificate.
 		default:
 			others = append(others, s.Name)
 		}

@@ -9,7 +9,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Transitions returns the usage transitions between two deployments. The parameter before is nil for an environment's first deployment.
+// Transitions returns the usage transitions between two deployments. The parameter "before" is nil for an environment's first deployment.
 func Transitions(before *v1alpha1.Deployed, now v1alpha1.Deployed) []v1alpha1.Transition {
 	var ts []v1alpha1.Transition
 	power := steading.PowerRunning

@@ -1,4 +1,5 @@
-// Package volumetracking tracks which PersistentVolumeClaims hold a Release's data, and detects when they are deleted or replaced. It does no I/O.
+// Package volumetracking tracks which PersistentVolumeClaims hold a Release's data, and detects when they are deleted or replaced. It does
+// no I/O.
 //
 // A volume is identified by the UID of its PersistentVolumeClaim. Helm and StatefulSets recreate a deleted PersistentVolumeClaim under the
 // same name, and only the UID shows that the new volume is empty. The record in the Release's status retains the old UID until a restore

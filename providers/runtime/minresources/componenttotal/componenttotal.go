@@ -1,5 +1,5 @@
-// Package componenttotal adds up the resources that a component requires. It is separate from package minresources, so that admission does not depend on
-// Helm.
+// Package componenttotal adds up the resources that a component requires. It is separate from package minresources, so that admission does
+// not depend on Helm.
 package componenttotal
 
 import (
@@ -55,7 +55,8 @@ func (n *Component) Within(caps steading.Resources) steading.Resources {
 	return n.WithDefaultMemory(caps, nil)
 }
 
-// WithDefaultMemory is like Within, but uses own, if it is not nil, as the default memory limit in Deployments and StatefulSets.
+// WithDefaultMemory is like Within, but uses the given quantity, if it is not nil, as the default memory limit in Deployments and
+// StatefulSets.
 func (n *Component) WithDefaultMemory(caps steading.Resources, own *resource.Quantity) steading.Resources {
 	sum := *steading.MustResources("0", "0", "0")
 	sum.Storage = n.Storage.DeepCopy()

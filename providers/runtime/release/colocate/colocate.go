@@ -178,7 +178,7 @@ func (p Plan) patch(now time.Time) []byte {
 			MatchExpressions: []corev1.NodeSelectorRequirement{{Key: corev1.LabelHostname, Operator: corev1.NodeSelectorOpNotIn, Values: p.avoid}},
 		}}}}
 	}
-	raw, _ := json.Marshal(object{ //nolint:errchkjson // It holds text and a type of the Kubernetes API.
+	raw, _ := json.Marshal(object{ //nolint:errchkjson // Strings and Kubernetes types always encode.
 		"metadata": object{"annotations": object{annotationAvoids: mark}},
 		"spec": object{"template": object{
 			"metadata": object{"annotations": object{annotationMoved: now.UTC().Format(time.RFC3339)}},

@@ -48,8 +48,8 @@ func (n *node) suits(pod corev1.Pod, volumes []corev1.PersistentVolume) bool {
 	return !n.spec.Unschedulable && !tainted && !unreached && labels.SelectorFromSet(pod.Spec.NodeSelector).Matches(labels.Set(n.labels))
 }
 
-// holds reports whether the node has capacity for the resources in need plus the resources in the parameter beside. Only the resources
-// listed in need are checked.
+// holds reports whether the node has capacity for the resources in the parameters "need" and "beside" together. Only the resources listed
+// in "need" are checked.
 func (n *node) holds(need corev1.ResourceList, beside ...corev1.ResourceList) bool {
 	all := sum(append(beside, need)...)
 	for name, amount := range need {

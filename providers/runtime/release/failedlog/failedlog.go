@@ -92,7 +92,7 @@ func tail(ctx context.Context, pods typed.PodInterface, pod string, options *cor
 	if err != nil {
 		return nil, err
 	}
-	defer stream.Close() //nolint:errcheck // It was only read.
+	defer stream.Close() //nolint:errcheck // The stream is only read, so a failed Close loses no data.
 	log, err := io.ReadAll(io.LimitReader(stream, maxRead))
 	return log[max(0, len(log)-maxBytes):], err
 }

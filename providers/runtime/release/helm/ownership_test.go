@@ -23,7 +23,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
-// configMapOf returns a ConfigMap that belongs to the Helm release whose name is in the parameter by.
+// configMapOf returns a ConfigMap that belongs to the Helm release named by the parameter "by".
 func configMapOf(name, by string) *corev1.ConfigMap {
 	return &corev1.ConfigMap{
 		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "ConfigMap"},

@@ -28,7 +28,7 @@ type site struct {
 	admin kubernetes.Interface
 }
 
-func TestChartsOnAPlane(t *testing.T) { //nolint:tparallel // Other tests of the package should not compete with a plane.
+func TestChartsOnAPlane(t *testing.T) { //nolint:tparallel // The package's other tests should not compete with a control plane.
 	if testing.Short() {
 		t.Skip("starts a control plane; not under -short")
 	}

@@ -80,7 +80,7 @@ func (c *Client) review(ctx context.Context, rendered *render.Rendered) (*review
 	return nil, r.err()
 }
 
-// filter returns the objects that pass the checks first and second, and records the other objects in r.
+// filter returns the objects that pass both checks, and records the other objects in r.
 func (r *review) filter(objs []*unstructured.Unstructured, first, second func(*unstructured.Unstructured) error) ([]*unstructured.Unstructured, error) {
 	var passed []*unstructured.Unstructured
 	for _, obj := range objs {

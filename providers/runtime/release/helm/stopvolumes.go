@@ -15,8 +15,8 @@ func (o origin) stoppedWith(labels map[string]string) bool {
 // tryVolumeChanges applies each new or changed PersistentVolumeClaim of a stop separately, and returns these objects so that the caller can
 // leave them out of the update.
 //
-// It ignores a rejection by the API server. A stop deploys the whole spec, which may still contain a volume that exceeds the quota or cannot
-// be expanded. That volume must not keep the pods running. The next deployment applies the volume again, and reports the rejection.
+// It ignores a rejection by the API server. A stop deploys the whole spec, which may still contain a volume that exceeds the quota or
+// cannot be expanded. That volume must not keep the pods running. The next deployment applies the volume again, and reports the rejection.
 func (c kubeClient) tryVolumeChanges(original, target kube.ResourceList) (tried kube.ResourceList, _ error) {
 	for _, now := range target {
 		before := original.Get(now)

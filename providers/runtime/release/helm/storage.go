@@ -69,7 +69,7 @@ func checkRecord(s *corev1.Secret) error {
 	}
 	r, err := gzip.NewReader(bytes.NewReader(packed))
 	if err != nil {
-		return nil //nolint:nilerr // It is not packed, and no larger than a Secret may be.
+		return nil //nolint:nilerr // The record is not compressed, so the size limit of a Secret already bounds it.
 	}
 	n, err := io.Copy(io.Discard, io.LimitReader(r, maxRecordBytes+1))
 	if err == nil && n > maxRecordBytes {

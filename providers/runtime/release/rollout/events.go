@@ -18,7 +18,7 @@ import (
 type EventReader func(types.UID) ([]corev1.Event, error)
 
 // Explain completes a result of [Workloads.Evaluate] with information from events. It reads events only for a StatefulSet without pods and
-// for an unscheduled pod. It ignores pod rejections from before the time since, because they belong to an earlier revision.
+// for an unscheduled pod. It ignores pod rejections from before the given time, because they belong to an earlier revision.
 func (w Workloads) Explain(r Progress, since time.Time, read EventReader) (Progress, error) {
 	var err error
 	if !r.Done && r.Reason == steading.ReasonRollingOut {

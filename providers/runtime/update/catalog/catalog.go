@@ -108,7 +108,7 @@ func (r *Reader) Compatible(ctx context.Context, digest string) (bool, error) {
 			return nil, err
 		}
 		if err := charts.CheckMinVersion(archive); err != nil {
-			return []string{err.Error()}, nil //nolint:nilerr // It is the answer.
+			return []string{err.Error()}, nil //nolint:nilerr // The incompatibility is the lookup's result, not a failure.
 		}
 		return nil, nil
 	})

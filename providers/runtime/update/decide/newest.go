@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// Newest returns the highest version among the tags that is in the range within. It returns current if no such version is higher than
+// Newest returns the highest version among the tags that is in the given range. It returns current if no such version is higher than
 // current.
 func Newest(source v1alpha1.UpdateSource, current, within string, tags []string) (string, error) {
 	allowed, err := semver.NewConstraint(within)

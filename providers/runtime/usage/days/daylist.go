@@ -35,7 +35,7 @@ func (r *Reconciler) listDays(ctx context.Context, namespace, tenant string, sin
 }
 
 // completeUntil returns the time from which the tenant's copies of its UsageDays may be missing. The result is never later than the
-// parameter since.
+// parameter "since".
 func (s dayList) completeUntil(tenant types.UID, since time.Time) time.Time {
 	found := false
 	for i := range s.days {

@@ -97,7 +97,7 @@ func TestAClusterIsMeasuredAsEachEnvironmentsDeployer(t *testing.T) {
 	status, m := &atomic.Int64{}, meter{placements: placements.Build(), clusters: clusterclient.New()}
 	status.Store(http.StatusOK)
 	must(t, m.clusters.Add(steading.PlatformContext, clusterclient.Platform, withMetrics(t, admin, plane.Config(), status)))
-	go m.clusters.Start(t.Context()) //nolint:errcheck // It ends with the test.
+	go m.clusters.Start(t.Context()) //nolint:errcheck // Start returns when the test ends.
 
 	harness.Eventually(t, "figures of the one that runs", func(ctx context.Context) error {
 		figures, err := m.measure(ctx)
