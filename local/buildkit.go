@@ -85,7 +85,7 @@ func withRootlessUser(image v1.Image) (v1.Image, error) {
 func rootlessFiles() (_ []byte, err error) {
 	var b bytes.Buffer
 	w := tar.NewWriter(&b)
-	add := func(h tar.Header, content string) { // Errors are ignored here: w.Close returns the first.
+	add := func(h tar.Header, content string) { // Errors are ignored here, because w.Close returns the first error.
 		h.Size = int64(len(content))
 		_ = w.WriteHeader(&h)
 		_, _ = w.Write([]byte(content))

@@ -102,7 +102,7 @@ func programArchive(ctx context.Context, programs []Program) ([]byte, error) {
 	}
 	var b bytes.Buffer
 	w := tar.NewWriter(&b)
-	add := func(h tar.Header, content []byte) { // Errors are ignored here: w.Close returns the first.
+	add := func(h tar.Header, content []byte) { // Errors are ignored here, because w.Close returns the first error.
 		h.Size = int64(len(content))
 		_ = w.WriteHeader(&h)
 		_, _ = w.Write(content)

@@ -261,7 +261,7 @@ func get(ctx context.Context, c *http.Client, url string) error {
 	if err != nil {
 		return err
 	}
-	defer resp.Body.Close() //nolint:errcheck // It was only read.
+	defer resp.Body.Close() //nolint:errcheck // The body is only read.
 	if body, _ := io.ReadAll(io.LimitReader(resp.Body, 1<<10)); resp.StatusCode != http.StatusOK {
 		return fmt.Errorf("%s says %s: %s", url, resp.Status, tail(string(body), 5))
 	}

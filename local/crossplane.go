@@ -175,7 +175,7 @@ func renderCrossplaneRBAC(dir string) ([]*unstructured.Unstructured, error) {
 	var kept []*unstructured.Unstructured
 	for _, name := range slices.Sorted(maps.Keys(rendered)) {
 		if !strings.HasSuffix(name, ".yaml") {
-			continue // NOTES.txt
+			continue // Skip NOTES.txt, which is not a manifest.
 		}
 		objects, err := parseObjects([]byte(rendered[name]))
 		if err != nil {

@@ -108,7 +108,7 @@ func (p *Plane) reloadKWOKStages(ctx context.Context) error {
 	return nil
 }
 
-// waitNodeReady waits for the node's Ready condition, and calls meanwhile on each poll.
+// waitNodeReady waits for the node's Ready condition, and calls the given function on each poll.
 func (p *Plane) waitNodeReady(ctx context.Context, meanwhile func(context.Context) error) error {
 	node := &corev1.Node{}
 	err := p.waitFor(ctx, time.Minute, func(ctx context.Context) (bool, error) {

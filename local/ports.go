@@ -67,7 +67,7 @@ func (p *ports) release() {
 
 func bindable(port int) bool {
 	// Listen on all IP addresses, because some of the binaries that will use the port cannot bind to just one.
-	l, err := net.Listen("tcp", ":"+strconv.Itoa(port)) //nolint:noctx // Returns at once, and is closed at once.
+	l, err := net.Listen("tcp", ":"+strconv.Itoa(port)) //nolint:noctx // Listen does not block, and the listener is closed immediately.
 	if err != nil {
 		return false
 	}

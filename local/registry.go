@@ -33,7 +33,7 @@ func startRegistryAt(dir, address string) (*Registry, error) {
 	if err != nil {
 		return nil, fmt.Errorf("cannot open the registry's log: %w", err)
 	}
-	l, err := net.Listen("tcp", net.JoinHostPort(address, "0")) //nolint:noctx // Returns at once.
+	l, err := net.Listen("tcp", net.JoinHostPort(address, "0")) //nolint:noctx // Listen does not block.
 	if err != nil {
 		_ = f.Close()
 		return nil, fmt.Errorf("cannot start the registry: %w", err)

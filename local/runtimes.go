@@ -230,13 +230,13 @@ func (r *runtimes) connectOne(ctx context.Context, rev xppkgv1.PackageRevisionWi
 func (r *runtimes) patch(ctx context.Context, rev xppkgv1.PackageRevisionWithRuntime, secret *string, endpoint string) error {
 	lock := client.MergeFromWithOptimisticLock{}
 	if !ptr.Equal(rev.GetTLSServerSecretName(), secret) {
-		before := rev.DeepCopyObject().(client.Object) //nolint:forcetypeassert // A copy of the same type.
+		before := rev.DeepCopyObject().(client.Object) //nolint:forcetypeassert // A deep copy has the type of the original.
 		rev.SetTLSServerSecretName(secret)
 		if err := r.plane.client.Patch(ctx, rev, client.MergeFromWithOptions(before, lock)); err != nil {
 			return err
 		}
 	}
-	before := rev.DeepCopyObject().(client.Object) //nolint:forcetypeassert // A copy of the same type.
+	before := rev.DeepCopyObject().(client.Object) //nolint:forcetypeassert // A deep copy has the type of the original.
 	rev.SetObservedTLSServerSecretName(secret)
 	if f, ok := rev.(*xppkgv1.FunctionRevision); ok {
 		f.Status.Endpoint = endpoint

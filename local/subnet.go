@@ -141,8 +141,8 @@ func (s *subnet) overlaps(routes []netip.Prefix) bool {
 	return slices.ContainsFunc(routes, netip.MustParsePrefix(s.all()).Overlaps)
 }
 
-// readRoutes returns the destinations in /proc/net/route. The columns are interface, destination, gateway, flags, three counters and mask. Addresses
-// are little-endian hexadecimal.
+// readRoutes returns the destinations in /proc/net/route. The columns are interface, destination, gateway, flags, three counters and mask.
+// Addresses are little-endian hexadecimal.
 func readRoutes(path string) ([]netip.Prefix, error) {
 	b, err := os.ReadFile(path) //nolint:gosec // The path names the kernel's routing table.
 	if err != nil {

@@ -34,8 +34,8 @@ func (c *comparison) lacks(format string, args ...any) {
 	c.missing = append(c.missing, fmt.Sprintf(format, args...))
 }
 
-// property compares the built schema of one property with its served schema. parent is the path of the enclosing object, and of is that
-// object's served schema.
+// property compares the built schema of one property with its served schema. parent is the path of the enclosing object, and the parameter
+// "of" is that object's served schema.
 func (c *comparison) property(parent, name string, built, of extv1.JSONSchemaProps) {
 	path := strings.TrimPrefix(parent+"."+name, ".")
 	served, ok := of.Properties[name]

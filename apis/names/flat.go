@@ -49,7 +49,8 @@ func flatPart(environment string) string {
 	return shortened(environment, longestEnvironment, environmentDigest)
 }
 
-// shortened returns the beginning of a name without its hyphens, and a digest of the whole.
+// shortened returns the beginning of a name without its hyphens, followed by a digest of the whole name. The parameter "most" is the
+// maximum length of the result, and "digest" is the length of the digest.
 func shortened(name string, most, digest int) string {
 	sum := sha256.Sum256([]byte(name))
 	plain := strings.ReplaceAll(name, "-", "")

@@ -68,8 +68,8 @@ type Inventory struct {
 	Placements []v1alpha1.Placement
 }
 
-// New returns the report whose sequence number follows that of last. It does not set PublicKey. The lists in the report are sorted, so the
-// same inventory always produces the same lists.
+// New returns the next report, whose sequence number follows that of the last report. It does not set PublicKey. The lists in the report
+// are sorted, so the same inventory always produces the same lists.
 func New(in Inventory, last *v1alpha1.ReportStatus, now time.Time) Report {
 	r := Report{Version: version, Sequence: 1, SentAt: now.UTC().Truncate(time.Second), Cluster: Cluster{ID: in.ClusterID}, Tenants: []Tenant{}}
 	if last != nil && last.Sent != nil {

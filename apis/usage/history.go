@@ -47,7 +47,8 @@ func NewHistory(name string, current *steading.Tenant, since time.Time, days []v
 	for _, d := range inOrder(days) {
 		t, start := h.tenant(d.TenantUID), d.Start.Unix()
 		t.created = cmp.Or(t.created, d.TenantCreated)
-		// Leave t.first zero if the tenant's first day begins after since: the tenant then has no earlier day, so its history is complete.
+		// Leave t.first zero if the tenant's first day begins after the requested time. The tenant then has no earlier day, so its history
+		// is complete.
 		if len(t.days) == 0 && start <= since.Unix() {
 			t.first = start
 		}

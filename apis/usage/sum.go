@@ -66,8 +66,8 @@ type Used struct {
 	PeakMemory float64 `json:"peakMemoryGi"`
 }
 
-// Sum adds up the days for the period from from up to, but not including, to. The last reservations are counted until to, which therefore
-// must not be in the future.
+// Sum adds up the days for the half-open period [from, to). The last reservations are counted until the end of the period, so the period
+// must not end in the future.
 func Sum(days []v1alpha1.UsageDay, from, to time.Time) []*Tenant {
 	tenants := []*Tenant{}
 	for specs := inOrder(days); len(specs) > 0; {

@@ -164,7 +164,7 @@ func higher(a, b v1alpha1.Use) v1alpha1.Use {
 
 func (l *timeline) end(now int64) {
 	if n := len(l.changes); n > 0 {
-		now = max(now, l.changes[n-1].at+1) // Another leader's clock may have been ahead.
+		now = max(now, l.changes[n-1].at+1) // The last change may come from another leader whose clock was ahead.
 	}
 	if l.heldUntil(now) != nil {
 		l.set(now, nil)

@@ -26,7 +26,7 @@ func ObservedMessage(spec map[string]any, annotations map[string]string) string 
 	for _, field := range machinery {
 		delete(spec, field)
 	}
-	raw, _ := json.Marshal([]any{comparableJSON(spec), annotations[names.AnnotationAwakeUntil]}) //nolint:errchkjson // Both were read from JSON.
+	raw, _ := json.Marshal([]any{comparableJSON(spec), annotations[names.AnnotationAwakeUntil]}) //nolint:errchkjson // The data was JSON.
 	return fmt.Sprintf("the status is about the spec with digest %.8x", sha256.Sum256(raw))
 }
 

@@ -119,7 +119,8 @@ func (p People) CheckWork(environment string, who *Requester) error {
 	if who == nil || p.LetsWork(who.User, who.Groups) {
 		return nil
 	}
-	if p.LetsReadLogs(who.User, who.Groups) { // Refer the user to a tenant owner, because a preview belongs to a CI account.
+	// The environment may be a preview, which belongs to a CI account, so refer the user to a tenant owner instead.
+	if p.LetsReadLogs(who.User, who.Groups) {
 		return fmt.Errorf("the environment belongs to %s, and you may only read its logs: ask an owner of the tenant to run kubectl steading share %s --work --with %s",
 			p.Whose(), environment, who.User)
 	}

@@ -1,7 +1,7 @@
 package compose
 
-// Only returns the initial output for a composite whose readiness depends on a single child. The output contains desired as that child.
-// Only also returns the observed child, or nil if it does not exist yet.
+// Only returns the initial output for a composite whose readiness depends on a single child. The output contains the desired object as
+// that child. The second result is the observed child, or nil if it does not exist yet.
 func Only[T any, P interface {
 	*T
 	Conditioned

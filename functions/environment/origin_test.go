@@ -85,7 +85,7 @@ func (c *failedCopy) run() {
 	if err != nil {
 		c.Fatal(err)
 	}
-	status := *c.out.Status.(*steading.EnvironmentStatus) //nolint:forcetypeassert // It is an environment's.
+	status := *c.out.Status.(*steading.EnvironmentStatus) //nolint:forcetypeassert // This composer always returns an EnvironmentStatus.
 	status.SetConditions(c.out.Conditions...)
 	c.in = observed(c.T, c.in, c.out)
 	c.in.Composite.Object["status"] = object(c.T, &status).Object

@@ -98,7 +98,7 @@ func checkShrink(t *testing.T, name string, in compose.Input) {
 	}
 	for child := range in.Children {
 		if child == edge && strings.HasPrefix(name, string(steading.TypeLocalAgent)) {
-			continue // The agent types are immutable and expose nothing, so they have no Edge.
+			continue // An environment of an agent type exposes nothing and cannot change its type, so it never has an Edge.
 		}
 		if _, ok := out.Children[child]; !ok {
 			t.Fatalf("%s: observed %s is not desired, so it would be deleted", name, child)

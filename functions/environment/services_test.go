@@ -43,7 +43,8 @@ func TestServicesAloneRunExposeNothingAndKeepTheirVolumes(t *testing.T) {
 		t.Errorf("the Release has the restarts %+v, and no rollback before %v", p.Restarts, p.RollbackNotBefore)
 	}
 
-	for held, want := range map[string]int{"": 1, "2027-01-31T18:00:00Z": 0} { // A one-off command needs a pod.
+	// A held service is not stopped, because its one-off command needs a pod.
+	for held, want := range map[string]int{"": 1, "2027-01-31T18:00:00Z": 0} {
 		l.in.Composite.SetAnnotations(map[string]string{names.AnnotationStopOf("web"): "true", names.AnnotationHoldOf("web"): held})
 		if p := l.run().parameters(); len(p.Restarts.Stopped) != want {
 			t.Errorf("held since %q, the Release has %+v", held, p.Restarts)

@@ -40,8 +40,8 @@ func stagesOf(e *observed.Environment) []steading.Stage {
 	return all
 }
 
-// stage returns a stage with the given times. The times come from different clocks, so stage clamps start to end to avoid a negative
-// duration.
+// stage returns a stage with the given times. The times come from different clocks, so a start time after the end time is replaced with
+// the end time, to avoid a negative duration.
 func stage(name string, start, end metav1.Time) steading.Stage {
 	if start.IsZero() || end.Before(&start) {
 		start = end

@@ -46,7 +46,7 @@ func TestALostVolumeIsNamedAndKeepsTheEnvironmentStopped(t *testing.T) {
 	l := provisioned(t).report(release, home, runtimev1.VolumeDeleting, "lost-1").wantRelease(release, steading.PowerRunning, "")
 	l.wantLoss(steading.EnvironmentRunning, true, "volume home is being deleted", "kubectl steading restore acme/dev,", accept).wantEvent("VolumeDeleting")
 
-	for range 2 { // Before and after the stop.
+	for range 2 { // The result must be the same before and after the Release has stopped.
 		l.report(release, home, runtimev1.VolumeGone, "lost-1").wantRelease(release, steading.PowerStopped, "")
 		l.wantLoss(steading.EnvironmentFailed, false, "volume home was deleted", "kubectl steading restore acme/dev,", accept)
 	}

@@ -66,8 +66,8 @@ func MainContainer(e *steading.Environment, p *corev1.Pod) string {
 	return cmp.Or(p.Annotations["kubectl.kubernetes.io/default-container"], p.Spec.Containers[0].Name)
 }
 
-// BlockingContainer returns the running or failed init container that a container is waiting for. If there is none, it returns the container
-// itself.
+// BlockingContainer returns the running or failed init container that a container is waiting for. If there is none, it returns the
+// container itself.
 func BlockingContainer(p *corev1.Pod, container string) string {
 	if Status(p, container).State.Waiting == nil {
 		return container

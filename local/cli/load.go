@@ -69,7 +69,7 @@ func readImage(ctx context.Context, source string) (v1.Image, name.Tag, error) {
 
 func readArchive(file string) (v1.Image, name.Tag, error) {
 	const hint = "write it with `docker save -o app.tar NAME:TAG`, uncompressed"
-	open := func() (io.ReadCloser, error) { return os.Open(file) } //nolint:gosec // The user names it.
+	open := func() (io.ReadCloser, error) { return os.Open(file) } //nolint:gosec // The user chooses the file.
 	manifest, err := tarball.LoadManifest(open)
 	if err != nil {
 		return nil, name.Tag{}, fmt.Errorf("%w: %s", err, hint)

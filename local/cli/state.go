@@ -180,7 +180,7 @@ func (s *state) status(ctx context.Context) (*report, error) {
 // down stops the supervisor, kills it if it does not respond, and removes the state.
 func (s *state) down(ctx context.Context) (ran bool, err error) {
 	if _, err := os.Stat(s.lock()); err != nil {
-		return false, nil // No platform.
+		return false, nil // Without a lock file, there is no platform to stop.
 	}
 	ran = s.responds(ctx)
 	if ran {
@@ -258,7 +258,7 @@ func (s *state) call(ctx context.Context, method, path string, body []byte, hand
 	if err != nil {
 		return err
 	}
-	defer resp.Body.Close() //nolint:errcheck // It was only read.
+	defer resp.Body.Close() //nolint:errcheck // The body is only read.
 	lines := bufio.NewReader(resp.Body)
 	for {
 		b, err := lines.ReadBytes('\n')

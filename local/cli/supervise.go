@@ -313,6 +313,6 @@ func (s *supervisor) ignore(l chan console.Line) {
 }
 
 func writeMessage(w http.ResponseWriter, m message) {
-	_ = json.NewEncoder(w).Encode(m) //nolint:errchkjson // A caller that left is not missed.
+	_ = json.NewEncoder(w).Encode(m) //nolint:errchkjson // A client that has disconnected needs no response.
 	_ = http.NewResponseController(w).Flush()
 }

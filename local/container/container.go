@@ -125,7 +125,7 @@ func (c *Container) Start(ctx context.Context, source string) error {
 		image = defaultImage
 	}
 	run := command(ctx, append(args, "--", image, "-c", idle)...)
-	run.Stderr = os.Stderr // The progress of the pull.
+	run.Stderr = os.Stderr // Show the progress of the image pull.
 	if err := run.Run(); err != nil {
 		return errors.Join(fmt.Errorf("cannot start a container from %s: %w: set %s to use another image", image, err, ImageVariable), c.Remove(ctx))
 	}
@@ -142,7 +142,7 @@ func (c *Container) Launch(ctx context.Context, args ...string) error {
 	env := os.Environ()
 	flags := []string{"exec"}
 	for _, name := range []string{"GOPROXY", "GOSUMDB"} {
-		if value, err := exec.CommandContext(ctx, "go", "env", name).Output(); err == nil { //nolint:gosec // One of two names.
+		if value, err := exec.CommandContext(ctx, "go", "env", name).Output(); err == nil { //nolint:gosec // name is GOPROXY or GOSUMDB.
 			env = append(env, name+"="+string(bytes.TrimSpace(value)))
 			flags = append(flags, "--env="+name)
 		}
@@ -161,12 +161,12 @@ func (c *Container) Launch(ctx context.Context, args ...string) error {
 // pull.
 func (c *Container) Load(ctx context.Context, image string) error {
 	if image == "" || !c.Runs(ctx) {
-		return c.Launch(ctx, "load", image) // Launch reports the problem.
+		return c.Launch(ctx, "load", image) // Launch reports that the image name is missing or the container is not running.
 	}
 	file := image
 	if info, err := os.Stat(image); (err != nil || info.IsDir()) && !strings.HasSuffix(image, ".tar") {
 		file = filepath.Join(c.dir, "saved.tar")
-		defer os.Remove(file) //nolint:errcheck // It goes with the folder at the latest.
+		defer os.Remove(file) //nolint:errcheck // On error, the file is removed later together with c.dir.
 		if err := save(ctx, image, file); err != nil {
 			return fmt.Errorf("cannot read image %s: %w", image, err)
 		}
@@ -180,7 +180,7 @@ func (c *Container) Load(ctx context.Context, image string) error {
 		return fmt.Errorf("cannot read image %s: %w", image, err)
 	}
 	err = c.Launch(ctx, "load", inside)
-	_, _ = docker(ctx, "exec", c.name, "rm", inside) // On error, it is removed with the container.
+	_, _ = docker(ctx, "exec", c.name, "rm", inside) // On error, the file is removed later together with the container.
 	return err
 }
 

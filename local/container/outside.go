@@ -16,7 +16,7 @@ const outsideVariable = "STEADING_OUTSIDE"
 
 // Published ports are in the range firstPort to lastPort, which is below the range that a control plane uses. The servers in the container
 // listen on the same port numbers on the container's loopback address, so that their URLs work both inside and outside. Those numbers are
-// therefore taken, and docker maps each published port to the container port that is insideOffset lower.
+// therefore taken in the container, so docker maps each published port P to the container port P - insideOffset.
 const (
 	firstPort    = 19000
 	lastPort     = 19999
@@ -64,7 +64,7 @@ func (o *HostMachine) Write(path string, content []byte, mode os.FileMode) error
 
 // Forward proxies connections from one of Ports to an address in the container, until the listener is closed.
 func (o *HostMachine) Forward(port int, to string) (net.Listener, error) {
-	l, err := net.Listen("tcp", ":"+strconv.Itoa(port-insideOffset)) //nolint:noctx // Returns at once.
+	l, err := net.Listen("tcp", ":"+strconv.Itoa(port-insideOffset)) //nolint:noctx // Listen does not block.
 	if err != nil {
 		return nil, fmt.Errorf("cannot publish port %d: %w", port, err)
 	}
@@ -81,12 +81,12 @@ func (o *HostMachine) Forward(port int, to string) (net.Listener, error) {
 }
 
 func proxy(from net.Conn, address string) {
-	defer from.Close()                  //nolint:errcheck // Nobody is left to tell.
+	defer from.Close()                  //nolint:errcheck // There is nowhere to report the error.
 	to, err := net.Dial("tcp", address) //nolint:noctx // The address is the container's own.
 	if err != nil {
 		return
 	}
-	defer to.Close() //nolint:errcheck // Nobody is left to tell.
+	defer to.Close() //nolint:errcheck // There is nowhere to report the error.
 	go func() {
 		_, _ = io.Copy(to, from)
 		if tcp, ok := to.(*net.TCPConn); ok {

@@ -42,7 +42,7 @@ func (s *Server) send(ctx context.Context, method, path string, body any) ([]byt
 	if err != nil {
 		return nil, err
 	}
-	defer res.Body.Close() //nolint:errcheck // It was only read.
+	defer res.Body.Close() //nolint:errcheck // The body is only read.
 	raw, err = io.ReadAll(res.Body)
 	if res.StatusCode >= http.StatusMultipleChoices {
 		return nil, fmt.Errorf("%s %s: %s: %s", method, path, res.Status, raw)

@@ -98,7 +98,7 @@ func Root() *syscall.Credential {
 
 // AsRoot returns a command that runs as root, even if this process is not root and only has root's capabilities.
 func AsRoot(ctx context.Context, program string, args ...string) *exec.Cmd {
-	cmd := exec.CommandContext(ctx, program, args...) //nolint:gosec // Our own scripts, and packages that the source names.
+	cmd := exec.CommandContext(ctx, program, args...) //nolint:gosec // The scripts and package names are fixed in Steading's source.
 	if Privileged() {
 		cmd.SysProcAttr = &syscall.SysProcAttr{Credential: Root()}
 	}

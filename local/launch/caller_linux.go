@@ -23,7 +23,7 @@ func runAsCaller(args []string) error {
 	if err != nil {
 		return err
 	}
-	cmd := exec.Command(self, args...) //nolint:gosec,noctx // This same program, which gets the terminal's signals too.
+	cmd := exec.Command(self, args...) //nolint:gosec,noctx // The child is this same binary, and gets the terminal's signals directly.
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = os.Stdin, os.Stdout, os.Stderr
 	cmd.SysProcAttr = &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: uint32(uid), Gid: uint32(gid), Groups: groupsOf(os.Getenv("SUDO_UID"))}}
 	for bit, all := uintptr(0), hostcheck.Capabilities(); bit < 64; bit++ {

@@ -28,7 +28,7 @@ func Main() {
 	if err == nil {
 		return
 	}
-	if _, said := err.(*exec.ExitError); !said { //nolint:errorlint // Only a bare one: the program has said why.
+	if _, said := err.(*exec.ExitError); !said { //nolint:errorlint // An unwrapped ExitError means that the child printed the error.
 		fmt.Fprintln(os.Stderr, "error:", err)
 	}
 	os.Exit(1)
@@ -156,5 +156,5 @@ func execReplace(program string, args ...string) error {
 	if err != nil {
 		return err
 	}
-	return syscall.Exec(path, append([]string{program}, args...), os.Environ()) //nolint:gosec // go or sudo, with our arguments.
+	return syscall.Exec(path, append([]string{program}, args...), os.Environ()) //nolint:gosec // This runs go or sudo with our arguments.
 }

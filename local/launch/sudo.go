@@ -39,11 +39,11 @@ func agreesToSudo(ctx context.Context) bool {
 }
 
 func isYes(answer string) bool {
-	return strings.HasPrefix("yes", strings.ToLower(strings.TrimSpace(answer))) //nolint:gocritic // Any beginning of yes.
+	return strings.HasPrefix("yes", strings.ToLower(strings.TrimSpace(answer))) //nolint:gocritic // Any prefix of "yes" is accepted.
 }
 
-// preservedVariables matches the environment variables that Go, the toolchain and the installers read. sudo drops every variable that is not explicitly
-// preserved.
+// preservedVariables matches the environment variables that Go, the toolchain and the installers read. sudo drops every variable that is
+// not explicitly preserved.
 var preservedVariables = regexp.MustCompile(`^((GO|CGO_|STEADING_|XDG_|SSL_CERT_|MAMBA_|CONDA)\w*|(?i:(https?|no)_proxy)|CI|TMPDIR)$`)
 
 // sudo replaces this process with one that runs a launch command as the same user, with root privileges.

@@ -67,8 +67,8 @@ func (p *Platform) ApplyClaims(ctx context.Context, path string, within time.Dur
 	return p.applyAll(ctx, todo, within, addressTimeout)
 }
 
-// applyAll applies the objects and waits for the claims to be ready. within is the overall timeout, of which at most forAddresses is spent
-// waiting for the claims' URLs.
+// applyAll applies the objects and waits for the claims to be ready. The parameter "within" is the overall timeout, and forAddresses
+// limits the part of it that is spent waiting for the claims' URLs.
 func (p *Platform) applyAll(ctx context.Context, todo []*unstructured.Unstructured, within, forAddresses time.Duration) ([]Claim, error) {
 	if err := p.fill(ctx, todo); err != nil {
 		return nil, err
@@ -159,7 +159,8 @@ func claimOf(o *unstructured.Unstructured) Claim {
 	return Claim{GVK: o.GroupVersionKind(), Namespace: o.GetNamespace(), Name: o.GetName()}
 }
 
-// states returns the current state of each claim. For a claim that does not exist yet, the message is obstacle, the last apply error.
+// states returns the current state of each claim. obstacle is the last apply error, and becomes the message of each claim that does not
+// exist yet.
 func (p *Platform) states(ctx context.Context, claims []Claim, obstacle error) []Claim {
 	if ctx.Err() != nil {
 		return claims

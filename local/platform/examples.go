@@ -43,7 +43,7 @@ func (p *Platform) examples(ctx context.Context, path string) ([]*unstructured.U
 func (p *Platform) applyFirst(ctx context.Context, path string, within time.Duration) ([]Claim, error) {
 	folder := filepath.Join(path, containersFolder)
 	if _, err := os.Stat(folder); err != nil {
-		return nil, nil //nolint:nilerr // Without the folder, no example comes first.
+		return nil, nil //nolint:nilerr // Without the folder, there are no examples to apply first.
 	}
 	own, err := objectsOf(folder)
 	if err != nil {

@@ -68,7 +68,7 @@ func (p *Platform) edgeValues(ctx context.Context) (map[string]string, error) {
 	}, nil
 }
 
-// replaced calls the function with on every string in value, and substitutes the result. It changes maps and slices in place.
+// replaced calls the given function on every string in value, and substitutes the result. It changes maps and slices in place.
 func replaced(value any, with func(string) string) any {
 	switch v := value.(type) {
 	case string:

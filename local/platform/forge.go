@@ -3,7 +3,7 @@ package platform
 import (
 	"cmp"
 	"context"
-	_ "embed" // For the pool and the workflow.
+	_ "embed" // For forge.yaml and forge_workflow.yaml.
 	"encoding/base64"
 	"errors"
 	"fmt"
@@ -44,7 +44,7 @@ type Forge struct {
 // Stop stops the server, and removes its data.
 func (f *Forge) Stop() {
 	if f.front != nil {
-		_ = f.front.Close() // It holds no data.
+		_ = f.front.Close() // Ignore the error: this server holds no data.
 	}
 	f.Server.Stop()
 }

@@ -54,7 +54,7 @@ func (p *Platform) serveJobs(ctx context.Context, f *Forge) (*url.URL, error) {
 
 // writeArchive packs a binary in the format of a release, but without compression, to save time.
 func writeArchive(to io.Writer, program string) error {
-	content, err := os.ReadFile(program) //nolint:gosec // The platform has built it.
+	content, err := os.ReadFile(program) //nolint:gosec // The platform has built this binary.
 	if err != nil {
 		return err
 	}

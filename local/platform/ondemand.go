@@ -45,7 +45,8 @@ func startOnDemand(ctx context.Context, c client.Client, interval time.Duration,
 	d := &onDemand{client: c, prepare: prepare, pending: &builderimage.Pending{}}
 	ctx, d.cancel = context.WithCancel(ctx)
 	d.running.Go(func() {
-		_ = wait.PollUntilContextCancel(ctx, interval, false, func(ctx context.Context) (bool, error) { // It fails only after stop.
+		// Ignore the error: polling fails only after stop is called.
+		_ = wait.PollUntilContextCancel(ctx, interval, false, func(ctx context.Context) (bool, error) {
 			d.startIfNeeded(ctx)
 			exists := d.state() == nil
 			return d.publish(ctx) == nil && exists, nil

@@ -220,7 +220,7 @@ func ready(url string) func(context.Context) error {
 		if err != nil {
 			return err
 		}
-		defer resp.Body.Close() //nolint:errcheck // It was only read.
+		defer resp.Body.Close() //nolint:errcheck // The body is only read.
 		if resp.StatusCode != http.StatusOK {
 			return fmt.Errorf("%s says %s", url, resp.Status)
 		}

@@ -47,7 +47,7 @@ func (p *Platform) buildProgram(ctx context.Context, name, pkg string) (string, 
 	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
 		return "", err
 	}
-	if old, err := os.ReadFile(path); err == nil && bytes.Equal(old, b) { //nolint:gosec // What was built before.
+	if old, err := os.ReadFile(path); err == nil && bytes.Equal(old, b) { //nolint:gosec // The file is from an earlier build.
 		return path, nil
 	}
 	if err := os.WriteFile(path+".new", b, 0o700); err != nil { //nolint:gosec // A program has to be executable.

@@ -13,7 +13,7 @@ import (
 func (p *Platform) StartStandby(ctx context.Context, name string, args ...string) error {
 	p.mu.Lock()
 	first, runs := p.launched[Provider]
-	delete(p.launched, name) // Makes run restart a stopped standby.
+	delete(p.launched, name) // Remove the record of an earlier launch, so that p.run restarts a stopped standby.
 	p.mu.Unlock()
 	if !runs {
 		return fmt.Errorf("cannot start %s: %s was not started yet", name, Provider)

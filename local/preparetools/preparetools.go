@@ -1,5 +1,5 @@
-// Package preparetools fetches or builds the binaries of a control plane, for make up or for the tests. It imports no other module, so it can
-// show progress while Go fetches and compiles Steading's dependencies.
+// Package preparetools fetches or builds the binaries of a control plane, for make up or for the tests. It imports no other module, so it
+// can show progress while Go fetches and compiles Steading's dependencies.
 package preparetools
 
 import (
@@ -21,7 +21,8 @@ import (
 	"github.com/steading-dev/steading/local/toolchain"
 )
 
-// steadingPackages lists Steading's binaries that the first example's URL needs. The gate is omitted, because it is compiled with a build tag.
+// steadingPackages lists Steading's binaries that the first example's URL needs. The gate is omitted, because it is compiled with a build
+// tag.
 var steadingPackages = []string{
 	"./local/cmd/steading-local", "./functions/cmd", "./providers/.../cmd", "./providers/engine/process/shim",
 	"./package/images/agent", "./package/images/devops", "./package/images/unit",
@@ -92,7 +93,7 @@ func Up(ctx context.Context, tools []toolchain.Tool) error {
 	if err != nil {
 		return fmt.Errorf("cannot create the build log: %w", err)
 	}
-	defer log.Close() //nolint:errcheck // Its writes are not buffered.
+	defer log.Close() //nolint:errcheck // Writes to the log are not buffered.
 	fmt.Println("Building Steading and its tools. Log:", log.Name())
 	terminal := console.Start(os.Stdout)
 	defer terminal.Stop()

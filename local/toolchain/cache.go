@@ -180,7 +180,7 @@ func (c *Cache) cached(p project, wanted []Tool) map[Tool]string {
 	if recipes[wanted[0]].module == "" || !slices.Contains(c.allowed, Build) {
 		return nil
 	}
-	built, err := c.buildFolders(wanted) // On error, the build that follows reports it.
+	built, err := c.buildFolders(wanted) // An error is not returned here, because the build that follows reports it.
 	if err != nil || slices.ContainsFunc(wanted, func(tool Tool) bool { return !exists(built[tool]) }) {
 		return nil
 	}

@@ -27,7 +27,7 @@ var errNoResponse = errors.New("the server does not respond")
 func (c *Cache) download(ctx context.Context, name, address, file string) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
-	_, _ = x509.SystemCertPool() // Loading it is slow on a busy machine, so do it before the timer starts.
+	_, _ = x509.SystemCertPool() // Loading the system's certificates is slow on a busy machine, so do it before the timer starts.
 	silence := time.AfterFunc(c.timeout, func() { cancel(errNoResponse) })
 	defer silence.Stop()
 	answered := func() { silence.Reset(stallFactor * c.timeout) }
@@ -48,7 +48,7 @@ func (c *Cache) download(ctx context.Context, name, address, file string) error 
 	if err != nil {
 		return err
 	}
-	defer resp.Body.Close() //nolint:errcheck // It was only read.
+	defer resp.Body.Close() //nolint:errcheck // The body is only read.
 	if resp.StatusCode != http.StatusOK {
 		return fmt.Errorf("%s answers %s", req.URL.Host, resp.Status)
 	}

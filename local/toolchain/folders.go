@@ -48,13 +48,13 @@ func (c *Cache) fill(ctx context.Context, name, dir string, write func(dir strin
 		return nil
 	}
 	partial := dir + ".partial"
-	if err := os.RemoveAll(partial); err != nil { // A killed process leaves it behind.
+	if err := os.RemoveAll(partial); err != nil { // A killed process may have left this directory behind.
 		return err
 	}
 	if err := os.Mkdir(partial, 0o700); err != nil {
 		return err
 	}
-	defer os.RemoveAll(partial) //nolint:errcheck // The next attempt removes it.
+	defer os.RemoveAll(partial) //nolint:errcheck // On error, the next attempt removes the directory.
 	if err := write(partial); err != nil {
 		return err
 	}

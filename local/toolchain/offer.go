@@ -12,7 +12,7 @@ import (
 // An offer describes the prebuilt tools of one project from one source.
 type offer struct {
 	source   Source
-	dir      string // in the cache
+	dir      string // directory of the tools in the cache
 	unusable error
 }
 

@@ -68,7 +68,7 @@ func checksum(h hash.Hash, file string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	defer f.Close() //nolint:errcheck // It was only read.
+	defer f.Close() //nolint:errcheck // The file is only read.
 	if _, err := io.Copy(h, f); err != nil {
 		return "", err
 	}

@@ -51,7 +51,7 @@ var projects = []project{
 	{
 		name: "crossplane", tools: []Tool{Crossplane},
 		release: "releases.crossplane.io/stable/" + CrossplaneVersion + "/bin/linux_ARCH/crossplane",
-		port:    "8080", // The RBAC manager's metrics.
+		port:    "8080", // The RBAC manager serves its metrics on this port.
 	},
 	{
 		name: "gitea", tools: []Tool{Gitea}, conda: []string{"gitea"},

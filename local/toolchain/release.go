@@ -39,7 +39,7 @@ func unpack(archive, dir string, tools []Tool) error {
 	if err != nil {
 		return err
 	}
-	defer f.Close() //nolint:errcheck // It was only read.
+	defer f.Close() //nolint:errcheck // The file is only read.
 	unzipped, err := gzip.NewReader(f)
 	if err != nil {
 		return err

@@ -44,8 +44,8 @@ func (o Options) imageOnBase(ctx context.Context, p v1.Platform) (v1.Image, erro
 	return image, nil
 }
 
-// stack returns an image with the layers of base, followed by the layers of own. It uses the configuration of own, adds the environment
-// variables of base, and sets the working directory to the home directory.
+// stack returns an image with the base image's layers, followed by the layers of Steading's own image. It uses the configuration of
+// Steading's image, adds the base image's environment variables, and sets the working directory to the home directory.
 func stack(p v1.Platform, base, own v1.Image) (v1.Image, error) {
 	below, errBelow := base.ConfigFile()
 	above, errAbove := own.ConfigFile()
@@ -82,11 +82,11 @@ func stack(p v1.Platform, base, own v1.Image) (v1.Image, error) {
 		}
 	}
 	annotated := mutate.Annotations(image, map[string]string{"org.opencontainers.image.base.digest": digest.String()})
-	return annotated.(v1.Image), nil //nolint:forcetypeassert // It returns the kind that it got.
+	return annotated.(v1.Image), nil //nolint:forcetypeassert // mutate.Annotations returns an image when it is given an image.
 }
 
-// mergeEnv merges the environment variables of two images. PATH comes from base, or is a default if base does not set it. For any other
-// variable, the value in own takes precedence.
+// mergeEnv merges the environment variables of two images. PATH comes from the base image, or is a default if the base image does not set
+// it. For any other variable, the value in Steading's own image takes precedence.
 func mergeEnv(base, own []string) []string {
 	search := "/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 	var all []string
@@ -102,10 +102,11 @@ func mergeEnv(base, own []string) []string {
 	return slices.Concat([]string{"PATH=" + search}, all, own)
 }
 
-// accountFiles returns the base image's passwd and group files with the user steading added. Its login shell is bash if the base image has it.
+// accountFiles returns the base image's passwd and group files with the user steading added. Its login shell is bash if the base image has
+// it.
 func accountFiles(base v1.Image) ([]entry, error) {
 	files := mutate.Extract(base)
-	defer files.Close() //nolint:errcheck // It is only read.
+	defer files.Close() //nolint:errcheck // The archive is only read.
 	accounts, shell := map[string][]byte{}, ""
 	for archive := tar.NewReader(files); ; {
 		h, err := archive.Next()

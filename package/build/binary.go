@@ -45,7 +45,7 @@ func (o Options) binary(ctx context.Context, pkg string, p v1.Platform) ([]byte,
 	if log, err := cmd.CombinedOutput(); err != nil {
 		return nil, fmt.Errorf("cannot build %s for %s: %w\n%s", pkg, p.String(), err, bytes.TrimSpace(log))
 	}
-	b, err := os.ReadFile(out) //nolint:gosec // G304: just made.
+	b, err := os.ReadFile(out) //nolint:gosec // G304: the go command above wrote this file.
 	if err != nil {
 		return nil, fmt.Errorf("cannot build %s: %w", pkg, err)
 	}

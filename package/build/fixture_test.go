@@ -134,8 +134,8 @@ func pulledChart(t *testing.T, a Artifact) *chart.Chart {
 	return c
 }
 
-// entries calls the function each for every tar entry in an image's layers, except the layers that a Crossplane package adds to its runtime
-// image.
+// entries calls the given function for every tar entry in an image's layers, except the layers that a Crossplane package adds to its
+// runtime image.
 func entries(t *testing.T, img v1.Image, each func(*tar.Header, io.Reader)) {
 	t.Helper()
 	m, err := img.Manifest()
@@ -154,7 +154,7 @@ func entries(t *testing.T, img v1.Image, each func(*tar.Header, io.Reader)) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		defer r.Close() //nolint:errcheck // Only read.
+		defer r.Close() //nolint:errcheck // The layer is only read.
 		for tr := tar.NewReader(r); ; {
 			h, err := tr.Next()
 			if errors.Is(err, io.EOF) {
@@ -232,7 +232,7 @@ func annotated(t *testing.T, img v1.Image, kind, file string) string {
 		if err != nil {
 			t.Fatal(err)
 		}
-		defer r.Close() //nolint:errcheck // Only read.
+		defer r.Close() //nolint:errcheck // The layer is only read.
 		for tr := tar.NewReader(r); ; {
 			h, err := tr.Next()
 			if err != nil {

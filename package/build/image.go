@@ -68,7 +68,7 @@ func (o Options) forPlatforms(one func(v1.Platform) (v1.Image, error)) (remote.T
 		images = append(images, mutate.IndexAddendum{Add: img, Descriptor: v1.Descriptor{Platform: &p}})
 	}
 	if len(images) == 1 {
-		return images[0].Add.(v1.Image), nil //nolint:forcetypeassert // It was put there as one.
+		return images[0].Add.(v1.Image), nil //nolint:forcetypeassert // The loop above adds only images.
 	}
 	return mutate.AppendManifests(mutate.IndexMediaType(empty.Index, types.OCIImageIndex), images...), nil
 }

@@ -109,7 +109,7 @@ func writeAsset(dir, name string, content []byte) error {
 	if err := os.MkdirAll(dir, 0o750); err != nil {
 		return err
 	}
-	return os.WriteFile(filepath.Join(dir, name), content, 0o644) //nolint:gosec // It is published.
+	return os.WriteFile(filepath.Join(dir, name), content, 0o644) //nolint:gosec // Release files are world-readable.
 }
 
 func tarGzip(entries []entry) ([]byte, error) {
@@ -132,7 +132,7 @@ func zipped(entries []entry) ([]byte, error) {
 	w := zip.NewWriter(b)
 	for _, e := range entries {
 		header := &zip.FileHeader{Name: e.name, Method: zip.Deflate, Modified: zipEpoch}
-		header.SetMode(fs.FileMode(e.mode)) //nolint:gosec // Permission bits.
+		header.SetMode(fs.FileMode(e.mode)) //nolint:gosec // e.mode holds only permission bits, so the conversion cannot overflow.
 		file, err := w.CreateHeader(header)
 		if err != nil {
 			return nil, err

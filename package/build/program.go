@@ -25,8 +25,8 @@ type Program struct {
 	Folders map[string]string
 }
 
-// ProgramImage builds an uncompressed image of a binary for this machine's architecture. The image is named BELOW/NAME:local, where BELOW
-// is the argument below and NAME is p.Name.
+// ProgramImage builds an uncompressed image of a binary for this machine's architecture. The image is named PREFIX/NAME:local, where
+// PREFIX is the first argument and NAME is p.Name.
 func ProgramImage(below string, p Program) (Artifact, error) {
 	img, err := p.image()
 	if err != nil {
@@ -52,7 +52,7 @@ func (p Program) image() (v1.Image, error) {
 		return nil, err
 	}
 	for to, from := range p.Programs {
-		b, err := os.ReadFile(from) //nolint:gosec // Who builds the image says which.
+		b, err := os.ReadFile(from) //nolint:gosec // The caller chooses the files.
 		if err != nil {
 			return nil, err
 		}
@@ -91,7 +91,7 @@ func wantStatic(file string) error {
 	if err != nil {
 		return err
 	}
-	defer f.Close() //nolint:errcheck // Only read.
+	defer f.Close() //nolint:errcheck // The file is only read.
 	for _, p := range f.Progs {
 		if p.Type == elf.PT_INTERP {
 			return errors.New("the binary is linked dynamically: build it with CGO_ENABLED=0")

@@ -50,7 +50,7 @@ func copyTree(t *testing.T, to string) {
 	for _, f := range strings.Split(strings.Trim(string(out), "\x00"), "\x00") {
 		b, err := os.ReadFile(filepath.Join(root, f))
 		if os.IsNotExist(err) {
-			continue // Deleted and not yet committed.
+			continue // The file was deleted, and the deletion is not committed yet.
 		}
 		if err != nil {
 			t.Fatal(err)

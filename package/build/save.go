@@ -17,7 +17,7 @@ import (
 // Save writes an artifact to a folder for offline use: a chart as .tgz, a package as .xpkg for crossplane xpkg push, and an image
 // as .tar for docker load. Each platform gets its own file.
 func Save(a Artifact, dir string) error {
-	if err := os.MkdirAll(dir, 0o755); err != nil { //nolint:gosec // G301: what is released is for everybody to read.
+	if err := os.MkdirAll(dir, 0o755); err != nil { //nolint:gosec // G301: release files are world-readable.
 		return fmt.Errorf("cannot save %s: %w", a.Repository, err)
 	}
 	images, err := a.images()
@@ -90,10 +90,10 @@ func saveChart(l v1.Layer, file string) error {
 	if err != nil {
 		return err
 	}
-	defer r.Close() //nolint:errcheck // Only read.
+	defer r.Close() //nolint:errcheck // r is only read.
 	b, err := io.ReadAll(r)
 	if err != nil {
 		return err
 	}
-	return os.WriteFile(file, b, 0o644) //nolint:gosec // G306: what is released is for everybody to read.
+	return os.WriteFile(file, b, 0o644) //nolint:gosec // G306: release files are world-readable.
 }

@@ -35,8 +35,8 @@ func TestValuesStayValues(t *testing.T) {
 	}
 }
 
-// eachText calls do for each string in values. It passes the string's path, and a function that replaces the string until the next call of
-// do.
+// eachText calls the callback for each string in values. It passes the string's path, and a function that replaces the string until the
+// callback is next called.
 func eachText(values map[string]any, do func(path string, write func(string))) {
 	for k, v := range values {
 		switch v := v.(type) {

@@ -16,7 +16,7 @@ func Render(c *chart.Chart, release, namespace string, values map[string]any) ([
 	return minresources.Render(c, release, namespace, values)
 }
 
-// WithPods returns values for the runtime chart c, extended with the pod definitions that provider-runtime would build from the input in.
+// WithPods returns values for the runtime chart c, extended with the pod definitions that provider-runtime would build from the input.
 func WithPods(c *chart.Chart, in stackpods.Input, values map[string]any) (map[string]any, error) {
 	pods, err := forPods(c)
 	if err != nil {

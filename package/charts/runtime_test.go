@@ -249,7 +249,8 @@ func TestRuntimeMayWhatItsOwnersMay(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for i, rule := range owner.Rules { // The deployer on a tenant's cluster may be from an earlier release without this rule.
+	// Exclude pods/attach: the deployer on a tenant's cluster may be from an earlier release that does not have this permission.
+	for i, rule := range owner.Rules {
 		owner.Rules[i].Resources = slices.DeleteFunc(rule.Resources, func(resource string) bool { return resource == "pods/attach" })
 	}
 	for _, r := range objectsOf[rbacv1.Role](t, objects, "Role") {

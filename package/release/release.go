@@ -101,5 +101,5 @@ func writeChecksums(dir string) error {
 }
 
 func write(dir, name string, content []byte) error {
-	return os.WriteFile(filepath.Join(dir, name), content, 0o644) //nolint:gosec // It is published.
+	return os.WriteFile(filepath.Join(dir, name), content, 0o644) //nolint:gosec // Release files are world-readable.
 }

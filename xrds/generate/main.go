@@ -47,7 +47,7 @@ func generate(crds, out string) error {
 		return fmt.Errorf("no CustomResourceDefinitions in %q: run controller-gen first", crds)
 	}
 	for _, f := range files {
-		raw, err := os.ReadFile(f) //nolint:gosec // The folder is the caller's to name.
+		raw, err := os.ReadFile(f) //nolint:gosec // The caller chooses the folder.
 		if err != nil {
 			return err
 		}

@@ -87,9 +87,9 @@ func explain(path string, s *extv1.JSONSchemaProps) error {
 	return nil
 }
 
-// advise adds advice to the validation error for a value of the wrong type or format, for which no CEL rule runs. It adds an anyOf with two
-// alternatives: the schema valid, and an enum whose only value is the advice. An invalid value fails both, and the API server then prints
-// the enum.
+// advise adds advice to the validation error for a value of the wrong type or format, for which no CEL rule runs. It adds an anyOf with
+// two alternatives: the given schema of valid values, and an enum whose only value is the advice. An invalid value fails both, and the API
+// server then prints the enum.
 func advise(s *extv1.JSONSchemaProps, valid extv1.JSONSchemaProps, advice string) {
 	printed := extv1.JSONSchemaProps{Enum: []extv1.JSON{{Raw: []byte(strconv.Quote(advice))}}}
 	s.AllOf = append(s.AllOf, extv1.JSONSchemaProps{AnyOf: []extv1.JSONSchemaProps{printed, valid}})

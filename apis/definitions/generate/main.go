@@ -55,7 +55,7 @@ func generate(folders []string, out string) error {
 
 // slimmed returns the name of the definition in a file, and its reduced form for embedding.
 func slimmed(path string) (string, []byte, error) {
-	raw, err := os.ReadFile(path) //nolint:gosec // The caller's to name.
+	raw, err := os.ReadFile(path) //nolint:gosec // The caller chooses the path.
 	if err != nil {
 		return "", nil, err
 	}
@@ -149,7 +149,7 @@ func replace(folder string, files map[string][]byte) error {
 		}
 	}
 	for name, content := range files {
-		if err := os.WriteFile(filepath.Join(folder, name), content, 0o644); err != nil { //nolint:gosec // Checked-in files are for all to read.
+		if err := os.WriteFile(filepath.Join(folder, name), content, 0o644); err != nil { //nolint:gosec // Sources are world-readable.
 			return err
 		}
 	}

@@ -161,7 +161,7 @@ type UpdaterObservation struct {
 	Attempt *UpdateAttempt `json:"attempt,omitempty"`
 }
 
-// Part returns the recorded state of the named target. It returns nil if the state was recorded for an image or version other than claimed.
+// Part returns the recorded state of the named target. It returns nil unless the state was recorded for the given image or version.
 func (o *UpdaterObservation) Part(name, claimed string) *UpdatedPart {
 	for i := range o.Parts {
 		if p := &o.Parts[i]; p.Name() == name && p.Claimed == claimed {

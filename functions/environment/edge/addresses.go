@@ -32,8 +32,8 @@ func Variables(e *observed.Environment, x Exposure, chart runtimev1.Chart) *map[
 	return variablesOf(e, x)
 }
 
-// SetPlanStatus adds the URLs that a planned environment would get to status.planVerdict, so that a build can use them before the environment
-// exists.
+// SetPlanStatus adds the URLs that a planned environment would get to status.planVerdict, so that a build can use them before the
+// environment exists.
 func SetPlanStatus(e *observed.Environment, x Exposure, st *steading.EnvironmentStatus) {
 	if st.PlanVerdict == nil || !e.Planned() || !x.Asked || e.Admission().Exposure == nil {
 		return

@@ -12,8 +12,8 @@ import (
 // Had reports whether the composite already has a condition of type t. Crossplane never removes a condition once it is set.
 func (e *Environment) Had(t xpv2.ConditionType) bool { return e.Status.GetCondition(t).Reason != "" }
 
-// ProblemCondition returns a condition that is False while there is a problem, and True afterward. It returns no condition for a claim that never had
-// the problem.
+// ProblemCondition returns a condition that is False while there is a problem, and True afterward. It returns no condition for a claim
+// that never had the problem.
 func (e *Environment) ProblemCondition(t xpv2.ConditionType, reason xpv2.ConditionReason, problem string) []xpv2.Condition {
 	switch {
 	case problem != "":
@@ -30,7 +30,8 @@ func InProgress(reason string) bool {
 	return slices.Contains([]xpv2.ConditionReason{steading.ReasonExposing, steading.ReasonIssuing, steading.ReasonRollingOut}, xpv2.ConditionReason(reason))
 }
 
-// FalseCondition returns a False condition. If the reason is [InProgress] and the child's last reconcile failed, its error replaces the message.
+// FalseCondition returns a False condition. If the reason is [InProgress] and the child's last reconcile failed, its error replaces the
+// message.
 func FalseCondition(t xpv2.ConditionType, child compose.Conditioned, reason, message string) xpv2.Condition {
 	if synced, failed := compose.Failure(child); failed && synced.Message != "" && InProgress(reason) {
 		message = synced.Message

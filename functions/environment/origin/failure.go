@@ -15,7 +15,7 @@ import (
 // A failed restore is resolved in one of two ways: it is retried after the claim changes, or a user accepts the data as it is.
 
 // Revise updates the revision of an unfinished Origin after the claim has changed, which retries a failed restore. Revise waits until the
-// children in deploying have reported on the change, so that the next attempt does not run against the old deployment.
+// given children have reported on the change, so that the next attempt does not run against the old deployment.
 func Revise(e *observed.Environment, out compose.Output, deploying []string) error {
 	desired, ok := out.Children[observed.ChildOrigin].Object.(*backupv1.Origin)
 	if !ok || progress(e).Phase == backupv1.Complete {
@@ -32,7 +32,7 @@ func Revise(e *observed.Environment, out compose.Output, deploying []string) err
 // retry after fixing a cause outside the claim.
 func revision(e *observed.Environment) string {
 	spec := e.Spec
-	from := source(e) // Use only the options: the backup to restore cannot change.
+	from := source(e) // Hash only the options of spec.from, because the backup to restore cannot change.
 	spec.From = &steading.BackupSource{
 		KeySecretRef: from.KeySecretRef, SkipVersionCheck: from.SkipVersionCheck, SkipSafetyCopy: from.SkipSafetyCopy,
 	}

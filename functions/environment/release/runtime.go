@@ -108,8 +108,8 @@ func (r Releases) awaitsGrant() bool {
 	return r.Workspace.Undecided() && e.Refusal() == nil && !e.Planned() && e.Release != nil && lastReportedDeployed(e.Release)
 }
 
-// lastReportedDeployed reports whether a Release's last reported state is Deployed, without a pause or a reconcile error. The provider may be working on
-// a later spec.
+// lastReportedDeployed reports whether a Release's last reported state is Deployed, without a pause or a reconcile error. The provider may
+// be working on a later spec.
 func lastReportedDeployed(r *runtimev1.Release) bool {
 	_, failed := compose.Failure(r)
 	return r.Status.AtProvider.State == runtimev1.ReleaseDeployed && r.Status.AtProvider.Paused == "" && !failed

@@ -102,7 +102,7 @@ func componentTarget(e *observed.Environment, c steading.Component) runtimev1.Up
 // settingsOf returns a digest of the settings whose change may fix a failed build. Callers omit the update policy, so that changing the
 // update window does not retry a build that would fail again.
 func settingsOf(settings ...any) string {
-	raw, _ := json.Marshal(settings) //nolint:errchkjson // They were read from JSON.
+	raw, _ := json.Marshal(settings) //nolint:errchkjson // The settings were read from JSON.
 	return fmt.Sprintf("%.8x", sha256.Sum256(raw))
 }
 

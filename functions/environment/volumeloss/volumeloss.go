@@ -39,9 +39,9 @@ func Stops(e *observed.Environment) bool {
 	})
 }
 
-// Power returns the power state that Release r should have: Stopped if [Stops] is true, and wanted otherwise. r may be nil. If r has a
-// volume that is being deleted and whose loss is not accepted, Power returns wanted regardless, because the Release's pods hold the last
-// copy of that data.
+// Power returns the power state that Release r should have: Stopped if [Stops] is true, and the wanted state otherwise. r may be nil. If r
+// has a volume that is being deleted and whose loss is not accepted, Power always returns the wanted state, because the Release's pods
+// hold the last copy of that data.
 func Power(e *observed.Environment, r *runtimev1.Release, wanted steading.Power) steading.Power {
 	holds := r != nil && len(r.Status.AtProvider.Volumes.Deleting()) > 0 && Accepted(e, r) == ""
 	if Stops(e) && !holds {

@@ -39,7 +39,7 @@ func digestOf(spec steading.EnvironmentSpec) string {
 	if hasStack(spec) {
 		parts = append(parts, spec.Services, spec.Volumes, spec.ServicesAlone())
 	}
-	raw, _ := json.Marshal(parts) //nolint:errchkjson // All were read from JSON.
+	raw, _ := json.Marshal(parts) //nolint:errchkjson // All parts were read from JSON.
 	sum := sha256.Sum256(raw)
 	return hex.EncodeToString(sum[:16])
 }

@@ -63,7 +63,7 @@ func run(out string) error {
 		_, err := os.Stdout.Write(src)
 		return err
 	}
-	if err := os.WriteFile(out, src, 0o644); err != nil { //nolint:gosec // G306: source is for everybody to read.
+	if err := os.WriteFile(out, src, 0o644); err != nil { //nolint:gosec // G306: source files are world-readable.
 		return fmt.Errorf("cannot generate RuntimeFloor: %w", err)
 	}
 	return nil

@@ -21,7 +21,8 @@ func postStart(ctx context.Context, self, argument string) error {
 
 // preStop runs the preStop hooks, and then stops the container's processes, even if a hook has failed.
 func preStop(ctx context.Context, self, argument, seconds string) error {
-	_ = os.WriteFile(stoppingFile, nil, 0o600) // A command that a hook terminates must not count as completed.
+	// Record the stop first, so that the container's command does not count as completed if a hook terminates it.
+	_ = os.WriteFile(stoppingFile, nil, 0o600)
 	return errors.Join(runHooks(ctx, service.PreStopField, self, argument), stop(ctx, self, seconds))
 }
 
@@ -30,9 +31,9 @@ func runHooks(ctx context.Context, field, self, argument string) error {
 	if err != nil || isIdle() {
 		return err
 	}
-	log := io.Discard // Log to PID 1's output, if this user may: the kubelet discards a hook's own.
+	log := io.Discard // The kubelet discards a hook's output, so log to PID 1's output if this user has permission to open it.
 	if output, err := os.OpenFile("/proc/1/fd/1", os.O_WRONLY|os.O_APPEND, 0); err == nil {
-		defer output.Close() //nolint:errcheck // It is a pipe or a terminal, which buffers nothing.
+		defer output.Close() //nolint:errcheck // The output is a pipe or a terminal, so there is nothing to flush.
 		log = output
 	}
 	err = hooks.Run(ctx, field, self, log)

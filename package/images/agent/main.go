@@ -166,7 +166,7 @@ func run(ctx context.Context, args []string) error {
 			"session": session.Revoke, "sshd": session.Revoke, filesync.Command: syscall.SIGTERM, builder.Command: syscall.SIGTERM,
 		})
 	case len(args) > 0 && args[0] == "session":
-		_ = session.ParseAuthor(args[1:]).SetAsDefault() // On error, git asks for a name as usual.
+		_ = session.ParseAuthor(args[1:]).SetAsDefault() // On error, git asks for the author's name as usual.
 		return session.Serve(ctx)
 	case len(args) > 0 && args[0] == "sshd":
 		_ = session.ParseAuthor(args[1:]).SetAsDefault() // As above.
@@ -180,7 +180,7 @@ func install(from, to string) error {
 	if err != nil {
 		return err
 	}
-	return os.WriteFile(to, program, 0o755) //nolint:gosec // The image's user, whoever that is, runs it.
+	return os.WriteFile(to, program, 0o755) //nolint:gosec // The image may run as any user, so all users must be able to run the agent.
 }
 
 func sample(inside activity.InternalTraffic) error {

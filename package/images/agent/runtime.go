@@ -73,7 +73,7 @@ func writeReport(report imagevolumes.Report) error {
 	report.Missing = report.Missing[:min(len(report.Missing), maxMissing)]
 	report.NotKept = fmt.Sprintf("%.*s", longestNote, report.NotKept)
 	if len(strings.Join(report.Filled, "")) > longestNote {
-		report.Agent, report.Filled = "", nil // Too long to report, so disable the quick start.
+		report.Agent, report.Filled = "", nil // report.Filled is too long for the termination message, so disable the quick start.
 	}
 	message, err := json.Marshal(report)
 	if err != nil {

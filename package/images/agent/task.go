@@ -94,7 +94,7 @@ func runTask(ctx context.Context, task service.Task, seconds string, command []s
 	signal.Notify(signals, stopSignals...)
 	return task.Run(func() (int, error) {
 		code, err := process.Init(ctx, command, timeout)
-		if code == 0 && (len(signals) > 0 || exists(stoppingFile)) { // It was stopped, and did not complete.
+		if code == 0 && (len(signals) > 0 || exists(stoppingFile)) { // The command exited because it was stopped, so it did not complete.
 			code = 128 + int(syscall.SIGTERM)
 		}
 		return code, err

@@ -19,7 +19,7 @@ func main() {
 	defer stop()
 	if err := run(ctx, log, os.Getenv); err != nil {
 		log.Error(err.Error())
-		os.Exit(1) //nolint:gocritic // exitAfterDefer: the process ends, and with it what stop would undo.
+		os.Exit(1) //nolint:gocritic // exitAfterDefer: the deferred stop only unregisters signals, which is not needed at exit.
 	}
 }
 

@@ -77,7 +77,7 @@ func get(t *testing.T, url string) (int, string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer resp.Body.Close() //nolint:errcheck // Only read.
+	defer resp.Body.Close() //nolint:errcheck // The body is only read.
 	b, err := io.ReadAll(resp.Body)
 	if err != nil {
 		t.Fatal(err)
@@ -201,7 +201,7 @@ func TestBrowsersOfOtherSitesAreRefused(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer resp.Body.Close() //nolint:errcheck // Only its status matters.
+	defer resp.Body.Close() //nolint:errcheck // Only the response's status matters.
 	if resp.StatusCode != http.StatusForbidden {
 		t.Errorf("got %s", resp.Status)
 	}

@@ -68,7 +68,7 @@ func httpServer(h http.Handler, log *slog.Logger) *http.Server {
 
 func (s *server) listen(a addresses) error {
 	for srv, address := range map[*http.Server]string{s.mcp: a.mcp, s.metrics: a.metrics} {
-		l, err := net.Listen("tcp", address) //nolint:noctx // It listens until the process ends.
+		l, err := net.Listen("tcp", address) //nolint:noctx // The listener stays open until the process exits.
 		if err != nil {
 			return errors.Join(fmt.Errorf("cannot listen on %s: %w", address, err), s.close())
 		}
@@ -100,7 +100,7 @@ func (s *server) serve(ctx context.Context) error {
 		failed = fmt.Errorf("cannot continue serving: %w", failed)
 	}
 	s.ready.Store(false)
-	return errors.Join(failed, s.shutdown()) //nolint:contextcheck // The caller's context is over; what is in flight gets one of its own.
+	return errors.Join(failed, s.shutdown()) //nolint:contextcheck // ctx may be done, so requests in flight get a new context.
 }
 
 // shutdown shuts down both HTTP servers. It stops the metrics server last, so that readiness probes get a response until the end.

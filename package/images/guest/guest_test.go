@@ -80,7 +80,7 @@ func (g *guest) register() runnerobjects.Registration {
 	req.Header.Set("Authorization", "token "+token)
 	res, err := g.client.Do(req)
 	must(g.t, err)
-	defer res.Body.Close() //nolint:errcheck // It is read.
+	defer res.Body.Close() //nolint:errcheck // The body is only read.
 	var r runnerobjects.Registration
 	must(g.t, json.NewDecoder(res.Body).Decode(&r))
 	return r
