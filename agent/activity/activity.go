@@ -59,7 +59,7 @@ func (s *Sample) connectedSince(before Sample, elapsed time.Duration, check Chec
 	if check.Period <= 0 || s.Accepted < before.Accepted {
 		return s.Accepted != before.Accepted
 	}
-	accepted, checks := s.Accepted-before.Accepted, uint64(elapsed/check.Period)+1 //nolint:gosec // Time does not go back.
+	accepted, checks := s.Accepted-before.Accepted, uint64(elapsed/check.Period)+1 //nolint:gosec // elapsed is never negative.
 	if check.Command {
 		// A probe command's connection to its own container counts as both dialed and accepted. Each run may open two connections.
 		return s.Traces > 0 || accepted > s.Dialed-before.Dialed || accepted > 2*checks

@@ -36,7 +36,7 @@ type Ports struct {
 	Inside InternalTraffic
 }
 
-// Take samples the proc file system at root, excluding the process self.
+// Take samples the proc file system at root, excluding the process whose PID is `self`.
 func Take(root string, self int, ports Ports) (Sample, error) {
 	s, checking := Sample{}, false
 	proc, err := procfs.NewFS(root)

@@ -57,7 +57,7 @@ func UseOf(pods []Pod, elapsed time.Duration) (use Use) {
 		accepted += p.Now.Accepted - p.Before.Accepted
 		explained += p.Now.Dialed - p.Before.Dialed
 		if p.Check.Period > 0 && !p.Check.Command {
-			explained += uint64(elapsed/p.Check.Period) + 1 //nolint:gosec // Time does not go back.
+			explained += uint64(elapsed/p.Check.Period) + 1 //nolint:gosec // elapsed is never negative.
 		}
 		own := p.Now.UseSince(p.Before, elapsed, p.Check)
 		use.Sessions, use.CPU = use.Sessions || own.Sessions, use.CPU || own.CPU

@@ -84,7 +84,7 @@ func TestAJobEndsWithItsClient(t *testing.T) {
 		t.Fatal(err)
 	}
 	must(t, conn.Close())
-	<-ended //nolint:errcheck // Only that it ends counts.
+	<-ended //nolint:errcheck // The test only waits for the step to return.
 }
 
 func TestOnlyTheLastImageIsKeptAndExported(t *testing.T) {

@@ -62,7 +62,7 @@ func measure(folder string) (bytes int64) {
 				linked[s.Ino] = true
 			}
 		}
-		return nil //nolint:nilerr // A file that has gone takes no room.
+		return nil //nolint:nilerr // A file that was deleted during the walk uses no space.
 	})
 	return bytes
 }

@@ -97,7 +97,7 @@ func (p Pod) build(ctx context.Context, job Job, contexts string, to layout, c *
 	if err != nil {
 		return Result{}, err
 	}
-	defer os.RemoveAll(scratch) //nolint:errcheck // The next start removes it too.
+	defer os.RemoveAll(scratch) //nolint:errcheck // On error, the builder's next start removes the directory.
 	inputs, err := provide(ctx, job, scratch, c)
 	if err != nil {
 		return Result{}, err
@@ -139,7 +139,7 @@ func provide(ctx context.Context, job Job, scratch string, c *client) (flags []s
 	for id, secret := range job.Secrets {
 		file := filepath.Join(scratch, fmt.Sprint("secret", len(flags)))
 		flags = append(flags, `--secret="id=`+strings.ReplaceAll(id, `"`, `""`)+`",src=`+file) // The flag's value is CSV.
-		err = errors.Join(err, os.WriteFile(file, secret, 0o600))                              //nolint:gosec // The name of the file is ours.
+		err = errors.Join(err, os.WriteFile(file, secret, 0o600))                              //nolint:gosec // The path is generated above.
 	}
 	for _, id := range job.SSH {
 		socket := filepath.Join(scratch, fmt.Sprint("ssh", len(flags)))
@@ -179,8 +179,8 @@ var oomKills = regexp.MustCompile(`(?m)^oom_kill \d+$`)
 // memoryKills returns a string that changes whenever a process of the container is OOM-killed. It supports cgroups v1 and v2.
 func (p Pod) memoryKills() (line string) {
 	for _, name := range []string{"memory.events", "memory/memory.oom_control"} {
-		raw, _ := os.ReadFile(filepath.Join(p.Cgroups, name)) //nolint:gosec // Only one of them exists.
-		line += string(oomKills.Find(raw))                    //nolint:perfsprint // Two rounds.
+		raw, _ := os.ReadFile(filepath.Join(p.Cgroups, name)) //nolint:gosec // The names are fixed. Each cgroup version has one of them.
+		line += string(oomKills.Find(raw))                    //nolint:perfsprint // The loop runs only twice.
 	}
 	return line
 }

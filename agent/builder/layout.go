@@ -125,7 +125,7 @@ func (l layout) send(digest string, out io.Writer) error {
 	if err != nil {
 		return fmt.Errorf("the builder has no blob %.71s", digest)
 	}
-	defer f.Close() //nolint:errcheck // It was only read.
+	defer f.Close() //nolint:errcheck // Nothing is written through this handle.
 	info, err := f.Stat()
 	if err == nil {
 		err = binary.Write(out, binary.BigEndian, info.Size())

@@ -28,7 +28,7 @@ func (c *client) serveSSH(ctx context.Context, id, socket string) error {
 }
 
 func (c *client) relaySSH(id string, conn net.Conn) {
-	defer conn.Close() //nolint:errcheck // Each answer was written.
+	defer conn.Close() //nolint:errcheck // Every response has already been written.
 	for {
 		var size uint32
 		if binary.Read(conn, binary.BigEndian, &size) != nil || size > maxPacket {

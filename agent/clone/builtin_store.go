@@ -73,7 +73,7 @@ func newFolder(dir string) folder { return folder{osfs.New(dir)} }
 
 func (f folder) Symlink(target, link string) error {
 	link = filepath.Join(f.Root(), link)
-	if err := os.MkdirAll(filepath.Dir(link), 0o777); err != nil { //nolint:gosec // As git makes folders.
+	if err := os.MkdirAll(filepath.Dir(link), 0o777); err != nil { //nolint:gosec // git creates directories with this mode.
 		return err
 	}
 	return os.Symlink(target, link)

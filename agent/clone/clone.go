@@ -148,7 +148,7 @@ func (c clone) create(ctx context.Context) error {
 	if err := os.RemoveAll(partial); err != nil {
 		return err
 	}
-	defer os.RemoveAll(partial) //nolint:errcheck // The next clone tries again.
+	defer os.RemoveAll(partial) //nolint:errcheck // On error, the next clone removes the directory.
 	dir := filepath.Join(partial, "clone")
 	tree, err := c.open(ctx, dir, partial)
 	if err != nil {

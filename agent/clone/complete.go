@@ -53,8 +53,8 @@ func (p *gitCLITree) pullLFS(ctx context.Context, pointers []string) error {
 	return nil
 }
 
-// submodule initializes an empty submodule, and updates one that is at the commit recorded in before. A submodule at any other commit was
-// moved by the user, and stays there.
+// submodule initializes an empty submodule, and updates one that is still at the commit that the parent repository's previous commit
+// (`before`) records for it. A submodule at any other commit was moved by the user, and stays there.
 func (p *gitCLITree) submodule(ctx context.Context, s file, before string) error {
 	sub := p.in(filepath.Join(p.dir, s.path))
 	at := ""

@@ -99,7 +99,7 @@ func readHead(name string) []byte {
 	if err != nil {
 		return nil
 	}
-	defer f.Close() //nolint:errcheck // Only read.
+	defer f.Close() //nolint:errcheck // Nothing is written through this handle.
 	start, _ := io.ReadAll(io.LimitReader(f, 1<<20))
 	return start
 }
@@ -110,7 +110,7 @@ func hashOf(name string) string {
 	if err != nil {
 		return ""
 	}
-	defer f.Close() //nolint:errcheck // Only read.
+	defer f.Close() //nolint:errcheck // Nothing is written through this handle.
 	stat, err := f.Stat()
 	if err != nil {
 		return ""

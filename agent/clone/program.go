@@ -60,7 +60,7 @@ func (p *gitCLITree) command(ctx context.Context, args ...string) *exec.Cmd {
 	for _, s := range p.settings.pairs {
 		all = append(all, "-c", s[0]+"="+s[1])
 	}
-	cmd := exec.CommandContext(ctx, p.git, append(all, args...)...) //nolint:gosec // Users' text follows "--", or cannot begin with "-".
+	cmd := exec.CommandContext(ctx, p.git, append(all, args...)...) //nolint:gosec // User input follows "--" or cannot start with "-".
 	cmd.Dir = p.dir
 	// Set a committer for the reflog. Without one, old versions of git fail if the user has no entry in /etc/passwd.
 	cmd.Env = append(slices.DeleteFunc(os.Environ(), unsafeVariables.MatchString), "LC_ALL=C", "GIT_TERMINAL_PROMPT=0", "GIT_LFS_SKIP_SMUDGE=1",

@@ -29,7 +29,7 @@ type settings struct {
 func (c clone) writeSettings(ctx context.Context, dir string) (settings, error) {
 	s := settings{file: filepath.Join(dir, settingsFile)}
 	add := func(key, value string) { s.pairs = append(s.pairs, [2]string{key, value}) }
-	if err := os.MkdirAll(dir, 0o777); err != nil { //nolint:gosec // As git makes folders.
+	if err := os.MkdirAll(dir, 0o777); err != nil { //nolint:gosec // git creates directories with this mode.
 		return s, err
 	}
 	add("credential.helper", c.agent+" credential")
@@ -100,7 +100,7 @@ func writeIfChanged(file string, content []byte) error {
 }
 
 func replace(file string, content []byte) error {
-	if err := os.WriteFile(file+".new", content, 0o666); err != nil { //nolint:gosec // As git makes files.
+	if err := os.WriteFile(file+".new", content, 0o666); err != nil { //nolint:gosec // git creates files with this mode.
 		return err
 	}
 	return os.Rename(file+".new", file)

@@ -71,7 +71,7 @@ func (s secret) runOn(ctx context.Context, server repoURL, command string) error
 	if err != nil {
 		return err
 	}
-	defer conn.Close() //nolint:errcheck // The command's exit code counts.
+	defer conn.Close() //nolint:errcheck // Only the remote command's exit code matters.
 	_ = conn.SetDeadline(time.Now().Add(connectTimeout))
 	c, channels, requests, err := ssh.NewClientConn(conn, server.hostPort(), config)
 	if err != nil {
@@ -110,7 +110,7 @@ func imagesSSH(ctx context.Context, server repoURL, command string) error {
 	if server.port != "" {
 		args = append([]string{"-p", server.port}, args...)
 	}
-	cmd := exec.CommandContext(ctx, program, args...) //nolint:gosec // The host follows the end of the options.
+	cmd := exec.CommandContext(ctx, program, args...) //nolint:gosec // The host follows "--", so it cannot be read as an option.
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = os.Stdin, os.Stdout, os.Stderr
 	return cmd.Run()
 }

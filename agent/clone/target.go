@@ -92,8 +92,8 @@ func resolveHash(ctx context.Context, tree workTree, hash string) (target, error
 	return target{}, advised("the repository has no commit %s; correct spec.repository.ref", hash)
 }
 
-// checkSafeToLeave returns the current commit, or an error if checking out the target would lose work. ours is the commit that the agent
-// checked out last.
+// checkSafeToLeave returns the current commit, or an error if checking out the target would lose work. The parameter `ours` is the commit
+// that the agent checked out last.
 func checkSafeToLeave(ctx context.Context, tree workTree, ours string, to target) (string, error) {
 	at := tree.commit(ctx, "HEAD")
 	if at == to.commit {

@@ -119,8 +119,8 @@ func (r *round) writeInPlace(name string, info fs.FileInfo, incoming *os.File) e
 	return err
 }
 
-// remove deletes a previously sent path. A file that was modified on the volume is not deleted: it is renamed to a conflict name if aside
-// is true, and is otherwise left in place.
+// remove deletes a previously sent path. A file that was modified on the volume is not deleted: it is renamed to a conflict name if
+// `aside` is true, and is otherwise left in place.
 func (r *round) remove(name string, aside bool) (err error) {
 	was, known := r.record.entries[name]
 	if !known {

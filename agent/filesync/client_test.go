@@ -23,7 +23,7 @@ func TestASilentConnectionEndsAfterTheTimeout(t *testing.T) {
 				near, far := net.Pipe()
 				go other(far)
 				c, began := NewClient(near), time.Now()
-				defer c.Close() //nolint:errcheck // It has failed.
+				defer c.Close() //nolint:errcheck // The connection has already failed by then.
 				c.SetTimeout(15 * time.Second)
 				if err := c.Check(); !errors.Is(err, ErrTimeout) || time.Since(began) != 15*time.Second {
 					t.Errorf("after %s: %v", time.Since(began), err)
@@ -44,9 +44,9 @@ func TestAWaitForTheLockIsNoSilence(t *testing.T) {
 			s.out.number(recordKnown)
 			_ = s.out.flush()
 		}()
-		go io.Copy(io.Discard, far) //nolint:errcheck // It ends with the client.
+		go io.Copy(io.Discard, far) //nolint:errcheck // The copy stops when the client is closed.
 		c := NewClient(near)
-		defer c.Close() //nolint:errcheck // It cannot fail.
+		defer c.Close() //nolint:errcheck // Close cannot fail.
 		c.Reads = 1
 		c.SetTimeout(15 * time.Second)
 		if err := c.Begin(); err != nil {

@@ -53,7 +53,7 @@ func List(folder string) ([]fs.FileInfo, error) {
 	if err != nil {
 		return nil, err
 	}
-	defer f.Close() //nolint:errcheck // Only read.
+	defer f.Close() //nolint:errcheck // Nothing is written through this handle.
 	return f.Readdir(0)
 }
 

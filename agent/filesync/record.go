@@ -20,7 +20,7 @@ func stampOf(info fs.FileInfo) stamp {
 }
 
 func statOf(info fs.FileInfo) *syscall.Stat_t {
-	return info.Sys().(*syscall.Stat_t) //nolint:forcetypeassert // Always so on Linux.
+	return info.Sys().(*syscall.Stat_t) //nolint:forcetypeassert // Sys always returns this type on Linux.
 }
 
 // A recordEntry is an entry of the record.

@@ -27,7 +27,7 @@ func Arrived(volume, name string) bool {
 // readRevisions reads the revisions file. A missing or corrupt file is treated as empty, and the next commit rewrites it.
 func readRevisions(volume string) map[string]string {
 	var all map[string]string
-	raw, err := os.ReadFile(filepath.Join(volume, revisionsFile)) //nolint:gosec // Our own file.
+	raw, err := os.ReadFile(filepath.Join(volume, revisionsFile)) //nolint:gosec // The agent chooses this path.
 	if err != nil || json.Unmarshal(raw, &all) != nil || all == nil {
 		return map[string]string{}
 	}

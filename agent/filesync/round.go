@@ -95,7 +95,7 @@ func (r *round) createMountPoint(p MountPoint) error {
 	if err := r.ensureFolder(path.Dir(p.Path)); err != nil {
 		return err
 	}
-	return os.WriteFile(r.path(p.Path), nil, 0o644) //nolint:gosec // A mount will hide it.
+	return os.WriteFile(r.path(p.Path), nil, 0o644) //nolint:gosec // The file is empty, and a mount will cover it.
 }
 
 // behindLink reports whether a parent of the path is a symlink. The container runtime follows the link, and creates the mount point itself.
@@ -112,7 +112,7 @@ func (r *round) behindLink(name string) bool {
 func (r *round) end() error {
 	err := r.record.close()
 	if r.revised && err == nil {
-		raw, _ := json.Marshal(r.revisions) //nolint:errchkjson // It holds only text.
+		raw, _ := json.Marshal(r.revisions) //nolint:errchkjson // Encoding strings cannot fail.
 		file := filepath.Join(r.volume, revisionsFile)
 		if err = os.WriteFile(file+".new", raw, 0o600); err == nil {
 			err = os.Rename(file+".new", file)

@@ -47,7 +47,7 @@ func DataOf(volume string) string { return filepath.Join(volume, dataFolder) }
 
 func receive(volume string, folderMode fs.FileMode, in io.Reader, out io.Writer) error {
 	heard := withIdleTimeout(in)
-	defer heard.Close() //nolint:errcheck // It cannot fail.
+	defer heard.Close() //nolint:errcheck // Close cannot fail.
 	s := &server{
 		volume: volume, in: decompressing(heard), out: compressing(out), record: record{file: filepath.Join(volume, ownFolder, "record")},
 		buffer: make([]byte, 64<<10), folderMode: folderMode,
@@ -185,7 +185,7 @@ func (s *server) adopt() error {
 }
 
 func (s *server) put(inPlace bool) error {
-	name, kind := s.in.path(), Kind(s.in.number(int64(Link))) //nolint:gosec // It is bounded.
+	name, kind := s.in.path(), Kind(s.in.number(int64(Link))) //nolint:gosec // The decoder rejects values above Link.
 	if kind == File {
 		return s.putFile(name, inPlace)
 	}
@@ -251,7 +251,7 @@ func (s *server) get() error {
 		if err != nil {
 			return err
 		}
-		defer f.Close() //nolint:errcheck // Only read.
+		defer f.Close() //nolint:errcheck // Nothing is written through this handle.
 		content, e = f, entryOf(info)
 	case KindOf(info.Mode()) == Link:
 		target, err := os.Readlink(s.round.path(name))

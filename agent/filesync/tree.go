@@ -109,7 +109,7 @@ func (r *round) hasContent(name string, info fs.FileInfo, e Entry) bool {
 	if err != nil {
 		return false
 	}
-	defer f.Close() //nolint:errcheck // Only read.
+	defer f.Close() //nolint:errcheck // Nothing is written through this handle.
 	sum, err := SumOf(f)
 	return err == nil && sum == e.Sum
 }

@@ -150,7 +150,7 @@ func (d *decoder) fail(err error) {
 	}
 }
 
-// number reads an integer between zero and most.
+// number reads an integer between zero and the given maximum.
 func (d *decoder) number(most int64) int64 {
 	if d.err != nil {
 		return 0
@@ -201,7 +201,7 @@ func (d *decoder) paths() (all []string) {
 }
 
 func (d *decoder) entry() Entry {
-	//nolint:gosec // The numbers are bounded.
+	//nolint:gosec // d.number enforces an upper limit on each value, so the conversions cannot overflow.
 	e := Entry{Kind: Kind(d.number(int64(Link))), Mode: fs.FileMode(d.number(int64(fs.ModePerm))), Size: d.number(math.MaxInt64)}
 	d.raw(e.Sum[:])
 	return e

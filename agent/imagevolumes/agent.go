@@ -59,9 +59,9 @@ func writeProgram(file string, content []byte) error {
 	}
 	_, err = f.Write(content)
 	if err = errors.Join(err, f.Chmod(0o755), f.Sync(), f.Close()); err != nil {
-		return errors.Join(err, os.Remove(f.Name())) //nolint:gosec // Our own file.
+		return errors.Join(err, os.Remove(f.Name())) //nolint:gosec // The agent chooses this path.
 	}
-	return os.Rename(f.Name(), file) //nolint:gosec // Our own file.
+	return os.Rename(f.Name(), file) //nolint:gosec // The agent chooses this path.
 }
 
 // removeOldAgents removes all copies of the agent except the newest two. A pod that is stopping may still run the previous version, and

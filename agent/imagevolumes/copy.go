@@ -15,7 +15,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// apply executes the plan in the directory to. Each file is copied to the path temporary and then renamed, so that it appears atomically.
+// apply executes the plan in the given directory. Each file is copied to the temporary path and then renamed, so that it appears
+// atomically.
 func (p *plan) apply(to, temporary string) error {
 	for _, name := range slices.Backward(p.remove) {
 		// Ignore ENOTEMPTY: keep a directory that still contains the user's files.
@@ -71,7 +72,7 @@ func copyContent(from, to string) error {
 	if err != nil {
 		return err
 	}
-	defer in.Close()                                                      //nolint:errcheck // Only read.
+	defer in.Close()                                                      //nolint:errcheck // Nothing is written through this handle.
 	out, err := os.OpenFile(to, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600) //nolint:gosec // Our own path.
 	if err != nil {
 		return err

@@ -17,7 +17,7 @@ func exists(file string) bool {
 }
 
 func makeParent(of string) error {
-	return os.MkdirAll(filepath.Dir(of), 0o755) //nolint:gosec // As a container runtime makes the way to a mount.
+	return os.MkdirAll(filepath.Dir(of), 0o755) //nolint:gosec // Container runtimes use this mode for a mount point's parents.
 }
 
 // empty reports whether a directory is missing or empty.
@@ -26,7 +26,7 @@ func empty(dir string) bool {
 	if err != nil {
 		return errors.Is(err, fs.ErrNotExist)
 	}
-	defer d.Close() //nolint:errcheck // Only read.
+	defer d.Close() //nolint:errcheck // Nothing is written through this handle.
 	_, err = d.Readdirnames(1)
 	return errors.Is(err, io.EOF)
 }

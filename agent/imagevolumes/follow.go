@@ -34,7 +34,7 @@ func (j Job) follow(f Folders) error {
 	if err != nil {
 		return err
 	}
-	defer root.Close() //nolint:errcheck // Only read. This also ends the lock.
+	defer root.Close() //nolint:errcheck // Nothing is written through this handle. Closing it releases the lock.
 	// Ignore the error: some network file systems do not support locks.
 	_ = syscall.Flock(int(root.Fd()), syscall.LOCK_EX)
 

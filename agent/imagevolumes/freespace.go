@@ -12,11 +12,11 @@ const (
 	gibi = 1 << 30
 )
 
-// checkFreeSpace returns an error if the volume has fewer than need bytes free. The error suggests a sufficient size.
+// checkFreeSpace returns an error if the volume has less free space than the given number of bytes. The error suggests a sufficient size.
 func (j Job) checkFreeSpace(path string, need int64) error {
 	var fs syscall.Statfs_t
 	if need == 0 || syscall.Statfs(j.Volume, &fs) != nil {
-		return nil //nolint:nilerr // Without figures, the copy itself will tell.
+		return nil //nolint:nilerr // If Statfs fails, skip the check: the copy still fails if the volume is full.
 	}
 	total, free := int64(fs.Blocks)*fs.Bsize, int64(fs.Bavail)*fs.Bsize //nolint:gosec // No disk has 2^63 bytes.
 	used := total - free

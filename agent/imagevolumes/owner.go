@@ -25,7 +25,7 @@ func (r *run) ownHome(fresh bool) error {
 	case err != nil, atDefault && !fresh:
 		return err
 	case atDefault:
-		return os.Chmod(home, 0o777) //nolint:gosec // See above.
+		return os.Chmod(home, 0o777) //nolint:gosec // The next image may have another user.
 	case os.Getuid() == 0:
 		return r.ownHomeAsRoot(info, fresh)
 	case int(statOf(info).Uid) != os.Getuid():
@@ -53,7 +53,7 @@ func (r *run) ownHomeAsRoot(home fs.FileInfo, fresh bool) error {
 		}
 		return os.Chmod(dir, original.Mode()&^othersWrite)
 	case ofAccount:
-		return os.Chmod(dir, 0o755) //nolint:gosec // As docker makes a volume.
+		return os.Chmod(dir, 0o755) //nolint:gosec // Docker's mode for a new volume.
 	default:
 		return nil
 	}
@@ -118,7 +118,7 @@ func HandOver(volume string, uid, gid int) error {
 		if err != nil || file == home || statOf(info).Uid != statOf(top).Uid {
 			return err
 		}
-		return os.Lchown(file, uid, gid) //nolint:gosec // No container that could swap a link in runs yet.
+		return os.Lchown(file, uid, gid) //nolint:gosec // No container runs yet that could replace a path with a symlink.
 	})
 	if err != nil {
 		return err

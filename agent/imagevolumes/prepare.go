@@ -109,12 +109,12 @@ func (r *run) missing() []string {
 // because a later image may have another user.
 func (r *run) begin(served bool) error {
 	defer syscall.Umask(syscall.Umask(0))
-	err := os.MkdirAll(r.at(volumesFolder), 0o777) //nolint:gosec // The runtime sees neither folder.
+	err := os.MkdirAll(r.at(volumesFolder), 0o777) //nolint:gosec // The runtime cannot see this directory or its parent.
 	if err == nil {
 		err = errors.Join(r.clear(), r.undoTakeOver())
 	}
 	if err == nil && !served {
-		err = os.WriteFile(r.at(unpreparedMarker), nil, 0o666) //nolint:gosec // It is empty.
+		err = os.WriteFile(r.at(unpreparedMarker), nil, 0o666) //nolint:gosec // The marker file has no content.
 	}
 	if err != nil {
 		return fmt.Errorf("cannot write to the home's volume: %w. Ask the operator for a storage class that honours fsGroup", err)
@@ -235,10 +235,10 @@ func (r *run) plan(path, folder string, before record) (*plan, error) {
 	return p, nil
 }
 
-// fill applies a plan in a staging directory, calls before, and then renames the staging directory into place.
+// fill applies a plan in a staging directory, runs the callback, and then renames the staging directory into place.
 func (r *run) fill(p *plan, before func() error) error {
 	staging := r.at(partialFolder)
-	if err := errors.Join(r.clear(), os.Mkdir(staging, 0o755)); err != nil { //nolint:gosec // As docker makes a volume.
+	if err := errors.Join(r.clear(), os.Mkdir(staging, 0o755)); err != nil { //nolint:gosec // Docker's mode for a new volume.
 		return err
 	}
 	if err := p.apply(staging, r.at(partialFile)); err != nil {
@@ -246,7 +246,7 @@ func (r *run) fill(p *plan, before func() error) error {
 	}
 	// Reset the group inherited from the volume's root, which does not exist in the image.
 	_ = os.Chown(staging, -1, os.Getgid())
-	err := os.Chmod(staging, 0o755) //nolint:gosec // As above.
+	err := os.Chmod(staging, 0o755) //nolint:gosec // Docker's mode for a new volume.
 	if original, absent := os.Stat(p.from); absent == nil && original.IsDir() {
 		err = copyMetadata(staging, original)
 	}

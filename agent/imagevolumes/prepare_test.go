@@ -41,7 +41,7 @@ func (f files) write(t *testing.T, root string) {
 			check(t, os.Symlink(target, file))
 		default:
 			check(t, os.WriteFile(file, []byte(content), 0o644))
-			check(t, os.Chtimes(file, time.Time{}, time.Unix(1, 0))) // As in a reproducible image.
+			check(t, os.Chtimes(file, time.Time{}, time.Unix(1, 0))) // A reproducible image has fixed timestamps.
 		}
 	}
 }

@@ -38,11 +38,11 @@ func sumOf(file string, info fs.FileInfo) (sum, error) {
 	case info.IsDir():
 		return sum{}, nil
 	case info.Mode().IsRegular():
-		f, err := os.Open(file) //nolint:gosec // The user's own file, read with the user's rights.
+		f, err := os.Open(file) //nolint:gosec // The user's own file, read with the user's permissions.
 		if err != nil {
 			return sum{}, err
 		}
-		defer f.Close() //nolint:errcheck // Only read.
+		defer f.Close() //nolint:errcheck // Nothing is written through this handle.
 		if _, err := io.Copy(h, f); err != nil {
 			return sum{}, err
 		}
@@ -66,17 +66,17 @@ func stampOf(info fs.FileInfo) uint64 {
 }
 
 func statOf(info fs.FileInfo) *syscall.Stat_t {
-	return info.Sys().(*syscall.Stat_t) //nolint:forcetypeassert // Always so on Linux.
+	return info.Sys().(*syscall.Stat_t) //nolint:forcetypeassert // Sys always returns this type on Linux.
 }
 
 // readRecord reads a record file. It returns nil if the file is missing or unreadable, and all files of the home then count as modified by
 // the user.
 func readRecord(file string) record {
-	f, err := os.Open(file) //nolint:gosec // Our own file.
+	f, err := os.Open(file) //nolint:gosec // The agent chooses this path.
 	if err != nil {
 		return nil
 	}
-	defer f.Close() //nolint:errcheck // Only read.
+	defer f.Close() //nolint:errcheck // Nothing is written through this handle.
 	r := record{}
 	if gob.NewDecoder(bufio.NewReader(f)).Decode(&r) != nil {
 		return nil
@@ -84,9 +84,9 @@ func readRecord(file string) record {
 	return r
 }
 
-// write replaces the record file atomically, using the path temporary.
+// write replaces the record file atomically, by writing to the temporary path and renaming the file.
 func (r record) write(file, temporary string) error {
-	f, err := os.Create(temporary) //nolint:gosec // Our own file.
+	f, err := os.Create(temporary) //nolint:gosec // The agent chooses this path.
 	if err != nil {
 		return err
 	}

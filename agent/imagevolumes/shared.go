@@ -42,7 +42,7 @@ func (j Job) fillLocked(f Folders) error {
 	if err != nil {
 		return err
 	}
-	defer root.Close() //nolint:errcheck // Only read. This also ends the lock.
+	defer root.Close() //nolint:errcheck // Nothing is written through this handle. Closing it releases the lock.
 	// Ignore the error: some network file systems do not support locks.
 	_ = syscall.Flock(int(root.Fd()), syscall.LOCK_EX)
 	// Give the volume's root this group and mode. Otherwise the kubelet changes the permissions of all files on the volume when the
@@ -85,6 +85,6 @@ func (j Job) fillLocked(f Folders) error {
 }
 
 func holdsText(file, text string) bool {
-	content, err := os.ReadFile(file) //nolint:gosec // Our own file.
+	content, err := os.ReadFile(file) //nolint:gosec // The agent chooses this path.
 	return err == nil && string(content) == text
 }

@@ -11,7 +11,7 @@ func TestAServerOnLocalhostIsToldApart(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer l.Close() //nolint:errcheck // Nobody connects.
+	defer l.Close() //nolint:errcheck // The listener never accepts a connection.
 	ports, err := Listening("/proc")
 	if err != nil {
 		t.Fatal(err)

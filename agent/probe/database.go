@@ -24,9 +24,10 @@ type Database struct {
 	Open func() []int32
 }
 
-// AfterSeeding returns a check that fails while the image's entrypoint initializes the database, and afterwards delegates to the check
-// then. The official images initialize the database with a temporary server that listens only on a Unix socket or localhost. pg_isready and
-// mysqladmin ping would pass against that server. Docker usually misses it, because Docker waits one interval before its first check.
+// AfterSeeding returns a check that fails while the image's entrypoint initializes the database, and afterwards runs the check that is
+// passed as the second argument. The official images initialize the database with a temporary server that listens only on a Unix socket or
+// localhost. pg_isready and mysqladmin ping would pass against that server. Under Docker, checks usually miss that server, because Docker
+// waits one interval before its first check.
 //
 // Initialization counts as complete when the entrypoint script has exited or a port is open. Either is enough, because a database server
 // may have no port, and an entrypoint may remain the server's parent.

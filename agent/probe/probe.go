@@ -123,7 +123,7 @@ func HTTP(address, path string) Check {
 		if err != nil {
 			return err
 		}
-		defer response.Body.Close()                        //nolint:errcheck // Only read.
+		defer response.Body.Close()                        //nolint:errcheck // The body is only read.
 		_, _ = io.CopyN(io.Discard, response.Body, 10<<10) // Read the body: servers log an unread response as an error.
 		if response.StatusCode < http.StatusOK || response.StatusCode >= http.StatusBadRequest {
 			return fmt.Errorf("GET %s returned %s", path, response.Status)

@@ -57,7 +57,7 @@ func readTable() (table, error) {
 }
 
 func procFile(pid int, name string) []byte {
-	content, _ := os.ReadFile(filepath.Join("/proc", strconv.Itoa(pid), name)) //nolint:gosec // A process that has ended has no files.
+	content, _ := os.ReadFile(filepath.Join("/proc", strconv.Itoa(pid), name)) //nolint:gosec // An exited process has no files in /proc.
 	return content
 }
 

@@ -116,7 +116,7 @@ func forward(ctx context.Context, l net.Listener, to string) {
 
 // proxy proxies a connection in both directions, and propagates a half-close.
 func proxy(ctx context.Context, in net.Conn, to string) {
-	defer in.Close() //nolint:errcheck // Nobody could be told.
+	defer in.Close() //nolint:errcheck // There is no caller to report the error to.
 	out, err := (&net.Dialer{Timeout: 10 * time.Second}).DialContext(ctx, "tcp", to)
 	if err != nil {
 		return

@@ -79,7 +79,7 @@ type Hold struct {
 func (h Hold) Await(ctx context.Context) error {
 	over := filepath.Join(h.Folder, ".steading-held")
 	if since, err := time.Parse(time.RFC3339, h.Since); err != nil || time.Since(since) > HoldExpiry || fileEquals(over, h.Since) {
-		return nil //nolint:nilerr // Only the plugin asks for a hold, and it writes a time.
+		return nil //nolint:nilerr // An invalid time means no hold: only the plugin requests holds, and it writes a valid time.
 	}
 	_, _ = fmt.Fprintln(h.Log, "waiting for kubectl steading run to start the command")
 	visited := time.Now()

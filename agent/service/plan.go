@@ -140,7 +140,7 @@ type OneOff struct {
 
 // Argument encodes a [Plan], a [Start], a [Link], a [OneOff] or [Hooks] for the agent's command line.
 func Argument[T Plan | Start | Link | OneOff | Hooks](v T) string {
-	raw, _ := json.Marshal(v) //nolint:errchkjson // They hold only text and numbers.
+	raw, _ := json.Marshal(v) //nolint:errchkjson // These types contain only values that JSON can encode.
 	return string(raw)
 }
 

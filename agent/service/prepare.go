@@ -37,7 +37,7 @@ func (p Plan) Run(ctx context.Context, pod Pod) (missing []string, _ error) {
 	}
 	cloned := filepath.Join(pod.Home, OwnFolder, "cloned")
 	if p.Cloned != "" {
-		if err := os.MkdirAll(filepath.Dir(cloned), 0o755); err != nil { //nolint:gosec // It holds folders of any user.
+		if err := os.MkdirAll(filepath.Dir(cloned), 0o755); err != nil { //nolint:gosec // Subdirectories may belong to any user.
 			return nil, err
 		}
 		if err := os.WriteFile(cloned, []byte(p.Cloned), 0o600); err != nil {
@@ -97,7 +97,7 @@ func (p Plan) awaitAliases(ctx context.Context, pod Pod) error {
 }
 
 func fileEquals(file, text string) bool {
-	content, err := os.ReadFile(file) //nolint:gosec // Our own file.
+	content, err := os.ReadFile(file) //nolint:gosec // The agent chooses this path.
 	return err == nil && string(content) == text
 }
 

@@ -96,7 +96,7 @@ func (t Task) write(change string, before taskRecord) error {
 func replace(file string, content []byte) error {
 	next := file + ".next"
 	_ = os.Remove(next)                                                   // An interrupted attempt may have left it.
-	f, err := os.OpenFile(next, os.O_WRONLY|os.O_CREATE|os.O_SYNC, 0o644) //nolint:gosec // See above.
+	f, err := os.OpenFile(next, os.O_WRONLY|os.O_CREATE|os.O_SYNC, 0o644) //nolint:gosec // A later image may have another user.
 	if err != nil {
 		return err
 	}

@@ -39,7 +39,7 @@ type account struct {
 func ownAccount() account {
 	passwd, _ := os.ReadFile("/etc/passwd") // An image need not have this file.
 	a := findAccount(string(passwd), os.Getuid())
-	a.workingDir, _ = os.Getwd() // It may have been deleted.
+	a.workingDir, _ = os.Getwd() // Ignore the error: the working directory may have been deleted.
 	a.home = firstFolder(os.Getenv("HOME"), a.home, a.workingDir)
 	a.shell = firstShell(a.shell, os.Getenv("SHELL"), "bash", "sh", "/bin/sh")
 	return a

@@ -89,7 +89,7 @@ func (c *children) end(pid int, status syscall.WaitStatus) {
 	if status.Signaled() {
 		code = 128 + int(status.Signal())
 	}
-	command.code = uint32(code) //nolint:gosec // It is below 256.
+	command.code = uint32(code) //nolint:gosec // An exit code is below 256.
 	delete(c.running, pid)
 	close(command.ended)
 }

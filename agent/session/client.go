@@ -33,7 +33,8 @@ type Size struct{ Columns, Rows uint16 }
 // A Client is connected to an agent.
 type Client struct{ conn ssh.Conn }
 
-// Connect performs the SSH handshake with an agent. from is the agent's output, and to is its input. If Connect fails, no command has run.
+// Connect performs the SSH handshake with an agent. The reader is the agent's output, and the writer is its input. If Connect fails, no
+// command has run.
 func Connect(from io.Reader, to io.WriteCloser) (*ssh.Client, error) {
 	conn, channels, requests, err := ssh.NewClientConn(connection{from, to}, "", &ssh.ClientConfig{
 		HostKeyCallback: ssh.InsecureIgnoreHostKey(), //nolint:gosec // The stream comes from a verified API server.
@@ -57,7 +58,7 @@ func Dial(from io.Reader, to io.WriteCloser) (*Client, error) {
 func (c *Client) Run(ctx context.Context, command Command) (int, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	defer c.conn.Close() //nolint:errcheck // The result is known by then.
+	defer c.conn.Close() //nolint:errcheck // The command's result is known before the connection closes.
 	go sendKeepAlives(ctx, c.conn, heartbeat, false)
 	return Run(ctx, c.conn, command)
 }

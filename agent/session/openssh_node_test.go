@@ -142,7 +142,7 @@ func (d desk) ask(network, address string, question []byte) []byte {
 		conn, _ = net.Dial(network, address)
 		return conn != nil
 	})
-	defer conn.Close() //nolint:errcheck // All was read.
+	defer conn.Close() //nolint:errcheck // The whole response has been read by then.
 	must(d.T, conn.SetDeadline(time.Now().Add(time.Minute)))
 	_, err := conn.Write(question)
 	must(d.T, errors.Join(err, conn.(interface{ CloseWrite() error }).CloseWrite())) //nolint:forcetypeassert // TCP or Unix.

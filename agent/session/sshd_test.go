@@ -49,7 +49,7 @@ func newSession(t *testing.T, client *ssh.Client) *ssh.Session {
 func TestCommandsShareAConnectionAndEndAlone(t *testing.T) {
 	a, client := startSSHD(t, heartbeat)
 	ctx, leave := context.WithCancel(t.Context())
-	go Run(ctx, client, script("echo $$ >pid; exec sleep 600")) //nolint:errcheck // It is cancelled.
+	go Run(ctx, client, script("echo $$ >pid; exec sleep 600")) //nolint:errcheck // The test cancels the command.
 	waiting := a.process(t, "work/pid")
 	if code, err := Run(t.Context(), client, script("exit 3")); code != 3 || err != nil {
 		t.Errorf("got %d and %v", code, err)

@@ -31,7 +31,7 @@ var (
 	outputFlags = map[byte]uint32{ssh.OPOST: unix.OPOST, ssh.ONLCR: unix.ONLCR}
 )
 
-// openTerminal returns both ends of a new pseudo-terminal. ours is non-blocking, so that a deadline or Close interrupts a read.
+// openTerminal returns both ends of a new pseudo-terminal. The agent's end is non-blocking, so that a deadline or Close interrupts a read.
 func openTerminal() (ours, theirs *os.File, err error) {
 	if ours, err = os.OpenFile("/dev/ptmx", os.O_RDWR|unix.O_NOCTTY, 0); err != nil {
 		return nil, nil, err

@@ -29,7 +29,7 @@ func Repeated(notes string) map[string]string {
 	files, _ := filepath.Glob(filepath.Join(notes, notePrefix+"*")) // The pattern is valid.
 	all := map[string]string{}
 	for _, file := range files {
-		path, _ := os.ReadFile(file) //nolint:gosec // Our own file. An empty path is no note.
+		path, _ := os.ReadFile(file) //nolint:gosec // The agent wrote this file. An empty path counts as no note.
 		all[strings.TrimPrefix(filepath.Base(file), notePrefix)] = string(path)
 	}
 	return all
@@ -55,8 +55,8 @@ func (c container) repeats(s Step, began time.Time, log io.Writer) bool {
 	return true
 }
 
-// writtenSince returns a path outside all mounts that has changed since began, or "". It uses the ctime, which no archive or installer can
-// set.
+// writtenSince returns a path outside all mounts that has changed since the given time, or "". It uses the ctime, which no archive or
+// installer can set.
 func (c container) writtenSince(began time.Time) (found string) {
 	var device uint64
 	_ = filepath.WalkDir(c.root, func(file string, entry fs.DirEntry, _ error) error { // An unreadable path is detected by its parent's ctime.

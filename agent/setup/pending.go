@@ -30,7 +30,7 @@ func Pending(proc string) bool {
 }
 
 func argsOf(process string) []string {
-	line, _ := os.ReadFile(filepath.Join(process, "cmdline")) //nolint:gosec // A fixed name. A process that has ended has none.
+	line, _ := os.ReadFile(filepath.Join(process, "cmdline")) //nolint:gosec // The name is fixed. An exited process has no args.
 	return strings.Split(string(line), "\x00")
 }
 

@@ -25,7 +25,7 @@ func start(t *testing.T, home string, steps ...Step) (string, error) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer log.Close() //nolint:errcheck // It is read by its name.
+	defer log.Close() //nolint:errcheck // The test reads the log by its path, not through this handle.
 	failure := Plan{Home: home, Steps: steps}.Run(t.Context(), log)
 	text, err := os.ReadFile(log.Name())
 	if err != nil {
@@ -65,7 +65,7 @@ func TestAStepRunsAgainOnlyIfAStopDropsWhatItWrote(t *testing.T) {
 			if err := (Plan{Home: home, Steps: []Step{step}}).runIn(t.Context(), c, os.Stderr); err != nil {
 				t.Fatal(err)
 			}
-			_ = os.Remove("opt") // Simulate a stop. It may not exist.
+			_ = os.Remove("opt") // Simulate a stop. Ignore the error: the path may not exist.
 		}
 		runs, err := os.ReadFile(filepath.Join(home, "runs"))
 		if want := map[bool]int{true: 2, false: 3}[dropped == ""]; err != nil || len(runs) != want || Repeated(c.notes)["a"] != dropped {

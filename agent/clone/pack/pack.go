@@ -32,8 +32,8 @@ func (w *Writer) Write(p []byte) (int, error) { return w.file.Write(p) }
 
 // Close indexes the pack, and renames it to its final name.
 func (w *Writer) Close() error {
-	defer os.Remove(w.file.Name()) //nolint:errcheck // It is gone if all went well.
-	defer w.file.Close()           //nolint:errcheck // Sync reports what failed.
+	defer os.Remove(w.file.Name()) //nolint:errcheck // On success, the file has already been renamed.
+	defer w.file.Close()           //nolint:errcheck // Sync reports any write error.
 	if _, err := w.file.Seek(0, io.SeekStart); err != nil {
 		return err
 	}
@@ -46,7 +46,7 @@ func (w *Writer) Close() error {
 		return err
 	}
 	name := filepath.Join(x.dir, "pack-"+plumbing.Hash(index.PackfileChecksum).String())
-	f, err := os.Create(name + ".idx") //nolint:gosec // Named by its hash.
+	f, err := os.Create(name + ".idx") //nolint:gosec // The file name is derived from the pack's checksum.
 	if err != nil {
 		return err
 	}
@@ -140,7 +140,7 @@ func (x *indexer) scan() (whole []entry, err error) {
 func (x *indexer) add(e entry) []entry {
 	x.done++
 	x.index.Add(e.hash, uint64(e.offset), e.crc)                //nolint:gosec // An offset is positive.
-	deltas := append(x.byOffset[e.offset], x.byHash[e.hash]...) //nolint:gocritic // Both are deleted.
+	deltas := append(x.byOffset[e.offset], x.byHash[e.hash]...) //nolint:gocritic // Both source slices are discarded below.
 	delete(x.byOffset, e.offset)
 	delete(x.byHash, e.hash)
 	return deltas

@@ -184,7 +184,7 @@ func (b *Bucket) folder(dir string) string {
 // ErrServer is wrapped by errors that the S3 server returned, as opposed to network errors.
 var ErrServer = errors.New("the object store returned")
 
-var advice = map[string]string{ //nolint:gosec // Advice about credentials, and none of them.
+var advice = map[string]string{ //nolint:gosec // The messages mention credentials, but contain none.
 	"NoSuchBucket":          "create the bucket",
 	"InvalidAccessKeyId":    "check the access key ID",
 	"SignatureDoesNotMatch": "check the secret access key",

@@ -3,7 +3,7 @@ package bucket
 import (
 	"cmp"
 	"context"
-	"crypto/md5" //nolint:gosec // S3's checksum against errors in transit.
+	"crypto/md5" //nolint:gosec // S3 uses MD5 to detect corruption in transit.
 	"encoding/base64"
 	"encoding/xml"
 	"errors"
@@ -82,7 +82,7 @@ func (b *Bucket) putPart(ctx context.Context, id string, withMD5 bool) error {
 		return err
 	}
 	if withMD5 {
-		sum := md5.Sum([]byte(part)) //nolint:gosec // See the import.
+		sum := md5.Sum([]byte(part)) //nolint:gosec // MD5 only detects corruption in transit.
 		request.Header.Set("Content-MD5", base64.StdEncoding.EncodeToString(sum[:]))
 	}
 	response, err := b.clock.RoundTrip(request)

@@ -68,7 +68,7 @@ func (j *job) list(ctx context.Context, c *catalog.Catalog) (answer.Answer, erro
 	}
 	a, size := about(found.Bundle), 0
 	for _, e := range found.Entries {
-		quoted, _ := json.Marshal(e.Path + e.Link) //nolint:errchkjson // It is a string.
+		quoted, _ := json.Marshal(e.Path + e.Link) //nolint:errchkjson // Encoding a string cannot fail.
 		if size += len(quoted) + perFile; size > maxListing || len(a.Files) == answer.MaxFiles {
 			break
 		}

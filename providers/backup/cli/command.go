@@ -57,7 +57,8 @@ type runner interface {
 	run(ctx context.Context, c *session) error
 }
 
-// command returns a command that stores its positional arguments in into, and then runs r. required is the minimum number of arguments.
+// command returns a command that stores its positional arguments through the given pointers, and then runs r. required is the minimum
+// number of arguments.
 func (c *session) command(r runner, use, short string, required int, into ...*string) *cobra.Command {
 	return &cobra.Command{Use: use, Short: short, RunE: func(cmd *cobra.Command, args []string) error {
 		if len(args) < required || len(args) > len(into) {

@@ -16,8 +16,8 @@ import (
 	"github.com/steading-dev/steading/providers/backup/transfer/export"
 )
 
-// Exports corrects the status of a tenant's exports, both in all and in the API server. If no environments are given, it checks every
-// environment. The bucket is listed after the exports were read, so a newly sealed bundle is never mistaken for a lost one.
+// Exports corrects the status of a tenant's exports, both in the given slice and in the API server. If no environments are given, it
+// checks every environment. The bucket is listed after the exports were read, so a newly sealed bundle is never mistaken for a lost one.
 func Exports(ctx context.Context, w client.StatusClient, c *catalog.Catalog, all []v1alpha1.TenantExport, environments ...string) error {
 	files, err := bundle.ListFiles(ctx, c.Buckets, c.Tenant.Tenant)
 	if err != nil {

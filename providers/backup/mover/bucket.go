@@ -95,7 +95,7 @@ func (b bucket) do(ctx context.Context, method, url string, header http.Header, 
 		if body != nil {
 			request.Body, request.ContentLength = io.NopCloser(io.NewSectionReader(body.Outer())), body.Size()
 		}
-		if response, err = b.transport.RoundTrip(request); err != nil { //nolint:bodyclose // The caller closes it.
+		if response, err = b.transport.RoundTrip(request); err != nil { //nolint:bodyclose // The caller closes the body.
 			_, untrusted := errors.AsType[*tls.CertificateVerificationError](err)
 			return !untrusted, failedError{StoreUnreachable, fmt.Errorf("cannot reach the object store from the environment: %w", httptransport.WithoutURL(err))}
 		}

@@ -230,7 +230,7 @@ func (c *counter) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
-// retry calls try until it returns again == false, or the timeout given by patience expires.
+// retry calls try until it returns again == false, or the given timeout expires.
 func retry(ctx context.Context, patience time.Duration, try func() (again bool, err error)) error {
 	again, err := try()
 	deadline := time.Now().Add(patience)

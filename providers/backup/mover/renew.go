@@ -28,7 +28,7 @@ func (o Order) Links() (uploads []*Upload, downloads []*string) {
 	return uploads, downloads
 }
 
-// linkFor returns the order's URL for the same object and part as old, or nil.
+// linkFor returns the order's URL for the same object and part as the given URL, or nil.
 func (o Order) linkFor(old *url.URL) *url.URL {
 	uploads, downloads := o.Links()
 	if number, err := strconv.Atoi(old.Query().Get("partNumber")); err == nil {

@@ -2,7 +2,7 @@ package mover
 
 import (
 	"bytes"
-	"crypto/md5" //nolint:gosec // S3's checksum against errors in transit.
+	"crypto/md5" //nolint:gosec // S3 uses MD5 to detect corruption in transit.
 	"encoding/base64"
 	"fmt"
 	"io"
@@ -86,7 +86,7 @@ func (u *uploader) send() {
 	go func() {
 		header := http.Header{}
 		if u.MD5 {
-			sum := md5.New() //nolint:gosec // See the import.
+			sum := md5.New() //nolint:gosec // MD5 only detects corruption in transit.
 			if _, err := io.Copy(sum, io.NewSectionReader(part.Outer())); err != nil {
 				result <- err
 				return

@@ -37,8 +37,7 @@ func volumeOrder(dir string) mover.Order {
 	return mover.Order{Dir: dir, Store: datastores.Store{Name: "home", Recipe: datastores.Volume}}
 }
 
-// dumpLive creates a bundle of a volume that is in use. It calls the function at for each stage, and sends the returned signal to the
-// mover.
+// dumpLive creates a bundle of a volume that is in use. It runs the callback for each stage, and sends the returned signal to the mover.
 func dumpLive(t *testing.T, d *bundles.Destination, dir string, last *bundle.Bundle, at func(mover.Stage) string) *bundle.Bundle {
 	t.Helper()
 	url, say, err := d.Signal(t.Context())

@@ -40,8 +40,8 @@ type Due struct {
 	Next time.Time
 }
 
-// Due evaluates the schedule at now. last is the time of the last backup, or the time at which the schedule began. A backup may start at
-// most window late, so that a nightly backup does not pause an environment at noon. A zero window means no limit.
+// Due evaluates the schedule at now. last is the time of the last backup, or the time at which the schedule began. A backup may be late by
+// no more than the given window, so that a nightly backup does not pause an environment at noon. A zero window means no limit.
 func (s *Schedule) Due(last, now time.Time, window time.Duration) Due {
 	due := Due{Next: s.Next(now)}
 	latest := s.latest(now)

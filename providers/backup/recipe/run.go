@@ -20,7 +20,7 @@ func (t Target) run(ctx context.Context, in io.Reader, out io.Writer, command ..
 	if program == "" {
 		return fmt.Errorf("the component's image has no %s in its PATH", command[0])
 	}
-	cmd := exec.CommandContext(ctx, program, command[1:]...) //nolint:gosec // Runs with the rights of the component that declares it.
+	cmd := exec.CommandContext(ctx, program, command[1:]...) //nolint:gosec // Runs with the declaring component's permissions.
 	said := &stderrcause.Writer{}
 	cmd.Env, cmd.Stdout, cmd.Stderr = append([]string{}, t.Env...), out, said
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}

@@ -56,7 +56,7 @@ func newS3(t Target) (Recipe, error) {
 }
 
 // credential returns the value of the environment variable that the data store's option names. If the option is not set, it returns the
-// value of the first variable in usual that is set.
+// value of the first of the given default variables that is set.
 func (t Target) credential(option string, usual []string) (string, error) {
 	if name := t.Store.Options[option]; name != "" {
 		usual = []string{name}

@@ -177,7 +177,7 @@ func (e *external) remove(ctx context.Context, r record) error {
 		if err == nil {
 			err = bundle.Remove(ctx, e.catalog.Buckets, r.Bundle)
 		}
-		if bundle.ReasonOf(err) == bundle.BundleNeeded { // Retain it: a bundle without a TenantExport depends on it.
+		if bundle.ReasonOf(err) == bundle.BundleNeeded { // Keep the bundle, because another bundle that has no TenantExport depends on it.
 			return nil
 		}
 		if err != nil && bundle.ReasonOf(err) == "" {

@@ -246,8 +246,8 @@ func expired(settings steading.TenantBackup, records []record) (gone []record, s
 	return unneeded(gone, records), slices.Compact(shrunk)
 }
 
-// unneeded returns the records in gone that no retained bundle refers to, or will refer to once it is complete. Incremental bundles are
-// ordered before their bases.
+// unneeded returns those of the given records that no retained bundle refers to, or will refer to once it is complete. Incremental bundles
+// are ordered before their bases.
 func unneeded(gone, all []record) []record {
 	going, needed := map[string]bool{}, map[string]bool{}
 	for _, r := range gone {

@@ -56,7 +56,7 @@ func (p *plan) beginRehearsal(seen *v1alpha1.BackupScheduleObservation, of recor
 	err := yaml.Unmarshal([]byte(of.Claim), &claim)
 	was := claim.Spec
 	if len(was.Services) == 0 {
-		was.Repository = nil // Only service mounts need it: a stopped environment runs no git clone.
+		was.Repository = nil // A stopped environment runs no git clone, so only the mounts of services need the repository.
 	}
 	spec, encoding := json.Marshal(steading.EnvironmentSpec{
 		Type: was.Type, Version: was.Version, Runtime: was.Runtime, Components: was.Components, Size: was.Size, ContextRef: was.ContextRef, From: was.From,

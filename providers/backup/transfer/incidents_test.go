@@ -122,7 +122,7 @@ func (l *life) setPower(power steading.Power) {
 }
 
 func (l *life) write() {
-	if l.lost() { // Nothing runs.
+	if l.lost() { // The environment does not run while a volume is lost.
 		return
 	}
 	l.setPower(steading.PowerRunning)

@@ -26,7 +26,7 @@ func (m mark) compare(o mark) int { return cmp.Or(cmp.Compare(m[0], o[0]), cmp.C
 func markOf(salt, name string, s *unix.Stat_t) mark {
 	var room [512]byte
 	b := append(append(append(room[:0], salt...), 0), name...)
-	//nolint:gosec // Only the bits count.
+	//nolint:gosec // The values are only hashed, so a change of sign does not matter.
 	for _, n := range [...]uint64{s.Ino, uint64(s.Size), uint64(s.Mode), uint64(s.Ctim.Nano()), uint64(s.Mtim.Nano())} {
 		b = binary.BigEndian.AppendUint64(b, n)
 	}

@@ -42,8 +42,8 @@ type folder struct {
 	written bool
 }
 
-// A walk visits a folder and then its contents, depth first. If out is nil, it only compares the entries with the index known, and writes
-// nothing.
+// A walk visits a folder and then its contents, depth first. If out is nil, it only compares the entries with the index in walk.known, and
+// writes nothing.
 type walk struct {
 	*Packer
 	cancelled func() error

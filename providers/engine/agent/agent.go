@@ -59,7 +59,7 @@ func (c Container) Copy(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	defer f.Close() //nolint:errcheck // It was only read.
+	defer f.Close() //nolint:errcheck // Nothing is written through this handle.
 	info, err := f.Stat()
 	if err != nil {
 		return err

@@ -42,7 +42,7 @@ func (e *Engine) Build(ctx context.Context, b engine.Build, log io.Writer) error
 	}
 	got, err := e.api.ImageBuild(ctx, b.Context, o)
 	if err == nil {
-		defer got.Body.Close() //nolint:errcheck // It was only read.
+		defer got.Body.Close() //nolint:errcheck // The body is only read.
 		err = cmp.Or(follow(json.NewDecoder(got.Body), log), ctx.Err())
 	}
 	return failure(ctx, err, "build the image")

@@ -123,7 +123,7 @@ func (e *Engine) logConfig(ref engine.Ref) container.LogConfig {
 }
 
 func tcp(number uint16) network.Port {
-	port, _ := network.PortFrom(number, network.TCP) // It fails only without a protocol.
+	port, _ := network.PortFrom(number, network.TCP) // PortFrom fails only if the protocol is empty.
 	return port
 }
 

@@ -68,7 +68,7 @@ func (e *Engine) Pull(ctx context.Context, name string, logins engine.Logins) er
 	}
 	progress, err := e.api.ImagePull(ctx, name, moby.ImagePullOptions{RegistryAuth: auth})
 	if err == nil {
-		defer progress.Close() //nolint:errcheck // It was only read.
+		defer progress.Close() //nolint:errcheck // Nothing is written through this handle.
 		err = cmp.Or(progress.Wait(ctx), ctx.Err())
 	}
 	return failure(ctx, err, "pull image "+name)
@@ -82,7 +82,7 @@ func (e *Engine) Push(ctx context.Context, name string, logins engine.Logins) er
 	}
 	progress, err := e.api.ImagePush(ctx, name, moby.ImagePushOptions{RegistryAuth: auth})
 	if err == nil {
-		defer progress.Close() //nolint:errcheck // It was only read.
+		defer progress.Close() //nolint:errcheck // Nothing is written through this handle.
 		err = cmp.Or(progress.Wait(ctx), ctx.Err())
 	}
 	return failure(ctx, err, "push image "+name)

@@ -28,8 +28,8 @@ func (e *Engine) Inspect(ctx context.Context, ref engine.Ref) (engine.Workload, 
 	return e.remains(ctx, ref, err)
 }
 
-// remains returns an Incomplete workload if a workload without a container still has volumes or networks. Otherwise it returns the error
-// given as absence.
+// remains returns an Incomplete workload if a workload without a container still has volumes or networks. Otherwise it returns the given
+// error.
 func (e *Engine) remains(ctx context.Context, ref engine.Ref, absence error) (engine.Workload, error) {
 	left := engine.Workload{State: engine.Incomplete, Volumes: map[string]string{}}
 	volumes, err := e.volumes(ctx, ref)

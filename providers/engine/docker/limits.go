@@ -112,7 +112,7 @@ func ratesOf(r container.Resources) map[string]engine.Rates {
 		rates := all[d.Path]
 		for list, rate := range throttles(&r, &rates) {
 			if slices.Contains(*list, d) {
-				*rate = int64(d.Rate) //nolint:gosec // It was given as an int64.
+				*rate = int64(d.Rate) //nolint:gosec // The rate was originally set from an int64.
 			}
 		}
 		all[d.Path] = rates

@@ -27,7 +27,7 @@ func (e *Engine) Logs(ctx context.Context, id string, o engine.LogOptions, stdou
 	}
 	log, err := e.api.ContainerLogs(ctx, id, options)
 	if err == nil {
-		defer log.Close() //nolint:errcheck // It was only read.
+		defer log.Close() //nolint:errcheck // Nothing is written through this handle.
 		err = split(log, c.Config.Tty, stdout, stderr)
 	}
 	return failure(ctx, cmp.Or(err, ctx.Err()), "read the container's log")

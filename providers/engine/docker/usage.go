@@ -16,7 +16,7 @@ func (e *Engine) Usage(ctx context.Context, id string) (engine.Usage, error) {
 	var stats container.StatsResponse
 	got, err := e.api.ContainerStats(ctx, id, moby.ContainerStatsOptions{})
 	if err == nil {
-		defer got.Body.Close() //nolint:errcheck // It was only read.
+		defer got.Body.Close() //nolint:errcheck // The body is only read.
 		err = json.NewDecoder(got.Body).Decode(&stats)
 	}
 	memory := stats.MemoryStats

@@ -111,7 +111,7 @@ func (l *Ledger) set(workload client.ObjectKey, now entry) {
 	l.changed(now.node)
 }
 
-// Place reserves the amount need for a workload on the node that would be least full afterwards, and returns the node's name. If no node
+// Place reserves the given amount for a workload on the node that would be least full afterwards, and returns the node's name. If no node
 // has enough capacity, it changes nothing and returns "". A workload's existing reservation always fits, even on an overcommitted node.
 func (l *Ledger) Place(workload client.ObjectKey, need Amount, capacities map[string]Amount) (best string) {
 	l.mu.Lock()

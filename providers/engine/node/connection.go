@@ -38,8 +38,8 @@ func (c *connection) get() (engine.Engine, error) {
 	return c.engine, nil
 }
 
-// follow watches the node until ctx is done, and restarts the watch when it ends. It calls turned when a watch starts, and when the
-// connection error changes.
+// follow watches the node until ctx is done, and restarts the watch when it ends. It runs the callback `turned` when a watch starts, and
+// when the connection error changes.
 func (c *connection) follow(ctx context.Context, turned func(), changed func(engine.Ref)) {
 	defer c.engine.Close() //nolint:errcheck // No caller is left to report the error to.
 	for pause := time.Second; ; pause = min(2*pause, pingInterval) {

@@ -134,7 +134,7 @@ func describe(ctx context.Context, c *connection, n *v1alpha1.EngineNode) error 
 	o := &n.Status.AtProvider
 	o.Type, o.Version, o.CPUs, o.Resources = fmt.Sprintf("%.32s", seen.Type), fmt.Sprintf("%.128s", seen.Version), seen.CPUs, seen.Resources
 	o.Architecture = fmt.Sprintf("%.32s", seen.Architecture)
-	if n.Spec.ForProvider.Context != nil { // Drop them: data from a tenant's machine is untrusted.
+	if n.Spec.ForProvider.Context != nil { // Drop the resources: data from a tenant's machine is untrusted.
 		o.Resources = nil
 	}
 	o.Memory, o.Storage = resource.NewQuantity(seen.Memory, resource.BinarySI), nil

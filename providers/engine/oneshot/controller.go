@@ -95,7 +95,7 @@ func (e *external[T]) Observe(ctx context.Context, obj T) (_ framework.State, er
 		return framework.Missing, nil
 	case r.FinishedAt != nil:
 		e.jobs.Delete(obj.GetUID())
-		e.RequeueAfter(24 * time.Hour) // Requeue late, or a failed run would be polled as not ready.
+		e.RequeueAfter(24 * time.Hour) // Set a long delay. Otherwise a failed run, which is never ready, would keep being polled.
 	case known && l.done.Load():
 		e.kind.adopt(obj, l.obj)
 		e.finish(obj, l.err)

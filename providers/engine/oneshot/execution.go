@@ -89,7 +89,7 @@ func (t targets) resumeExecution(ctx context.Context, x *v1alpha1.Execution, _ i
 }
 
 // awaitExit polls the node for the exit code of a command whose Exec call was interrupted, until ctx times out. The command's further
-// output is lost. If the node has no record of the command, awaitExit returns the error given as interruption.
+// output is lost. If the node has no record of the command, awaitExit returns the error that interrupted the Exec call.
 func (t targets) awaitExit(ctx context.Context, x *v1alpha1.Execution, interruption error) error {
 	if x.Status.AtProvider.ID == "" {
 		return interruption

@@ -100,11 +100,11 @@ func sendLayer(stream *wire.Stream, image v1.Image, d v1.Descriptor) error {
 	if err != nil {
 		return err
 	}
-	defer blob.Close() //nolint:errcheck // It was only read.
+	defer blob.Close() //nolint:errcheck // Nothing is written through this handle.
 	archive, err := decompress(blob)
 	if err != nil {
 		return err
 	}
-	defer archive.Close() //nolint:errcheck // It was only read.
+	defer archive.Close() //nolint:errcheck // Nothing is written through this handle.
 	return stream.SendFile(archive)
 }

@@ -22,8 +22,8 @@ func newRegistryTransport(dial Dialer) *http.Transport {
 	return &http.Transport{DialContext: dial, TLSHandshakeTimeout: 30 * time.Second, IdleConnTimeout: time.Minute, ForceAttemptHTTP2: true}
 }
 
-// tlsOnly is a transport that rejects plain HTTP, except to the hosts in except. Without it, go-containerregistry would fall back to plain
-// HTTP for every private IP address.
+// tlsOnly is a transport that rejects plain HTTP, except to the hosts that it lists as exceptions. Without it, go-containerregistry would
+// fall back to plain HTTP for every private IP address.
 type tlsOnly struct {
 	next   http.RoundTripper
 	except []string

@@ -49,7 +49,7 @@ func (e *Engine) startShim(client *ssh.Client) (conn net.Conn, architecture stri
 	if err != nil {
 		return nil, "", err
 	}
-	defer shim.Close() //nolint:errcheck // It was only read.
+	defer shim.Close() //nolint:errcheck // Nothing is written through this handle.
 	program := e.options.Root + "/bin/shim-" + digest[:32]
 	command := slices.Concat(sudo, []string{program, "serve", e.options.Root})
 	if conn, err = serve(client, command); err == nil {

@@ -64,7 +64,7 @@ func run(client *ssh.Client, stdin io.Reader, args ...string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	defer session.Close() //nolint:errcheck // It has ended.
+	defer session.Close() //nolint:errcheck // The command has exited by then.
 	var stdout, stderr lastLine
 	session.Stdin, session.Stdout, session.Stderr = stdin, &stdout, &stderr
 	if err := session.Run(commandLine(args)); err != nil {

@@ -51,7 +51,7 @@ func (e *external) populate(ctx context.Context, w *v1alpha1.Workload) error {
 func modeOf(f v1alpha1.File) fs.FileMode {
 	switch {
 	case f.Mode != 0:
-		return fs.FileMode(f.Mode) //nolint:gosec // The CRD bounds it.
+		return fs.FileMode(f.Mode) //nolint:gosec // The CRD limits the value's range.
 	case f.FromImage != nil:
 		return 0o755
 	case f.SecretKeyRef != nil:
@@ -86,7 +86,7 @@ func (e *external) copyFromImage(ctx context.Context, donor engine.Ref, from v1a
 	if err != nil {
 		return err
 	}
-	defer content.Close() //nolint:errcheck // It was only read.
+	defer content.Close() //nolint:errcheck // Nothing is written through this handle.
 	if to.Size = file.Size; to.Size > maxImageFile {
 		return errors.Errorf("%s is larger than 1Gi", from.Path)
 	}
@@ -101,7 +101,7 @@ func (e *external) readTable(ctx context.Context, name string) (string, error) {
 	} else if err != nil {
 		return "", err
 	}
-	defer content.Close() //nolint:errcheck // It was only read.
+	defer content.Close() //nolint:errcheck // Nothing is written through this handle.
 	text, err := io.ReadAll(io.LimitReader(content, 1<<20))
 	return string(text), errors.Wrapf(err, "cannot read %s", name)
 }

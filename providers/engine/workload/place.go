@@ -145,7 +145,7 @@ func (e *external) move(ctx context.Context, w *v1alpha1.Workload) error {
 }
 
 // leaveGone handles a workload whose node's availability is Gone. It moves the workload to another node if possible. Otherwise it marks a
-// RunOnce workload as exited, with the exit code lost (-1).
+// RunOnce workload as exited, with the exit code -1 (the constant `lost`).
 func (e *external) leaveGone(ctx context.Context, w *v1alpha1.Workload) error {
 	switch {
 	case e.movable(w):

@@ -48,7 +48,7 @@ func (e *external) allot(ctx context.Context, w *v1alpha1.Workload, at netip.Add
 				to = try
 			}
 		}
-		ports[uint16(port)], taken[to.String()] = to, true //nolint:gosec // The CRD bounds it.
+		ports[uint16(port)], taken[to.String()] = to, true //nolint:gosec // The CRD limits the value's range.
 	}
 	return ports, nil
 }

@@ -110,7 +110,7 @@ func (e *external) start(ctx context.Context, w *v1alpha1.Workload) error {
 		}
 	}
 	err := e.engine.Start(ctx, e.have.ID)
-	if fresh && errors.Is(err, engine.ErrPortInUse) { // Remove the container, so that the next gets other ports.
+	if fresh && errors.Is(err, engine.ErrPortInUse) { // Remove the container, so that its replacement gets other ports.
 		w.Status.AtProvider.ID, w.Status.AtProvider.Ports = "", nil
 		return errors.Join(err, e.remove(ctx, w, engine.RemoveOptions{KeepVolumes: true}))
 	}

@@ -42,7 +42,9 @@ func (e *external) stop(ctx context.Context, w *v1alpha1.Workload) error {
 	}
 	p := w.Spec.ForProvider
 	s := stopping{Container: e.container(), timeout: e.stopTimeout(w), all: p.Environment != nil && e.have.State == engine.Running}
-	if ownImage(p) { // Not in the default image: without capabilities, root cannot signal its user's processes.
+	// Run the agent as root only in a custom image. In the default image, root has no capabilities, so it cannot signal the user's
+	// processes.
+	if ownImage(p) {
 		s.user = "0"
 	}
 	done := e.stops.DoChan(string(w.UID), func() (any, error) { return nil, s.run(context.WithoutCancel(ctx)) })

@@ -50,7 +50,7 @@ func settingsOf(p v1alpha1.WorkloadParameters) string {
 	host.CPUWeight, host.MemoryReservation, host.IO = 0, nil, nil
 	p.Host, p.Environment, p.PullSecrets, p.State, p.Resources, p.MaxTasks = &host, nil, nil, "", v1alpha1.Resources{}, 0
 	p.StopTimeoutSeconds, p.AcceptLoss = 0, ""
-	text, _ := json.Marshal(p) //nolint:errchkjson // It came as JSON.
+	text, _ := json.Marshal(p) //nolint:errchkjson // The parameters were decoded from JSON, so they can be encoded again.
 	return digest(append(text, plan...))
 }
 

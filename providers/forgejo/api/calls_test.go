@@ -412,7 +412,7 @@ func TestErrorsSayWhatTheyAre(t *testing.T) {
 			c := tc.client(t)
 			for call, do := range calls {
 				if name == "Old" && call == "Jobs" {
-					continue // Version 14 lists them.
+					continue // Forgejo 14 can already list jobs, so this call succeeds.
 				}
 				if err := do(t.Context(), c); !errors.Is(err, tc.want) || !strings.Contains(err.Error(), tc.says) {
 					t.Errorf("%s %s: have %v", tc.reason, call, err)

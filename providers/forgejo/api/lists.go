@@ -8,9 +8,9 @@ import (
 	"io"
 )
 
-// collect returns a function that appends an item to the list into, and charges the item to the account. The function returns an error at
-// the first invalid item, because the two bytes "{}" from an untrusted server would otherwise allocate a whole struct. After an error, into
-// contains the items collected so far.
+// collect returns a function that appends an item to the given list, and charges the item to the account. The function returns an error at
+// the first invalid item, because the two bytes "{}" from an untrusted server would otherwise allocate a whole struct. After an error, the
+// list contains the items collected so far.
 func collect[T validated](a *Account, into *[]T) func(T) error {
 	*into = []T{}
 	return func(v T) error {

@@ -159,7 +159,7 @@ type Registration struct {
 
 func decodeRegistration(body []byte, into *Registration) error {
 	var answer struct {
-		ID    json.Number `json:"id"` // Gitea puts it in quotes.
+		ID    json.Number `json:"id"` // Gitea sends the ID as a JSON string.
 		UUID  string      `json:"uuid"`
 		Token string      `json:"token"`
 	}

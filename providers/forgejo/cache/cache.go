@@ -96,7 +96,7 @@ func (c Cache) put(ctx context.Context, want client.Object, inputs ...any) (clie
 	return want, ensure.Change{Want: want}.Write(ctx, c.Client)
 }
 
-// find reads the object with the same name as like, and fails if that object does not belong to this pool.
+// find reads the stored object that has the given object's name, and fails if that object does not belong to this pool.
 func (c Cache) find(ctx context.Context, like client.Object) (client.Object, bool, error) {
 	have, found, err := ensure.Find(ctx, c.Uncached, like)
 	if found && !c.ours(have) {

@@ -303,7 +303,7 @@ func (b *bench) settings(t *testing.T, change func(*steading.RunnerPoolSpec)) {
 	must(t, b.Patch(t.Context(), r, client.MergeFrom(before)))
 }
 
-// spare returns a runner that is waiting for a job and whose name differs from the argument but.
+// spare returns a runner that is waiting for a job and does not have the given name.
 func (b *bench) spare(t *testing.T, but string) v1alpha1.RunnerInstance {
 	t.Helper()
 	var found v1alpha1.RunnerInstance

@@ -217,7 +217,7 @@ func (c children) credentials(ctx context.Context, mg *v1alpha1.RunnerInstance) 
 	return s, nil
 }
 
-// deleteCredentials deletes the runner's Secret. If known is the Secret's UID, the Secret is not read first.
+// deleteCredentials deletes the runner's Secret. If the caller passes the Secret's UID, the Secret is not read first.
 func (c children) deleteCredentials(ctx context.Context, mg *v1alpha1.RunnerInstance, known types.UID) error {
 	key := runnerobjects.CredentialsKey(mg)
 	s := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name, UID: known}}

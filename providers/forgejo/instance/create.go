@@ -218,7 +218,7 @@ func (e *external) final(ctx context.Context, mg *v1alpha1.RunnerInstance, err e
 	}
 }
 
-// fail records the result CreateFailed with the message of why, and then returns why.
+// fail records the result CreateFailed with the given error's message, and then returns that error.
 func (e *external) fail(ctx context.Context, mg *v1alpha1.RunnerInstance, why error) error {
 	if _, err := e.conclude(ctx, mg, runnerResult{reason: v1alpha1.CreateFailed, message: why.Error()}); err != nil {
 		return err

@@ -53,7 +53,7 @@ func (m *memories) forget(uid types.UID) {
 	delete(m.by, uid)
 }
 
-// since returns how long the condition so has been true. It stores the start time in t, and clears t when the condition is false.
+// since returns how long the given condition has been true. It stores the start time in t, and clears t when the condition is false.
 func since(t *time.Time, so bool, now time.Time) time.Duration {
 	switch {
 	case !so:

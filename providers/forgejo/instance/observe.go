@@ -120,7 +120,7 @@ func (e *external) unregistered(ctx context.Context, mg *v1alpha1.RunnerInstance
 }
 
 // excused returns the time until which startup timeouts are suspended after a server outage. The suspension starts when the outage ends,
-// and lasts as long as the outage did, but at most startup.
+// and lasts as long as the outage did, but no longer than the startup timeout.
 func excused(s Server, startup time.Duration) time.Time {
 	at, outage := s.Recovered()
 	return at.Add(min(outage, startup))

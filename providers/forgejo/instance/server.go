@@ -24,8 +24,8 @@ type Server interface {
 	Runner(ctx context.Context, id int64) (api.Runner, error)
 	// Runners lists the registrations.
 	Runners(ctx context.Context) ([]api.Runner, error)
-	// Job returns a job attempt's status, from data no older than after. The status is empty if the job is not in the readable part of the
-	// queue. labels must include all of the job's labels.
+	// Job returns a job attempt's status, from data that is no older than the given time. The status is empty if the job is not in the
+	// readable part of the queue. labels must include all of the job's labels.
 	Job(ctx context.Context, handle string, labels []string, after time.Time) (api.JobStatus, error)
 	// Jobs lists the waiting and running jobs that need only these labels, and reports whether the list is complete.
 	Jobs(ctx context.Context, labels []string) (jobs []api.Job, all bool, err error)

@@ -375,7 +375,7 @@ func (w *world) converge() time.Duration {
 	w.t.Helper()
 	for range 12 {
 		res, err := w.reconcile()
-		if err == nil && !res.Requeue && res.RequeueAfter == 0 { //nolint:staticcheck // How the kit backs off.
+		if err == nil && !res.Requeue && res.RequeueAfter == 0 { //nolint:staticcheck // The framework backs off with Requeue.
 			return 0
 		}
 		if err == nil && res.RequeueAfter >= 100*time.Millisecond {

@@ -77,7 +77,7 @@ func (c *Assignments) Leave(pool client.ObjectKey) {
 	c.leave(pool, "")
 }
 
-// Close marks a pool as unable to create runners, and frees all its jobs except those in pinned.
+// Close marks a pool as unable to create runners, and frees all its jobs except the pinned ones, for which it has already created runners.
 func (c *Assignments) Close(pool client.ObjectKey, pinned map[jobKey]bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -92,7 +92,7 @@ func (c *Assignments) Close(pool client.ObjectKey, pinned map[jobKey]bool) {
 	}
 }
 
-// leave removes a pool from all servers except the one named by but.
+// leave removes a pool from all servers except the one with the given URL.
 func (c *Assignments) leave(pool client.ObjectKey, but string) {
 	for url, s := range c.servers {
 		if url == but {
@@ -192,7 +192,7 @@ func (s *assignments) rooms() map[client.ObjectKey]int {
 // choose picks the pool for a job that b sees. kept means that b held the job before this bid.
 func (s *assignments) choose(k jobKey, j api.Job, b Bidder, room map[client.ObjectKey]int, kept bool) assignment {
 	if have, ok := s.jobs[k]; ok && have.held {
-		room[have.pool]++ // Compensate for bid, which subtracts the job again.
+		room[have.pool]++ // The job is already subtracted from the pool's room, and the caller subtracts it again.
 		return have
 	}
 	candidates := slices.DeleteFunc(s.sorted(), func(p Bidder) bool { return !serves(p.Labels, j.RunsOn) || !p.sees(k, b) })

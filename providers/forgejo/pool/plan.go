@@ -123,7 +123,7 @@ func offers(s State, snap snapshot, waiting map[jobKey]bool) (free []*forgejov1.
 	return free, covered
 }
 
-// take splits off up to room wants, in the order of the fairness setting.
+// take splits off as many wanted runners as the pool has room for, in the order of the fairness setting.
 func (p Plan) take(s State, room int) (taken []Want, rest Plan) {
 	wants := p.Wants
 	if s.Settings.Fairness == steading.FairnessOwner {

@@ -114,7 +114,7 @@ func (p *reconciliation) observe(s *forgejov1.RunnerStatus) {
 	p.gauge()
 }
 
-func int32s(n int) int32 { return int32(n) } //nolint:gosec // A number of runners or jobs.
+func int32s(n int) int32 { return int32(n) } //nolint:gosec // A count of runners or jobs fits into an int32.
 
 func pollOf(p serverpoll.Poll) *steading.RunnerPoolPoll {
 	if p.Outcome == "" {

@@ -312,8 +312,7 @@ func (w *walk) settle() {
 }
 
 // TestNeverTooManyAndAlwaysEnough checks, for any order of events, that there are never more runners than the maximum, that a job that was
-// polled twice never gets a second runner, that all jobs are eventually served, and that the spares exist (the seed's arithmetic; ARC#4138,
-// ARC#4374, ARC#3200).
+// polled twice never gets a second runner, that all jobs are eventually served, and that the spares exist (ARC#4138, ARC#4374, ARC#3200).
 func TestNeverTooManyAndAlwaysEnough(t *testing.T) {
 	lost, renewed := 0, 0
 	for seed := range uint64(200) {

@@ -26,9 +26,9 @@ type hold struct {
 	repository int64
 }
 
-// withheld finds the jobs that the server lists as waiting but gives to no runner, for example because of a concurrency group. The API does
-// not mark them, so the evidence is an idle runner that could have taken them. waiting holds the time since which each job has waited, and
-// before is the previous result.
+// withheld finds the jobs that the server lists as waiting but gives to no runner, for example because of a concurrency group. The API
+// does not mark them, so the evidence is an idle runner that could have taken them. waiting holds the time since which each job has
+// waited, and `before` is the result of the previous call.
 func withheld(s State, waiting map[jobKey]time.Time, before map[jobKey]hold) map[jobKey]hold {
 	snap, limit := snapshotOf(s), s.Listing.Began.Add(-withheldAfter)
 	var idle []*forgejov1.RunnerInstance

@@ -106,7 +106,9 @@ func (s *Servers) Current(ctx context.Context, f steading.Forge, namespace strin
 	s.mu.Lock()
 	s.tokens[refOf(f, namespace)] = token
 	s.mu.Unlock()
-	if _, polled := session.Listing(); polled { // Proven by another pool's poll; this pool may create runners before the next.
+	// Another pool's poll may already have shown that the token works. Record that now, because this pool may create runners before the
+	// next poll.
+	if _, polled := session.Listing(); polled {
 		s.prove(session)
 	}
 	return session, nil

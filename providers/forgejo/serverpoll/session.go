@@ -191,7 +191,7 @@ func (s *Session) Jobs(ctx context.Context, labels []string) (jobs []api.Job, al
 	return jobs, all, s.dialer.explain(err)
 }
 
-// Job returns a job attempt's status, from data that is no older than the time after. The status is empty if the job has ended, or lies
+// Job returns a job attempt's status, from data that is no older than the given time. The status is empty if the job has ended, or lies
 // beyond the readable part of the queue. Job uses the last listing if that is recent and complete, and otherwise lists the jobs for the
 // labels.
 func (s *Session) Job(ctx context.Context, handle string, labels []string, after time.Time) (api.JobStatus, error) {

@@ -131,7 +131,7 @@ func TestAFaultIsOneMessage(t *testing.T) {
 		t.Helper()
 		before := s.Poll()
 		w.clock.Step(30 * time.Second)
-		w.until("another look fails", func() bool { return s.Poll().Err != before.Err }) //nolint:errorlint // Each look has an error of its own.
+		w.until("another look fails", func() bool { return s.Poll().Err != before.Err }) //nolint:errorlint // Each poll has a new error.
 		return s.Poll()
 	}
 	if a, b := fail(), fail(); ReasonOf(a.Err) != steading.ReasonTokenRefused || a.Err.Error() != b.Err.Error() || a.Version != b.Version {

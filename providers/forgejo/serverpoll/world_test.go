@@ -134,7 +134,7 @@ func (w *world) until(what string, so func() bool) {
 	}
 }
 
-// looked waits for a listing with a number greater than after.
+// looked waits for a listing whose number is greater than the given one.
 func (w *world) looked(s *Session, after int64) Listing {
 	w.t.Helper()
 	w.until("there is another look", func() bool {

@@ -5,7 +5,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"crypto/md5" //nolint:gosec // S3's checksum against errors in transit.
+	"crypto/md5" //nolint:gosec // S3 uses MD5 to detect corruption in transit.
 	"crypto/sha256"
 	"encoding/base64"
 	"errors"
@@ -159,7 +159,7 @@ func (x *restore) send(ctx context.Context, content io.Reader, size int64, sendi
 	x.requests.Go(func() error {
 		defer sending.Done()
 		defer x.buffered.Release(weight)
-		sum := md5.Sum(body) //nolint:gosec // See the import.
+		sum := md5.Sum(body) //nolint:gosec // MD5 only detects corruption in transit.
 		return request(bytes.NewReader(body), base64.StdEncoding.EncodeToString(sum[:]))
 	})
 	return nil

@@ -25,7 +25,7 @@ func ChooseWithHome(in Inventory, planned []v1alpha1.StoreProgress) []v1alpha1.S
 	for _, s := range planned {
 		switch found := *in.Find(s.StoreReference); {
 		case dumpedFirst(found):
-			return planned // Mark none: the services that this server needs run until it is dumped.
+			return planned // Mark no volume: the services that this server needs keep running until the server is dumped.
 		case len(with) < maxWithHome && s.Component == names.RuntimeContainer && s.Name != "home" && found.Shared && len(found.Users) > 0:
 			s.WithHome = true
 			with = append(with, s)
@@ -42,7 +42,7 @@ func BesideHome(in Inventory, further []v1alpha1.StoreProgress) []v1alpha1.Store
 	for _, s := range further {
 		switch found := *in.Find(s.StoreReference); {
 		case dumpedFirst(found):
-			return nil // Start none early: different servers run during and after this dump.
+			return nil // Start no pod early: this dump needs servers that are stopped afterwards.
 		case s.WithHome:
 			with = append(with, s)
 		case len(after) < maxAfterHome && (found.Shared || knownToRun(in, found)):

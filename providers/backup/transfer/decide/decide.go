@@ -158,7 +158,7 @@ func Touched(all []v1alpha1.StoreProgress) bool {
 	return slices.ContainsFunc(all, func(s v1alpha1.StoreProgress) bool { return s.State != v1alpha1.StoreWaiting })
 }
 
-// Includes reports whether all contains the data store that ref names.
+// Includes reports whether the list contains the data store that ref names.
 func Includes(all []v1alpha1.StoreProgress, ref runtimev1.StoreReference) bool {
 	return slices.ContainsFunc(all, func(s v1alpha1.StoreProgress) bool { return s.StoreReference == ref })
 }

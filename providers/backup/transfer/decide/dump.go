@@ -83,8 +83,8 @@ func BucketsDump(in Inventory, restored []v1alpha1.StoreProgress) (d Dump) {
 	return d
 }
 
-// planDump selects the dumps of the data stores for which served returns true, except those whose group is in broken. It also selects the
-// volumes that those dumps do not cover.
+// planDump selects the dumps of the data stores for which served returns true, except those whose group is listed as broken. It also
+// selects the volumes that those dumps do not cover.
 func planDump(in Inventory, failed []runtimev1.Omission, served func(runtimev1.FoundStore) bool, broken []string) Dump {
 	// Drop the FurtherReplica omissions for servers that are stopped, because their copy includes the volumes of all replicas.
 	omitted := slices.DeleteFunc(slices.Concat(failed, in.NotIncluded), func(o runtimev1.Omission) bool {

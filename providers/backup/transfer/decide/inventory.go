@@ -55,8 +55,8 @@ func groupOf(s runtimev1.FoundStore) string {
 	return s.Component + "/" + cmp.Or(s.Workload, s.CoveredBy)
 }
 
-// affects reports whether restoring the data store restored changes the data that the server or check of other uses. That is always true
-// within a component. A service is affected only by its own dumps and volumes.
+// affects reports whether restoring the first data store changes the data that the second store's server or check uses. That is always
+// true within a component. A service is affected only by its own dumps and volumes.
 func affects(restored, other runtimev1.FoundStore) bool {
 	switch {
 	case restored.Component != other.Component:

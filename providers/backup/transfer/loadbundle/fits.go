@@ -26,7 +26,7 @@ func SpecOf(m bundle.Manifest) (steading.EnvironmentSpec, error) {
 	return claim.Spec, nil
 }
 
-// Fits returns an error if the runtime or components in the spec now could not use the wanted artifacts of a bundle.
+// Fits returns an error if the runtime or components in the current spec could not use the wanted artifacts of a bundle.
 func Fits(m bundle.Manifest, wanted []bundle.Artifact, now steading.EnvironmentSpec) error {
 	then, err := SpecOf(m)
 	if err != nil {

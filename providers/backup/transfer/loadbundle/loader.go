@@ -100,7 +100,8 @@ func (l Loader) Prepare(ctx context.Context, writes bool) error {
 	}
 	noteAddress(l.Status.Progress, b.URL, in.URL)
 	var jobs []reconciliation.Job
-	if l.InPlace || writes { // A clone has no pause to waste: its first download tests the bucket.
+	// A clone that only reads the bucket skips this test. Its first download tests the bucket, and a failure there causes no downtime.
+	if l.InPlace || writes {
 		jobs = append(jobs, l.TryBucket(ctx, writes))
 	}
 	for _, s := range l.Status.Stores {

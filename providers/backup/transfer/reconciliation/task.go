@@ -61,7 +61,7 @@ func (t *Task) Failure() string {
 // AwaitInventory implements the List step.
 func (t *Task) AwaitInventory() { t.status.Wait(cmp.Or(t.Message(), listing)) }
 
-// Close stops all workloads except those in up, and closes the environment's URLs, as a restore requires.
+// Close stops all workloads except the given ones, and closes the environment's URLs, as a restore requires.
 func (t *Task) Close(up []string) {
 	t.Want().Hold = &runtimev1.Hold{Limit: metav1.Duration{Duration: t.catalog.Config.MaxRestore.Duration()}, Up: up, Closed: true}
 }

@@ -169,6 +169,6 @@ func (u upload) since(ctx context.Context) (*mover.Download, error) {
 		}
 		return u.Link(ctx, b, *full.Index)
 	default:
-		return nil, nil //nolint:nilnil // There is none.
+		return nil, nil //nolint:nilnil // nil means that the volume has no earlier index.
 	}
 }

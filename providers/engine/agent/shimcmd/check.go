@@ -71,7 +71,7 @@ func (c Check) get(ctx context.Context, address string) error {
 	if err != nil {
 		return fmt.Errorf("port %d does not respond to GET %s from outside the container", c.Port, c.Path)
 	}
-	defer resp.Body.Close() //nolint:errcheck // Only the status counts.
+	defer resp.Body.Close() //nolint:errcheck // Only the status code is used.
 	if resp.StatusCode < http.StatusOK || resp.StatusCode >= http.StatusBadRequest {
 		return fmt.Errorf("port %d answers GET %s with status %d", c.Port, c.Path, resp.StatusCode)
 	}

@@ -4,7 +4,7 @@
 //	agent init SECONDS COMMAND    runs the command, reaps orphans and forwards signals
 //	agent setup PLAN COMMAND      runs the set-up steps, and execs the command
 //	agent stop SECONDS            terminates the processes that the main process would not terminate
-//	agent inspect QUESTION        takes a [InspectRequest] and prints [InspectResult], both in JSON
+//	agent inspect QUESTION        takes an [InspectRequest] and prints [InspectResult], both in JSON
 //	agent kill VARIABLE=VALUE     kills the processes that have the variable, and their descendants
 //	agent forward PORT            connects standard input and output to a port
 //	agent sshd                    serves SSH on standard input and output

@@ -29,7 +29,7 @@ func Run(ctx context.Context, port string, in io.Reader, out io.Writer) error {
 		_, err := io.WriteString(out, Refused)
 		return err
 	}
-	defer conn.Close() //nolint:errcheck // The process ends.
+	defer conn.Close() //nolint:errcheck // The process exits right after Run returns.
 	if _, err := io.WriteString(out, Connected); err != nil {
 		return err
 	}

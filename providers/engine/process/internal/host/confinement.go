@@ -41,7 +41,7 @@ type network struct {
 
 func networkOf(cidr string) network {
 	p := netip.MustParsePrefix(cidr)
-	n := network{unix.AF_INET6, p.Addr().AsSlice(), uint32(p.Bits())} //nolint:gosec // At most 128.
+	n := network{unix.AF_INET6, p.Addr().AsSlice(), uint32(p.Bits())} //nolint:gosec // A prefix has at most 128 bits.
 	if p.Addr().Is4() {
 		n.Family = unix.AF_INET
 	}

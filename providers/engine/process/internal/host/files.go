@@ -111,7 +111,7 @@ func copyFrom(ctx context.Context, w *store.Workload, name string, stream *wire.
 		if err != nil {
 			return err
 		}
-		defer content.Close() //nolint:errcheck // It was only read.
+		defer content.Close() //nolint:errcheck // Nothing is written through this handle.
 		f.Path = name
 		if err := stream.SendJSON(wire.Message, f); err != nil {
 			return err

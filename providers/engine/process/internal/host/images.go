@@ -39,7 +39,7 @@ func addImage(ctx context.Context, root store.Root, image wire.Image, fill func(
 		return err
 	}
 	defer unlock()
-	defer os.RemoveAll(partial) //nolint:errcheck // Prune tries again.
+	defer os.RemoveAll(partial) //nolint:errcheck // On error, Prune removes the directory later.
 	if err := rootfs.MakeFolders(partial); err != nil {
 		return err
 	}

@@ -20,7 +20,7 @@ func limitsOf(w *store.Workload) []systemd.Property {
 	all := properties{
 		"CPUQuotaPerSecUSec": orInfinity(l.MilliCPU * 1000), "MemoryMax": orInfinity(l.Memory), "MemorySwapMax": uint64(0),
 		"TasksMax": orInfinity(l.Tasks), "AllowedCPUs": bitmask(l.CPUSet), "AllowedMemoryNodes": bitmask(l.MemoryNodes),
-		"CPUWeight": orInfinity(l.CPUWeight), "MemoryLow": uint64(l.MemoryReservation), //nolint:gosec // checkLimits has seen its sign.
+		"CPUWeight": orInfinity(l.CPUWeight), "MemoryLow": uint64(l.MemoryReservation), //nolint:gosec // checkLimits rejects negatives.
 	}.list()
 	// Device lists are additive, so clear them with an empty list first.
 	all = append(all, throttlesOf(nil)...)

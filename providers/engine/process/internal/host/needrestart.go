@@ -12,6 +12,6 @@ $nrconf{override_rc}{qr(^eru-[0-9a-f]{32}\.service$)} = 0;
 func exemptFromNeedrestart() {
 	const file = "/etc/needrestart/conf.d/steading.conf"
 	if _, err := os.Lstat(file); err != nil {
-		_ = os.WriteFile(file, []byte(needrestartOverride), 0o644) //nolint:gosec // As the folder's other files.
+		_ = os.WriteFile(file, []byte(needrestartOverride), 0o644) //nolint:gosec // The directory's other files have this mode.
 	}
 }

@@ -21,7 +21,7 @@ func watch(ctx context.Context, root store.Root, stream *wire.Stream) error {
 	if err != nil {
 		return err
 	}
-	defer watcher.Close() //nolint:errcheck // It was only read.
+	defer watcher.Close() //nolint:errcheck // Nothing is written through this handle.
 	if err := errors.Join(watcher.Add(store.RuntimeFolder), watcher.Add(store.UnitFolder), watcher.Add(store.MetaFolder)); err != nil {
 		return fmt.Errorf("cannot watch the systemd units: %w", err)
 	}

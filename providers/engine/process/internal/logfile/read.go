@@ -66,7 +66,7 @@ func (r *Reader) readFile(visit func(Record) error) error {
 	if err != nil {
 		return err
 	}
-	defer f.Close() //nolint:errcheck // It was only read.
+	defer f.Close() //nolint:errcheck // Nothing is written through this handle.
 	if _, err := f.Seek(r.offset, io.SeekStart); err != nil {
 		return err
 	}

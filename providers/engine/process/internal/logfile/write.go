@@ -74,7 +74,7 @@ func (w *Writer) open() (err error) {
 	}
 	if w.size >= fileSize {
 		last, w.size = last+1, 0
-		_ = os.Remove(fileOf(w.Dir, last-files)) // Ignore the error: a young log has no such file.
+		_ = os.Remove(fileOf(w.Dir, last-files)) // Ignore the error: a new log has no file that old.
 	}
 	if w.file, err = os.OpenFile(fileOf(w.Dir, last), os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o600); err != nil {
 		return err

@@ -42,7 +42,7 @@ func OpenRegular(name string) (engine.File, *os.File, error) {
 }
 
 func stat(info fs.FileInfo) *syscall.Stat_t {
-	return info.Sys().(*syscall.Stat_t) //nolint:forcetypeassert // Always so on Linux.
+	return info.Sys().(*syscall.Stat_t) //nolint:forcetypeassert // Sys always returns this type on Linux.
 }
 
 // Write replaces a file below root once all its content has arrived, or creates a directory.
@@ -62,7 +62,7 @@ func Write(root string, f engine.File, content io.Reader) error {
 		if err != nil {
 			return err
 		}
-		defer os.Remove(partial.Name()) //nolint:errcheck // Gone after the rename.
+		defer os.Remove(partial.Name()) //nolint:errcheck // On success, the file has already been renamed.
 		n, err := io.Copy(partial, io.LimitReader(content, f.Size+1))
 		if err == nil && n != f.Size {
 			err = fmt.Errorf("%w: the content of %q does not have %d bytes", engine.ErrInvalid, name, f.Size)

@@ -67,7 +67,7 @@ func addFile(archive *tar.Writer, h *tar.Header) error {
 	if err != nil {
 		return err
 	}
-	defer content.Close() //nolint:errcheck // It was only read.
+	defer content.Close() //nolint:errcheck // Nothing is written through this handle.
 	h.Typeflag, h.Size = tar.TypeReg, f.Size
 	var value [64]byte
 	if n, err := unix.Lgetxattr(h.Name, capability, value[:]); err == nil {

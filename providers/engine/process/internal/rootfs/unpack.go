@@ -70,7 +70,7 @@ func removeLower(top string, written map[string]bool) error {
 		return os.RemoveAll(top)
 	}
 	if info, err := os.Lstat(top); err != nil || !info.IsDir() {
-		return nil //nolint:nilerr // Nothing is below it.
+		return nil //nolint:nilerr // The path is missing or not a directory, so it has no entries to remove.
 	}
 	entries, err := os.ReadDir(top)
 	for _, e := range entries {

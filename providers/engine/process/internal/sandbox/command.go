@@ -67,7 +67,7 @@ func readTable(name string) string {
 	if err != nil {
 		return ""
 	}
-	defer f.Close()                                    //nolint:errcheck // It was only read.
+	defer f.Close()                                    //nolint:errcheck // Nothing is written through this handle.
 	_ = f.SetReadDeadline(time.Now().Add(time.Second)) // Set a deadline: it may be a symlink to a blocking file in /proc.
 	text, _ := io.ReadAll(io.LimitReader(f, 1<<20))
 	return string(text)

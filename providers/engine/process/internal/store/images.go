@@ -70,7 +70,7 @@ func (x Index) Find(name string) (*wire.Image, error) {
 	return nil, fmt.Errorf("image %s: %w", name, engine.ErrNotFound)
 }
 
-// Tag adds the names and digests of add to the image with the ID add.ID. It removes these names from all other images.
+// Tag adds the given image's names and digests to the indexed image with the same ID. It removes these names from all other images.
 func (x Index) Tag(add engine.Image) error {
 	image, err := x.Find(add.ID)
 	if err != nil {

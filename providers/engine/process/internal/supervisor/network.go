@@ -33,7 +33,7 @@ func (s *supervisor) connectNetwork(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	defer ready.Close() //nolint:errcheck // It was only read.
+	defer ready.Close() //nolint:errcheck // Nothing is written through this handle.
 	main := s.sandbox.Main.Process
 	cmd := exec.CommandContext(ctx, "slirp4netns", "--configure", "--mtu=65520", "--cidr="+subnet, "--disable-host-loopback", //nolint:gosec // Only a number varies.
 		"--enable-sandbox", "--enable-seccomp", "--ready-fd=3", "--netns-type=path", fmt.Sprintf("/proc/%d/ns/net", main.Pid), "eth0")

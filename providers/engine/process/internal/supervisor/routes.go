@@ -52,7 +52,7 @@ func prohibit(address [4]byte) error {
 	if err != nil {
 		return err
 	}
-	defer unix.Close(kernel) //nolint:errcheck // The answer has been read.
+	defer unix.Close(kernel) //nolint:errcheck // The response has been read by then.
 	if _, err := unix.Write(kernel, request); err != nil {
 		return err
 	}

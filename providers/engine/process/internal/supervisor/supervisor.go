@@ -69,10 +69,12 @@ func Run(ctx context.Context, w *store.Workload) error {
 	begun, kills := time.Now(), w.Event("memory.events", "oom_kill")
 	failure := s.start(ctx)
 	close(s.started)
-	if _, err := daemon.SdNotify(false, daemon.SdNotifyReady); err != nil { // Notify even after a failed start: the status reports that.
+	// Notify systemd even after a failed start. The workload's status reports the failure.
+	if _, err := daemon.SdNotify(false, daemon.SdNotifyReady); err != nil {
 		log.Printf("cannot notify systemd: %v", err)
 	}
-	code, stopped := cannotExecute, before.Runs == 0 // No restart after a failed first run: Start's caller decides.
+	// Do not restart if the first run fails to start. The caller of Start decides whether to retry.
+	code, stopped := cannotExecute, before.Runs == 0
 	if failure == nil {
 		go s.checkHealth()
 		code, stopped = s.wait()

@@ -46,7 +46,7 @@ func (s *Stream) Send(kind Kind, payload []byte) error {
 	if len(payload) > maxFrame {
 		return fmt.Errorf("a message of %d bytes exceeds the limit of %d", len(payload), maxFrame)
 	}
-	header := binary.BigEndian.AppendUint32([]byte{byte(kind)}, uint32(len(payload))) //nolint:gosec // Bounded above.
+	header := binary.BigEndian.AppendUint32([]byte{byte(kind)}, uint32(len(payload))) //nolint:gosec // The length is checked above.
 	s.sending.Lock()
 	defer s.sending.Unlock()
 	_, err := s.Out.Write(append(header, payload...))
