@@ -33,7 +33,7 @@ const signInTimeout = 30 * time.Second
 
 var (
 	accounts = v1alpha1.GroupVersion.WithResource("accounts")
-	signIns  = v1alpha1.GroupVersion.WithResource("signins") //nolint:misspell // The plural of SignIn.
+	signIns  = v1alpha1.GroupVersion.WithResource("signins") //nolint:misspell // "signins" is the plural of SignIn.
 )
 
 // limits holds per-user rate limiters, which prevent one user from overloading provider-runtime. The burst is large enough for parallel CI

@@ -6,8 +6,8 @@
 //
 //	browser ─▶ proxy ─▶ login ─▶ OIDC provider ─▶ login ─ticket─▶ proxy ─cookie─▶ app
 //
-// Packages proxy and login contain the handlers, and call no API server. Packages route, ticket, httpproto, signin and validity contain the
-// code that they share with provider-runtime and the plugin.
+// Packages proxy and login contain the handlers, and call no API server. Packages route, ticket, httpproto, signinproto and
+// credentialcheck contain the code that they share with provider-runtime and the plugin.
 //
 // The proxy checks a visitor's access on every request. Each hostname has its own cookie, because environments can share a domain. After a
 // sign-in, a page of the proxy posts a short-lived referral to each other hostname of the environment.

@@ -53,7 +53,7 @@ func TestTheLoginFindsAHostsEnvironmentByItsName(t *testing.T) {
 }
 
 func TestOneUserDoesNotUseUpTheTokensOfOthers(t *testing.T) {
-	// A wait that would outlast its deadline fails at once.
+	// The rate limiter fails immediately if it would have to wait beyond the context's deadline.
 	wait := func(l *limits, user string) error {
 		ctx, cancel := context.WithTimeout(t.Context(), time.Hour)
 		defer cancel()

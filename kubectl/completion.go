@@ -65,7 +65,7 @@ func writeCompleter(cmd *cobra.Command, dir string) error {
 		dir = filepath.Dir(plugin)
 	}
 	file := filepath.Join(dir, completer)
-	if err := os.WriteFile(file, []byte(completerScript), 0o755); err != nil { //nolint:gosec // kubectl executes it.
+	if err := os.WriteFile(file, []byte(completerScript), 0o755); err != nil { //nolint:gosec // kubectl must be able to execute the file.
 		return fmt.Errorf("%w: choose another directory on your PATH with --dir", err)
 	}
 	terminal.Say(cmd.OutOrStdout(), "wrote "+file)

@@ -28,7 +28,7 @@ func describe(err error) string {
 	if refusal, ok := errors.AsType[signinproto.RefusedError](err); ok {
 		return "error: " + refusal.Error()
 	}
-	if failed, ok := err.(*url.Error); ok { //nolint:errorlint // A wrapped one has its own explanation.
+	if failed, ok := err.(*url.Error); ok { //nolint:errorlint // If the url.Error is wrapped, the wrapper has its own explanation.
 		return "Unable to connect to the server: " + failed.Err.Error()
 	}
 	return "error: " + err.Error()

@@ -21,8 +21,8 @@ var (
 	script string
 
 	layout = template.Must(template.New("page").Funcs(template.FuncMap{
-		"style":  func() template.CSS { return template.CSS(style) }, //nolint:gosec // An embedded file.
-		"script": func() template.JS { return template.JS(script) },  //nolint:gosec // An embedded file.
+		"style":  func() template.CSS { return template.CSS(style) }, //nolint:gosec // The text comes from an embedded file.
+		"script": func() template.JS { return template.JS(script) },  //nolint:gosec // The text comes from an embedded file.
 	}).Parse(markup))
 
 	// policy is the page's Content-Security-Policy. It lets the page load no resources, because every other path of its host belongs to the

@@ -103,7 +103,7 @@ func (c Cookies) Set(w http.ResponseWriter, short, value string, life time.Durat
 	if seconds <= 0 {
 		seconds = -1
 	}
-	http.SetCookie(w, &http.Cookie{ //nolint:gosec // Only a local host lacks Secure.
+	http.SetCookie(w, &http.Cookie{ //nolint:gosec // Secure is omitted only for a local host.
 		Name: c.Name(short), Value: value, Path: "/", MaxAge: seconds, Secure: !c.Plain, HttpOnly: true, SameSite: http.SameSiteLaxMode,
 	})
 }

@@ -107,7 +107,8 @@ func (l *Login) entryOf(a *v1alpha1.Account, s session, t v1alpha1.SessionType) 
 		expire(until)
 	case s.invited() && t == v1alpha1.SessionBrowser:
 		expire(time.Now().Add(invitedCookieLife))
-	case t == v1alpha1.SessionBrowser: // Outlast an environment cookie issued in the session's last second.
+	// Keep the entry long enough for an environment's cookie that is issued in the session's last second.
+	case t == v1alpha1.SessionBrowser:
 		expire(until.Add(l.o.Session))
 	case !s.invited() && s.Refresh == "":
 		expire(until.Add(tokenLife))

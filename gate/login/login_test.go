@@ -42,7 +42,7 @@ func (h oneHost) SessionKey(context.Context) ([]byte, error) {
 }
 
 // A user is a test client that stores cookies, and connects only to this machine. It follows redirects until one leads to a path that
-// begins with stop.
+// begins with the value of the stop field.
 type user struct {
 	*testing.T
 	client *http.Client
@@ -104,7 +104,7 @@ func (u *user) read(res *http.Response, err error) answer {
 	return answer{res.StatusCode, res.Request.URL, res.Header.Get("Location"), string(body)}
 }
 
-func (u *user) get(address string) answer { return u.read(u.client.Get(address)) } //nolint:bodyclose // It is closed by read.
+func (u *user) get(address string) answer { return u.read(u.client.Get(address)) } //nolint:bodyclose // u.read closes the body.
 
 func (u *user) begin(back, browser string) answer {
 	return u.get(u.login + httpproto.StartPath + "?" + url.Values{httpproto.ParamReturn: {back}, httpproto.ParamBrowser: {browser}}.Encode())
@@ -112,7 +112,7 @@ func (u *user) begin(back, browser string) answer {
 
 func (u *user) submit(form answer) answer {
 	fields := url.Values{"id": {form.at.Query().Get("authRequestID")}, "username": {"jane"}, "password": {oidc.Password}}
-	return u.read(u.client.PostForm(form.at.String(), fields)) //nolint:bodyclose // It is closed by read.
+	return u.read(u.client.PostForm(form.at.String(), fields)) //nolint:bodyclose // u.read closes the body.
 }
 
 var browser = ticket.Digest("browser")
@@ -180,7 +180,8 @@ func TestACallbackWorksOnceAndInItsOwnBrowser(t *testing.T) {
 		t.Errorf("the second time gives %+v", a)
 	}
 
-	// An authorization code from another user's sign-in attempt must be rejected in the stranger's own attempt.
+	// An authorization code from another user's sign-in attempt must be rejected when the stranger presents that code in a separate
+	// attempt.
 	stranger.stop = CallbackPath
 	stolen, _ := url.Parse(u.submit(u.begin("https://"+host, browser)).to)
 	own, _ := url.Parse(stranger.submit(stranger.begin("https://"+host, browser)).to)

@@ -27,7 +27,7 @@ const (
 	inLink     use = "link"
 )
 
-// inCode returns the use that binds an invited user's code to the terminal that has the challenge's verifier.
+// inCode returns the [use] value that binds an invited user's code to the terminal that has the challenge's verifier.
 func inCode(challenge string) use { return use("code " + challenge) }
 
 // ErrNoKey means that the Secret with the session key does not exist.
@@ -49,7 +49,7 @@ func (s *sealer) seal(ctx context.Context, u use, what session) (string, error) 
 		return "", err
 	}
 	plain, err := json.Marshal(what)
-	return base64.RawURLEncoding.EncodeToString(c.Seal(nil, nil, plain, []byte(u))), err //nolint:gosec // This cipher draws its own nonce.
+	return base64.RawURLEncoding.EncodeToString(c.Seal(nil, nil, plain, []byte(u))), err //nolint:gosec // Seal generates the nonce.
 }
 
 // open decrypts a session. It returns errSessionEnded for any text that this platform has not sealed for the given use.

@@ -204,7 +204,8 @@ func (l *Login) revokeSession(ctx context.Context, s session) error {
 	if err := l.revokeInAccount(ctx, s); err != nil && !refused(err) {
 		return err
 	}
-	if s.Refresh == "" || s.Account != "" { // Skip revocation: some providers would revoke all of the user's tokens.
+	// Do not revoke the refresh token of a session with an Account: some OIDC providers would revoke all of the user's tokens.
+	if s.Refresh == "" || s.Account != "" {
 		return nil
 	}
 	client, err := l.provider.client(ctx)

@@ -138,8 +138,8 @@ func withoutProvider(o *Options) { o.Provider = Provider{} }
 // ask sends a request, and expects a problem that contains the phrase, or no problem if the phrase is empty.
 func (u *user) ask(path string, q signinproto.Request, phrase string) (a signinproto.Answer) {
 	u.Helper()
-	body, _ := json.Marshal(q)                                                            //nolint:errchkjson // Strings cannot fail.
-	got := u.read(u.client.Post(u.login+path, "application/json", bytes.NewReader(body))) //nolint:bodyclose // It is closed by read.
+	body, _ := json.Marshal(q)                                                            //nolint:errchkjson // q has only strings.
+	got := u.read(u.client.Post(u.login+path, "application/json", bytes.NewReader(body))) //nolint:bodyclose // u.read closes the body.
 	if err := json.Unmarshal([]byte(got.body), &a); err != nil || (phrase == "") != (a.Problem == "") || !strings.Contains(a.Problem, phrase) {
 		u.Fatalf("%s answers %d %s, want the problem %q", path, got.status, got.body, phrase)
 	}
@@ -151,7 +151,7 @@ func (u *user) post(address string, headers ...string) answer {
 	for pair := range slices.Chunk(headers, 2) {
 		r.Header.Set(pair[0], pair[1])
 	}
-	return u.read(u.client.Do(r)) //nolint:bodyclose // It is closed by read.
+	return u.read(u.client.Do(r)) //nolint:bodyclose // u.read closes the body.
 }
 
 func (u *user) want(a answer, phrase string) {

@@ -105,7 +105,7 @@ func writeJSON(w http.ResponseWriter, status int, value any) {
 	w.Header().Set("Content-Type", "application/json")
 	w.Header().Set("Cache-Control", "no-store")
 	w.WriteHeader(status)
-	_ = json.NewEncoder(w).Encode(value) //nolint:errchkjson // It fails only if the client has left.
+	_ = json.NewEncoder(w).Encode(value) //nolint:errchkjson // Encode fails only if the client has disconnected.
 }
 
 // begin exchanges an invitation or a code for a session and its first token.

@@ -42,7 +42,7 @@ func (v *visit) forward(ctx context.Context) bool {
 	}
 	r := v.r.WithContext(ctx)
 	r.Body = io.NopCloser(v.r.Body) // Keep a failed attempt from closing the body.
-	first := rand.IntN(len(all))    //nolint:gosec // It only spreads the load.
+	first := rand.IntN(len(all))    //nolint:gosec // The random number is used only for load balancing.
 	for i := range all {
 		err := v.send(r, all[(first+i)%len(all)])
 		if errors.Is(err, errNotSent) {

@@ -62,8 +62,8 @@ func (e *environment) endRevoked() {
 	}
 }
 
-// recheckAfterGrace calls end if the session or Account of the request's credential is still not listed as valid when [originGrace] has
-// elapsed.
+// recheckAfterGrace calls the end callback if the session or Account of the request's credential is still not listed as valid when
+// [originGrace] has elapsed.
 func (v *visit) recheckAfterGrace(end func()) (stop func() bool) {
 	var left time.Duration
 	if v.credential != nil && v.credential.OriginID != "" {

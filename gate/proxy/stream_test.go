@@ -30,7 +30,7 @@ func echoMessages(out http.ResponseWriter, r *http.Request) {
 // dialWebSocket returns a function that sends a message and waits for its echo.
 func (w *world) dialWebSocket() func() error {
 	w.Helper()
-	c, _, err := websocket.Dial(w.Context(), "ws://"+w.address, &websocket.DialOptions{ //nolint:bodyclose // The library closes it.
+	c, _, err := websocket.Dial(w.Context(), "ws://"+w.address, &websocket.DialOptions{ //nolint:bodyclose // Dial closes the body.
 		Host: web, HTTPHeader: w.request(http.MethodGet, web, "/", nil, w.cookie(), []string{"Origin", "https://" + web}).Header,
 	})
 	if err != nil {

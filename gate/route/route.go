@@ -101,7 +101,7 @@ const (
 )
 
 // Subjects are users and groups, by the names that the API server gives them.
-type Subjects struct { //nolint:recvcheck // Only Add changes it.
+type Subjects struct { //nolint:recvcheck // Only Add needs a pointer receiver.
 	Users  []string `json:"users,omitempty"`
 	Groups []string `json:"groups,omitempty"`
 }

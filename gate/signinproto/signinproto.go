@@ -21,7 +21,7 @@ const (
 const (
 	PlatformPath = "/.well-known/steading"
 	BeginPath    = "/session/begin"
-	TokenPath    = "/session/token" //nolint:gosec,nolintlint // A path, and no credential.
+	TokenPath    = "/session/token" //nolint:gosec,nolintlint // This is a URL path, not a credential.
 	LinkPath     = "/session/link"
 	EndPath      = "/session/end"
 )

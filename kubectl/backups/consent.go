@@ -22,7 +22,7 @@ func (c *Consent) Flags(cmd *cobra.Command) {
 	cmd.Flags().BoolVar(&c.SkipSafetyCopy, "skip-safety-copy", false, "Replace data without backing it up first, for example if the bucket is full; this cannot be undone")
 }
 
-// Apply returns a copy of from with the options of c set.
+// Apply returns a copy of the given BackupSource, with the options of c set.
 func (c *Consent) Apply(from steading.BackupSource) steading.BackupSource {
 	from.SkipVersionCheck = c.SkipVersionCheck
 	from.RestoreExternalBuckets = c.ExternalBuckets

@@ -75,7 +75,7 @@ func (o *download) run(cmd *cobra.Command, args []string) error {
 		return usageError(cmd, "specify who can open the file: pass --passphrase, --new-passphrase-file or --recipient")
 	}
 	name := cmp.Or(o.file, b.Export+".tar")
-	file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600) //nolint:gosec // The user names it.
+	file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600) //nolint:gosec // The user chooses the path.
 	if err != nil {
 		return fmt.Errorf("%w; choose another file with --file", err)
 	}
@@ -154,7 +154,7 @@ func get(ctx context.Context, bucket *http.Client, address string, offset int64,
 	if err != nil {
 		return err
 	}
-	defer response.Body.Close() //nolint:errcheck // It was only read.
+	defer response.Body.Close() //nolint:errcheck // The body was only read.
 	if response.StatusCode != http.StatusPartialContent && (response.StatusCode != http.StatusOK || offset > 0) {
 		return fmt.Errorf("%s answers %s", request.URL.Host, response.Status)
 	}

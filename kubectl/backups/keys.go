@@ -53,7 +53,7 @@ func (l *encryptionFlags) encryption(cmd *cobra.Command) (*backupv1.Encryption, 
 	}
 	if !l.ask && l.passphraseFile == "" {
 		if len(l.recipients) == 0 {
-			return nil, nil //nolint:nilnil // Nil leaves it to the Tenant.
+			return nil, nil //nolint:nilnil // Nil means that the Tenant's encryption settings apply.
 		}
 		return &backupv1.Encryption{Recipients: l.recipients}, nil
 	}
@@ -138,11 +138,11 @@ func readKeyFile(streams terminal.Streams, name string) ([]byte, error) {
 	if name == "-" {
 		return io.ReadAll(io.LimitReader(streams.In, maxKeyFile))
 	}
-	file, err := os.Open(name) //nolint:gosec // The user names it.
+	file, err := os.Open(name) //nolint:gosec // The user chooses the path.
 	if err != nil {
 		return nil, err
 	}
-	defer file.Close() //nolint:errcheck // It was only read.
+	defer file.Close() //nolint:errcheck // The file was only read.
 	return io.ReadAll(io.LimitReader(file, maxKeyFile))
 }
 

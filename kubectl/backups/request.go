@@ -13,8 +13,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/cmdline"
 )
 
-// requestBundle sends a BundleRequest and calls use with the response. If the backup needs a private key, the key is stored in a Secret
-// until the request is done.
+// requestBundle sends a BundleRequest and passes the response to the callback. If the backup needs a private key, the key is stored in a
+// Secret until the request is done.
 func requestBundle(cmd *cobra.Command, c *client.Client, e *steading.Environment, b client.Backup, key *Key, spec backupv1.BundleRequestSpec, use func(answer.Answer) error) error {
 	ctx := cmd.Context()
 	loan, err := key.Upload(cmd.Context(), cmdline.Streams(cmd), c, e.Namespace, b)
@@ -26,8 +26,8 @@ func requestBundle(cmd *cobra.Command, c *client.Client, e *steading.Environment
 	return c.RequestBundle(ctx, e, spec, cmd.ErrOrStderr(), use)
 }
 
-// chooseIfRequired returns the backup to use if export names one, or if the default backup needs a private key. Otherwise it returns a
-// Backup whose Export is empty, so that the platform, which can read the bucket, chooses the backup.
+// chooseIfRequired returns the backup to use if the export argument names a backup, or if the default backup needs a private key.
+// Otherwise it returns a Backup whose Export is empty, so that the platform, which can read the bucket, chooses the backup.
 func chooseIfRequired(ctx context.Context, c *client.Client, e *steading.Environment, export string) (client.Backup, error) {
 	b, err := c.ChooseBackup(ctx, e, export, io.Discard)
 	if export == "" && !b.NeedsKey {

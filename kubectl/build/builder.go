@@ -88,7 +88,7 @@ func (b *Builder) image(ctx context.Context, r Recipe) (string, error) {
 		defer log.flush()
 		return b.ensure(ctx, r, tag, log)
 	}))
-	return result.(func() (string, error))() //nolint:forcetypeassert // The map has nothing else.
+	return result.(func() (string, error))() //nolint:forcetypeassert // The map holds only functions of this type.
 }
 
 func (b *Builder) ensure(ctx context.Context, r Recipe, tag string, log io.Writer) (string, error) {

@@ -72,8 +72,8 @@ func (j remoteJob) run(ctx context.Context, tag string, onSent func()) (digest s
 	defer cancel()
 	// open does not block, so the connections for the file transfer and for the build are established concurrently.
 	files, runner := filesync.NewClient(j.open(ctx, builder.Receive)), j.open(ctx, builder.Run)
-	defer files.Close()  //nolint:errcheck // It holds only the lock by then.
-	defer runner.Close() //nolint:errcheck // The same.
+	defer files.Close()  //nolint:errcheck // By then, the connection only holds the lock.
+	defer runner.Close() //nolint:errcheck // By then, the job has finished or failed.
 	job.Modes, err = j.send(ctx, files)
 	if err != nil {
 		return "", err
@@ -87,7 +87,7 @@ func (j remoteJob) run(ctx context.Context, tag string, onSent func()) (digest s
 	}
 	if err == nil && len(j.Copies) > 0 {
 		layer := j.open(ctx, builder.Run)
-		defer layer.Close() //nolint:errcheck // The same.
+		defer layer.Close() //nolint:errcheck // By then, the job has finished or failed.
 		result, err = j.submit(ctx, layer, j.layerJob(result), nil)
 	}
 	if err != nil {

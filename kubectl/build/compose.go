@@ -59,7 +59,7 @@ func RecipeOf(b compose.Build, p *compose.Project) Recipe {
 		}
 		// Pass the secret's value to docker explicitly: the value may come from .env, which docker does not read.
 		value, set := p.Environment[secret.Environment]
-		if !set { // Skip it: the Dockerfile determines whether the secret is required.
+		if !set { // Skip a secret whose variable is unset: the Dockerfile determines whether the secret is required.
 			continue
 		}
 		variable := fmt.Sprintf("STEADING_SECRET_%d", len(r.Env))

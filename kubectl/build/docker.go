@@ -77,7 +77,7 @@ func (j job) build(ctx context.Context, image string) error {
 		if err != nil {
 			return err
 		}
-		defer os.RemoveAll(dir) //nolint:errcheck // It is temporary.
+		defer os.RemoveAll(dir) //nolint:errcheck // The directory is temporary.
 		file, err := j.writeRewritten(dir)
 		if err != nil {
 			return err
@@ -143,7 +143,7 @@ func (j job) layOver(ctx context.Context, base, user string) error {
 }
 
 func (j job) command(ctx context.Context, program string, args ...string) *exec.Cmd {
-	cmd := exec.CommandContext(ctx, program, args...) //nolint:gosec // The caller's docker, on the caller's project.
+	cmd := exec.CommandContext(ctx, program, args...) //nolint:gosec // This runs the caller's docker on the caller's project.
 	// Disable attestations: an attestation contains the build time, and would give the same image a new digest.
 	cmd.Env = slices.Concat(os.Environ(), j.Env, []string{"BUILDX_NO_DEFAULT_ATTESTATIONS=1", "DOCKER_CLI_HINTS=false"})
 	cmd.Stdout, cmd.Stderr, cmd.WaitDelay = j.log, j.log, 5*time.Second

@@ -70,7 +70,7 @@ func walk(root string, leave func(name string, folder bool) (bool, error)) ([]fi
 func contextFiles(folder, ownIgnores string) ([]file, error) {
 	text, err := os.ReadFile(ownIgnores) //nolint:gosec // A file of the caller's project.
 	if err != nil {
-		text, err = os.ReadFile(filepath.Join(folder, ".dockerignore")) //nolint:gosec // The same.
+		text, err = os.ReadFile(filepath.Join(folder, ".dockerignore")) //nolint:gosec // A file of the caller's project.
 	}
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err

@@ -23,7 +23,7 @@ func copyingDockerfile(image, user, copyFlags string, copies []Copy) []byte {
 		copyFlags += "--chown=" + user + " "
 	}
 	for i, c := range copies {
-		paths, _ := json.Marshal([]string{strconv.Itoa(i), literal.Replace(c.To)}) //nolint:errchkjson // They are text.
+		paths, _ := json.Marshal([]string{strconv.Itoa(i), literal.Replace(c.To)}) //nolint:errchkjson // Encoding strings cannot fail.
 		dockerfile = fmt.Appendf(dockerfile, "COPY %s%s\n", copyFlags, paths)
 	}
 	return dockerfile

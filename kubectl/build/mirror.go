@@ -72,7 +72,7 @@ func contextMode(f file) fs.FileMode {
 	return f.info.Mode() | 0o400
 }
 
-// want adds files and their parent directories to all, under folder.
+// want adds the files and their parent directories to the given map, with paths below the given folder.
 func (s *checksumCache) want(all map[string]wanted, folder string, files []file, mode func(file) fs.FileMode) error {
 	for _, f := range files {
 		w := wanted{Entry: filesync.Entry{Kind: filesync.KindOf(f.info.Mode())}}
@@ -103,8 +103,8 @@ type sent struct {
 	bytes     int64
 }
 
-// mirror updates the builder's files to match all. The caller must have started a file sync round with c.Begin. When mirror succeeds, a
-// round is still open, and the builder's files match.
+// mirror updates the builder's files to match the given map. The caller must have started a file sync round with c.Begin. When mirror
+// succeeds, a round is still open, and the builder's files match.
 func mirror(c *filesync.Client, all map[string]wanted) (total sent, _ error) {
 	for _, w := range all {
 		if w.Kind == filesync.File {
@@ -165,7 +165,7 @@ func putFile(c *filesync.Client, name string, w wanted) error {
 	if err != nil {
 		return fmt.Errorf("%w: %w", filesync.ErrReadFailed, err)
 	}
-	defer f.Close() //nolint:errcheck // It was only read.
+	defer f.Close() //nolint:errcheck // The file was only read.
 	_, err = c.PutFile(name, w.Mode, false, f)
 	return err
 }

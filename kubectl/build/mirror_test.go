@@ -21,7 +21,7 @@ func TestTheBuilderGetsWhatDockerWouldAndOnlyOnce(t *testing.T) {
 		ours, theirs := net.Pipe()
 		go func() { _ = filesync.ServeContexts(volume, theirs, theirs) }()
 		c := filesync.NewClient(ours)
-		defer c.Close() //nolint:errcheck // It ends the round.
+		defer c.Close() //nolint:errcheck // Close only ends the sync round.
 		must(0, c.Begin())
 		wanted, _, err := Recipe{Context: folder}.wanted(t.Context())
 		sent := must(mirror(c, must(wanted, err)))

@@ -20,7 +20,7 @@ import (
 )
 
 // A Recipe describes how to build an image. Its paths are absolute.
-type Recipe struct { //nolint:recvcheck // Only the methods that add bases modify it.
+type Recipe struct { //nolint:recvcheck // Only the methods that add bases need a pointer receiver.
 	// Name is the display name. Repository is where the image is pushed.
 	Name, Repository string
 	// Image is the name that identifies the image within a builder in the cluster.
@@ -214,8 +214,8 @@ func copyFile(to io.Writer, path string) error {
 	if err != nil {
 		return err
 	}
-	defer f.Close()                           //nolint:errcheck // It was only read.
-	buffer := buffers.Get().(*[32 << 10]byte) //nolint:forcetypeassert // The pool has nothing else.
+	defer f.Close()                           //nolint:errcheck // The file was only read.
+	buffer := buffers.Get().(*[32 << 10]byte) //nolint:forcetypeassert // The pool holds only buffers of this type.
 	defer buffers.Put(buffer)
 	_, err = io.CopyBuffer(to, struct{ io.Reader }{f}, buffer[:]) // Hide the file's WriteTo, which would allocate a buffer.
 	return err

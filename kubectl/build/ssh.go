@@ -30,7 +30,7 @@ func (all sshAgents) answer(id string, packet []byte) []byte {
 	if all[id] == nil || len(packet) == 0 || packet[0] != agentList && packet[0] != agentSign {
 		return []byte{agentFailure}
 	}
-	answer, err := all[id](append(binary.BigEndian.AppendUint32(nil, uint32(len(packet))), packet...)) //nolint:gosec // It came as one message.
+	answer, err := all[id](append(binary.BigEndian.AppendUint32(nil, uint32(len(packet))), packet...)) //nolint:gosec // Fits in a message.
 	if err != nil || len(answer) < 4 {
 		return []byte{agentFailure}
 	}
@@ -72,11 +72,11 @@ func sshAgentOf(paths string) (sshAgent, error) {
 }
 
 func askSocket(socket string, request []byte) ([]byte, error) {
-	conn, err := net.Dial("unix", socket) //nolint:gosec,noctx // The caller's own agent, which answers at once.
+	conn, err := net.Dial("unix", socket) //nolint:gosec,noctx // The socket is the caller's own SSH agent, which responds immediately.
 	if err != nil {
 		return nil, err
 	}
-	defer conn.Close() //nolint:errcheck // The answer was read.
+	defer conn.Close() //nolint:errcheck // The response has already been read.
 	if _, err := conn.Write(request); err != nil {
 		return nil, err
 	}

@@ -132,7 +132,7 @@ func (s *start) wake(ctx context.Context) error {
 }
 
 // restart requests a new pod, to avoid the kubelet's growing back-off after each container exit. If a restart was already requested, it
-// returns cause instead.
+// returns the given error instead.
 func (s *start) restart(ctx context.Context, cause error) error {
 	if s.restarted {
 		return cause
@@ -177,7 +177,7 @@ func lastLine(text string) string {
 // connectionLostError returns an error that explains why the connection closed during a build.
 func (c *Cluster) connectionLostError(ctx context.Context, was containercmd.BuilderPod, cause error) error {
 	var end corev1.ContainerStateTerminated
-	_ = client.Poll(ctx, terminationTimeout, func() (bool, error) { // If polling fails, report cause.
+	_ = client.Poll(ctx, terminationTimeout, func() (bool, error) { // If polling fails, the original error is reported.
 		now, err := c.stack.BuilderPod(ctx)
 		if err != nil || now.UID != was.UID || now.DeletionTimestamp != nil {
 			return true, err
@@ -190,7 +190,8 @@ func (c *Cluster) connectionLostError(ctx context.Context, was containercmd.Buil
 	switch {
 	case ctx.Err() != nil:
 		return ctx.Err()
-	case end.ExitCode == builder.ExitFull: // Checked first: OOMKilled may come from a step of an earlier build.
+	// Check for full storage first, because the reason OOMKilled may come from a step of an earlier build.
+	case end.ExitCode == builder.ExitFull:
 		return c.overLimit(builder.Storage)
 	case end.Reason == "OOMKilled":
 		return c.overLimit(builder.Memory)

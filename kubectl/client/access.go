@@ -96,7 +96,8 @@ func requestAccess(ctx context.Context, c *Client, namespace, subject string, sp
 		return err == nil && q.Status.Answered(), err
 	})
 	if err != nil || q.Status.Relay == "" {
-		_ = c.discardWithin(ctx, ref, 2*time.Second) // Deleting cancels a running push. If it fails, the provider deletes the request.
+		// Deleting the AccessRequest cancels a running push. If the deletion fails, the provider deletes the AccessRequest later.
+		_ = c.discardWithin(ctx, ref, 2*time.Second)
 	}
 	switch {
 	case errors.Is(err, ErrTimeout):

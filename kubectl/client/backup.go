@@ -189,7 +189,7 @@ func (c *Client) NewestBackup(ctx context.Context, namespace, name string) (Back
 // error, because the backup may still be in the bucket.
 func namedBackup(all []Backup, e *steading.Environment, export string) (Backup, error) {
 	i := slices.IndexFunc(all, func(b Backup) bool { return b.Export == export })
-	if i < 0 { // A backup rediscovered in the bucket has a suffix, so match its original name.
+	if i < 0 { // The name of a backup that was rediscovered in the bucket has a suffix, so compare the original name.
 		i = slices.IndexFunc(all, func(b Backup) bool {
 			first, _, _ := names.BundleOf(b.Status.Bundle)
 			return first == export && b.Status.Sealed()

@@ -16,8 +16,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// RequestBundle creates a BundleRequest, calls use with the response, and then deletes the request. The key that decrypts the response
-// exists only in the CLI's memory, so other readers of the request see neither file names nor URLs.
+// RequestBundle creates a BundleRequest, passes the response to the callback, and then deletes the request. The key that decrypts the
+// response exists only in the CLI's memory, so other readers of the request see neither file names nor URLs.
 func (c *Client) RequestBundle(ctx context.Context, e *steading.Environment, spec backupv1.BundleRequestSpec, progress io.Writer, use func(answer.Answer) error) error {
 	identity, err := age.GenerateX25519Identity()
 	if err != nil {
@@ -30,7 +30,7 @@ func (c *Client) RequestBundle(ctx context.Context, e *steading.Environment, spe
 		return err
 	}
 	ref.Name = q.Name
-	defer c.Discard(ctx, ref) //nolint:errcheck // The provider deletes it otherwise.
+	defer c.Discard(ctx, ref) //nolint:errcheck // If Discard fails, the provider deletes the BundleRequest.
 	q, err = follow(ctx, c, ref, NewSteps(progress), func(q *backupv1.BundleRequest) backupv1.Progress {
 		return backupv1.Progress{Phase: q.Status.Phase, Message: q.Status.Message}
 	})

@@ -16,8 +16,8 @@ import (
 // resumeWithin limits the wait for pods that neither start nor fail, such as unschedulable pods.
 const resumeWithin = 10 * time.Minute
 
-// AwaitResumed waits until holder no longer pauses the environment, so that the next command finds the environment running. The finished
-// backup or restore is valid regardless of the outcome of this wait.
+// AwaitResumed waits until the given backup or restore no longer pauses the environment, so that the next command finds the environment
+// running. The finished backup or restore is valid regardless of the outcome of this wait.
 func (c *Client) AwaitResumed(ctx context.Context, e *steading.Environment, holder steading.Holder, done string, lines Steps) {
 	ctx, cancel := context.WithTimeout(ctx, resumeWithin)
 	defer cancel()

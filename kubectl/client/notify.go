@@ -33,7 +33,7 @@ func (c *Client) Notify(ctx context.Context, ref Ref, changed chan<- struct{}) {
 		if err != nil {
 			return
 		}
-		defer stream.Close() //nolint:errcheck // It was only read.
+		defer stream.Close() //nolint:errcheck // The stream was only read.
 		for events := json.NewDecoder(stream); events.Decode(&struct{}{}) == nil; {
 			send()
 		}

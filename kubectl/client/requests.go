@@ -123,7 +123,7 @@ func (c *Client) Delete(ctx context.Context, ref Ref) error {
 		if ref.Foreground {
 			only.PropagationPolicy = new(metav1.DeletePropagationForeground)
 		}
-		if ref.DryRun { // Set it in the body too: the API server then ignores the query.
+		if ref.DryRun { // Set DryRun in the body too, because the API server ignores the query if the request has a body.
 			only.DryRun = []string{metav1.DryRunAll}
 		}
 		options = only

@@ -80,7 +80,7 @@ func (t *Target) Connect(ctx context.Context) (*Relay, error) {
 // machineRelay returns the relay to the environment's machine, or nil if the environment runs on a cluster.
 func (t *Target) machineRelay(ctx context.Context) (*Relay, error) {
 	if t.OnPlatform() {
-		return nil, nil //nolint:nilnil // There is no machine.
+		return nil, nil //nolint:nilnil // Nil means that the environment does not run on a machine.
 	}
 	on, err := Get[steading.Context](ctx, t.Client, Ref{Resource: Contexts, Namespace: t.Env.Namespace, Name: t.Env.Status.Context.Name})
 	if err != nil || on.Spec.Machine == nil {
@@ -106,8 +106,8 @@ func (t *Target) Name() string { return t.Tenant + "/" + t.Env.Name }
 // Namespace returns the namespace of the environment's pods.
 func (t *Target) Namespace() string { return names.EnvironmentNamespace(t.Tenant, t.Env.Name) }
 
-// Missing returns a [MissingError] for the thing that what names, such as a pod. If the environment or service is stopped, the error
-// reports that as the cause.
+// Missing returns a [MissingError] for the object that the argument describes, such as a pod. If the environment or service is stopped,
+// the error reports that as the cause.
 func (t *Target) Missing(what string) error {
 	if power.Stopped(t.Env) {
 		return MissingError{fmt.Errorf("environment %s is stopped: run kubectl steading start %s", t.Env.Name, t.Name())}

@@ -18,7 +18,7 @@ func addressReference(variable string) (string, bool) {
 
 // Addresses returns the sorted names of the URL and hostname variables that the stack refers to.
 func (s *Stack) Addresses() []string {
-	spec, _ := json.Marshal(s.Spec) //nolint:errchkjson // A claim is made for JSON.
+	spec, _ := json.Marshal(s.Spec) //nolint:errchkjson // An API type always encodes as JSON.
 	all := names.AddressesIn(string(spec))
 	for _, value := range s.Secret {
 		all = append(all, names.AddressesIn(string(value))...)

@@ -328,7 +328,7 @@ secrets: {gone: {file: gone.txt}, outer: {external: true}}
 func TestLimits(t *testing.T) {
 	many := "services:\n"
 	for i := range steading.MostServices + 1 {
-		many += fmt.Sprintf("  s%d: {image: x}\n", i) //nolint:perfsprint // A few lines.
+		many += fmt.Sprintf("  s%d: {image: x}\n", i) //nolint:perfsprint // A short loop.
 	}
 	translate(t, files{"compose.yaml": many}).want(t, Refused, "there are 33 services, but an environment may have at most 32")
 	translate(t, files{"compose.yaml": "services: {a: {image: x, profiles: [p]}}"}).want(t, Refused, "--profile")
@@ -371,7 +371,7 @@ func TestEachStatedLimitIsExact(t *testing.T) {
 func TestAnchorsThatMultiplyAreRefused(t *testing.T) {
 	text := "services: {a: {image: x}}\nx-0: &a0 [x]\n"
 	for i := range 12 {
-		text += fmt.Sprintf("x-%d: &a%[1]d [%s]\n", i+1, strings.Repeat(fmt.Sprintf("*a%d, ", i), 10)) //nolint:perfsprint // A few lines.
+		text += fmt.Sprintf("x-%d: &a%[1]d [%s]\n", i+1, strings.Repeat(fmt.Sprintf("*a%d, ", i), 10)) //nolint:perfsprint // A short loop.
 	}
 	if _, err := Load(t.Context(), Source{Dir: files{"compose.yaml": text}.write(t)}); err == nil {
 		t.Error("a file of a trillion values is read")

@@ -124,7 +124,7 @@ func (s *service) dockerIgnores(local string) (patterns []string) {
 	if err != nil {
 		return nil
 	}
-	defer f.Close()                 //nolint:errcheck // Only read.
+	defer f.Close()                 //nolint:errcheck // The file was only read.
 	all, _ := ignorefile.ReadAll(f) // Ignore the error: the build reports an unreadable file.
 	for _, written := range all {
 		pattern := strings.TrimPrefix(written, "!")

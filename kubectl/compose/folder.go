@@ -55,7 +55,8 @@ func (p *Project) Bind(to Binding) {
 				b.kind = bindKept
 			case !to.Synced:
 			case !isFile(b.Source) && isDatabaseFolder(p.Services[name], b.Target):
-				b.kind, b.why = bindData, "it is a database's data directory" // Needs its own volume, which backups replace with a dump.
+				// A database needs its own volume, because backups replace that volume with a dump.
+				b.kind, b.why = bindData, "it is a database's data directory"
 			default:
 				b.kind = bindFolder
 			}

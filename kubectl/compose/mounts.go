@@ -224,7 +224,7 @@ func (s *service) addFile(f steading.File) {
 
 // readSmall reads at most one byte more than the Secret's size limit, so that the limit check rejects a larger file.
 func readSmall(name string) ([]byte, error) {
-	f, err := os.Open(name) //nolint:gosec // The user's own.
+	f, err := os.Open(name) //nolint:gosec // The user's own file.
 	if err != nil {
 		return nil, err
 	}

@@ -17,7 +17,7 @@ import (
 var oneOffName = regexp.MustCompile(`(?i)(^|[-_.])(init|setup|seed(er)?|bootstrap|migrat(e|or|ions?)|create[-_]?buckets?)($|[-_.])`)
 
 // once determines whether a service is a one-off job, whose completion the environment waits for. Standard compose keys express this only
-// if another service depends on the job's completion, so once also checks x-steading and the service's name.
+// if another service depends on the job's completion, so this method also checks x-steading and the service's name.
 func (s *service) once() {
 	var extension struct {
 		Once   *bool            `json:"once"`

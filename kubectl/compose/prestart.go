@@ -43,7 +43,7 @@ func (s *service) preStart() (tasks []steading.Service) {
 		}
 		tasks = append(tasks, task)
 	}
-	all, _ := json.Marshal(append([]steading.Service{s.out}, tasks...)) //nolint:errchkjson // A claim is made for JSON.
+	all, _ := json.Marshal(append([]steading.Service{s.out}, tasks...)) //nolint:errchkjson // An API type always encodes as JSON.
 	digest := steading.ServiceVariable{Name: preStartVariable, Value: fmt.Sprintf("%.8x", sha256.Sum256(all))}
 	for i, task := range tasks {
 		tasks[i].Env = append(tasks[i].Env, digest)

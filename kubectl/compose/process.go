@@ -186,7 +186,8 @@ func (s *service) health() {
 	if cmp.Or(h.Interval, h.Timeout, h.StartPeriod, h.StartInterval) != nil || h.Retries != nil {
 		s.changed("healthcheck", "the check runs every second until it passes, then every ten seconds, with a ten-second timeout; the configured durations and retries only set the startup timeout")
 	}
-	if timeout-time.Duration(retries)*or(h.Timeout, 30*time.Second) > maxWithin*time.Second { // Exclude the timeouts: few checks take that long.
+	// Subtract the timeouts of the individual checks before comparing, because few checks run until they time out.
+	if timeout-time.Duration(retries)*or(h.Timeout, 30*time.Second) > maxWithin*time.Second {
 		s.changed("healthcheck", "the startup timeout is limited to %d minutes, which is the maximum", maxWithin/60)
 	}
 }

@@ -27,7 +27,7 @@ type Finding struct {
 }
 
 // A Report has a finding for every key.
-type Report []Finding //nolint:recvcheck // Only Add changes it.
+type Report []Finding //nolint:recvcheck // Only Add needs a pointer receiver.
 
 // Add adds a finding, unless the report already contains it.
 func (r *Report) Add(verdict Outcome, service, key, text string) {

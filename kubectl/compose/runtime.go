@@ -28,7 +28,8 @@ func (s *service) becomeRuntime() {
 	}
 	for _, v := range out.Env {
 		switch {
-		case v.From != nil && len(names.AddressesIn(string(s.Secret[v.From.Key]))) > 0: // Keep it in env: URL placeholders are not expanded in envFrom.
+		// Keep a variable with URL placeholders in env, because placeholders are not expanded in envFrom.
+		case v.From != nil && len(names.AddressesIn(string(s.Secret[v.From.Key]))) > 0:
 			r.Env = append(r.Env, steading.Variable(v))
 		case v.From != nil:
 			s.SetRuntimeSecret(v.Name, string(s.Secret[v.From.Key]))

@@ -52,7 +52,7 @@ func (p pod) execByAgent(ctx context.Context, container, user string, command []
 		query["command"] = asUser(user, append(agent.AgentCommand(), p.author(ctx)...))
 		query["runs"] = withoutValues(command) // The API server ignores this parameter, but records it in the audit log.
 		err := p.exec(ctx, query, streams)
-		if errors.As(err, new(exec.CodeExitError)) { // The streams are closed, so said is safe to read.
+		if errors.As(err, new(exec.CodeExitError)) { // The streams are closed, so reading said.text is safe.
 			lastWords <- said.text
 		}
 		close(lastWords)

@@ -56,7 +56,7 @@ func explainService(ctx context.Context, c *client.Client, command string, err e
 	}
 	var claims []client.Claim
 	if scope, failure := c.ScopeOf(ctx, missing.Name.Tenant); failure == nil {
-		claims, _ = c.Claims(ctx, scope, client.Environments, "") // Ignore the error: it only costs the hint.
+		claims, _ = c.Claims(ctx, scope, client.Environments, "") // Ignore the error: the hint is optional.
 	}
 	if lines := commandsFor(claims, command, missing.Name.Name); len(lines) > 0 {
 		return fmt.Errorf("%s is a service: name its environment first, as in %s", missing.Name.Name, strings.Join(lines[:min(len(lines), 3)], ", or "))

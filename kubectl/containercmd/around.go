@@ -35,7 +35,7 @@ func addBackFlag(cmd *cobra.Command) {
 	cmd.Flags().Bool("back", false, "Afterwards, download the project files that the command created or changed (default: enabled in a terminal)")
 }
 
-// call invokes a for the command run or exec, and passes on the value of cmd's --back flag.
+// call invokes the wrapper for the run or exec command, and passes on the value of cmd's --back flag.
 func (a Around) call(cmd *cobra.Command, c *client.Client, files project.Files, s project.Subject, run func(terminal.Streams) error) error {
 	command := UserCommand{
 		Streams: cmdline.Streams(cmd), Caller: c, Environment: s.Environment, Files: files, Service: cmp.Or(s.Rest...), OneOff: cmd.Name() == "run",

@@ -91,7 +91,7 @@ func (v *visit) folder(ctx context.Context, wanted string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	defer client.Close() //nolint:errcheck // It only asked.
+	defer client.Close() //nolint:errcheck // The connection was used only for a query.
 	if path.IsAbs(wanted) {
 		return path.Clean(wanted), nil
 	}

@@ -84,7 +84,7 @@ func kubeconfig(namespace string, server *rest.Config, credential *api.ExecConfi
 		return nil, err
 	}
 	cluster := &api.Cluster{Server: server.Host, CertificateAuthorityData: server.CAData, TLSServerName: server.ServerName, InsecureSkipTLSVerify: server.Insecure}
-	if server.Proxy != nil { // Use a dummy request: a kubeconfig's proxy is the same for all.
+	if server.Proxy != nil { // Use a dummy request: a kubeconfig's proxy is the same for all requests.
 		if proxy, _ := server.Proxy(&http.Request{URL: &url.URL{}}); proxy != nil {
 			cluster.ProxyURL = proxy.String()
 		}
@@ -104,7 +104,7 @@ func runWith(ctx context.Context, cmd *cobra.Command, config []byte, command []s
 	if err != nil {
 		return err
 	}
-	defer os.RemoveAll(dir) //nolint:errcheck // It holds no secret.
+	defer os.RemoveAll(dir) //nolint:errcheck // The directory contains no secret.
 	file := filepath.Join(dir, "kubeconfig")
 	if err := os.WriteFile(file, config, 0o600); err != nil {
 		return err
@@ -118,7 +118,7 @@ func runInForeground(ctx context.Context, cmd *cobra.Command, command []string, 
 	signal.Notify(make(chan os.Signal, 1), os.Interrupt)
 	ctx, stop := signal.NotifyContext(ctx, syscall.SIGTERM)
 	defer stop()
-	child := exec.CommandContext(ctx, command[0], command[1:]...) //nolint:gosec // The user's own.
+	child := exec.CommandContext(ctx, command[0], command[1:]...) //nolint:gosec // The user chooses the command.
 	child.Cancel = func() error { return child.Process.Signal(syscall.SIGTERM) }
 	child.Env = append(os.Environ(), variables...)
 	child.Stdin, child.Stdout, child.Stderr = cmd.InOrStdin(), cmd.OutOrStdout(), cmd.ErrOrStderr()

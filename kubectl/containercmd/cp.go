@@ -122,7 +122,7 @@ func copyFiles(cmd *cobra.Command, o copyArgs, quiet bool, connect func(context.
 	if err != nil {
 		return err
 	}
-	defer client.Close() //nolint:errcheck // Every file was closed.
+	defer client.Close() //nolint:errcheck // Each copied file has already been closed.
 	remote, err := sftp.NewClient(client)
 	if err != nil {
 		return fmt.Errorf("cannot access the files of %s: %w", o.environment, err)

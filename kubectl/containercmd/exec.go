@@ -177,7 +177,7 @@ func (w *window) Next() *remotecommand.TerminalSize {
 		if err != nil {
 			return nil
 		}
-		if size := (remotecommand.TerminalSize{Width: uint16(width), Height: uint16(height)}); w.last == nil || size != *w.last { //nolint:gosec // The system's are 16 bits too.
+		if size := (remotecommand.TerminalSize{Width: uint16(width), Height: uint16(height)}); w.last == nil || size != *w.last { //nolint:gosec // The OS uses 16 bits too.
 			w.last = &size
 			return &size
 		}

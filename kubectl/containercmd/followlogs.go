@@ -44,7 +44,7 @@ type follower struct {
 
 // followed holds the state of the log stream of one container. A container has at most one open stream.
 type followed struct {
-	// ended is closed when the stream ends. The field at records when it ended. The field over is true if the container had exited before
+	// ended is closed when the stream ends. The "at" field records that time. The "over" field is true if the container had exited before
 	// the stream began.
 	ended chan struct{}
 	at    time.Time

@@ -51,7 +51,7 @@ func (p preparation) run(ctx context.Context, w applyenv.Writer, s project.Subje
 	e := s.Environment
 	service, err := client.ServiceOf(e, p.Service)
 	if err != nil || !s.InFolder && power.Stopped(e) {
-		return e, nil, nil //nolint:nilerr // The visit reports what is wrong.
+		return e, nil, nil //nolint:nilerr // The caller reports the problem when it connects to the container.
 	}
 	need := p.Need
 	need.Service = cmp.Or(service.Name, names.RuntimeContainer)

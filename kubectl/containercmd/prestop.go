@@ -34,7 +34,7 @@ func WatchPreStop(ctx context.Context, c *client.Client, e *steading.Environment
 		result <- nil
 	} else {
 		go func() {
-			defer events.Close() //nolint:errcheck // It was only read.
+			defer events.Close() //nolint:errcheck // The stream was only read.
 			result <- preStopFailures(events)
 		}()
 	}

@@ -69,8 +69,8 @@ func Restart(ctx context.Context, c *client.Client, env *steading.Environment, o
 	return v.awaitRestart(ctx, containers, asked, o)
 }
 
-// AwaitRestart waits for the new pods of o.Services, as [Restart] does. The caller must have set their restart annotations to the timestamp
-// in asked.
+// AwaitRestart waits for the new pods of o.Services, as [Restart] does. The caller must have set their restart annotations to the given
+// timestamp.
 func AwaitRestart(ctx context.Context, c *client.Client, env *steading.Environment, asked string, o RestartOptions) error {
 	v, err := new(choice).visitOf(c, env, o.Progress)
 	if err != nil {
@@ -123,8 +123,8 @@ func (v *visit) inNamespace(ctx context.Context) (*namespace, error) {
 	return nil, fmt.Errorf("environment %s is on a machine, where it has one container: use kubectl steading exec", v.Env.Name)
 }
 
-// awaitPod waits until a container has a pod that satisfies both expected and done. It fails if that pod fails, or if a service that the
-// pod waits for fails.
+// awaitPod waits until a container has a pod that satisfies both predicates. It fails if that pod fails, or if a service that the pod
+// waits for fails.
 func (n *namespace) awaitPod(ctx context.Context, container string, timeout time.Duration, expected, done func(pod) bool) (p pod, _ error) {
 	slow := time.AfterFunc(client.ProviderTimeout, func() {
 		n.Sayf("Still waiting for a new pod of %s: see kubectl steading why %s. A platform before v0.4.0 does not create the pod.", container, n.Name())

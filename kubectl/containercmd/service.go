@@ -68,7 +68,7 @@ func noService(name string, known []string) error {
 	return fmt.Errorf("the environment has no service %s; it has %s: specify one of these services or a port number", name, display.List(known))
 }
 
-// targetPort returns the container port that the Service port wanted forwards to. If wanted is empty, it uses port 80 or the port named
+// targetPort returns the container port to which the given Service port forwards. If no port is given, it uses port 80 or the port named
 // http, as a route would, or else the first TCP port.
 func targetPort(s corev1.Service, wanted string, of corev1.PodSpec) (string, error) {
 	ports := slices.DeleteFunc(slices.Clone(s.Spec.Ports), func(p corev1.ServicePort) bool { return p.Protocol != corev1.ProtocolTCP })

@@ -54,7 +54,7 @@ func (v *visit) ssh(ctx context.Context, wake bool) (*ssh.Client, error) {
 		return nil, err
 	}
 	go func() {
-		defer cancel() // This also closes a relay.
+		defer cancel() // Canceling also closes the relay connection, if there is one.
 		_ = client.Wait()
 	}()
 	return client, nil

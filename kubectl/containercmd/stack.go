@@ -115,7 +115,8 @@ func (p pod) execConn(ctx context.Context, container string, command []string) i
 		said := &headBuffer{}
 		query := url.Values{"container": {container}, "command": command, "stdin": {"true"}, "stdout": {"true"}, "stderr": {"true"}}
 		err := p.execInBulk(ctx, query, remotecommand.StreamOptions{Stdin: input, Stdout: output, Stderr: said})
-		if errors.As(err, new(exec.CodeExitError)) { // Replace it, or the plugin would exit silently with the agent's code.
+		// Replace the CodeExitError, or the plugin would exit with the agent's exit code and print no message.
+		if errors.As(err, new(exec.CodeExitError)) {
 			err = errors.New(cmp.Or(strings.TrimSpace(said.text), err.Error()))
 		}
 		err = cmp.Or(err, errors.New("the connection was closed"))
@@ -166,7 +167,7 @@ func (s *Stack) lastingPort(ctx context.Context, service, port string) (localpor
 		defer mu.Unlock()
 		if valid.Err() != nil {
 			release()
-			valid, release = s.untilDropped(ctx)    //nolint:fatcontext // It replaces the last one.
+			valid, release = s.untilDropped(ctx)    //nolint:fatcontext // The new context replaces the old one instead of wrapping it.
 			carry, _ = s.port(valid, service, port) // Ignore the error: the carrier returns it for each connection.
 		}
 		return carry

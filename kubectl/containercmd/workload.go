@@ -45,7 +45,7 @@ func workloadNamed(ctx context.Context, c *client.Client, args []string) (name s
 	return name, err != nil
 }
 
-// inWorkload checks the command's flags and finds the Workload, before it calls use.
+// inWorkload checks the command's flags and finds the Workload, and then passes the Workload to the callback.
 func inWorkload(cmd *cobra.Command, c *client.Client, name string, use func(workload) error) error {
 	for _, flag := range forEnvironments {
 		if cmd.Flags().Changed(flag) {

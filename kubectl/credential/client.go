@@ -33,7 +33,7 @@ var client = &http.Client{
 var Transport = &http.Transport{
 	Proxy: func(r *http.Request) (*url.URL, error) {
 		if httpproto.Local(r.URL.Hostname()) {
-			return nil, nil //nolint:nilnil // That means no proxy.
+			return nil, nil //nolint:nilnil // A nil URL means no proxy.
 		}
 		return http.ProxyFromEnvironment(r)
 	},
@@ -97,7 +97,7 @@ func send(r *http.Request, answer any) (status int, _ error) {
 	if err != nil {
 		return 0, err
 	}
-	defer response.Body.Close() //nolint:errcheck // It was only read.
+	defer response.Body.Close() //nolint:errcheck // The body was only read.
 	body, err := io.ReadAll(io.LimitReader(response.Body, maxAnswer))
 	_ = json.Unmarshal(body, answer)
 	return response.StatusCode, err

@@ -92,7 +92,7 @@ func (f File) Write(s Session) error {
 	if err != nil {
 		return err
 	}
-	defer os.Remove(next.Name()) //nolint:errcheck // It is gone after a success.
+	defer os.Remove(next.Name()) //nolint:errcheck // After a successful rename, the temporary file no longer exists.
 	_, err = next.Write(text)
 	if err := errors.Join(err, next.Close()); err != nil {
 		return err
@@ -122,7 +122,7 @@ func (f File) Current(ctx context.Context, refused string) (Session, error) {
 	if err != nil {
 		return Session{}, err
 	}
-	defer held.Close() //nolint:errcheck // It was only locked.
+	defer held.Close() //nolint:errcheck // The file is used only as a lock.
 	if err := lock(held); err != nil {
 		return Session{}, fmt.Errorf("cannot lock %s: %w", held.Name(), err)
 	}

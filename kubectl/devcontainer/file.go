@@ -108,7 +108,7 @@ func Load(path string) (*File, error) {
 	if err != nil {
 		return nil, err
 	}
-	defer opened.Close() //nolint:errcheck // It was only read.
+	defer opened.Close() //nolint:errcheck // The file was only read.
 	text, err := io.ReadAll(io.LimitReader(opened, largestFile+1))
 	f := &File{Path: path, Workspace: workspaceOf(path)}
 	if err == nil {

@@ -27,7 +27,7 @@ var (
 
 func originOf(ctx context.Context, workspace string) origin {
 	git := func(args ...string) string {
-		out, _ := exec.CommandContext(ctx, "git", append([]string{"-C", workspace}, args...)...).Output() //nolint:gosec // It only asks.
+		out, _ := exec.CommandContext(ctx, "git", append([]string{"-C", workspace}, args...)...).Output() //nolint:gosec // Read-only git.
 		return strings.TrimSpace(string(out))
 	}
 	o := origin{root: filepath.Join(workspace, git("rev-parse", "--show-cdup"))}

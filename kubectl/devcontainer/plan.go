@@ -50,8 +50,8 @@ type Plan struct {
 	mounted bool
 }
 
-// Plan determines where the source code goes in the container. It reads the compose files and queries git. Of the fields of from, it uses
-// only Profiles and EnvFiles.
+// Plan determines where the source code goes in the container. It reads the compose files and queries git. It uses only the Profiles and
+// EnvFiles fields of the given [compose.Source].
 func (f *File) Plan(ctx context.Context, o Options, from compose.Source) (*Plan, error) {
 	p := &Plan{File: f, Runtime: "dev", options: o, origin: originOf(ctx, f.Workspace)}
 	below, _ := filepath.Rel(p.origin.root, f.Workspace) // Rel cannot fail: the root contains the workspace.

@@ -38,7 +38,7 @@ func warning(format string, args ...any) finding {
 	return finding{trace.Waiting, fmt.Sprintf(format, args...)}
 }
 
-// warningOr returns a warning that lists all doubts. If doubts is empty, it returns the finding otherwise.
+// warningOr returns a warning that lists all doubts. If there are none, it returns the given finding.
 func warningOr(doubts []string, otherwise finding) finding {
 	if len(doubts) == 0 {
 		return otherwise

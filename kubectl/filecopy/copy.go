@@ -144,7 +144,7 @@ func (c *copying) entry(ctx context.Context, it item) error {
 		}
 		// Check the error of Close: a lost connection can look like EOF to the reader, and only Close then reports it.
 		closeSource := sync.OnceValue(source.Close)
-		defer closeSource() //nolint:errcheck // After another error.
+		defer closeSource() //nolint:errcheck // This call has an effect only after another error.
 		write = func(name string) error { return cmp.Or(c.file(ctx, source, name, it), closeSource()) }
 	} else {
 		target, err := c.From.ReadLink(it.from)

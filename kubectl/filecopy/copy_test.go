@@ -33,7 +33,7 @@ func serve(t *testing.T) Remote {
 	near, far := net.Pipe()
 	server, err := sftp.NewServer(far)
 	must(t, err)
-	go server.Serve() //nolint:errcheck // It ends with the pipe.
+	go server.Serve() //nolint:errcheck // Serve returns when the pipe is closed.
 	client, err := sftp.NewClientPipe(near, near)
 	must(t, err)
 	t.Cleanup(func() { _ = near.Close() })

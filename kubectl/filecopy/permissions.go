@@ -28,11 +28,11 @@ func (l Local) permissions(name string, info fs.FileInfo) fs.FileMode {
 
 // beginningOf returns the first 64 bytes of a file, or nil if the file cannot be read.
 func beginningOf(name string) []byte {
-	f, err := os.Open(name) //nolint:gosec // The user names it.
+	f, err := os.Open(name) //nolint:gosec // The user chooses the path.
 	if err != nil {
 		return nil
 	}
-	defer f.Close() //nolint:errcheck // Only read.
+	defer f.Close() //nolint:errcheck // The file was only read.
 	start, _ := io.ReadAll(io.LimitReader(f, 64))
 	return start
 }

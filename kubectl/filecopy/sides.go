@@ -74,7 +74,7 @@ func (Local) Lstat(name string) (fs.FileInfo, error) { return os.Lstat(name) }
 
 // ReadDir lists a folder.
 func (Local) ReadDir(name string) ([]fs.FileInfo, error) {
-	dir, err := os.Open(name) //nolint:gosec // The user names it.
+	dir, err := os.Open(name) //nolint:gosec // The user chooses the path.
 	if err != nil {
 		return nil, err
 	}
@@ -114,8 +114,8 @@ func (Local) isValidName(base string) bool {
 	return filepath.IsLocal(base) && base != "." && filepath.Base(base) == base
 }
 
-func (Local) open(name string) (io.ReadCloser, error) { return os.Open(name) } //nolint:gosec // The user names it.
+func (Local) open(name string) (io.ReadCloser, error) { return os.Open(name) } //nolint:gosec // The user chooses the path.
 
 func (Local) create(name string, flags int) (io.WriteCloser, error) {
-	return os.OpenFile(name, os.O_WRONLY|flags, 0o600) //nolint:gosec // The user names it.
+	return os.OpenFile(name, os.O_WRONLY|flags, 0o600) //nolint:gosec // The user chooses the path.
 }

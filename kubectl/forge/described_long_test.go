@@ -160,7 +160,7 @@ func (c goClient) schema(name string, depth int) map[string]any {
 			kind, _ := field.Type.(*ast.Ident)
 			switch {
 			case len(field.Names) == 0:
-				maps.Copy(properties, c.schema(kind.String(), depth)["properties"].(map[string]any)) //nolint:forcetypeassert // Made above.
+				maps.Copy(properties, c.schema(kind.String(), depth)["properties"].(map[string]any)) //nolint:forcetypeassert // Always a map.
 			case field.Tag != nil:
 				key, _, _ := strings.Cut(reflect.StructTag(strings.Trim(field.Tag.Value, "`")).Get("json"), ",")
 				properties[key] = c.schema(kind.String(), depth-1)

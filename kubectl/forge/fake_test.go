@@ -123,7 +123,7 @@ func (f *fakeForge) pull(request) string {
 
 func (f *fakeForge) encode(id int) string {
 	c := f.comments[id]
-	body, _ := json.Marshal(c.body) //nolint:errchkjson // A string.
+	body, _ := json.Marshal(c.body) //nolint:errchkjson // Encoding a string cannot fail.
 	switch {
 	case f.lab:
 		return fmt.Sprintf(`{"id": %d, "body": %s, "author": {"id": %d}}`, id, body, c.author)

@@ -152,7 +152,7 @@ func (r Remote) receive(request *http.Request, timeout time.Duration, read func(
 	if err != nil {
 		return err
 	}
-	defer response.Body.Close() //nolint:errcheck // It was only read.
+	defer response.Body.Close() //nolint:errcheck // The body was only read.
 	if response.StatusCode != http.StatusOK {
 		return fmt.Errorf("the LFS server returned status %d", response.StatusCode)
 	}

@@ -98,7 +98,7 @@ func (p *PullRequest) sendOnce(ctx context.Context, method, path string, body, a
 	if err != nil {
 		return nil, err
 	}
-	defer response.Body.Close() //nolint:errcheck // It was only read.
+	defer response.Body.Close() //nolint:errcheck // The body was only read.
 	text := json.NewDecoder(io.LimitReader(response.Body, maxResponseBytes))
 	if response.StatusCode >= http.StatusMultipleChoices {
 		return nil, p.refusal(response, text)

@@ -62,7 +62,8 @@ func (b Backups) secrets(s backupSettings, at *cluster) (all []*corev1.Secret, _
 	}
 	name, id, key := s.Destination.CredentialsSecretRef.Name, os.Getenv("AWS_ACCESS_KEY_ID"), os.Getenv("AWS_SECRET_ACCESS_KEY")
 	switch {
-	case name == "", at.secret(name) != nil: // Do not overwrite: the AWS variables may be meant for the cluster.
+	// Never overwrite an existing Secret: the AWS environment variables may be meant for the cluster, and not for the bucket.
+	case name == "", at.secret(name) != nil:
 		return all, nil
 	case id == "" || key == "":
 		return nil, errors.New("the bucket needs a credential: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY")

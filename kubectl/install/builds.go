@@ -87,7 +87,7 @@ func (t Team) checkPullRegistries(logins pullsecret.Logins) error {
 // readDockerConfig reads a docker config.json, and returns a Secret with only the entries for the given registries. The filter is needed
 // because an operator's own file often has credentials for many other registries.
 func readDockerConfig(file, name string, registries []string) (*corev1.Secret, pullsecret.Logins, error) {
-	text, err := os.ReadFile(file) //nolint:gosec // The user names it.
+	text, err := os.ReadFile(file) //nolint:gosec // The user chooses the path.
 	if err != nil {
 		return nil, nil, fmt.Errorf("cannot read the credential for builds: %w", err)
 	}

@@ -150,7 +150,7 @@ func helmVariables(f *pflag.FlagSet, c *client.Client) (env []string, _ error) {
 	if config, err := c.Kubeconfig().RawConfig(); err == nil && !f.Changed("context") { // Ignore the error: the first request reports it.
 		env = append(env, "HELM_KUBECONTEXT="+config.CurrentContext)
 	}
-	for name, variable := range map[string]string{ //nolint:gosec // Names of variables.
+	for name, variable := range map[string]string{ //nolint:gosec // These are names of variables, not credentials.
 		"kubeconfig": "KUBECONFIG", "context": "HELM_KUBECONTEXT", "server": "HELM_KUBEAPISERVER", "token": "HELM_KUBETOKEN", "as": "HELM_KUBEASUSER",
 		"certificate-authority": "HELM_KUBECAFILE", "tls-server-name": "HELM_KUBETLS_SERVER_NAME", "insecure-skip-tls-verify": "HELM_KUBEINSECURE_SKIP_TLS_VERIFY",
 	} {

@@ -86,7 +86,7 @@ func (o *Install) withLoginPullSecret(release step) step {
 		}()
 		if err := release.do(ctx); err != nil {
 			cancel()
-			<-created //nolint:errcheck // The Secret was canceled, so only the error of the release matters.
+			<-created //nolint:errcheck // The Secret's creation was canceled, so only the release's error matters.
 			return err
 		}
 		return <-created

@@ -89,7 +89,7 @@ func (at *cluster) quota() steading.Quota {
 	running := max(2*all.memory/(memory*gibibyte), 2)
 	count := min(max(running, leastCount), 1000)
 	return steading.Quota{
-		MaxEnvironments: new(int32(count)), //nolint:gosec,nolintlint // At most 1000.
+		MaxEnvironments: new(int32(count)), //nolint:gosec,nolintlint // count is at most 1000.
 		PerEnvironment:  size(cpu, memory, storage),
 		Total:           size(running*cpu, running*memory, count*storage),
 	}

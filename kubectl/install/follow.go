@@ -61,7 +61,7 @@ func (f follower) follow(ctx context.Context, namespaces ...string) (stop func()
 	}
 }
 
-// newLines returns the lines that have not been printed yet, and adds them to shown. It skips pods whose names are in shown.
+// newLines returns the lines that have not been printed yet, and adds them to the given set. It skips pods whose names are in that set.
 func (f follower) newLines(ctx context.Context, namespaces []string, shown map[string]bool) (lines []string) {
 	var all []string
 	for _, namespace := range namespaces {

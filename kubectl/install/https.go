@@ -80,7 +80,7 @@ func (h HTTPS) choose(v *values, at *cluster, newZone bool) error {
 		return terminal.UsageError("certificates need a domain: pass --zone too")
 	case h.Mode == httpsOff, h.Mode == byWildcard:
 		x.Ingress.WildcardCertificate = h.Mode == byWildcard
-		if h.Mode == httpsOff { // Only for off: with a wildcard, existing hosts still need their issuer.
+		if h.Mode == httpsOff { // Keep the issuer in wildcard mode, because existing hosts still need it.
 			s.Certificates, v.Certificates.ACME = nil, nil
 		}
 	case x.Ingress.GatewayRef != nil:

@@ -181,7 +181,9 @@ func (o *Install) examine(ctx context.Context, at *cluster) (doubts terminal.Row
 	var lacks []string
 	for _, c := range checks {
 		switch {
-		case c.State == trace.Broken && c.Name != policies: // Only warn: this check just matches names, and the smoke test sends a packet.
+		// A failed NetworkPolicy check is only a warning. That check just matches the names of network plugins, whereas the smoke test
+		// sends a real packet.
+		case c.State == trace.Broken && c.Name != policies:
 			lacks = append(lacks, c.State.Mark()+" "+c.Name+": "+c.Message)
 		case c.State != trace.Good:
 			doubts.Add(c.State.Mark()+" "+c.Name, c.Message)

@@ -56,7 +56,7 @@ func (c *quotaController) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case r.Method == http.MethodDelete:
 		c.probe = nil
 	case r.URL.Path == probeQuota.Path() && c.probe != nil:
-		body, _ = json.Marshal(c.probe) //nolint:errchkjson // It was decoded from JSON.
+		body, _ = json.Marshal(c.probe) //nolint:errchkjson // c.probe was decoded from JSON.
 	case c.answers[r.URL.Path] == "":
 		w.WriteHeader(http.StatusNotFound)
 	}

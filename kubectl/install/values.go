@@ -53,7 +53,7 @@ type runtimeSettings struct {
 // mergeFiles merges values files into a JSON object, as Helm does.
 func mergeFiles(all []byte, files ...string) ([]byte, error) {
 	for _, file := range files {
-		text, err := os.ReadFile(file) //nolint:gosec // The user names it.
+		text, err := os.ReadFile(file) //nolint:gosec // The user chooses the path.
 		if err == nil {
 			text, err = yaml.YAMLToJSON(text)
 		}

@@ -79,7 +79,7 @@ func (o *Power) Run(ctx context.Context) error {
 func servicesOfFiles(s project.Subject) []string {
 	e := s.Environment
 	written := slices.DeleteFunc(s.Project.Services(), func(name string) bool { return !project.HasService(e, name) })
-	own, _ := client.ContainerNames(e, written) // Cannot fail: written holds only the environment's services.
+	own, _ := client.ContainerNames(e, written) // This cannot fail: the list contains only the environment's services.
 	own = power.Needed(e.Spec, own)
 	if slices.ContainsFunc(e.Spec.Services, func(service steading.Service) bool { return !slices.Contains(own, service.Name) }) {
 		return written

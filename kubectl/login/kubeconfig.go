@@ -41,7 +41,7 @@ func openKubeconfig(c *client.Client) (kubeconfig, error) {
 }
 
 func writable(file string) error {
-	if f, err := os.OpenFile(file, os.O_WRONLY, 0); err == nil { //nolint:gosec // The user's own.
+	if f, err := os.OpenFile(file, os.O_WRONLY, 0); err == nil { //nolint:gosec // The user's own file.
 		_ = f.Close()
 	} else if !errors.Is(err, os.ErrNotExist) {
 		return err

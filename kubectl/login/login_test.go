@@ -249,7 +249,7 @@ func TestAddresses(t *testing.T) {
 		"login.example.com/":                        {"https://login.example.com"},
 		"https://id.example.com:8443/environments":  {"https://id.example.com:8443"},
 		"localhost:8080":                            {"http://login.localhost:8080", "http://localhost:8080"},
-		"https://id.example.com/invitation?code=a ": {"https://id.example.com"}, //nolint:gocritic // Pasted with a space.
+		"https://id.example.com/invitation?code=a ": {"https://id.example.com"}, //nolint:gocritic // The space simulates a pasted link.
 		"http://example.com/invitation?code=SECRET": nil,
 		"https://example.com/invitation":            nil,
 		"https://me:SECRET@example.com":             nil,

@@ -78,7 +78,7 @@ func outsideURL(e *steading.Environment, service string) string {
 // forward forwards a local connection to a port in the environment. Like any tool call, it starts an environment that is idle or outside
 // its hours. It works only while the coding agent still has access to the environment.
 func (s *server) forward(ctx context.Context, e *steading.Environment, to destination, peer net.Conn) {
-	defer peer.Close() //nolint:errcheck // The client sees what it got.
+	defer peer.Close() //nolint:errcheck // The local client detects a broken connection itself.
 	now, conn, err := s.enter(ctx, containerInput{target: target{Environment: client.NameOf(e)}, Service: to.service})
 	if err != nil || now.UID != to.environment {
 		return
@@ -87,7 +87,7 @@ func (s *server) forward(ctx context.Context, e *steading.Environment, to destin
 	if err != nil {
 		return
 	}
-	defer remote.Close() //nolint:errcheck // As above.
+	defer remote.Close() //nolint:errcheck // The local client detects a broken connection itself.
 	go func() {
 		_, err := io.Copy(remote, peer)
 		if half, ok := remote.(interface{ CloseWrite() error }); ok && err == nil {

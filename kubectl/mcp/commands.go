@@ -183,7 +183,7 @@ func (s *server) run(ctx context.Context, in runInput) (result, error) {
 		})
 	}()
 	if c.wait(ctx, in.limit()); ctx.Err() != nil {
-		go c.kill(lasting) //nolint:errcheck // The call was given up, so nobody has the handle or reads an error.
+		go c.kill(lasting) //nolint:errcheck // The tool call was canceled, so no client has the command's handle or reads an error.
 		return result{}, ctx.Err()
 	}
 	return c.result()

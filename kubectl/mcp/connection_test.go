@@ -24,7 +24,7 @@ func TestEveryToolThatWorksInAContainerTakesAService(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer agent.Close() //nolint:errcheck // It only listed.
+	defer agent.Close() //nolint:errcheck // The session only listed the tools.
 	var without []string
 	for tool, err := range agent.Tools(t.Context(), nil) {
 		if err != nil {

@@ -107,7 +107,7 @@ func (s *server) setState(ctx context.Context, in target, state steading.Environ
 // change stops or starts an environment, and returns its state once the change is complete or the wait has timed out.
 func (s *server) change(ctx context.Context, e *steading.Environment, state steading.EnvironmentState) (*steading.Environment, error) {
 	to := power.Change{State: state}
-	if power.Asleep(e) { // Keep it running only for its usual idle timeout.
+	if power.Asleep(e) { // Keep the environment running only for its usual idle timeout.
 		to.Awake = e.Status.Schedule.StopAfterIdle.Duration()
 	}
 	if err := to.Check(e); err != nil {

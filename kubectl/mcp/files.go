@@ -26,8 +26,8 @@ type location struct {
 	Path string `json:"path" jsonschema:"An absolute path, or a path relative to the default working directory."`
 }
 
-// withFiles calls use with an SFTP session and the absolute path. The session is not cached, because an open session counts as use of the
-// environment.
+// withFiles passes an SFTP session and the absolute path to the callback. The session is not cached, because an open session counts as use
+// of the environment.
 func (s *server) withFiles(ctx context.Context, at location, use func(files *sftp.Client, name string) error) error {
 	if at.Path == "~" || strings.HasPrefix(at.Path, "~/") {
 		return errors.New("~ is not expanded: use the absolute path of the home directory, which is in $HOME")
@@ -40,7 +40,7 @@ func (s *server) withFiles(ctx context.Context, at location, use func(files *sft
 	if err != nil {
 		return fmt.Errorf("cannot access the environment's files: %w", err)
 	}
-	defer files.Close() //nolint:errcheck // Each file reports its own errors.
+	defer files.Close() //nolint:errcheck // Each file operation returns its own error.
 	defer context.AfterFunc(ctx, func() { _ = files.Close() })()
 	name := conn.resolve(at.Path)
 	if err := use(files, name); err != nil {

@@ -41,7 +41,8 @@ func newAccessScope(ctx context.Context, c *client.Client, o Options) (accessSco
 			return accessScope{}, err
 		}
 		r.named = append(r.named, client.RefOf(e))
-		if !r.scope.All && !slices.Contains(r.scope.Namespaces, e.Namespace) { // Add it, because a copy is created in its source's namespace.
+		// Add the environment's namespace to the scope, because a copy is created in its source's namespace.
+		if !r.scope.All && !slices.Contains(r.scope.Namespaces, e.Namespace) {
 			r.scope.Namespaces = append(r.scope.Namespaces, e.Namespace)
 		}
 	}

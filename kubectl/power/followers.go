@@ -14,7 +14,7 @@ type Follower struct{ Name, Leader string }
 // Followers returns the additional containers that restart together with the given ones, each after its leader.
 func Followers(e *steading.Environment, restarted []string) (all []Follower) {
 	restarted = slices.Clone(restarted)
-	for i := 0; i < len(restarted); i++ { // The loop appends to restarted.
+	for i := 0; i < len(restarted); i++ { // The slice grows during the loop.
 		for _, c := range e.Spec.Containers() {
 			follows := slices.ContainsFunc(c.DependsOn, func(d steading.Dependency) bool { return d.Restart && d.Service == restarted[i] })
 			if follows && !IsStopped(e, c.Name) && !slices.Contains(restarted, c.Name) {

@@ -24,8 +24,8 @@ type Change struct {
 	State steading.EnvironmentState
 	// Restart stops an environment before it starts.
 	Restart bool
-	// Awake is how long to keep the environment running regardless of its scheduled hours and idle timeout. If it is zero and those
-	// currently keep the environment stopped, two hours apply.
+	// Awake is how long to keep the environment running regardless of its scheduled hours and idle timeout. It defaults to two hours if
+	// either of those settings currently keeps the environment stopped.
 	Awake time.Duration
 }
 

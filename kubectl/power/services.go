@@ -19,7 +19,7 @@ func IsStopped(e *steading.Environment, service string) bool {
 // Needed returns the given containers and their transitive dependencies.
 func Needed(spec steading.EnvironmentSpec, containers []string) []string {
 	all := slices.Clone(containers)
-	for i := 0; i < len(all); i++ { // The loop appends to all.
+	for i := 0; i < len(all); i++ { // The slice grows during the loop.
 		for _, c := range spec.Containers() {
 			for _, d := range c.DependsOn {
 				if c.Name == all[i] && !slices.Contains(all, d.Service) {
@@ -42,7 +42,7 @@ func FailedDependency(spec steading.EnvironmentSpec, container string, stateOf f
 		return steading.Container{}
 	}
 	waiting := []string{container}
-	for i := 0; i < len(waiting); i++ { // The loop appends to waiting.
+	for i := 0; i < len(waiting); i++ { // The slice grows during the loop.
 		for _, d := range find(waiting[i]).DependsOn {
 			needsSuccess := d.Until != steading.UntilStarted && (d.Until != "" || find(d.Service).Once)
 			switch state := stateOf(d.Service); {
@@ -128,7 +128,7 @@ func (s Switches) Edit(e *steading.Environment) AnnotationPatch {
 		}
 		p.Metadata.Annotations[key] = new("true")
 		metav1.SetMetaDataAnnotation(&e.ObjectMeta, key, "true")
-		hold := names.AnnotationHoldOf(service) // Also remove a hold from run, which would keep the pod.
+		hold := names.AnnotationHoldOf(service) // Also remove the run command's hold annotation, which would keep the pod running.
 		p.Metadata.Annotations[hold] = nil
 		delete(e.Annotations, hold)
 	}

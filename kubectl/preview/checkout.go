@@ -80,7 +80,7 @@ func (c checkout) create(ctx context.Context, commit string) error {
 
 // empty replaces the working tree with an empty folder.
 func (c checkout) empty() error {
-	return errors.Join(os.RemoveAll(c.dir), os.MkdirAll(c.dir, 0o755)) //nolint:gosec // Images get this mode. The temporary folder above it is private.
+	return errors.Join(os.RemoveAll(c.dir), os.MkdirAll(c.dir, 0o755)) //nolint:gosec // Images get this mode. The parent is private.
 }
 
 // download fetches revisions from the forge. It passes the token in environment variables, so that the token appears in no argument and no
@@ -132,7 +132,7 @@ func (c checkout) removeEscapes() (removed []string, _ error) {
 	if err != nil {
 		return nil, err
 	}
-	defer root.Close() //nolint:errcheck // It holds no data.
+	defer root.Close() //nolint:errcheck // An os.Root has no data to flush.
 	err = filepath.WalkDir(c.dir, func(at string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.Type() != fs.ModeSymlink {
 			return err
@@ -154,7 +154,7 @@ func (c checkout) relative(text string) string {
 
 // git runs a git command, and returns the NUL-terminated records of its output.
 func (c checkout) git(ctx context.Context, variables []string, args ...string) ([]string, error) {
-	cmd := exec.CommandContext(ctx, "git", args...) //nolint:gosec // No argument is the pull request's, but for the checked IDs of commits.
+	cmd := exec.CommandContext(ctx, "git", args...) //nolint:gosec // The only arguments from the pull request are validated commit IDs.
 	var stderr bytes.Buffer
 	cmd.Dir = c.dir
 	cmd.Env = append(os.Environ(), variables...)

@@ -104,7 +104,7 @@ func (o *Options) exposed(p *project.Project) (all []string) {
 	for _, name := range p.Compose.ServiceNames() {
 		s := p.Compose.Services[name]
 		for _, port := range s.Ports {
-			if s.GetScale() > 0 && port.Protocol != "udp" && !compose.NotHTTP(int32(port.Target)) { //nolint:gosec // A port.
+			if s.GetScale() > 0 && port.Protocol != "udp" && !compose.NotHTTP(int32(port.Target)) { //nolint:gosec // Ports fit in int32.
 				all = append(all, fmt.Sprintf("%s:%d", name, port.Target))
 				break
 			}

@@ -85,7 +85,7 @@ func (f *fakeForge) serveForge(w http.ResponseWriter, r *http.Request) {
 		for _, object := range batch.Objects {
 			object["actions"] = map[string]any{"download": map[string]any{"href": fmt.Sprintf("%s/%s.git/object/%s", f.forge.URL, repository, object["oid"])}}
 		}
-		_ = json.NewEncoder(w).Encode(batch) //nolint:errchkjson // The client notices.
+		_ = json.NewEncoder(w).Encode(batch) //nolint:errchkjson // The client detects a failed write.
 	case strings.HasPrefix(rest, "object/"):
 		http.Redirect(w, r, f.storage.URL+"/"+rest, http.StatusFound)
 	default:

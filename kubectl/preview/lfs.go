@@ -49,7 +49,7 @@ func fetchLFS(ctx context.Context, checkouts []checkout) (missing []string, _ er
 // lfsPointers returns the files that .gitattributes assigns to Git LFS, and that are pointers.
 func (c checkout) lfsPointers(ctx context.Context) (all []lfsFile, _ error) {
 	if _, err := os.Lstat(filepath.Join(c.dir, ".git")); err != nil { // Skip a submodule that a trusted file has replaced.
-		return nil, nil //nolint:nilerr // It has no files.
+		return nil, nil //nolint:nilerr // A replaced submodule has no files.
 	}
 	names, err := c.git(ctx, noGitConfig, "ls-files", "-z", "--", ":(attr:filter=lfs)")
 	if err != nil {

@@ -122,7 +122,8 @@ func (o *Options) follow(ctx context.Context, state forge.State) error {
 		if !state.Closed {
 			o.setStatus(ctx, state.Head, forge.Canceled, "The pull request has changed", o.Job.Log)
 		}
-		if !t.mayHaveUndone && !next.Closed { // Continue if it was closed: this job's builder may still need removal.
+		// Do not return if the pull request was closed, because this job's builder may still have to be removed.
+		if !t.mayHaveUndone && !next.Closed {
 			o.sayReplaced(state.Head, next)
 			return nil
 		}

@@ -29,7 +29,9 @@ func (o *Options) close(ctx context.Context, t *attempt) error {
 	e, err := o.lookUp(ctx, c)
 	if err == nil {
 		err = t.write(ctx, func() error {
-			_ = o.editComment(ctx, "**"+o.title()+"** is being removed.") // Announce early: the URLs stop working at once. The final edit reports errors.
+			// Announce the removal first, because the URLs stop working immediately. Ignore the error: the final edit of the comment
+			// reports errors.
+			_ = o.editComment(ctx, "**"+o.title()+"** is being removed.")
 			return o.remove(ctx, c, e)
 		})
 	}

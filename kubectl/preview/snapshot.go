@@ -26,7 +26,7 @@ func (c checkout) save(paths []string) (snapshot, error) {
 	if err != nil {
 		return nil, err
 	}
-	defer root.Close() //nolint:errcheck // It holds no data.
+	defer root.Close() //nolint:errcheck // An os.Root has no data to flush.
 	s := snapshot{}
 	for _, path := range paths {
 		name, err := filepath.Rel(c.dir, path)
@@ -63,7 +63,7 @@ func (c checkout) restore(s snapshot) error {
 	if err != nil {
 		return err
 	}
-	defer root.Close() //nolint:errcheck // It holds no data.
+	defer root.Close() //nolint:errcheck // An os.Root has no data to flush.
 	for name, file := range s {
 		if file == nil {
 			continue

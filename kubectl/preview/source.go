@@ -94,7 +94,7 @@ func (c checkout) readTrusted(ctx context.Context, source compose.Source, commit
 	if err != nil {
 		return nil, err
 	}
-	d.submodules = missing // Record them now: they may explain why load fails.
+	d.submodules = missing // Record the missing submodules now: they may explain why c.load fails.
 	p, err := c.load(ctx, source, "the trusted branch")
 	if err != nil {
 		return nil, err

@@ -75,8 +75,9 @@ func named(ctx context.Context, c *client.Client, args []string) (Subject, error
 	return Subject{Environment: e, Rest: args[1:]}, err
 }
 
-// namedWithout resolves the arguments when the project in the current directory could not be read, with unread as the error. If a compose
-// file exists, a single argument may be one of its services, so errors then include unread.
+// namedWithout resolves the arguments when the project in the current directory could not be read. The last parameter is the error from
+// reading the project. If a compose file exists, a single argument may be one of its services, so the returned error then includes the
+// read error.
 func namedWithout(ctx context.Context, c *client.Client, args []string, unread error) (Subject, error) {
 	s, err := named(ctx, c, args)
 	switch {
@@ -223,7 +224,7 @@ func (p *Project) Environment(ctx context.Context, c *client.Client) (*steading.
 	case e.Annotations[names.AnnotationProject] != p.Name:
 		return nil, fmt.Errorf("%s does not come from this project: pass the environment's name as the first argument", client.NameOf(e))
 	}
-	if by := c.Colleague(ctx, e); by != "" { // Reject it: a whole team's checkouts have the same project name.
+	if by := c.Colleague(ctx, e); by != "" { // Reject a colleague's environment: all of a team's checkouts have the same project name.
 		return nil, fmt.Errorf("%s was created by %s: pass %[1]s as the first argument to use it, or name your own environment", client.NameOf(e), by)
 	}
 	return e, nil

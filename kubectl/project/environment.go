@@ -21,7 +21,7 @@ type Target struct {
 	// Project and Folder are the project's name and directory. They may be empty if Name is set.
 	Project, Folder string
 	// Name is the environment that the caller named. The default is the environment stored for the checkout, or else one named after the
-	// project. For a member of the tenant, the name after the project also includes the member's user name.
+	// project. For a member of the tenant, the name that is derived from the project also includes the member's user name.
 	Name string
 	// Force uses the environment even if Argo CD manages it, or if it belongs to another project or to another user.
 	Force bool
@@ -134,9 +134,9 @@ func (t Target) ForSecrets(ctx context.Context, c *client.Client, notes io.Write
 	}
 }
 
-// find reads the environment that empty names, and may change empty.Name. If a member of the tenant has named no environment, it tries the
-// following in order: the environment with the project's name if it belongs to that member, the member's personal environment, and the only
-// environment of the project that was handed over to the member.
+// find reads the stored environment whose name is empty.Name, and may change empty.Name. If a member of the tenant has named no
+// environment, it tries the following in order: the environment with the project's name if it belongs to that member, the member's
+// personal environment, and the only environment of the project that was handed over to the member.
 func (t Target) find(ctx context.Context, c *client.Client, empty *steading.Environment) (*steading.Environment, error) {
 	e, err := client.Get[steading.Environment](ctx, c, client.RefOf(empty))
 	if t.Name != "" || err != nil && !kerrors.IsNotFound(err) || isOwn(ctx, c, e) || !t.isMember(ctx, c, empty) {
@@ -174,7 +174,7 @@ func (t Target) checkPerson(ctx context.Context, c *client.Client, e *steading.E
 	switch by := c.Colleague(ctx, e); by {
 	case "":
 		return nil
-	case e.Spec.Person: // Do not suggest naming it: that gives no access to another user's environment.
+	case e.Spec.Person: // Do not suggest passing the environment's name, which gives no access to another user's environment.
 		return fmt.Errorf("%s belongs to %s: choose another name, such as %s-mine", client.NameOf(e), by, t.Project)
 	default:
 		return fmt.Errorf("%s was created by %s: choose another name, such as %s-mine, or pass the name %[1]s to share that environment", client.NameOf(e), by, e.Name)

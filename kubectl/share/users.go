@@ -39,8 +39,8 @@ func identify(ctx context.Context, w *applyenv.Writer, e *steading.Environment, 
 
 // resolveUser adds the login service's prefix to a name if the Tenant lists the name only with that prefix.
 //
-// If the unprefixed name could be a different user, it returns the name unchanged and sets doubt. That is the case if the environment
-// already lists the unprefixed name, or if the Tenant has a group that does not come from the login service.
+// If the unprefixed name could be a different user, it returns the name unchanged, and true as its second result. That is the case if the
+// environment already lists the unprefixed name, or if the Tenant has a group that does not come from the login service.
 func resolveUser(tenant *steading.TenantSpec, people steading.People, name string) (user string, doubt bool) {
 	all := slices.Concat(tenant.Owners, tenant.Members, tenant.Viewers)
 	has := func(user string) bool {

@@ -12,7 +12,7 @@ import (
 func readVariables(files []string) ([]string, error) {
 	var all []string
 	for _, file := range files {
-		text, err := os.ReadFile(file) //nolint:gosec // The user's own.
+		text, err := os.ReadFile(file) //nolint:gosec // The user's own file.
 		if err != nil {
 			return nil, fmt.Errorf("cannot read --env-file: %w", err)
 		}

@@ -10,7 +10,7 @@ import (
 	"strconv"
 	"strings"
 	"time"
-	_ "time/tzdata" // Windows has no list of zones.
+	_ "time/tzdata" // Windows has no time zone database.
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )

@@ -103,7 +103,7 @@ func (s *Settings) applyNetwork(spec *steading.EnvironmentSpec) error {
 		case spec.Network == nil || !spec.Network.Isolated:
 			return errors.New("--allow needs --isolated")
 		}
-		to := steading.Destination{CIDR: network.String(), Port: int32(port)} //nolint:gosec // Checked above.
+		to := steading.Destination{CIDR: network.String(), Port: int32(port)} //nolint:gosec // The port's range was checked above.
 		spec.Network.Allow = put(spec.Network.Allow, to, func(d steading.Destination) bool { return d == to })
 	}
 	return nil

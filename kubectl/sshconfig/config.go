@@ -126,7 +126,7 @@ func proxyOf(section string) string {
 func (c Config) read() (sections map[string]string, user string, _ error) {
 	var texts [2]string
 	for i, file := range []string{c.Own, c.User} {
-		content, err := os.ReadFile(file) //nolint:gosec // The user's own.
+		content, err := os.ReadFile(file) //nolint:gosec // The user's own file.
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return nil, "", err
 		}
@@ -166,7 +166,7 @@ func replace(file, content string) error {
 	if err != nil {
 		return err
 	}
-	defer os.Remove(f.Name()) //nolint:errcheck // It is gone after a success.
+	defer os.Remove(f.Name()) //nolint:errcheck // After a successful rename, the temporary file no longer exists.
 	_, err = f.WriteString(content)
 	if before, missing := os.Stat(file); missing == nil {
 		err = errors.Join(err, f.Chmod(before.Mode().Perm()))

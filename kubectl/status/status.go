@@ -46,7 +46,7 @@ func (o *Options) Run(ctx context.Context) error {
 		if kerrors.IsNotFound(err) {
 			terminal.Say(o.Err, name+" is deleted")
 			if !deleting {
-				return terminal.Exit(1) // Fail: the user was waiting for it to become ready.
+				return terminal.Exit(1) // Fail: the user was waiting for the claim to become ready.
 			}
 			return nil
 		}

@@ -157,7 +157,7 @@ func ask(asked []*Incoming, o FetchOptions) error {
 	return err
 }
 
-// loadLocal reads the local file at a change's path into in, or sets in.Refused.
+// loadLocal reads the local file at a change's path into in.here and in.Here, or sets in.Refused.
 func (f *Folder) loadLocal(in *Incoming) {
 	switch {
 	case in.Size > maxFetched:
@@ -231,7 +231,7 @@ func (f *Folder) write(c *filesync.Client, in *Incoming) error {
 	case in.Refused != nil:
 	case in.asked && in.here != before:
 		in.Refused = ErrEditedHere
-	case !in.asked: // Download it, unless the user confirmed the content that was shown.
+	case !in.asked: // Download the file, unless the user has confirmed the content that the prompt showed.
 		if err := get(c, in); err != nil {
 			return err
 		}
@@ -247,7 +247,7 @@ func (f *Folder) write(c *filesync.Client, in *Incoming) error {
 	default:
 		in.Refused = f.replace(in.Change, in.here, in.Inside)
 	}
-	return nil //nolint:nilerr // A refusal is the change's outcome, and the others go on.
+	return nil //nolint:nilerr // in.Refused affects only this change, and the other changes are still applied.
 }
 
 // removeEmptied deletes the remotely removed directories whose local files have just been deleted, and returns them. A directory that still

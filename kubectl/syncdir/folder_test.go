@@ -222,7 +222,7 @@ func TestAFileThatIsMountedAloneIsWrittenInPlaceAndNeverRemoved(t *testing.T) {
 	w.send()
 	mounted, err := os.Open(filepath.Join(w.there, "etc/site.conf"))
 	must(t, err)
-	defer mounted.Close() //nolint:errcheck // Only read.
+	defer mounted.Close() //nolint:errcheck // The file was only read.
 	write(t, w.there, map[string]string{"etc/site.conf": "theirs"})
 	write(t, w.here, map[string]string{"etc/site.conf": "next"})
 	want(t, "conflicts", w.send().Conflicts, []string{"project/etc/site.conf" + filesync.ConflictSuffix})

@@ -40,7 +40,7 @@ func (f *Folder) replace(change Change, here filesync.Entry, content []byte) err
 	if err != nil {
 		return err
 	}
-	defer root.Close() //nolint:errcheck // Its files were closed.
+	defer root.Close() //nolint:errcheck // The files opened through root are already closed.
 	name, err := filepath.Rel(f.Root, change.Local)
 	if err != nil {
 		return err

@@ -58,7 +58,7 @@ func HasExecutableHeader(local string) bool {
 	if err != nil {
 		return false
 	}
-	defer f.Close() //nolint:errcheck // Only read.
+	defer f.Close() //nolint:errcheck // The file was only read.
 	first := make([]byte, 4)
 	_, _ = f.Read(first)
 	return bytes.HasPrefix(first, []byte("#!")) || string(first) == "\x7fELF"

@@ -18,8 +18,9 @@ const (
 	// Saving in an editor produces several file events. They are batched until no event arrives for pauseOfEvents, or until the batch has
 	// lasted for longestBurst.
 	pauseOfEvents, longestBurst = 15 * time.Millisecond, 300 * time.Millisecond
-	// Minimum intervals between periodic scans. An interval is also at least the factor times the last scan's duration. The poll values
-	// apply without file events. The recheck values apply with file events, where scans only catch lost events, as on a shared folder.
+	// Minimum intervals between periodic scans. An interval is also at least the last scan's duration multiplied by the corresponding
+	// factor. pollEvery and pollFactor apply without file events. recheckEvery and recheckFactor apply with file events, where scans only
+	// catch lost events, as on a shared folder.
 	pollEvery, pollFactor       = 250 * time.Millisecond, 4
 	recheckEvery, recheckFactor = 3 * time.Second, 30
 	// maxEvents is the maximum number of paths that are checked individually. For more paths, a full scan is just as fast.
@@ -102,7 +103,7 @@ func (n *Notifier) Wait(ctx context.Context, timeout time.Duration) Notice {
 		return Notice{}
 	case <-time.After(time.Until(n.due)):
 		return Notice{Scan: true, Routine: true}
-	case <-lost: //nolint:errcheck // Lost events only call for a scan.
+	case <-lost: //nolint:errcheck // A full scan makes up for lost events, so the error is not needed.
 		return Notice{Scan: true}
 	case first := <-events:
 		return n.collect(ctx, first)

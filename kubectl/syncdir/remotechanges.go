@@ -27,8 +27,8 @@ type Change struct {
 // Within reports whether the change is at or below a local path.
 func (c Change) Within(local string) bool { return inside(local, c.Local) }
 
-// RemoteChanges returns the changes in the environment that the local git would track, sorted by path. It omits directories that a new .gitignore
-// ignores. The local paths in named are included even if git would ignore them, unless they name the whole project.
+// RemoteChanges returns the changes in the environment that the local git would track, sorted by path. It omits directories that a new
+// .gitignore ignores. The given local paths are included even if git would ignore them, unless they name the whole project.
 func (f *Folder) RemoteChanges(ctx context.Context, c *filesync.Client, named []string) ([]Change, error) {
 	if err := c.Begin(); err != nil {
 		return nil, err

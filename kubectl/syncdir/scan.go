@@ -227,7 +227,7 @@ func (w walk) visit(ctx context.Context, at walkEntry, info fs.FileInfo) error {
 		return nil
 	case err != nil:
 		w.leave(at, Unreadable)
-		return nil //nolint:nilerr // A container under docker may have made it.
+		return nil //nolint:nilerr // Skip the unreadable directory, which a docker container may have created.
 	case isDatabase(entries):
 		w.leave(at, Database)
 		return nil

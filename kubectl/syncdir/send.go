@@ -155,7 +155,8 @@ func (f *Folder) remove(c *filesync.Client, gone []string, r *Result) {
 		switch {
 		case !f.isHere(name):
 			c.Remove(name)
-		case was.Adopted() && c.Extended && r.Tree.leavesOut(name): // It was created in the environment, so only remove it from the record.
+		// The file was created in the environment, so keep the file and remove only its entry in the volume's record.
+		case was.Adopted() && c.Extended && r.Tree.leavesOut(name):
 			c.Adopt(name, filesync.Entry{})
 			continue
 		default:

@@ -51,7 +51,7 @@ func (s *sums) get(f file) (filesync.Sum, bool) {
 	return known.Sum, found && known.Stamp == f.stamp
 }
 
-// set caches a checksum. [stamp.settled] must have been true for at before the file was read.
+// set caches a checksum. [stamp.settled] must have been true for the given stamp before the file was read.
 func (s *sums) set(local string, at stamp, sum filesync.Sum) {
 	s.known[local] = stampedSum{at, sum}
 	s.added++

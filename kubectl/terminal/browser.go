@@ -15,5 +15,5 @@ func OpenBrowser(ctx context.Context, target string) error {
 	case "windows":
 		args = []string{"rundll32", "url.dll,FileProtocolHandler", target}
 	}
-	return exec.CommandContext(context.WithoutCancel(ctx), args[0], args[1:]...).Run() //nolint:gosec // The system's opener, and our address.
+	return exec.CommandContext(context.WithoutCancel(ctx), args[0], args[1:]...).Run() //nolint:gosec // Our URL and the system's opener.
 }

@@ -5,9 +5,9 @@ import (
 	"sync"
 )
 
-// Lend returns a reader of in for a remote command, and a function that takes the input back for a later prompt. This is needed because the
-// goroutine that copies the input to the remote command is still blocked in a read when the command exits. It would otherwise consume the
-// user's answer to the prompt.
+// Lend returns a reader that passes the given input to a remote command, and a function that takes the input back for a later prompt. This
+// is needed because the goroutine that copies the input to the remote command is still blocked in a read when the command exits. It would
+// otherwise consume the user's answer to the prompt.
 func Lend(in io.Reader) (lent io.Reader, takeBack func() io.Reader) {
 	shared := &sharedInput{from: in, chunks: make(chan chunk)}
 	over := make(chan struct{})
@@ -40,7 +40,7 @@ type loan struct {
 }
 
 // Fd returns the descriptor of the underlying input, so that [Descriptor] still recognizes a terminal.
-func (l *loan) Fd() uintptr { return uintptr(Descriptor(l.from)) } //nolint:gosec,nolintlint // The conversion is undone there.
+func (l *loan) Fd() uintptr { return uintptr(Descriptor(l.from)) } //nolint:gosec,nolintlint // Descriptor converts the value back to int.
 
 // Read blocks forever once the input has been taken back, as if the user had stopped typing. If it returned instead, the library that
 // copies the input would print an error or read again.

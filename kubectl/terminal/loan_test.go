@@ -19,7 +19,7 @@ func (k keys) Read(p []byte) (int, error) {
 func TestAnAnswerReachesTheQuestionAndNotTheCommandBeforeIt(t *testing.T) {
 	in := keys{make(chan struct{}), make(chan string, 1)}
 	lent, takeBack := Lend(in)
-	go io.Copy(io.Discard, lent) //nolint:errcheck // As client-go, it never ends.
+	go io.Copy(io.Discard, lent) //nolint:errcheck // This simulates client-go, whose copy of the input never returns.
 	<-in.waiting
 	s := Streams{In: takeBack(), Err: io.Discard}
 	in.typed <- "y\n"

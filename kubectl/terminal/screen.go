@@ -66,7 +66,7 @@ func (s *Screen) Block(fit func(text string, width int) []string, table Rows) {
 	for _, row := range table {
 		var start string
 		for i, cell := range row[:len(row)-1] {
-			start += fmt.Sprintf("%-*s", widths[i], Plain(cell)) //nolint:perfsprint // A few cells.
+			start += fmt.Sprintf("%-*s", widths[i], Plain(cell)) //nolint:perfsprint // A row has only a few cells.
 		}
 		indent, lines := utf8.RuneCountInString(start), []string{Plain(row[len(row)-1])}
 		if s.Width > 0 {

@@ -21,7 +21,7 @@ type Streams struct {
 // Descriptor returns the file descriptor of a stream, or -1 if the stream is not a file.
 func Descriptor(stream any) int {
 	if f, ok := stream.(interface{ Fd() uintptr }); ok {
-		return int(f.Fd()) //nolint:gosec,nolintlint // Descriptors are small.
+		return int(f.Fd()) //nolint:gosec,nolintlint // A file descriptor fits in an int.
 	}
 	return -1
 }

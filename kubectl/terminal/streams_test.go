@@ -22,7 +22,7 @@ func TestAnInterruptEndsAQuestion(t *testing.T) {
 	ctx, interrupt := context.WithCancel(t.Context())
 	interrupt()
 	silent, keyboard := io.Pipe()
-	defer keyboard.Close() //nolint:errcheck // It cannot fail.
+	defer keyboard.Close() //nolint:errcheck // Close cannot fail.
 	if yes, err := (Streams{In: silent, Err: io.Discard}).Confirm(ctx, "Delete it?"); yes || !errors.Is(err, context.Canceled) {
 		t.Errorf("got %t and %v", yes, err)
 	}

@@ -126,7 +126,7 @@ func causeScore(p Part, reason string) int {
 	case p.Kind == "Edge", p.Kind == KindCondition && slices.Contains(minor, xpv2.ConditionType(p.Name)):
 		return 0 // An Edge or a minor condition blocks no other part.
 	case p.Kind == KindService && p.Reason == string(steading.ServiceWaiting):
-		return 0 // It only waits for another service, which is the cause.
+		return 0 // This service is only waiting for another service, which is the cause.
 	}
 	for _, child := range p.Parts {
 		most = max(most, causeScore(child, reason))

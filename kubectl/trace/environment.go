@@ -148,7 +148,8 @@ func stagesOf(e *steading.Environment, now time.Time) []Stage {
 	since := e.CreationTimestamp.Time
 	for i, s := range e.Status.Stages {
 		if i == 0 && since.Before(s.StartedAt.Time) {
-			s.StartedAt.Time = since // Start at the claim's creation: the function sees only the composite's.
+			// Start the first stage at the claim's creation. The composition function sees only the composite's creation time.
+			s.StartedAt.Time = since
 		}
 		stages = append(stages, Stage{Name: s.Name, Seconds: int64(s.EndedAt.Sub(s.StartedAt.Time).Seconds()), Done: true})
 		since = s.EndedAt.Time

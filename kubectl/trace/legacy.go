@@ -24,7 +24,7 @@ func PlanResultOf(status steading.EnvironmentStatus) *steading.PlanVerdict {
 }
 
 // IgnoresPlanFor reports whether the platform is too old to support the annotation [names.AnnotationPlanFor]. Such a platform plans the
-// temporary claim draft under its own name, instead of under the name of the environment that it represents.
+// given temporary claim under its own name, instead of under the name of the environment that it represents.
 func IgnoresPlanFor(draft *steading.Environment) bool {
 	namesDraft := func(step string) bool { return strings.Contains(step, draft.Name) }
 	return draft.Status.PlanVerdict == nil && slices.ContainsFunc(draft.Status.Plan, namesDraft)

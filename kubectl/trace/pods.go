@@ -24,7 +24,7 @@ const reasonNotReady = "NotReady"
 func (r *chainBuilder) pods(ctx context.Context, e *steading.Environment) {
 	ref := client.Ref{Resource: client.Pods, Namespace: e.Status.Namespace}
 	pods := list[*corev1.Pod](ctx, r, ref)
-	if slices.Contains(r.sources, ref) { // list records ref only if the caller may list the pods.
+	if slices.Contains(r.sources, ref) { // The call above adds ref to r.sources only if the caller may list the pods.
 		r.progress(e, pods)
 	}
 	// Omit a service's healthy pods, since they add nothing to the service's own line.

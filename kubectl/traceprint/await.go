@@ -13,14 +13,14 @@ import (
 )
 
 // Await watches a claim until its status reflects its last change and done returns true. It returns the last chain, and writes a progress
-// line to steps for each step.
+// line for each step to the given writer.
 func Await(
 	ctx context.Context, c *client.Client, claim client.Claim, timeout time.Duration, steps io.Writer, done func(*trace.Chain) bool,
 ) (*trace.Chain, error) {
 	return AwaitSince(ctx, time.Now(), c, claim, timeout, steps, done)
 }
 
-// AwaitSince is like [Await], but shows the time elapsed since began, for a command that waits more than once.
+// AwaitSince is like [Await], but shows the time elapsed since the given start time, for a command that waits more than once.
 func AwaitSince(
 	ctx context.Context, began time.Time, c *client.Client, claim client.Claim, timeout time.Duration, steps io.Writer, done func(*trace.Chain) bool,
 ) (*trace.Chain, error) {

@@ -35,7 +35,7 @@ func (p *progressLines) next(c *trace.Chain) string {
 	return line
 }
 
-// addBroken adds the keys of the broken services and pods at or below p to all.
+// addBroken adds the keys of the broken services and pods at or below p to the given set.
 func addBroken(all map[string]bool, p trace.Part) {
 	if p.State == trace.Broken && (p.Kind == trace.KindService || p.Kind == "Pod") {
 		all[keyOf(p)] = true

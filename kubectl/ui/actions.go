@@ -118,7 +118,7 @@ func (s *server) act(w http.ResponseWriter, r *http.Request, ref client.Ref) {
 		if a == backUp { // The results of the other buttons are at the top of the page.
 			back += "#backups"
 		}
-		http.Redirect(w, r, back, http.StatusSeeOther) //nolint:gosec // The path has matched an environment's.
+		http.Redirect(w, r, back, http.StatusSeeOther) //nolint:gosec // The path has already matched an environment's page.
 		return
 	}
 	status := http.StatusConflict

@@ -80,7 +80,7 @@ func (s *server) readLog(ctx context.Context, req request, timeout time.Duration
 }
 
 // followLog reads a log repeatedly in the background, so that a slow read does not delay updates of the page. It returns the first result,
-// or a late view after logWait, and a channel with the subsequent results.
+// and a channel with the subsequent results. If the first read takes longer than logWait, the first result has Late set.
 func followLog(ctx context.Context, name string, read func(context.Context) *logView) (first *logView, further <-chan *logView) {
 	views := make(chan *logView)
 	var lastText string

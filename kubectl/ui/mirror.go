@@ -54,7 +54,7 @@ func (s *store) listAndWatch(ctx context.Context, c *client.Client, src *source)
 	if err != nil {
 		return err
 	}
-	defer stream.Close() //nolint:errcheck // It was only read.
+	defer stream.Close() //nolint:errcheck // The stream was only read.
 	s.change(func() { src.claims, src.err = claims, nil })
 
 	var event struct {

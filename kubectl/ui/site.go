@@ -46,7 +46,7 @@ func (s *site) open(ctx context.Context, c *client.Client) *server {
 	return &server{site: s, caller: c, store: claims}
 }
 
-// semaphore is a semaphore that limits the number of concurrent operations.
+// A semaphore limits the number of concurrent operations.
 type semaphore chan struct{}
 
 func (t semaphore) take(ctx context.Context, do func() error) error {

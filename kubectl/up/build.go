@@ -161,7 +161,7 @@ func contextOf(e *steading.Environment, flag string) string {
 	return cmp.Or(cmp.Or(e.Status.Context, &steading.PlacedContext{}).Name, flag, cmp.Or(e.Spec.ContextRef, &steading.ContextReference{}).Name)
 }
 
-// platformsOf returns the image platforms, such as linux/amd64, of the context named by on. If on is empty, it returns the image platforms
+// platformsOf returns the image platforms, such as linux/amd64, of the named context. If the name is empty, it returns the image platforms
 // of all contexts on which a new environment may be placed.
 func platformsOf(known []steading.ContextArchitectures, on string) []string {
 	var all []string

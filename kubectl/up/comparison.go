@@ -119,8 +119,8 @@ func differing(same map[string]bool) []string {
 	return slices.Collect(maps.Keys(same))
 }
 
-// same reports whether a stored value equals a translated value. A stored value in an unreadable Secret counts as equal. In that case, same
-// adds the label what to c.unverified, unless the label is empty.
+// same reports whether a stored value equals a translated value. A stored value in an unreadable Secret counts as equal. In that case, the
+// setting's label (the "what" argument) is added to c.unverified, unless the label is empty.
 func (c *comparison) same(ctx context.Context, what, was string, wasFrom *steading.KeyReference, now string, nowFrom *steading.KeyReference) bool {
 	stored := []byte(was)
 	if wasFrom != nil {

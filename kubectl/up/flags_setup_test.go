@@ -112,7 +112,7 @@ func withFiles(c *cluster) {
 			}()
 			return nil
 		})
-		defer conn.Close() //nolint:errcheck // The client sees the end.
+		defer conn.Close() //nolint:errcheck // The client detects the closed connection itself.
 		streams := map[string]httpstream.Stream{}
 		for range cap(opened) {
 			stream := <-opened

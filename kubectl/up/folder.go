@@ -198,7 +198,7 @@ func (o *Options) checkStorage(ctx context.Context, e *steading.Environment, sta
 	}
 	tenant, err := client.Get[steading.Tenant](ctx, o.Caller, client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace, Name: client.TenantOf(e)})
 	if err != nil {
-		return nil //nolint:nilerr // See above.
+		return nil //nolint:nilerr // The check is best effort: admission also checks the size.
 	}
 	all := size.Quantity()
 	for _, v := range stack.Spec.Volumes {

@@ -65,7 +65,7 @@ func (p *team) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		http.NotFound(w, r)
 		return
 	}
-	_ = json.NewEncoder(w).Encode(answer) //nolint:errchkjson // The command fails without its answer.
+	_ = json.NewEncoder(w).Encode(answer) //nolint:errchkjson // If the write fails, the command under test fails.
 }
 
 // run returns the command's output, and its writes to the API server.

@@ -69,7 +69,7 @@ func (s *claimStore) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	case e == nil:
 	case r.Method == http.MethodPatch:
-		before, _ := json.Marshal(e) //nolint:errchkjson // It was read from JSON.
+		before, _ := json.Marshal(e) //nolint:errchkjson // e was decoded from JSON.
 		after, _ := jsonpatch.MergePatch(before, body)
 		answer = s.store(after, dryRun)
 	case r.Method == http.MethodDelete:

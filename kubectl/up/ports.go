@@ -28,7 +28,7 @@ func publishedPorts(p *project.Project) (all []publishedPort) {
 		for _, port := range p.Compose.Services[name].Ports {
 			if port.Protocol == "" || port.Protocol == "tcp" {
 				local, _ := strconv.ParseUint(port.Published, 10, 16)                                              // Zero, meaning any port, if unset or a range.
-				all = append(all, publishedPort{service: name, target: uint16(port.Target), local: uint16(local)}) //nolint:gosec // The translation has checked it.
+				all = append(all, publishedPort{service: name, target: uint16(port.Target), local: uint16(local)}) //nolint:gosec // Translate checks the port.
 			}
 		}
 	}

@@ -33,7 +33,7 @@ func (s *site) generate(cmd containercmd.UserCommand) {
 	s.t.Helper()
 	err := RunAndFetch(s.t.Context(), cmd, func(streams terminal.Streams) error {
 		if streams.In != nil {
-			go io.Copy(io.Discard, streams.In) //nolint:errcheck // As client-go, it never ends.
+			go io.Copy(io.Discard, streams.In) //nolint:errcheck // This simulates client-go, whose copy of the input never returns.
 		}
 		s.write(s.there, map[string]string{"routes": "2", "version": "3", "db/migration": "1", ".gitignore": "master.key", "master.key": "secret"})
 		s.must(os.Remove(filepath.Join(s.there, "old")))
@@ -84,7 +84,7 @@ func TestAtATerminalAllComesBackAfterOneQuestion(t *testing.T) {
 	s, cmd := generated(t)
 	keyboard, tty := s.openTerminal()
 	cmd.In, cmd.Err = tty, tty
-	go io.Copy(s, keyboard) //nolint:errcheck // It ends with the terminal.
+	go io.Copy(s, keyboard) //nolint:errcheck // Copy returns when the terminal is closed.
 	var typist sync.WaitGroup
 	defer typist.Wait()
 	typist.Go(func() {

@@ -81,8 +81,7 @@ func (f *projectFolder) count(paths []string) string {
 	return strings.Join(slices.Compact(slices.Sorted(slices.Values(shown))), ", ")
 }
 
-// deliver waits for a connection to the sync pod, and sends the files. It also sends the paths in again, even if they are unchanged
-// locally.
+// deliver waits for a connection to the sync pod, and sends the files. It also sends the given paths, even if they are unchanged locally.
 func (f *projectFolder) deliver(ctx context.Context, c *connection, again []string) (r syncdir.Result, err error) {
 	err = c.attempt(ctx, func() (err error) {
 		r, err = f.send(ctx, c, syncdir.SendOptions{Again: again})

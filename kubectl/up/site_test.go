@@ -49,7 +49,7 @@ type site struct {
 	// images contains the images of services with a build.
 	images map[string]string
 
-	// Each running exec holds a read lock on pods. Closing the channel replaced terminates those execs.
+	// Each running exec holds a read lock on site.pods. Closing the channel site.replaced terminates those execs.
 	pods sync.RWMutex
 
 	mu       sync.Mutex
@@ -152,7 +152,7 @@ func (s *site) serve(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	w.Header().Set("Content-Type", "application/json")
-	_ = json.NewEncoder(w).Encode(answer) //nolint:errchkjson // The client has left.
+	_ = json.NewEncoder(w).Encode(answer) //nolint:errchkjson // Encode fails only if the client has disconnected.
 }
 
 func (s *site) exec(w http.ResponseWriter, r *http.Request) {
@@ -175,7 +175,7 @@ func (s *site) exec(w http.ResponseWriter, r *http.Request) {
 	if conn == nil {
 		return
 	}
-	defer conn.Close() //nolint:errcheck // The client sees the end.
+	defer conn.Close() //nolint:errcheck // The client detects the closed connection itself.
 	streams := map[string]httpstream.Stream{}
 	for len(streams) < cap(opened) {
 		select {
@@ -197,7 +197,7 @@ func (s *site) exec(w http.ResponseWriter, r *http.Request) {
 	_ = filesync.Serve(s.volume, input, streams[corev1.StreamTypeStdout])
 }
 
-// withoutPods terminates all execs, and blocks new ones while call runs.
+// withoutPods terminates all execs, and blocks new ones while the callback runs.
 func (s *site) withoutPods(call func()) {
 	s.mu.Lock()
 	close(s.replaced)

@@ -49,7 +49,7 @@ func (o *Options) recordSources(e *steading.Environment, p *project.Project, sta
 			all[name] = source{Files: filesOf(p), ImageGiven: o.isImageGiven(written), BaseImage: baseImageOf(p, written), Postponed: postponed}
 		}
 	}
-	text, _ := json.Marshal(all) //nolint:errchkjson // It holds only text and booleans.
+	text, _ := json.Marshal(all) //nolint:errchkjson // The records contain only strings and booleans.
 	e.Annotations[names.AnnotationComposeSources] = string(text)
 }
 

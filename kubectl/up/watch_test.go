@@ -76,7 +76,7 @@ func TestAWatchSendsItsFilesAgainAfterARestore(t *testing.T) {
 	backup := filepath.Join(t.TempDir(), "backup")
 	s.must(os.CopyFS(backup, os.DirFS(s.volume)))
 	s.write(s.here, map[string]string{"code": "newer"})
-	s.prints("Sent code (5B)") // The watch may see the file empty first.
+	s.prints("Sent code (5B)") // Match the size too, because the watch may first see the file while it is empty.
 
 	s.withoutPods(func() {
 		s.must(os.RemoveAll(s.volume))
@@ -112,7 +112,8 @@ func TestARebuildHoldsNoEditBack(t *testing.T) {
 			return rebuilt{}
 		}
 	})
-	s.write(s.here, map[string]string{"src/code": "two"}) // Once this arrives, the watch has scanned the rule's file.
+	// Once this edit reaches the volume, the watch has also scanned the file of the develop.watch rule.
+	s.write(s.here, map[string]string{"src/code": "two"})
 	s.has("src/code", "two")
 	s.write(s.here, map[string]string{"web/package.json": "{ }"})
 	s.prints("Rebuilding web\n")

@@ -45,7 +45,7 @@ func readFeed(ctx context.Context, client *http.Client, address string) (*Releas
 	if err != nil {
 		return nil, err
 	}
-	defer answer.Body.Close() //nolint:errcheck // It was only read.
+	defer answer.Body.Close() //nolint:errcheck // The body was only read.
 	if answer.Request.URL.Scheme != "https" {
 		return nil, fmt.Errorf("%s redirects to a URL without https", address)
 	}

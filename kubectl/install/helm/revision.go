@@ -30,7 +30,7 @@ const (
 var secrets = corev1.SchemeGroupVersion.WithResource("secrets")
 
 // A Revision holds the newest revision of a Helm release. It is read from Helm's Secret, so that planning does not need the helm binary.
-type Revision struct { //nolint:recvcheck // Only read changes it.
+type Revision struct { //nolint:recvcheck // Only the read method needs a pointer receiver.
 	Name, Namespace string
 	// Status is empty if there is no such release.
 	Status string

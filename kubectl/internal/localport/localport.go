@@ -37,7 +37,7 @@ func Forward(ctx context.Context, l net.Listener, carry Carrier, progress io.Wri
 			return err
 		}
 		go func() {
-			defer conn.Close() //nolint:errcheck // Its client sees what it got.
+			defer conn.Close() //nolint:errcheck // The local client detects a broken connection itself.
 			ctx, cancel := context.WithCancel(ctx)
 			defer cancel()
 			if err := carry(ctx, local{conn: conn, broken: cancel}); err != nil && ctx.Err() == nil {

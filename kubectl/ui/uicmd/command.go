@@ -76,7 +76,7 @@ func (o options) run(cmd *cobra.Command, c *client.Client) error {
 		if err != nil {
 			return fmt.Errorf("cannot write a start page for the browser: %w: use --no-browser", err)
 		}
-		defer os.Remove(path) //nolint:errcheck // The secret in it ends with this process.
+		defer os.Remove(path) //nolint:errcheck // The secret in the file is valid only until this process exits.
 		// Always print this hint: a sandboxed browser cannot read the file, and OpenBrowser does not report that failure.
 		_, _ = fmt.Fprintln(cmd.ErrOrStderr(), "If no page opens, paste the URL into your browser.")
 		go func() {
