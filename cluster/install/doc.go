@@ -6,6 +6,6 @@
 // [Targets] returns the objects that registered clusters also need.
 //
 // Each file 50-refuse-<what>.yaml contains a ValidatingAdmissionPolicy and its binding. All policies recognize operators, Crossplane, the
-// providers and Kubernetes' controllers by user or group name, in identical variables. No policy consults RBAC, because Argo CD has full
-// permissions and applies manifests that tenants write.
+// providers and Kubernetes' controllers by user or group name, in identical variables. They do not use RBAC for this, because Argo CD has
+// full permissions and applies manifests that tenants write. Only the policies refuse-others-* consult RBAC, to recognize tenant roles.
 package install

@@ -143,7 +143,7 @@ func TestPoliciesAreNamedAfterTheirFilesAndBound(t *testing.T) {
 // TestIdentitiesAreTheSameInEveryPolicy checks that the copies of the identity variables are identical, because policies cannot share
 // variables.
 func TestIdentitiesAreTheSameInEveryPolicy(t *testing.T) {
-	first := map[string]string{} // variable to expression
+	first := map[string]string{} // Maps each variable to its expression.
 	for _, name := range slices.Sorted(maps.Keys(policies(t))) {
 		p := policies(t)[name]
 		identities := map[string]string{}

@@ -1,7 +1,7 @@
 // Package machines embeds the files that an operator installs on an engine node.
 package machines
 
-import _ "embed" // For the script.
+import _ "embed" // Required for go:embed.
 
 // Firewall is the script that confines the workloads of a docker host.
 //

@@ -192,8 +192,8 @@ func hang(t *testing.T, leader, other string) {
 	t.Errorf("whoever hangs, the lease is still held by %s", before)
 }
 
-// hangs suspends the named provider process until the lease holder is no longer before, or until it is clear that the process is not the
-// leader.
+// hangs suspends the named provider process until the lease holder differs from the argument before, or until it is clear that the process
+// is not the leader.
 func hangs(t *testing.T, name, before string) bool {
 	t.Helper()
 	pid := suite.Plane.Supervisor.Pid(name)

@@ -75,7 +75,7 @@ func (p *Pebble) get(ctx context.Context, url string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	defer response.Body.Close() //nolint:errcheck // It was only read.
+	defer response.Body.Close() //nolint:errcheck // A close error does not matter after reading.
 	return io.ReadAll(response.Body)
 }
 

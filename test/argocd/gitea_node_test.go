@@ -107,7 +107,7 @@ func (g *gitea) call(t *testing.T, user, method, path string, body fields) reply
 	req.Header.Set("Content-Type", "application/json")
 	res, err := g.client.Do(req)
 	must(t, err)
-	defer res.Body.Close() //nolint:errcheck // Only read.
+	defer res.Body.Close() //nolint:errcheck // A close error does not matter after reading.
 	if b, err = io.ReadAll(res.Body); err != nil || res.StatusCode >= http.StatusMultipleChoices {
 		t.Fatalf("%s %s: %s: %s: %v", method, path, res.Status, b, err)
 	}

@@ -120,7 +120,7 @@ func (w *world) metrics(t *testing.T) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer res.Body.Close() //nolint:errcheck // Nothing is lost.
+	defer res.Body.Close() //nolint:errcheck // A close error does not matter after reading.
 	b, err := io.ReadAll(res.Body)
 	if err != nil {
 		t.Fatal(err)

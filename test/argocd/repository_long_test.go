@@ -13,7 +13,7 @@ import (
 // A gitRepository is a local git repository.
 type gitRepository struct{ dir string }
 
-// newRepository creates a repository that contains a copy of the directory from, at path below its root.
+// newRepository creates a repository that contains a copy of the given directory, at path below its root.
 func newRepository(t *testing.T, dir, from, path string) *gitRepository {
 	t.Helper()
 	r := &gitRepository{dir: dir}
@@ -46,7 +46,7 @@ func (r *gitRepository) replace(t *testing.T, pairs ...string) {
 	}
 }
 
-// edit replaces the text old with the text now in a file. The file must contain old.
+// edit replaces a text in a file. The file must contain the text to be replaced.
 func (r *gitRepository) edit(t *testing.T, path, old, now string) {
 	t.Helper()
 	b := r.read(t, path)

@@ -57,7 +57,7 @@ func watchSteps(t *testing.T, cfg *rest.Config, tenant string) client.Reader {
 	must(t, err)
 	pods, err := ctrlcache.New(cfg, ctrlcache.Options{DefaultLabelSelector: steps})
 	must(t, err)
-	go pods.Start(t.Context()) //nolint:errcheck // It fails only when started twice.
+	go pods.Start(t.Context()) //nolint:errcheck // Start fails only if it is called twice.
 	return pods
 }
 

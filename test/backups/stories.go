@@ -44,7 +44,7 @@ var LongShared = harness.Stories{
 
 // LongExclusive lists the slow, less frequently run end-to-end tests that need exclusive use of the platform.
 var LongExclusive = harness.Stories{
-	testProvidersDieAtEveryStep, // First, because a restarted provider reconciles all environments.
+	testProvidersDieAtEveryStep, // This test runs first, because a restarted provider reconciles all environments.
 	testPausesEnd,
 	testStepsKeepToTheClass,
 	testKeysRotate,

@@ -28,12 +28,12 @@ func measureBare(ctx context.Context, rounds int) (*figures.Comparison, error) {
 	if err != nil {
 		return nil, err
 	}
-	defer os.RemoveAll(dir) //nolint:errcheck // A temporary folder.
+	defer os.RemoveAll(dir) //nolint:errcheck // The directory is temporary.
 	registry, err := local.StartRegistry(dir)
 	if err != nil {
 		return nil, err
 	}
-	defer registry.Stop() //nolint:errcheck // It ends with the process at the latest.
+	defer registry.Stop() //nolint:errcheck // Anything still running exits with this process.
 	image, err := harness.PushGuest(ctx, registry.Host())
 	if err := errors.Join(err, buildShim(ctx, dir)); err != nil {
 		return nil, err
@@ -42,7 +42,7 @@ func measureBare(ctx context.Context, rounds int) (*figures.Comparison, error) {
 	if err != nil {
 		return nil, err
 	}
-	defer host.Stop() //nolint:errcheck // It ends with the process at the latest.
+	defer host.Stop() //nolint:errcheck // Anything still running exits with this process.
 	e, err := process.New(process.Options{
 		Endpoint: &url.URL{Scheme: "process", Host: host.Address}, PrivateKey: host.PrivateKey, HostKeys: []string{host.HostKey},
 		Dial: (&net.Dialer{}).DialContext, PlainHTTPRegistries: []string{registry.Host()}, Shims: dir,

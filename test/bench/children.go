@@ -19,7 +19,7 @@ import (
 // children tracks the Jobs of a namespace with a watch.
 type children struct {
 	mu    sync.Mutex
-	seen  []time.Time // When each was first seen, in order.
+	seen  []time.Time // The time at which each Job was first seen, in order.
 	known map[types.UID]bool
 	runs  map[types.UID]bool // The unfinished Jobs.
 	most  int                // The peak number of unfinished Jobs.

@@ -21,7 +21,7 @@ func measureDocker(ctx context.Context, rounds int) (*figures.Comparison, error)
 	if err != nil {
 		return nil, err
 	}
-	defer host.Stop() //nolint:errcheck // It ends with the process at the latest.
+	defer host.Stop() //nolint:errcheck // Anything still running exits with this process.
 	image, err := harness.PushGuest(ctx, host.Registry.Host())
 	if err != nil {
 		return nil, err

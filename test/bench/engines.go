@@ -77,7 +77,7 @@ func (o *options) measureFleet(ctx context.Context) (*figures.Fleet, error) {
 	if err != nil {
 		return nil, err
 	}
-	defer p.Stop() //nolint:errcheck // It ends with the process at the latest.
+	defer p.Stop() //nolint:errcheck // Anything still running exits with this process.
 	if e.Circumstances, err = circumstances(ctx, p); err != nil {
 		return nil, err
 	}

@@ -56,7 +56,7 @@ func (o *options) measureForge(ctx context.Context, r *figures.Run) error {
 	if err != nil {
 		return err
 	}
-	defer p.Stop() //nolint:errcheck // What is left ends with the process.
+	defer p.Stop() //nolint:errcheck // Anything still running exits with this process.
 	f, err := startRealForge(ctx, p)
 	if err != nil {
 		return err

@@ -84,7 +84,7 @@ func (o gateOptions) measureRequests(ctx context.Context, g *figures.Gate) error
 	if err != nil {
 		return err
 	}
-	defer plane.Stop() //nolint:errcheck // What is left ends with the process.
+	defer plane.Stop() //nolint:errcheck // Anything still running exits with this process.
 	body := make([]byte, 1<<10)
 	app := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write(body) }))
 	defer app.Close()
@@ -174,7 +174,7 @@ func (b *gateBench) start(ctx context.Context, app string) error {
 	}
 	path, routes := filepath.Join(b.plane.Dir(), "gate"), filepath.Join(b.plane.Dir(), "traefik.yaml")
 	if err := errors.Join(
-		os.WriteFile(path, program, 0o700), //nolint:gosec // A program has to be executable.
+		os.WriteFile(path, program, 0o700), //nolint:gosec // The binary must be executable.
 		os.WriteFile(routes, fmt.Appendf(nil, traefikRoutes, gatedHost(0), app, b.gate), 0o600),
 	); err != nil {
 		return err
@@ -230,7 +230,7 @@ func (b *gateBench) send(ctx context.Context, to, host, cookie string, want int)
 	if err != nil {
 		return nil, err
 	}
-	defer res.Body.Close() //nolint:errcheck // It is only read.
+	defer res.Body.Close() //nolint:errcheck // A close error does not matter after reading.
 	if _, err = io.Copy(io.Discard, res.Body); res.StatusCode != want {
 		err = fmt.Errorf("%s answers %s for host %s", r.URL.Host, res.Status, host)
 	}

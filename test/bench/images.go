@@ -51,7 +51,7 @@ func (o *options) measureImages(ctx context.Context, r *figures.Run) error {
 	if err != nil {
 		return err
 	}
-	defer p.Stop() //nolint:errcheck // What is left ends with the process.
+	defer p.Stop() //nolint:errcheck // Anything still running exits with this process.
 	n := &realNode{}
 	if n.admin, err = harness.Client(p.Plane.Config()); err != nil {
 		return err

@@ -29,7 +29,7 @@ func (o loginOptions) measure(ctx context.Context) (*figures.Login, error) {
 	if err != nil {
 		return nil, err
 	}
-	defer p.Stop() //nolint:errcheck // What is left ends with the process.
+	defer p.Stop() //nolint:errcheck // Anything still running exits with this process.
 	token, certificate, err := signInTwice(ctx, p)
 	if err != nil {
 		return nil, err

@@ -193,7 +193,7 @@ func (o *options) run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	defer p.Stop() //nolint:errcheck // The process ends, and with it all that the platform runs.
+	defer p.Stop() //nolint:errcheck // Anything still running exits with this process.
 	// Measure the runners before the environments, because the runners leave nothing behind.
 	if o.Only == "" || o.Only == onlyRunners {
 		if r.Runners, err = o.measureRunners(ctx, p); err != nil {

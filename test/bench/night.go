@@ -47,7 +47,7 @@ func (o nightOptions) measure(ctx context.Context) (*figures.Night, error) {
 	if err != nil {
 		return nil, err
 	}
-	defer p.Stop() //nolint:errcheck // What is left ends with the process.
+	defer p.Stop() //nolint:errcheck // Anything still running exits with this process.
 	admin, err := harness.Client(p.Plane.Config())
 	if err := cmp.Or(err, p.StartBackups(ctx)); err != nil {
 		return nil, err

@@ -54,7 +54,7 @@ func (o pageOptions) measure(ctx context.Context) (*figures.Page, error) {
 	if err != nil {
 		return nil, err
 	}
-	defer p.Stop() //nolint:errcheck // What is left ends with the process.
+	defer p.Stop() //nolint:errcheck // Anything still running exits with this process.
 	ctx, closePages := context.WithCancel(ctx)
 	defer closePages()
 	b, f := &pageBench{Platform: p}, &figures.Page{People: o.People, Environments: o.Environments, Changes: pageChanges}
@@ -105,7 +105,7 @@ func (b *pageBench) accept(ctx context.Context, link string) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	defer answer.Body.Close() //nolint:errcheck // It is only read.
+	defer answer.Body.Close() //nolint:errcheck // A close error does not matter after reading.
 	cookie, _, _ := strings.Cut(answer.Header.Get("Set-Cookie"), ";")
 	if cookie != "" {
 		b.cookies = append(b.cookies, cookie)
@@ -165,7 +165,7 @@ func (b *pageBench) fill(ctx context.Context, f *figures.Page) error {
 type openPage struct{ text atomic.Pointer[string] }
 
 func (b *pageBench) open(ctx context.Context, cookie, path string) (*openPage, error) {
-	answer, err := b.send(ctx, http.MethodGet, b.Login()+path, http.Header{"Cookie": {cookie}, "Accept": {"text/event-stream"}}) //nolint:bodyclose // Its reader closes it.
+	answer, err := b.send(ctx, http.MethodGet, b.Login()+path, http.Header{"Cookie": {cookie}, "Accept": {"text/event-stream"}}) //nolint:bodyclose // The reader closes the body.
 	if err != nil {
 		return nil, err
 	}
@@ -180,7 +180,7 @@ func (b *pageBench) open(ctx context.Context, cookie, path string) (*openPage, e
 	page := &openPage{}
 	page.text.Store(new(""))
 	go func() {
-		defer answer.Body.Close() //nolint:errcheck // It is only read.
+		defer answer.Body.Close() //nolint:errcheck // A close error does not matter after reading.
 		events := bufio.NewScanner(answer.Body)
 		for events.Buffer(nil, 1<<20); events.Scan(); {
 			if line := events.Text(); strings.HasPrefix(line, "data:") {

@@ -37,7 +37,7 @@ func (o backupsOptions) measurePauses(ctx context.Context, b *figures.Backups) e
 	if err != nil {
 		return err
 	}
-	defer p.Stop() //nolint:errcheck // What is left ends with the process.
+	defer p.Stop() //nolint:errcheck // Anything still running exits with this process.
 	admin, err := harness.Client(p.Plane.Config())
 	if err != nil {
 		return err

@@ -94,7 +94,7 @@ func scrape(ctx context.Context, address string) (map[string]*dto.MetricFamily, 
 	if err != nil {
 		return nil, err
 	}
-	defer resp.Body.Close() //nolint:errcheck // Nothing is lost.
+	defer resp.Body.Close() //nolint:errcheck // A close error does not matter after reading.
 	p := expfmt.NewTextParser(model.UTF8Validation)
 	return p.TextToMetricFamilies(resp.Body)
 }
@@ -104,7 +104,7 @@ var p99 = regexp.MustCompile(`([\d.]+) p99-µs/op`)
 // measureFunction runs the composition function's own benchmark, with twenty composed resources.
 func measureFunction(ctx context.Context) (*figures.Function, error) {
 	const children = 20
-	out, err := exec.CommandContext(ctx, "go", "test", "-run=^$", fmt.Sprintf("-bench=^BenchmarkRunFunction$/^children=%d$", children), "-benchtime=5000x", "./functions/serve").CombinedOutput() //nolint:gosec // A constant.
+	out, err := exec.CommandContext(ctx, "go", "test", "-run=^$", fmt.Sprintf("-bench=^BenchmarkRunFunction$/^children=%d$", children), "-benchtime=5000x", "./functions/serve").CombinedOutput() //nolint:gosec // Constant arguments.
 	if err != nil {
 		return nil, fmt.Errorf("cannot measure the function: %w: %s", err, out)
 	}
@@ -174,7 +174,7 @@ func built(ctx context.Context, p *platform.Platform) (map[string]string, error)
 	if err == nil {
 		v["Steading"] = "commit " + strings.TrimSpace(string(commit))
 	}
-	kubernetes, err := exec.CommandContext(ctx, p.Kubectl(), "--kubeconfig="+p.Plane.Kubeconfig(), "get", "--raw=/version").Output() //nolint:gosec // The platform's own.
+	kubernetes, err := exec.CommandContext(ctx, p.Kubectl(), "--kubeconfig="+p.Plane.Kubeconfig(), "get", "--raw=/version").Output() //nolint:gosec // The platform's kubectl.
 	if err != nil {
 		return nil, err
 	}

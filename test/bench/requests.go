@@ -63,7 +63,7 @@ func readRequests(p *local.Plane, size int64) ([]request, error) {
 	if err != nil {
 		return nil, fmt.Errorf("cannot count requests: %w", err)
 	}
-	defer f.Close() //nolint:errcheck // It is only read.
+	defer f.Close() //nolint:errcheck // A close error does not matter after reading.
 	if s, err := f.Stat(); err == nil && s.Size() >= size {
 		if _, err := f.Seek(size, io.SeekStart); err != nil {
 			return nil, fmt.Errorf("cannot count requests: %w", err)

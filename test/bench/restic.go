@@ -71,7 +71,7 @@ func (c *copier) besideRestic(ctx context.Context, o backupsOptions) (*figures.R
 func writeMixed(name string, size int, random bool) error {
 	content := make([]byte, 0, size+64)
 	for len(content) < size {
-		if n := rand.Uint64(); random { //nolint:gosec // No secret.
+		if n := rand.Uint64(); random { //nolint:gosec // The data is not secret.
 			content = binary.LittleEndian.AppendUint64(content, n)
 		} else {
 			content = fmt.Appendf(content, "%d\tcustomer-%d@example.org\tshipped\n", len(content), n%100_000)

@@ -68,7 +68,7 @@ func (o *options) measureSSH(ctx context.Context, r *figures.Run) error {
 	if err != nil {
 		return err
 	}
-	defer p.Stop()                         //nolint:errcheck // What is left ends with the process.
+	defer p.Stop()                         //nolint:errcheck // Anything still running exits with this process.
 	ctx, cancel := context.WithCancel(ctx) // Canceling stops the port forwarding.
 	defer cancel()
 	d := desk(filepath.Join(p.Plane.Dir(), "desk"))
@@ -95,7 +95,7 @@ type desk string
 func (d desk) file(called string) string { return filepath.Join(string(d), called) }
 
 func (d desk) run(ctx context.Context, program string, args ...string) error {
-	cmd := exec.CommandContext(ctx, program, args...) //nolint:gosec // The benchmark's own.
+	cmd := exec.CommandContext(ctx, program, args...) //nolint:gosec // The benchmark sets the command.
 	cmd.Dir, cmd.Env = string(d), append(os.Environ(), "XDG_CACHE_HOME="+string(d))
 	if out, err := cmd.CombinedOutput(); err != nil {
 		return fmt.Errorf("%s: %w: %s", cmd, err, out)
@@ -158,7 +158,7 @@ func (d desk) sshdLayer(ctx context.Context) ([]byte, error) {
 	add("/etc/passwd", 0o644, []byte("root::0:0::/data:/bin/sh\nsshd:x:100:100::/run/sshd:/bin/false\n"))
 	add("/etc/ssh/sshd_config", 0o644, []byte(sshdConfig))
 	for path, from := range files {
-		content, err := os.ReadFile(from) //nolint:gosec // Programs of this machine.
+		content, err := os.ReadFile(from) //nolint:gosec // The paths are those of local binaries.
 		if err != nil {
 			return nil, err
 		}
@@ -174,7 +174,7 @@ func (d desk) configure(ctx context.Context, p *platform.Platform) error {
 	if err != nil {
 		return err
 	}
-	forward := exec.CommandContext(ctx, p.Kubectl(), "--kubeconfig", user.Kubeconfig, "port-forward", //nolint:gosec // A program of ours.
+	forward := exec.CommandContext(ctx, p.Kubectl(), "--kubeconfig", user.Kubeconfig, "port-forward", //nolint:gosec // Trusted arguments.
 		"--address=127.0.0.1", "-n", names.EnvironmentNamespace(sshTenant, "dev"), "deployment/"+names.Release(sshTenant), ":2222")
 	out, err := forward.StdoutPipe()
 	if err := errors.Join(err, forward.Start()); err != nil {

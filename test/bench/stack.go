@@ -96,12 +96,12 @@ func (o *options) withStackTools(ctx context.Context, part string, measure func(
 	if err != nil {
 		return err
 	}
-	defer host.Stop() //nolint:errcheck // What is left ends with the process.
+	defer host.Stop() //nolint:errcheck // Anything still running exits with this process.
 	p, err := platform.Start(ctx, platform.Options{Name: "stack", Node: local.NodeContainerd, Progress: progress})
 	if err != nil {
 		return err
 	}
-	defer p.Stop() //nolint:errcheck // The same.
+	defer p.Stop() //nolint:errcheck // Anything still running exits with this process.
 	admin, err := harness.Client(p.Plane.Config())
 	if err != nil {
 		return err
@@ -209,7 +209,7 @@ func (s *stackTool) run(ctx context.Context, folder, line string) (string, error
 }
 
 func (s *stackTool) command(ctx context.Context, folder, line string) *exec.Cmd {
-	cmd := exec.CommandContext(ctx, s.program, strings.Fields(strings.ReplaceAll(line, "NAME", filepath.Base(folder)))...) //nolint:gosec // The benchmark's own.
+	cmd := exec.CommandContext(ctx, s.program, strings.Fields(strings.ReplaceAll(line, "NAME", filepath.Base(folder)))...) //nolint:gosec // Trusted arguments.
 	cmd.Dir, cmd.Env = folder, slices.Concat(os.Environ(), s.env)
 	return cmd
 }

@@ -119,7 +119,7 @@ func (t stackTools) measureEdits(ctx context.Context, s *figures.Sync, edits, fi
 		if err := cmd.Start(); err != nil {
 			return err
 		}
-		go cmd.Wait() //nolint:errcheck // A watch that has ended serves no edit.
+		go cmd.Wait() //nolint:errcheck // If the watch exits, the wait for the next edit fails.
 	}
 	for edit := range edits + 1 {
 		for i := range watches {

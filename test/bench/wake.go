@@ -37,7 +37,7 @@ func (o gateOptions) measureWakes(ctx context.Context, g *figures.Gate) error {
 	if err != nil {
 		return err
 	}
-	defer p.Stop() //nolint:errcheck // What is left ends with the process.
+	defer p.Stop() //nolint:errcheck // Anything still running exits with this process.
 	s := &sleeper{env: harness.Environment(imagesTenant, "sleeper")}
 	if s.admin, err = harness.Client(p.Plane.Config()); err != nil {
 		return err

@@ -72,7 +72,7 @@ func Port(t testing.TB) string {
 // Folder returns a temporary directory that belongs to the user of [AsNobody]. That user cannot access the directories from t.TempDir.
 func Folder(t testing.TB) string {
 	t.Helper()
-	dir, err := os.MkdirTemp("/tmp", "steading-server") //nolint:usetesting // See above.
+	dir, err := os.MkdirTemp("/tmp", "steading-server") //nolint:usetesting // The user nobody cannot access t.TempDir.
 	check(t, err)
 	t.Cleanup(func() { _ = os.RemoveAll(dir) })
 	check(t, os.Chown(dir, nobody, nobody))
@@ -112,7 +112,7 @@ func (s *Server) answers(database string) func(context.Context) error {
 }
 
 func command(ctx context.Context, env []string, line ...string) *exec.Cmd {
-	cmd := exec.CommandContext(ctx, line[0], line[1:]...) //nolint:gosec // Programs that we name.
+	cmd := exec.CommandContext(ctx, line[0], line[1:]...) //nolint:gosec // The tests choose the command.
 	cmd.Env, cmd.Dir = env, "/"
 	return cmd
 }

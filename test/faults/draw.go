@@ -17,7 +17,7 @@ const allSeeds = 30
 // counts holds the number of mutating requests in a lifecycle, by operation and sender.
 type counts map[operation]map[string]int
 
-// least lowers each count in c to the corresponding count in of, so that c holds the minimum seen in any lifecycle.
+// least lowers each count in c to the corresponding count in its argument, so that c holds the minimum seen in any lifecycle.
 func (c counts) least(of counts) {
 	for o, byAsker := range of {
 		if c[o] == nil {

@@ -56,7 +56,7 @@ func (s *oneClaim) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		w.WriteHeader(http.StatusNotFound)
 		return
 	case named && r.Method == http.MethodPatch:
-		before, _ := json.Marshal(s.claim) //nolint:errchkjson // It was read from JSON.
+		before, _ := json.Marshal(s.claim) //nolint:errchkjson // The value was decoded from JSON.
 		after, _ := jsonpatch.MergePatch(before, body)
 		answer = s.store(after, dryRun)
 	case named && r.Method == http.MethodDelete && !dryRun:
@@ -64,7 +64,7 @@ func (s *oneClaim) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case named:
 		answer = s.claim
 	}
-	_ = json.NewEncoder(w).Encode(answer) //nolint:errchkjson // The client notices.
+	_ = json.NewEncoder(w).Encode(answer) //nolint:errchkjson // The client reports a broken response.
 }
 
 func (s *oneClaim) store(text []byte, dryRun bool) *steading.Environment {

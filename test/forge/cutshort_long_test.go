@@ -104,12 +104,12 @@ func forward(t *testing.T, down *atomic.Bool) string {
 }
 
 func relay(client net.Conn, down *atomic.Bool) {
-	defer client.Close() //nolint:errcheck // The runner sees what matters.
+	defer client.Close() //nolint:errcheck // The runner reports connection errors.
 	upstream, err := net.Dial("tcp", strings.TrimPrefix(server.URL, "https://"))
 	if err != nil {
 		return
 	}
-	defer upstream.Close() //nolint:errcheck // As above.
+	defer upstream.Close() //nolint:errcheck // The runner reports connection errors.
 	go func() { _, _ = io.Copy(client, upstream) }()
 	for data := make([]byte, 1<<15); ; {
 		n, err := client.Read(data)

@@ -56,7 +56,7 @@ func boot(t *testing.T, c *api.Client, edits ...func(*v1alpha1.RunnerConfig)) *g
 	g := &guest{Cmd: exec.CommandContext(t.Context(), "../../package/images/guest/steading-runner", disc), id: id, log: filepath.Join(home, "log")}
 	log, err := os.Create(g.log)
 	must(t, err)
-	defer log.Close() //nolint:errcheck // The runner has its own descriptor.
+	defer log.Close() //nolint:errcheck // The runner has its own file descriptor.
 	g.Env = []string{"PATH=/usr/bin:/bin", "HOME=" + home, "STEADING_FORGEJO_RUNNER=" + program}
 	g.Stdout = log
 	g.Stderr = log

@@ -14,7 +14,7 @@ func PushGuest(ctx context.Context, registry string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	defer os.RemoveAll(dir) //nolint:errcheck // A temporary folder.
+	defer os.RemoveAll(dir) //nolint:errcheck // The directory is temporary.
 	file := filepath.Join(dir, "guest")
 	if err := compile(ctx, "github.com/steading-dev/steading/test/engine/guest", file); err != nil {
 		return "", err

@@ -33,7 +33,7 @@ func compile(ctx context.Context, command, file string) error {
 	// "text file busy".
 	syscall.ForkLock.RLock()
 	defer syscall.ForkLock.RUnlock()
-	return os.WriteFile(file, b, 0o755) //nolint:gosec // A program has to be executable.
+	return os.WriteFile(file, b, 0o755) //nolint:gosec // The binary must be executable.
 }
 
 // PushImage pushes a program's image to the platform's registry as steading-dev/name:tag.

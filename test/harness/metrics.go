@@ -61,7 +61,7 @@ func (s *Suite) Families(t *testing.T, component string) map[string]string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer resp.Body.Close() //nolint:errcheck // It was only read.
+	defer resp.Body.Close() //nolint:errcheck // A close error does not matter after reading.
 	all := map[string]string{}
 	for lines := bufio.NewScanner(resp.Body); lines.Scan(); {
 		if m := family.FindStringSubmatch(lines.Text()); m != nil {

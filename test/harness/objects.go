@@ -78,7 +78,7 @@ func Change[T client.Object](t *testing.T, s *Suite, o T, edit func(T)) {
 		if err := s.Reload(ctx, o); err != nil {
 			return err
 		}
-		before := o.DeepCopyObject().(client.Object) //nolint:forcetypeassert // A copy of the same type.
+		before := o.DeepCopyObject().(client.Object) //nolint:forcetypeassert // A deep copy has the same type.
 		edit(o)
 		return s.Admin.Patch(ctx, o, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}))
 	})

@@ -33,7 +33,7 @@ var plugins sync.Map
 func NewPluginUser(ctx context.Context, p *local.Plane, name string, groups ...string) (PluginUser, error) {
 	u := PluginUser{Program: filepath.Join(p.Dir(), "plugin", "kubectl-steading")}
 	build, _ := plugins.LoadOrStore(u.Program, sync.OnceValue(func() error { return compile(ctx, pluginCommand, u.Program) }))
-	if err := build.(func() error)(); err != nil { //nolint:forcetypeassert // Stored above.
+	if err := build.(func() error)(); err != nil { //nolint:forcetypeassert // The value was stored above with this type.
 		return u, err
 	}
 	cfg, err := p.ConfigFor(name, groups...)
@@ -61,7 +61,7 @@ func (s *Suite) PluginUser(t *testing.T, name string, groups ...string) PluginUs
 
 // Command returns an unstarted kubectl steading command with the given arguments.
 func (u PluginUser) Command(ctx context.Context, args ...string) *exec.Cmd {
-	cmd := exec.CommandContext(ctx, u.Program, args...) //nolint:gosec // A command of ours.
+	cmd := exec.CommandContext(ctx, u.Program, args...) //nolint:gosec // The test sets the command.
 	cmd.Env = append(cmd.Environ(), "KUBECONFIG="+u.Kubeconfig, "XDG_CONFIG_HOME="+filepath.Dir(u.Kubeconfig))
 	return cmd
 }

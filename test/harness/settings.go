@@ -27,9 +27,9 @@ func Set[T client.Object](t *testing.T, s *Suite, o T, edit func(T)) {
 	t.Helper()
 	var before, after client.Object
 	Change(t, s, o, func(o T) {
-		before = o.DeepCopyObject().(client.Object) //nolint:forcetypeassert // A copy of the same type.
+		before = o.DeepCopyObject().(client.Object) //nolint:forcetypeassert // A deep copy has the same type.
 		edit(o)
-		after = o.DeepCopyObject().(client.Object) //nolint:forcetypeassert // The same.
+		after = o.DeepCopyObject().(client.Object) //nolint:forcetypeassert // A deep copy has the same type.
 	})
 	t.Cleanup(func() {
 		if err := s.Admin.Patch(context.Background(), before, client.MergeFrom(after)); client.IgnoreNotFound(err) != nil {

@@ -43,7 +43,7 @@ func (v Visitor) Get(ctx context.Context, url string, header http.Header) (Answe
 	if err != nil {
 		return Answer{}, err
 	}
-	defer resp.Body.Close() //nolint:errcheck // It was only read.
+	defer resp.Body.Close() //nolint:errcheck // A close error does not matter after reading.
 	body, err := io.ReadAll(resp.Body)
 	return Answer{Status: resp.StatusCode, Header: resp.Header, Body: string(body)}, err
 }

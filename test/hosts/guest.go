@@ -44,7 +44,7 @@ func NewGuest(ctx context.Context, progress func(string), dir, server string) (*
 // Root returns the directory that becomes the guest's disk.
 func (g *Guest) Root() string { return filepath.Join(g.dir, "root") }
 
-// Run boots the guest with a disc that contains the directory files, and waits until the guest has powered off.
+// Run boots the guest with a disc that contains the given directory, and waits until the guest has powered off.
 func (g *Guest) Run(ctx context.Context, console io.Writer, label, files string) error {
 	if err := g.run(ctx, console, "mke2fs", "-q", "-F", "-t", "ext4", "-d", "root", "disk", "1500M"); err != nil {
 		return err

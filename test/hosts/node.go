@@ -62,7 +62,7 @@ func (n *Node) join(ctx context.Context, plane *local.Plane, name, link string) 
 		return err
 	}
 	server := &http.Server{ReadHeaderTimeout: time.Minute, Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { http.ServeFile(w, r, j.Kubelet) })}
-	defer server.Close() //nolint:errcheck // It has served its one file.
+	defer server.Close() //nolint:errcheck // The server is no longer needed after the download.
 	go func() { _ = server.Serve(l) }()
 	fmt.Fprintf(&script, "set -- %s %s %s %s http://%s/kubelet\n%s", name, j.Address, j.Gateway, j.Cgroup, l.Addr(), nodeScript)
 	_, err = n.Shell(script.String())

@@ -74,7 +74,7 @@ func Read(dir string) ([]Mutant, error) {
 }
 
 func read(path string) (Mutant, error) {
-	b, err := os.ReadFile(path) //nolint:gosec // A patch of ours.
+	b, err := os.ReadFile(path) //nolint:gosec // The patch is in this repository.
 	if err != nil {
 		return Mutant{}, err
 	}

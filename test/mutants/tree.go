@@ -40,14 +40,14 @@ func copyFile(from, to string) error {
 	if err != nil {
 		return err
 	}
-	b, err := os.ReadFile(from) //nolint:gosec // A file of ours.
+	b, err := os.ReadFile(from) //nolint:gosec // The file is in this repository.
 	if err != nil {
 		return err
 	}
 	if err := os.MkdirAll(filepath.Dir(to), 0o750); err != nil {
 		return err
 	}
-	return os.WriteFile(to, b, info.Mode().Perm()) //nolint:gosec // As the file is.
+	return os.WriteFile(to, b, info.Mode().Perm()) //nolint:gosec // The copy keeps the original's mode.
 }
 
 // Apply applies a mutant's patch.

@@ -67,7 +67,7 @@ func converse(t *testing.T, attach *exec.Cmd) io.Writer {
 	t.Helper()
 	screen, err := os.Create(filepath.Join(t.TempDir(), "screen"))
 	must(t, err)
-	defer screen.Close() //nolint:errcheck // The command has its own copy.
+	defer screen.Close() //nolint:errcheck // The command has its own file descriptor.
 	attach.Stdout, attach.Stderr = screen, screen
 	keyboard, err := attach.StdinPipe()
 	must(t, err)

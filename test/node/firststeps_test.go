@@ -38,7 +38,7 @@ func testFirstSteps(t *testing.T) {
 	t.Run("the page", func(t *testing.T) {
 		resp, err := http.Get(regexp.MustCompile(`\nWeb UI: (\S+)`).FindStringSubmatch(up)[1])
 		must(t, err)
-		defer resp.Body.Close() //nolint:errcheck // Only read.
+		defer resp.Body.Close() //nolint:errcheck // A close error does not matter after reading.
 		if body, _ := io.ReadAll(resp.Body); !strings.Contains(string(body), "globex") {
 			t.Errorf("got %s, want the tenant globex in:\n%s", resp.Status, body)
 		}

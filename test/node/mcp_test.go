@@ -51,7 +51,7 @@ func ask(ctx context.Context, tenant, namespace string) (told, error) {
 	if err != nil {
 		return told{}, err
 	}
-	defer session.Close() //nolint:errcheck // It keeps no sessions.
+	defer session.Close() //nolint:errcheck // The server keeps no sessions.
 	r, err := session.CallTool(ctx, &mcp.CallToolParams{Name: "environment"})
 	if err != nil {
 		return told{}, err

@@ -92,7 +92,7 @@ func newDay(t *testing.T, tool composeTool) workingDay {
 	d := workingDay{composeTool: tool, t: t, dir: t.TempDir(), address: "http://" + net.JoinHostPort(tool.host, port)}
 	d.env = append(d.env, "PORT="+port, "APP_IMAGE="+d.registry+"/library/django:3", "DB_IMAGE="+d.registry+"/library/postgres:15")
 	must(t, os.CopyFS(d.dir, os.DirFS("testdata/day")))
-	for _, folder := range []string{"static", "media"} { // Under docker, another user could not otherwise write to these.
+	for _, folder := range []string{"static", "media"} { // Under docker, another user could not otherwise write to these paths.
 		githost.Write(t, d.dir, folder+"/.gitignore", "*\n!.gitignore\n")
 		must(t, os.Chmod(filepath.Join(d.dir, folder), 0o777))
 	}
@@ -263,7 +263,7 @@ func (d workingDay) ask(method, path, body string) string {
 	if err != nil {
 		return err.Error()
 	}
-	defer answer.Body.Close() //nolint:errcheck // Only read.
+	defer answer.Body.Close() //nolint:errcheck // A close error does not matter after reading.
 	text, _ := io.ReadAll(answer.Body)
 	return fmt.Sprint(answer.StatusCode, " ", string(text))
 }

@@ -199,7 +199,7 @@ func (p *pullRequest) serves(link, text string) {
 		if err != nil {
 			return err
 		}
-		defer response.Body.Close() //nolint:errcheck // It was only read.
+		defer response.Body.Close() //nolint:errcheck // A close error does not matter after reading.
 		if body, _ := io.ReadAll(response.Body); !strings.Contains(string(body), text) {
 			return fmt.Errorf("it has %s", body)
 		}

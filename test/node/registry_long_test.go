@@ -73,7 +73,7 @@ func serveRegistry(t *testing.T, by *testca.Authority) string {
 	}
 	proxy := httputil.NewSingleHostReverseProxy(&url.URL{Scheme: "http", Host: suite.Registry.Host()})
 	s := &http.Server{Handler: proxy, ReadHeaderTimeout: 10 * time.Second, TLSConfig: &tls.Config{Certificates: []tls.Certificate{certificate}, MinVersion: tls.VersionTLS12}}
-	go s.ServeTLS(l, "", "") //nolint:errcheck // Until it is closed.
+	go s.ServeTLS(l, "", "") //nolint:errcheck // The server runs until it is closed.
 	t.Cleanup(func() { _ = s.Close() })
 	return l.Addr().String()
 }

@@ -118,7 +118,7 @@ func (w *runners) serve() {
 	l, err := net.Listen("tcp", net.JoinHostPort(suite.Plane.Address(), "0"))
 	w.must(err)
 	s := &http.Server{Handler: w.server, ReadHeaderTimeout: time.Minute}
-	go s.Serve(l) //nolint:errcheck // It ends when it is closed.
+	go s.Serve(l) //nolint:errcheck // The server runs until it is closed.
 	w.Cleanup(func() { _ = s.Close() })
 	w.url = "http://" + l.Addr().String()
 }

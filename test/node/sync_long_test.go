@@ -143,7 +143,7 @@ func (p syncedProject) watch() {
 			if err != nil {
 				return err
 			}
-			defer answer.Body.Close() //nolint:errcheck // Only read.
+			defer answer.Body.Close() //nolint:errcheck // A close error does not matter after reading.
 			if got, _ := io.ReadAll(answer.Body); string(got) != page {
 				return fmt.Errorf("it answers %q", got)
 			}

@@ -83,7 +83,7 @@ func wantPage(t *testing.T, e *steading.Environment, want string) {
 		if err != nil {
 			return err
 		}
-		defer res.Body.Close() //nolint:errcheck // Only read.
+		defer res.Body.Close() //nolint:errcheck // A close error does not matter after reading.
 		if page, _ := io.ReadAll(res.Body); string(page) != want {
 			return fmt.Errorf("it says %q", page)
 		}

@@ -191,7 +191,7 @@ func (r reply) is(status int) error {
 	return nil
 }
 
-// send sends a request for url to the local host:port in to, regardless of the URL's hostname. It follows no redirect.
+// send sends a request for url to the given local host:port, regardless of the URL's hostname. It follows no redirect.
 func send(to, url, token string) reply {
 	r, err := http.NewRequest(http.MethodGet, url, nil)
 	if err != nil {

@@ -48,7 +48,7 @@ func (v visit) listed(t *testing.T, claims string) {
 	v.Wait(t, `[...document.querySelectorAll("a.claim")].map(a => a.textContent).sort().join() == "`+claims+`"`)
 }
 
-// shoot takes a screenshot from the top of the page to the end of the element that matches the selector last, so that no section is cut
+// shoot takes a screenshot from the top of the page to the end of the element that matches the given selector, so that no section is cut
 // off.
 func (v visit) shoot(t *testing.T, name, last, scheme string) {
 	t.Helper()

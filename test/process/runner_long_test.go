@@ -111,7 +111,7 @@ func serveOnBothMachines(t *testing.T, handler http.Handler) *net.TCPAddr {
 	must(t, err)
 	server := &http.Server{Handler: handler}
 	for _, l := range []net.Listener{here, there} {
-		go server.Serve(l) //nolint:errcheck // It ends with the test.
+		go server.Serve(l) //nolint:errcheck // The server runs until the test ends.
 	}
 	t.Cleanup(func() { _, _ = server.Close(), login.Close() })
 	return address

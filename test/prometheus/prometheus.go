@@ -67,7 +67,7 @@ func (s Server) Query(ctx context.Context, expression string) (int, error) {
 	if err != nil {
 		return 0, err
 	}
-	defer response.Body.Close() //nolint:errcheck // It was only read.
+	defer response.Body.Close() //nolint:errcheck // A close error does not matter after reading.
 	var answer struct {
 		Status string `json:"status"`
 		Error  string `json:"error"`
@@ -145,7 +145,7 @@ func immediateAlerts(t *testing.T) any {
 
 func readManifest(t *testing.T, name string, into any) {
 	t.Helper()
-	raw, err := os.ReadFile(filepath.Join("../../cluster/install/monitoring", name)) //nolint:gosec // A file of ours.
+	raw, err := os.ReadFile(filepath.Join("../../cluster/install/monitoring", name)) //nolint:gosec // The file is in this repository.
 	must(t, err)
 	must(t, yaml.Unmarshal(raw, into))
 }

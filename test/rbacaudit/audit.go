@@ -39,11 +39,11 @@ type Request struct {
 // Requests reads an audit log.
 func Requests(t *testing.T, path string) []Request {
 	t.Helper()
-	f, err := os.Open(path) //nolint:gosec // What the caller names.
+	f, err := os.Open(path) //nolint:gosec // The caller chooses the path.
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer f.Close() //nolint:errcheck // It was only read.
+	defer f.Close() //nolint:errcheck // A close error does not matter after reading.
 	var all []Request
 	s := bufio.NewScanner(f)
 	s.Buffer(nil, 1<<20)

@@ -91,7 +91,7 @@ const forRunners = "namespaces for runners, "
 // ReadTable reads the checked-in table.
 func ReadTable(t *testing.T, file string) []Row {
 	t.Helper()
-	b, err := os.ReadFile(file) //nolint:gosec // What the caller names.
+	b, err := os.ReadFile(file) //nolint:gosec // The caller chooses the path.
 	if err != nil {
 		t.Fatal(err)
 	}

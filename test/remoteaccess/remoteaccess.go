@@ -1,5 +1,5 @@
-// Package remoteaccess tests the commands logs, exec, open, ssh, code and cp of kubectl steading. Suites run it for every kind of place where an
-// environment can run, to show that the commands behave the same everywhere.
+// Package remoteaccess tests the commands logs, exec, open, ssh, code and cp of kubectl steading. Suites run it for every kind of place
+// where an environment can run, to show that the commands behave the same everywhere.
 package remoteaccess
 
 import (
@@ -73,7 +73,7 @@ func (v Visit) exec(t *testing.T) {
 func (v Visit) terminal(t *testing.T) {
 	master, err := unix.Open("/dev/ptmx", unix.O_RDWR|unix.O_NOCTTY|unix.O_CLOEXEC, 0)
 	must(t, err)
-	screen := os.NewFile(uintptr(master), "screen") //nolint:gosec,nolintlint // Descriptors are small.
+	screen := os.NewFile(uintptr(master), "screen") //nolint:gosec,nolintlint // File descriptors fit in an int.
 	number, err := unix.IoctlGetInt(master, unix.TIOCGPTN)
 	must(t, errors.Join(err, unix.IoctlSetPointerInt(master, unix.TIOCSPTLCK, 0), unix.IoctlSetWinsize(master, unix.TIOCSWINSZ, &unix.Winsize{Row: 31, Col: 97})))
 	tty, err := os.OpenFile(fmt.Sprintf("/dev/pts/%d", number), os.O_RDWR|unix.O_NOCTTY, 0)

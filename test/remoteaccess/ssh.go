@@ -41,7 +41,7 @@ func (v Visit) computer(t *testing.T) computer {
 func (c computer) openSSH(t *testing.T, program string, args ...string) *exec.Cmd {
 	ctx, cancel := context.WithTimeout(t.Context(), harness.Within)
 	t.Cleanup(cancel)
-	cmd := exec.CommandContext(ctx, program, append([]string{"-F", c.config}, args...)...) //nolint:gosec // The test's own.
+	cmd := exec.CommandContext(ctx, program, append([]string{"-F", c.config}, args...)...) //nolint:gosec // The test chooses the input.
 	cmd.Env, cmd.Dir = append(os.Environ(), "KUBECONFIG="+os.DevNull, "XDG_CACHE_HOME="+c.dir), c.dir
 	return cmd
 }
@@ -65,7 +65,7 @@ func (v Visit) ssh(t *testing.T) {
 		t.Fatalf("scp: %s, %v", out, err)
 	}
 	v.User.Run(t, slices.Concat([]string{"cp", v.Target[0] + ":data", back}, v.Target[1:])...)
-	if got, err := os.ReadFile(back); err != nil || !bytes.Equal(got, data) { //nolint:gosec // The test's own.
+	if got, err := os.ReadFile(back); err != nil || !bytes.Equal(got, data) { //nolint:gosec // The test chooses the input.
 		t.Errorf("%d bytes came back of %d, or other ones: %v", len(got), len(data), err)
 	}
 

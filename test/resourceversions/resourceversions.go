@@ -1,4 +1,5 @@
-// Package resourceversions reads the resource versions of a cluster's objects, so that comparing two readings shows what was written between them.
+// Package resourceversions reads the resource versions of a cluster's objects, so that comparing two readings shows what was written
+// between them.
 package resourceversions
 
 import (
@@ -16,8 +17,8 @@ import (
 // unread lists the ignored kinds. Leases are written constantly, and events up to minutes after what they report.
 var unread = []string{"Lease", "Event"}
 
-// Of returns the resource versions of the objects that counts selects, keyed by "<kind> <namespace>/<name>". It never includes leases or
-// events.
+// Of returns the resource versions of the objects that the given predicate selects, keyed by "<kind> <namespace>/<name>". It never
+// includes leases or events.
 func Of(ctx context.Context, cfg *rest.Config, counts func(kind schema.GroupKind, o metav1.Object) bool) (map[string]string, error) {
 	d, err := discovery.NewDiscoveryClientForConfig(cfg)
 	if err != nil {

@@ -98,7 +98,7 @@ var (
 func (p pkg) find(pattern *regexp.Regexp, files []string) []string {
 	var found []string
 	for _, file := range files {
-		source, _ := os.ReadFile(filepath.Join(p.Dir, file)) //nolint:gosec // load has just read it.
+		source, _ := os.ReadFile(filepath.Join(p.Dir, file)) //nolint:gosec // The function load has just read the file.
 		for _, match := range pattern.FindAllSubmatch(source, -1) {
 			found = append(found, string(match[1]))
 		}

@@ -195,7 +195,7 @@ func named(l client.ObjectList) []string {
 	}
 	all := make([]string, 0, len(items))
 	for _, i := range items {
-		o := i.(client.Object) //nolint:forcetypeassert // All that is listed is one.
+		o := i.(client.Object) //nolint:forcetypeassert // Every list item is a client.Object.
 		all = append(all, fmt.Sprintf("%T %s", o, o.GetName()))
 	}
 	slices.Sort(all)

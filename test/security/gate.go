@@ -157,7 +157,7 @@ func (a answer) is(status int) error {
 	return nil
 }
 
-// visit sends a request for link to the local host:port in to, regardless of the link's hostname. It follows no redirect.
+// visit sends a request for link to the given local host:port, regardless of the link's hostname. It follows no redirect.
 func visit(t *testing.T, to, link string, headers ...string) answer {
 	t.Helper()
 	r, err := http.NewRequestWithContext(t.Context(), http.MethodGet, link, nil)

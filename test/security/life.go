@@ -154,7 +154,7 @@ func holders(namespace string) []client.Object {
 	job.Spec.RestartPolicy = corev1.RestartPolicyNever
 	return []client.Object{
 		&corev1.ConfigMap{ObjectMeta: m},
-		&corev1.Endpoints{ObjectMeta: m}, //nolint:staticcheck // Deprecated, and still there.
+		&corev1.Endpoints{ObjectMeta: m}, //nolint:staticcheck // Endpoints is deprecated, but still served.
 		&corev1.PodTemplate{ObjectMeta: m, Template: pod},
 		&corev1.ReplicationController{ObjectMeta: m, Spec: corev1.ReplicationControllerSpec{Replicas: ptr.To(int32(0)), Selector: selector.MatchLabels, Template: &pod}},
 		&corev1.Service{ObjectMeta: m, Spec: corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 80}}}},

@@ -186,8 +186,8 @@ func store(namespace string) string {
 		"spec: {provider: {fake: {data: [{key: contexts/fetched, value: x}]}}}"
 }
 
-// leaveRemainder deletes an exposed environment while cert-manager fails to clean up. After a minute the leftovers become a remainder, for
-// which [wantRemainder] waits.
+// leaveRemainder deletes an exposed environment while cert-manager fails to clean up. After a minute the leftovers are recorded in an
+// EdgeRemainder, for which [wantRemainder] waits.
 func leaveRemainder(t *testing.T, certs *edgeoperators.CertManager) *steading.Environment {
 	t.Helper()
 	e := harness.Environment("lifea", "late")
@@ -201,7 +201,7 @@ func leaveRemainder(t *testing.T, certs *edgeoperators.CertManager) *steading.En
 	return e
 }
 
-// wantRemainder waits for an environment's remainder, and expects it to be deleted when cert-manager cleans up.
+// wantRemainder waits for an environment's EdgeRemainder, and expects it to be deleted when cert-manager cleans up.
 func wantRemainder(t *testing.T, certs *edgeoperators.CertManager, e *steading.Environment) {
 	t.Helper()
 	left := &runtimev1.EdgeRemainderList{}

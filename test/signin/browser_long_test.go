@@ -59,7 +59,7 @@ func (b browser) send(t *testing.T, method, address string, form url.Values) (*u
 	r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 	response, err := b.client.Do(r)
 	must(t, err)
-	defer response.Body.Close() //nolint:errcheck // It was only read.
+	defer response.Body.Close() //nolint:errcheck // A close error does not matter after reading.
 	body, err := io.ReadAll(response.Body)
 	must(t, err)
 	return response.Request.URL, harness.Answer{Status: response.StatusCode, Header: response.Header, Body: string(body)}

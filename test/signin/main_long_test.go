@@ -27,7 +27,7 @@ func TestMain(m *testing.M) { os.Exit(run(m)) }
 func run(m *testing.M) int {
 	dir, err := os.MkdirTemp("", "steading-dex-")
 	if err == nil {
-		defer os.RemoveAll(dir) //nolint:errcheck // A temporary folder.
+		defer os.RemoveAll(dir) //nolint:errcheck // The directory is temporary.
 		dex, err = prepareDex(dir)
 	}
 	if err != nil {

@@ -46,7 +46,7 @@ func run(m *testing.M) int {
 		fmt.Println("cannot make a folder for the release:", err)
 		return 1
 	}
-	defer os.RemoveAll(oldTree) //nolint:errcheck // A temporary folder.
+	defer os.RemoveAll(oldTree) //nolint:errcheck // The directory is temporary.
 	if err := from.CheckOut(ctx, thisTree, oldTree); err != nil {
 		return skip(err)
 	}

@@ -56,7 +56,7 @@ func startForge(t *testing.T) *forge {
 	l, err := net.Listen("tcp", net.JoinHostPort(suite.Plane.Address(), "0"))
 	must(t, err)
 	server := &http.Server{Handler: f.Server}
-	go server.Serve(l) //nolint:errcheck // It ends when it is closed.
+	go server.Serve(l) //nolint:errcheck // The server runs until it is closed.
 	t.Cleanup(func() { _ = server.Close() })
 	f.url, f.token = "http://"+l.Addr().String(), token
 	return f

@@ -207,7 +207,7 @@ func (b browser) send(ctx context.Context, method, address string) (harness.Answ
 	if err != nil {
 		return harness.Answer{}, err
 	}
-	defer resp.Body.Close() //nolint:errcheck // It was only read.
+	defer resp.Body.Close() //nolint:errcheck // A close error does not matter after reading.
 	body, err := io.ReadAll(resp.Body)
 	return harness.Answer{Status: resp.StatusCode, Header: resp.Header, Body: string(body)}, err
 }

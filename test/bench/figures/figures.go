@@ -204,7 +204,7 @@ func percentile(d []time.Duration, p int) float64 {
 
 // Read reads a run from a file.
 func Read(path string) (*Run, error) {
-	raw, err := os.ReadFile(path) //nolint:gosec // The caller's own file.
+	raw, err := os.ReadFile(path) //nolint:gosec // The caller chooses the path.
 	if err != nil {
 		return nil, fmt.Errorf("cannot read figures: %w", err)
 	}
@@ -221,10 +221,10 @@ func (r *Run) Write(path string) error {
 	if err != nil {
 		return fmt.Errorf("cannot write figures: %w", err)
 	}
-	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil { //nolint:gosec // For everybody to read.
+	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil { //nolint:gosec // The output is meant to be world-readable.
 		return fmt.Errorf("cannot write figures: %w", err)
 	}
-	if err := os.WriteFile(path, append(raw, '\n'), 0o644); err != nil { //nolint:gosec // For everybody to read.
+	if err := os.WriteFile(path, append(raw, '\n'), 0o644); err != nil { //nolint:gosec // The output is meant to be world-readable.
 		return fmt.Errorf("cannot write figures: %w", err)
 	}
 	return nil

@@ -78,7 +78,7 @@ func classSources(top string) (map[string]string, error) {
 	if err != nil {
 		return nil, fmt.Errorf("cannot write %s: %w", goFile, err)
 	}
-	script, err := os.ReadFile(filepath.Join(top, luaFile)) //nolint:gosec // A file of ours.
+	script, err := os.ReadFile(filepath.Join(top, luaFile)) //nolint:gosec // The file is in this repository.
 	if err != nil {
 		return nil, fmt.Errorf("cannot read the health check: %w", err)
 	}

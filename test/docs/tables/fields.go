@@ -33,7 +33,7 @@ func fieldTables(paths ...string) func(top string) (string, error) {
 	return func(top string) (string, error) {
 		kinds := make([]string, len(paths))
 		for i, path := range paths {
-			raw, err := os.ReadFile(filepath.Join(top, path)) //nolint:gosec // A file of ours.
+			raw, err := os.ReadFile(filepath.Join(top, path)) //nolint:gosec // The file is in this repository.
 			if err == nil {
 				kinds[i], err = describeKind(raw)
 			}

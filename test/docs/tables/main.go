@@ -19,7 +19,7 @@ func main() {
 	top := flag.String("top", ".", "top of the source tree")
 	flag.Parse()
 	for name, content := range must(pages(*top)) {
-		if err := os.WriteFile(filepath.Join(*top, name), []byte(content), 0o644); err != nil { //nolint:gosec // For everybody to read.
+		if err := os.WriteFile(filepath.Join(*top, name), []byte(content), 0o644); err != nil { //nolint:gosec // The files are public.
 			fail(err)
 		}
 	}
@@ -69,7 +69,7 @@ func pages(top string) (map[string]string, error) {
 		return nil, err
 	}
 	for name, table := range tables {
-		raw, err := os.ReadFile(filepath.Join(top, name)) //nolint:gosec // A page of ours.
+		raw, err := os.ReadFile(filepath.Join(top, name)) //nolint:gosec // The page is in this repository.
 		if err != nil {
 			return nil, fmt.Errorf("cannot read page: %w", err)
 		}

@@ -33,7 +33,7 @@ type reason struct {
 }
 
 func readReasons(top string) (map[string]reason, error) {
-	raw, err := os.ReadFile(filepath.Join(top, "docs", "reasons.yaml")) //nolint:gosec // A file of ours.
+	raw, err := os.ReadFile(filepath.Join(top, "docs", "reasons.yaml")) //nolint:gosec // The file is in this repository.
 	if err != nil {
 		return nil, fmt.Errorf("cannot read reasons: %w", err)
 	}

@@ -26,10 +26,10 @@ func command(args []string) int {
 	case "shares":
 		fmt.Println(shares())
 	case "read":
-		_, err = os.Stat(args[2]) //nolint:gosec // The test names it.
+		_, err = os.Stat(args[2]) //nolint:gosec // The test chooses the argument.
 		fmt.Println(read(args[2]))
 	case "append":
-		err = os.WriteFile(args[2], []byte(read(args[2])+args[3]), 0o600) //nolint:gosec // The test names it.
+		err = os.WriteFile(args[2], []byte(read(args[2])+args[3]), 0o600) //nolint:gosec // The test chooses the argument.
 	case "await":
 		for read(args[2]) == "" {
 			time.Sleep(100 * time.Millisecond)

@@ -43,7 +43,7 @@ func answer(path string, to func(query string) string) {
 }
 
 func read(path string) string {
-	b, _ := os.ReadFile(path) //nolint:gosec // The kernel's.
+	b, _ := os.ReadFile(path) //nolint:gosec // The path is a kernel interface file.
 	return strings.TrimSpace(string(b))
 }
 

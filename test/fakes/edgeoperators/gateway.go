@@ -34,7 +34,7 @@ func StartGateways(ctx context.Context, cfg *rest.Config) (*Gateways, error) {
 	return g, nil
 }
 
-// Refuse rejects every route from now on, with the message why. If why is empty, routes are accepted.
+// Refuse rejects every route from now on, with the given message. If the message is empty, routes are accepted.
 func (g *Gateways) Refuse(why string) {
 	g.mu.Lock()
 	g.refusal = why

@@ -59,14 +59,13 @@ func (s *Server) status(r *runner) string {
 	}
 }
 
-// visibleTo reports whether the runner serves the jobs of the owner o or the repository in. If o and in are both nil, it is true for every
-// runner.
+// visibleTo reports whether the runner serves the jobs of the given owner or repository. If both are nil, it is true for every runner.
 func (r *runner) visibleTo(o *owner, in *repo) bool {
 	return r.editableBy(o, in) || r.owner == nil && r.repo == nil || in != nil && r.owner == in.owner
 }
 
-// editableBy reports whether the runner belongs to exactly the owner o or the repository in. If o and in are both nil, the request comes
-// from an administrator, and the result is true.
+// editableBy reports whether the runner belongs to exactly the given owner or repository. If both are nil, the request comes from an
+// administrator, and the result is true.
 func (r *runner) editableBy(o *owner, in *repo) bool {
 	return o == nil && in == nil || o != nil && r.owner == o || in != nil && r.repo == in
 }

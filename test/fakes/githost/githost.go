@@ -5,7 +5,7 @@ import (
 	"crypto/tls"
 	"net"
 	"net/http"
-	"net/http/cgi" //nolint:gosec // Its flaw was fixed in Go 1.6.3.
+	"net/http/cgi" //nolint:gosec // The package's vulnerability was fixed in Go 1.6.3.
 	"net/http/httptest"
 	"os"
 	"os/exec"

@@ -52,7 +52,7 @@ func definitions(ctx context.Context) ([]*unstructured.Unstructured, error) {
 	if err != nil {
 		return nil, err
 	}
-	defer os.RemoveAll(dir) //nolint:errcheck // A temporary folder.
+	defer os.RemoveAll(dir) //nolint:errcheck // The directory is temporary.
 	if err := assemble(ctx, from, dir); err != nil {
 		return nil, err
 	}
@@ -98,7 +98,7 @@ func assemble(ctx context.Context, from, dir string) error {
 
 // goCommand runs the go command in a folder, and returns what it prints.
 func goCommand(ctx context.Context, dir string, args ...string) ([]byte, error) {
-	cmd := exec.CommandContext(ctx, "go", args...) //nolint:gosec // Arguments of ours.
+	cmd := exec.CommandContext(ctx, "go", args...) //nolint:gosec // This package sets the arguments.
 	cmd.Dir = dir
 	cmd.Env = append(os.Environ(), "GOFLAGS=", "GOWORK=off", "GO111MODULE=on")
 	var stdout, stderr bytes.Buffer

@@ -82,7 +82,7 @@ func (k *KubeVirt) start(vmi *kubevirtv1.VirtualMachineInstance, disc map[string
 
 // live runs the guest until it terminates.
 func (k *KubeVirt) live(ctx context.Context, g *guest, disc map[string]string, fault FaultKind) ending {
-	switch fault { //nolint:exhaustive // The others strike elsewhere.
+	switch fault { //nolint:exhaustive // The other faults are handled elsewhere.
 	case FaultPowersOff:
 		return poweredOff
 	case FaultSilent:

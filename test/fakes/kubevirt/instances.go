@@ -117,7 +117,7 @@ func (i *instances) schedule(ctx context.Context, vmi *kubevirtv1.VirtualMachine
 	} else if err != nil {
 		return 0, err
 	}
-	switch i.faultOf(vmi) { //nolint:exhaustive // The others strike elsewhere.
+	switch i.faultOf(vmi) { //nolint:exhaustive // The other faults are handled elsewhere.
 	case FaultUnschedulable:
 		say(vmi, podScheduled, corev1.ConditionFalse, corev1.PodReasonUnschedulable, "0/3 nodes are available: 3 Insufficient devices.kubevirt.io/kvm.")
 		return 0, nil
@@ -305,5 +305,5 @@ func (i *instances) cdrom(ctx context.Context, vmi *kubevirtv1.VirtualMachineIns
 		}
 		return disc, nil
 	}
-	return nil, nil //nolint:nilnil // Nil is what there is.
+	return nil, nil //nolint:nilnil // A missing CD-ROM is not an error.
 }

@@ -105,7 +105,7 @@ func (w *world) register() {
 	req.Header.Set("Authorization", "token "+token)
 	res, err := http.DefaultClient.Do(req)
 	must(w.t, err)
-	defer res.Body.Close() //nolint:errcheck // It is read.
+	defer res.Body.Close() //nolint:errcheck // A close error does not matter after reading.
 	var r struct{ UUID, Token string }
 	must(w.t, json.NewDecoder(res.Body).Decode(&r))
 	must(w.t, w.Create(w.t.Context(), &corev1.Secret{

@@ -110,7 +110,7 @@ func (w *world) register(t *testing.T, name string) runnerobjects.Registration {
 	req.Header.Set("Authorization", "token "+token)
 	res, err := http.DefaultClient.Do(req)
 	must(t, err)
-	defer res.Body.Close() //nolint:errcheck // It is read.
+	defer res.Body.Close() //nolint:errcheck // A close error does not matter after reading.
 	var r runnerobjects.Registration
 	must(t, json.NewDecoder(res.Body).Decode(&r))
 	return r

@@ -1,5 +1,5 @@
-// Package volumeclaims simulates the PersistentVolumeClaims in an environment's namespace. It evaluates them with provider-runtime's own logic, so
-// that a test of another provider gets the status that the Environment would report.
+// Package volumeclaims simulates the PersistentVolumeClaims in an environment's namespace. It evaluates them with provider-runtime's own
+// logic, so that a test of another provider gets the status that the Environment would report.
 package volumeclaims
 
 import (

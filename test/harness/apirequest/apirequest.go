@@ -1,5 +1,5 @@
-// Package apirequest describes API requests for table tests. The client that runs a request determines the user, and whether the request is a dry
-// run.
+// Package apirequest describes API requests for table tests. The client that runs a request determines the user, and whether the request
+// is a dry run.
 package apirequest
 
 import (

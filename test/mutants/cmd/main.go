@@ -47,7 +47,7 @@ func hunt(ctx context.Context, only string) error {
 	if err != nil {
 		return fmt.Errorf("cannot make a folder to break: %w", err)
 	}
-	defer os.RemoveAll(dir) //nolint:errcheck // A temporary folder.
+	defer os.RemoveAll(dir) //nolint:errcheck // The directory is temporary.
 	tree, err := mutants.Copy(ctx, source, dir)
 	if err != nil {
 		return err

@@ -17,9 +17,9 @@ func run(args []string) error {
 	if len(args) != 2 {
 		return fmt.Errorf("takes a file and where it goes, not %v", args)
 	}
-	b, err := os.ReadFile(args[0]) //nolint:gosec // A copy is of what it is told to be.
+	b, err := os.ReadFile(args[0]) //nolint:gosec // The path comes from the command line.
 	if err != nil {
 		return err
 	}
-	return os.WriteFile(args[1], b, 0o755) //nolint:gosec // A program, for all users.
+	return os.WriteFile(args[1], b, 0o755) //nolint:gosec // All users must be able to run the binary.
 }

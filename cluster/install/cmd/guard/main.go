@@ -33,7 +33,7 @@ func run(out string) error {
 	if err != nil {
 		return err
 	}
-	if err := os.WriteFile(out, manifests, 0o644); err != nil { //nolint:gosec // G306: source is for everybody to read.
+	if err := os.WriteFile(out, manifests, 0o644); err != nil { //nolint:gosec // G306: source files are world-readable.
 		return fmt.Errorf("cannot write the roles and admission policies: %w", err)
 	}
 	return nil

@@ -148,7 +148,7 @@ func TokenFrom(tokenURL string) (string, error) {
 	if err != nil || u.Scheme != "file" {
 		return "", fmt.Errorf("invalid token-url %q: only file: is supported", tokenURL)
 	}
-	raw, err := os.ReadFile(u.Path) //nolint:gosec // Whoever starts the command says which file.
+	raw, err := os.ReadFile(u.Path) //nolint:gosec // The path comes from the command line.
 	if err != nil {
 		return "", fmt.Errorf("cannot read the token: %w", err)
 	}
