@@ -1,4 +1,4 @@
-# Checks every change. A tag that passes is published and signed: contributing/releases.md.
+# Checks every change. A tag that passes the checks is published and signed. See contributing/releases.md.
 name: ci
 
 on:
@@ -7,7 +7,7 @@ on:
     branches: [main]
     tags: ["v*"]
   schedule:
-    - cron: "17 4 * * 1" # Vulnerabilities become known without a change of ours.
+    - cron: "17 4 * * 1" # Run weekly, because new vulnerabilities are published even when the code does not change.
 
 permissions:
   contents: read
@@ -22,7 +22,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     container:
-      # The tests run a real node, as root on Debian 12. Its containerd needs a /tmp that is no overlay.
+      # The tests run a real node, as root on Debian 12. Its containerd needs a /tmp that is not on an overlay filesystem.
       image: golang:1.26-bookworm
       options: --privileged --cgroupns=host --init --volume /tmp
     steps:
@@ -38,7 +38,7 @@ jobs:
       - run: make lint-workflows
       - run: .ci/run
 
-  plugin: # People run it on their laptops.
+  plugin: # Users run the plugin on their laptops.
     if: github.event_name != 'schedule'
     strategy:
       fail-fast: false
@@ -75,9 +75,9 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     permissions:
-      contents: write # the release and its files
-      packages: write # the registry
-      id-token: write # the identity that cosign signs with
+      contents: write # To create the release and upload its files.
+      packages: write # To push to the registry.
+      id-token: write # To get the identity that cosign signs with.
     env:
       VERSION: ${{ github.ref_name }}
     steps:
@@ -88,7 +88,7 @@ jobs:
         with:
           go-version: "1.26"
           check-latest: true
-          cache: false # Nothing that another run wrote goes into a release.
+          cache: false # A release must not contain anything that another run cached.
       - uses: sigstore/cosign-installer@v3
       - run: go install github.com/google/go-containerregistry/cmd/crane@v0.21.7
       - name: Build

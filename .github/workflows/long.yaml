@@ -1,4 +1,4 @@
-# Runs each part of make test-long as a job of its own: contributing/testing.md.
+# Runs each part of make test-long as a separate job. See contributing/testing.md.
 name: long
 
 on:
@@ -27,7 +27,7 @@ jobs:
           go-version: "1.26"
           cache: false
       - id: list
-        shell: bash # With pipefail.
+        shell: bash # Naming the shell explicitly enables pipefail.
         run: |
           names=$(make long-parts | jq --raw-input --null-input --compact-output '[inputs]')
           echo "names=$names" >>"$GITHUB_OUTPUT"
@@ -40,9 +40,9 @@ jobs:
       matrix:
         part: ${{ fromJSON(needs.parts.outputs.names) }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 90 # A part takes at most 30 minutes, after its programs are built.
+    timeout-minutes: 90 # A part takes at most 30 minutes, after its binaries are built.
     container:
-      # As in ci.yaml.
+      # See ci.yaml for the reasons for these container settings.
       image: golang:1.26-bookworm
       options: --privileged --cgroupns=host --init --volume /tmp
     steps:

@@ -1,4 +1,4 @@
-# A tenant with clusters of its own: every field, with its meaning in `kubectl explain tenant.spec`.
+# A tenant with its own clusters. This example sets every field. `kubectl explain tenant.spec` describes them.
 apiVersion: steading.dev/v1alpha1
 kind: Tenant
 metadata:

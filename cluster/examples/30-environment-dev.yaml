@@ -1,4 +1,4 @@
-# Placed on the context it names, exposed by name, with a database beside the runtime.
+# An environment that runs on a specific context, is exposed at a hostname, and has a database beside the runtime.
 apiVersion: steading.dev/v1alpha1
 kind: Environment
 metadata:

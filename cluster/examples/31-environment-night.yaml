@@ -1,4 +1,4 @@
-# Deployed and scaled to zero. It keeps its data and still counts against the quota.
+# A stopped environment, which is deployed but scaled to zero. It keeps its data and still counts against the quota.
 apiVersion: steading.dev/v1alpha1
 kind: Environment
 metadata:

@@ -1,4 +1,4 @@
-# A record of an environment that runs elsewhere: counted, not deployed. It stays Registered.
+# Registers an environment that runs outside the platform. It is counted but not deployed, and stays in the phase Registered.
 apiVersion: steading.dev/v1alpha1
 kind: Environment
 metadata:

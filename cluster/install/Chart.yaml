@@ -9,7 +9,7 @@ kubeVersion: ">=1.32.0-0"
 home: https://github.com/steading-dev/steading
 sources:
 - https://github.com/steading-dev/steading/tree/main/cluster/install
-# The build sets these too: the registry that the packages name each other by, and whether it has flat names.
+# The build also sets these: the registry in the packages' references to each other, and whether that registry uses flat names.
 annotations:
   steading.dev/built-for: ghcr.io/steading-dev
   steading.dev/flat: "false"

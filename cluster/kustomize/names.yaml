@@ -1,4 +1,4 @@
-# Tells kustomize which fields of Steading's claims name a Secret or a ConfigMap, so that they follow the names that it generates.
+# Lists the fields of Steading's claims that refer to a Secret or a ConfigMap, so that kustomize updates them with its generated names.
 nameReference:
 - kind: Secret
   version: v1

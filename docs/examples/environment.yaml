@@ -1,4 +1,4 @@
-# An ordinary image with its settings, its code and its hours. Put your own repository and token here.
+# An environment with an ordinary image, settings, a repository and working hours. Substitute your own repository and token.
 apiVersion: steading.dev/v1alpha1
 kind: Environment
 metadata: {name: shop, namespace: tenant-globex}

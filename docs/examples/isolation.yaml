@@ -1,5 +1,5 @@
-# What Steading puts into the namespace of an environment of 8 CPU, 20Gi memory and 40Gi storage. Do not apply it yourself.
-# test/security compares this file with the real objects.
+# The objects that Steading creates in the namespace of an environment of 8 CPU, 20Gi memory and 40Gi storage. Do not apply this file
+# yourself. test/security compares this file with the real objects.
 apiVersion: v1
 kind: ResourceQuota
 metadata: {name: steading-quota}
@@ -50,7 +50,7 @@ spec:
   egress:
   - to:
     - namespaceSelector: {}
-    # And an ipBlock for each network outside 169.254.0.0/16, 100.100.100.200, 168.63.129.16, fe80::/10 and fd00:ec2::254.
+    # There is also an ipBlock for each network outside 169.254.0.0/16, 100.100.100.200, 168.63.129.16, fe80::/10 and fd00:ec2::254.
   - ports:
     - {protocol: UDP, port: 53}
     - {protocol: TCP, port: 53}

@@ -19,7 +19,7 @@ metadata: {name: "system:coredns"}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "system:coredns"}
 subjects: [{kind: ServiceAccount, name: coredns, namespace: kube-system}]
 ---
-# Only a node with an uplink forwards names outside the cluster.
+# Only a node with an uplink forwards queries for names outside the cluster.
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: coredns, namespace: kube-system}

@@ -35,11 +35,12 @@ spec:
       containers:
       - name: kube-network-policies
         image: ${NETWORK_POLICIES}
-        # It rewrites its rules whenever a pod of its node changes, and the kernel then drops the packets that wait for a verdict, so
-        # DNS lookups time out. No node is called "none", so it writes its rules only once. namespaces.sh sends it the packets of all pods.
+        # kube-network-policies rewrites its rules whenever a pod on its node changes. The kernel then drops the queued packets, so DNS
+        # lookups time out. No node is named "none", so with this name the rules are written only once. namespaces.sh queues the packets of
+        # all pods.
         args: [--hostname-override=none, --nfqueue-id=98, --disable-nri, "--metrics-bind-address=127.0.0.1:9080"]
         resources:
           requests: {cpu: 10m, memory: 32Mi}
           limits: {memory: 128Mi}
-        # It sets packet filter rules of the node's network namespace, and judges the packets that they queue.
+        # The container sets packet filter rules in the node's network namespace, and evaluates the packets that those rules queue.
         securityContext: {runAsUser: 0, privileged: true}

@@ -2,7 +2,7 @@ apiVersion: v1
 kind: ServiceAccount
 metadata: {name: provisioner, namespace: kube-system}
 ---
-# What the library that it is made with asks for.
+# The permissions that the provisioner's library requires.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata: {name: "steading-local:provisioner"}
@@ -53,7 +53,7 @@ spec:
         resources:
           requests: {cpu: 10m, memory: 32Mi}
           limits: {memory: 128Mi}
-        # It makes folders on the node, and removes what pods have left in them.
+        # The provisioner creates directories on the node, and removes the files that pods have left in them.
         securityContext: {runAsUser: 0, readOnlyRootFilesystem: true}
         volumeMounts: [{name: volumes, mountPath: "${INSIDE}/volumes"}]
       volumes: [{name: volumes, hostPath: {path: "${INSIDE}/volumes", type: Directory}}]

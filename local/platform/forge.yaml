@@ -1,4 +1,4 @@
-# What make forge applies. It fills in the variables.
+# The objects that make forge applies, after substituting the variables.
 apiVersion: steading.dev/v1alpha1
 kind: Tenant
 metadata: {name: demo, namespace: steading-system}

@@ -1,4 +1,4 @@
-# Previews take this file from main, and the page from their pull request.
+# Previews use this file from the branch main, and the web page from their pull request.
 name: shop
 services:
   web:

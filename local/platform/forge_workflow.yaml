@@ -1,4 +1,4 @@
-# The image of these jobs has no Node for actions/checkout, so the first step does the same by hand.
+# The image of these jobs does not have Node.js, which actions/checkout needs, so the first step checks out the code itself.
 on: push
 jobs:
   build:

@@ -10,7 +10,7 @@ metadata:
 spec:
   crossplane:
     version: ">=v2.4.0"
-  # The builder points these at the packages of its own run.
+  # The package build replaces these references with the packages from the same build.
   dependsOn:
   - apiVersion: pkg.crossplane.io/v1
     kind: Function

@@ -1,9 +1,10 @@
-# Kinds that Argo CD does not watch. Ours are written often, never by hand, and belong to nothing in git.
+# Kinds that Argo CD does not watch. The Steading kinds in this list change often, are never written manually, and belong to no object in
+# git.
 - apiGroups: [runtime.steading.dev]
   kinds: [AccessRequest, Account, Ledger, ProviderConfigUsage, SignIn, Task, UsageDay, UsageEvent, UsageSample]
 - apiGroups: [backup.steading.dev, engine.steading.dev, forgejo.steading.dev]
   kinds: [BundleRequest, ProviderConfigUsage]
-# Argo CD 3.2 has these as its default, which this list takes the place of.
+# The default exclusions of Argo CD 3.2. They are repeated here, because this list replaces the defaults.
 - apiGroups: ['', discovery.k8s.io]
   kinds: [Endpoints, EndpointSlice]
 - apiGroups: [coordination.k8s.io]

@@ -1,8 +1,8 @@
-# What Argo CD has to know of Steading, as keys of its ConfigMap argocd-cm. It leaves all other keys alone. The tracking method,
-# the exclusions and the health of Applications are for all Applications: docs/operate/argocd.md says how to keep your own.
+# Argo CD's settings for Steading, as keys of the ConfigMap argocd-cm. Other keys are not changed. The tracking method, the exclusions and
+# the health check of Applications affect all Applications. docs/operate/argocd.md explains how to keep your own settings.
 #   kubectl apply --server-side -k cluster/argocd/settings
-# Kinds are named one by one, because Argo CD counts a missing object against an Application's health only if its kind has a
-# check of its own, and asks wildcards in no order.
+# Each kind is listed explicitly, because Argo CD counts a missing object against an Application's health only if its kind has its own
+# check, and evaluates wildcards in an undefined order.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: argocd
@@ -14,8 +14,8 @@ generatorOptions:
 configMapGenerator:
 - name: argocd-cm
   literals:
-  # Labels are copied from a claim to its composite and further, and would have Argo CD take these for what it should prune.
-  # The annotation is copied too, but names the object that it is about.
+  # Track by annotation. A claim's labels are copied to its composite and further resources, so tracking by label would make Argo CD prune
+  # them. The annotation is copied too, but its value identifies the original object.
   - application.resourceTrackingMethod=annotation
   files:
   - resource.exclusions=exclusions.yaml
@@ -45,7 +45,8 @@ configMapGenerator:
   - resource.customizations.health.runtime.steading.dev_Home=health/reconciled.lua
   - resource.customizations.health.runtime.steading.dev_Placement=health/reconciled.lua
   - resource.customizations.health.runtime.steading.dev_Release=health/reconciled.lua
-  # What else is ours. AccessRequest, Account, BundleRequest, Ledger, SignIn, Task, the usage records and ProviderConfigUsage are excluded.
+  # Steading's other kinds. AccessRequest, Account, BundleRequest, Ledger, SignIn, Task, the usage records and ProviderConfigUsage are
+  # excluded.
   - resource.customizations.health.backup.steading.dev_TenantExport=health/backup.lua
   - resource.customizations.health.backup.steading.dev_TenantRestore=health/backup.lua
   - resource.customizations.health.forgejo.steading.dev_RunnerInstance=health/runnerinstance.lua
@@ -58,7 +59,7 @@ configMapGenerator:
   - resource.customizations.health.runtime.steading.dev_EdgeRemainder=health/edgeremainder.lua
   - resource.customizations.health.runtime.steading.dev_ClusterProviderConfig=health/providerconfig.lua
   - resource.customizations.health.runtime.steading.dev_ProviderConfig=health/providerconfig.lua
-  # Crossplane's.
+  # Crossplane's kinds.
   - resource.customizations.health.pkg.crossplane.io_Configuration=health/crossplane.lua
   - resource.customizations.health.pkg.crossplane.io_ConfigurationRevision=health/crossplane.lua
   - resource.customizations.health.pkg.crossplane.io_Function=health/crossplane.lua
@@ -73,5 +74,5 @@ configMapGenerator:
   - resource.customizations.health.pkg.crossplane.io_ImageConfig=health/record.lua
   - resource.customizations.health.pkg.crossplane.io_Lock=health/record.lua
   - resource.customizations.health.apiextensions.crossplane.io_Composition=health/record.lua
-  # Argo CD's own.
+  # Argo CD's own kinds.
   - resource.customizations.health.argoproj.io_Application=health/application.lua

@@ -1,6 +1,5 @@
-# DNS records and certificates of exposed services, for external-dns and cert-manager to look at. Only the solvers of
-# HTTP-01 challenges run here, and no tenant has any rights here.
-# Uninstalling the chart leaves this namespace and what it holds.
+# Holds the DNS records and certificates of exposed services, which external-dns and cert-manager watch. Only the solvers of HTTP-01
+# challenges run here, and tenants have no permissions here. Uninstalling the chart keeps this namespace and its content.
 apiVersion: v1
 kind: Namespace
 metadata:

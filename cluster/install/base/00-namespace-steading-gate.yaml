@@ -1,5 +1,5 @@
-# The gate, which puts a login and waking in front of exposed services, and the routes that lead to it. provider-runtime fills this
-# namespace when the first environment needs it. No tenant has any rights here.
+# Holds the auth proxy (gate), which enforces sign-in and wakes environments, and the routes that lead to it. provider-runtime creates
+# these objects when the first environment needs them. Tenants have no permissions here.
 apiVersion: v1
 kind: Namespace
 metadata:

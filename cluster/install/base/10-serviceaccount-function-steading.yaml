@@ -1,4 +1,4 @@
-# The composition function only answers Crossplane's calls, so it has no rights and no token.
+# The composition function only answers Crossplane's calls, so it has no permissions and no token.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

@@ -1,4 +1,4 @@
-# The provider of backups. 34-rbac-provider-backup.yaml grants its rights.
+# The provider of backups. 34-rbac-provider-backup.yaml grants its permissions.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

@@ -1,4 +1,4 @@
-# The provider of machines without Kubernetes. 34-rbac-provider-engine.yaml grants its rights.
+# The provider of machines without Kubernetes. 34-rbac-provider-engine.yaml grants its permissions.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

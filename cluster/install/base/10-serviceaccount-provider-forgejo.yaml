@@ -1,5 +1,4 @@
-# The provider of runner pools. 33-rbac-provider-forgejo.yaml grants its rights, and refuse-provider-forgejo-elsewhere narrows
-# them.
+# The provider of runner pools. 33-rbac-provider-forgejo.yaml grants its permissions, and refuse-provider-forgejo-elsewhere restricts them.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

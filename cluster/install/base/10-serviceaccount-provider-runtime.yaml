@@ -1,5 +1,5 @@
-# The provider of tenants, placements, environments and releases. 30-rbac-provider-runtime.yaml grants its rights, and the
-# refuse-provider-* policies narrow them.
+# The provider of tenants, placements, environments and releases. 30-rbac-provider-runtime.yaml grants its permissions, and the
+# refuse-provider-* policies restrict them.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

@@ -1,5 +1,6 @@
 # Lets provider-backup save the Secrets and ConfigMaps that a claim names, and restore missing ones. It is bound as
-# steading-backup-<environment> in the tenant's namespace, and as steading-backup-recovery.kit while all of them are read for a kit.
+# steading-backup-<environment> in the tenant's namespace, and as steading-backup-recovery.kit while the provider reads all of them for a
+# recovery kit.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -1,9 +1,10 @@
-# The rights of Helm in an environment's namespace. The role is bound only there, to the ServiceAccount steading-deployer, which
-# runs all of the environment's Helm actions.
+# The permissions of Helm in an environment's namespace. The role is bound only there, to the ServiceAccount steading-deployer, which runs
+# all of the environment's Helm actions.
 #
-# It can create roles, but without escalate and bind none stronger than itself. It includes steading:environment-owner, so that
-# it can grant those rights to the runtime. It cannot create DaemonSets, because an environment must not depend on the number of
-# nodes. refuse-changing-guard-rails protects objects named steading-* or labelled as Steading's.
+# The deployer can create roles. It does not have the verbs escalate and bind, so those roles cannot exceed its own permissions. This role
+# includes steading:environment-owner, so that the deployer can grant those permissions to the runtime. The deployer cannot create
+# DaemonSets, because an environment must not depend on the number of nodes. refuse-changing-guard-rails protects objects named steading-*
+# or labelled as Steading's.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -34,7 +35,7 @@ rules:
 - apiGroups: [rbac.authorization.k8s.io]
   resources: [rolebindings, roles]
   verbs: [create, delete, deletecollection, get, list, patch, update, watch]
-# What charts commonly grant their pods: leader election and events.
+# Permissions that charts commonly grant their pods: leader election and events.
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
   verbs: [create, delete, deletecollection, get, list, patch, update, watch]

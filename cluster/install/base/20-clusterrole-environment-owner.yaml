@@ -23,7 +23,7 @@ rules:
 - apiGroups: [""]
   resources: [pods/log]
   verbs: [get]
-# Both verbs: create for SPDY, get for WebSockets of clients before Kubernetes 1.35.
+# Both verbs are needed: create for SPDY, and get for the WebSockets of clients before Kubernetes 1.35.
 - apiGroups: [""]
   resources: [pods/attach, pods/exec, pods/portforward]
   verbs: [create, get]

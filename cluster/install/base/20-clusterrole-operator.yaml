@@ -1,6 +1,6 @@
-# The rights of the platform's operators, bound to the group steading:operators. Writing namespaces and bindings is left to
-# cluster administrators. The admission policies treat this group, system:masters and kubeadm:cluster-admins as operators. The
-# chart's value operators adds more.
+# The permissions of the platform's operators, bound to the group steading:operators. Writing namespaces and bindings is left to cluster
+# administrators. The admission policies treat this group, system:masters and kubeadm:cluster-admins as operators. The chart's value
+# operators adds more.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

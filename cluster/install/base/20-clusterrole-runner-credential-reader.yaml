@@ -1,5 +1,5 @@
-# provider-engine copies runners' credentials into their containers, and pulls their images with the pool's pull Secret.
-# provider-forgejo binds this role to it in a job namespace, while a pool with spec.engine names that namespace.
+# provider-engine copies runners' credentials into their containers, and pulls their images with the pool's pull Secret. provider-forgejo
+# binds this role to provider-engine in a job namespace, while a pool with spec.engine names that namespace.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -1,7 +1,7 @@
-# The rights of provider-forgejo in a job namespace, which an operator has labelled steading.dev/runners-for. The role is bound
-# there as steading-runners, only while a pool names the namespace.
+# The permissions of provider-forgejo in a job namespace, which an operator has labelled steading.dev/runners-for. The role is bound there
+# as steading-runners, only while a pool names the namespace.
 #
-# The provider lists Secrets to find leftover runner credentials. That adds no access: whoever creates pods in a namespace can
+# The provider lists Secrets to find leftover runner credentials. That adds no access: any account that can create pods in a namespace can
 # mount its Secrets.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -34,7 +34,7 @@ rules:
 - apiGroups: [""]
   resources: [persistentvolumeclaims, services]
   verbs: [create, delete, get]
-# Only an event says why a Job cannot create its pod, for example an exhausted quota.
+# Only an event reports why a Job cannot create its pod, for example an exhausted quota.
 - apiGroups: [""]
   resources: [events]
   verbs: [list]

@@ -1,32 +1,32 @@
-# What a tenant's members may do in the tenant's namespace, besides steading:tenant-viewer. Bound there as steading-members. The
-# policies refuse-others-* hold them to their own objects.
+# The permissions of a tenant's members in the tenant's namespace, in addition to steading:tenant-viewer. The role is bound there as
+# steading-members. The policies refuse-others-* restrict members to their own objects.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: steading:tenant-member
   labels: {app.kubernetes.io/part-of: steading}
 rules:
-# Repeated, so that the policies hold whichever binding is written first.
+# Repeated from steading:tenant-viewer, so that the policies apply regardless of which binding is created first.
 - apiGroups: [steading.dev]
   resources: [memberships]
   verbs: [use]
-# Without deletecollection, by which the policies know owners.
+# The verb deletecollection is omitted, because the policies use it to recognize owners.
 - apiGroups: [steading.dev]
   resources: [environments]
   verbs: [create, delete, patch, update]
-# Without patch: a patch is applied before admission sees it, and its errors can quote the stored data.
+# The verb patch is omitted, because a patch is applied before admission sees it, and its errors can quote the stored data.
 - apiGroups: [""]
   resources: [configmaps, secrets]
   verbs: [create, delete, update]
-# Only a network path. The Context's cluster asks for a token.
+# This grants only network access. The Context's cluster still requires a token.
 - apiGroups: [relay.runtime.steading.dev]
   resources: [contexts/portforward]
   verbs: [create, get]
-# Without create, which opens every environment. The relay then asks the claim.
+# The verb create is omitted, because it gives access to every environment. Without it, the relay checks the user's access in the claim.
 - apiGroups: [relay.engine.steading.dev]
   resources: [environments/exec, environments/log, environments/portforward]
   verbs: [get]
-# provider-backup gives a requester only what is open to them. No status has data in the clear.
+# provider-backup returns only the data that the requester may access. No status contains unencrypted data.
 - apiGroups: [backup.steading.dev]
   resources: [bundlerequests, tenantexports, tenantrestores]
   verbs: [create, delete, get, list, watch]

@@ -1,5 +1,5 @@
-# What a tenant's owners may do in the tenant's namespace, tenant-<tenant>: write claims and what claims refer to. Bound
-# there as steading-owners.
+# Lets a tenant's owners write claims, and the objects that claims refer to, in the namespace tenant-<tenant>. The role is bound there as
+# steading-owners.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -9,7 +9,7 @@ rules:
 - apiGroups: [steading.dev]
   resources: [contexts, environments, runnerpools]
   verbs: [create, delete, deletecollection, get, list, patch, update, watch]
-# No Tenant lives here, but kubectl get claim asks for every kind of claim.
+# The namespace contains no Tenant, but kubectl get claim lists every kind of claim.
 - apiGroups: [steading.dev]
   resources: [tenants]
   verbs: [list]

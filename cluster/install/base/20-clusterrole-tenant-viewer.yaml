@@ -1,19 +1,19 @@
-# What a tenant's viewers and members may do in the tenant's namespace. Bound there as steading-viewers. They have no binding in any
-# environment's namespace, so whoever leaves the tenant leaves no right behind.
+# The permissions of a tenant's viewers and members in the tenant's namespace. The role is bound there as steading-viewers. These users
+# have no binding in any environment's namespace, so a user who leaves the tenant keeps no permissions.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: steading:tenant-viewer
   labels: {app.kubernetes.io/part-of: steading}
 rules:
-# No such resource is served. The policies refuse-others-* know members and viewers by this right.
+# This resource does not exist. The policies refuse-others-* use the permission to recognize members and viewers.
 - apiGroups: [steading.dev]
   resources: [memberships]
   verbs: [use]
 - apiGroups: [steading.dev]
   resources: [contexts, environments, runnerpools]
   verbs: [get, list, watch]
-# No Tenant lives here, but kubectl get claim asks for every kind of claim.
+# The namespace contains no Tenant, but kubectl get claim lists every kind of claim.
 - apiGroups: [steading.dev]
   resources: [tenants]
   verbs: [list]

@@ -1,18 +1,18 @@
-# The rights of provider-runtime on the platform's own cluster. It never uses this account on a registered cluster, and Helm
-# never uses it: see steading:environment-deployer. The ServiceAccount is in steading-system, or in crossplane-system when the
-# provider runs as a package. Crossplane's RBAC manager also gives a package its own kinds, and read and write access to Secrets,
-# ConfigMaps, Events and Leases in all namespaces.
+# The permissions of provider-runtime on the platform's own cluster. It never uses this account on a registered cluster, and Helm never
+# uses it: see steading:environment-deployer. The ServiceAccount is in steading-system, or in crossplane-system when the provider runs as a
+# package. Crossplane's RBAC manager also gives a package its own kinds, and read and write access to Secrets, ConfigMaps, Events and
+# Leases in all namespaces.
 #
-# Two admission policies narrow both accounts further than RBAC can. refuse-provider-foreign-namespaces allows only namespaces
-# with Steading's identity, and refuse-provider-elsewhere only objects in them. Admission does not see reads, so the limits on
-# reading Secrets below do not hold for a package.
+# Two admission policies restrict both accounts further than RBAC can. refuse-provider-foreign-namespaces allows only namespaces with
+# Steading's identity, and refuse-provider-elsewhere only objects in them. Admission does not see reads, so the limits on reading Secrets
+# below do not hold for a package.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: steading:provider-runtime
   labels: {app.kubernetes.io/part-of: steading}
 rules:
-# Its own kinds. They are written in steading-system only: see the Role below.
+# The provider's own kinds. They are written in steading-system only: see the Role below.
 - apiGroups: [runtime.steading.dev]
   resources:
   - boundaries
@@ -37,7 +37,7 @@ rules:
 - apiGroups: [engine.steading.dev]
   resources: [enginenodes, workloads]
   verbs: [list, watch]
-# An update asks for an export where backups are set up, and for a restore if it fails.
+# An update creates an export if backups are configured, and a restore if the update fails.
 - apiGroups: [backup.steading.dev]
   resources: [clusterproviderconfigs]
   resourceNames: [default]
@@ -107,11 +107,11 @@ rules:
 - apiGroups: [rbac.authorization.k8s.io]
   resources: [rolebindings]
   verbs: [create, delete, get, list, patch, watch]
-# It makes roles in steading-system only: see below.
+# The provider creates roles only in steading-system: see the Role below.
 - apiGroups: [rbac.authorization.k8s.io]
   resources: [roles]
   verbs: [get, list, watch]
-# The roles that it may bind without holding their rights.
+# The roles that the provider may bind without holding their permissions.
 - apiGroups: [rbac.authorization.k8s.io]
   resources: [clusterroles]
   resourceNames:
@@ -128,7 +128,7 @@ rules:
   resources: [clusterroles]
   resourceNames: ["system:openshift:scc:nonroot-v2"]
   verbs: [bind]
-# Rancher's webhook asks for this before it lets a namespace have Pod Security labels.
+# Rancher's webhook requires this permission to set Pod Security labels on a namespace.
 - apiGroups: [management.cattle.io]
   resources: [projects]
   verbs: [updatepsa]
@@ -150,7 +150,7 @@ rules:
 - apiGroups: [apps]
   resources: [deployments, replicasets, statefulsets]
   verbs: [list, watch]
-# To see whether the cluster has what a class names, and which architectures a tenant with a registry builds for.
+# To check that the cluster has the objects that a class refers to, and to find the architectures that a tenant with a registry builds for.
 - apiGroups: [node.k8s.io]
   resources: [runtimeclasses]
   verbs: [get]
@@ -160,18 +160,18 @@ rules:
 - apiGroups: [""]
   resources: [nodes]
   verbs: [list]
-# To see which nodes reach the volumes of a stack that has to move.
+# To find the nodes that can access a stack's volumes when the stack has to move.
 - apiGroups: [""]
   resources: [persistentvolumes]
   verbs: [get]
-# People who sign in at the login. login/20-accounts.yaml has the rights to answer them.
+# To read sign-ins at the login service. login/20-accounts.yaml grants the permissions to respond to them.
 - apiGroups: [runtime.steading.dev]
   resources: [accounts, signins]
   verbs: [list, watch]
 - apiGroups: [runtime.steading.dev]
   resources: [accounts]
   verbs: [get]
-# Owners ask for tokens of their environments.
+# To handle owners' requests for tokens for their environments.
 - apiGroups: [runtime.steading.dev]
   resources: [accessrequests]
   verbs: [delete, list, watch]
@@ -182,12 +182,12 @@ rules:
   resources: [serviceaccounts/token]
   resourceNames: [steading-visitor]
   verbs: [create]
-# To revoke those tokens when somebody loses access.
+# To revoke those tokens when a user loses access.
 - apiGroups: [""]
   resources: [serviceaccounts]
   resourceNames: [steading-visitor]
   verbs: [delete]
-# The relay: it registers its own API group while a request asks for it, and checks who calls.
+# The relay registers its own API group while a request needs it, and checks each caller's access.
 - apiGroups: [apiregistration.k8s.io]
   resources: [apiservices]
   resourceNames: [v1alpha1.relay.runtime.steading.dev]
@@ -224,7 +224,7 @@ metadata:
   namespace: steading-system
   labels: {app.kubernetes.io/part-of: steading}
 rules:
-# Crossplane makes and deletes managed resources; the provider keeps their finalizers, annotations and status.
+# Crossplane creates and deletes managed resources; the provider updates their finalizers, annotations and status.
 - apiGroups: [runtime.steading.dev]
   resources:
   - boundaries
@@ -258,7 +258,7 @@ rules:
 - apiGroups: [runtime.steading.dev]
   resources: [providerconfigs, providerconfigs/status]
   verbs: [update]
-# Asked for where the OwnerReferencesPermissionEnforcement admission plugin is on.
+# Required if the admission plugin OwnerReferencesPermissionEnforcement is enabled.
 - apiGroups: [runtime.steading.dev]
   resources: [boundaries/finalizers, clusters/finalizers, edges/finalizers, homes/finalizers, placements/finalizers, releases/finalizers, tasks/finalizers, updaters/finalizers]
   verbs: [update]
@@ -268,7 +268,7 @@ rules:
 - apiGroups: [runtime.steading.dev]
   resources: [providerconfigusages]
   verbs: [create, delete, update]
-# Usage events and samples are written once, and may go when they are counted into a day.
+# Usage events and samples are written once, and may be deleted after they are counted in a UsageDay.
 - apiGroups: [runtime.steading.dev]
   resources: [usageevents, usagesamples]
   verbs: [create, delete]

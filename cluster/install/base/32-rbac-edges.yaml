@@ -1,5 +1,5 @@
-# The rights that provider-runtime needs to expose environments. It keeps DNS records and certificates in steading-edge. It
-# writes routes and certificate copies as the environment's deployer, so here it only reads routes.
+# The permissions that provider-runtime needs to expose environments. It keeps DNS records and certificates in steading-edge. It writes
+# routes and certificate copies as the environment's deployer, so here it only reads routes.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -16,11 +16,11 @@ rules:
 - apiGroups: [gateway.networking.k8s.io]
   resources: [httproutes]
   verbs: [list, watch]
-# Whether a Gateway has a listener with a certificate for an environment's hosts.
+# To check whether a Gateway has a listener with a certificate for an environment's hosts.
 - apiGroups: [gateway.networking.k8s.io]
   resources: [gateways]
   verbs: [get]
-# Whether external-dns and cert-manager are installed, metadata only.
+# To check whether external-dns and cert-manager are installed. The provider reads only metadata.
 - apiGroups: [apiextensions.k8s.io]
   resources: [customresourcedefinitions]
   verbs: [list, watch]
@@ -42,7 +42,7 @@ subjects:
   name: provider-runtime
   namespace: crossplane-system
 ---
-# What an Edge could not clean up.
+# Records of the resources that an Edge could not clean up.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -92,11 +92,11 @@ rules:
 - apiGroups: [cert-manager.io]
   resources: [certificaterequests]
   verbs: [list, watch]
-# The challenge of a deleted Certificate stays as long as its issuer does, unless somebody deletes it.
+# To delete the Challenge of a deleted Certificate, which would otherwise remain as long as its issuer exists.
 - apiGroups: [acme.cert-manager.io]
   resources: [challenges]
   verbs: [delete, list, watch]
-# The certificates themselves. cert-manager leaves them behind.
+# The certificates' Secrets, which cert-manager does not delete.
 - apiGroups: [""]
   resources: [secrets]
   verbs: [delete, get, list, watch]

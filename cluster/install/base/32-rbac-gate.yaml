@@ -1,4 +1,5 @@
-# The rights with which provider-runtime runs the gate on the platform's own cluster, and keeps the routes that lead to it.
+# The permissions with which provider-runtime runs the auth proxy (gate) on the platform's own cluster, and manages the routes that lead to
+# it.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -22,11 +23,11 @@ rules:
 - apiGroups: [policy]
   resources: [poddisruptionbudgets]
   verbs: [create, get, update]
-# What the gate is told about each environment, and its answers.
+# The gate's configuration for each environment, and the data that the gate reports back.
 - apiGroups: [""]
   resources: [configmaps]
   verbs: [create, delete, get, list, patch, watch]
-# The key of its cookies, its pull Secret, and the certificates of its Ingresses.
+# The gate's cookie key, its pull Secret, and the certificates of its Ingresses.
 - apiGroups: [""]
   resources: [secrets]
   verbs: [create, delete, get, list, update]

@@ -1,15 +1,14 @@
-# The rights of provider-forgejo. Its ServiceAccount is in steading-system, or in crossplane-system when it runs as a package. It
+# The permissions of provider-forgejo. Its ServiceAccount is in steading-system, or in crossplane-system when it runs as a package. It
 # binds itself to steading:runner-spawner in job namespaces and to steading:runner-token-reader in tenants' namespaces;
-# refuse-provider-forgejo-elsewhere limits where. Crossplane's RBAC manager also gives a package its own kinds, and read and
-# write access to Secrets, ConfigMaps, Events and Leases in all namespaces. That policy refuses the writes, but nothing can
-# refuse the reads.
+# refuse-provider-forgejo-elsewhere limits where. Crossplane's RBAC manager also gives a package its own kinds, and read and write access
+# to Secrets, ConfigMaps, Events and Leases in all namespaces. That policy refuses the writes, but nothing can refuse the reads.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: steading:provider-forgejo
   labels: {app.kubernetes.io/part-of: steading}
 rules:
-# Its own kinds. They are written in steading-system only: see the Role below.
+# The provider's own kinds. They are written in steading-system only: see the Role below.
 - apiGroups: [forgejo.steading.dev]
   resources: [clusterproviderconfigs, providerconfigs, providerconfigusages, runnerinstances, runners]
   verbs: [list, watch]
@@ -43,7 +42,7 @@ rules:
   - runnerinstances.forgejo.steading.dev
   - runners.forgejo.steading.dev
   verbs: [get]
-# Whether a namespace was given to the tenant's runners.
+# To check whether a namespace was given to the tenant's runners.
 - apiGroups: [""]
   resources: [namespaces]
   verbs: [get, list, watch]
@@ -98,7 +97,7 @@ metadata:
   namespace: steading-system
   labels: {app.kubernetes.io/part-of: steading}
 rules:
-# Crossplane makes and deletes pools; the provider keeps their finalizers, annotations and status.
+# Crossplane creates and deletes pools; the provider updates their finalizers, annotations and status.
 - apiGroups: [forgejo.steading.dev]
   resources: [runners]
   verbs: [patch]
@@ -118,15 +117,15 @@ rules:
 - apiGroups: [forgejo.steading.dev]
   resources: [providerconfigusages]
   verbs: [create, delete, update]
-# Asked for where the OwnerReferencesPermissionEnforcement admission plugin is on.
+# Required if the admission plugin OwnerReferencesPermissionEnforcement is enabled.
 - apiGroups: [forgejo.steading.dev]
   resources: [runnerinstances/finalizers, runners/finalizers]
   verbs: [update]
-# Whether a group of machines is open to a pool.
+# To check whether a pool may use a group of machines.
 - apiGroups: [engine.steading.dev]
   resources: [enginegroups]
   verbs: [get]
-# How long a runner ran, for its tenant's usage.
+# To record how long a runner ran, for its tenant's usage.
 - apiGroups: [runtime.steading.dev]
   resources: [usagesamples]
   verbs: [create]

@@ -1,4 +1,5 @@
-# The power of provider-backup. Its account is in steading-system, or in crossplane-system when Crossplane runs it as a package.
+# The permissions of provider-backup. Its ServiceAccount is in steading-system, or in crossplane-system when Crossplane runs it as a
+# package.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -11,7 +12,7 @@ rules:
 - apiGroups: [backup.steading.dev]
   resources: [bundlerequests/status, clusterproviderconfigs, clusterproviderconfigs/status, tenantexports/status, tenantrestores/status]
   verbs: [update]
-# Scheduled exports, and those of bundles that it finds in the bucket.
+# The provider creates scheduled exports, and exports for the bundles that it finds in the bucket.
 - apiGroups: [backup.steading.dev]
   resources: [tenantexports]
   verbs: [create, delete]
@@ -27,7 +28,7 @@ rules:
 - apiGroups: [runtime.steading.dev]
   resources: [homes, releases, tasks]
   verbs: [list, watch]
-# Recovery kits: the other claims, the UIDs of composites, and the other providers' settings.
+# Recovery kits also contain the other claims, the UIDs of composites, and the other providers' settings.
 - apiGroups: [steading.dev]
   resources: [contexts, runnerpools]
   verbs: [list]
@@ -40,7 +41,7 @@ rules:
 - apiGroups: [runtime.steading.dev]
   resources: [accounts]
   verbs: [list]
-# It lets itself into a tenant's namespace, for the Secrets and ConfigMaps that a claim names.
+# The provider grants itself access to a tenant's namespace, for the Secrets and ConfigMaps that a claim refers to.
 - apiGroups: [rbac.authorization.k8s.io]
   resources: [rolebindings]
   verbs: [create, delete, get, patch]
@@ -51,7 +52,7 @@ rules:
 - apiGroups: [""]
   resources: [events]
   verbs: [create, patch]
-# It compares its definitions with those that it was built with.
+# The provider compares its CRDs with those that it was built with.
 - apiGroups: [apiextensions.k8s.io]
   resources: [customresourcedefinitions]
   verbs: [list, watch]
@@ -100,14 +101,14 @@ rules:
 - apiGroups: [backup.steading.dev]
   resources: [providerconfigusages]
   verbs: [create, delete, update]
-# Asked for where the OwnerReferencesPermissionEnforcement admission plugin is on.
+# Required if the admission plugin OwnerReferencesPermissionEnforcement is enabled.
 - apiGroups: [backup.steading.dev]
   resources: [backupschedules/finalizers, finalexports/finalizers, origins/finalizers]
   verbs: [update]
 - apiGroups: [runtime.steading.dev]
   resources: [tasks]
   verbs: [create, delete, get, patch]
-# It reads its keys and the store's credential, and writes the orders of tasks.
+# The provider reads the backup keys and the bucket's credential, and writes the Secrets with the mover's instructions for Tasks.
 - apiGroups: [""]
   resources: [secrets]
   verbs: [create, get]

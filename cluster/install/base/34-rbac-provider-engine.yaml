@@ -1,4 +1,5 @@
-# The power of provider-engine. Its account is in steading-system, or in crossplane-system when Crossplane runs it as a package.
+# The permissions of provider-engine. Its ServiceAccount is in steading-system, or in crossplane-system when Crossplane runs it as a
+# package.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -21,14 +22,14 @@ rules:
 - apiGroups: [""]
   resources: [events]
   verbs: [create, patch]
-# It says on claims what their deletion waits for, and its relay reads whose they are.
+# The provider reports on claims what blocks their deletion. Its relay reads which users a claim belongs to.
 - apiGroups: [steading.dev]
   resources: [contexts, environments]
   verbs: [get, list, watch]
 - apiGroups: [steading.dev]
   resources: [contexts/status, environments/status]
   verbs: [update]
-# It lets itself read in the namespace of a tenant that has a machine: see refuse-provider-engine-elsewhere.
+# The provider grants itself read access to the namespace of a tenant that has a machine: see refuse-provider-engine-elsewhere.
 - apiGroups: [rbac.authorization.k8s.io]
   resources: [rolebindings]
   verbs: [create, delete, get, patch]
@@ -36,7 +37,7 @@ rules:
   resources: [clusterroles]
   resourceNames: ["steading:machine-reader"]
   verbs: [bind]
-# It compares its definitions with those that it was built with.
+# The provider compares its CRDs with those that it was built with.
 - apiGroups: [apiextensions.k8s.io]
   resources: [customresourcedefinitions]
   verbs: [list, watch]
@@ -53,7 +54,7 @@ rules:
   - rawoperations.engine.steading.dev
   - workloads.engine.steading.dev
   verbs: [get]
-# The relay: it registers its own API group while a request asks for it, and checks who calls.
+# The relay registers its own API group while a request needs it, and checks each caller's access.
 - apiGroups: [apiregistration.k8s.io]
   resources: [apiservices]
   resourceNames: [v1alpha1.relay.engine.steading.dev]
@@ -113,19 +114,19 @@ rules:
   - rawoperations
   - rawoperations/status
   verbs: [update]
-# The id of a command, before it starts.
+# To record a command's ID before the command starts.
 - apiGroups: [engine.steading.dev]
   resources: [executions/status]
   verbs: [patch]
-# Asked for where the OwnerReferencesPermissionEnforcement admission plugin is on.
+# Required if the admission plugin OwnerReferencesPermissionEnforcement is enabled.
 - apiGroups: [engine.steading.dev]
   resources: [enginegroups/finalizers, enginenodes/finalizers, executions/finalizers, imagebuilds/finalizers, rawoperations/finalizers]
   verbs: [update]
-# The nodes' credentials. It reads and watches each by name, and writes only the last good ones of Contexts.
+# The engine nodes' credentials. The provider reads and watches each by name, and writes only each Context's last good credential.
 - apiGroups: [""]
   resources: [secrets]
   verbs: [create, delete, get, list, update, watch]
-# What the environments on machines use.
+# To record the resource usage of environments on machines.
 - apiGroups: [runtime.steading.dev]
   resources: [usagesamples]
   verbs: [create]

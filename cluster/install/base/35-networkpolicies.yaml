@@ -31,7 +31,7 @@ spec:
   policyTypes: [Ingress]
   ingress: [{ports: [{port: 8089}]}]
 ---
-# The same for the certificate of the login.
+# The same exception, for the login service's certificate.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -1,5 +1,5 @@
-# What kubectl steading version tells every user: the keys "version" and "releaseFeed". The chart fills them in. With kustomize,
-# patch them in yourself.
+# Holds the keys "version" and "releaseFeed", which kubectl steading version reads for any user. The chart sets them. With kustomize, add
+# them with a patch.
 apiVersion: v1
 kind: ConfigMap
 metadata:

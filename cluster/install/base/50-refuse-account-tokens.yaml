@@ -1,6 +1,5 @@
-# Refuses ServiceAccount token Secrets in steading-system. Operators can write Secrets there, and such a Secret would give its
-# reader a provider's rights with no expiry. Nobody needs one, so the only exception is Kubernetes' controllers updating an
-# existing one.
+# Refuses ServiceAccount token Secrets in steading-system. Operators can write Secrets there, and such a Secret would give its reader a
+# provider's permissions with no expiry. Nobody needs one, so the only exception is Kubernetes' controllers updating an existing one.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

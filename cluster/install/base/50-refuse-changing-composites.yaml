@@ -1,5 +1,5 @@
-# Refuses manual writes to composites. A composite names its own claim, so whoever writes one could act for any tenant.
-# Crossplane may write them, and so may an operator if they have the annotation steading.dev/break-glass.
+# Refuses manual writes to composites. A composite names its own claim, so a user who writes one could act for any tenant. Crossplane may
+# write them, and so may an operator if the composite has the annotation steading.dev/break-glass.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

@@ -61,8 +61,8 @@ spec:
     messageExpression: >-
       request.kind.kind + ' ' + variables.name + ' is reserved for Steading in namespace ' + request.namespace
       + ': only Steading may use the name prefix steading- and the label app.kubernetes.io/managed-by: steading; use another name or label'
-  # Network policies are additive, so another egress rule would bypass steading-egress. Charts' policies are deployed
-  # without egress rules; this check stops the accounts that a chart has granted rights to.
+  # Network policies are additive, so another egress rule would bypass steading-egress. Charts' policies are deployed without egress rules;
+  # this check stops the accounts that a chart has granted permissions to.
   - expression: >-
       variables.operator || variables.provider || variables.controller || request.resource.resource != 'networkpolicies'
       || object == null || !has(object.spec.egress) || size(object.spec.egress) == 0

@@ -65,7 +65,7 @@ spec:
     expression: "request.resource.group == 'forgejo.steading.dev' ? variables.forgejo : request.resource.group == 'backup.steading.dev' ? variables.backup : variables.provider"
   - name: record
     expression: request.resource.resource == 'runnerinstances'
-  # provider-backup writes tasks, and provider-runtime carries them out.
+  # provider-backup creates Tasks, and provider-runtime executes them.
   - name: task
     expression: request.resource.resource == 'tasks'
   validations:

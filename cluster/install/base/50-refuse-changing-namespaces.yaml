@@ -31,8 +31,8 @@ spec:
       [object.metadata.?labels.orValue({}), oldObject.metadata.?labels.orValue({})],
       [oldObject.metadata.?annotations.orValue({}), object.metadata.?annotations.orValue({})],
       [object.metadata.?annotations.orValue({}), oldObject.metadata.?annotations.orValue({})]]
-  # A key is foreign if it has a domain, and that is neither Steading's nor Kubernetes'. Pod Security's audit and warn enforce
-  # nothing, and OpenShift sets them.
+  # A key is foreign if it has a domain, and that domain is neither Steading's nor Kubernetes'. Pod Security's audit and warn labels are
+  # allowed too, because they enforce nothing, and OpenShift sets them.
   - name: onlyForeignKeys
     expression: >-
       variables.pairs.all(p, p[0].all(key, (key in p[1] && p[1][key] == p[0][key])

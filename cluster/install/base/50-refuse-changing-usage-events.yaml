@@ -1,8 +1,8 @@
-# Protects the records of usage. They are the basis for billing, so they outlive the environment, the tenant and an attempt to
-# delete steading-system. Besides operators:
+# Protects the records of usage. They are the basis for billing, so they outlive the environment, the tenant and an attempt to delete
+# steading-system. Besides operators:
 #   - provider-runtime creates events and prunes them. The schema makes their spec immutable.
-#   - It writes days in steading-system, and copies in their tenant's namespace, which go with that namespace.
-#   - It and provider-engine create samples of environments, and provider-forgejo those of runners.
+#   - provider-runtime writes UsageDays in steading-system, and copies in their tenant's namespace, which are deleted with it.
+#   - provider-runtime and provider-engine create samples of environments, and provider-forgejo those of runners.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

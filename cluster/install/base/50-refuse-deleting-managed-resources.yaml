@@ -1,9 +1,9 @@
-# Refuses deleting managed resources by hand. That would break the deletion order, and a Boundary takes all its workloads with
-# it. Crossplane deletes them, or the garbage collector once the composite is gone.
+# Refuses deleting managed resources by hand. That would break the deletion order, and deleting a Boundary deletes all its workloads.
+# Crossplane deletes managed resources, or the garbage collector does once the composite is gone.
 #
-# An operator may delete one that has the annotation steading.dev/break-glass, except a Placement with a composite. That would
-# wait forever for the rest of its environment, and admission would ignore the environment meanwhile. An operator may always
-# delete a RunnerInstance: the runner is killed, and the pool replaces it.
+# An operator may delete a managed resource that has the annotation steading.dev/break-glass, except a Placement with a composite. Such a
+# Placement would wait forever for the rest of its environment, and admission would ignore the environment meanwhile. An operator may
+# always delete a RunnerInstance: the runner is killed, and the pool replaces it.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -42,7 +42,7 @@ spec:
     expression: request.resource.resource == 'placements' && has(oldObject.metadata.ownerReferences)
   - name: record
     expression: request.resource.resource == 'runnerinstances'
-  # provider-backup writes tasks, and provider-runtime carries them out.
+  # provider-backup creates Tasks, and provider-runtime executes them.
   - name: task
     expression: request.resource.resource == 'tasks'
   validations:

@@ -1,5 +1,5 @@
-# Refuses everybody, also operators and controllers, to delete an environment with the annotation steading.dev/protected. It also
-# refuses values such as "yes", which would look like protection and be none.
+# Refuses deleting an environment that has the annotation steading.dev/protected, even for operators and controllers. It also refuses
+# values such as "yes", which would appear to protect the environment but have no effect.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

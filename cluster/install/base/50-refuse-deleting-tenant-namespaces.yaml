@@ -1,5 +1,5 @@
-# Keeps operators from deleting the namespace of a Tenant that exists. All its environments would go with it, and a terminating
-# namespace takes no last backup. refuse-changing-namespaces covers all other users.
+# Keeps operators from deleting the namespace of a Tenant that exists. All its environments would be deleted too, and no final backup can
+# be taken in a terminating namespace. refuse-changing-namespaces covers all other users.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

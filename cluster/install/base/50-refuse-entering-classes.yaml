@@ -1,6 +1,6 @@
-# Keeps an environment without a class off the nodes of the operator's classes. The provider lists what leads there in annotations of
-# the namespace. Charts and their programs can make workloads but no pods, so the policy checks templates alone. What a cluster's
-# webhooks add to pods therefore passes, and so do the pods of a workload from before the class.
+# Keeps an environment without a class off the nodes of the operator's classes. The provider lists the pod settings that lead to those
+# nodes in annotations of the namespace. Charts and their processes can create workloads but not pods, so the policy checks only pod
+# templates. It therefore allows the settings that a cluster's webhooks add to pods, and the pods of a workload that predates the class.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -27,17 +27,17 @@ spec:
     expression: >-
       ['taints', 'runtime-classes', 'resources'].map(list,
       namespaceObject.metadata.?annotations[?('steading.dev/reserved-' + list)].orValue('').split(',').filter(entry, entry != ''))
-  # The spec of the pod, and then what it was before an update.
+  # The new pod spec, followed by the old pod spec in an update.
   - name: specs
     expression: >-
       [dyn(object), dyn(oldObject)].filter(o, o != null).map(o,
       request.kind.kind == 'CronJob' ? o.spec.jobTemplate.spec.template.spec : o.spec.template.spec)
-  # A workload from before the class can still be scaled and deleted.
+  # A workload that predates the class can still be scaled and deleted.
   - name: skip
     expression: variables.reserved.all(list, size(list) == 0) || size(variables.specs) == 2 && variables.specs[0] == variables.specs[1]
   - name: pod
     expression: variables.specs[0]
-  # Each toleration as its key, value and effect. An asterisk stands for any.
+  # Each toleration as its key, value and effect. An asterisk is a wildcard.
   - name: tolerations
     expression: >-
       variables.pod.?tolerations.orValue([]).map(t, [

@@ -1,5 +1,5 @@
-# Lets only provider-backup mark an export as scheduled or found, and write the status of exports and restores. Retention and
-# restores rely on both. It also refuses them outside tenants' namespaces, since the namespace decides the owner.
+# Lets only provider-backup mark an export as scheduled or found, and write the status of exports and restores. Retention and restores rely
+# on both. It also refuses exports and restores outside tenants' namespaces, since the namespace decides the owner.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

@@ -1,6 +1,6 @@
-# Keeps the pods and volumes of an environment in its class, which the provider describes in annotations of the namespace. Steading
-# adds the class to all that it deploys, so this refuses only what a chart's programs or people make. The policy applies to everybody.
-# It also checks the templates of workloads, so that their author gets the refusal, and not a controller.
+# Keeps the pods and volumes of an environment in its class, which the provider describes in annotations of the namespace. Steading adds
+# the class to everything that it deploys, so this refuses only objects that users or a chart's processes create. The policy applies to
+# everybody. It also checks the templates of workloads, so that their author gets the refusal, and not a controller.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -34,12 +34,12 @@ spec:
     expression: "' in an environment of class ' + namespaceObject.metadata.labels['steading.dev/class']"
   - name: kind
     expression: request.kind.kind
-  # The spec of the pod, and then what it was before an update.
+  # The new pod spec, followed by the old pod spec in an update.
   - name: specs
     expression: >-
       variables.kind == 'PersistentVolumeClaim' ? [] : [dyn(object), dyn(oldObject)].filter(o, o != null).map(o,
       variables.kind == 'Pod' ? o.spec : variables.kind == 'CronJob' ? o.spec.jobTemplate.spec.template.spec : o.spec.template.spec)
-  # A workload from before the class can still be scaled and deleted.
+  # A workload that predates the class can still be scaled and deleted.
   - name: skip
     expression: size(variables.specs) == 0 || size(variables.specs) == 2 && variables.specs[0] == variables.specs[1]
   - name: pod
@@ -52,7 +52,7 @@ spec:
       && variables.pod.?nodeSelector[?l.split('=')[0]].orValue('?') != l.split('=')[1])
   - name: tolerated
     expression: variables.class[?'steading.dev/tolerations'].orValue('').split(',')
-  # Each toleration as its key, value and effect. An asterisk stands for any.
+  # Each toleration as its key, value and effect. An asterisk is a wildcard.
   - name: tolerations
     expression: >-
       variables.pod.?tolerations.orValue([]).map(t, [

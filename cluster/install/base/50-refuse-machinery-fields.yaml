@@ -15,7 +15,7 @@ spec:
       apiVersions: ["*"]
       resources: [contexts, environments, runnerpools, tenants]
       operations: [CREATE, UPDATE]
-    # Neither an owner nor the provider could remove a finalizer from these.
+    # Neither an owner nor the provider could remove a finalizer from these kinds.
     - apiGroups: [runtime.steading.dev]
       apiVersions: ["*"]
       resources: [accessrequests]
@@ -41,7 +41,7 @@ spec:
       f in variables.spec
       ? !(f in variables.oldSpec && variables.spec[f] == variables.oldSpec[f]) && !(f == 'compositeDeletePolicy' && variables.spec[f] == 'Foreground')
       : f in variables.oldSpec)
-  # Annotations and labels of a claim become its composite's.
+  # Annotations and labels of a claim are copied to its composite.
   - name: marks
     expression: >-
       (has(object.metadata.annotations) ? object.metadata.annotations.map(k, k) : [])
@@ -73,8 +73,8 @@ spec:
   - name: groups
     expression: "has(request.userInfo.groups) ? request.userInfo.groups : []"
   validations:
-  # An app trusts the name in a ticket, so not even an operator chooses it. With fewer groups, an owner would pass for a guest, whom
-  # no change of the Tenant's owners shuts out.
+  # Applications trust the user name in a ticket, so not even an operator may choose it. The groups must be complete too. Otherwise an
+  # owner could appear as a guest, and keep access after being removed from the Tenant's owners.
   - expression: >-
       request.resource.resource != 'accessrequests' || !has(variables.spec.ticket) ||
       variables.spec.ticket.user == request.userInfo.username &&

@@ -1,6 +1,7 @@
-# Holds the registrar to the accounts of people. provider-runtime acts as it, and RBAC has to let it write and bind any ClusterRole: see
-# login/20-accounts.yaml. Here a role may only impersonate names that begin with login:, and is bound only in steading-accounts. So no
-# sign-in leads to an operator, to a system: name, or to anything that the cluster has bound to a name of its own.
+# Restricts the registrar, the identity with which provider-runtime manages the accounts of signed-in users. RBAC has to let the registrar
+# write and bind any ClusterRole: see login/20-accounts.yaml. Under this policy, such a role may only impersonate names that begin with
+# login:, and may be bound only in steading-accounts. A user who signs in therefore cannot become an operator, get a system: name, or gain
+# permissions that the cluster has bound to its own users.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -25,7 +26,7 @@ spec:
     reason: Forbidden
     messageExpression: >-
       request.kind.kind + ' ' + variables.written.metadata.name + ': the registrar may write only objects named steading:account:<name>'
-  # A label could add the role to another, and an aggregationRule others to it.
+  # A label could aggregate this role into another role, and an aggregationRule could aggregate other roles into this one.
   - expression: >-
       request.operation == 'DELETE' || request.resource.resource != 'clusterroles'
       || (!has(variables.written.aggregationRule) && !has(variables.written.metadata.labels)

@@ -1,4 +1,5 @@
-# Holds a tenant's members to the environments that are theirs or shared with them for work, and to their own and the team's Secrets.
+# Restricts a tenant's members to the environments that they own or that are shared with them for work, and to their own and the team's
+# Secrets.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -26,10 +27,10 @@ spec:
     expression: >-
       {'CREATE': ['create'], 'UPDATE': ['patch', 'update'], 'DELETE': ['delete', 'deletecollection']}[request.operation]
       .exists(verb, authorizer.requestResource.check(verb).allowed())
-  # Owners, and whoever has the right from another role, as controllers and CI jobs do.
+  # True for owners, and for accounts that have the permission from another role, such as controllers and CI jobs.
   - name: exempt
     expression: variables.owner || !variables.inTeam && variables.stillAuthorized
-  # As names.PersonalPrefix.
+  # Must match names.PersonalPrefix in the Go code.
   - name: personalPrefix
     expression: >-
       'user--' + request.userInfo.username.split('').map(c, c.matches('[a-z0-9]') ? c : '-%x'.format([c])).join('') + '.'
@@ -56,8 +57,8 @@ spec:
     expression: >-
       ['steading.dev/protected', 'steading.dev/skip-final-export'].filter(k,
       request.operation == 'UPDATE' && dyn(object.metadata).?annotations[?k] != dyn(oldObject.metadata).?annotations[?k])
-  # KIND/NAME of all that the new and the old spec name. Joining and splitting flattens the lists. A backup's key has a kind of its own,
-  # so that one which an owner has lent cannot move into a container.
+  # KIND/NAME of every object that the new and the old spec refer to. Joining and splitting flattens the lists. A backup's key has a
+  # separate KIND, so that a member cannot move a key that an owner has provided into a container.
   - name: named
     expression: >-
       [variables.spec, variables.oldSpec].map(s, (
@@ -76,7 +77,7 @@ spec:
     expression: >-
       [dyn(object), dyn(oldObject)].map(o,
       o == null ? '' : string(o.metadata.?annotations[?'kubectl.kubernetes.io/last-applied-configuration'].orValue('')))
-  # The request applies a manifest without spec.person, on the client's or on the server's side.
+  # The request applies a manifest without spec.person, with client-side or server-side apply.
   - name: appliesNobodys
     expression: >-
       !(variables.applied[0] in ['', variables.applied[1]]) && !variables.applied[0].contains('"person":')
@@ -84,7 +85,7 @@ spec:
       m.operation == 'Apply' && m.?manager == dyn(request.options).?fieldManager
       && m.?fieldsV1[?'f:spec'].hasValue() && !('f:person' in m.fieldsV1['f:spec']))
   validations:
-  # As names.NotOnePerson. The environments that such a name has already stay its own.
+  # Must match names.NotOnePerson in the Go code. A shared user name keeps the environments that it already has.
   - expression: >-
       variables.exempt || request.operation != 'CREATE'
       || !request.userInfo.username.matches('(^|[/:])(EKSGetTokenAuth|(botocore-session|aws-go-sdk|aws-sdk-js)-[0-9]+|[{][{]SessionName(Raw)?[}][}])$|:assumed-role/.+/[0-9]{13,}$')
@@ -112,14 +113,15 @@ spec:
     reason: Forbidden
     messageExpression: >-
       'the annotation ' + variables.changedGuards[0] + ' can be changed only by the user in spec.person or by a tenant owner: ask them'
-  # provider-runtime lists who has too many such claims. The tenant's quota has one count for everybody.
+  # provider-runtime lists the users who have too many such claims. The tenant's quota cannot enforce this, because it has one count for
+  # all users.
   - expression: >-
       variables.exempt || request.operation != 'CREATE' || !has(namespaceObject.metadata.annotations)
       || !(request.userInfo.username in namespaceObject.metadata.annotations[?'steading.dev/overdrawn'].orValue('').split('\n'))
     reason: Forbidden
     message: >-
       you have 10 or more environments that are refused, only planned or expired: delete some of them first. kubectl steading status lists them
-  # provider-backup gives a requester only the bundles that are open to them.
+  # provider-backup gives a requester only the bundles that the requester may access.
   - expression: >-
       variables.exempt || !has(variables.spec.from) || variables.spec.?from == variables.oldSpec.?from
       || has(variables.spec.from.requester) && variables.spec.from.requester.user == request.userInfo.username
@@ -130,13 +132,13 @@ spec:
     reason: Forbidden
     messageExpression: >-
       variables.closed[0] + ' is not accessible to you: use a name that begins with "' + variables.personalPrefix + '" or "team--"'
-  # This holds for owners too. A member who has taken the name first would otherwise get the Secrets that the manifest names.
+  # This rule applies to owners too. A member who has taken the name first would otherwise get the Secrets that the manifest names.
   - expression: variables.person == '' || !variables.appliesNobodys || request.operation == 'CREATE' && variables.exempt
     reason: Forbidden
     messageExpression: >-
       'environment ' + object.metadata.name + ' belongs to ' + string(variables.person)
       + ', but the manifest has no spec.person: choose another name, or set spec.person in the manifest if the environment is meant for that user'
-  # The garbage collector would delete the environment for somebody who may not.
+  # Otherwise the garbage collector could delete the environment on behalf of a user who is not allowed to delete it.
   - expression: >-
       variables.exempt || variables.own || request.operation != 'UPDATE'
       || dyn(object.metadata).?ownerReferences == dyn(oldObject.metadata).?ownerReferences

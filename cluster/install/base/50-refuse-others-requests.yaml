@@ -1,5 +1,5 @@
-# Has members and viewers sign their requests for access, backups and restores. The providers then give them only what the environment
-# or the bundle allows them.
+# Requires members and viewers to name themselves as the requester in their requests for access, backups and restores. The providers then
+# grant only the access that the environment or the bundle allows that user.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -31,7 +31,7 @@ spec:
     expression: >-
       {'CREATE': ['create'], 'UPDATE': ['patch', 'update'], 'DELETE': ['delete', 'deletecollection']}[request.operation]
       .exists(verb, authorizer.requestResource.check(verb).allowed())
-  # Owners, and whoever has the right from another role, as controllers and CI jobs do.
+  # True for owners, and for accounts that have the permission from another role, such as controllers and CI jobs.
   - name: exempt
     expression: variables.owner || !variables.inTeam && variables.stillAuthorized
   - name: groups
@@ -44,7 +44,7 @@ spec:
     expression: has(variables.signed.requester) && variables.signed.requester.user == request.userInfo.username
   - name: memberCreates
     expression: "!variables.exempt && request.operation == 'CREATE'"
-  # As names.PersonalPrefix.
+  # Must match names.PersonalPrefix in the Go code.
   - name: personalPrefix
     expression: >-
       'user--' + request.userInfo.username.split('').map(c, c.matches('[a-z0-9]') ? c : '-%x'.format([c])).join('') + '.'
@@ -65,8 +65,8 @@ spec:
     reason: Forbidden
     messageExpression: >-
       'spec.from.keySecretRef must refer to a Secret of your own, whose name begins with "' + variables.personalPrefix + '"'
-  # The names of scheduled, final and found backups, and of updates. One that is taken would keep a colleague's
-  # backup from being made or found.
+  # These names are reserved for scheduled, final and found backups, and for updates. By taking such a name, a member could prevent a
+  # colleague's backup from being created or found.
   - expression: >-
       !variables.memberCreates
       || !object.metadata.name.matches('[.]|-[0-9]{8}-[0-9]{4}$|-(final|update|back)-[0-9]{8}-[0-9]{6}$')

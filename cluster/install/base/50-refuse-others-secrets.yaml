@@ -1,5 +1,5 @@
-# Holds a tenant's members to Secrets and ConfigMaps of their own. The name says whose one is. So the policy on environments needs no
-# lookup, and nobody can take a name before its rightful Secret exists, or after it is gone.
+# Restricts a tenant's members to their own Secrets and ConfigMaps. An object's name identifies its owner. The policy on environments
+# therefore needs no lookup, and nobody can take the name of another user's Secret before that Secret is created or after it is deleted.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -27,10 +27,10 @@ spec:
     expression: >-
       {'CREATE': ['create'], 'UPDATE': ['patch', 'update'], 'DELETE': ['delete', 'deletecollection']}[request.operation]
       .exists(verb, authorizer.requestResource.check(verb).allowed())
-  # Owners, and whoever has the right from another role, as controllers and CI jobs do.
+  # True for owners, and for accounts that have the permission from another role, such as controllers and CI jobs.
   - name: exempt
     expression: variables.owner || !variables.inTeam && variables.stillAuthorized
-  # As names.PersonalPrefix.
+  # Must match names.PersonalPrefix in the Go code.
   - name: personalPrefix
     expression: >-
       'user--' + request.userInfo.username.split('').map(c, c.matches('[a-z0-9]') ? c : '-%x'.format([c])).join('') + '.'

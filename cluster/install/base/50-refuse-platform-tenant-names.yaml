@@ -1,5 +1,5 @@
-# Refuses tenant names whose namespaces could collide with others: kube-system would be the environment "system" of the tenant
-# "kube". refuse-reserved-tenant-names has the operator's own. Existing tenants keep their names.
+# Refuses tenant names whose namespaces could collide with others: kube-system would be the environment "system" of the tenant "kube".
+# refuse-reserved-tenant-names covers the names that the operator reserves. Existing tenants keep their names.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

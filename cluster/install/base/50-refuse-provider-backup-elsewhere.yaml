@@ -1,5 +1,5 @@
-# Limits provider-backup's writes to its lease, the orders of tasks and, in tenants' namespaces, its own bindings and new Secrets
-# and ConfigMaps. Crossplane's RBAC manager lets every package write Secrets, ConfigMaps and leases everywhere.
+# Limits provider-backup's writes to its lease, the mover's instructions for Tasks and, in tenants' namespaces, its own bindings and new
+# Secrets and ConfigMaps. Crossplane's RBAC manager lets every package write Secrets, ConfigMaps and leases everywhere.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

@@ -1,11 +1,12 @@
-# Limits provider-runtime's writes, including token requests, to Steading's namespaces. Its RBAC rules are cluster-wide, and
-# Crossplane's RBAC manager lets every package write Secrets, ConfigMaps and leases everywhere.
+# Limits provider-runtime's writes, including token requests, to Steading's namespaces. Its RBAC rules are cluster-wide, and Crossplane's
+# RBAC manager lets every package write Secrets, ConfigMaps and leases everywhere.
 #   - In those namespaces the only Secret that it writes is the image pull secret.
 #   - In steading-system it writes its lease, the Secrets with Contexts' credentials and those for a backup, and the roles and bindings
-#     steading-owners-<tenant>, which let owners read their Tenant. It creates the keys for tickets and reports there, and never changes them.
+#     steading-owners-<tenant>, which let owners read their Tenant. It creates the keys for tickets and reports there, and never changes
+# them.
 #   - In steading-edge it deletes the certificates of deleted environments.
 #   - It grants itself access to Secrets only in tenants' own namespaces.
-#   - In steading-gate it keeps the gate, and its only ConfigMaps.
+#   - In steading-gate it manages the auth proxy (gate). It writes ConfigMaps in no other namespace.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -34,7 +35,7 @@ spec:
   matchConditions:
   - name: provider
     expression: "request.userInfo.username in ['system:serviceaccount:steading-system:provider-runtime', 'system:serviceaccount:crossplane-system:provider-runtime']"
-  # Its own leader election.
+  # Allows the provider's own leader election.
   - name: elsewhere
     expression: "!(request.resource.resource == 'leases' && request.namespace == 'steading-system')"
   - name: outsideTheGate

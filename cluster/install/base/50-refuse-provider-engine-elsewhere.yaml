@@ -1,4 +1,4 @@
-# Keeps provider-engine from writing Secrets, ConfigMaps and other programs' leases, which Crossplane's RBAC manager allows every
+# Keeps provider-engine from writing Secrets, ConfigMaps and other controllers' leases, which Crossplane's RBAC manager allows every
 # package. For a tenant's machine it may write a Secret of its own type, and bind one role to itself in the claim's namespace.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy

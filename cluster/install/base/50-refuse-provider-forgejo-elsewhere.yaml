@@ -4,7 +4,7 @@
 #   - Of a runner's pod it changes only the two annotations that node autoscalers read.
 #   - After an operator takes a namespace back, it may still stop and delete its objects there.
 #   - In a tenant's own namespace it only binds itself to read pools' tokens.
-#   - It lets provider-engine read runners' credentials, and grants rights to nobody else.
+#   - It lets provider-engine read runners' credentials, and grants permissions to nobody else.
 #   - It writes no ConfigMaps and only its own lease. Crossplane's RBAC manager would allow both everywhere.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -50,7 +50,7 @@ spec:
   matchConditions:
   - name: forgejo
     expression: "request.userInfo.username in ['system:serviceaccount:steading-system:provider-forgejo', 'system:serviceaccount:crossplane-system:provider-forgejo']"
-  # Its own leader election.
+  # Allows the provider's own leader election.
   - name: elsewhere
     expression: "!(request.resource.resource == 'leases' && request.namespace == 'steading-system')"
   variables:
@@ -73,7 +73,7 @@ spec:
     expression: dyn(oldObject)
   - name: before
     expression: "oldObject != null && has(variables.there.metadata.labels) ? variables.there.metadata.labels : {}"
-  # The existing object is this provider's, by its labels and name.
+  # True if the existing object's labels and name show that it belongs to this provider.
   - name: left
     expression: >-
       variables.before[?'app.kubernetes.io/managed-by'].orValue('') == 'steading'

@@ -1,6 +1,6 @@
-# Refuses ways past the gate. Network policies add up, so in a namespace behind a login none may let in more than the gate and the
-# namespace's own pods, and there may be no route. Charts are deployed without either; this policy stops everybody else. It also
-# keeps the Services by which the gate reaches an environment.
+# Refuses objects that would bypass the auth proxy (gate). Network policies are additive, so in a namespace that requires sign-in, they may
+# allow ingress only from the gate and the namespace's own pods. Routes are not allowed there. Charts are deployed without such objects,
+# and this policy covers all other writers. It also protects the Services through which the gate reaches an environment.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -43,7 +43,7 @@ spec:
   - name: checked
     expression: >-
       !variables.service && !variables.unchanged && namespaceObject.metadata.labels[?'steading.dev/behind-login'].orValue('') == 'true'
-  # The runtime chart's policy may let in the scrapers of its metrics.
+  # The runtime chart's network policy may allow ingress from metrics scrapers.
   - name: runtime
     expression: "variables.name == namespaceObject.metadata.labels[?'steading.dev/tenant'].orValue('') + '-devops'"
   - name: rules

@@ -1,6 +1,6 @@
-# Refuses invalid tenant names. Hyphens would make <tenant>-<environment> ambiguous, and the Service <tenant>-mcp must begin with
-# a letter. The XRD cannot check this: its rules also apply to composites, whose names have a suffix.
-# It also refuses a new member whose name is not one person.
+# Refuses invalid tenant names. Hyphens would make <tenant>-<environment> ambiguous, and the Service <tenant>-mcp must begin with a letter.
+# The XRD cannot check this: its rules also apply to composites, whose names have a suffix. The policy also refuses a new member whose user
+# name does not identify a single user.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -15,16 +15,16 @@ spec:
       resources: [tenants]
       operations: [CREATE, UPDATE]
   variables:
-  # The users among the members, and then those before an update.
+  # The members that are users, in the new object and then, in an update, in the old object.
   - name: members
     expression: >-
       [dyn(object), dyn(oldObject)].map(o, o == null ? [] : o.?spec.?members.orValue([]).filter(m, m.kind == 'User').map(m, string(m.name)))
-  # As names.NotOnePerson.
+  # Must match names.NotOnePerson in the Go code.
   - name: sessions
     expression: >-
       variables.members[0].filter(name, !(name in variables.members[1])
       && name.matches('(^|[/:])(EKSGetTokenAuth|(botocore-session|aws-go-sdk|aws-sdk-js)-[0-9]+|[{][{]SessionName(Raw)?[}][}])$|:assumed-role/.+/[0-9]{13,}$'))
-  # A Tenant from a recovery kit comes back as it was.
+  # A Tenant from a recovery kit must be restored unchanged.
   - name: recovered
     expression: request.operation == 'CREATE' && dyn(object.metadata).?annotations[?'steading.dev/adopt-from'].hasValue()
   validations:

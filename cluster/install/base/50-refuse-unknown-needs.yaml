@@ -1,5 +1,5 @@
-# Refuses a name in hooks.needs that is no service or component of the claim, since no clone of its backups could start. The schema
-# cannot do this: a claim that has such a name already has to stay editable, and has to come back in a disaster recovery.
+# Refuses a name in hooks.needs that is not a service or component of the claim, since no clone of its backups could start. The schema
+# cannot do this: a claim that already has such a name must stay editable, and must be restorable in a disaster recovery.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

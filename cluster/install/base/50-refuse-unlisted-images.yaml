@@ -1,5 +1,5 @@
-# Holds every pod of an environment to allowedImages, where the operator has set allowedImagesFor to AllPods. The provider then lists
-# the allowed places in an annotation of the namespace. The policy applies to everybody. Images that a pod already has pass.
+# Restricts every pod of an environment to allowedImages, where the operator has set allowedImagesFor to AllPods. The provider then lists
+# the allowed image sources in an annotation of the namespace. The policy applies to everybody. Images that a pod already has are accepted.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -20,13 +20,13 @@ spec:
   variables:
   - name: places
     expression: namespaceObject.metadata.?annotations[?'steading.dev/allowed-images'].orValue('')
-  # The images of the pod, and then those that it had before an update.
+  # The images of the new pod, followed by those of the old pod in an update.
   - name: images
     expression: >-
       [dyn(object), dyn(oldObject)].map(o, o == null ? [] :
       (o.spec.containers + o.spec.?initContainers.orValue([]) + o.spec.?ephemeralContainers.orValue([])).map(c, string(c.?image.orValue('')))
       + o.spec.?volumes.orValue([]).filter(v, has(v.image)).map(v, string(v.image.?reference.orValue(''))))
-  # Without digest and tag, and with the registry and the path that docker implies.
+  # Normalizes each image: removes the digest and the tag, and adds docker's default registry and path.
   - name: repositories
     expression: >-
       variables.images[0].filter(image, !(image in variables.images[1])).map(image, image.split('@')[0])

@@ -1,4 +1,4 @@
-# What every login may do. The chart installs this with login.url.
+# The permissions that the login service always needs. The chart installs this file if login.url is set.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

@@ -1,6 +1,7 @@
-# What it takes to give people tokens for the API server. The chart installs this only with login.apiServer.
+# The objects that are needed to issue API server tokens to users. The chart installs this file only if login.apiServer is set.
 #
-# The namespace holds the ServiceAccounts that may act as people. Whoever can make their tokens, or run a pod here, can be any of them.
+# The namespace holds the ServiceAccounts that may impersonate users. Anyone who can create their tokens, or run a pod here, can act as any
+# of those users.
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -9,7 +10,7 @@ metadata:
     app.kubernetes.io/part-of: steading
     pod-security.kubernetes.io/enforce: restricted
 ---
-# The login records used invitations and valid sessions. It can invite nobody.
+# The login service records used invitations and valid sessions. It cannot create invitations.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -28,7 +29,7 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "steadin
 subjects:
 - {kind: ServiceAccount, name: steading-login, namespace: steading-system}
 ---
-# It says who has signed in, and waits for the answer.
+# The login service creates a SignIn for a user who has signed in, and waits for provider-runtime's response.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -48,7 +49,7 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: "steading-login
 subjects:
 - {kind: ServiceAccount, name: steading-login, namespace: steading-system}
 ---
-# provider-runtime binds a name to the first person who signs in with it.
+# provider-runtime binds a user name to the first user who signs in with it.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -68,7 +69,7 @@ subjects:
 - {kind: ServiceAccount, name: provider-runtime, namespace: steading-system}
 - {kind: ServiceAccount, name: provider-runtime, namespace: crossplane-system}
 ---
-# It answers as the registrar, so that its own account can still bind only the roles that it knows by name.
+# provider-runtime acts as the registrar to handle a SignIn, so that its own ServiceAccount can still bind only a fixed list of roles.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:

@@ -1,4 +1,5 @@
-# Scrapes the function, the providers, the gate and the login. Prometheus must be configured to select PodMonitors in this namespace.
+# Scrapes the function, the providers, the gate and the login service. Prometheus must be configured to select PodMonitors in this
+# namespace.
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:

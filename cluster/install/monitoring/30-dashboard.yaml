@@ -1,5 +1,5 @@
-# Environments, admission, Helm, clusters, registries, edges, runner pools and backups on one page. Grafana's sidecar finds it by its
-# label; without a sidecar, import the JSON.
+# A dashboard for environments, admission, Helm, clusters, registries, edges, runner pools and backups. Grafana's sidecar finds the
+# ConfigMap by its label. Without the sidecar, import the JSON.
 apiVersion: v1
 kind: ConfigMap
 metadata:

@@ -1,5 +1,5 @@
-# How the composition function runs. Any replica answers any call: Crossplane spreads its calls over them. It has no token,
-# since it talks to nobody.
+# Configures the composition function's pods. Crossplane distributes its calls over the replicas, and any replica can handle any call. The
+# pods have no token, because the function sends no requests.
 apiVersion: pkg.crossplane.io/v1beta1
 kind: DeploymentRuntimeConfig
 metadata:

@@ -1,6 +1,6 @@
-# How the provider of backups runs. One of the two replicas holds the lease
-# steading-system/provider-backup and works; the other takes over within the lease's 80 seconds. Its ServiceAccount is made
-# by Crossplane in crossplane-system, and is given its power in base.
+# Configures the pods of the provider of backups. One of the two replicas holds the lease steading-system/provider-backup and reconciles.
+# The other takes over within the lease's 80 seconds. Crossplane creates the ServiceAccount in crossplane-system, and the manifests in base
+# grant its permissions.
 apiVersion: pkg.crossplane.io/v1beta1
 kind: DeploymentRuntimeConfig
 metadata:
@@ -51,7 +51,7 @@ spec:
               httpGet: {path: /healthz, port: 8081}
             readinessProbe:
               httpGet: {path: /readyz, port: 8081}
-              periodSeconds: 2 # Installs and upgrades wait for the first success.
+              periodSeconds: 2 # Installs and upgrades wait for the first successful probe.
               failureThreshold: 15
             volumeMounts:
             - {name: tmp, mountPath: /tmp}

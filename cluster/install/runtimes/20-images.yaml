@@ -1,5 +1,5 @@
-# These assign a DeploymentRuntimeConfig to each package by its image, so they also work for dependencies under any name. Put
-# mirrors and pull secrets into separate ImageConfigs: Crossplane matches them for each purpose on its own.
+# These ImageConfigs assign a DeploymentRuntimeConfig to each package by its image, so they also work for dependencies under any name. Put
+# mirrors and pull secrets into separate ImageConfigs: Crossplane selects an ImageConfig separately for each purpose.
 apiVersion: pkg.crossplane.io/v1beta1
 kind: ImageConfig
 metadata:

@@ -1,5 +1,5 @@
-# The providers call API servers, registries, machines, S3 stores and Forgejo servers wherever they are, but no metadata service of a
-# cloud. contributing/architecture.md says why the open networks are listed one by one.
+# The providers may connect to API servers, registries, machines, S3 servers and Forgejo servers anywhere, but not to a cloud's metadata
+# service. contributing/architecture.md explains why the allowed networks are listed individually.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -1,4 +1,4 @@
-# The provider is asked for its metrics and health. Only 25-networkpolicy-providers-egress.yaml lets it call anybody.
+# Allows ingress for the provider's metrics and health checks. Only 25-networkpolicy-providers-egress.yaml allows egress.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -1,4 +1,4 @@
-# The provider is asked for its metrics and health. Only 25-networkpolicy-providers-egress.yaml lets it call anybody.
+# Allows ingress for the provider's metrics and health checks. Only 25-networkpolicy-providers-egress.yaml allows egress.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -13,5 +13,6 @@ spec:
   - ports:
     - {protocol: TCP, port: 8080}
     - {protocol: TCP, port: 8081}
-    # The relay. API servers have no address that is the same on all clusters, so it checks their certificate.
+    # The relay's port is open to all sources, because API servers' IP addresses differ between clusters. The relay verifies the API
+    # server's client certificate instead.
     - {protocol: TCP, port: 9443}

@@ -1,4 +1,4 @@
-# How Crossplane runs the packages, in its own namespace crossplane-system, which has to be there.
+# Configures how Crossplane runs the packages. Crossplane's namespace, crossplane-system, must already exist.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

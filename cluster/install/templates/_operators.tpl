@@ -5,7 +5,7 @@
 {{- with .operators.groups }}{{ $all = printf "%s || has(request.userInfo.groups) && request.userInfo.groups.exists(g, g in %s)" $all (toRawJson .) }}{{ end -}}
 {{- with .operators.users }}{{ $all = printf "%s || request.userInfo.username in %s" $all (toRawJson .) }}{{ end -}}
 {{- $text := replace (toRawJson $builtIn) (toRawJson $all) .text -}}
-{{- /* They also join the bindings of the operators' roles. */ -}}
+{{- /* The groups and users are also added to the bindings of the operators' roles. */ -}}
 {{- $group := "  kind: Group\n  name: steading:operators\n" -}}
 {{- $subjects := $group -}}
 {{- range $kind, $names := dict "Group" .operators.groups "User" .operators.users -}}

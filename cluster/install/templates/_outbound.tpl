@@ -1,4 +1,4 @@
-{{- /* The variables by which a process of Steading uses the proxy of the value outbound, as a list. */ -}}
+{{- /* Returns the list of environment variables that make a Steading process use the proxy in .Values.outbound. */ -}}
 {{- define "steading.proxyVariables" -}}
 {{- with .proxy }}
 - {name: HTTP_PROXY, value: {{ quote . }}}
@@ -7,7 +7,7 @@
 {{- end }}
 {{- end -}}
 
-{{- /* Gives the value outbound to a provider's DeploymentRuntimeConfig. The provider keeps the public roots of its image. */ -}}
+{{- /* Applies .Values.outbound to a provider's DeploymentRuntimeConfig. The provider still trusts its image's public root CAs. */ -}}
 {{- define "steading.outbound" -}}
 {{- $object := fromYaml .document -}}
 {{- $template := $object.spec.deploymentTemplate.spec.template -}}
@@ -21,7 +21,7 @@
 {{- $_ := set $own "value" (list $own.value $folder | compact | join ":") -}}
 {{- $_ := set $container "volumeMounts" (append $container.volumeMounts (dict "name" "outbound" "mountPath" $folder "readOnly" true)) -}}
 {{- $_ := set $template.spec "volumes" (append $template.spec.volumes (dict "name" "outbound" "configMap" (dict "name" "steading-outbound"))) -}}
-{{- /* A process reads certificates once. */ -}}
+{{- /* A process reads certificates only once, so this checksum restarts the pods when the bundle changes. */ -}}
 {{- $_ := set $template.metadata.annotations "steading.dev/ca-bundle" (sha256sum .) -}}
 {{- end -}}
 {{- $_ := set $container "env" $env -}}

@@ -1,4 +1,4 @@
-{{- /* Opens more ports of API servers in the providers' egress policy, and tells a provider to do so in those that it writes. */ -}}
+{{- /* Allows additional API server ports in the providers' egress policy, and in the network policies that a provider creates. */ -}}
 {{- define "steading.ports" -}}
 {{- $object := fromYaml .document -}}
 {{- if eq $object.kind "NetworkPolicy" -}}

@@ -16,7 +16,7 @@
 {{ .document }}
 {{- end -}}
 {{- end -}}
-{{- /* Puts the certificates of a ConfigMap into a pod, whose process trusts them besides those of its image. */ -}}
+{{- /* Mounts a ConfigMap's CA certificates into a pod. The process trusts them in addition to those of its image. */ -}}
 {{- define "steading.caBundle" -}}
 {{- $folder := "/etc/steading/ca" -}}
 {{- $container := first .pod.containers -}}

@@ -1,7 +1,7 @@
-{{- /* The version of the runtime chart, and of the images agent, gate and unit. It is no value, which --reuse-values would keep. */ -}}
+{{- /* The version of the runtime chart and the images agent, gate and unit. Not a Helm value, because --reuse-values would keep it. */ -}}
 {{- define "steading.runtimeChartVersion" -}}0.6.0{{- end -}}
 
-{{- /* The settings of a new platform, by provider. */ -}}
+{{- /* The default settings of a new platform, by provider. */ -}}
 {{- define "steading.defaults" -}}
 {{- $registry := .Values.registry -}}
 {{- $flat := eq (index .Chart.Annotations "steading.dev/flat") "true" -}}
@@ -22,7 +22,8 @@ forgejo:
   giteaRunnerImage: docker.io/gitea/runner:3.3.1
 {{- end -}}
 
-{{- /* The plan of package/setup. The Configuration comes last, and finds its dependencies under the names that Crossplane would give them. */ -}}
+{{- /* The plan that package/setup executes. The Configuration is installed last, and finds its dependencies under the names that
+Crossplane would give them. */ -}}
 {{- define "steading.plan" -}}
 {{- $builtFor := index .Chart.Annotations "steading.dev/built-for" -}}
 {{- $packages := list -}}
@@ -46,7 +47,7 @@ forgejo:
 {{ toPrettyJson (dict "packages" $packages "pullSecrets" (.Values.packages.pullSecrets | default list) "settings" $settings) }}
 {{- end -}}
 
-{{- /* The metadata of a hook's object. Its rights exist only while it runs. */ -}}
+{{- /* The metadata of an object that belongs to the Helm hook. The hook's permissions exist only while it runs. */ -}}
 {{- define "steading.hook" -}}
 name: steading-setup
 labels: {app.kubernetes.io/part-of: steading}

@@ -1,4 +1,4 @@
-{{- /* An issuer that needs no DNS API, and the certificate of the login. */ -}}
+{{- /* An issuer that needs no DNS API, and the certificate of the login service. */ -}}
 {{- $certificates := .Values.certificates | default dict }}
 {{- $login := .Values.login | default dict }}
 {{- with $certificates.acme }}

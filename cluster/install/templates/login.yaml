@@ -1,4 +1,4 @@
-{{- /* The login, at which people sign in by OIDC or by an invitation. It exists only with login.url. */ -}}
+{{- /* The login service, where users sign in with OIDC or an invitation. It is installed only if login.url is set. */ -}}
 {{- $login := .Values.login | default dict }}
 {{- if $login.url }}
 {{- $host := (urlParse $login.url).hostname }}
@@ -23,7 +23,8 @@
 {{ .Files.Get "login/20-accounts.yaml" }}
 {{- end }}
 ---
-# It takes requests from any ingress controller and any Prometheus, and reaches the API server and the OIDC provider wherever they are.
+# The login service accepts requests from any ingress controller and any Prometheus. It may connect to the API server and the OIDC provider
+# at any IP address.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: {{ $metadata }}
@@ -115,7 +116,7 @@ spec:
         - {{ printf "--required-claim=%s=%s" $claim $value | quote }}
         {{- end }}
         env:
-        # Below the limit, so that a full page collects its garbage before it is killed.
+        # Below the memory limit, so that under full web UI load the process collects garbage before it is killed.
         - {name: GOMEMLIMIT, value: 210MiB}
         {{- if or $outbound.proxy $outbound.caBundle }}
         {{- include "steading.proxyVariables" $outbound | nindent 8 }}

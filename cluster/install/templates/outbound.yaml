@@ -1,4 +1,4 @@
-{{- /* The company's CA, for the providers and for the login. */ -}}
+{{- /* The company's CA, for the providers and for the login service. */ -}}
 {{- with (.Values.outbound | default dict).caBundle }}
 {{- $bundle := . }}
 {{- range list "crossplane-system" "steading-system" }}

@@ -1,4 +1,4 @@
-{{- /* The hook that installs the packages and applies the settings. package/setup says why Helm does not do it. */ -}}
+{{- /* The hook that installs the packages and applies the settings. package/setup explains why Helm does not do this itself. */ -}}
 {{- if (.Values.packages | default dict).install }}
 {{- $builtFor := index .Chart.Annotations "steading.dev/built-for" }}
 {{- if ne .Values.registry $builtFor }}

@@ -11,8 +11,8 @@ spec:
     input:
       apiVersion: pt.fn.crossplane.io/v1beta1
       kind: Resources
-      # All names come from the composite's, which ends in random characters. With the App's own name, a member could take over a
-      # colleague's environment.
+      # All names are derived from the composite's name, which ends in random characters. With the App's own name, a member could take over
+      # a colleague's environment.
       resources:
       - name: environment
         base:

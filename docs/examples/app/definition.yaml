@@ -1,4 +1,4 @@
-# A claim of your own. An App is an environment with an account on the company's cluster for batch jobs.
+# Defines a custom kind of claim. An App is an environment with an account on the company's cluster for batch jobs.
 apiVersion: apiextensions.crossplane.io/v1
 kind: CompositeResourceDefinition
 metadata:
@@ -8,7 +8,7 @@ spec:
   names: {kind: XApp, plural: xapps}
   claimNames: {kind: App, plural: apps}
   enforcedCompositionRef: {name: app}
-  # The App stays until its environment is gone, which may wait for a last backup.
+  # A deleted App remains until its environment is deleted, which may have to wait for a final backup.
   defaultCompositeDeletePolicy: Foreground
   versions:
   - name: v1alpha1

@@ -1,4 +1,4 @@
-# Bind this role in a tenant's namespace to the people who may have Apps.
+# Bind this role in a tenant's namespace to the users who may create Apps.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -8,7 +8,8 @@ rules:
   resources: [apps]
   verbs: [get, list, watch, create, update, patch, delete]
 ---
-# Crossplane writes the Environment, so Steading's policies do not see who asked for it. This one holds members to their own Apps.
+# Crossplane writes the Environment, so Steading's policies do not see which user requested it. This policy restricts members to their own
+# Apps.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -18,7 +19,7 @@ spec:
     resourceRules:
     - {apiGroups: [example.org], apiVersions: ["*"], resources: [apps], operations: [CREATE, UPDATE, DELETE]}
   matchConditions:
-  # Steading's policies tell members from owners and controllers by these two rights.
+  # Steading's policies distinguish members from owners and controllers by these two permissions.
   - name: members
     expression: >-
       authorizer.group('steading.dev').resource('memberships').namespace(request.namespace).check('use').allowed()

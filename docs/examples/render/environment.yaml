@@ -1,4 +1,4 @@
-# The composite that Crossplane makes of the claim shop in the namespace tenant-acme.
+# The composite that Crossplane creates for the claim shop in the namespace tenant-acme.
 apiVersion: steading.dev/v1alpha1
 kind: XEnvironment
 metadata: {name: shop-x7k2p, uid: 11111111-2222-3333-4444-555555555555}

@@ -5,12 +5,12 @@ const rules = { createHTML: (html) => html };
 const policy = window.trustedTypes?.createPolicy("page", rules) ?? rules;
 let stream, ending;
 
-// Browsers allow six connections to a host, so a hidden tab gives up its stream.
+// Browsers allow six connections to a host, so a hidden tab closes its event stream.
 function connect() {
   stream?.close();
   if (document.hidden) return;
   stream = new EventSource(location.href);
-  // The delay keeps the warning from flashing when a link ends the stream.
+  // The delay keeps the warning from flashing when following a link closes the event stream.
   stream.onerror = () => (ending = setTimeout(() => (document.documentElement.dataset.stream = "ended"), 1000));
   stream.onmessage = (event) => {
     clearTimeout(ending);
@@ -67,7 +67,7 @@ function move(step) {
   links[Math.max(0, links.indexOf(document.activeElement) + step)]?.focus();
 }
 
-// Returns what a key does, if anything.
+// Returns the action of a keyboard shortcut, if the key has one.
 function shortcut({ key, target }) {
   const field = document.getElementById("search");
   const sections = document.querySelectorAll(".top nav a");

@@ -1,4 +1,5 @@
-# What the operators decide for the whole platform. Every field: kubectl explain clusterproviderconfigs.spec --api-version=runtime.steading.dev/v1alpha1
+# The operator's settings for the whole platform. To list all fields, run:
+#   kubectl explain clusterproviderconfigs.spec --api-version=runtime.steading.dev/v1alpha1
 apiVersion: runtime.steading.dev/v1alpha1
 kind: ClusterProviderConfig
 metadata:
@@ -10,17 +11,17 @@ spec:
     version: 0.6.0
   canonicalImage: ghcr.io/steading-dev/devops
   allowedImages: [docker.io/library]
-  # For a login and waking in front of addresses.
+  # The auth proxy (gate), for URLs that require sign-in or that wake their environment.
   gate: {}
   components:
   - prefix: ghcr.io/steading-dev/components
 ---
-# And for all runner pools.
+# The operator's settings for all runner pools.
 apiVersion: forgejo.steading.dev/v1alpha1
 kind: ClusterProviderConfig
 metadata:
   name: default
   annotations: {argocd.argoproj.io/sync-wave: "40"}
 spec:
-  # Append the digest that you checked, @sha256:...: what a tag stands for may change unseen.
+  # Append the digest that you verified (@sha256:...), because a tag can be moved to another image without notice.
   runnerImage: code.forgejo.org/forgejo/runner:12.13.2

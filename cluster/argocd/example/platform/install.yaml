@@ -1,5 +1,5 @@
-# What packages cannot carry: namespaces, roles, policies, and how Crossplane runs the packages. It comes first, because
-# Crossplane reads how to run a package when it installs it.
+# The objects that packages cannot contain: namespaces, roles, policies and the packages' runtime configs. They are synced first, because
+# Crossplane reads a package's runtime config when it installs the package.
 apiVersion: argoproj.io/v1alpha1
 kind: Application
 metadata:

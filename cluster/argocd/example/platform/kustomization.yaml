@@ -1,6 +1,6 @@
-# The platform, in waves: each is in sync and healthy before the next begins.
+# The platform, in sync waves. Each wave must be in sync and healthy before the next begins.
 #
-# An upgrade is one commit, of the version in install.yaml and of those of the four packages. All are released together.
+# To upgrade, change the version in install.yaml and the versions of all packages in one commit. They are released together.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -1,4 +1,4 @@
-# Who may sync what from where.
+# The Argo CD projects, which restrict what Applications may sync, and from which repositories.
 apiVersion: argoproj.io/v1alpha1
 kind: AppProject
 metadata:

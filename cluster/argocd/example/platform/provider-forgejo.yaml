@@ -1,4 +1,5 @@
-# Named as Crossplane names what it installs for a Configuration, so that a platform that was installed by hand is taken over.
+# This is the name that Crossplane gives the package as a dependency of the Configuration. Using the same name lets Argo CD adopt a
+# manually installed platform.
 apiVersion: pkg.crossplane.io/v1
 kind: Provider
 metadata:

@@ -1,4 +1,4 @@
-# The tenants, each an Application of its own.
+# Syncs the tenants. Each tenant has its own Application.
 apiVersion: argoproj.io/v1alpha1
 kind: Application
 metadata:
@@ -6,7 +6,8 @@ metadata:
   namespace: argocd
   annotations:
     argocd.argoproj.io/sync-wave: "50"
-    # What is wrong with one tenant is not the platform's illness. It holds up no sync of it either, as the last wave.
+    # An unhealthy tenant must not make the platform unhealthy. A tenant does not block the platform's sync either, because this is the
+    # last sync wave.
     argocd.argoproj.io/ignore-healthcheck: "true"
 spec:
   project: platform

@@ -1,4 +1,4 @@
-# How all Applications are synced.
+# The sync policy of all Applications.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:

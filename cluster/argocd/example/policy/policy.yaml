@@ -5,11 +5,11 @@ metadata:
 spec:
   syncPolicy:
     automated: {prune: true, selfHeal: true}
-    # A sync that failed is tried again for as long as it takes, and takes up what was committed meanwhile.
+    # Retry a failed sync indefinitely. Each retry uses the latest commit.
     retry:
       limit: -1
       refresh: true
       backoff: {duration: 5s, factor: 2, maxDuration: 1m}
     syncOptions:
-    # Kinds that a package brings are not there when the sync is planned.
+    # The CRDs that a package installs do not exist yet during the sync's dry run.
     - SkipDryRunOnMissingResource=true

@@ -1,4 +1,5 @@
-# A tenant is a folder: copy one, and name it here. They are not in waves, so that none waits for another.
+# Each tenant has a directory. To add a tenant, copy a directory and list it here. Tenants have no sync waves, so that no tenant waits for
+# another.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

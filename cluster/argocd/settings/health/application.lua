@@ -1,6 +1,6 @@
--- Health of an Application inside another, without which the waves of an app of apps wait for nothing: Argo CD has no health
--- for its own kind. An Application is told to be Healthy while it has not synced yet, and while the objects that it wants are
--- missing; so what it says counts only once it is in sync with what its spec asks for.
+-- Health of a child Application. Argo CD has no health check for Applications, so without this script the sync waves of an app of apps
+-- would not wait. An Application reports Healthy before its first sync, and while its objects are missing. Its reported health therefore
+-- counts only once it is in sync with its current spec.
 local spec, status = obj.spec or {}, obj.status or {}
 local health, sync, operation = status.health or {}, status.sync or {}, status.operationState or {}
 local compared = ((sync.comparedTo or {}).source or {})
@@ -11,8 +11,8 @@ elseif sync.status == nil then
   return { status = "Progressing", message = "not compared with its source yet" }
 end
 
--- Why it cannot be compared: there is no such revision or path, or its project does not allow it. A sync that waits for it
--- takes up no commit, not even the one that mends it; one that it fails does, when it is tried again.
+-- Returns why Argo CD cannot compare the Application: its revision or path does not exist, or its project does not allow it. This must
+-- fail the parent's sync. A waiting sync picks up no new commit, not even the fix, but a failed sync does when it is retried.
 local function incomparable()
   for _, c in ipairs(status.conditions or {}) do
     if c.type == "ComparisonError" or c.type == "InvalidSpecError" then
@@ -30,8 +30,9 @@ for _, field in ipairs({ "repoURL", "path", "targetRevision", "chart" }) do
   end
 end
 
--- Whether the last sync failed and that still counts. One of another revision does not once all is in sync, as when its commit was
--- taken back: Argo CD has nothing to sync then. One of this revision does, in sync or not, as when a hook failed.
+-- Whether the last sync failed, and the failure is still relevant. A failure at another revision is ignored once everything is in sync,
+-- for example after a revert, because Argo CD then has nothing to sync. A failure at the current revision, such as a failed hook, always
+-- counts.
 local function failed()
   if operation.phase ~= "Failed" and operation.phase ~= "Error" then
     return false

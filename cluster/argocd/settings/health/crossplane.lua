@@ -1,7 +1,7 @@
--- Health of Crossplane's own kinds that carry Steading: packages, their revisions, and what they define. Argo CD's built-in
--- script takes the first condition that is True for all, and calls a package Degraded while it is being installed.
+-- Health of the Crossplane kinds that install Steading: packages, their revisions, and their definitions. Argo CD's built-in script uses
+-- only the first condition that is True, and reports a package as Degraded while it is being installed.
 
--- The conditions that have to be True, in the order in which they come about.
+-- The conditions that must be True, in the order in which they become True.
 local wanted = {
   Configuration = { "Installed", "Healthy" },
   Function = { "Installed", "Healthy" },
@@ -15,7 +15,7 @@ local wanted = {
   ManagedResourceActivationPolicy = { "Healthy" },
 }
 
--- What Crossplane says of a package that it has only begun with.
+-- Crossplane reports these while it is still installing a package.
 local beginning = {
   ['Package revision health is "Unknown"'] = true,
   ['Package runtime health is "Unknown"'] = true,
@@ -42,7 +42,7 @@ if meta.deletionTimestamp ~= nil then
 elseif (meta.annotations or {})["crossplane.io/paused"] == "true" or (conditions.Synced ~= nil and conditions.Synced.reason == "ReconcilePaused") then
   return { status = "Suspended", message = "paused" }
 elseif spec.desiredState == "Inactive" then
-  -- A revision that another has replaced.
+  -- The revision has been replaced by another revision.
   return { status = "Healthy", message = "inactive" }
 elseif obj.kind == "ManagedResourceDefinition" and spec.state == "Inactive" then
   return { status = "Healthy", message = "inactive" }

@@ -1,4 +1,5 @@
--- Health of what a deleted environment left behind outside: the provider goes on trying to remove it, and then the record.
+-- Health of an EdgeRemainder, which records the external resources that a deleted environment left behind. The provider keeps trying to
+-- remove those resources, and then deletes the record.
 local left = (obj.status or {}).left or {}
 if #left > 0 then
   return { status = "Degraded", message = "retrying the cleanup of leftover resources: " .. table.concat(left, "; ") }

@@ -1,5 +1,5 @@
--- Health of a provider's configuration. It is as it was written, unless the provider was newer than a definition and said so.
--- What uses it keeps it from being deleted.
+-- Health of a provider's configuration. It is healthy unless the provider reports an outdated CRD. Its deletion is blocked while resources
+-- use it.
 local status = obj.status or {}
 local users = status.users or 0
 if obj.metadata.deletionTimestamp ~= nil then

@@ -1,7 +1,7 @@
--- Health of what Crossplane or a provider reconciles: claims, composites and managed resources. All of them have Synced and
--- Ready, and conditions of their own that say why. All conditions are looked at before anything is said.
+-- Health of the kinds that Crossplane or a provider reconciles: claims, composites and managed resources. All of them have Synced and
+-- Ready, and kind-specific conditions that give the cause. The script evaluates all conditions before it returns a result.
 
--- The waits and notes of docs/reasons.yaml. Every other reason of a condition that is False is a failure.
+-- The reasons that docs/reasons.yaml classifies as waits or notes. Any other reason of a False condition is a failure.
 -- generated: make generate
 local waiting = {
   CheckFailing = true, Creating = true, CredentialPending = true, DataKept = true, DefinitionsNotReady = true,
@@ -13,12 +13,12 @@ local waiting = {
 }
 -- end of generated
 
--- These do not hold readiness back. What is wrong there is said, and no more.
+-- These conditions do not block readiness. Their problems appear only in the message.
 local aside = {
   BackedUp = true, Exposed = true, GateReady = true, CertificateReady = true, Guarded = true, Responsive = true,
   VariablesCurrent = true, RepositoryCurrent = true, Updated = true, Listening = true, DataKept = true, VolumesGrown = true,
 }
--- These are looked at by themselves, and a pause is no fault.
+-- These conditions are evaluated separately. A pause is not a failure.
 local apart = { Paused = true, Synced = true, Ready = true, DeletionBlocked = true }
 
 local meta, spec, status = obj.metadata, obj.spec or {}, obj.status or {}
@@ -28,7 +28,7 @@ for _, c in ipairs(status.conditions or {}) do
 end
 local synced, ready = conditions.Synced, conditions.Ready
 
--- A pod without a node, and a ready check that does not pass, are waits only until the release fails.
+-- An unscheduled pod and a failing readiness check count as waiting only until the release fails.
 local state = (status.atProvider or {}).state
 local deploying = spec.type == "runtime" and status.phase ~= "Failed" or state == "RollingOut" or state == "Deploying"
 for _, c in ipairs(status.components or {}) do
@@ -48,7 +48,7 @@ local function is(code, ...)
   return { status = code, message = table.concat(words, ": ") }
 end
 
--- A condition in words.
+-- Formats a condition as a message.
 local function said(c)
   if c.message ~= nil and c.message ~= "" then
     return c.message
@@ -56,23 +56,23 @@ local function said(c)
   return c.reason or ""
 end
 
--- Whether a condition is about the object as it is written now.
+-- Reports whether a condition refers to the object's current generation.
 local function current(c)
   return c.observedGeneration == nil or c.observedGeneration == 0 or c.observedGeneration >= meta.generation
 end
 
--- What was asked for, and so is no problem: a pool that is to make no runners makes none.
+-- Reports whether a condition describes a requested state, such as a suspended pool that creates no runners. That is not a problem.
 local function asked(c)
   return c ~= nil and (c.type == "RunnersMade" and c.reason == "Suspended" or c.reason == "DataKept") and current(c)
 end
 
--- Whether a condition of the object's own does not hold. One that is Unknown does not hold either: so Crossplane tells a claim
--- that its function has failed.
+-- Reports whether a kind-specific condition is unmet. Unknown also counts as unmet, because Crossplane sets that status on a claim when
+-- the composition function has failed.
 local function lacks(c, which)
   return c.status ~= "True" and not apart[c.type] and not asked(c) and (aside[c.type] or c.reason == "UseUnknown" and c.type == "Scheduled") == which
 end
 
--- The first of these conditions, a serious one before one that passes.
+-- Returns the first unmet condition. A failure takes precedence over a temporary wait.
 local function problem(which)
   local passing
   for _, c in ipairs(status.conditions or {}) do
@@ -86,7 +86,7 @@ local function problem(which)
   return passing
 end
 
--- All that is serious, each said once: who mends one fault should not meet the next only then.
+-- Lists every failure once, so that the user does not discover the next failure only after fixing the first.
 local function faults()
   local words, told = {}, {}
   for _, c in ipairs(status.conditions or {}) do
@@ -126,15 +126,15 @@ elseif synced.status ~= "True" then
   return is("Degraded", said(synced))
 end
 
--- A claim is told to be Ready for a moment after its spec has changed, by a composite that does not know yet. What it asks for
--- is then not what it has.
+-- A claim stays Ready for a moment after its spec has changed, because its composite has not received the change yet. During that time,
+-- the claim's spec and status differ.
 local function outdated()
   if spec.type ~= "runtime" or spec.state == "Planned" or status.phase == "Expired" then
     return nil
   elseif spec.version ~= nil and status.deployedVersion ~= spec.version then
     return "version " .. spec.version .. " is requested, but the deployed version is " .. (status.deployedVersion or "none")
   elseif status.schedule ~= nil and spec.state == "Running" then
-    return nil -- Its schedule stops and starts it.
+    return nil -- The environment's schedule stops and starts it.
   elseif spec.version ~= nil and spec.state ~= nil and status.power ~= spec.state then
     return spec.state .. " is requested, but the environment is " .. (status.power or "not deployed")
   end

@@ -1,4 +1,4 @@
--- Health of what is only written down: nobody reconciles it, so that it is there or not.
+-- Health of a kind that only stores data. No controller reconciles it, so it is healthy if it exists.
 if obj.metadata.deletionTimestamp ~= nil then
   return { status = "Progressing", message = "being deleted" }
 end

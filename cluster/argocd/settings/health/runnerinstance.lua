@@ -1,4 +1,4 @@
--- Health of the record of one runner. Its phase is a verdict that stays; what it does until then the server says.
+-- Health of a RunnerInstance. A final phase never changes. Until then, the runner's state is the one that the forge reports.
 local meta, status = obj.metadata, obj.status or {}
 local seen = status.atProvider or {}
 local conditions = {}

@@ -1,10 +1,10 @@
-# All of tenant acme.
+# Syncs all objects of the tenant acme.
 apiVersion: argoproj.io/v1alpha1
 kind: Application
 metadata:
   name: acme
   namespace: argocd
-  # With an Application go its objects, and it goes after them.
+  # Deleting the Application deletes its objects first.
   finalizers: [resources-finalizer.argocd.argoproj.io]
 spec:
   project: platform

@@ -1,4 +1,4 @@
-# An environment for each open pull request of acme/shop. To turn it on, add this file to kustomization.yaml.
+# Creates an environment for each open pull request of acme/shop. To enable previews, add this file to kustomization.yaml.
 apiVersion: argoproj.io/v1alpha1
 kind: ApplicationSet
 metadata:
@@ -24,7 +24,7 @@ spec:
     spec:
       project: acme
       source:
-        # Never the pull request's own files: a claim in them could take another environment over.
+        # Never use the pull request's own files as the source, because a claim in them could take over another environment.
         repoURL: https://git.example.com/platform.git
         targetRevision: main
         path: tenants/acme/preview

@@ -1,4 +1,5 @@
-# What the stages of acme may hold. A repository of the tenant's own is added to sourceRepos, and can do no more than this.
+# Restricts the objects that the stages of acme may contain. If you add a tenant's own repository to sourceRepos, the same restrictions
+# apply to that repository.
 apiVersion: argoproj.io/v1alpha1
 kind: AppProject
 metadata:

@@ -1,10 +1,10 @@
-# All of tenant globex.
+# Syncs all objects of the tenant globex.
 apiVersion: argoproj.io/v1alpha1
 kind: Application
 metadata:
   name: globex
   namespace: argocd
-  # With an Application go its objects, and it goes after them.
+  # Deleting the Application deletes its objects first.
   finalizers: [resources-finalizer.argocd.argoproj.io]
 spec:
   project: platform

@@ -1,4 +1,4 @@
-# The tenant, and then what lives in it. Each stage is an Application of its own, so that none waits for another.
+# The tenant is synced before its stages. Each stage has its own Application, so that no stage waits for another.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

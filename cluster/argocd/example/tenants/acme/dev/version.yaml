@@ -1,4 +1,4 @@
-# What is promoted: cp tenants/acme/dev/version.yaml tenants/acme/prod/
+# The version that this stage runs. To promote it: cp tenants/acme/dev/version.yaml tenants/acme/prod/
 apiVersion: steading.dev/v1alpha1
 kind: Environment
 metadata:

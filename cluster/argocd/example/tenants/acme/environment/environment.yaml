@@ -4,7 +4,7 @@ metadata:
   name: shop
   namespace: tenant-acme
   annotations:
-    # A person says so in Argo CD before an environment goes with its data.
+    # A user must confirm in Argo CD before the environment and its data are deleted.
     argocd.argoproj.io/sync-options: Prune=confirm,Delete=confirm
 spec:
   type: runtime

@@ -1,5 +1,5 @@
-# A cluster that acme's environments run on. Its credential is ciphertext to the platform, which is no use to anybody else:
-# docs/use/contexts.md says how it is made.
+# A cluster that acme's environments run on. Its credential is encrypted, and only the platform can decrypt it. docs/use/contexts.md
+# explains how to create the credential.
 apiVersion: steading.dev/v1alpha1
 kind: Context
 metadata:

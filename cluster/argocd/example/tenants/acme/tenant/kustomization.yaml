@@ -1,4 +1,4 @@
-# The tenant makes the namespace that its contexts live in.
+# The Tenant creates the namespace that contains its Contexts.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -5,7 +5,7 @@ metadata:
   namespace: steading-system
   annotations:
     argocd.argoproj.io/sync-wave: "0"
-    # A person says so in Argo CD before a tenant goes.
+    # A user must confirm in Argo CD before the tenant is deleted.
     argocd.argoproj.io/sync-options: Prune=confirm,Delete=confirm
 spec:
   displayName: Acme Ltd.

@@ -1,4 +1,4 @@
-# What is promoted: cp tenants/globex/dev/version.yaml tenants/globex/prod/
+# The version that this stage runs. To promote it: cp tenants/globex/dev/version.yaml tenants/globex/prod/
 apiVersion: steading.dev/v1alpha1
 kind: Environment
 metadata:

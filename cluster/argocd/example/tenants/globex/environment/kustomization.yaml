@@ -1,4 +1,4 @@
-# What the stages have in common.
+# The base that all stages share.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

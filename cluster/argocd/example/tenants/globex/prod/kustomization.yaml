@@ -4,7 +4,7 @@ resources:
 - ../environment
 nameSuffix: -prod
 commonAnnotations:
-  # Nobody can delete it until a commit has changed this.
+  # Nobody can delete the environment until a commit removes this protection.
   steading.dev/protected: "true"
 patches:
 - path: version.yaml
