@@ -20,7 +20,9 @@ func testAWatchIsAboutTheLastChange(t *testing.T) {
 	owner.Want(t, "status web --watch", 0, "Image nginx:2")
 
 	change("nginx:2", "17")
-	suite.WaitFor(t, e, "refused", func(e *steading.Environment) bool { return strings.Contains(e.Status.Message, "exceeds the per-environment limit") })
+	suite.WaitFor(t, e, "refused", func(e *steading.Environment) bool {
+		return strings.Contains(e.Status.Message, "exceeds the per-environment limit")
+	})
 	owner.Want(t, "stop web", 0, "stopped")
 	owner.Want(t, "start web", 0, "started")
 

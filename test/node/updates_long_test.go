@@ -58,7 +58,7 @@ func TestUpdatesOnANode(t *testing.T) { //nolint:tparallel // Other tests change
 		run(t, e, `echo first >~/schema && `+sql+`"INSERT INTO orders VALUES ('Grüße')"`)
 
 		harness.PushVariant(t, postgres, shop+"1.4.1", "BUILD=broken")
-		backups.NewOwner(t, &suite, "newer").Want("update migrates --timeout 0", 1, "ready check does not pass", "is back, with the data of backup migrates-update-")
+		backups.NewOwner(t, &suite, "newer").Want("update migrates --timeout 0", 1, "ready check does not pass", "Rolled back to", "with the data of backup migrates-update-")
 		suite.WaitFor(t, e, "ready again", func(e *steading.Environment) bool { return harness.Ready(e) && e.Status.Power == steading.PowerRunning })
 		if have := run(t, e, `echo $BUILD && cat ~/schema && `+sql+`"SELECT item FROM orders"`); have != "good\nfirst\nGrüße\n" {
 			t.Errorf("build and data are %q", have)

@@ -38,7 +38,7 @@ const (
 	anyVerb    = "get list watch " + writeVerbs
 )
 
-var denial = regexp.MustCompile(`\(Forbidden\)|is forbidden|[Ii]t belongs to|you are not a member|you are a viewer|backup belongs to another user`)
+var denial = regexp.MustCompile(`\(Forbidden\)|is forbidden|[Tt]he environment belongs to|you are not a member|you are a viewer|backup belongs to another user`)
 
 var nothingInside = regexp.MustCompile(`simulates pods|[Tt]he environment is not deployed`)
 
