@@ -17,7 +17,7 @@ const (
 	EdgeNamespace = "steading-edge"
 	// Deployer is the ServiceAccount in an environment's namespace that Helm uses.
 	Deployer = "steading-deployer"
-	// Owners names the Role and RoleBinding of a tenant's owners, in its namespace and in its environments.
+	// Owners names the RoleBinding of a tenant's owners, in its namespace and in its environments.
 	Owners = "steading-owners"
 	// TenantOwnerRole is the ClusterRole that a tenant's owners have in its namespace.
 	TenantOwnerRole = "steading:tenant-owner"

@@ -194,8 +194,8 @@ type Service struct {
 	ExtendedResources map[string]int64 `json:"extendedResources,omitempty"`
 
 	// Stores specify how to back up the service's databases, such as [{name: db, recipe: postgres}]. The data must be on a volume that is
-	// listed in mounts. If the service mounts several volumes, set the store's field volumes to those that the dump replaces. Omit the
-	// store's fields workload, container and service. Default: the service's volumes are copied as they are.
+	// listed in mounts. If the service mounts several volumes, list those that the dump replaces in stores[].volumes. Leave the
+	// store's fields "workload", "container" and "service" unset. Default: the service's volumes are copied as they are.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=4

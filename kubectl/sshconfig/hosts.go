@@ -109,7 +109,7 @@ func quoteForShell(word string) string {
 	}
 }
 
-// windowsPath matches an absolute path, also as the value of a flag.
+// windowsPath matches an absolute Windows path, optionally preceded by "--flag=".
 var windowsPath = regexp.MustCompile(`^(--[a-z-]+=)?([A-Za-z]:|\\)\\`)
 
 // quoteForWindows quotes a word for Windows. It converts paths to forward slashes, since VSCodium drops backslashes.

@@ -179,7 +179,7 @@ func TestADifferenceFitsWhereItsVolumeDid(t *testing.T) {
 	}
 }
 
-// The user namespace rejects a change to any other owner, as EFS does.
+// The test runs in a user namespace that maps only one user, so chown to any other user fails, as it does on EFS.
 func TestAVolumeThatRefusesOwners(t *testing.T) {
 	if !inNamespaces(t) {
 		return

@@ -18,8 +18,8 @@ type Answer string
 const (
 	// Present means that the registry served the image's manifest.
 	Present Answer = "Present"
-	// Missing means that the registry returned a definite "not found", although the same credential can read the known image that is passed
-	// to Probe as control.
+	// Missing means that the registry returned a definite "not found". Probe trusts this response only if the same credential can read an
+	// image that is known to exist.
 	Missing Answer = "Missing"
 	// Inconclusive is the answer in all other cases.
 	Inconclusive Answer = "Inconclusive"

@@ -84,7 +84,8 @@ func (c copier) whyNotLive() string {
 	}
 }
 
-// hold requests the pause from the Task. Without a freeze, all workloads except the servers are stopped.
+// hold requests that the Task pauses the environment. If the argument is empty, the Task stops the workloads instead of freezing their
+// processes. It does not stop the database servers that are needed for dumps.
 func (c copier) hold(freeze runtimev1.Freeze) {
 	in, limit := c.Inventory(), c.Catalog.Config.MaxPause
 	if in.Stopped {

@@ -31,7 +31,7 @@ type export struct {
 func newExport(p *reconciliation.Platform, owner *v1alpha1.TenantExport, e *v1alpha1.EnvironmentExport) export {
 	r := p.Start(owner, v1alpha1.TenantExportKind, runtimev1.ClaimReference{Namespace: owner.Namespace, Name: e.Name}, &e.Progress)
 	w := writebundle.Writer{Run: r, Export: e, Mode: writebundle.Full}
-	if e.Attempts == 1 { // Later attempts stop the workloads and copy everything.
+	if e.Attempts == 1 { // Only the first attempt is incremental. Later attempts stop the workloads and copy everything.
 		w.Mode = writebundle.Incremental
 	}
 	if keep := owner.Spec.KeepFor; keep != "" {
