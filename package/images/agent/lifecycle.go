@@ -8,12 +8,12 @@ import (
 	"time"
 
 	"github.com/steading-dev/steading/agent/service"
-	"github.com/steading-dev/steading/agent/setup"
+	"github.com/steading-dev/steading/agent/setupsteps"
 )
 
 // postStart runs the postStart hooks once the container's command has started. If postStart fails, the kubelet restarts the container.
 func postStart(ctx context.Context, self, argument string) error {
-	for setup.Pending("/proc") { // No timeout: each set-up step has one, and this process exits with the container.
+	for setupsteps.Pending("/proc") { // No timeout: each set-up step has one, and this process exits with the container.
 		time.Sleep(100 * time.Millisecond)
 	}
 	return runHooks(ctx, service.PostStartField, self, argument)

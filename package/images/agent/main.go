@@ -60,7 +60,7 @@ import (
 	"github.com/steading-dev/steading/agent/process"
 	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/agent/session"
-	"github.com/steading-dev/steading/agent/setup"
+	"github.com/steading-dev/steading/agent/setupsteps"
 	"github.com/steading-dev/steading/agent/userprocs"
 )
 
@@ -121,8 +121,8 @@ func run(ctx context.Context, args []string) error {
 		return postStart(ctx, self, args[1])
 	case len(args) == 3 && args[0] == service.PreStopCommand:
 		return preStop(ctx, self, args[1], args[2])
-	case len(args) > 2 && args[0] == setup.Command:
-		return setup.Main(ctx, args[1], args[2:])
+	case len(args) > 2 && args[0] == setupsteps.Command:
+		return setupsteps.Main(ctx, args[1], args[2:])
 	case len(args) > 1 && args[0] == "check":
 		return afterSetup(commandCheck(args[2:]))(ctx)
 	case len(args) > 1 && args[0] == probe.Command:

@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/agent/probe"
 	"github.com/steading-dev/steading/agent/process"
 	"github.com/steading-dev/steading/agent/service"
-	"github.com/steading-dev/steading/agent/setup"
+	"github.com/steading-dev/steading/agent/setupsteps"
 )
 
 // runProbe runs the readiness probe. args is PORT PATH, or [--database] -- COMMAND. The path and the command may be empty.
@@ -47,7 +47,7 @@ func openPorts() []int32 {
 // has failed and has no retries left.
 func afterSetup(then probe.Check) probe.Check {
 	return func(ctx context.Context) error {
-		if setup.Pending("/proc") {
+		if setupsteps.Pending("/proc") {
 			return errors.New("the command has not started: the container is waiting for other services or running its set-up steps")
 		}
 		if exists(finishedFile) {

@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/agent/portcheck"
 	"github.com/steading-dev/steading/agent/process"
 	"github.com/steading-dev/steading/agent/service"
-	"github.com/steading-dev/steading/agent/setup"
+	"github.com/steading-dev/steading/agent/setupsteps"
 	"github.com/steading-dev/steading/agent/userprocs"
 )
 
@@ -131,5 +131,5 @@ func inspect() error {
 	if err := errors.Join(noPorts, noMounts); err != nil {
 		return err
 	}
-	return json.NewEncoder(os.Stdout).Encode(agent.Inspection{Ports: ports, Passing: mounts.Passing, Repeated: setup.Repeated(service.PodFolder)})
+	return json.NewEncoder(os.Stdout).Encode(agent.Inspection{Ports: ports, Passing: mounts.Passing, Repeated: setupsteps.Repeated(service.PodFolder)})
 }

@@ -15,7 +15,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/steading-dev/steading/agent/setup"
+	"github.com/steading-dev/steading/agent/setupsteps"
 	"github.com/steading-dev/steading/providers/engine"
 	"github.com/steading-dev/steading/providers/engine/agent/shimcmd"
 )
@@ -83,7 +83,7 @@ func WithInit(command []string, timeout time.Duration) []string {
 
 // WithSetup returns a command line that runs the steps of a plan, and then another command line.
 func WithSetup(command []string, plan string) []string {
-	return slices.Concat([]string{shimcmd.Path, setup.Command, plan}, command)
+	return slices.Concat([]string{shimcmd.Path, setupsteps.Command, plan}, command)
 }
 
 // Stop terminates the container's processes that the engine's stop signal would not reach, as far as user is permitted to. It reports

@@ -7,16 +7,16 @@ import (
 	"encoding/json"
 
 	"github.com/steading-dev/steading/agent/imagevolumes"
-	"github.com/steading-dev/steading/agent/setup"
+	"github.com/steading-dev/steading/agent/setupsteps"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
 // Encode returns the argument that passes an Environment's setup steps to the agent in the pod. An empty home means the default home. image
 // identifies the container image, which the results of a step also depend on.
 func Encode(home, image string, steps []steading.SetupStep) string {
-	p := setup.Plan{Home: cmp.Or(home, imagevolumes.DefaultHome)}
+	p := setupsteps.Plan{Home: cmp.Or(home, imagevolumes.DefaultHome)}
 	for _, s := range steps {
-		step := setup.Step{Name: s.Name, Command: s.Command, Once: s.When == steading.SetupOnce, Seconds: int(s.Timeout().Seconds())}
+		step := setupsteps.Step{Name: s.Name, Command: s.Command, Once: s.When == steading.SetupOnce, Seconds: int(s.Timeout().Seconds())}
 		if s.UnlessKept() {
 			step.KeptFor = image
 		}

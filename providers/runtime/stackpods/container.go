@@ -11,7 +11,7 @@ import (
 
 	"github.com/steading-dev/steading/agent"
 	"github.com/steading-dev/steading/agent/service"
-	"github.com/steading-dev/steading/agent/setup"
+	"github.com/steading-dev/steading/agent/setupsteps"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/setupplan"
 	"github.com/steading-dev/steading/providers/runtime/imageconfig"
@@ -49,7 +49,7 @@ func (p *pod) agentWrappers() []string {
 		if p.IsRuntime() {
 			records = p.HomePath()
 		}
-		front = append(front, literal(agent.Path, setup.Command, setupplan.Encode(records, p.Image+" "+p.User, p.Setup))...)
+		front = append(front, literal(agent.Path, setupsteps.Command, setupplan.Encode(records, p.Image+" "+p.User, p.Setup))...)
 	}
 	switch {
 	case p.Once:

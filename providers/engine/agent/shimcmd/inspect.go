@@ -10,7 +10,7 @@ import (
 
 	"github.com/steading-dev/steading/agent/imagevolumes"
 	"github.com/steading-dev/steading/agent/portcheck"
-	"github.com/steading-dev/steading/agent/setup"
+	"github.com/steading-dev/steading/agent/setupsteps"
 )
 
 // An InspectRequest is the provider's request to inspect an environment's container.
@@ -38,7 +38,7 @@ func inspect(ctx context.Context, question string, out io.Writer) (err error) {
 	if err := json.Unmarshal([]byte(question), &q); err != nil {
 		return fmt.Errorf("cannot parse the inspect request: %w", err)
 	}
-	f := InspectResult{SettingUp: setup.Pending("/proc")}
+	f := InspectResult{SettingUp: setupsteps.Pending("/proc")}
 	if f.SettingUp {
 		f.Failure = "the set-up steps are running"
 	} else if q.Check != nil {

@@ -22,7 +22,7 @@ import (
 	"github.com/steading-dev/steading/agent"
 	"github.com/steading-dev/steading/agent/process"
 	"github.com/steading-dev/steading/agent/session"
-	"github.com/steading-dev/steading/agent/setup"
+	"github.com/steading-dev/steading/agent/setupsteps"
 	"github.com/steading-dev/steading/providers/engine/subresources/forward"
 )
 
@@ -60,8 +60,8 @@ func run(ctx context.Context, args []string) (int, error) {
 			return 0, err
 		}
 		return process.Init(ctx, args[2:], timeout)
-	case len(args) > 2 && args[0] == setup.Command:
-		return 0, setup.Main(ctx, args[1], args[2:])
+	case len(args) > 2 && args[0] == setupsteps.Command:
+		return 0, setupsteps.Main(ctx, args[1], args[2:])
 	case len(args) == 2 && args[0] == "stop":
 		return 0, stop(ctx, args[1])
 	case len(args) == 2 && args[0] == "inspect":

@@ -1,8 +1,8 @@
-// Command stacks counts how many of the compose files below a directory kubectl steading up can read, accepts, gets admitted, and gets
+// Command composesurvey counts how many of the compose files below a directory kubectl steading up can read, accepts, gets admitted, and gets
 // ready.
 //
-//	go run ./test/stacks FOLDER                  # read and accepted, without a cluster
-//	go run ./test/stacks -tenant globex FOLDER   # also admitted and ready, on the platform of KUBECONFIG
+//	go run ./test/composesurvey FOLDER                  # read and accepted, without a cluster
+//	go run ./test/composesurvey -tenant globex FOLDER   # also admitted and ready, on the platform of KUBECONFIG
 //
 // It is meant for make up NODE=kwok, where nothing is built or pulled. One placeholder image replaces all builds, and all images other than
 // Docker's official ones, because that platform does not allow them.

@@ -1,6 +1,6 @@
 //go:build linux
 
-package setup
+package setupsteps
 
 import (
 	"context"

@@ -1,9 +1,9 @@
-// Package setup runs the steps of spec.runtime.setup.
+// Package setupsteps runs the steps of spec.runtime.setup.
 //
 // The agent runs the steps as the container's first process, and then execs the container's command. As a result, anything that a step
 // installs or starts is available to the command, the steps' output is in the container's log, and the first process's command line shows
 // whether the steps have finished.
-package setup
+package setupsteps
 
 // Command is the agent's command: agent setup PLAN COMMAND...
 const Command = "setup"
