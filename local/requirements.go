@@ -17,7 +17,7 @@ func CanRunNode(ctx context.Context, progress func(string)) error {
 		return errors.New("cannot run a real node: it needs Linux")
 	}
 	if !hostcheck.Privileged() {
-		return errors.New("cannot run a real node: containers and networks need root: run this as root, or through make up, which uses sudo or docker")
+		return errors.New("cannot run a real node: containers and networks need root: run this as root, or through `make up`, which uses sudo or docker")
 	}
 	return apt.Provide(ctx, progress, "a real node", apt.Node...)
 }

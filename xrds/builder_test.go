@@ -20,7 +20,7 @@ func TestABuilderIsOnePersonsAndRunsNothingElse(t *testing.T) {
 	}
 	for _, tc := range []struct{ kind, spec, before, want string }{
 		{"Environment", builder + ", network: {isolated: true}, state: Stopped", builder, ""},
-		{"Environment", "type: runtime, builder: {}", "", "needs type runtime and spec.person"},
+		{"Environment", "type: runtime, builder: {}", "", "needs 'type: runtime' and spec.person"},
 		{"Environment", builder + ", runtime: {image: a}", "", "runs only BuildKit"},
 		{"Environment", builder + ", components: [{name: a, chart: a, version: 1.0.0}]", "", "runs only BuildKit"},
 		{"Environment", builder + ", sharedWith: [{kind: User, name: bob}]", "", "runs only BuildKit"},

@@ -21,7 +21,7 @@ func TestPortsAndHostNames(t *testing.T) {
 		{"Environment", services(`"db:"`), "web:8080"},
 		{"Environment", routes(`{host: web, access: Owners}, {host: web, path: /api, service: api}, {host: web, path: /api/.hooks, access: Public}`), "<nil>"},
 		{"Environment", routes(`{host: admin, access: Owners}`), "listed in expose.services"},
-		{"Environment", routes(`{host: web, path: /admin, access: Owners}`), "can only have access Public"},
+		{"Environment", routes(`{host: web, path: /admin, access: Owners}`), "can set 'access' only to Public"},
 		{"Environment", routes(`{host: web, service: api}`), "set the route's path"},
 		{"Environment", routes(`{host: web, path: /a, access: Public}, {host: web, path: /a/b, service: api}`), "below a public path is also public"},
 		{"Environment", routes(`{host: web, path: /a/../b, access: Public}`), "write a path of letters"},

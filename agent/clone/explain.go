@@ -26,7 +26,7 @@ var causes = []struct {
 	{regexp.MustCompile(`ssh: unable to authenticate`), "the server refuses the Secret's key",
 		"add the public key to the repository or to an account on the server, and check the user name before @ in the URL"},
 	{regexp.MustCompile(`authentication (required|failed)|could not read (username|password)|error: 401`), "authentication required",
-		"set the key password to a valid token in the Secret that spec.repository.secretRef names; for Bitbucket, also set the key username"},
+		"in the Secret named by spec.repository.secretRef, set the key 'password' to a valid token; for Bitbucket, also set the key 'username'"},
 	{regexp.MustCompile(`authorization failed|error: 403`), "the server denies access", "give the token permission to read the repository"},
 	{regexp.MustCompile(`repository (\S+ )?not found|error: 404|not appear to be a git repo`), "the server has no such repository, or the repository is private",
 		"check spec.repository.url, and that the Secret grants access to the repository"},

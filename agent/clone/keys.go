@@ -27,7 +27,7 @@ func (s secret) sshConfig(server repoURL) (*ssh.ClientConfig, error) {
 	}
 	known, err := knownhosts.NewDB(s.file(keyKnownHosts))
 	if err != nil { // Omit the error: it may quote a line of a file that was supplied by mistake.
-		return nil, advised("known_hosts in the Secret has a line that is not a host with its key; %s", scan)
+		return nil, advised("known_hosts in the Secret has a line that is not a valid host key entry; %s", scan)
 	}
 	algorithms := known.HostKeyAlgorithms(server.hostPort())
 	if len(algorithms) == 0 {
@@ -61,10 +61,10 @@ func (s secret) privateKey() (ssh.Signer, error) {
 	case len(raw) == 0:
 		return nil, advised("the Secret has no key ssh-privatekey; put a private key there")
 	case locked && s.read(keyPassphrase) == "":
-		return nil, advised("ssh-privatekey in the Secret has a passphrase; add the passphrase to the Secret under the key passphrase")
+		return nil, advised("ssh-privatekey in the Secret has a passphrase; add the passphrase to the Secret under the key 'passphrase'")
 	case locked:
 		if key, err = ssh.ParsePrivateKeyWithPassphrase(raw, []byte(s.read(keyPassphrase))); err != nil {
-			return nil, advised("passphrase in the Secret does not decrypt ssh-privatekey; correct the passphrase")
+			return nil, advised("the passphrase in the Secret does not decrypt ssh-privatekey; correct the passphrase")
 		}
 		return key, nil
 	case notPublic == nil || strings.Contains(text.String(), "PUBLIC KEY"):

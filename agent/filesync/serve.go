@@ -32,7 +32,7 @@ type server struct {
 func Serve(volume string, in io.Reader, out io.Writer) error {
 	err := receive(volume, 0o777, in, out) // Every service may write, whatever its user.
 	if errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) {
-		return errors.New("the project's volume is full: delete files in it, or set a larger x-steading.size at the top of the compose file and run up")
+		return errors.New("the project's volume is full: delete files in it, or enlarge it. To enlarge it, raise x-steading.size at the top of the compose file and run kubectl steading up")
 	}
 	return err
 }
@@ -53,7 +53,7 @@ func receive(volume string, folderMode fs.FileMode, in io.Reader, out io.Writer)
 		buffer: make([]byte, 64<<10), folderMode: folderMode,
 	}
 	if version := s.in.number(1 << 20); s.in.err == nil && version != protocol {
-		return errors.New("the plugin and the platform use different file sync protocols: install the plugin of the platform's version")
+		return errors.New("the plugin and the platform use different file sync protocols: install the plugin version that matches the platform")
 	}
 	var err error
 	for err == nil {

@@ -36,7 +36,7 @@ func (j Job) NotKept() string {
 	case a.Name != "root" && j.loses(a.Home):
 		// Do not warn about /root: a server that starts as root saves nothing there, and spec.runtime.home.path already names the relevant
 		// directory.
-		return fmt.Sprintf("data saved in %s, the home of user %s, "+remedy, a.Home, a.Name, " in place of "+j.Home, a.Home)
+		return fmt.Sprintf("data saved in %s, the home of user %s, "+remedy, a.Home, a.Name, " instead of the data in "+j.Home, a.Home)
 	default:
 		return ""
 	}

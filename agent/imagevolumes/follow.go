@@ -55,7 +55,7 @@ func (j Job) follow(f Folders) error {
 		return err
 	}
 	if len(p.copy) > 0 {
-		_, _ = fmt.Fprintf(j.Log, "copying %d files and directories (%s) from %s of the image\n", len(p.copy), formatMebibytes(p.bytes), f.Path)
+		_, _ = fmt.Fprintf(j.Log, "copying %d files and directories (%s) from %s in the image\n", len(p.copy), formatMebibytes(p.bytes), f.Path)
 	}
 	if err := p.apply(folder, temporary); err != nil {
 		return err

@@ -22,10 +22,10 @@ func (r *run) noteLeftBehind() {
 		}
 		switch {
 		case !slices.Contains(r.Declared, volume):
-			r.notes = append(r.notes, fmt.Sprintf("the files of %s are kept but not mounted, since this image has no VOLUME there: "+
+			r.notes = append(r.notes, fmt.Sprintf("the files in %s are kept but not mounted, since this image has no VOLUME there: "+
 				"switch back to the earlier image to access them", volume))
 		case within(volume, r.home()):
-			r.notes = append(r.notes, fmt.Sprintf("the earlier files of %s are kept but not mounted, since the home has other files at that path: "+
+			r.notes = append(r.notes, fmt.Sprintf("the earlier files in %s are kept but not mounted, since the home has other files at that path: "+
 				"switch back to the earlier spec.runtime.home.path to access them", volume))
 		}
 	}

@@ -227,10 +227,10 @@ func (r *run) plan(path, folder string, before record) (*plan, error) {
 		return nil, err
 	}
 	if len(p.unreadable) > 0 {
-		r.notes = append(r.notes, fmt.Sprintf("%s of the image was not copied, because the image's user has no permission to read it", p.unreadable[0]))
+		r.notes = append(r.notes, fmt.Sprintf("%s in the image was not copied, because the image's user has no permission to read it", p.unreadable[0]))
 	}
 	if len(p.copy) > 0 {
-		_, _ = fmt.Fprintf(r.Log, "copying %d files and directories (%s) from %s of the image\n", len(p.copy), formatMebibytes(p.bytes), path)
+		_, _ = fmt.Fprintf(r.Log, "copying %d files and directories (%s) from %s in the image\n", len(p.copy), formatMebibytes(p.bytes), path)
 	}
 	return p, nil
 }

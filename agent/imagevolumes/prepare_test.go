@@ -161,7 +161,7 @@ func TestFilesThatAreNoLongerMountedAreSaid(t *testing.T) {
 		t.Errorf("after the home took the volume's path: %q", r.NotKept)
 	}
 	j.Home, j.Declared = "", nil
-	if r := start(t, j, nil); !strings.Contains(r.NotKept, "the files of /data are kept but not mounted") {
+	if r := start(t, j, nil); !strings.Contains(r.NotKept, "the files in /data are kept but not mounted") {
 		t.Errorf("after the image dropped the volume: %q", r.NotKept)
 	}
 	wantFiles(t, j.at(volumesFolder), files{"data/rows": "1"})
@@ -210,7 +210,7 @@ func TestTheFolderThatIsNotKeptIsNamed(t *testing.T) {
 	}{
 		"the account's home":   {Job{Account: dev}, "to keep it, set spec.runtime.home.path: /home/dev"},
 		"the working dir":      {Job{Account: Account{"app", "/nonexistent"}, WorkingDir: "/app"}, "home.path: /app"},
-		"a home elsewhere":     {Job{Account: dev, Home: "/app"}, "to keep it in place of /app"},
+		"a home elsewhere":     {Job{Account: dev, Home: "/app"}, "to keep it instead of the data in /app"},
 		"a server's data":      {Job{Account: root, Home: "/app"}, ""},
 		"kept by the home":     {Job{Account: dev, Home: "/home"}, ""},
 		"kept by a VOLUME":     {Job{Account: dev, Declared: []string{"/home/dev"}, WorkingDir: "/"}, ""},

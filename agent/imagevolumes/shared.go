@@ -73,7 +73,7 @@ func (j Job) fillLocked(f Folders) error {
 		return err
 	}
 	if len(p.copy) > 0 {
-		_, _ = fmt.Fprintf(j.Log, "copying %d files and directories (%s) from %s of the image\n", len(p.copy), formatMebibytes(p.bytes), f.Path)
+		_, _ = fmt.Fprintf(j.Log, "copying %d files and directories (%s) from %s in the image\n", len(p.copy), formatMebibytes(p.bytes), f.Path)
 	}
 	if err := errors.Join(os.WriteFile(note, []byte(f.Path), 0o600), os.RemoveAll(note+".file")); err != nil {
 		return err

@@ -19,7 +19,7 @@ import (
 // exits, the remaining processes get SIGTERM and up to timeout to exit. The caller must be PID 1.
 func Init(ctx context.Context, command []string, timeout time.Duration) (int, error) {
 	if os.Getpid() != 1 {
-		return 0, errors.New("agent init must be the container's first process (PID 1)")
+		return 0, errors.New("'agent init' must be the container's first process (PID 1)")
 	}
 	signals, ended := make(chan os.Signal, 32), make(chan os.Signal, 1)
 	signal.Notify(ended, syscall.SIGCHLD)

@@ -81,7 +81,7 @@ func (h Hold) Await(ctx context.Context) error {
 	if since, err := time.Parse(time.RFC3339, h.Since); err != nil || time.Since(since) > HoldExpiry || fileEquals(over, h.Since) {
 		return nil //nolint:nilerr // An invalid time means no hold: only the plugin requests holds, and it writes a valid time.
 	}
-	_, _ = fmt.Fprintln(h.Log, "waiting for kubectl steading run to start the command")
+	_, _ = fmt.Fprintln(h.Log, "waiting for 'kubectl steading run' to start the command")
 	visited := time.Now()
 	err := until(ctx, func() bool {
 		if countOneOffs(h.Folder) > 0 {

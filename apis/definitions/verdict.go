@@ -121,15 +121,15 @@ func group(found []Finding) []grouped {
 
 // remedy returns the instruction that resolves the finding.
 func (f Finding) remedy(software string) string {
-	do, to := "update", "to"
+	action := "update"
 	if f.Absent {
-		do, to = "install", "in"
+		action = "install"
 	}
 	if f.XRD != "" {
-		return fmt.Sprintf("%s package configuration-steading, or XRD %s, %s the version of the running %s", do, f.XRD, to, software)
+		return fmt.Sprintf("%s package configuration-steading, or XRD %s; use the same version as the running %s", action, f.XRD, software)
 	}
 	provider, _, _ := strings.Cut(f.Group, ".")
-	return fmt.Sprintf("%s package provider-%s, or CustomResourceDefinition %s, %s the version of the running %s", do, provider, f.Definition, to, software)
+	return fmt.Sprintf("%s package provider-%s, or CustomResourceDefinition %s; use the same version as the running %s", action, provider, f.Definition, software)
 }
 
 func some(all []string, few int) string {

@@ -26,23 +26,23 @@ func TestJudge(t *testing.T) {
 		"Current": {"Nothing is wrong.", []Finding{{Kind: home}, {Kind: tenant}}, Verdict{}},
 		"Package": {
 			"A kind of a package names the package.", []Finding{{Kind: home, Missing: []string{"spec.a"}}},
-			Verdict{steading.ReasonDefinitionsOutdated, "the definition of Home is older than function-steading and would lose spec.a: update package provider-runtime, or CustomResourceDefinition homes.runtime.steading.dev, to the version of the running function-steading"},
+			Verdict{steading.ReasonDefinitionsOutdated, "the definition of Home is older than function-steading and would lose spec.a: update package provider-runtime, or CustomResourceDefinition homes.runtime.steading.dev; use the same version as the running function-steading"},
 		},
 		"ClaimAndComposite": {
 			"What Crossplane made of one XRD is said once.", []Finding{{Kind: tenant, Missing: []string{"spec.a"}}, {Kind: composite, Missing: []string{"spec.a"}}},
-			Verdict{steading.ReasonDefinitionsOutdated, "the definition of Tenant and XTenant is older than function-steading and would lose spec.a: update package configuration-steading, or XRD xtenants.steading.dev, to the version of the running function-steading"},
+			Verdict{steading.ReasonDefinitionsOutdated, "the definition of Tenant and XTenant is older than function-steading and would lose spec.a: update package configuration-steading, or XRD xtenants.steading.dev; use the same version as the running function-steading"},
 		},
 		"Many": {
 			"A message stays short.", []Finding{{Kind: home, Missing: []string{"a", "b", "c", "d", "e", "f"}}},
-			Verdict{steading.ReasonDefinitionsOutdated, "the definition of Home is older than function-steading and would lose a, b, c, d and 2 more: update package provider-runtime, or CustomResourceDefinition homes.runtime.steading.dev, to the version of the running function-steading"},
+			Verdict{steading.ReasonDefinitionsOutdated, "the definition of Home is older than function-steading and would lose a, b, c, d and 2 more: update package provider-runtime, or CustomResourceDefinition homes.runtime.steading.dev; use the same version as the running function-steading"},
 		},
 		"Absent": {
 			"One that is not served is waited for.", []Finding{{Kind: home, Absent: true}},
-			Verdict{steading.ReasonDefinitionsNotReady, "the API server does not serve Home: install package provider-runtime, or CustomResourceDefinition homes.runtime.steading.dev, in the version of the running function-steading"},
+			Verdict{steading.ReasonDefinitionsNotReady, "the API server does not serve Home: install package provider-runtime, or CustomResourceDefinition homes.runtime.steading.dev; use the same version as the running function-steading"},
 		},
 		"Worst": {
 			"Only an old one loses anything, so that it comes first.", []Finding{{Kind: home, Absent: true}, {Kind: tenant, Missing: []string{"spec.a"}}},
-			Verdict{steading.ReasonDefinitionsOutdated, "the definition of Tenant is older than function-steading and would lose spec.a: update package configuration-steading, or XRD xtenants.steading.dev, to the version of the running function-steading"},
+			Verdict{steading.ReasonDefinitionsOutdated, "the definition of Tenant is older than function-steading and would lose spec.a: update package configuration-steading, or XRD xtenants.steading.dev; use the same version as the running function-steading"},
 		},
 	}
 	for name, tc := range cases {

@@ -31,10 +31,10 @@ type Context struct {
 
 // ContextSpec specifies how to connect to the cluster or machine, and how it is used.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.ingress) || has(self.zone)",message="ingress needs zone: the DNS zone under which exposed services get their hostnames"
-// +kubebuilder:validation:XValidation:rule="has(self.machine) ? !has(self.server) && !has(self.caBundle) : has(self.server) && has(self.caBundle)",message="set server and caBundle for a cluster, or machine for a host without Kubernetes"
+// +kubebuilder:validation:XValidation:rule="!has(self.ingress) || has(self.zone)",message="'ingress' needs 'zone', the DNS zone under which exposed services get their hostnames"
+// +kubebuilder:validation:XValidation:rule="has(self.machine) ? !has(self.server) && !has(self.caBundle) : has(self.server) && has(self.caBundle)",message="set 'server' and 'caBundle' for a cluster, or set 'machine' for a host without Kubernetes"
 // +kubebuilder:validation:XValidation:rule="has(self.machine) == has(oldSelf.machine)",message="a Context cannot be changed from a cluster to a machine or vice versa; create another Context"
-// +kubebuilder:validation:XValidation:rule="!has(self.machine) || !(has(self.ingress) || has(self.zone))",message="ingress and zone need a cluster; remove them, and set machine.address to the IP address on which ports are published"
+// +kubebuilder:validation:XValidation:rule="!has(self.machine) || !(has(self.ingress) || has(self.zone))",message="the fields 'ingress' and 'zone' need a cluster; remove them, and set machine.address to the IP address on which ports are published"
 type ContextSpec struct {
 	// Server is the API server's URL, https://host:port, without a path. Loopback and link-local IP addresses are rejected unless the
 	// operator allows them. Redirects are not followed. The URL cannot be changed while environments are on the context. Default: none; set
@@ -43,7 +43,7 @@ type ContextSpec struct {
 	// +kubebuilder:validation:MaxLength=512
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^(?i)https://(\[[0-9a-f:.]+\]|[^/?#@\s:\[\]]+)(:[0-9]{1,5})?(/.*)?$')`,message="write the server as https://host or https://host:port, without user or query"
 	// +kubebuilder:validation:XValidation:rule="!self.matches('://[^/]*/.')",message="a server with a path, as behind Rancher's proxy, is not supported; write the API server's direct URL, https://host:port"
-	// +kubebuilder:validation:XValidation:rule="!isURL(self) || url(self).getPort() == '' || (int(url(self).getPort()) >= 1 && int(url(self).getPort()) <= 65535)",message="the port of server must be a number from 1 to 65535"
+	// +kubebuilder:validation:XValidation:rule="!isURL(self) || url(self).getPort() == '' || (int(url(self).getPort()) >= 1 && int(url(self).getPort()) <= 65535)",message="the port in the server's URL must be a number from 1 to 65535"
 	Server string `json:"server,omitempty"`
 
 	// CABundle is the CA that signed the API server's certificate, as PEM, or as PEM in base64. The server is always verified against it.
@@ -109,7 +109,7 @@ func (s *ContextSpec) UnmarshalJSON(raw []byte) error {
 
 // ContextCredentials specify exactly one source of a credential for a cluster or a machine.
 //
-// +kubebuilder:validation:XValidation:rule="[has(self.secretRef), has(self.externalSecret), has(self.age)].exists_one(x, x)",message="credentials needs exactly one of secretRef, externalSecret and age"
+// +kubebuilder:validation:XValidation:rule="[has(self.secretRef), has(self.externalSecret), has(self.age)].exists_one(x, x)",message="'credentials' needs exactly one of 'secretRef', 'externalSecret' and 'age'"
 type ContextCredentials struct {
 	// SecretRef names a Secret in the tenant's namespace with the key token, or the keys tls.crt and tls.key. A kubeconfig is not accepted,
 	// because it can run commands and read files. A changed Secret is tried immediately. For a machine, the keys are ca.crt, tls.crt and

@@ -2,7 +2,7 @@ package v1alpha1
 
 // Network restricts the destinations that the pods of an environment can connect to.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.allow) || has(self.isolated) && self.isolated",message="allow applies only to an isolated environment; set isolated: true, or remove allow"
+// +kubebuilder:validation:XValidation:rule="!has(self.allow) || has(self.isolated) && self.isolated",message="the field 'allow' applies only to an isolated environment; set 'isolated: true', or remove 'allow'"
 type Network struct {
 	// Isolated pods can connect only to each other, DNS, public IPv4 addresses and the destinations in allow. They cannot connect to other
 	// environments or private networks. Default false.

@@ -34,7 +34,7 @@ type RunnerEngine struct {
 	// +listType=map
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=32
-	// +kubebuilder:validation:XValidation:rule="self.all(v, !has(v.from))",message="a runner's variables cannot use the field from, because every job could read the value; store secrets for jobs in Forgejo or Gitea"
+	// +kubebuilder:validation:XValidation:rule="self.all(v, !has(v.from))",message="a runner's variables cannot use the field 'from', because every job could read the value; store secrets for jobs in Forgejo or Gitea"
 	Env []Variable `json:"env,omitempty"`
 
 	// Resources that each runner is limited to, and that are reserved for it on its node.
@@ -44,10 +44,10 @@ type RunnerEngine struct {
 // RunnerResources are the limits of a runner's container.
 type RunnerResources struct {
 	// CPU in cores ("2") or millicores ("500m").
-	// +kubebuilder:validation:XValidation:rule="string(self).matches('^[0-9.]{1,12}m?$') && isQuantity(string(self)) && !quantity(string(self)).isLessThan(quantity('10m'))",message="write cores or millicores, such as 2 or 500m, and at least 10m"
+	// +kubebuilder:validation:XValidation:rule="string(self).matches('^[0-9.]{1,12}m?$') && isQuantity(string(self)) && !quantity(string(self)).isLessThan(quantity('10m'))",message="write cores or millicores, such as 2 or 500m; the value must be at least 10m"
 	CPU resource.Quantity `json:"cpu"`
 
 	// Memory in bytes with a unit ("4Gi").
-	// +kubebuilder:validation:XValidation:rule="string(self).matches('^[0-9.]{1,15}([kKMGT]i?)?$') && isQuantity(string(self)) && !quantity(string(self)).isLessThan(quantity('6Mi'))",message="write memory in Mi or Gi, such as 512Mi or 4Gi, and at least 6Mi"
+	// +kubebuilder:validation:XValidation:rule="string(self).matches('^[0-9.]{1,15}([kKMGT]i?)?$') && isQuantity(string(self)) && !quantity(string(self)).isLessThan(quantity('6Mi'))",message="write memory in Mi or Gi, such as 512Mi or 4Gi; the value must be at least 6Mi"
 	Memory resource.Quantity `json:"memory"`
 }

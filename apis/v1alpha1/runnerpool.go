@@ -42,13 +42,13 @@ const (
 // RunnerPoolSpec specifies which jobs the pool serves, how its runners run, and their maximum number.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.forgejo) != has(self.gitea)",message="a pool needs exactly one of forgejo and gitea"
-// +kubebuilder:validation:XValidation:rule="!has(self.gitea) || self.assignment == 'Any' && self.fairness == 'None'",message="Gitea cannot assign a specific job to a runner, so assignment Targeted and fairness are not supported: remove both fields"
+// +kubebuilder:validation:XValidation:rule="!has(self.gitea) || self.assignment == 'Any' && self.fairness == 'None'",message="Gitea cannot assign a specific job to a runner, so 'assignment: Targeted' and 'fairness' are not supported: remove both fields"
 // +kubebuilder:validation:XValidation:rule="!has(self.images) || self.images.all(i, i.label in self.labels)",message="each label in spec.images must also be listed in spec.labels"
 // +kubebuilder:validation:XValidation:rule="!has(self.images) || size(self.images) == 0 || has(self.vm) || has(self.pod) && has(self.pod.docker)",message="images need a docker daemon: set pod.docker, or use a vm whose guest runs docker"
 // +kubebuilder:validation:XValidation:rule="[has(self.pod), has(self.vm), has(self.engine)].exists_one(x, x)",message="a pool needs exactly one of pod, vm and engine"
 // +kubebuilder:validation:XValidation:rule="self.minRunners <= self.maxRunners",message="minRunners must not exceed maxRunners"
 // +kubebuilder:validation:XValidation:rule="!has(self.schedule) || self.schedule.all(s, s.minRunners <= self.maxRunners)",message="minRunners of a schedule must not exceed maxRunners"
-// +kubebuilder:validation:XValidation:rule="self.fairness == 'None' || self.assignment == 'Targeted'",message="fairness needs assignment Targeted, because with assignment Any a runner always takes the oldest job"
+// +kubebuilder:validation:XValidation:rule="self.fairness == 'None' || self.assignment == 'Targeted'",message="'fairness' needs 'assignment: Targeted', because with 'assignment: Any' a runner always takes the oldest job"
 // +kubebuilder:validation:XValidation:rule="self.startupTimeoutSeconds <= self.jobTimeoutSeconds",message="startupTimeoutSeconds must not exceed jobTimeoutSeconds"
 type RunnerPoolSpec struct {
 	// Forgejo specifies the Forgejo server whose jobs are served, with the scope and the token. It requires Forgejo 15 or newer. Set

@@ -5,10 +5,10 @@ import "k8s.io/apimachinery/pkg/api/resource"
 // Runtime configures the main container of an environment.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.image) || !has(self.ports) || self.ports.all(p, p.name != 'mcp')",message="the default image has a port called mcp already; choose another name"
-// +kubebuilder:validation:XValidation:rule="!has(self.ready) || has(self.image)",message="the default image has health checks of its own; set image, or remove ready"
-// +kubebuilder:validation:XValidation:rule="!has(self.ready) || has(self.ready.port) || has(self.ready.command) || has(self.ports) && size(self.ports) > 0",message="ready has no port to check; set ready.port, or add an entry to ports"
-// +kubebuilder:validation:XValidation:rule="!has(self.setup) || has(self.image)",message="the default image does not support set-up steps; set image, or remove setup"
-// +kubebuilder:validation:XValidation:rule="!has(self.user) || has(self.image)",message="the default image runs as its own user; set image, or remove user"
+// +kubebuilder:validation:XValidation:rule="!has(self.ready) || has(self.image)",message="the default image has health checks of its own; set 'image', or remove 'ready'"
+// +kubebuilder:validation:XValidation:rule="!has(self.ready) || has(self.ready.port) || has(self.ready.command) || has(self.ports) && size(self.ports) > 0",message="the readiness check has no port to check; set ready.port, or add an entry to 'ports'"
+// +kubebuilder:validation:XValidation:rule="!has(self.setup) || has(self.image)",message="the default image does not support set-up steps; set 'image', or remove 'setup'"
+// +kubebuilder:validation:XValidation:rule="!has(self.user) || has(self.image)",message="the default image runs as its own user; set 'image', or remove 'user'"
 type Runtime struct {
 	// Image to run, such as node:22, from a registry that the operator allows. It runs as the image's own user, without a Kubernetes API
 	// token. Each VOLUME that the image declares is persistent. Default: the tenant's or the platform's image at spec.version.
@@ -127,7 +127,7 @@ type Runtime struct {
 
 // A ReadyCheck tests whether the runtime is ready, with a TCP connection, an HTTP request or a command.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.command) || !has(self.port) && !has(self.path)",message="a readiness check can set either command, or port and path, but not both"
+// +kubebuilder:validation:XValidation:rule="!has(self.command) || !has(self.port) && !has(self.path)",message="a readiness check cannot combine 'command' with 'port' or 'path'"
 type ReadyCheck struct {
 	// Port that has to accept a TCP connection from outside the container. Default: the first of the runtime's ports.
 	// +optional
@@ -159,7 +159,7 @@ func (r Runtime) Check() *ReadyCheck { return r.Container().Check() }
 
 // A Variable is an environment variable of a runtime or a CI runner.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.value) || !has(self.from)",message="set either value or from"
+// +kubebuilder:validation:XValidation:rule="!has(self.value) || !has(self.from)",message="set either 'value' or 'from'"
 type Variable struct {
 	// Name of the variable. Names that begin with STEADING_ are reserved for the platform.
 	// +kubebuilder:validation:MaxLength=128
@@ -226,8 +226,8 @@ type Repository struct {
 	// URL of the repository as git clone accepts it, with https, http or SSH, and without a password. The clone's folder is named after the
 	// last part of the URL, without .git. Changing to another URL of the same repository keeps the clone.
 	// +kubebuilder:validation:MaxLength=512
-	// +kubebuilder:validation:XValidation:rule="self.matches('^(https?://([A-Za-z0-9_.%+-]+@)?[A-Za-z0-9.-]+(:[0-9]+)?/|ssh://([A-Za-z0-9_][A-Za-z0-9_.+-]*@)?[A-Za-z0-9][A-Za-z0-9.-]*(:[0-9]+)?/|[A-Za-z0-9_][A-Za-z0-9_.+-]*@[A-Za-z0-9][A-Za-z0-9.-]*:/?)([A-Za-z0-9_.~%+-]+/)*[A-Za-z0-9_%][A-Za-z0-9_.~%+-]*/?$') && !self.contains(':-')",message="write a URL such as https://git.example.com/acme/shop or git@git.example.com:acme/shop.git, with %20 for a space; a password belongs in the Secret of secretRef"
-	// +kubebuilder:validation:XValidation:rule="!self.matches('^https?://(glpat-[^/@]*|[^/@]{40,})@')",message="the name before @ looks like a token; remove it, and put a token into the Secret of secretRef"
+	// +kubebuilder:validation:XValidation:rule="self.matches('^(https?://([A-Za-z0-9_.%+-]+@)?[A-Za-z0-9.-]+(:[0-9]+)?/|ssh://([A-Za-z0-9_][A-Za-z0-9_.+-]*@)?[A-Za-z0-9][A-Za-z0-9.-]*(:[0-9]+)?/|[A-Za-z0-9_][A-Za-z0-9_.+-]*@[A-Za-z0-9][A-Za-z0-9.-]*:/?)([A-Za-z0-9_.~%+-]+/)*[A-Za-z0-9_%][A-Za-z0-9_.~%+-]*/?$') && !self.contains(':-')",message="write a URL such as https://git.example.com/acme/shop or git@git.example.com:acme/shop.git, with %20 for a space; a password belongs in the Secret named by secretRef"
+	// +kubebuilder:validation:XValidation:rule="!self.matches('^https?://(glpat-[^/@]*|[^/@]{40,})@')",message="the name before @ looks like a token; remove it, and put a token into the Secret named by secretRef"
 	URL string `json:"url"`
 	// Ref is a branch, a tag, a commit, or a full ref name such as refs/pull/7/head. After a change, the new ref is checked out if the
 	// working tree is clean. Default: the repository's default branch.

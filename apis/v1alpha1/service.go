@@ -44,9 +44,9 @@ func (b Bytes) Quantity() *resource.Quantity {
 
 // A Service is an additional container, like a service of a compose file. It is reachable by its name on every port.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.ready) || has(self.ready.port) || has(self.ready.command) || has(self.ports) && size(self.ports) > 0",message="ready has no port to check; set ready.port, or add an entry to ports"
-// +kubebuilder:validation:XValidation:rule="!has(self.update) || !self.image.contains('@') || self.image.matches(':[^/@]+@')",message="update needs a tag to track, but the image has only a digest; add the tag, as in redis:8@sha256:..."
-// +kubebuilder:validation:XValidation:rule="!self.?once.orValue(false) || !has(self.ready) && !has(self.stores)",message="a service that runs once cannot have a readiness check or stores; remove ready and stores, or remove the field once"
+// +kubebuilder:validation:XValidation:rule="!has(self.ready) || has(self.ready.port) || has(self.ready.command) || has(self.ports) && size(self.ports) > 0",message="the readiness check has no port to check; set ready.port, or add an entry to 'ports'"
+// +kubebuilder:validation:XValidation:rule="!has(self.update) || !self.image.contains('@') || self.image.matches(':[^/@]+@')",message="the field 'update' needs a tag to track, but the image has only a digest; add the tag, as in redis:8@sha256:..."
+// +kubebuilder:validation:XValidation:rule="!self.?once.orValue(false) || !has(self.ready) && !has(self.stores)",message="a service that runs once cannot have a readiness check or stores; remove 'ready' and 'stores', or remove 'once: true'"
 type Service struct {
 	// Name of the service, which is also its hostname within the environment. To use a hostname that contains an underscore or a dot, add
 	// it to aliases.
@@ -294,8 +294,8 @@ const (
 
 // A Mount mounts a volume, a part of the cloned repository, or an in-memory folder at a path in a container.
 //
-// +kubebuilder:validation:XValidation:rule="(has(self.volume) ? 1 : 0) + (has(self.source) ? 1 : 0) + (self.?temporary.orValue(false) ? 1 : 0) == 1",message="set one of volume, source and temporary"
-// +kubebuilder:validation:XValidation:rule="!has(self.subPath) || has(self.volume)",message="subPath requires volume; to mount a directory of the cloned repository, put its path in source"
+// +kubebuilder:validation:XValidation:rule="(has(self.volume) ? 1 : 0) + (has(self.source) ? 1 : 0) + (self.?temporary.orValue(false) ? 1 : 0) == 1",message="set one of 'volume', 'source' and 'temporary'"
+// +kubebuilder:validation:XValidation:rule="!has(self.subPath) || has(self.volume)",message="'subPath' requires 'volume'; to mount a directory of the cloned repository, put its path in 'source'"
 type Mount struct {
 	// Path in the container.
 	// +kubebuilder:validation:MaxLength=255
@@ -359,7 +359,7 @@ func SyncedVolume(volumes []Volume) *Volume {
 
 // A ServiceVariable is a variable of a service's processes.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.value) || !has(self.from)",message="set either value or from"
+// +kubebuilder:validation:XValidation:rule="!has(self.value) || !has(self.from)",message="set either 'value' or 'from'"
 type ServiceVariable struct {
 	// Name of the variable. Names that begin with STEADING_ are reserved for the platform.
 	// +kubebuilder:validation:MaxLength=128
@@ -376,7 +376,7 @@ type ServiceVariable struct {
 
 // A File is a configuration file in a container.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.content) || !has(self.from)",message="set either content or from"
+// +kubebuilder:validation:XValidation:rule="!has(self.content) || !has(self.from)",message="set either 'content' or 'from'"
 type File struct {
 	// Path in the container.
 	// +kubebuilder:validation:MaxLength=255

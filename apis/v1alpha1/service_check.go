@@ -86,11 +86,11 @@ func (c *serviceCheck) runtime() {
 		rest := *r
 		rest.Home = nil
 		if raw, err := json.Marshal(rest); err == nil && string(raw) != "{}" {
-			c.refuse(runtime, "no image is set, so nothing would run: set image, or remove all fields except home")
+			c.refuse(runtime, "no image is set, so nothing would run: set 'image', or remove all fields except 'home'")
 		}
 	}
 	if len(c.spec.Services)+len(c.spec.Volumes) == 0 && len(r.Aliases)+len(r.DependsOn)+len(r.Localhost)+len(r.Mounts) > 0 {
-		c.refuse(runtime, "aliases, dependsOn, localhost and mounts need spec.services or spec.volumes: add a service or a volume, or remove these fields")
+		c.refuse(runtime, "the fields aliases, dependsOn, localhost and mounts need spec.services or spec.volumes: add a service or a volume, or remove these fields")
 	}
 }
 
@@ -136,9 +136,9 @@ func (c *serviceCheck) order(m Service) {
 		case !exists:
 			c.refuse(m, "dependency %s is not a service: correct dependsOn", d.Service)
 		case d.Until == UntilCompleted && !other.Once:
-			c.refuse(m, "dependency %s keeps running, so it never becomes Completed: set once on that service, or wait until it is Healthy", d.Service)
+			c.refuse(m, "dependency %s keeps running, so it never becomes Completed: set 'once: true' on that service, or use 'until: Healthy' in dependsOn", d.Service)
 		case d.Until == UntilHealthy && other.Once:
-			c.refuse(m, "dependency %s runs once, so it never becomes Healthy: wait until it is Completed", d.Service)
+			c.refuse(m, "dependency %s runs once, so it never becomes Healthy: use 'until: Completed' in dependsOn", d.Service)
 		}
 	}
 }
@@ -166,7 +166,7 @@ func (c *serviceCheck) localhost(m Service) {
 	for _, name := range m.Localhost {
 		other, _ := c.member(name)
 		if len(other.Ports) == 0 {
-			c.refuse(m, "localhost lists %s, which is not a service with ports: list its ports, or correct the name", name)
+			c.refuse(m, "the field 'localhost' lists %s, which is not a service with ports: list its ports, or correct the name", name)
 		}
 		for _, port := range other.Ports {
 			if slices.Contains(taken, port) {
@@ -224,9 +224,9 @@ func (c *serviceCheck) stores(m Service) {
 	for _, s := range m.Stores {
 		switch {
 		case len(mounted) == 0 && !s.External():
-			c.refuse(m, "store %s needs its data on a volume: add a volume to mounts", s.Name)
+			c.refuse(m, "store %s needs its data on a volume: add a volume to 'mounts'", s.Name)
 		case s.Workload != "" || s.Container != "" || s.Service != "":
-			c.refuse(m, "store %s always belongs to this service: remove the store's fields workload, container and service", s.Name)
+			c.refuse(m, "store %s always belongs to this service: remove the store's fields 'workload', 'container' and 'service'", s.Name)
 		case s.External():
 		case len(s.Volumes) == 0 && len(mounted) > 1, slices.ContainsFunc(s.Volumes, func(v string) bool { return !slices.Contains(mounted, v) }):
 			c.refuse(m, "store %s must list the volumes that contain its data, so that a backup can skip them: set its volumes to one or more of %s", s.Name, strings.Join(mounted, ", "))
@@ -236,10 +236,10 @@ func (c *serviceCheck) stores(m Service) {
 
 func (c *serviceCheck) hooks(m Service) {
 	if m.Hooks != nil && m.Once {
-		c.refuse(m, "hooks need a container that keeps running: remove the field once, or move the hooks to another service")
+		c.refuse(m, "hooks need a container that keeps running: remove 'once: true', or move the hooks to another service")
 	}
 	if m.HasLifecycleHooks() && m.Once {
-		c.refuse(m, "postStart and preStop need a container that keeps running: remove them, or remove the field once")
+		c.refuse(m, "postStart and preStop need a container that keeps running: remove them, or remove 'once: true'")
 	}
 	for _, hook := range slices.Concat(m.PostStart, m.PreStop) {
 		if slices.ContainsFunc(hook.Env, func(entry string) bool { return strings.Index(entry, "=") < 1 }) {
@@ -259,10 +259,10 @@ func (c *serviceCheck) extraHosts(m Service) {
 func (c *serviceCheck) restart(m Service) {
 	switch {
 	case m.Once && m.Restart != "":
-		c.refuse(m, "the fields once and restart cannot be combined: remove restart")
+		c.refuse(m, "the fields 'once' and 'restart' cannot be combined: remove 'restart'")
 	case m.Restart == RestartOnFailure && m.Init != nil && !*m.Init:
-		c.refuse(m, "restart: OnFailure needs an init process to read the command's exit code: remove init: false, or remove restart")
+		c.refuse(m, "'restart: OnFailure' needs an init process to read the command's exit code: remove 'init: false', or remove 'restart'")
 	case m.Retries != nil && !m.Once && m.Restart != RestartOnFailure:
-		c.refuse(m, "retries applies only to a command that may exit: set once or restart: OnFailure, or remove retries")
+		c.refuse(m, "the field 'retries' applies only to a command that may exit: set 'once: true' or 'restart: OnFailure', or remove 'retries'")
 	}
 }

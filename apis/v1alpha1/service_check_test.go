@@ -15,7 +15,7 @@ func TestServiceProblems(t *testing.T) {
 		`{services: [{name: a, dependsOn: [{service: a}]}]}`:                                                                                    "dependency cycle (a, a)",
 		`{services: [{name: a, dependsOn: [{service: b}]}, {name: b, dependsOn: [{service: c}]}, {name: c, dependsOn: [{service: b}]}]}`:        "(b, c, b)",
 		`{services: [{name: a, dependsOn: [{service: b, until: Completed}]}, {name: b}]}`:                                                       "b keeps running, so it never becomes Completed",
-		`{services: [{name: a, dependsOn: [{service: b, until: Healthy}]}, {name: b, once: true}]}`:                                             "wait until it is Completed",
+		`{services: [{name: a, dependsOn: [{service: b, until: Healthy}]}, {name: b, once: true}]}`:                                             "use 'until: Completed'",
 		`{services: [{name: a, aliases: [B]}, {name: b}]}`:                                                                                      "service a: b already uses the hostname B",
 		`{services: [{name: a, aliases: [steading-gate-x]}]}`:                                                                                   "is reserved by the platform",
 		`{services: [{name: acme-b}, {name: b, ports: [80]}]}`:                                                                                  "the name acme-b is reserved by the platform",

@@ -11,14 +11,14 @@ import (
 
 // An UpdatePolicy specifies which newer versions are installed, and when.
 //
-// +kubebuilder:validation:XValidation:rule="has(self.window) == (has(self.when) && self.when == 'InWindow')",message="'when: InWindow' and window require each other; set both or neither"
+// +kubebuilder:validation:XValidation:rule="has(self.window) == (has(self.when) && self.when == 'InWindow')",message="'when: InWindow' and the field 'window' require each other; set both or neither"
 type UpdatePolicy struct {
 	// Range of the versions that may be installed, such as 1.4.x, ^1.4 or ">=1.4 <3". An image's tag keeps its format: 16.2-alpine is
 	// updated to 16.3-alpine. For spec.runtime.image or a service, a new image under the same tag is also an update. Default: only new
 	// images under the same tag.
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
-	// +kubebuilder:validation:XValidation:rule="self.matches('^[-<>=!~^ ]*v?[0-9xX*][-0-9A-Za-z.+*<>=!~^|, ]*$')",message="write a range such as 1.4.x, ^1.4 or '>=1.4 <3'; to follow a tag such as latest, leave range out"
+	// +kubebuilder:validation:XValidation:rule="self.matches('^[-<>=!~^ ]*v?[0-9xX*][-0-9A-Za-z.+*<>=!~^|, ]*$')",message="write a range such as 1.4.x, ^1.4 or '>=1.4 <3'; to follow a tag such as latest, omit the field 'range'"
 	Range string `json:"range,omitempty"`
 
 	// When is Immediately, InWindow or OnRequest. With OnRequest, an update is only shown in status.updates until kubectl steading update

@@ -106,7 +106,7 @@ func tooOld(kubernetes string) string {
 	if v, err := version.ParseGeneric(kubernetes); err != nil || v.AtLeast(version.MajorMinor(1, 30)) {
 		return ""
 	}
-	return "the cluster runs Kubernetes " + kubernetes + ", but Steading's runtime chart and admission policies need 1.30: upgrade it before you deploy environments there"
+	return "the cluster runs Kubernetes " + kubernetes + ", but Steading's runtime chart and admission policies need 1.30: upgrade the cluster before you deploy environments there"
 }
 
 // isReachable reports whether the cluster is reachable, possibly only with the last good credential.

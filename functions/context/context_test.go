@@ -64,7 +64,7 @@ func TestCompose(t *testing.T) {
 		},
 		"TooOld": {
 			reason: "A cluster before 1.30 stays ready, and the message says to upgrade it.", phase: steading.ContextRunning, ready: true,
-			message: "the cluster runs Kubernetes v1.29.15+k3s1, but Steading's runtime chart and admission policies need 1.30: upgrade it before you deploy environments there",
+			message: "the cluster runs Kubernetes v1.29.15+k3s1, but Steading's runtime chart and admission policies need 1.30: upgrade the cluster before you deploy environments there",
 			edit: func(c *runtimev1.Cluster) {
 				c.SetConditions(xpv2.Available(), xpv2.ReconcileSuccess())
 				c.Status.AtProvider = runtimev1.ClusterObservation{Reachable: true, Version: "v1.29.15+k3s1", GuardMessage: "could not find the requested resource"}

@@ -44,11 +44,11 @@ func (l *life) wantLoss(phase steading.EnvironmentPhase, ready bool, words ...st
 func TestALostVolumeIsNamedAndKeepsTheEnvironmentStopped(t *testing.T) {
 	const home, accept = "acme-devops-home", "kubectl annotate --overwrite environment dev -n tenant-acme steading.dev/accept-loss=lost-1"
 	l := provisioned(t).report(release, home, runtimev1.VolumeDeleting, "lost-1").wantRelease(release, steading.PowerRunning, "")
-	l.wantLoss(steading.EnvironmentRunning, true, "volume home is being deleted", "kubectl steading restore acme/dev,", accept).wantEvent("VolumeDeleting")
+	l.wantLoss(steading.EnvironmentRunning, true, "volume home is being deleted", "kubectl steading restore acme/dev.", accept).wantEvent("VolumeDeleting")
 
 	for range 2 { // The result must be the same before and after the Release has stopped.
 		l.report(release, home, runtimev1.VolumeGone, "lost-1").wantRelease(release, steading.PowerStopped, "")
-		l.wantLoss(steading.EnvironmentFailed, false, "volume home was deleted", "kubectl steading restore acme/dev,", accept)
+		l.wantLoss(steading.EnvironmentFailed, false, "volume home was deleted", "kubectl steading restore acme/dev.", accept)
 	}
 	if c := condition(l.out, steading.ConditionDeployed); c.Reason != steading.ReasonVolumeLost {
 		t.Errorf("have %+v", c)
@@ -72,7 +72,7 @@ func TestAComponentsLossStopsAllButThePodsThatHoldADeletedVolume(t *testing.T) {
 	component := childOf(db.Name)
 	l := provisionedWith(t, db).report(component, "data-db-0", runtimev1.VolumeReplaced, "lost-2")
 	l.wantRelease(component, steading.PowerStopped, "").wantRelease(release, steading.PowerStopped, "")
-	l.wantLoss(steading.EnvironmentFailed, false, "volume data-db-0 was deleted", "restore acme/dev --component db,")
+	l.wantLoss(steading.EnvironmentFailed, false, "volume data-db-0 was deleted", "restore acme/dev --component db.")
 
 	l.report(release, "acme-devops-volume-files", runtimev1.VolumeDeleting, "lost-1").wantRelease(release, steading.PowerRunning, "")
 	l.wantLoss(steading.EnvironmentFailed, false, "volume files is being deleted", "accept-loss=lost-1,lost-2")

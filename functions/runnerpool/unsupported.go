@@ -23,5 +23,5 @@ func unsupported(spec steading.RunnerPoolSpec) string {
 	if len(onHost) == 0 {
 		return ""
 	}
-	return "service containers are skipped in jobs that have no job container and run on " + strings.Join(onHost, ", ") + ": give the label an image in spec.images"
+	return "service containers are skipped in jobs that have no job container and run on " + strings.Join(onHost, ", ") + ": set an image for each such label in spec.images"
 }

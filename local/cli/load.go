@@ -23,7 +23,7 @@ type loadCommand struct {
 // Run copies the image into the platform's registry, and prints its name there.
 func (c *loadCommand) Run(ctx context.Context, s *state) error {
 	if c.Image == "" {
-		return errors.New("no image specified: run make load IMAGE=app.tar, or IMAGE=ghcr.io/you/app:1")
+		return errors.New("no image specified: run `make load IMAGE=app.tar` or `make load IMAGE=ghcr.io/you/app:1`")
 	}
 	report, err := s.status(ctx)
 	if err != nil {
@@ -43,7 +43,7 @@ func (c *loadCommand) Run(ctx context.Context, s *state) error {
 	if err != nil {
 		return err
 	}
-	fmt.Fprintf(os.Stderr, "Copying %s. Use this as spec.runtime.image:\n", c.Image)
+	fmt.Fprintf(os.Stderr, "Copying %s. Use the following name as spec.runtime.image:\n", c.Image)
 	if err := remote.Write(to, image, remote.WithContext(ctx)); err != nil {
 		return fmt.Errorf("cannot copy image %s: %w", c.Image, err)
 	}

@@ -58,7 +58,7 @@ func (c *cli) state() (*state, error) {
 type upCommand struct {
 	Examples string        `default:"cluster/examples" help:"File or directory with the claims to apply. A relative path is relative to the source tree." placeholder:"PATH"`
 	Edge     bool          `default:"true" negatable:"" help:"Start a second control plane (the edge cluster), which the examples register as a Context."`
-	Node     string        `default:"kwok" enum:"auto,kwok,containerd" help:"Node type: containerd runs pods on this machine, and kwok simulates them. auto, which make up uses, selects containerd when run as root on Debian or Ubuntu."`
+	Node     string        `default:"kwok" enum:"auto,kwok,containerd" help:"Node type: containerd runs pods on this machine, and kwok simulates them. The value 'auto' selects containerd when run as root on Debian or Ubuntu. 'make up' uses 'auto'."`
 	Timeout  time.Duration `default:"5m" help:"How long the example claims may take to be ready."`
 }
 

@@ -17,7 +17,7 @@ func runAsCaller(args []string) error {
 	uid, noUser := strconv.ParseUint(os.Getenv("SUDO_UID"), 10, 32)
 	gid, noGroup := strconv.ParseUint(os.Getenv("SUDO_GID"), 10, 32)
 	if noUser != nil || noGroup != nil || os.Geteuid() != 0 {
-		return errors.New(asCaller + " is an internal command that must run under sudo: run make up")
+		return errors.New(asCaller + " is an internal command that must run under sudo: run `make up`")
 	}
 	self, err := os.Executable()
 	if err != nil {

@@ -81,10 +81,10 @@ func (m machine) choose(node string) (runMode, error) {
 	case m.privileged:
 		return withContainers, nil
 	case m.hasSudo:
-		m.say("Real containers need root privileges, so make up runs sudo.")
+		m.say("Real containers need root privileges, so `make up` runs sudo.")
 		return withSudo, nil
 	}
-	return 0, errors.New("cannot run containers on this machine without root or sudo: try NODE=docker, or NODE=kwok, which simulates pods")
+	return 0, errors.New("cannot run containers on this machine without root or sudo: try NODE=docker, or simulate pods with NODE=kwok")
 }
 
 // best returns the best available mode. In order of preference, the modes are real containers on this machine, real containers in docker,

@@ -51,7 +51,7 @@ func run(args []string) error {
 	case len(args) == 2 && args[0] == "load":
 		return steadingLocal("load", "--", args[1])
 	case len(args) != 1 || !slices.Contains([]string{"down", "status", "forge"}, args[0]):
-		return errors.New("specify a command: up NODE, down, status, load IMAGE or forge")
+		return errors.New("specify a command: 'up NODE', 'down', 'status', 'load IMAGE' or 'forge'")
 	case args[0] == "down":
 		return down(ctx, box)
 	case box.Started():

@@ -29,7 +29,7 @@ func checkMemory(ctx context.Context, chosen runMode) error {
 			"Increase its memory, for example with `colima stop; colima start --memory 8`, or under Resources in the settings of Docker Desktop")
 	}
 	meminfo, _ := os.ReadFile("/proc/meminfo")
-	return enoughMemory(totalMemory(string(meminfo)), "this machine", "Use a machine with more memory, or under WSL, raise the memory setting in .wslconfig")
+	return enoughMemory(totalMemory(string(meminfo)), "this machine", "Use a machine with more memory. Under WSL, raise the memory setting in .wslconfig")
 }
 
 // enoughMemory returns an error if total is below minMemory. A total of 0 means that the size is unknown, and is accepted.

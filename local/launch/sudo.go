@@ -13,8 +13,8 @@ import (
 // asCaller is the subcommand that is run through sudo. It calls runAsCaller.
 const asCaller = "as-caller"
 
-const question = `Real containers need root privileges. With sudo, make up installs containerd and a few other packages, and the
-platform keeps these privileges until make down. You still own its files. Without sudo, make up uses docker, or simulates pods.
+const question = `Real containers need root privileges. With sudo, 'make up' installs containerd and a few other packages, and the
+platform keeps these privileges until 'make down'. You still own its files. Without sudo, 'make up' uses docker, or simulates pods.
 Use sudo? [Y/n] `
 
 // agreesToSudo prompts the user for permission to use sudo. Without a terminal, it returns false.

@@ -57,7 +57,7 @@ func (p *Platform) ensureBuilds(ctx context.Context) error {
 	}
 	p.buildKit.retry()
 	if restricted, _ := os.ReadFile("/proc/sys/kernel/apparmor_restrict_unprivileged_userns"); strings.TrimSpace(string(restricted)) == "1" {
-		p.announce("Warning: AppArmor restricts user namespaces on this machine, which builders need. " +
+		p.announce("Warning: builders need user namespaces, but AppArmor restricts them on this machine. " +
 			"If a build fails to start, run `sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0`.")
 	}
 	// Annotate the Tenants before allowing builds, so that a build always finds the annotation with the builder image's state.

@@ -84,7 +84,7 @@ func (i *ingress) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 			r.SetXForwarded()
 		},
 		ErrorHandler: func(w http.ResponseWriter, _ *http.Request, err error) {
-			http.Error(w, fmt.Sprintf("the environment does not respond (%v): see kubectl steading why", err), http.StatusBadGateway)
+			http.Error(w, fmt.Sprintf("the environment does not respond (%v): run `kubectl steading why` to see the cause", err), http.StatusBadGateway)
 		},
 	}).ServeHTTP(w, r)
 }

@@ -62,7 +62,7 @@ func run() error {
 		_, err := toolchain.Get(ctx, toolchain.Options{Progress: progress}, toolchain.ArgoCDHealth)
 		return err
 	default:
-		return errors.New("specify what to prepare: tests, argocd, or up NODE; NODE is auto, containerd or kwok")
+		return errors.New("specify what to prepare: 'tests', 'argocd' or 'up NODE'; NODE is auto, containerd or kwok")
 	}
 }
 

@@ -146,9 +146,9 @@ func (c *Cache) getProject(ctx context.Context, p project, wanted []Tool) (map[T
 	case ctx.Err() != nil:
 		return nil, ctx.Err()
 	case recipes[wanted[0]].module == "":
-		return nil, fmt.Errorf("%sthe tool is available only from conda-forge, for amd64: install micromamba, and allow conda in %s", reasons, SourcesVariable)
+		return nil, fmt.Errorf("%sthe tool is available only from conda-forge, for amd64: install micromamba, and allow 'conda' in %s", reasons, SourcesVariable)
 	case !slices.Contains(c.allowed, Build):
-		return nil, fmt.Errorf("%sadd build to %s to compile it", reasons, SourcesVariable)
+		return nil, fmt.Errorf("%sadd 'build' to %s to compile the tool", reasons, SourcesVariable)
 	}
 	built, err := c.buildFolders(wanted)
 	if err != nil {

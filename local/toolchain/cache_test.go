@@ -66,7 +66,7 @@ func TestSilentSitesCostOneTimeoutTogether(t *testing.T) {
 	if took := time.Since(began); took < time.Second || took > 10*time.Second {
 		t.Errorf("took %s with a patience of %s, want a second", took, m.timeout)
 	}
-	wantError(t, err, "does not respond; add build to STEADING_SOURCES")
+	wantError(t, err, "does not respond; add 'build' to STEADING_SOURCES")
 	for _, tool := range AllTools {
 		m.wantSaid(t, projectOf(tool).name+": downloading")
 	}

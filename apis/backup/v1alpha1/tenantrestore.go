@@ -24,10 +24,10 @@ type TenantRestore struct {
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="a restore cannot be changed; create another TenantRestore"
-	// +kubebuilder:validation:XValidation:rule="has(self.path) || !(has(self.volume) || has(self.overwrite))",message="volume and overwrite need a path"
-	// +kubebuilder:validation:XValidation:rule="!has(self.service) || !(has(self.component) || has(self.path))",message="a service is restored as a whole: remove component and path"
+	// +kubebuilder:validation:XValidation:rule="has(self.path) || !(has(self.volume) || has(self.overwrite))",message="the fields 'volume' and 'overwrite' need a path"
+	// +kubebuilder:validation:XValidation:rule="!has(self.service) || !(has(self.component) || has(self.path))",message="a service is restored as a whole: remove the fields 'component' and 'path'"
 	// +kubebuilder:validation:XValidation:rule="has(self.all) || has(self.environment) && has(self.environmentUID)",message="set environment and environmentUID (the Environment's metadata.uid), or set spec.all"
-	// +kubebuilder:validation:XValidation:rule="!has(self.all) || !(has(self.environment) || has(self.component) || has(self.service) || has(self.path) || has(self.from.environment))",message="spec.all restores each environment completely from its own backup: remove environment, from.environment, component, service and path"
+	// +kubebuilder:validation:XValidation:rule="!has(self.all) || !(has(self.environment) || has(self.component) || has(self.service) || has(self.path) || has(self.from.environment))",message="spec.all restores each environment completely from its own backup: remove the fields environment, from.environment, component, service and path"
 	Spec   TenantRestoreSpec   `json:"spec"`
 	Status TenantRestoreStatus `json:"status,omitempty"`
 }

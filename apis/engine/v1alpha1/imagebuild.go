@@ -44,7 +44,7 @@ type ImageBuildStatus struct {
 // ImageBuildParameters describe an image.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.dockerfile) != has(self.workload)",message="set either dockerfile or workload"
-// +kubebuilder:validation:XValidation:rule="has(self.dockerfile) || !(has(self.files) || has(self.args))",message="files and args need a dockerfile"
+// +kubebuilder:validation:XValidation:rule="has(self.dockerfile) || !(has(self.files) || has(self.args))",message="the fields 'files' and 'args' need a dockerfile"
 type ImageBuildParameters struct {
 	// Name of the image. It is appended to spec.build.repository of the provider config.
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]+([._/-][a-z0-9]+)*$`

@@ -64,7 +64,7 @@ const (
 // +kubebuilder:validation:XValidation:rule="has(self.node) != has(self.group)",message="set either node or group"
 // +kubebuilder:validation:XValidation:rule="has(self.node) ? has(oldSelf.node) && self.node == oldSelf.node : has(oldSelf.group) && self.group == oldSelf.group",message="node and group are immutable: create another Workload"
 // +kubebuilder:validation:XValidation:rule="self.?runOnce.orValue(false) == oldSelf.?runOnce.orValue(false)",message="runOnce is immutable: create another Workload"
-// +kubebuilder:validation:XValidation:rule="!has(self.publish) || !self.?host.?network.orValue(false)",message="a workload that uses the host network listens directly on the host's ports: remove publish"
+// +kubebuilder:validation:XValidation:rule="!has(self.publish) || !self.?host.?network.orValue(false)",message="a workload that uses the host network listens directly on the host's ports: remove the field 'publish'"
 // +kubebuilder:validation:XValidation:rule="!has(self.host) || !has(self.host.memoryReservation) || !quantity(string(self.host.memoryReservation)).isGreaterThan(quantity(string(self.resources.memory)))",message="host.memoryReservation must not exceed resources.memory"
 type WorkloadParameters struct {
 	// Node names an EngineNode. Immutable.

@@ -44,7 +44,7 @@ type RunnerInstanceSpec struct {
 // RunnerInstanceParameters are the parameters that a runner was created with.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.job) == has(oldSelf.job) && (!has(self.job) || self.job == oldSelf.job)",message="a runner's job is immutable"
-// +kubebuilder:validation:XValidation:rule="!has(oldSelf.drain) || !oldSelf.drain || (has(self.drain) && self.drain)",message="drain cannot be turned off once it is true"
+// +kubebuilder:validation:XValidation:rule="!has(oldSelf.drain) || !oldSelf.drain || (has(self.drain) && self.drain)",message="the field 'drain' cannot be turned off once it is true"
 type RunnerInstanceParameters struct {
 	// Identity of the tenant, with the UID of the pool's composite.
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="the identity, claim and pool of a runner are immutable"

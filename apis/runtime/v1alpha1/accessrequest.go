@@ -27,10 +27,10 @@ type AccessRequest struct {
 // AccessRequestSpec describes the requested access. It cannot be changed.
 // +kubebuilder:validation:XValidation:rule="self == oldSelf",message="spec cannot be changed: create another AccessRequest"
 // +kubebuilder:validation:XValidation:rule="self.type in ['Ticket', 'Logs'] || has(self.recipient) == (self.type == 'Token')",message="recipient is required for type Token, and allowed only for types Token, Ticket and Logs"
-// +kubebuilder:validation:XValidation:rule="self.type == 'Ticket' ? has(self.ticket) && has(self.recipient) : !has(self.ticket)",message="type Ticket needs ticket and recipient, and ticket is not allowed for other types"
-// +kubebuilder:validation:XValidation:rule="has(self.workload) ? !has(self.environment) && self.type == 'Relay' : has(self.environment)",message="set environment, or set workload with type Relay"
+// +kubebuilder:validation:XValidation:rule="self.type == 'Ticket' ? has(self.ticket) && has(self.recipient) : !has(self.ticket)",message="type Ticket needs the fields 'ticket' and 'recipient'; 'ticket' is not allowed for other types"
+// +kubebuilder:validation:XValidation:rule="has(self.workload) ? !has(self.environment) && self.type == 'Relay' : has(self.environment)",message="set either 'environment' or 'workload'; 'workload' requires type Relay"
 // +kubebuilder:validation:XValidation:rule="has(self.image) == (self.type == 'Image')",message="image is required for type Image, and not allowed for other types"
-// +kubebuilder:validation:XValidation:rule="self.type == 'Logs' ? has(self.log) && has(self.recipient) : !has(self.log)",message="type Logs needs log and recipient, and log is not allowed for other types"
+// +kubebuilder:validation:XValidation:rule="self.type == 'Logs' ? has(self.log) && has(self.recipient) : !has(self.log)",message="type Logs needs the fields 'log' and 'recipient'; 'log' is not allowed for other types"
 type AccessRequestSpec struct {
 	// Environment is the name of the Environment to access. It is required unless spec.workload is set.
 	// +optional

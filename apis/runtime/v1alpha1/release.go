@@ -41,7 +41,7 @@ type ReleaseSpec struct {
 
 // ReleaseParameters specify what to deploy: the runtime at a version, or a component.
 //
-// +kubebuilder:validation:XValidation:rule="has(self.component) != has(self.version)",message="set exactly one of version (for the runtime) and component"
+// +kubebuilder:validation:XValidation:rule="has(self.component) != has(self.version)",message="set exactly one of 'version' (for the runtime) and 'component'"
 type ReleaseParameters struct {
 	// Identity of the environment.
 	Identity Identity `json:"identity"`

@@ -24,7 +24,7 @@ type SignIn struct {
 // SignInSpec specifies who has signed in, and how. It cannot be changed.
 // +kubebuilder:validation:XValidation:rule="self == oldSelf",message="spec cannot be changed: create another SignIn"
 // +kubebuilder:validation:XValidation:rule="has(self.provider) != has(self.invitation)",message="set either provider or invitation"
-// +kubebuilder:validation:XValidation:rule="has(self.provider) || !has(self.groups)",message="groups can be set only together with provider"
+// +kubebuilder:validation:XValidation:rule="has(self.provider) || !has(self.groups)",message="'groups' can be set only together with 'provider'"
 type SignInSpec struct {
 	// User is the user name that the API server sees. It has the prefix "login:".
 	// +kubebuilder:validation:MaxLength=253

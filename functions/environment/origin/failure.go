@@ -72,6 +72,6 @@ func failure(e *observed.Environment) string {
 	if canStartAgain(e) {
 		again = "; to try again, correct the claim or restart the environment"
 	}
-	return fmt.Sprintf("%s%s; to start with partially restored data, which hooks may not have sanitized, run kubectl annotate --overwrite environment %s -n %s %s=%s",
+	return fmt.Sprintf("%s%s. To start with partially restored data, which hooks may not have sanitized, run kubectl annotate --overwrite environment %s -n %s %s=%s",
 		why, again, e.Claim.Name, e.Claim.Namespace, names.AnnotationAcceptRestore, acceptanceValue(e))
 }

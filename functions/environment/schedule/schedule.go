@@ -77,5 +77,5 @@ func Events(e *observed.Environment) (events []compose.Event) {
 
 func expiry(s *steading.ScheduleStatus) string {
 	return "expires at " + s.ExpiresAt.UTC().Format(time.RFC3339) +
-		", when its namespace and data are deleted; to keep it, raise spec.expireAfter or spec.expireAt, within the Tenant's maxAge"
+		", when its namespace and data are deleted; to keep the environment, raise spec.expireAfter or spec.expireAt, within the Tenant's maxAge"
 }

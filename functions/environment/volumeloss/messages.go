@@ -39,9 +39,9 @@ func Problem(e *observed.Environment) (reason xpv2.ConditionReason, message stri
 	if len(deleting) > 0 {
 		causes = append(causes, subject(deleting, "is", "are")+" being deleted, and the files will be lost when the pods that use them terminate")
 		reason = steading.ReasonVolumeDeleting
-		remedy = "Copy the files out now with kubectl steading cp. Then run kubectl steading restart " + target + ", which leaves the environment stopped, followed by " + restore
+		remedy = "Copy the files out now with kubectl steading cp. Then run kubectl steading restart " + target + ", which leaves the environment stopped. After that, run " + restore
 	}
-	return reason, fmt.Sprintf("%s. %s, or, to continue without the files, run kubectl annotate --overwrite environment %s -n %s %s=%s",
+	return reason, fmt.Sprintf("%s. %s. To continue without the files instead, run kubectl annotate --overwrite environment %s -n %s %s=%s",
 		strings.Join(causes, "; "), remedy, e.Claim.Name, e.Claim.Namespace, names.AnnotationAcceptLoss, losses(e))
 }
 

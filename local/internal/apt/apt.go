@@ -76,7 +76,7 @@ func Provide(ctx context.Context, progress func(string), what string, needs ...N
 	}
 	progress("Installing packages for " + what + " with apt-get: " + strings.Join(missing, ", "))
 	if err := install(ctx, missing); err != nil {
-		return fmt.Errorf("cannot run %s: %w: run %s by hand", what, err, command)
+		return fmt.Errorf("cannot run %s: %w: run `%s` manually", what, err, command)
 	}
 	return nil
 }

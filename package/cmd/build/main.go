@@ -20,7 +20,7 @@ import (
 type command struct {
 	Registry string   `default:"ghcr.io/steading-dev" help:"Registry and path prefix of all artifacts. Loopback registries are accessed over plain HTTP."`
 	Flat     bool     `help:"Put every artifact directly below the registry's path. Default: only on Docker Hub."`
-	Version  string   `required:"" help:"Version of the packages, of the chart steading and of the default image, such as v0.1.0."`
+	Version  string   `required:"" help:"Version of the packages, the 'steading' chart and the default image, such as v0.1.0."`
 	ImageTag []string `help:"Tags of the default image. Default: the version."`
 	Base     string   `help:"Base image that provides a shell and tools for the default image. Default: none."`
 	Platform []string `default:"linux/amd64,linux/arm64" help:"Platforms to build for."`

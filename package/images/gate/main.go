@@ -58,7 +58,7 @@ type loginCommand struct {
 	CAFile           string            `name:"ca-file" type:"existingfile" help:"File with the CA certificates of the OIDC provider. Default: the system CAs."`
 	Scope            []string          `help:"Scopes to request in addition to openid. Default: email and profile, and groups if the provider lists that scope."`
 	UsernameClaim    string            `default:"sub" help:"ID token claim that contains the user's name."`
-	UsernamePrefix   string            `help:"Prefix for user names, or - for none. Default: none for the claim email, and otherwise ISSUER#."`
+	UsernamePrefix   string            `help:"Prefix for user names, or '-' for none. Default: the issuer URL followed by '#', or no prefix if --username-claim is 'email'."`
 	GroupsClaim      string            `help:"ID token claim that contains the user's groups."`
 	GroupsPrefix     string            `help:"Prefix for group names."`
 	RequiredClaim    map[string]string `mapsep:"none" placeholder:"CLAIM=VALUE" help:"Claim that the ID token must contain with the given value. Can be repeated."`
@@ -67,8 +67,8 @@ type loginCommand struct {
 	APIServer             string `name:"api-server" placeholder:"URL" help:"URL at which users reach the API server. Enables invitations and kubectl steading login."`
 	APIServerCA           string `name:"api-server-ca" placeholder:"PEM" help:"CA certificates of the API server, or 'system' for the system CAs. Default: the cluster's CA."`
 	APIServerName         string `name:"api-server-name" help:"Server name in the API server's certificate. Default: the URL's host."`
-	APIServerTrustsIssuer bool   `name:"api-server-trusts-issuer" help:"The API server accepts the OIDC provider's ID tokens, so the platform issues no tokens for that provider's users."`
-	PluginURL             string `name:"plugin-url" help:"URL to which the hosted web UI links for the kubectl plugin: a release directory, such as .../download/v0.5.0, or any web page."`
+	APIServerTrustsIssuer bool   `name:"api-server-trusts-issuer" help:"Set this if the API server accepts the OIDC provider's ID tokens. The platform then issues no tokens for that provider's users."`
+	PluginURL             string `name:"plugin-url" help:"Download link for the kubectl plugin in the hosted web UI: a release directory, such as .../download/v0.5.0, or any web page."`
 }
 
 func main() {
