@@ -123,7 +123,7 @@ func ParseRecipients(texts []string) ([]age.Recipient, error) {
 	for i, text := range texts {
 		parsed, err := age.ParseRecipients(strings.NewReader(text))
 		if err != nil || len(parsed) != 1 {
-			return nil, fmt.Errorf("recipient %d is not an age public key: use the output of age-keygen -y, which begins with age1", i+1)
+			return nil, fmt.Errorf("the recipient at position %d is not an age public key: use the output of age-keygen -y, which begins with age1", i+1)
 		}
 		all = append(all, parsed[0])
 	}

@@ -74,7 +74,7 @@ type Catalog struct {
 func (cs *Catalogs) Open(ctx context.Context, tenant string) (*Catalog, error) {
 	config, home, claim := &v1alpha1.ClusterProviderConfig{}, &runtimev1.Home{}, &steading.Tenant{}
 	if cs.Client.Get(ctx, client.ObjectKey{Name: names.DefaultProviderConfig}, config) != nil {
-		return nil, errors.New("backups are not set up: an operator has to create the ClusterProviderConfig default of backup.steading.dev")
+		return nil, errors.New(`backups are not set up: an operator has to create the ClusterProviderConfig "default" in the API group backup.steading.dev`)
 	}
 	keys := &corev1.Secret{}
 	get := func(name string, obj client.Object) error {

@@ -202,7 +202,7 @@ func volumeOf(m bundle.Manifest, s v1alpha1.Selection) (bundle.Artifact, error) 
 	case len(fit) == 1:
 		return fit[0], nil
 	case len(all) > 0:
-		return bundle.Artifact{}, noPath("specify one of the volumes that backup %s has of component %s: %s", m.Export, component, strings.Join(all, ", "))
+		return bundle.Artifact{}, noPath("backup %s contains these volumes of component %s: %s; specify one of the volumes", m.Export, component, strings.Join(all, ", "))
 	case len(dumps) > 0:
 		return bundle.Artifact{}, noPath("backup %s has a %s dump of component %s, and no files; restore it without a path", m.Export, dumps[0], component)
 	default:

@@ -61,7 +61,7 @@ func (c *Catalog) Disclose(ctx context.Context, b *bundle.Bundle, who *steading.
 	}
 	return b.Without(bundle.Omission{
 		Name: bundle.Path(SecretsKind, "", ClaimSecrets), Reason: reasonNotShared,
-		Message: "the environment is shared with you for copies, which do not include the Secrets and ConfigMaps that its claim names",
+		Message: "the environment is shared with you only for copying, and a copy does not include the Secrets and ConfigMaps that the claim refers to",
 	}), nil
 }
 
@@ -75,7 +75,7 @@ func SecretsWithheld(m bundle.Manifest) bool {
 func (c *Catalog) permission(ctx context.Context, m bundle.Manifest, who steading.Requester) (steading.Permission, error) {
 	then := PeopleOf(m)
 	if !then.LetsCopy(who.User, who.Groups) {
-		return "", fmt.Errorf("%w: when backup %s was taken, %s belonged to %s and was not shared with you for work or copies; use a later backup, or ask an owner",
+		return "", fmt.Errorf("%w: when backup %s was taken, %s belonged to %s and was not shared with you to work in or to copy; use a later backup, or ask an owner",
 			ErrAnotherPerson, m.Export, m.Environment, then.Whose())
 	}
 	if then.Person == who.User {
@@ -87,7 +87,7 @@ func (c *Catalog) permission(ctx context.Context, m bundle.Manifest, who steadin
 		return "", errors.Wrapf(err, "cannot read the sharing settings of %s", m.Environment)
 	}
 	if string(now.UID) != m.EnvironmentUID || !now.Spec.LetsCopy(who.User, who.Groups) {
-		return "", fmt.Errorf("%w: %s belongs to %s, and its environment is no longer shared with you for work or copies; ask that user for a copy",
+		return "", fmt.Errorf("%w: %s belongs to %s, and its environment is no longer shared with you to work in or to copy; ask that user for a copy",
 			ErrAnotherPerson, m.Export, then.Whose())
 	}
 	if then.LetsWork(who.User, who.Groups) && now.Spec.LetsWork(who.User, who.Groups) {

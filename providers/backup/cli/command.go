@@ -45,7 +45,7 @@ func Command(config func() (*rest.Config, error)) *cobra.Command {
 	flags := parent.PersistentFlags()
 	flags.StringVar(&c.KitFile, "kit", "", "Read the bucket settings and the keys from this recovery kit instead of the platform")
 	flags.StringVarP(&c.Identity, "identity", "i", "", "File with the age identity that decrypts the recovery kit")
-	flags.StringVar(&c.Endpoint, "endpoint", "", "URL of the S3 server from this computer, if it differs from the URL that the provider uses")
+	flags.StringVar(&c.Endpoint, "endpoint", "", "URL at which this computer reaches the S3 server, if it differs from the URL that the provider uses")
 	// The kubectl plugin's help hides inherited flags, so register the persistent flags on each subcommand too.
 	for _, cmd := range parent.Commands() {
 		flags.VisitAll(func(f *pflag.Flag) { cmd.Flags().VarP(f.Value, f.Name, f.Shorthand, f.Usage) })

@@ -46,7 +46,7 @@ func (t Target) tlsConfig() (config *tls.Config, _ error) {
 	if file := t.Store.Options["ca"]; file != "" {
 		config = &tls.Config{RootCAs: x509.NewCertPool(), MinVersion: tls.VersionTLS12}
 		if pem, err := os.ReadFile(file); err != nil || !config.RootCAs.AppendCertsFromPEM(pem) { //nolint:gosec // The file is in the component's own container.
-			return nil, fmt.Errorf("option ca: %s is not a certificate file in the component's container", file)
+			return nil, fmt.Errorf(`option "ca": %s is not a certificate file in the component's container`, file)
 		}
 	}
 	return config, nil

@@ -69,9 +69,9 @@ func (k keycloak) Login(ctx context.Context) error {
 		k.server.token = answer.Token
 		return nil
 	case status == http.StatusBadRequest || status == http.StatusUnauthorized:
-		return fmt.Errorf("cannot log in: if the bootstrap user was deleted or changed, set the option passwordFrom and either user or client: %w", err)
+		return fmt.Errorf(`cannot log in: if the bootstrap user was deleted or changed, set the option "passwordFrom" and either "user" or "client": %w`, err)
 	case status == http.StatusForbidden:
-		return fmt.Errorf("cannot log in: the master realm may require TLS for connections from the pod network; set the options ca and port: %w", err)
+		return fmt.Errorf(`cannot log in: the master realm may require TLS for connections from the pod network; set the options "ca" and "port": %w`, err)
 	default:
 		return fmt.Errorf("cannot log in: %w", err)
 	}

@@ -40,7 +40,7 @@ func (o *openBao) Login(ctx context.Context) error {
 		return err
 	}
 	if o.seal.Storage != "raft" {
-		return fmt.Errorf("the server's storage is %q, but only raft supports snapshots: use the recipe volume", o.seal.Storage)
+		return fmt.Errorf(`the server's storage is %q, but only raft supports snapshots: use the recipe "volume"`, o.seal.Storage)
 	}
 	o.useLeader(ctx)
 	return nil
@@ -84,7 +84,7 @@ func (o *openBao) MayRestore(ctx context.Context) error {
 		return nil
 	}
 	if o.seal.Sealed {
-		return fmt.Errorf("%w: it is sealed; %s; otherwise unseal it", ErrNotReady, lostKeys)
+		return fmt.Errorf("%w: it is sealed, so unseal it; however, %s", ErrNotReady, lostKeys)
 	}
 	switch err := o.call(ctx, "GET /v1/cubbyhole/steading-restore", nil, nil); statusOf(err) {
 	case http.StatusNotFound:
@@ -112,7 +112,7 @@ func explainBao(err error) error {
 	case http.StatusServiceUnavailable:
 		return fmt.Errorf("unseal the server: %w", err)
 	case http.StatusTemporaryRedirect:
-		return fmt.Errorf("set the store's service to the Service of the active node: %w", err)
+		return fmt.Errorf(`set the store's field "service" to the Service of the active node: %w`, err)
 	default:
 		return err
 	}

@@ -206,14 +206,14 @@ func (p *postgres) load(ctx context.Context, name string, dump io.Reader) error 
 	if p.target.Store.Options["errors"] != "skip" {
 		err := p.target.run(ctx, dump, nil, append(command, "--exit-on-error")...)
 		if _, exited := errors.AsType[exitError](err); exited {
-			return fmt.Errorf("%w; to restore everything else, set the store's option errors: skip", err)
+			return fmt.Errorf(`%w; to restore everything else, set the store's option "errors: skip"`, err)
 		}
 		return err
 	}
 	err := p.target.run(ctx, dump, nil, command...)
 	if exit, ok := errors.AsType[exitError](err); ok {
 		if _, count, finished := strings.Cut(exit.last, "errors ignored on restore: "); finished {
-			p.skipped = append(p.skipped, fmt.Sprintf("in database %q %.10s statements failed and were skipped; the first error was %v", name, count, err))
+			p.skipped = append(p.skipped, fmt.Sprintf("in database %q, %.10s statements failed and were skipped; the first error was %v", name, count, err))
 			return nil
 		}
 	}

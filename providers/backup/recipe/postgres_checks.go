@@ -21,7 +21,7 @@ func (p *postgres) MayDump(ctx context.Context) error {
 		case err != nil:
 			return fmt.Errorf("cannot open database %q: %w", name, err)
 		case len(found) > 0:
-			return fmt.Errorf("database %q uses TimescaleDB, so a dump of it would not be restorable: set the store's recipe to volume", name)
+			return fmt.Errorf(`database %q uses TimescaleDB, so a dump of it would not be restorable: set the store's recipe to "volume"`, name)
 		}
 	}
 	return nil
@@ -31,7 +31,7 @@ func (p *postgres) MayDump(ctx context.Context) error {
 func (p *postgres) MayRestore(ctx context.Context) error {
 	answer, err := p.sql(ctx, p.database, "SELECT pg_is_in_recovery()")
 	if err == nil && strings.Join(answer, "") == "t" {
-		return errors.New("the server is a standby: name the primary's Service in the store's field service")
+		return errors.New(`the server is a standby: name the primary's Service in the store's field "service"`)
 	}
 	return err
 }

@@ -82,7 +82,7 @@ type Target struct {
 // For returns the recipe of a store.
 func For(t Target) (Recipe, error) {
 	if t.Store.Recipe != "" && !t.Store.Mounts() && !t.Store.External() && t.Host == "" {
-		return nil, fmt.Errorf("recipe %s needs a server: set the store's field service", t.Store.Recipe)
+		return nil, fmt.Errorf(`recipe %s needs a server: set the store's field "service"`, t.Store.Recipe)
 	}
 	switch t.Store.Kind() {
 	case datastores.Command:

@@ -107,7 +107,7 @@ func (r redis) Login(ctx context.Context) error {
 		case strings.Contains(info, "\nloading:1"):
 			return fmt.Errorf("%w: it is loading its data", ErrNotReady)
 		case strings.Contains(info, "\ncluster_enabled:1"):
-			return errors.New("the server is one shard of a cluster: use the recipe volume")
+			return errors.New(`the server is one shard of a cluster: use the recipe "volume"`)
 		default:
 			return nil
 		}
@@ -125,7 +125,7 @@ func (r redis) MayDump(ctx context.Context) error {
 		if saves, err := c.saves(); !saves {
 			return err
 		}
-		return fmt.Errorf("the server has the search index %.100q, which a dump would not include: set the store's recipe to volume", indexes[0])
+		return fmt.Errorf(`the server has the search index %.100q, which a dump would not include: set the store's recipe to "volume"`, indexes[0])
 	})
 }
 
@@ -148,7 +148,7 @@ func (r redis) MayRestore(ctx context.Context) error {
 	return r.with(ctx, func(c *redisConn) error {
 		info, err := c.call("INFO", "replication")
 		if err == nil && !strings.Contains(info, "\nrole:master") {
-			return errors.New("the server is a replica: name the primary's Service in the store's field service")
+			return errors.New(`the server is a replica: name the primary's Service in the store's field "service"`)
 		}
 		return err
 	})

@@ -20,7 +20,7 @@ import (
 )
 
 // ErrNoDestination indicates that backups are not configured on a platform.
-var ErrNoDestination = errors.New("backups are not set up: there is no ClusterProviderConfig default of backup.steading.dev")
+var ErrNoDestination = errors.New(`backups are not set up: there is no ClusterProviderConfig "default" in the API group backup.steading.dev`)
 
 // A Getter reads Kubernetes objects. [Cluster] and [Kit] implement it.
 type Getter interface {

@@ -159,7 +159,7 @@ func (i Import) restore(ctx context.Context, b *bundle.Bundle) error {
 			return err
 		}
 	}
-	line := fmt.Sprintf("%s from backup %s of %s", i.would("created", "be created"), b.Export, cmp.Or(b.DataAt, b.CreatedAt).UTC().Format(time.RFC3339))
+	line := fmt.Sprintf("%s from backup %s, with data as of %s", i.would("created", "be created"), b.Export, cmp.Or(b.DataAt, b.CreatedAt).UTC().Format(time.RFC3339))
 	if b.Private {
 		line += "; the restore waits until an owner provides the backup's key in spec.from.keySecretRef"
 	}

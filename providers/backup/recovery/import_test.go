@@ -98,8 +98,8 @@ func TestALostTenantComesBackFromItsBackups(t *testing.T) {
 	i.wantSaid(t, skipped,
 		"Environment tenant-acme/dev: backup may was skipped, since it has no volume data (VolumeLost)",
 		"Tenant steading-system/acme: created",
-		"Environment tenant-acme/shop: created from backup april of 2025-04-01T00:00:00Z",
-		"Environment tenant-acme/dev: created from backup march of 2025-03-01T00:00:00Z")
+		"Environment tenant-acme/shop: created from backup april, with data as of 2025-04-01T00:00:00Z",
+		"Environment tenant-acme/dev: created from backup march, with data as of 2025-03-01T00:00:00Z")
 	i.wantStored(t, `"steading.dev/adopt-from":"lost"`, `"displayName":"april"`, `"from":{"restorePersonalSecrets":true},"version":"march"`)
 	i.wantSaid(t, skipped, "Environment tenant-acme/dev: exists, and keeps its data", "Environment tenant-acme/shop: exists, and keeps its data")
 }
@@ -112,10 +112,10 @@ func TestATenantThatWasAppliedAgainKeepsItsSpec(t *testing.T) {
 - {apiVersion: steading.dev/v1alpha1, kind: XTenant, metadata: {name: acme-x, uid: new}}
 - {apiVersion: steading.dev/v1alpha1, kind: Tenant, metadata: {name: acme, namespace: steading-system}, spec: {displayName: git, resourceRef: {kind: XTenant, name: acme-x}}}`)
 	i.Environments = []string{"shop"}
-	i.wantSaid(t, "Tenant steading-system/acme: exists", "Environment tenant-acme/shop: created from backup march of 2025-03-01T00:00:00Z")
+	i.wantSaid(t, "Tenant steading-system/acme: exists", "Environment tenant-acme/shop: created from backup march, with data as of 2025-03-01T00:00:00Z")
 	i.Environments = []string{"dev"}
 	i.wantSaid(t, "Tenant steading-system/acme: exists, and is annotated to read the backups",
-		"Environment tenant-acme/dev: created from backup february of 2025-02-01T00:00:00Z")
+		"Environment tenant-acme/dev: created from backup february, with data as of 2025-02-01T00:00:00Z")
 	i.wantStored(t, `"steading.dev/adopt-from":"lost"`, `"displayName":"git"`)
 }
 
@@ -127,12 +127,12 @@ func TestATenantMovesToAPlatformWithOtherKeys(t *testing.T) {
 	i.Kit = &Kit{Items: parse("[{apiVersion: steading.dev/v1alpha1, kind: Tenant, metadata: {name: acme, namespace: steading-system}, spec: {displayName: kit}}]")}
 	i.As = "globex"
 	i.DryRun = true
-	i.wantSaid(t, "Tenant steading-system/globex: would be created", "Environment tenant-globex/dev: would be created from backup february of 2025-02-01T00:00:00Z")
+	i.wantSaid(t, "Tenant steading-system/globex: would be created", "Environment tenant-globex/dev: would be created from backup february, with data as of 2025-02-01T00:00:00Z")
 	if files := must(own.Bucket.List(t.Context(), "")); len(files) > 0 {
 		t.Errorf("a dry run writes %q", files)
 	}
 	i.DryRun = false
-	i.wantSaid(t, "Tenant steading-system/globex: created", "Environment tenant-globex/dev: created from backup february of 2025-02-01T00:00:00Z")
+	i.wantSaid(t, "Tenant steading-system/globex: created", "Environment tenant-globex/dev: created from backup february, with data as of 2025-02-01T00:00:00Z")
 	i.wantStored(t, `"steading.dev/adopt-from":"lost"`, `"displayName":"kit"`, `"tenant":"acme"`)
 	copied, _, err := must(own.Backups(t.Context(), "acme")).choose(t.Context(), "acme", "dev", targetTenant{predecessor: "lost"}.admit)
 	must(0, err)

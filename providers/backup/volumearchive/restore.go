@@ -115,7 +115,7 @@ func MayRestore(dir string) error {
 		case err == nil && !entry.IsDir(), unix.Lstat(name, &stat) == nil && stat.Uid == own.Uid:
 			return nil
 		case err != nil || unix.Access(name, unix.W_OK|unix.X_OK) != nil:
-			return fmt.Errorf("the volume does not let the old files in %q be removed%s", strings.TrimPrefix(name, dir), advice)
+			return fmt.Errorf("the volume does not allow removing the old files in %q%s", strings.TrimPrefix(name, dir), advice)
 		}
 		return nil
 	})

@@ -41,7 +41,7 @@ func (e *Engines) accessTo(ctx context.Context, n *v1alpha1.EngineNode) (access,
 		return e.accessWith(ctx, n, nil)
 	}
 	if err := e.client.Get(ctx, key, secret); kerrors.IsNotFound(err) || (err == nil && len(secret.Data) == 0) {
-		return access{}, fmt.Errorf("%w: create Secret %s with the keys ca.crt, tls.crt and tls.key, or ssh-privatekey", errCredential, key)
+		return access{}, fmt.Errorf("%w: create Secret %s with the keys ca.crt, tls.crt and tls.key (for TLS), or with the key ssh-privatekey (for SSH)", errCredential, key)
 	} else if err != nil {
 		return access{}, errors.Wrapf(err, "cannot read Secret %s", key)
 	}

@@ -56,7 +56,7 @@ func (e *Engine) startShim(client *ssh.Client) (conn net.Conn, architecture stri
 		return conn, architecture, nil
 	}
 	if _, err := run(client, shim, slices.Concat(sudo, []string{"sh", "-ec", installScript, "sh", program, digest})...); err != nil {
-		return nil, "", unsupportedIfExited(err, "root or sudo without a password, and free disk space in "+e.options.Root)
+		return nil, "", unsupportedIfExited(err, "root access (directly or through sudo without a password) and free disk space in "+e.options.Root)
 	}
 	conn, err = serve(client, command)
 	return conn, architecture, unsupportedIfExited(err, "to write and execute files in "+e.options.Root)

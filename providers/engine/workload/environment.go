@@ -79,7 +79,7 @@ func (e ofEnvironment) unready(ctx context.Context, w *v1alpha1.Workload, before
 			return "", ""
 		}
 		return steading.ReasonCheckFailing, framework.CleanMessage(fmt.Sprintf(
-			"spec.runtime.ready does not pass, because %.400s: wait if the application is still starting, or %s", v.failure, termsFor(w).log))
+			"the check in spec.runtime.ready does not pass, because %.400s: wait if the application is still starting, or %s", v.failure, termsFor(w).log))
 	case !wasReady && ran.Abs() < minReady: // Abs, because the node's clock may be ahead.
 		e.RequeueAfter(minReady - ran)
 		return v1alpha1.ReasonUpdating, "the container is starting"

@@ -44,7 +44,7 @@ func (s messageTerms) afterExit(have engine.Workload) string {
 	case have.OutOfMemory:
 		return "raise " + s.memory + ", or " + s.log
 	case have.ExitCode == 127: // A shell or the init did not find the command.
-		return "check that the image contains the executable in " + s.field("command") + ", and " + s.log
+		return "check that the image contains the executable named in " + s.field("command") + ", and " + s.log
 	default:
 		return s.log
 	}
@@ -78,7 +78,7 @@ func (s messageTerms) onSteps() []advice {
 		},
 		{
 			[]string{"executable file not found", `exec: "`, "cannot execute", "No command specified", "no command specified", "names no command"},
-			"the container's command cannot run: specify an executable from the image in " + s.field("command"),
+			"the container's command cannot run: specify one of the image's executables in " + s.field("command"),
 		},
 		{[]string{"exec format error"}, "the image is not built for the machine's CPU architecture: specify another image in " + s.field("image")},
 		{

@@ -35,7 +35,7 @@ func lookUp(name, file string, read func(string) (string, error)) (id int, next 
 		}
 	}
 	if id, err = strconv.Atoi(number); err != nil || id < 0 {
-		return 0, "", fmt.Errorf("the image's %s has no entry %q: set user to a numeric ID", file, name)
+		return 0, "", fmt.Errorf(`the image's %s has no entry %q: set the field "user" to a numeric ID`, file, name)
 	}
 	return id, next, nil
 }

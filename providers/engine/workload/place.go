@@ -76,7 +76,7 @@ func (e *external) reserve(ctx context.Context, w *v1alpha1.Workload) (string, e
 	case len(active) == 0:
 		return "", waiting(v1alpha1.ReasonUnplaced, "EngineGroup %s has no node that is ready and Active: ask an operator to add or repair a node", g.Name)
 	case len(capacities) == 0:
-		return "", waiting(v1alpha1.ReasonUnplaced, "EngineGroup %s has no node for tenants: ask an operator to install the firewall on a node and set the node's firewalled field", g.Name)
+		return "", waiting(v1alpha1.ReasonUnplaced, `EngineGroup %s has no node for tenants: ask an operator to install the firewall on a node and set the node's field "firewalled"`, g.Name)
 	default:
 		return "", waiting(v1alpha1.ReasonUnplaced, "no node of EngineGroup %s has %s free: wait, request fewer resources, or have a node added", g.Name, need)
 	}

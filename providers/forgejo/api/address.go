@@ -68,9 +68,9 @@ func (c *Client) scopeAdvice(rest []string) string {
 	switch {
 	case slices.Contains(pages, rest[0]):
 	case len(rest) == 1 && c.scope != Organization(rest[0]):
-		return fmt.Sprintf(", and to serve that organization set %s.scope to {organization: %s}", c.forge.kind().Field(), rest[0])
+		return fmt.Sprintf("; to serve that organization, also set %s.scope to {organization: %s}", c.forge.kind().Field(), rest[0])
 	case len(rest) > 1 && c.scope != Repository(rest[0], strings.TrimSuffix(rest[1], ".git")):
-		return fmt.Sprintf(", and to serve that repository set %s.scope to {repository: %s/%s}", c.forge.kind().Field(), rest[0], strings.TrimSuffix(rest[1], ".git"))
+		return fmt.Sprintf("; to serve that repository, also set %s.scope to {repository: %s/%s}", c.forge.kind().Field(), rest[0], strings.TrimSuffix(rest[1], ".git"))
 	}
 	return ""
 }

@@ -44,10 +44,10 @@ func TestAnAddressFromTheBrowserSaysAllThatIsToChange(t *testing.T) {
 	below := httptest.NewServer(mux)
 	t.Cleanup(below.Close)
 
-	const repository = ", and to serve that repository set spec.forgejo.scope to {repository: acme/web}"
+	const repository = "; to serve that repository, also set spec.forgejo.scope to {repository: acme/web}"
 	for address, ending := range map[string]string{
 		w.url + "/acme":                          "url to " + w.url,
-		w.url + "/org/globex/settings/actions":   "url to " + w.url + ", and to serve that organization set spec.forgejo.scope to {organization: globex}",
+		w.url + "/org/globex/settings/actions":   "url to " + w.url + "; to serve that organization, also set spec.forgejo.scope to {organization: globex}",
 		w.url + "/acme/web.git":                  "url to " + w.url + repository,
 		w.url + "/acme/web/src/branch/main/a/b/": "url to " + w.url + repository,
 		w.url + "/user/login":                    "url to " + w.url,

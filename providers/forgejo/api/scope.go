@@ -96,7 +96,7 @@ func (s Scope) valid() error {
 	case repository:
 		return errors.Join(segment("owner", s.owner), segment("repository", s.name))
 	default:
-		return errors.New("no scope is set: choose instance, organization, user or repository")
+		return errors.New(`no scope is set: choose "instance", "organization", "user" or "repository"`)
 	}
 }
 

@@ -30,7 +30,7 @@ func reasons(s State, d Decision, unserved map[string]int) []string {
 		all = append(all, r)
 	}
 	if n := len(s.Withheld); n > 0 {
-		all = append(all, "held back by the server, most likely by a concurrency group: "+jobsWait(n))
+		all = append(all, "jobs are held back by the server, most likely because of a concurrency group: "+jobsWait(n))
 	}
 	if s.Listing != nil && !s.Listing.All {
 		all = append(all, "the server lists more jobs than one poll can read, so some jobs may get no runner. Cancel the jobs that are not needed")

@@ -17,7 +17,7 @@ func minimumAt(s steading.RunnerPoolSpec, now time.Time) (int, error) {
 	for n, w := range s.Schedule {
 		hours, err := timewindow.Parse(steading.Window{Start: w.Start, DurationSeconds: w.DurationSeconds, TimeZone: w.TimeZone})
 		if err == nil && hours.Next(now).IsZero() {
-			err = fmt.Errorf("start %q does not match any future date", w.Start)
+			err = fmt.Errorf("the start schedule %q does not match any future date", w.Start)
 		}
 		if err != nil {
 			errs = append(errs, fmt.Errorf("spec.schedule[%d] is ignored: %w", n, err))

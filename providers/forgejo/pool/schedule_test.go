@@ -53,7 +53,7 @@ func TestScheduleIsRefusedByWhatIsWrong(t *testing.T) {
 		"0 8-6 * * *":      "beyond end of range",
 		"*/0 * * * *":      "step",
 		"0 8 0 * *":        "below minimum",
-		"@reboot":          "or @daily",
+		"@reboot":          "or a macro such as @daily",
 		"@every 2h":        "no fixed start",
 		"0 8 30 2 *":       "does not match any future date",
 		"TZ=UTC 0 8 * * *": "timeZone",

@@ -78,7 +78,7 @@ func usable(s *corev1.PodSpec, jobContainer string) error {
 	case main == nil:
 		return refused(podField+".spec.containers", "no container is named %s, the name set in spec.pod.jobContainer", jobContainer)
 	case len(main.Command) > 0 || len(main.Args) > 0:
-		return refused(podField+".spec.containers["+jobContainer+"]", "command and args are not allowed, because Steading starts the runner in this container: remove them")
+		return refused(podField+".spec.containers["+jobContainer+"]", "the fields command and args are not allowed, because Steading starts the runner in this container: remove them")
 	case s.RestartPolicy != "" && s.RestartPolicy != corev1.RestartPolicyNever:
 		return refused(podField+".spec.restartPolicy", "the value is %s but must be Never, because a runner's credential can be used only once", s.RestartPolicy)
 	}

@@ -234,7 +234,7 @@ func scopeOf(f steading.Forge) (api.Scope, error) {
 	}
 	owner, name, ok := strings.Cut(s.Repository, "/")
 	if !ok {
-		return api.Scope{}, problem(steading.ReasonWrongAnswer, "%s.scope is empty: set one of instance, organization, user and repository", f.Kind.Field())
+		return api.Scope{}, problem(steading.ReasonWrongAnswer, `%s.scope is empty: set one of the fields "instance", "organization", "user" or "repository"`, f.Kind.Field())
 	}
 	return api.Repository(owner, name), nil
 }

@@ -97,7 +97,7 @@ func Volume(c *v1alpha1.GrantedClass, asked string) (string, error) {
 		return "", nil
 	}
 	if asked != "" && asked != c.StorageClassName {
-		return "", fmt.Errorf("storageClassName %s, but class %s has %s", asked, c.Name, c.StorageClassName)
+		return "", fmt.Errorf("storageClassName %s, but class %s requires %s", asked, c.Name, c.StorageClassName)
 	}
 	return c.StorageClassName, nil
 }

@@ -38,7 +38,7 @@ func (s Source) mapping() (*meta.RESTMapping, error) {
 		}
 	}
 	return nil, Problem(steading.ReasonCredentialMissing,
-		"the External Secrets operator is not installed on the control plane: ask the platform's operator to install it, or use spec.credentials.secretRef or age")
+		"the External Secrets operator is not installed on the control plane: ask the platform's operator to install it, or use spec.credentials.secretRef or spec.credentials.age")
 }
 
 // externalSecret builds the ExternalSecret for a Context's credential. The Secret that it produces belongs to the tenant, so that Secret

@@ -96,7 +96,7 @@ func (s Source) Read(ctx context.Context, c Context) (Offer, error) {
 	case c.Credentials.Age != "":
 		return s.open(ctx, c)
 	}
-	return Offer{}, Problem(steading.ReasonCredentialMissing, "spec.credentials is empty: set one of secretRef, externalSecret or age")
+	return Offer{}, Problem(steading.ReasonCredentialMissing, "spec.credentials is empty: set one of the fields secretRef, externalSecret or age")
 }
 
 func (s Source) secret(ctx context.Context, key client.ObjectKey, absent xpv2.ConditionReason, advice string) (Offer, error) {

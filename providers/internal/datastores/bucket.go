@@ -25,7 +25,7 @@ func (s Store) validateBucket() error {
 	if !s.External() {
 		for _, name := range []string{"bucket", "prefix", "size"} {
 			if s.Options[name] != "" {
-				return fmt.Errorf("the option %s needs the option endpoint: for a server in the environment, all buckets are backed up", name)
+				return fmt.Errorf(`the option %q needs the option "endpoint": without an endpoint, all buckets of the server in the environment are backed up`, name)
 			}
 		}
 		return nil
@@ -33,13 +33,13 @@ func (s Store) validateBucket() error {
 	u, err := url.Parse(s.Options["endpoint"])
 	switch {
 	case err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Hostname() == "" || u.User != nil || strings.Trim(u.Path, "/")+u.RawQuery+u.Fragment != "":
-		return errors.New("the option endpoint must be a URL without path or password, such as https://s3.example.com")
+		return errors.New(`the option "endpoint" must be a URL without path or password, such as https://s3.example.com`)
 	case s.Options["bucket"] == "" || strings.Contains(s.Options["bucket"], "/"):
-		return errors.New("when endpoint is set, the option bucket must name one bucket; use the option prefix for a path in the bucket")
+		return errors.New(`when "endpoint" is set, the option "bucket" must name one bucket; use the option "prefix" for a path in the bucket`)
 	case s.Options["port"] != "":
-		return errors.New("the option port cannot be combined with endpoint: put the port in the endpoint URL")
+		return errors.New(`the option "port" cannot be combined with "endpoint": put the port in the endpoint URL`)
 	case s.Room() == 0:
-		return fmt.Errorf("the option size must be a whole number of Gi or Ti, such as 200Gi, not %q", s.Options["size"])
+		return fmt.Errorf(`the option "size" must be a whole number of Gi or Ti, such as 200Gi, not %q`, s.Options["size"])
 	default:
 		return nil
 	}

@@ -10,11 +10,11 @@ func TestABucketIsDeclaredWholeOrRefused(t *testing.T) {
 	for options, want := range map[string]string{
 		`{}`: "<nil>",
 		`{endpoint: "https://s3.example.org", bucket: b, size: 2Ti}`: "<nil>",
-		`{bucket: b}`:                                                  "needs the option endpoint",
+		`{bucket: b}`:                                                  `needs the option "endpoint"`,
 		`{endpoint: "https://s3.example.org"}`:                         "name one bucket",
 		`{endpoint: s3.example.org, bucket: b}`:                        "must be a URL without path",
 		`{endpoint: "https://me:secret@s3.example.org", bucket: b}`:    "must be a URL without path",
-		`{endpoint: "https://s3.example.org", bucket: b/c}`:            "use the option prefix",
+		`{endpoint: "https://s3.example.org", bucket: b/c}`:            `use the option "prefix"`,
 		`{endpoint: "https://s3.example.org", bucket: b, size: large}`: "whole number of Gi or Ti",
 	} {
 		if _, err := Parse("[{name: files, recipe: s3, options: " + options + "}]"); !strings.Contains(fmt.Sprint(err), want) {

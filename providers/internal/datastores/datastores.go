@@ -79,17 +79,17 @@ func (s Store) validate() error {
 	case !label.MatchString(s.Name):
 		return errors.New("a name must consist of 1 to 63 lower-case letters, digits and inner hyphens")
 	case s.Recipe == "" && (len(s.Dump) == 0 || len(s.Restore) == 0):
-		return errors.New("specify a recipe, or both dump and restore")
+		return errors.New(`specify a recipe, or both of the commands "dump" and "restore"`)
 	case s.Recipe != "" && !slices.Contains(recipes(), s.Recipe):
 		return fmt.Errorf("there is no recipe %q: use one of %s", s.Recipe, strings.Join(recipes(), ", "))
 	case s.Recipe != "" && len(s.Dump)+len(s.Restore) > 0:
-		return errors.New("specify either a recipe, or dump and restore, but not both")
+		return errors.New(`specify either a recipe or the commands "dump" and "restore", but not both`)
 	case s.Recipe != "" && s.Down && s.Recipe != Volume:
-		return fmt.Errorf("recipe %s needs a running server: remove the field down", s.Recipe)
+		return fmt.Errorf(`recipe %s needs a running server: remove the field "down"`, s.Recipe)
 	}
 	for _, name := range t.Required {
 		if s.Options[name] == "" {
-			return fmt.Errorf("recipe %s needs the option %s", s.Recipe, name)
+			return fmt.Errorf("recipe %s needs the option %q", s.Recipe, name)
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(s.Options)) {
@@ -98,7 +98,7 @@ func (s Store) validate() error {
 		}
 	}
 	if mode := s.Options["errors"]; mode != "" && mode != "stop" && mode != "skip" {
-		return fmt.Errorf("the option errors must be stop or skip, not %q", mode)
+		return fmt.Errorf(`the option "errors" must be "stop" or "skip", not %q`, mode)
 	}
 	for _, pattern := range s.List("exclude") {
 		if _, err := path.Match(pattern, ""); err != nil {

@@ -29,7 +29,7 @@ func TestMistakesAreNamed(t *testing.T) {
 		"[{name: a, recipie: volume}]":                           "recipie",
 		"[{name: ../a, recipe: volume}]":                         "lower-case",
 		"[{name: a, recipe: postgresql}]":                        "postgres, redis, s3, valkey, volume",
-		"[{name: a, dump: [cat]}]":                               "both dump and restore",
+		"[{name: a, dump: [cat]}]":                               `both of the commands "dump" and "restore"`,
 		"[{name: a, recipe: volume, dump: [cat]}]":               "either",
 		"[{name: a, recipe: postgres, down: true}]":              "needs a running server",
 		"[{name: a, recipe: volume, options: {port: '1'}}]":      `no option "port"`,

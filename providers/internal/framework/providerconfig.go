@@ -144,7 +144,7 @@ func (c configs) release(ctx context.Context, config resource.ProviderConfig) (r
 	}
 	before := config.GetCondition(providerconfig.TypeTerminating)
 	now := providerconfig.Terminating().WithMessage(fmt.Sprintf(
-		"the provider config is kept until the managed resources that name it are gone (%d, such as %s)", len(users), slices.Min(users)))
+		"the provider config is kept until the managed resources that name it are gone (%d remaining, such as %s)", len(users), slices.Min(users)))
 	if !before.Equal(now) {
 		config.SetUsers(int64(len(users)))
 		config.SetConditions(now)

@@ -78,8 +78,8 @@ func TestAConfigStaysUntilItsUsersAreGone(t *testing.T) {
 		deleted(o)
 	}
 	updates = 0
-	kept(2, "2, such as Cluster steading-system/acme-edge")
-	kept(2, "2, such as Cluster steading-system/acme-edge")
+	kept(2, "2 remaining, such as Cluster steading-system/acme-edge")
+	kept(2, "2 remaining, such as Cluster steading-system/acme-edge")
 	if must(r.Reconcile(t.Context(), reconcile.Request{NamespacedName: client.ObjectKeyFromObject(config)}))(t).RequeueAfter == 0 {
 		t.Error("its users are not counted again, though no usage is left to tell when they go")
 	}
@@ -87,7 +87,7 @@ func TestAConfigStaysUntilItsUsersAreGone(t *testing.T) {
 		t.Errorf("its status is written %d times, and has one thing to say", updates)
 	}
 	gone(t, c, cluster)
-	kept(1, "1, such as Release steading-system/acme-dev")
+	kept(1, "1 remaining, such as Release steading-system/acme-dev")
 	if len(*events) != 1 || !strings.HasPrefix((*events)[0], "InUse ") {
 		t.Errorf("events %q, want one", *events)
 	}

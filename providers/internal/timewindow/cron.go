@@ -89,7 +89,7 @@ func parseFields(text string) (*cron.SpecSchedule, error) {
 	case strings.Contains(text, "="):
 		return nil, errors.New("the cron expression contains a time zone: set timeZone instead")
 	case slices.Contains(fields, "@every"):
-		return nil, errors.New("@every has no fixed start: write '0 */2 * * *' for every second hour")
+		return nil, errors.New("@every has no fixed start: write '0 */2 * * *' for every two hours")
 	case len(fields) == 5:
 		days := strings.Split(fields[4], ",")
 		for i := range days {
@@ -99,7 +99,7 @@ func parseFields(text string) (*cron.SpecSchedule, error) {
 	}
 	s, err := cron.ParseStandard(strings.Join(fields, " "))
 	if err != nil {
-		return nil, fmt.Errorf("write minute, hour, day, month and weekday, such as '0 8 * * 1-5', or @daily: %w", err)
+		return nil, fmt.Errorf("expected five cron fields (minute, hour, day, month and weekday) such as '0 8 * * 1-5', or a macro such as @daily: %w", err)
 	}
 	// Reject an empty minute or hour field. robfig/cron parses "," as a field that matches nothing, and would then search five years minute
 	// by minute.

@@ -123,7 +123,7 @@ func (d *decider) describeFloor(a Applicant, want steading.Resources, resource s
 	}
 	linked := slices.ContainsFunc(a.requestedServices().Services, func(s v1alpha1.ServiceRequest) bool { return s.Linked })
 	if q := amountOf(v1alpha1.LinkLimits(), resource); linked && !q.IsZero() {
-		overhead += fmt.Sprintf(" (%s per pod is for the sidecar that serves localhost and aliases containing _ or a dot)", formatQuantity(q))
+		overhead += fmt.Sprintf(" (%s per pod is for the sidecar that serves localhost and aliases containing an underscore or a dot)", formatQuantity(q))
 	}
 	if i := slices.IndexFunc(a.requestedServices().Services, func(s v1alpha1.ServiceRequest) bool { return s.Name == names.SyncService }); i >= 0 {
 		if q := amountOf(leastOf(a.requestedServices().Services[i]), resource); !q.IsZero() {
@@ -195,7 +195,7 @@ func (d *decider) tenantTotal(a Applicant, want steading.Resources) *v1alpha1.Re
 			continue
 		}
 		return refuse(steading.ReasonOverTenantTotal,
-			"%s of tenant %s would be %s (%s for this environment and %s for %s%s%s), which exceeds the quota of %s by %s: %s, delete an environment, or ask the operator to raise the Tenant's spec.quota.total.%s%s",
+			"the total %s of tenant %s would be %s (%s for this environment and %s for %s%s%s), which exceeds the quota of %s by %s: %s, delete an environment, or ask the operator to raise the Tenant's spec.quota.total.%s%s",
 			w.Name, d.Tenant, formatQuantity(projected), formatQuantity(w.Quantity), formatQuantity(others[i].Quantity), count(d.othersSized(a), "other"), d.beingDeleted("counting"), d.notGivenBack(a, w.Name),
 			formatQuantity(budget[i].Quantity), formatQuantity(minus(projected, budget[i].Quantity)), d.lower(a, w.Name), w.Name,
 			usedBy(d.othersOfTenant(a), (*Allocation).Counts, w.Name))

@@ -17,13 +17,13 @@ import (
 var features = map[v1alpha1.ChartFeature]struct{ settings, since string }{
 	v1alpha1.FeatureWorkspace:  {"spec.runtime, spec.repository and stopAfterIdle", "0.2.0"},
 	v1alpha1.FeatureServices:   {"spec.services and spec.volumes", "0.3.0"},
-	v1alpha1.FeatureDockerLike: {"setup, ready, init, stopTimeoutSeconds and shmSize of spec.runtime, or a repository over SSH", "0.3.0"},
+	v1alpha1.FeatureDockerLike: {"the fields setup, ready, init, stopTimeoutSeconds and shmSize of spec.runtime, or a repository over SSH", "0.3.0"},
 	v1alpha1.FeatureWorkloads: {
-		"hostname and extraHosts; user, files and env[].from of spec.runtime; or setup and extendedResources of a service", "0.4.0",
+		"the fields hostname, extraHosts, spec.runtime.user, spec.runtime.files, spec.runtime.env[].from, spec.services[].setup and spec.services[].extendedResources", "0.4.0",
 	},
 	v1alpha1.FeatureLifecycleHooks: {"postStart and preStop", "0.6.0"},
-	v1alpha1.FeatureRetries:        {"retries of a service", "0.6.0"},
-	v1alpha1.FeatureUnsetEnv:       {"unsetEnv of a service", "0.6.0"},
+	v1alpha1.FeatureRetries:        {"spec.services[].retries", "0.6.0"},
+	v1alpha1.FeatureUnsetEnv:       {"spec.services[].unsetEnv", "0.6.0"},
 }
 
 // missingFeature returns a feature that the applicant needs and the configured chart does not support, or "".

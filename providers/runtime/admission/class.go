@@ -135,7 +135,7 @@ func (d *decider) denyClass(name string) *v1alpha1.Refusal {
 	if name == d.TenantClasses.Default || slices.Contains(d.TenantClasses.Allowed, name) {
 		return refuse(steading.ReasonClassDenied,
 			"the Tenant refers to class %s, but the platform has no such class: "+
-				"ask the operator to add it to classes of the ClusterProviderConfig", name)
+				"ask the operator to add it to spec.classes of the ClusterProviderConfig", name)
 	}
 	return refuse(steading.ReasonClassDenied,
 		"tenant %s has no class %s: %s, or ask the operator to add the class to the Tenant's spec.classes.allowed", d.Tenant, name, choose)

@@ -132,7 +132,7 @@ func TestDecideOnOne(t *testing.T) {
 			reason: "A named context has to be the tenant's.",
 			state:  tenant(on(Context{Name: "b"}, Context{Name: "a"}), with(asks(dev, in("edge")))),
 			want: want{reason: "UnknownContext", placing: true,
-				message: `context "edge" not found: tenant acme has a, b; specify one of them in spec.contextRef.name, or apply a Context of that name`},
+				message: `context "edge" not found: tenant acme has the contexts a, b; specify one of them in spec.contextRef.name, or apply a Context of that name`},
 		},
 		"UnknownContextWithoutContexts": {
 			reason: "Without contexts there is nothing to name instead.",
@@ -301,7 +301,7 @@ func TestDecideOnOne(t *testing.T) {
 			reason: "The projection names resource, sum, budget, excess, and every lever.",
 			state:  tenant(with(asks("a", noSize).holds("platform"), asks(dev, noSize)), func(s *State) { s.Quota.Total = sizeOf("32", "72Gi", "140Gi") }),
 			want: want{reason: "OverTenantTotal",
-				message: "storage of tenant acme would be 144Gi (72Gi for this environment and 72Gi for 1 other), which exceeds the quota of 140Gi by 4Gi: " +
+				message: "the total storage of tenant acme would be 144Gi (72Gi for this environment and 72Gi for 1 other), which exceeds the quota of 140Gi by 4Gi: " +
 					"set spec.size.storage (the plugin's --storage) below the default of 72Gi, delete an environment, or ask the operator to raise the Tenant's spec.quota.total.storage" +
 					". The quota is used by a (72Gi)"},
 		},
@@ -311,7 +311,7 @@ func TestDecideOnOne(t *testing.T) {
 				s.Quota.Total = sizeOf("7", "72Gi", "144Gi")
 			}),
 			want: want{reason: "OverTenantTotal",
-				message: "cpu of tenant acme would be 8 (4 for this environment and 4 for 1 other, counting 1 being deleted), which exceeds the quota of 7 by 1: " +
+				message: "the total cpu of tenant acme would be 8 (4 for this environment and 4 for 1 other, counting 1 being deleted), which exceeds the quota of 7 by 1: " +
 					"lower spec.size.cpu, delete an environment, or ask the operator to raise the Tenant's spec.quota.total.cpu. The quota is used by a (4)"},
 		},
 		"RecordsHaveNoSize": {
@@ -361,7 +361,7 @@ func TestDecideOnOne(t *testing.T) {
 			reason: "The total comes before the chart, so that a registry that is down hides no number.",
 			state:  tenant(with(asks(dev)), func(s *State) { s.Quota.Total, s.Chart = sizeOf("1", "1Gi", "1Gi"), nil }),
 			want: want{reason: "OverTenantTotal",
-				message: "cpu of tenant acme would be 4 (4 for this environment and 0 for 0 others), which exceeds the quota of 1 by 3: lower spec.size.cpu, delete an environment, or ask the operator to raise the Tenant's spec.quota.total.cpu"},
+				message: "the total cpu of tenant acme would be 4 (4 for this environment and 0 for 0 others), which exceeds the quota of 1 by 3: lower spec.size.cpu, delete an environment, or ask the operator to raise the Tenant's spec.quota.total.cpu"},
 		},
 	}
 	for name, tc := range cases {

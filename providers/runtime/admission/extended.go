@@ -86,7 +86,7 @@ func (c *Candidate) takeFrom(left map[string]int64, of *v1alpha1.GrantedClass) *
 		if needs[name] > left[name] {
 			return refuse(steading.ReasonBelowFloor,
 				"component %s needs %d %s, counting the extra pod of a rolling update, but class %s has %d left: "+
-					"choose another spec.class, or lower the request or set the strategy Recreate in the component's values",
+					"choose another spec.class. Alternatively, change the component's values to request less or to use the strategy Recreate",
 				c.Request.Name, needs[name], name, of.Name, left[name])
 		}
 		left[name] -= needs[name]

@@ -37,7 +37,7 @@ func (d *decider) defaultMemory(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	}
 	for _, c := range v.grant.Components {
 		if c.DefaultMemory != nil {
-			v.step("limit containers of component %s that set no limit to %s of memory", c.Name, c.DefaultMemory)
+			v.step("give containers of component %s a default memory limit of %s", c.Name, c.DefaultMemory)
 		}
 	}
 	return nil

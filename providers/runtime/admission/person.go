@@ -45,7 +45,7 @@ func (d *decider) personTotal(a Applicant, want steading.Resources) *v1alpha1.Re
 		projected, most := amountOf(sum, w.Name), amountOf(*budget, w.Name)
 		if projected.Cmp(most) > 0 && w.Quantity.Cmp(amountOf(capsOf(a), w.Name)) > 0 {
 			return refuse(steading.ReasonPersonLimit,
-				"%s of %s would be %s, but the quota per user is %s: %s, delete an environment, or ask the operator to raise the Tenant's spec.quota.perPerson.total.%[1]s%[6]s",
+				"the total %s of %s would be %s, but the quota per user is %s: %s, delete an environment, or ask the operator to raise the Tenant's spec.quota.perPerson.total.%[1]s%[6]s",
 				w.Name, a.Request.Person, formatQuantity(projected), formatQuantity(most), d.lower(a, w.Name), usedBy(d.othersOfPerson(a), (*Allocation).full, w.Name))
 		}
 	}

@@ -48,7 +48,7 @@ func (d *decider) placeAt(name string, v *evaluation) *v1alpha1.Refusal {
 			"context %q not found: tenant %s has no contexts; apply a Context of that name, or omit spec.contextRef", name, d.Tenant)
 	case i < 0:
 		return placementRefusal(steading.ReasonUnknownContext,
-			"context %q not found: tenant %s has %s; specify one of them in spec.contextRef.name, or apply a Context of that name", name, d.Tenant, namesOf(own))
+			"context %q not found: tenant %s has the contexts %s; specify one of them in spec.contextRef.name, or apply a Context of that name", name, d.Tenant, namesOf(own))
 	case own[i].Problem != "":
 		return placementRefusal(steading.ReasonContextNotRunning,
 			"context %q is not running (%s): see its conditions, or specify another context in spec.contextRef.name", name, own[i].Problem)

@@ -20,7 +20,7 @@ func (a Applicant) reserves(r *steading.Resources) Applicant {
 func TestWhatIsMadeSmallerIsNotFreeAtOnce(t *testing.T) {
 	budget := func(s *State) { s.Quota.Total = sizeOf("160", "1Ti", "72Gi") }
 	b := asks("b", sized(storage("68Gi"))).at(time.Second)
-	const refusal = "storage of tenant acme would be 140Gi (68Gi for this environment and 72Gi for 1 other, counting 68Gi that is still in use after a size was lowered), which exceeds the quota of 72Gi by 68Gi"
+	const refusal = "the total storage of tenant acme would be 140Gi (68Gi for this environment and 72Gi for 1 other, counting 68Gi that is still in use after a size was lowered), which exceeds the quota of 72Gi by 68Gi"
 
 	cases := map[string]struct {
 		reason   string

@@ -187,7 +187,7 @@ func parse(s v1alpha1.ScheduleRequest, now time.Time) (hours []timewindow.Window
 	for i, h := range s.Hours {
 		w, err := timewindow.Parse(h)
 		if err == nil && w.Next(now).IsZero() {
-			err = fmt.Errorf("start %q never occurs", h.Start)
+			err = fmt.Errorf("the start schedule %q never occurs", h.Start)
 		}
 		if err != nil {
 			return nil, awake, fmt.Errorf("cannot use hours[%d] of the environment, or of its Tenant's defaults: %w", i, err)

@@ -309,7 +309,7 @@ func TestDecidingTwiceChangesNothing(t *testing.T) {
 
 // The refusal suggests the environment's current size. That size is always allowed, even if the remaining quota is below the minimum size.
 func TestARefusalNamesTheSizeThatItHas(t *testing.T) {
-	const want = "cpu of tenant acme would be 16 (16 for this environment and 0 for 0 others), which exceeds the quota of 3 by 13: " +
+	const want = "the total cpu of tenant acme would be 16 (16 for this environment and 0 for 0 others), which exceeds the quota of 3 by 13: " +
 		"set spec.size.cpu to the current 4 or less, delete an environment, or ask the operator to raise the Tenant's spec.quota.total.cpu"
 	r := Decide(tenant(with(asks("dev").holds("platform").now(noSize)), total("3", "72Gi", "144Gi")))[0].Refusal
 	if r == nil || r.Message != want {

@@ -53,12 +53,12 @@ func (c Credential) data() map[string][]byte {
 func credentialOf(data map[string][]byte) (Credential, error) {
 	if k := kubeconfigIn(data); k != "" {
 		return Credential{}, problem(steading.ReasonCredentialMissing,
-			"key %s contains a kubeconfig, which is not accepted because it can run commands and read files: copy its credential to the key %s, or to the keys %s and %s", k, keyToken, keyCert, keyKey)
+			"key %s contains a kubeconfig, which is not accepted because it can run commands and read files: copy its credential to the key %q, or to the keys %q and %q", k, keyToken, keyCert, keyKey)
 	}
 	token, cert, key := data[keyToken], data[keyCert], data[keyKey]
 	switch {
 	case len(token) > 0 && (len(cert) > 0 || len(key) > 0):
-		return Credential{}, problem(steading.ReasonCredentialMissing, "the credential has both the key %s and the keys %s and %s: remove either the token or the certificate and its key", keyToken, keyCert, keyKey)
+		return Credential{}, problem(steading.ReasonCredentialMissing, "the credential has both the key %q and the keys %q and %q: remove either the token or the certificate and its key", keyToken, keyCert, keyKey)
 	case len(token) > 0:
 		return NewToken(string(token))
 	case len(cert) > 0 && len(key) > 0:
@@ -68,7 +68,7 @@ func credentialOf(data map[string][]byte) (Credential, error) {
 	case len(key) > 0:
 		return Credential{}, problem(steading.ReasonCredentialMissing, "the credential has the key %s but not %s", keyKey, keyCert)
 	}
-	return Credential{}, problem(steading.ReasonCredentialMissing, "the credential has neither the key %s nor the keys %s and %s%s", keyToken, keyCert, keyKey, found(data))
+	return Credential{}, problem(steading.ReasonCredentialMissing, "the credential has neither the key %q nor the keys %q and %q%s", keyToken, keyCert, keyKey, found(data))
 }
 
 // NewToken validates a bearer token and returns it as a Credential.
@@ -78,7 +78,7 @@ func NewToken(token string) (Credential, error) {
 		return Credential{}, problem(steading.ReasonCredentialMissing, "the token is refused: %s", base64hint.Advice)
 	}
 	if !printable(token) {
-		return Credential{}, problem(steading.ReasonCredentialMissing, "%s is not a bearer token: a bearer token is printable ASCII without spaces and line breaks", keyToken)
+		return Credential{}, problem(steading.ReasonCredentialMissing, "the value of the key %q is not a bearer token: a bearer token is printable ASCII without spaces and line breaks", keyToken)
 	}
 	return Credential{token: token}, nil
 }

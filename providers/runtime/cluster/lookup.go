@@ -34,7 +34,7 @@ func (e Endpoints) Of(ctx context.Context, tenant, name string) (Endpoint, error
 	mg := &v1alpha1.Cluster{}
 	err := e.connector.reader.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: names.Context(tenant, name)}, mg)
 	if kerrors.IsNotFound(err) || err == nil && mg.Spec.ForProvider.Identity.Tenant != tenant {
-		return Endpoint{}, fmt.Errorf("tenant %s has no context %s that is a cluster", tenant, name)
+		return Endpoint{}, fmt.Errorf("tenant %s has no cluster context named %s", tenant, name)
 	}
 	if err != nil {
 		return Endpoint{}, err

@@ -33,7 +33,7 @@ func refuseHost(s v1alpha1.ExposedService, suffix string) string {
 		return why
 	}
 	if len(s.Service) > longestLabel {
-		return fmt.Sprintf("Service %s of service %s has %d characters and Kubernetes allows %d: choose a shorter name", s.Service, s.Name, len(s.Service), longestLabel)
+		return fmt.Sprintf("the Service name %s (for the exposed service %s) has %d characters and Kubernetes allows %d: choose a shorter name", s.Service, s.Name, len(s.Service), longestLabel)
 	}
 	return ""
 }

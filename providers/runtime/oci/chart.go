@@ -150,7 +150,7 @@ func (s *session) blob(ctx context.Context, repo name.Repository, layer v1.Descr
 		return nil, err
 	}
 	if got != layer.Digest || size != layer.Size {
-		return nil, fmt.Errorf("the registry served %s (%d bytes) for %s (%d bytes)", got, size, layer.Digest, layer.Size)
+		return nil, fmt.Errorf("the registry served %s (%d bytes) instead of %s (%d bytes)", got, size, layer.Digest, layer.Size)
 	}
 	return archive, nil
 }

@@ -118,7 +118,7 @@ func (s *session) manifest(ctx context.Context, repo name.Repository, reference 
 }
 
 // ErrAbsent means that the registry itself reported the manifest as missing.
-var ErrAbsent = errors.New("the registry has no such version; push it, or correct repository and version")
+var ErrAbsent = errors.New("the registry has no such version; push it, or correct the repository and version")
 
 // ErrHidden wraps [ErrAbsent]. It is returned for a registry that responds identically for a missing repository and a private repository.
 var ErrHidden = fmt.Errorf("%w; if the repository is private, check the pull secret's entry for it", ErrAbsent)
@@ -169,7 +169,7 @@ func (m *manifest) check(reference, header string) error {
 		return errInvalidManifest
 	}
 	if strings.HasPrefix(reference, "sha256:") && reference != m.digest.String() {
-		return fmt.Errorf("the registry served %s for %s", m.digest, reference)
+		return fmt.Errorf("the registry served %s instead of %s", m.digest, reference)
 	}
 	if header != "" && header != m.digest.String() {
 		return fmt.Errorf("the registry reported digest %s but served %s", header, m.digest)

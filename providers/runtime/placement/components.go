@@ -63,7 +63,7 @@ func (p *reconciliation) candidate(r v1alpha1.ComponentRequest, pin *v1alpha1.Ch
 		pinChart(&c, p.tenant, s, chart)
 		return c
 	}
-	c.Refuse(steading.ReasonComponentRefused, "chart %s version %s is in none of the repositories that the operator allows (%s): correct the chart or version, or ask the operator to publish the chart there or to allow its repository in components of the ClusterProviderConfig%s",
+	c.Refuse(steading.ReasonComponentRefused, "chart %s version %s is in none of the repositories that the operator allows (%s): correct the chart or version. If both are correct, ask the operator to publish the chart there or to allow its repository in spec.components of the ClusterProviderConfig%s",
 		r.Chart, r.Version, triedIn(sources), private)
 	return c
 }

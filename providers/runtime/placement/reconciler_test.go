@@ -259,7 +259,7 @@ func TestChartProblemsAreTold(t *testing.T) {
 	}
 	w.delete(&v1alpha1.ClusterProviderConfig{ObjectMeta: metav1.ObjectMeta{Name: names.DefaultProviderConfig}})
 	w.reconcile()
-	want := "the operator has not applied the ClusterProviderConfig default of group runtime.steading.dev, which specifies the runtime chart"
+	want := `the operator has not applied the ClusterProviderConfig "default" in the API group runtime.steading.dev, which specifies the runtime chart`
 	if r := w.placement("dev").Status.AtProvider.Refusal; r == nil || r.Message != want {
 		t.Errorf("refusal %+v", r)
 	}

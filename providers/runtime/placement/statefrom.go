@@ -95,7 +95,7 @@ func (p *reconciliation) readConfig(ctx context.Context) error {
 // chart resolves the runtime chart for new grants.
 func (p *reconciliation) chart() {
 	if p.config == nil {
-		p.state.ChartProblem = fmt.Sprintf("the operator has not applied the ClusterProviderConfig %s of group %s, which specifies the runtime chart",
+		p.state.ChartProblem = fmt.Sprintf("the operator has not applied the ClusterProviderConfig %q in the API group %s, which specifies the runtime chart",
 			names.DefaultProviderConfig, v1alpha1.Group)
 		return
 	}

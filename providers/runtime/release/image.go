@@ -72,7 +72,7 @@ func substitute(ctx context.Context, r prober, declared, control string, p v1alp
 		return i
 	}
 	i.Reason = imageSubstituted
-	i.Message = fmt.Sprintf("the platform's own tenant is called %s and has no image %s, so the canonical image is used instead; however, %s is published for %s, the platformTenant of the ClusterProviderConfig: rename the tenant to match platformTenant, or publish the image under the tenant's current name",
+	i.Message = fmt.Sprintf("the platform's own tenant is called %s and has no image %s, so the canonical image is used instead. However, %s is published for tenant %s, which the ClusterProviderConfig sets as platformTenant: rename the tenant to match platformTenant, or publish the image under the tenant's current name",
 		p.Identity.Tenant, own, published, declared)
 	return i
 }

@@ -64,7 +64,7 @@ func repeatedNote(pod corev1.Pod) string {
 	if service == "" || !slices.ContainsFunc(pod.Spec.InitContainers, bare) {
 		return ""
 	}
-	return fmt.Sprintf("service %s runs at each start although once is set, because the platform cannot read its image: "+
+	return fmt.Sprintf(`service %s runs at each start although "once: true" is set, because the platform cannot read its image: `+
 		"set its command (entrypoint in a compose file), or ask the operator for a pull Secret", service)
 }
 

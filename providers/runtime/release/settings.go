@@ -162,7 +162,7 @@ func gitCredential(url, secret string, data map[string][]byte) (map[string][]byt
 	keys := []string{"username", "password", "ca.crt"}
 	if strings.HasPrefix(url, "https://") || strings.HasPrefix(url, "http://") {
 		if len(data["password"])+len(data["ca.crt"]) == 0 {
-			return nil, unusable("Secret %s has neither the key password nor ca.crt: add one, or remove spec.repository.secretRef", secret)
+			return nil, unusable(`Secret %s has neither the key "password" nor "ca.crt": add one, or remove spec.repository.secretRef`, secret)
 		}
 	} else {
 		// Also accept the key names that Flux, Argo CD and ssh-keygen use for a private key.

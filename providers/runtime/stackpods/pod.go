@@ -80,12 +80,12 @@ func (p *pod) needsCommand() error {
 	case len(p.commandLine(p.facts)) > 0, p.env.Stopped:
 		return nil
 	case len(p.Setup) > 0:
-		return fmt.Errorf("setup requires the image's command, which the registry did not return for %s: check the image's name, or set command", p.Image)
+		return fmt.Errorf(`the field "setup" requires the image's command, which the registry did not return for %s: check the image's name, or set the field "command"`, p.Image)
 	case p.startsAsRoot() && p.hooksSwitchUser():
-		return fmt.Errorf("a hook with its own user requires the container's command, which the registry did not return for %s: check the image's name, or set command", p.Image)
+		return fmt.Errorf(`a hook with its own user requires the container's command, which the registry did not return for %s: check the image's name, or set the field "command"`, p.Image)
 	case p.startsAsRoot():
-		return errors.New("setting user by name requires the image's command, which the registry did not return: " +
-			"check the image's name, set command, or set user to a numeric ID")
+		return errors.New(`a name in the field "user" requires the image's command, which the registry did not return: ` +
+			`check the image's name, set the field "command", or set "user" to a numeric ID`)
 	default:
 		return nil
 	}

@@ -162,7 +162,7 @@ func (a agentResponse) remedy() string {
 	if !a.NoInit {
 		return ""
 	}
-	return " (to avoid the restart, set init: true)"
+	return ` (to avoid the restart, set "init: true")`
 }
 
 // execInPods runs a command in all pods concurrently, so that the pause does not grow with the number of services.

@@ -116,14 +116,14 @@ func TestAFirstProcessRunsUntilTheHoldAsksForAll(t *testing.T) {
 	if have := fates(t, e, all, v1alpha1.Hold{Freeze: v1alpha1.FreezeAll}); have != "db:frozen bare:stopped" {
 		t.Error(have)
 	}
-	if cause := e.freezeOf(all[1]).Refused; !strings.HasPrefix(cause, "nginx ") || !strings.Contains(cause, "set init: true") {
+	if cause := e.freezeOf(all[1]).Refused; !strings.HasPrefix(cause, "nginx ") || !strings.Contains(cause, `set "init: true"`) {
 		t.Errorf("the cause is %q", cause)
 	}
 }
 
 func TestARefusalNamesItsCause(t *testing.T) {
 	for want, a := range map[string]agentResponse{
-		"sh" + notAlone + " (to avoid the restart, set init: true)":                  {Report: freeze.Report{Running: "sh", NoInit: true}},
+		"sh" + notAlone + ` (to avoid the restart, set "init: true")`:                {Report: freeze.Report{Running: "sh", NoInit: true}},
 		"another user's sshd" + notAlone:                                             {Report: freeze.Report{Running: "another user's sshd"}},
 		"its agent did not respond in time, possibly because the node is overloaded": {err: context.Canceled},
 		"its agent cannot freeze the container":                                      {err: os.ErrNotExist},

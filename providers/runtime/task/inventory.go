@@ -264,7 +264,7 @@ func (in contents) declare(found *v1alpha1.Inventory, component string, s datast
 			if further && !v.Covered {
 				found.NotIncluded = append(found.NotIncluded, v1alpha1.Omission{
 					Name: "volume " + v.VolumeClaim, Reason: datastores.FurtherReplica,
-					Message: "store " + s.Name + " is dumped from one server; if the replicas hold different data, use recipe: volume",
+					Message: "store " + s.Name + ` is dumped from one server; if the replicas hold different data, use "recipe: volume"`,
 				})
 			}
 			v.Covered, v.CoveredBy, declared.Capacity = true, w.ref(), declared.Capacity+v.Capacity

@@ -191,9 +191,9 @@ func TestALoginSaysWhatIsWrong(t *testing.T) {
 		env   []string
 	}{
 		"no variable MINIO_ROOT_USER: set it, or name another variable in the store's option accessKeyFrom": {s.Inside(), nil},
-		"no variable S3_SECRET":                        {named, s.Env},
-		"check the variable with the secret key":       {named, append([]string{"S3_SECRET=hunter2"}, s.Env...)},
-		"correct the store's option bucket, or create": {s.Outside("missing", ""), s.Env},
+		"no variable S3_SECRET":                          {named, s.Env},
+		"check the variable with the secret key":         {named, append([]string{"S3_SECRET=hunter2"}, s.Env...)},
+		`correct the store's option "bucket", or create`: {s.Outside("missing", ""), s.Env},
 	} {
 		tc.order.Action = mover.Ask
 		if r := bundles.InProcess(tc.env...)(t.Context(), tc.order); r.Reason != mover.LoginFailed || !strings.Contains(r.Message, want) || strings.Contains(r.Message, "hunter2") {

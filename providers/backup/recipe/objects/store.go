@@ -115,7 +115,7 @@ func (s *Store) list(ctx context.Context, bucket string) iter.Seq2[minio.ObjectI
 }
 
 var advice = map[string]string{
-	"NoSuchBucket":          "correct the store's option bucket, or create the bucket",
+	"NoSuchBucket":          `correct the store's option "bucket", or create the bucket`,
 	"InvalidAccessKeyId":    "check the variable with the access key ID",
 	"SignatureDoesNotMatch": "check the variable with the secret key",
 	"AccessDenied":          "the credential needs permission to list, read, write and delete objects and their tags",
@@ -143,7 +143,7 @@ func explain(err error, verb, what string) error {
 
 func explainConnection(err error) error {
 	if _, untrusted := errors.AsType[*tls.CertificateVerificationError](err); untrusted {
-		return fmt.Errorf("%w: set the store's option ca to a CA certificate file", httptransport.WithoutURL(err))
+		return fmt.Errorf(`%w: set the store's option "ca" to a CA certificate file`, httptransport.WithoutURL(err))
 	}
 	if _, away := errors.AsType[*net.OpError](err); away {
 		return fmt.Errorf("%w: %w", ErrNotReady, httptransport.WithoutURL(err))

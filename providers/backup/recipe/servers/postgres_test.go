@@ -93,7 +93,7 @@ func TestPostgres(t *testing.T) {
 			note = r.Message
 			return r
 		}, from.dump(t), skipping))
-		if !strings.Contains(note, `"app" 1 statements failed`) || !strings.Contains(note, "cards") || strings.Contains(note, "private-number") {
+		if !strings.Contains(note, `"app", 1 statements failed`) || !strings.Contains(note, "cards") || strings.Contains(note, "private-number") {
 			t.Errorf("the note is %q", note)
 		}
 		wantSame(t, "the other rows", "2\n",

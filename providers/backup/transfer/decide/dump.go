@@ -32,7 +32,7 @@ func ExportDump(in Inventory, omitted []runtimev1.Omission) Dump {
 	for _, s := range in.Stores {
 		if !in.Stopped && !Includes(d.Stores, s.StoreReference) && onlyAsDump(in, s) {
 			d.NotIncluded = append(d.NotIncluded, runtimev1.Omission{
-				Name: "volume of " + s.Describe(), Reason: string(steading.ReasonVolumeDeleting), Message: "it is being deleted, and there is no dump",
+				Name: "volume of " + s.Describe(), Reason: string(steading.ReasonVolumeDeleting), Message: "the volume is being deleted, and there is no dump",
 			})
 		}
 	}
@@ -102,7 +102,7 @@ func planDump(in Inventory, failed []runtimev1.Omission, served func(runtimev1.F
 		case dumped && !s.Covered, !dumped && s.Kind == datastores.Volume:
 			rest = append(rest, p)
 		case WithoutVolume(s):
-			omitted = append(omitted, runtimev1.Omission{Name: s.Describe(), Reason: NoVolume, Message: "a cold copy takes volumes, and this store has none"})
+			omitted = append(omitted, runtimev1.Omission{Name: s.Describe(), Reason: NoVolume, Message: "a cold copy includes only volumes, and this store has no volume"})
 		}
 	}
 	return Dump{Stores: slices.Concat(first, rest), NotIncluded: omitted}

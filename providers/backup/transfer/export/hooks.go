@@ -50,7 +50,7 @@ func (c copier) reportRunningHook() {
 // omitHook records that the bundle is created although a hook did not succeed. The export continues, because the pause still makes the
 // bundle consistent, and such a bundle is better than no backup. The schedule does not count the bundle as good.
 func (c copier) omitHook(hook runtimev1.HookReference, why string) {
-	o := runtimev1.Omission{Name: hook.Describe(), Reason: string(steading.ReasonHookFailed), Message: why + "; the data was copied without it"}
+	o := runtimev1.Omission{Name: hook.Describe(), Reason: string(steading.ReasonHookFailed), Message: why + "; the data was copied without the hook's changes"}
 	if !slices.Contains(c.Export.NotIncluded, o) {
 		c.Export.NotIncluded = append(c.Export.NotIncluded, o)
 	}

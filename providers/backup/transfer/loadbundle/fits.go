@@ -71,7 +71,7 @@ func chartFits(a bundle.Artifact, now steading.EnvironmentSpec) error {
 // volumeFits rejects a volume that is too small for its files. A volume that has not shrunk always passes.
 func volumeFits(a bundle.Artifact, found runtimev1.FoundStore) error {
 	if a.Kind == datastores.Volume && found.Capacity < a.Capacity && found.Capacity < wholeSize(a) {
-		return failure.New(failure.ClaimDiffers, "%s has %s in the bundle, but its PersistentVolumeClaim %s holds only %s: enlarge the volume",
+		return failure.New(failure.ClaimDiffers, "%s has %s of data in the bundle, but its PersistentVolumeClaim %s holds only %s: enlarge the volume",
 			found.Describe(), catalog.Size(wholeSize(a)), found.VolumeClaim, catalog.Size(found.Capacity))
 	}
 	return nil

@@ -69,7 +69,7 @@ func (l Loader) Sort() error {
 	case len(sorted) > 0:
 		return nil
 	case len(outside) > 0:
-		return failure.New(failure.ClaimDiffers, "there is only %s to restore: %s", outside[0].Name, outside[0].Message)
+		return failure.New(failure.ClaimDiffers, "there is nothing to restore except %s: %s", outside[0].Name, outside[0].Message)
 	default:
 		return failure.New(failure.ClaimDiffers, "the environment has none of the bundle's stores")
 	}
@@ -83,7 +83,7 @@ func (l Loader) ownsBuckets(m bundle.Manifest) error {
 	if s == nil || same || l.rehearsal() || l.InPlace && !decide.Includes(l.Status.Stores, s.StoreReference) {
 		return nil
 	}
-	return failure.New(failure.SharedBucket, "%s is %s, which environment %s uses too, so this environment would change that environment's objects. "+
+	return failure.New(failure.SharedBucket, "%s points to %s, which environment %s uses too, so the two environments would change the same objects. "+
 		"Give the app and the store a bucket or prefix of their own, such as {environment}", s.Describe(), datastores.Store(s.Declaration).Location(), m.Environment)
 }
 

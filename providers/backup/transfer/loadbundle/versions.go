@@ -47,7 +47,7 @@ func compareVersions(m bundle.Manifest, wanted []bundle.Artifact, claim *steadin
 		differences = append(differences, v1alpha1.Difference{Reason: steading.ReasonOlderVersion, Message: both + ", which is newer"})
 	}
 	for _, both := range unknown {
-		differences = append(differences, v1alpha1.Difference{Reason: steading.ReasonVersionsUnknown, Message: both + ", which cannot be compared"})
+		differences = append(differences, v1alpha1.Difference{Reason: steading.ReasonVersionsUnknown, Message: both + "; the two versions cannot be compared"})
 	}
 	return differences, nil
 }

@@ -21,7 +21,7 @@ func TestVersionsAreComparedForTheDataThatIsRestored(t *testing.T) {
 		want      string
 	}{
 		"a database has the schema of its app": {then, "devops", "[] the data is newer than the deployed software: web runs shop 1, and the backup was made with shop 2."},
-		"another component does not count":     {then, "wiki", "[{VersionsUnknown wiki runs wiki nightly, and the backup was made with wiki 3.0.0, which cannot be compared}] <nil>"},
+		"another component does not count":     {then, "wiki", "[{VersionsUnknown wiki runs wiki nightly, and the backup was made with wiki 3.0.0; the two versions cannot be compared}] <nil>"},
 		"an earlier release":                   {nil, "devops", "[{VersionsUnknown the backup was taken by an earlier release of Steading, so image and chart versions were not compared}] <nil>"},
 	} {
 		differences, err := compareVersions(bundle.Manifest{Programs: tc.programs}, []bundle.Artifact{{Component: tc.component}}, claim, false)

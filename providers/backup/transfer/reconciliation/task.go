@@ -94,7 +94,7 @@ func (t *Task) renew() error {
 	case t.Object.UID != status.Task || meta.WasDeleted(t.Object):
 		return failure.New(runtimev1.ReasonInterrupted, "the Task was deleted")
 	case seen.Ended != nil && seen.Ended.Reason == runtimev1.ReasonPauseTooLong:
-		return failure.New(seen.Ended.Reason, "the pause reached its limit of %s (%s); an operator can raise maxPause, or maxRestore for restores",
+		return failure.New(seen.Ended.Reason, "the pause reached its limit of %s (%s); an operator can raise maxPause (for backups) or maxRestore (for restores)",
 			t.holdLimit(), status.Message)
 	case seen.Ended != nil:
 		return failure.New(seen.Ended.Reason, "%s", seen.Ended.Message)

@@ -89,7 +89,7 @@ func saveNamed(ctx context.Context, r *reconciliation.Run, m *bundle.Manifest) e
 		live := obj.DeepCopy()
 		err := r.Uncached.Get(ctx, client.ObjectKey{Namespace: r.Claim.Namespace, Name: obj.GetName()}, live)
 		if err != nil {
-			m.NotIncluded = append(m.NotIncluded, bundle.Omission{Name: ensure.Describe(obj), Reason: "NotFound", Message: "the claim names it, and it does not exist"})
+			m.NotIncluded = append(m.NotIncluded, bundle.Omission{Name: ensure.Describe(obj), Reason: "NotFound", Message: "the claim refers to this object, but it does not exist"})
 			return client.IgnoreNotFound(err)
 		}
 		copyContent(obj, live)

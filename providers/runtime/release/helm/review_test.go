@@ -23,7 +23,7 @@ func allReasonsAtOnce(t *testing.T, s site) {
 	))
 	wantError(t, err,
 		`rbac.namespaced or rbac.create, in subcharts too (also applies to ClusterRoleBinding "a")`, "may not grant (create, delete pods)", "for ClusterRole system:node",
-		`DaemonSet "a", a kind that an environment's charts may not create`, "service.type: ClusterIP, and list the component in spec.expose.services", `container "sysctl"`)
+		`DaemonSet "a", a kind that an environment's charts may not create`, `"service.type: ClusterIP", and list the component in spec.expose.services`, `container "sysctl"`)
 	if !errors.As(err, new(*RefusedError)) || s.exists(t, server) {
 		t.Errorf("got %v, want a refusal before anything is made", err)
 	}

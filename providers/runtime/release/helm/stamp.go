@@ -82,7 +82,7 @@ func (s stamp) object(obj *unstructured.Unstructured) error {
 		return refuse("the chart contains %s, which is cluster-scoped; an environment's charts may create namespaced objects only%s", describe(obj), hint)
 	}
 	if of, _, _ := unstructured.NestedString(obj.Object, "spec", "type"); gvk.GroupKind().String() == "Service" && (of == "LoadBalancer" || of == "NodePort") {
-		return refuse("the chart contains %s of type %s; environments may not use this type: set a value such as service.type: ClusterIP, and list the component in spec.expose.services", describe(obj), of)
+		return refuse(`the chart contains %s of type %s; environments may not use this type: set a value such as "service.type: ClusterIP", and list the component in spec.expose.services`, describe(obj), of)
 	}
 	if ns := obj.GetNamespace(); ns != "" && ns != s.namespace {
 		return refuse("the chart contains %s in namespace %s; an environment's charts may create objects in %s only", describe(obj), ns, s.namespace)

@@ -18,7 +18,7 @@ func OutOfMemory(pod corev1.Pod, c corev1.ContainerStatus) string {
 	}
 	if limit, err := resource.ParseQuantity(pod.Annotations[names.AnnotationMemory]); err == nil && pod.Labels[names.LabelService] != "" {
 		twice := resource.NewQuantity(2*limit.Value(), resource.BinarySI)
-		return fmt.Sprintf("the container ran out of its %s of memory: set memory: %s for %s in spec.services, or mem_limit: %dm in its compose file",
+		return fmt.Sprintf(`the container ran out of its %s of memory: set "memory: %s" for %s in spec.services, or "mem_limit: %dm" in its compose file`,
 			&limit, twice, pod.Labels[names.LabelService], twice.Value()>>20)
 	}
 	if pod.Labels[names.LabelComponent] == "" {

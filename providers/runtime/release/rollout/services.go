@@ -123,7 +123,7 @@ func (s *serviceState) fromPod(w Workloads, service steading.Service, pod corev1
 		left := setupTime(service) + time.Duration(check.WithinSeconds)*time.Second - now.Sub(began)
 		if left <= 0 {
 			return s.fail(Progress{Reason: steading.ReasonCheckFailing, Message: fmt.Sprintf(
-				"the service is running, but its ready check does not pass (%s): read its logs, correct its ready field, or raise withinSeconds", describe(*check))})
+				`the service is running, but its ready check does not pass (%s): read its logs, correct its field "ready", or raise withinSeconds`, describe(*check))})
 		}
 		s.State, s.progress.Recheck = steading.ServiceStarting, left
 	case hasBegun, main.State.Terminated != nil:
@@ -142,8 +142,8 @@ func failureOf(s steading.Service, pod corev1.Pod, v podstate.Verdict) string {
 	case v.Exhausted():
 		return v.Problem() + ": read the service's logs, and restart the service"
 	case own && last.ExitCode == 0:
-		return "the command exits immediately and keeps being restarted: if it is meant to exit, set once: true or restart: OnFailure; if it is a shell, set terminal: true; " +
-			"the compose file equivalents are x-steading: {once: true}, restart: on-failure and tty: true"
+		return `the command exits immediately and keeps being restarted. If it is meant to exit, set "once: true" or "restart: OnFailure". If it is a shell, set "terminal: true". ` +
+			`The compose file equivalents are "x-steading: {once: true}", "restart: on-failure" and "tty: true"`
 	case own && last.ExitCode > 0 && s.Once:
 		return fmt.Sprintf("the command failed with exit code %d and will be retried: read its logs", last.ExitCode)
 	case own && last.ExitCode > 0:

@@ -28,9 +28,9 @@ func TestEachServiceSaysWhereItStands(t *testing.T) {
 		fmt.Sprintf(runs, "01"): "true service db: the service is running, but its ready check does not pass (port 5432)",
 		`{conditions: [{type: Ready, status: "True"}]}`:                                                           "db Running , web Starting , false starting service web",
 		fmt.Sprintf(crashed, "{exitCode: 2}"):                                                                     "true service db: the container keeps crashing with exit code 2",
-		fmt.Sprintf(crashed, "{exitCode: 0}"):                                                                     "if it is a shell, set terminal: true; the compose file equivalents are x-steading: {once: true}, restart: on-failure",
+		fmt.Sprintf(crashed, "{exitCode: 0}"):                                                                     `If it is a shell, set "terminal: true". The compose file equivalents are "x-steading: {once: true}", "restart: on-failure"`,
 		fmt.Sprintf(crashed, "{exitCode: 0, message: finished}"):                                                  "db Completed , web Starting , false",
-		fmt.Sprintf(crashed, "{exitCode: 137, reason: OOMKilled}"):                                                "db Failed the container ran out of its 256Mi of memory: set memory: 512Mi for db in spec.services",
+		fmt.Sprintf(crashed, "{exitCode: 137, reason: OOMKilled}"):                                                `db Failed the container ran out of its 256Mi of memory: set "memory: 512Mi" for db in spec.services`,
 		`{initContainerStatuses: [{name: prepare, image: x, state: {waiting: {reason: ErrImagePull}}}]}`:          "true service db: cannot pull image x",
 		`{initContainerStatuses: [{name: prepare, state: {terminated: {message: '{"missingVolumes":["/v"]}'}}}]}`: "false mounting the image's volumes /v",
 	} {

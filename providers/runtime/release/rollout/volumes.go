@@ -29,7 +29,7 @@ func (w Workloads) ExplainVolumes(r Progress, claims []corev1.PersistentVolumeCl
 				continue
 			}
 			if why, err := lastEvent(&c, read, "ProvisioningFailed"); why != "" || err != nil {
-				r.Message = fmt.Sprintf("volume %s of %s cannot be provisioned: %s", c.Name, c.Spec.Resources.Requests.Storage(), why)
+				r.Message = fmt.Sprintf("volume %s of size %s cannot be provisioned: %s", c.Name, c.Spec.Resources.Requests.Storage(), why)
 				return r, err
 			}
 		}

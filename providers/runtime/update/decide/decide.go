@@ -233,7 +233,7 @@ func (d *decision) nextWindow(t v1alpha1.UpdateTarget) (at, problem string) {
 	}
 	next := w.Next(d.Now)
 	if next.IsZero() {
-		return "", "update.window never opens; correct its start"
+		return "", "update.window never opens; correct update.window.start"
 	}
 	return next.Format(time.RFC3339), ""
 }

@@ -60,11 +60,11 @@ func checkSpec(w *store.Workload) error {
 	spec := w.Spec
 	switch {
 	case !w.OwnNetwork() && len(spec.Publish) > 0:
-		return invalid("a workload that is raw or uses the host network listens directly on the host's ports: remove publish")
+		return invalid(`a workload that is raw or uses the host network listens directly on the host's ports: remove the field "publish"`)
 	case spec.Raw && spec.ShmSize != 0:
 		return invalid("a raw workload uses the host's /dev/shm: remove shmSize")
 	case spec.Raw && len(spec.DNS) > 0:
-		return invalid("a raw workload uses the host's resolvers: remove dns")
+		return invalid(`a raw workload uses the host's resolvers: remove the field "dns"`)
 	}
 	for port, at := range spec.Publish {
 		if !at.IsValid() || at.Port() == 0 {
