@@ -48,7 +48,7 @@ func (c Claims) fromUserInfo(tokenGoesToAPIServer bool) []string {
 func (c Claims) visitor(issuer string, claims map[string]any) (ticket.Visitor, error) {
 	for _, name := range slices.Sorted(maps.Keys(c.Required)) {
 		if have, _ := claims[name].(string); have != c.Required[name] {
-			return ticket.Visitor{}, signinproto.RefusedError(fmt.Sprintf("your account's claim %s does not have the value that this platform requires", name))
+			return ticket.Visitor{}, signinproto.RefusedError(fmt.Sprintf("your account's OIDC claim %s does not have the value that this platform requires", name))
 		}
 	}
 	claim := cmp.Or(c.Username, "sub")

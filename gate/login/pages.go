@@ -29,7 +29,7 @@ var brokenLink = errorpage.Page{
 var notInvited = errorpage.Page{
 	Status: http.StatusForbidden, Tone: errorpage.Locked, Title: "This browser is not signed in",
 	Text: "Open your invitation link in this browser. You are then redirected back here. The platform's operator can invite you. " +
-		"If you already have a kubeconfig for the cluster, run kubectl steading open to sign in to an environment.",
+		"If you already have a kubeconfig for the cluster, run \"kubectl steading open\" to sign in to an environment.",
 	Advice: "If your terminal is signed in, this command prints a link for the browser:", Command: "kubectl steading login --link",
 }
 

@@ -89,7 +89,7 @@ func (l *Login) providerSession(v authResult) (session, error) {
 	who, err := l.o.Claims.visitor(l.o.Provider.Issuer, v.claims)
 	subject, _ := v.claims["sub"].(string)
 	if err == nil && subject == "" {
-		err = errors.New("the identity provider did not send the sub claim")
+		err = errors.New("the identity provider did not send the \"sub\" claim")
 	}
 	until := time.Now().Add(l.o.Session)
 	s := session{Visitor: who, ID: rand.Text(), Subject: subject, Refresh: v.refresh, UserInfo: v.userInfo}

@@ -19,7 +19,7 @@ func (w *Writer) AddFlags(cmd *cobra.Command) {
 func (w *Writer) AddDryRunFlags(cmd *cobra.Command) {
 	w.DryRun = client.DryRunNone
 	cmdline.OutputFlag(cmd, &w.Format)
-	cmdline.ChoiceFlag(cmd, &w.DryRun, "dry-run", "", "Change nothing: client only prints the result, server also validates it on the API server", client.DryRunNone, client.DryRunClient, client.DryRunServer)
+	cmdline.ChoiceFlag(cmd, &w.DryRun, "dry-run", "", "Change nothing: \"client\" only prints the result, and \"server\" also validates it on the API server", client.DryRunNone, client.DryRunClient, client.DryRunServer)
 	cmd.Flags().Lookup("dry-run").NoOptDefVal = client.DryRunClient
 }
 

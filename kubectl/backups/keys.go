@@ -48,7 +48,7 @@ func (l *encryptionFlags) encryption(cmd *cobra.Command) (*backupv1.Encryption, 
 	for i, text := range l.recipients {
 		// The error omits the value, because users paste private keys by mistake.
 		if parsed, err := age.ParseRecipients(strings.NewReader(text)); err != nil || len(parsed) != 1 {
-			return nil, fmt.Errorf("--recipient %d is not an age public key: run age-keygen -y to print your public key, which begins with age1", i+1)
+			return nil, fmt.Errorf("the --recipient value at position %d is not an age public key: run age-keygen -y to print your public key, which begins with age1", i+1)
 		}
 	}
 	if !l.ask && l.passphraseFile == "" {

@@ -71,7 +71,7 @@ func (o *listing) run(cmd *cobra.Command, args []string) error {
 			Items []client.Backup `json:"items"`
 		}{all})
 	case len(all) == 0:
-		terminal.Sayf(cmd.ErrOrStderr(), "No backups yet: kubectl steading backup %s", append(args, "NAME")[0])
+		terminal.Sayf(cmd.ErrOrStderr(), "No backups yet. To create one: kubectl steading backup %s", append(args, "NAME")[0])
 		return nil
 	default:
 		return terminal.WriteTable(cmd.OutOrStdout(), backupRows(all))

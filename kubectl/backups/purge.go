@@ -96,7 +96,7 @@ func purge(ctx context.Context, c *client.Client, e *steading.Environment, doome
 		return err == nil && !slices.ContainsFunc(now.Status.KeptVolumes, func(v steading.KeptVolume) bool { return slices.Contains(uids, string(v.UID)) }), err
 	})
 	if errors.Is(err, client.ErrTimeout) {
-		return fmt.Errorf("the volumes are still not deleted after %s; the platform keeps trying: kubectl steading why %s", limit, client.NameOf(e))
+		return fmt.Errorf("the volumes are still not deleted after %s; the platform keeps trying. To see the cause: kubectl steading why %s", limit, client.NameOf(e))
 	}
 	if err != nil {
 		return err

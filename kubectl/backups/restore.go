@@ -57,7 +57,7 @@ backup's version is written next to it. Without --path, the environment is pause
 		Args: o.args, ValidArgsFunction: cmdline.CompleteEnvironment(c), RunE: o.run,
 	}
 	FromFlag(cmd, c, &o.from, "the newest usable backup")
-	o.flags(cmd, "Restore only this component's data; devops selects the home and all services", "Restore only this file or directory: absolute, or relative to the home")
+	o.flags(cmd, "Restore only this component's data; the value \"devops\" selects the home and all services", "Restore only this file or directory: absolute, or relative to the home")
 	cmd.Flags().StringVar(&o.service, "service", "", "Restore only this service's dumps, and the volumes that it writes to")
 	cmd.Flags().BoolVar(&o.overwrite, "overwrite", false, "Overwrite existing files at the path, without a safety copy")
 	cmd.Flags().BoolVar(&o.all, "all", false, "Treat NAME as a tenant, and restore all of its environments one at a time")
@@ -145,7 +145,7 @@ func (o *restore) report(cmd *cobra.Command, e *steading.Environment, status bac
 	client.PrintNotes(cmd.ErrOrStderr(), status.Progress)
 	if steading.SyncedVolume(e.Spec.Volumes) != nil && o.service+o.Component+o.Path == "" {
 		terminal.Sayf(cmd.ErrOrStderr(), "The synced project directory was also restored from the backup. "+
-			"To upload your local files again, keep watch running or run kubectl steading sync %s", client.NameOf(e))
+			"To upload your local files again, keep \"up --watch\" running, or run kubectl steading sync %s", client.NameOf(e))
 	}
 	if status.SafetyExport != "" {
 		o.printUndo(cmd.ErrOrStderr(), client.NameOf(e), status.SafetyExport)

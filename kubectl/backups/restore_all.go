@@ -89,7 +89,7 @@ func (o *restore) reportAll(out, notes io.Writer, tenant string, status backupv1
 		o.printUndo(notes, "--all "+tenant, status.SafetyExport)
 	}
 	if status.Phase != backupv1.Complete {
-		return fmt.Errorf("cannot restore all of %s: %s", tenant, status.Message)
+		return fmt.Errorf("cannot restore all environments of %s: %s", tenant, status.Message)
 	}
 	terminal.Sayf(out, "%s: %s", tenant, status.Message)
 	return nil

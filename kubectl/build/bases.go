@@ -44,7 +44,7 @@ func (r *Recipe) addBases(p *compose.Project, chain []string, complete func(*Rec
 	for _, base := range r.findBases(p, chain[len(chain)-1]) {
 		next := append(slices.Clone(chain), base.Name)
 		if slices.Contains(chain, base.Name) {
-			return fmt.Errorf("these services are built on each other's images: %s. To break the cycle, change the FROM, image or additional context of one service",
+			return fmt.Errorf("these services are built on each other's images: %s. To break the cycle, change the FROM line, the image name or an additional context of one service",
 				strings.Join(next, ", "))
 		}
 		// Check the base's build arguments here: the compose translation checks only enabled services, and the base's service may be

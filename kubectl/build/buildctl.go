@@ -169,7 +169,7 @@ func (t *translation) ssh(text string) (err error) {
 	}
 	t.agents[id], err = sshAgentOf(paths)
 	if err != nil {
-		return fmt.Errorf("cannot provide ssh %s to the build: %w", id, err)
+		return fmt.Errorf("cannot provide the SSH key or agent %s to the build: %w", id, err)
 	}
 	t.SSH = append(t.SSH, id)
 	return nil

@@ -130,7 +130,7 @@ func (b *Builder) ensure(ctx context.Context, r Recipe, tag string, log io.Write
 	case b.Watched:
 		_, _ = fmt.Fprintln(log, "files changed during the build, so this image may not include the changes")
 	default:
-		_, _ = fmt.Fprintln(log, "files changed during the build: run up again. If you revert the changes first, also pass --build")
+		_, _ = fmt.Fprintln(log, "files changed during the build: run \"up\" again. If you revert the changes first, also pass --build")
 	}
 	if digest == "" {
 		return tagged, nil
@@ -157,8 +157,8 @@ func (b *Builder) push(ctx context.Context, r Recipe, tag string, log io.Writer,
 
 func (b *Builder) pushByDocker(ctx context.Context, r Recipe, tagged string, log io.Writer) (digest string, err error) {
 	if _, err := exec.LookPath("docker"); err != nil {
-		return "", errors.New("docker is not on your PATH: install it, pass an image that CI has built with --image " + r.Name + "=IMAGE, " +
-			"or build in the cluster, which an operator can enable in the Tenant's spec.builds")
+		return "", errors.New("docker is not on your PATH: install it. Alternatively, pass an image that CI has built with --image " + r.Name + "=IMAGE. " +
+			"To build in the cluster instead, ask an operator to set the Tenant's spec.builds")
 	}
 	parts := map[string]string{}
 	for _, platform := range b.Platforms {

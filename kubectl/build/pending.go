@@ -38,7 +38,7 @@ func (c *Cluster) awaitImage(ctx context.Context) error {
 			return true, err
 		}
 		if now.Error != "" {
-			return true, fmt.Errorf("the platform cannot prepare BuildKit: %s. Run make up to try again%s", now.Error, c.orDocker())
+			return true, fmt.Errorf("the platform cannot prepare BuildKit: %s. Run \"make up\" to try again%s", now.Error, c.orDocker())
 		}
 		if shown == nil {
 			terminal.Say(c.Log, "The platform is preparing BuildKit for its first build. If it has to compile BuildKit, that takes several minutes.")

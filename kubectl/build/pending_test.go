@@ -28,7 +28,7 @@ func TestTheFirstBuildWaitsForBuildKit(t *testing.T) {
 	}{
 		"A platform that has the image": {},
 		"Progress":                      {annotations: []string{"{}", "{}", compiling, compiling, linking}, stopped: true, log: "minutes.\n  compiling\n  linking\n"},
-		"A failure":                     {annotations: []string{"{}", `{"error": "no network"}`}, stopped: true, failure: "no network. Run make up"},
+		"A failure":                     {annotations: []string{"{}", `{"error": "no network"}`}, stopped: true, failure: "no network. Run \"make up\""},
 		"A failure in a preview":        {annotations: []string{"{}", `{"error": "no network"}`}, stopped: true, withoutDocker: true, failure: "no network"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -196,7 +196,7 @@ func (c *Cluster) connectionLostError(ctx context.Context, was containercmd.Buil
 	case end.Reason == "OOMKilled":
 		return c.overLimit(builder.Memory)
 	default:
-		return fmt.Errorf("builder %s stopped during the build (%w): run up again", c.ref().Name, cause)
+		return fmt.Errorf("builder %s stopped during the build (%w): run \"up\" again", c.ref().Name, cause)
 	}
 }
 
@@ -207,5 +207,5 @@ func (c *Cluster) overLimit(limit builder.Limit) error {
 			&size.Memory)
 	}
 	return fmt.Errorf("the builder has run out of its %s of storage, and has emptied its cache: "+
-		"run up again, reduce the disk use of the build steps, or ask the operator to raise the Tenant's spec.builds.size.storage", &size.Storage)
+		"run \"up\" again. If the build fails again, reduce the disk use of the build steps, or ask the operator to raise the Tenant's spec.builds.size.storage", &size.Storage)
 }

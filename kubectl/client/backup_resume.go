@@ -34,9 +34,9 @@ func (c *Client) AwaitResumed(ctx context.Context, e *steading.Environment, hold
 	})
 	switch {
 	case err != nil:
-		display.Sayf(lines.out, "The environment may still be paused: kubectl steading why %s", NameOf(e))
+		display.Sayf(lines.out, "The environment may still be paused. To see the cause: kubectl steading why %s", NameOf(e))
 	case restored && stopped && !isReady(last):
-		display.Sayf(lines.out, "The environment is not running yet: kubectl steading why %s", NameOf(e))
+		display.Sayf(lines.out, "The environment is not running yet. To see the cause: kubectl steading why %s", NameOf(e))
 	}
 }
 

@@ -33,7 +33,7 @@ func (s *service) addressesInBuild() {
 	}
 	for _, name := range slices.Sorted(maps.Keys(s.in.Build.Args)) {
 		if value := s.in.Build.Args[name]; value != nil && len(names.AddressesIn(*value)) > 0 {
-			s.refuse("build", "build argument %s uses the environment's URL, but all copies of the environment share one image: set the variable under environment, or use a path and --route", name)
+			s.refuse("build", "build argument %s uses the environment's URL, but all copies of the environment share one image: set the variable under \"environment\", or use a path and --route", name)
 		}
 	}
 }

@@ -33,7 +33,7 @@ type Checkout struct {
 // compose-go reads its env_file and project_directory without a hook that could check them.
 var longIncludes = []tree.Path{"include.*.*", "include.*.*.*"}
 
-var errLongInclude = errors.New("in a pull request's compose file, write each entry of include as a plain path")
+var errLongInclude = errors.New("in a pull request's compose file, write each entry of \"include\" as a plain path")
 
 // environment adds c.Variables and, unless c is confined, the CLI's environment variables to the variables for interpolation. It does not
 // read env files. c may be nil.

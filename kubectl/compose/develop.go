@@ -70,7 +70,7 @@ func (s *service) develop() {
 			t.Source.To = "rule-" + strconv.Itoa(len(s.sync().Triggers))
 		}
 		if hook := rule.Exec; hook.User != "" || hook.WorkingDir != "" || hook.Privileged || len(hook.Environment) > 0 {
-			s.changed("develop", "exec runs with the service's own user, working directory and variables")
+			s.changed("develop", "the \"exec\" command runs with the service's own user, working directory and variables")
 		}
 		if t.Reaction != 0 {
 			s.sync().Triggers = append(s.sync().Triggers, t)
@@ -163,7 +163,7 @@ func (s *service) sendWatched(source *syncdir.Source, target string) bool {
 		source.To = reached
 		return true
 	default:
-		s.changed("develop", "nothing is sent to %s, because it belongs to another mount. The rule has no effect, and its exec does not run; use a bind mount for that path", target)
+		s.changed("develop", "nothing is sent to %s, because it belongs to another mount. The rule has no effect, and its \"exec\" command does not run; use a bind mount for that path", target)
 		return false
 	}
 	s.Sync.Add(*source)

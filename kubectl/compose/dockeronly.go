@@ -18,7 +18,7 @@ var dockerAddresses = []struct {
 }{
 	{
 		regexp.MustCompile(`\b127\.0\.0\.11\b`),
-		"docker's resolver 127.0.0.11, which does not exist in an environment: remove that line and use the service's name directly, or use the nameserver in /etc/resolv.conf",
+		"docker's resolver 127.0.0.11, which does not exist in an environment: remove that line and use the service's name directly. Alternatively, use the nameserver in /etc/resolv.conf",
 	},
 	{regexp.MustCompile(`\b(host|gateway)\.docker\.internal\b`), "docker's hostname for your computer, which an environment cannot reach"},
 }

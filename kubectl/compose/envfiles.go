@@ -34,7 +34,7 @@ func resolveEnvFiles(written *types.Project) (*types.Project, map[string]error) 
 // envFiles rejects a service whose env_file cannot be read.
 func (s *service) envFiles() {
 	if err := s.project.envFileErrors[s.in.Name]; err != nil {
-		s.refuse("env_file", "%v. Create or correct the file, mark it with required: false, or name only the other services", err)
+		s.refuse("env_file", "%v. Create or correct the file, mark it with \"required: false\", or name only the other services", err)
 	}
 }
 

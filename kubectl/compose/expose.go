@@ -25,7 +25,7 @@ func (t *translation) expose(services []*service) {
 		}
 		switch port := s.portFor(number); {
 		case port == 0:
-			s.refuse("--expose", "the service lists no such port: add the port to ports or expose, and write %s:PORT", name)
+			s.refuse("--expose", "the service lists no such port: add the port to \"ports\" or \"expose\", and write %s:PORT", name)
 		case NotHTTP(port):
 			s.refuse("--expose", "only HTTP can be exposed: for port %d, run kubectl steading open", port)
 		case name == t.options.Runtime:

@@ -12,6 +12,6 @@ func (s *service) backups(hooks *steading.Hooks, stores []steading.Store) {
 	s.out.Hooks = hooks
 	s.out.Stores = stores
 	if hooks != nil && slices.Contains(s.project.origins.privateWords(slices.Concat(hooks.BeforeBackup, hooks.AfterBackup, hooks.AfterRestore)), true) {
-		s.refuse(extensionKey, "a hook would store a variable's value in the claim as plain text: set the variable under environment, and write $$NAME so that the hook's shell expands it")
+		s.refuse(extensionKey, "a hook would store a variable's value in the claim as plain text: set the variable under \"environment\", and write $$NAME so that the hook's shell expands it")
 	}
 }

@@ -61,7 +61,7 @@ func (s *service) pullPolicy() {
 	default:
 		s.Pulled = append(s.Pulled, s.out.Name)
 		if policy != types.PullPolicyAlways {
-			s.changed(key, "each up pulls the image")
+			s.changed(key, "each \"up\" pulls the image")
 		}
 	}
 }

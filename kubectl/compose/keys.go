@@ -48,7 +48,7 @@ var rules = []rule{
 	{Changed, "has no effect; services use the cluster's DNS", []string{"dns", "dns_opt", "dns_search"}},
 	{Changed, "has no effect; read the output with kubectl steading logs", []string{"logging", "log_driver", "log_opt"}},
 	{Changed, "has no effect; the node and the environment's class determine this setting", []string{"platform", "runtime"}},
-	{Changed, "has no effect; run up --pull to pull a tag again", []string{"pull_refresh_after"}},
+	{Changed, "has no effect; run \"up --pull\" to pull a tag again", []string{"pull_refresh_after"}},
 	{Changed, "has no effect; the service receives its image's stop signal, or SIGTERM", []string{"stop_signal"}},
 }
 

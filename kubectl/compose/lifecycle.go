@@ -58,7 +58,7 @@ func (s *service) lifecycleHooks(key string, hooks []types.ServiceHook) (all []s
 			s.changed(key, "the hook runs without additional privileges")
 		}
 		if out.User != "" && s.out.User == "" {
-			s.changed(key, "the hook can switch to user %s only if the image runs as root; otherwise, set the service's user to the image's user", out.User)
+			s.changed(key, "the hook can switch to user %s only if the image runs as root; otherwise, set the service's \"user\" key to the image's user", out.User)
 		}
 		all = append(all, out)
 	}
@@ -73,7 +73,7 @@ func (s *service) hookVariables(key string, hook int, variables types.MappingWit
 		case !variableName.MatchString(name):
 			s.refuse(key, "%q is not a valid variable name: use letters, digits, _, . and -", name[:min(len(name), 20)])
 		case s.in.Name == s.options.Runtime:
-			s.refuse(key, "a dev container's hook cannot have its own variables: move %s to the service's environment", name)
+			s.refuse(key, "a dev container's hook cannot have its own variables: move %s to the service's \"environment\" key", name)
 		default:
 			hidden := fmt.Sprintf("COMPOSE_%s_%d_ENV_%d", strings.ToUpper(key), hook, i)
 			s.addSecretVariable(hidden, *value)

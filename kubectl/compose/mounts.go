@@ -89,7 +89,7 @@ func (s *service) volume(mount types.ServiceVolumeConfig) {
 		s.changed("volumes", "%s is an in-memory directory that is not shared between services", mount.Source)
 		return
 	case cmp.Or(declared.Driver, "local") != "local", kind != "" && kind != "none" && kind != "bind":
-		s.refuse("volumes", "%s needs a volume driver or a storage server, which is not supported: remove its driver and driver_opts", mount.Source)
+		s.refuse("volumes", "%s needs a volume driver or a storage server, which is not supported: remove its keys \"driver\" and \"driver_opts\"", mount.Source)
 	case bool(declared.External), len(declared.DriverOpts) > 0, named && declared.Name != s.project.Name+"_"+mount.Source:
 		s.changed("volumes", "%s becomes a volume in the environment; its data on this computer is not copied", mount.Source)
 	}
@@ -146,7 +146,7 @@ func (s *service) bind(b bind) {
 	case bindHost:
 		s.refuse("volumes", "%s belongs to the host, which environments may not access: %s", source, s.insteadOfHost(b))
 	case bindForeign:
-		s.refuse("volumes", "%s is outside the repository, and is not sent: copy it into the repository, or list it under secrets", source)
+		s.refuse("volumes", "%s is outside the repository, and is not sent: copy it into the repository, or list it under \"secrets\"", source)
 	case bindData:
 		s.mount("volumes", steading.Mount{Path: b.Target, Volume: names.ComposeVolume(source), ReadOnly: b.ReadOnly})
 		s.changed("volumes", "%s is a new volume, because %s", source, b.why)
@@ -159,7 +159,7 @@ func (s *service) bind(b bind) {
 		if s.in.Name == s.options.Runtime {
 			return
 		}
-		s.changed("volumes", "%s has to be in the image, because %s; edits take effect with the next up, and data written there is not kept", source, b.why)
+		s.changed("volumes", "%s has to be in the image, because %s; edits take effect with the next \"up\", and data written there is not kept", source, b.why)
 		for _, name := range s.project.secretFiles(b.Source) {
 			relative, _ := filepath.Rel(b.Source, name) // Rel cannot fail: name is inside b.Source.
 			s.sendRepositoryFile(localFile{path: name}, path.Join(b.Target, filepath.ToSlash(relative)))

@@ -29,7 +29,7 @@ func (s *service) ports() {
 		if cmp.Or(port.Protocol, "tcp") != "tcp" {
 			s.changed("ports", "UDP ports are reachable only within the environment")
 		} else if !s.options.Forwarded {
-			s.changed("ports", "not published on this computer: forward them with --watch or open, or give a port a URL with --expose")
+			s.changed("ports", "not published on this computer: forward them with --watch or \"open\", or give a port a URL with --expose")
 		}
 	}
 	for _, text := range s.in.Expose {

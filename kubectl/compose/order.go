@@ -24,7 +24,7 @@ func (s *service) once() {
 		Hooks  *steading.Hooks  `json:"hooks"`
 		Stores []steading.Store `json:"stores"`
 	}
-	s.extension(s.in.Name, s.in.Extensions, &extension, "{once: true}, or with hooks and stores as in a claim")
+	s.extension(s.in.Name, s.in.Extensions, &extension, "{once: true}, or with the fields \"hooks\" and \"stores\" as in a claim")
 	s.backups(extension.Hooks, extension.Stores)
 	always := s.in.Restart == types.RestartPolicyAlways || s.in.Restart == types.RestartPolicyUnlessStopped
 	switch {
@@ -139,7 +139,7 @@ func (s *service) order(services []*service) {
 		// address, which stays valid under docker because a file edit replaces no container there.
 		restart := !s.out.Once && (asked || !other.out.Once && !s.holdsState())
 		if !dependency.Required {
-			s.changed("depends_on", "the service waits for %s despite required: false", name)
+			s.changed("depends_on", "the service waits for %s despite \"required: false\"", name)
 		}
 		s.out.DependsOn = append(s.out.DependsOn, steading.Dependency{Service: other.out.Name, Until: until, Restart: restart})
 	}

@@ -66,10 +66,10 @@ func (s *service) unsetVariable(name string) {
 		s.out.UnsetEnv = append(s.out.UnsetEnv, name)
 		if InCloudRegistry(s.out.Image) && len(s.in.Entrypoint) == 0 && s.imageMaySet(name) {
 			s.changed("environment", "%s has no value, but keeps the image's value if the platform cannot read the image's command from its registry; "+
-				"set entrypoint, or write %[1]s= to make the variable empty", name)
+				"set \"entrypoint\", or write \"%[1]s=\" to make the variable empty", name)
 		}
 	case s.imageMaySet(name):
-		s.changed("environment", "%s has no value, so the dev container keeps the image's value; write %[1]s= to make it empty", name)
+		s.changed("environment", "%s has no value, so the dev container keeps the image's value; write \"%[1]s=\" to make it empty", name)
 	}
 }
 
@@ -102,7 +102,7 @@ func (s *service) wordsOf(key, label string, command []string, longest int) []st
 			continue
 		}
 		if s.in.Name == s.options.Runtime {
-			s.refuse(key, "the runtime's commands are stored as plain text in the Environment: set the value in environment, and write $$NAME in a shell command")
+			s.refuse(key, "the runtime's commands are stored as plain text in the Environment: set the value under \"environment\", and write $$NAME in a shell command")
 			return nil
 		}
 		name := fmt.Sprintf("COMPOSE_%s_%d", strings.ToUpper(label), i)
@@ -117,11 +117,11 @@ func (s *service) command() {
 	cleared := s.in.Entrypoint != nil && strings.Join(s.in.Entrypoint, "") == ""
 	switch {
 	case cleared && len(s.in.Command) == 0:
-		s.refuse("entrypoint", "an empty entrypoint needs a command: set command")
+		s.refuse("entrypoint", "an empty entrypoint needs a command: set the key \"command\"")
 	case cleared:
 		s.out.Command, s.out.Args = s.out.Args, nil
 	case s.in.Command != nil && len(s.in.Command) == 0 && s.in.Entrypoint == nil:
-		s.changed("command", "an empty command does not clear the image's command; set entrypoint to clear it")
+		s.changed("command", "an empty command does not clear the image's command; set \"entrypoint\" to clear it")
 	case len(s.out.Command) > 0 && len(s.out.Args) == 0 && s.in.Name != s.options.Runtime:
 		s.Entrypoints = append(s.Entrypoints, s.out.Name)
 	}
@@ -169,7 +169,7 @@ func (s *service) health() {
 		s.changed("healthcheck", "has no effect on a service that runs once")
 		return
 	case len(h.Test) < 2:
-		s.changed("healthcheck", "the image's own health check is not known, so it is not used; define the check under test")
+		s.changed("healthcheck", "the image's own health check is not known, so it is not used; define the check under healthcheck.test")
 		return
 	}
 	command := s.words("healthcheck", h.Test[1:], maxWordOfCheck)

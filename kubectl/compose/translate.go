@@ -165,7 +165,7 @@ func (t *translation) limits() {
 		t.Report.Add(Refused, "", "services", fmt.Sprintf("there are %d services including the pre_start hooks, but an environment may have at most %d: combine some hooks", n, steading.MostServices))
 	}
 	if n := len(t.Spec.Volumes); n > steading.MostVolumes {
-		t.Report.Add(Refused, "", "volumes", fmt.Sprintf("there are %d volumes, but an environment may have at most %d: combine some volumes, and mount their directories with subpath", n, steading.MostVolumes))
+		t.Report.Add(Refused, "", "volumes", fmt.Sprintf("there are %d volumes, but an environment may have at most %d: combine some volumes, and mount their directories with volume.subpath", n, steading.MostVolumes))
 	}
 	if size := sizeOf(t.Secret) + sizeOf(t.RuntimeSecret); size > steading.MostServiceBytes {
 		t.Report.Add(Refused, "", "secrets", fmt.Sprintf("files and secret values total %d KiB, but the maximum is %d KiB: put large files into an image",

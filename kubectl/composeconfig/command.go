@@ -14,9 +14,9 @@ func Command() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "config [SERVICE...]",
 		Short: "Print this directory's compose files, merged and with their variables resolved",
-		Long: `Print the compose files as up reads them: merged, and with variables, paths and env_file resolved. No cluster is needed.
+		Long: `Print the compose files as "up" reads them: merged, and with variables, paths and env_file resolved. No cluster is needed.
 
-The output includes secret values. To see the resulting Environment instead, run up --dry-run=client -o yaml.`,
+The output includes secret values. To see the resulting Environment instead, run "up --dry-run=client -o yaml".`,
 		Example: `  # Print the project
   kubectl steading config
 

@@ -41,7 +41,7 @@ func attachCommand(c *client.Client) *cobra.Command {
 		Short: "Attach to the input and output of a service's main process, for example to use a debugger",
 		Long: `Attach to the input and output of a service's main process, as docker compose attach does.
 
-The service accepts input if it has stdin_open or tty in its compose file, or terminal in the claim.
+The service accepts input if it has stdin_open or tty in its compose file, or the field "terminal" in the claim.
 Press Ctrl-P and then Ctrl-Q to detach and leave the process running. Ctrl-C is sent to the process.`,
 		Example: `  # Attach to a debugger that is waiting in the service web
   kubectl steading attach web`,
@@ -66,7 +66,7 @@ Press Ctrl-P and then Ctrl-Q to detach and leave the process running. Ctrl-C is 
 			}
 			n, ok := p.(*namespace)
 			if !ok {
-				return fmt.Errorf("environment %s is on a machine, where attach is not supported: use logs and exec", s.Environment.Name)
+				return fmt.Errorf("environment %s is on a machine, where attach is not supported: use the logs and exec commands", s.Environment.Name)
 			}
 			return n.whileAllowed(cmd.Context(), recheck, func(ctx context.Context) error { return a.run(ctx, n, keys) })
 		},
@@ -95,7 +95,7 @@ func (a attachment) run(ctx context.Context, n *namespace, keys []byte) error {
 	switch {
 	case a.noStdin:
 	case !all[i].Stdin:
-		n.Sayf("%s does not accept input, so only its output is shown. To enable input, set stdin_open: true and tty: true for the service, and run up.", shown)
+		n.Sayf("%s does not accept input, so only its output is shown. To enable input, set \"stdin_open: true\" and \"tty: true\" for the service, and run \"up\".", shown)
 	default:
 		n.Sayf("Attached to %s. If you see no prompt, press Enter. To detach, press %s.", shown, a.detachKeys)
 		in := a.In

@@ -67,7 +67,7 @@ func projectServices(cmd *cobra.Command, prefix string) []string {
 // checkLongRunning rejects a one-off service, which has no running container to exec into.
 func (v *visit) checkLongRunning() error {
 	if s, _ := client.FindService(v.Env, v.Service); s.Once {
-		return fmt.Errorf("service %s runs once and exits, so you cannot connect to it: run kubectl steading logs %s %[1]s, or kubectl steading run %[2]s %[1]s -- COMMAND", s.Name, v.Name())
+		return fmt.Errorf("service %s runs once and exits, so you cannot connect to it: run kubectl steading logs %s %[1]s to see its output. To run a command, use kubectl steading run %[2]s %[1]s -- COMMAND", s.Name, v.Name())
 	}
 	return nil
 }

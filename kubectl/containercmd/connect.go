@@ -69,7 +69,7 @@ func (v *visit) connect(cmd *cobra.Command, command []string) error {
 		return runWith(ctx, cmd, config, command)
 	}
 	if s.Relayed && !cmd.Flags().Changed("relay") { // Without --relay, fail instead of blocking, so that a script does not hang.
-		return errors.New("this computer cannot reach the cluster: add -- COMMAND, or --relay for a kubeconfig that works until you press Ctrl-C")
+		return errors.New("this computer cannot reach the cluster: add -- COMMAND to run a command. Alternatively, pass --relay for a kubeconfig that works until you press Ctrl-C")
 	}
 	if _, err := cmd.OutOrStdout().Write(config); err != nil || !s.Relayed {
 		return err

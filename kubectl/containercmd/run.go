@@ -66,11 +66,11 @@ The command runs in the service's container and shares its resources. If the ser
 in which the service's own command is not started. That pod is replaced afterwards.
 
 In a project directory, the command gets the variables, entrypoint, user and working directory that the compose files, --env-file and the shell
-currently define. The command does not run if the image, the mounts or a dependency of the service has changed since the last up.
-If you name the environment and no files, the command gets the settings of the last up.
+currently define. The command does not run if the image, the mounts or a dependency of the service has changed since the last "up".
+If you name the environment and no files, the command gets the settings of the last "up".
 
 The service's dependencies are started. In a project directory, a service that is missing from the environment is added first, and stays stopped.
-You can therefore use run before the first up, and for a service whose profile is not enabled.`,
+You can therefore use "run" before the first "up", and for a service whose profile is not enabled.`,
 		Example: `  # Run a command from the project directory
   kubectl steading run web -- python manage.py makemigrations
 
@@ -123,7 +123,7 @@ You can therefore use run before the first up, and for a service whose profile i
 	f.StringArrayVar(&envFiles, "env-from-file", nil, "`FILE` of extra environment variables for the command; -e takes precedence (repeatable)")
 	ch.addUserFlag(cmd)
 	f.BoolVar(&prepare.NoDeps, "no-deps", false, "Do not start the service's dependencies")
-	f.BoolVar(&prepare.Build, "build", false, "Build the image and update the service first, as up --build SERVICE does")
+	f.BoolVar(&prepare.Build, "build", false, "Build the image and update the service first, as \"up --build SERVICE\" does")
 	f.BoolVarP(&noTTY, "no-tty", "T", false, "Do not allocate a terminal")
 	addBackFlag(cmd)
 	ch.addRelayFlag(cmd)
@@ -163,7 +163,7 @@ func (o *oneOff) run(ctx context.Context, v *visit) error {
 		container = n.containerOf(p)
 	}
 	if !hasNone && !p.takesSettings(container) {
-		return fmt.Errorf("environment %s has no agent that supports run: use exec, or if the environment has services, stop and start it once", v.Env.Name)
+		return fmt.Errorf("environment %s has no agent that supports \"run\": use exec instead. Alternatively, if the environment has services, stop and start it once", v.Env.Name)
 	}
 	if err := o.takeSettings(ctx, n, spec); err != nil {
 		return err

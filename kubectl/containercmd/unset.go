@@ -28,7 +28,7 @@ func (o *oneOff) unsetVariables(ctx context.Context, n *namespace, p pod, stored
 	}
 	probe := url.Values{"container": {n.containerOf(p)}, "command": {agent.Path, agent.SessionsSupported}, "stdout": {"true"}}
 	if p.exec(ctx, probe, remotecommand.StreamOptions{Stdout: io.Discard}) != nil {
-		n.Sayf("Note: if the image sets %s, the command gets that value, because the pod of %s predates v0.6.0. To unset the variable, run up --force-recreate %[2]s.",
+		n.Sayf("Note: if the image sets %s, the command gets that value, because the pod of %s predates v0.6.0. To unset the variable, run \"up --force-recreate %[2]s\".",
 			strings.Join(unset, ", "), stored.Name)
 		return
 	}

@@ -50,7 +50,7 @@ func explainUser(user, said string) error {
 		return fmt.Errorf("the image has no user %s: specify a user from its /etc/passwd, or a numeric ID", user)
 	case strings.Contains(said, "cannot become user"):
 		return fmt.Errorf("cannot become %s, because the container did not start as root and privilege escalation is not allowed. "+
-			"Set the service's user by name in the compose file, as in user: node, and run up: the container then starts as root and switches to that user", user)
+			"Set the service's user by name in the compose file, as in \"user: node\", and run \"up\": the container then starts as root and switches to that user", user)
 	default:
 		return fmt.Errorf("cannot run a command as %s: %s", user, strings.TrimSpace(said))
 	}

@@ -49,7 +49,7 @@ stopped during the wait counts as exit code 143.`,
 			return waitForServices(cmd.Context(), w, s, down)
 		},
 	}
-	cmd.Flags().BoolVar(&down, "down-project", false, "Stop the environment afterwards, as down does; volumes are kept")
+	cmd.Flags().BoolVar(&down, "down-project", false, "Stop the environment afterwards, as \"down\" does; volumes are kept")
 	cmd.Flags().DurationVar(&w.Timeout, "timeout", 0, "How long to wait; 0 is no limit")
 	files.AddFlags(cmd)
 	return cmd

@@ -230,10 +230,10 @@ func TestABadFileSaysWhatIsWrong(t *testing.T) {
 		"":                                     "line 2",
 		"{\n\"image\": \"a\"\n\"name\": 1}":    "line 3",
 		"[]":                                   "one object",
-		"{}":                                   "set image",
+		"{}":                                   "set one of the keys image",
 		`{"image": ["a"]}`:                     "image cannot be of the type array",
 		`{"image": "a", "onCreateCommand": 1}`: "onCreateCommand cannot be of the type number",
-		`{"dockerComposeFile": "a"}`:           "set service to",
+		`{"dockerComposeFile": "a"}`:           `set "service" to`,
 		`{"image": "a:${templateOption:b}"}`:   "the file is a template",
 		strings.Repeat("[", 20000):             "more than 10000",
 	} {

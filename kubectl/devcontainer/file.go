@@ -151,9 +151,9 @@ func (f *File) parse(text []byte) error {
 	}
 	switch {
 	case len(f.ComposeFiles) > 0 && f.Service == "":
-		return errors.New("dockerComposeFile is set, but service is not: set service to the compose service that you work in")
+		return errors.New("dockerComposeFile is set, but \"service\" is not: set \"service\" to the compose service that you work in")
 	case len(f.ComposeFiles) == 0 && f.Image+f.Build.Dockerfile+f.Dockerfile == "":
-		return errors.New("the file specifies nothing to run: set image, build.dockerfile or dockerComposeFile")
+		return errors.New("the file specifies nothing to run: set one of the keys image, build.dockerfile or dockerComposeFile")
 	case bytes.Contains(text, []byte("${templateOption:")):
 		return errors.New("the file is a template: replace each ${templateOption:...} with a value")
 	}

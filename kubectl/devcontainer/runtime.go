@@ -63,7 +63,7 @@ func (t *translation) source() {
 		t.addFinding(compose.Changed, key, "the repository is at %s, not at %s", t.root, t.wanted)
 	}
 	if t.copies() {
-		t.addFinding(compose.Changed, key, "the dev container gets a copy of this directory, without .git, .env and git-ignored files. The next up applies your local edits, except to files that were also edited in the environment")
+		t.addFinding(compose.Changed, key, "the dev container gets a copy of this directory, without .git, .env and git-ignored files. The next \"up\" applies your local edits, except to files that were also edited in the environment")
 		return
 	}
 	repository := &steading.Repository{URL: t.origin.url, Ref: t.origin.ref}
@@ -103,7 +103,7 @@ func (t *translation) variables() {
 		if value := t.RemoteEnv[name]; value != nil {
 			t.variable("remoteEnv", name, string(*value))
 		} else {
-			t.addFinding(compose.Changed, "remoteEnv", "null does not unset %.40s", name)
+			t.addFinding(compose.Changed, "remoteEnv", "the value null does not unset %.40s", name)
 		}
 	}
 }

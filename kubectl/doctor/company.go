@@ -24,7 +24,7 @@ func (c cluster) checkRegistries(_ context.Context, s *runtimev1.ClusterProvider
 		return warning("provider-runtime cannot read %s with the nodes' cloud identity: unless the chart is public, set pullSecretRef to a Secret that is refreshed regularly", chart)
 	}
 	if i := slices.IndexFunc(s.Spec.AllowedImages, compose.InCloudRegistry); i >= 0 {
-		return warning("provider-runtime cannot read %s with the nodes' cloud identity, but the fields once and update need registry access: "+
+		return warning("provider-runtime cannot read %s with the nodes' cloud identity, but the fields \"once\" and \"update\" need registry access: "+
 			"set registry.pullSecretRef in each Tenant", s.Spec.AllowedImages[i])
 	}
 	return good("no configured registry is known to need a cloud identity")
@@ -43,7 +43,7 @@ func (c cluster) checkLogin(ctx context.Context, _ *runtimev1.ClusterProviderCon
 	case login.has(func(c corev1.Container) bool {
 		return slices.Contains(c.Args, "--scope=groups") && slices.ContainsFunc(c.Args, refusesGroups.MatchString)
 	}):
-		return warning("the identity provider rejects the groups scope: remove it from login.scopes")
+		return warning("the identity provider rejects the \"groups\" scope: remove it from login.scopes")
 	case login.Status.AvailableReplicas == 0:
 		return warning("the login service has no ready pod: check Deployment steading-login in namespace %s", names.SystemNamespace)
 	}

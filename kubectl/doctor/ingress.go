@@ -57,7 +57,7 @@ func (c cluster) offerIngress(ctx context.Context) finding {
 	if len(offers) == 0 {
 		return absent("there is no IngressClass and no Gateway: environments on this cluster cannot have hostnames")
 	}
-	return absent("environments on this cluster have no hostnames yet: set platformCluster.exposure, with %s", strings.Join(offers, " or "))
+	return absent("environments on this cluster have no hostnames yet: set platformCluster.exposure to use %s", strings.Join(offers, " or "))
 }
 
 // exposureOf returns spec.platformCluster.exposure. It is nil if the environments on the platform's cluster have no hostnames.

@@ -74,5 +74,5 @@ func (c cluster) checkAccounts(ctx context.Context, tenants []steading.Tenant) f
 		free = append(free[:maxSessions], fmt.Sprintf("%d more", more))
 	}
 	return warning("these user names have a role but no Account, so the first user who signs in with such a name through an identity provider gets its role: %s. "+
-		"Ask these users to sign in, invite them, or run kubectl steading invite NAME --revoke", strings.Join(free, ", "))
+		"Ask these users to sign in, or invite them. To remove a name's roles instead, run kubectl steading invite NAME --revoke", strings.Join(free, ", "))
 }

@@ -49,16 +49,16 @@ func (c cluster) checkStorage(ctx context.Context) finding {
 	case chosen == nil && len(others) == 0:
 		return broken("no StorageClass is the default, and %s. Then run kubectl annotate storageclass %s %s=true", drivers.missingFor(all[0]), all[0].Name, defaultClass)
 	case chosen == nil:
-		return broken("no StorageClass is the default. Choose among %s: kubectl annotate storageclass NAME %s=true", strings.Join(others, ", "), defaultClass)
+		return broken("no StorageClass is the default. Choose among %s, and run kubectl annotate storageclass NAME %s=true", strings.Join(others, ", "), defaultClass)
 	case drivers.missingFor(*chosen) != "":
-		return broken("the default class %s, or make another class the default", drivers.missingFor(*chosen))
+		return broken("the default class %s. Alternatively, make another class the default", drivers.missingFor(*chosen))
 	case chosen.Provisioner == "kubernetes.io/no-provisioner":
 		return warning("the default class %s does not provision volumes: each environment waits until you create a PersistentVolume", chosen.Name)
 	case chosen.VolumeBindingMode != "WaitForFirstConsumer" && c.hasZones(ctx):
 		return warning("the default class %s may put an environment's volumes into different zones: use a StorageClass with volumeBindingMode: WaitForFirstConsumer", chosen.Name)
 	case strings.HasPrefix(chosen.Parameters["type"], "hyperdisk") && !c.raisesVolumes(ctx):
 		return warning("the default class %s cannot provision volumes below 4Gi, but environments request 2Gi: "+
-			"add an entry with minVolumeSize: 4Gi to classes in the settings, and name it in each Tenant's classes.default", chosen.Name)
+			"add an entry with \"minVolumeSize: 4Gi\" to \"classes\" in the settings, and name that entry in each Tenant's classes.default", chosen.Name)
 	case !chosen.AllowVolumeExpansion:
 		return good("the default class is %s; its volumes cannot be expanded", chosen.Name)
 	}

@@ -32,7 +32,7 @@ var (
 
 	gitHub = &dialect{
 		address: hubAddress, page: "pull", apiPath: "/api/v3",
-		tokens: []string{"GITHUB_TOKEN", "GH_TOKEN"}, rights: "has the permissions contents: read, pull-requests: write and statuses: write",
+		tokens: []string{"GITHUB_TOKEN", "GH_TOKEN"}, rights: "has the permissions \"contents: read\", \"pull-requests: write\" and \"statuses: write\"",
 		pull: "/pulls/%d", comments: "/issues/%d/comments", comment: "/issues/comments/%[2]d", edit: http.MethodPatch, states: hubStates,
 	}
 	// gitea is also used for Forgejo.

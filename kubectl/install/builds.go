@@ -74,7 +74,7 @@ func (t Team) secrets(at *cluster) (all []*corev1.Secret, l buildLogins, _ error
 // --builds needs no credentials, because it may be public.
 func (t Team) checkPullRegistries(logins pullsecret.Logins) error {
 	if len(t.PullRegistries) == 0 && len(logins) == 0 {
-		return fmt.Errorf("%w, or name the registries that builds pull from with --pull-registry", noCredential(t.PullConfig, t.Builds))
+		return fmt.Errorf("%w. Alternatively, name the registries that builds pull from with --pull-registry", noCredential(t.PullConfig, t.Builds))
 	}
 	for _, registry := range t.PullRegistries {
 		if len(logins.For(registry, "")) == 0 {

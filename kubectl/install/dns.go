@@ -51,12 +51,12 @@ func (c Checks) dnsProblems(ctx context.Context, v *values, at *cluster) []probl
 	case err != nil:
 		return []problem{{uncertain: true, message: fmt.Sprintf("cannot resolve *.%s from this computer: %v. Make sure that this DNS record exists", x.Zone, err)}}
 	case at.usesLetsEncrypt(v) && !slices.ContainsFunc(resolved, isPublic):
-		return []problem{{message: fmt.Sprintf("*.%s resolves to %s, which Let's Encrypt cannot reach from the internet. Point the DNS record at a public IP address, "+
-			"or get certificates elsewhere with --https wildcard or --cluster-issuer NAME, or pass --https off", x.Zone, resolved[0])}}
+		return []problem{{message: fmt.Sprintf("*.%s resolves to %s, which Let's Encrypt cannot reach from the internet. Point the DNS record at a public IP address. "+
+			"Alternatively, get certificates elsewhere with --https wildcard or --cluster-issuer NAME. To disable HTTPS, pass --https off", x.Zone, resolved[0])}}
 	}
 	own := publicAddresses(x)
 	if len(own) > 0 && !slices.ContainsFunc(resolved, func(a netip.Addr) bool { return slices.Contains(own, a) }) {
-		return []problem{{uncertain: true, message: fmt.Sprintf("*.%s resolves to %s, but %s is at %s. Correct the DNS record, unless a proxy there forwards the requests",
+		return []problem{{uncertain: true, message: fmt.Sprintf("*.%s resolves to %s, but %s is at %s. Correct the DNS record, unless a proxy at the resolved address forwards the requests",
 			x.Zone, resolved[0], controllerName(x.Ingress), own[0])}}
 	}
 	return nil

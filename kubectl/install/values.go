@@ -61,7 +61,7 @@ func mergeFiles(all []byte, files ...string) ([]byte, error) {
 		case err != nil:
 		case string(text) == "null":
 		case !bytes.HasPrefix(text, []byte("{")):
-			return nil, fmt.Errorf("%s has no values: write them as YAML, such as registry: ghcr.io/acme", file)
+			return nil, fmt.Errorf("%s has no values: write them as YAML, such as \"registry: ghcr.io/acme\"", file)
 		default:
 			all, err = jsonpatch.MergePatch(all, text)
 		}

@@ -164,7 +164,7 @@ func (o *Invite) admit(ctx context.Context, tenant *steading.Tenant, user string
 	has := login.RoleIn(&tenant.Spec, user, nil)
 	switch {
 	case has != "" && o.Role != "" && has != o.Role:
-		return fmt.Errorf("%s is %s of %s already, and the link would give that role: change the Tenant first", user, has, tenant.Name)
+		return fmt.Errorf("%s already has the role %s in tenant %s, and the link would give that role: change the Tenant first", user, has, tenant.Name)
 	case o.Seed != "" && cmp.Or(has, o.Role) == login.Viewer:
 		return terminal.UsageError("a viewer cannot copy an environment's backups: omit --seed, or invite a member")
 	}

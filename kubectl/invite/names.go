@@ -54,9 +54,9 @@ func (o *Invite) checkScope(user, tenant string, tenants []steading.Tenant) erro
 		switch role, name := login.RoleIn(&tenants[i].Spec, user, nil), tenants[i].Name; {
 		case !o.CI, role == "":
 		case role == login.Owner:
-			return fmt.Errorf("%s is owner of %s, and CI must not be an owner: choose another name", user, name)
+			return fmt.Errorf("%s is an owner of %s, and CI must not be an owner: choose another name", user, name)
 		case name != tenant && !o.MultiTenant:
-			return fmt.Errorf("%s is also %s of %s, so the link would give access to both tenants: choose a separate name such as %s-%s, or pass --multi-tenant",
+			return fmt.Errorf("%s is also a %s of %s, so the link would give access to both tenants: choose a separate name such as %s-%s, or pass --multi-tenant",
 				user, role, name, tenant, strings.TrimPrefix(user, names.AccountPrefix))
 		}
 	}

@@ -112,7 +112,7 @@ func TestACIInvitationOpensOneTenant(t *testing.T) {
 	}
 	o.want("previews --tenant globex --ci --multi-tenant", true, "member of acme, member of globex")
 	o.want("ada --tenant acme --role owner", true, "owner of acme")
-	o.want("ada --tenant globex --ci --multi-tenant", false, "is owner of acme, and CI must not be an owner")
+	o.want("ada --tenant globex --ci --multi-tenant", false, "is an owner of acme, and CI must not be an owner")
 	o.want("ada --tenant globex --multi-tenant", false, "only to CI")
 }
 

@@ -21,7 +21,7 @@ func RemoveCommand(c *client.Client, global *pflag.FlagSet) *cobra.Command {
 		Use:   "rm [[TENANT/]NAME] [SERVICE...]",
 		Short: "Remove the containers of services, as docker compose rm does; all volumes are kept",
 		Long: `Remove the containers of services. A stopped service has no container, so rm changes nothing unless you pass --stop.
-To delete an environment, use delete or down --volumes.`,
+To delete an environment, use "delete" or "down --volumes".`,
 		Example: `  # In the project directory, stop one service and remove its container
   kubectl steading rm --stop worker`,
 		ValidArgsFunction: cmdline.CompleteEnvironment(c),

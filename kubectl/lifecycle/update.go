@@ -79,10 +79,10 @@ func canUpdate(e *steading.Environment) error {
 		return errors.New("the environment is being deleted")
 	case !e.Spec.Updates() && e.Spec.ServicesAlone():
 		return errors.New("the environment has no update policy. To follow a service's tag, add `update: {}` to that service in spec.services; " +
-			"to follow versions, add `update: {range: 1.x}` there or to a component")
+			"to follow versions, add `update: {range: 1.x}` to a service or to a component")
 	case !e.Spec.Updates():
 		return errors.New("the environment has no update policy. To follow its image's tag, add `update: {}` to the spec; " +
-			"to follow versions, add `update: {range: 1.x}` there, to a service or to a component")
+			"to follow versions, add `update: {range: 1.x}` to the spec, to a service or to a component")
 	case e.Status.Power == "", e.Spec.State == steading.StatePlanned:
 		return errors.New("the environment is not deployed, or its state is Planned; see kubectl steading status")
 	case e.Status.Power == steading.PowerStopped && !isUpdating(e.Status.Updates):

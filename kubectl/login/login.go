@@ -136,7 +136,7 @@ func parseAddress(text string) (destination, error) {
 	if u.Path == signinproto.InvitationPath {
 		to.invitation = u.Query().Get(signinproto.ParamCode)
 		if to.invitation == "" {
-			return destination{}, fmt.Errorf("this link has no invitation code. If the link is from login --link, open it in a browser, "+
+			return destination{}, fmt.Errorf("this link has no invitation code. If the link is from \"login --link\", open it in a browser, "+
 				"and then run kubectl steading login %s. Otherwise copy the whole link, and put it in quotes", to.logins[0])
 		}
 	}

@@ -37,7 +37,7 @@ func (s *server) address(ctx context.Context, in portQuery) (address, error) {
 	}
 	to := destination{container: conn.container, port: cmp.Or(int(in.Port), firstPort(e, conn.service))}
 	if to.port == 0 {
-		return address{}, fmt.Errorf("%s declares no port: set port", cmp.Or(conn.service, client.NameOf(e)))
+		return address{}, fmt.Errorf("%s declares no port: set the argument \"port\"", cmp.Or(conn.service, client.NameOf(e)))
 	}
 	lasting := context.WithoutCancel(ctx)
 	local, err := s.forwards.listen(ctx, to, func(peer net.Conn) { s.forward(lasting, e, to, peer) })

@@ -161,7 +161,7 @@ type result struct {
 
 func (s *server) run(ctx context.Context, in runInput) (result, error) {
 	if strings.ContainsRune(in.Command+in.Folder, 0) {
-		return result{}, errors.New("command and folder cannot contain NUL: pass such data as input")
+		return result{}, errors.New("the arguments \"command\" and \"folder\" cannot contain NUL: pass such data in the argument \"input\"")
 	}
 	_, conn, err := s.enter(ctx, in.containerInput)
 	if err != nil {

@@ -91,11 +91,11 @@ func (in createInput) applyTo(spec steading.EnvironmentSpec) (steading.Environme
 	}
 	switch {
 	case r.Image+spec.Version == "":
-		return spec, errors.New("no image is specified: set image, as in node:22")
+		return spec, errors.New("no image is specified: set the argument \"image\", for example to node:22")
 	case spec.Repository != nil:
 		spec.Repository.Ref = cmp.Or(in.Ref, spec.Repository.Ref)
 	case in.Ref != "":
-		return spec, errors.New("ref needs a repository")
+		return spec, errors.New("the argument \"ref\" needs a repository")
 	}
 	return spec, nil
 }

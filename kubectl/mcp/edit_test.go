@@ -11,7 +11,7 @@ func TestAnEditNeedsOneOccurrenceOrAll(t *testing.T) {
 		{Old: "a", New: "x", All: true}: "x b x",
 		{Old: "a", New: "x"}:            "occurs 2 times",
 		{Old: "c", New: "x"}:            "does not occur",
-		{New: "x", All: true}:           "old is empty",
+		{New: "x", All: true}:           `"old" is empty`,
 	} {
 		got, err := in.apply("a b a")
 		if err != nil {

@@ -85,7 +85,7 @@ func (s *server) addTools(to *sdk.Server) {
 	add(to, "stop_command", destroys, s.stopCommand, "Terminate a command and the processes that it started.")
 	add(to, "read_file", reads, s.readFile, fmt.Sprintf("Read up to %d KiB of a file, or list a directory.", maxRead>>10))
 	add(to, "write_file", destroys, s.writeFile, "Write a file, and create its parent directories.")
-	add(to, "edit_file", destroys, s.editFile, "Replace text that occurs exactly once in a file. If all is true, replace every occurrence.")
+	add(to, "edit_file", destroys, s.editFile, "Replace text that occurs exactly once in a file. If the argument \"all\" is true, replace every occurrence.")
 	add(to, "read_logs", reads, s.readLogs, "Read the end of the log of an environment's main container, or of one of its services or components.")
 	add(to, "get_address", adds, s.address, "Get a URL on your user's computer that forwards to a port of an environment.")
 }

@@ -59,7 +59,7 @@ func Evaluate(ctx context.Context, c *client.Client, e *steading.Environment, ti
 	case errors.Is(err, context.DeadlineExceeded):
 		return Result{}, fmt.Errorf("admission did not answer within %s: ask an operator to check that the composition function and provider-runtime are running", timeout)
 	case ignored:
-		return Result{}, errors.New("this platform is too old for plan: upgrade it, or set the environment's spec.state to Planned")
+		return Result{}, errors.New("this platform is too old for the plan command: upgrade it, or set the environment's spec.state to Planned")
 	}
 	return answer, err
 }

@@ -52,7 +52,7 @@ The command signs in with ` + login.Variable + `, and posts with FORGEJO_TOKEN, 
 	f := cmd.Flags()
 	f.StringVar(&o.DataFrom, "data-from", "", "Populate a new preview from the newest backup of this `ENVIRONMENT`")
 	f.StringSliceVar(&o.Expose, "expose", nil, "`SERVICE[:PORT]` that gets a URL (default: every service that publishes an HTTP port; repeatable)")
-	f.StringVar(&o.Name, "name", "", "`[TENANT/]NAME` of the previews, before -pr-NUMBER (default: the repository's name)")
+	f.StringVar(&o.Name, "name", "", "`[TENANT/]NAME` of the previews; -pr-NUMBER is appended (default: the repository's name)")
 	f.StringVar(&o.Branch, "trusted-branch", "", "`BRANCH` that has the compose file (default: the repository's default branch)")
 	f.StringArrayVarP(&o.Source.Files, "file", "f", nil, "Compose `FILE`, relative to the repository root (repeatable)")
 	f.StringArrayVar(&o.Source.Profiles, "profile", nil, "`PROFILE` to enable (repeatable)")
@@ -61,7 +61,7 @@ The command signs in with ` + login.Variable + `, and posts with FORGEJO_TOKEN, 
 	f.StringSliceVar(&o.PassEnv, "pass-env", nil, "`NAME` of a CI variable to pass to the pull request's compose file (repeatable)")
 	f.StringArrayVar(&o.Images, "image", nil, "Override a service's image or build, as `SERVICE=IMAGE` (repeatable)")
 	f.BoolVar(&o.Forks, "forks", false, "Also deploy pull requests from forks. Their authors can then read everything passed to the services, and the tenant's pull Secret")
-	f.BoolVar(&o.BuildSecrets, "build-secrets", false, "Give builds the compose file's secrets and ssh, which the pull request's author can then read")
+	f.BoolVar(&o.BuildSecrets, "build-secrets", false, "Give builds the compose file's build secrets and SSH keys, which the pull request's author can then read")
 	f.BoolVar(&o.PrivateLogs, "private-logs", false, "Do not share the logs of new previews with the tenant's members")
 	o.Settings.AddEnvironmentFlags(cmd, c)
 	f.Lookup("expire-after").Usage = "Delete a preview after this `PERIOD` without a commit, in case CI missed that the pull request was closed"

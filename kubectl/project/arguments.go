@@ -110,7 +110,7 @@ func (p *Project) MeansService(ctx context.Context, c *client.Client, word strin
 			continue
 		}
 		if other, _ := p.Environment(ctx, c); other != nil && other.Name != word {
-			terminal.Sayf(notes, "Warning: %s means your environment %s. For this project's service, write: %s %[1]s", word, client.NameOf(e), other.Name)
+			terminal.Sayf(notes, "Warning: the name %s means your environment %s. For this project's service, write: %s %[1]s", word, client.NameOf(e), other.Name)
 		}
 		return false, nil
 	}

@@ -34,7 +34,7 @@ func parseVariables(text string) ([]string, error) {
 		switch name, _, ok := strings.Cut(line, "="); {
 		case line == "", line[0] == '#':
 		case !ok, name == "", strings.ContainsFunc(name, unicode.IsSpace), !utf8.ValidString(line):
-			return nil, fmt.Errorf("line %d is not a variable: write NAME=VALUE in UTF-8, without export", i+1)
+			return nil, fmt.Errorf("line %d is not a variable: write NAME=VALUE in UTF-8, without \"export\"", i+1)
 		default:
 			variables = append(variables, line)
 		}

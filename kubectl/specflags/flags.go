@@ -22,7 +22,7 @@ func (s *Settings) addRuntimeFlags(cmd *cobra.Command) {
 	f := cmd.Flags()
 	f.StringVar(&s.Image, "image", "", "Image to run, such as node:22")
 	f.StringVar(&s.Version, "version", "", "Version of the tenant's or the platform's image, instead of --image")
-	f.StringSliceVar(&s.Ports, "port", nil, "Port that the runtime listens on, as `[NAME=]NUMBER`; the name defaults to web (repeatable)")
+	f.StringSliceVar(&s.Ports, "port", nil, "Port that the runtime listens on, as `[NAME=]NUMBER`; the name defaults to \"web\" (repeatable)")
 	f.StringVar(&s.Ready, "ready", "", "Readiness `CHECK`: a port (8080), an HTTP path (/healthz, 8080/healthz) or a command (pg_isready -q)")
 	f.StringArrayVarP(&s.Variables, "env", "e", nil, "Environment variable, as `NAME=VALUE` (repeatable)")
 	f.StringArrayVar(&s.VariableFiles, "env-file", nil, "`FILE` of environment variables that are not secret, with one NAME=VALUE per line (repeatable)")

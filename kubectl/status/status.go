@@ -149,7 +149,7 @@ func nextStep(entries []entry) terminal.Rows {
 	case entries[0].State == trace.Broken:
 		return terminal.Rows{{"Find the cause: kubectl steading why " + entries[0].Argument()}}
 	case !slices.ContainsFunc(entries, func(e entry) bool { return e.Kind == steading.EnvironmentKind }):
-		return terminal.Rows{{"No environments yet: kubectl steading create --help"}}
+		return terminal.Rows{{"No environments yet. To get started: kubectl steading create --help"}}
 	default:
 		return nil
 	}

@@ -163,7 +163,7 @@ func (w walk) begin(ctx context.Context) error {
 	case err != nil:
 		return fmt.Errorf("cannot read %s: %w", w.shown(at.local), err)
 	case resolved != at.local:
-		return fmt.Errorf("the path %s now contains a symbolic link, which is not followed: run up again", w.shown(at.local))
+		return fmt.Errorf("the path %s now contains a symbolic link, which is not followed: run \"up\" again", w.shown(at.local))
 	}
 	info, err := os.Lstat(at.local)
 	if err != nil {

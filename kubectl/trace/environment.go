@@ -32,7 +32,7 @@ func (r *chainBuilder) environment(ctx context.Context, e *steading.Environment)
 	case namespace == "", e.Status.Context == nil:
 	case StateOf(e.Status.GetCondition(steading.ConditionBoundaryReady)) != Good && !isInitialRollout(e): // Skip the pods: the namespace may not belong to this environment.
 	case e.Status.Context.Name != steading.PlatformContext:
-		r.Notes = append(r.Notes, "The environment's pods are on another cluster: kubectl steading connect "+r.Tenant+"/"+r.Name+" -- kubectl get pods")
+		r.Notes = append(r.Notes, "The environment's pods are on another cluster. To list them: kubectl steading connect "+r.Tenant+"/"+r.Name+" -- kubectl get pods")
 	default:
 		r.events(ctx, client.Ref{Resource: client.Events, Namespace: namespace})
 		r.pods(ctx, e)

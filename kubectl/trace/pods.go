@@ -34,7 +34,7 @@ func (r *chainBuilder) pods(ctx context.Context, e *steading.Environment) {
 	})
 	slices.SortStableFunc(pods, func(a, b *corev1.Pod) int { return podPart(b).State.Urgency() - podPart(a).State.Urgency() })
 	if len(pods) > maxPods {
-		r.Notes = append(r.Notes, fmt.Sprintf("%d of %d pods are shown: kubectl get pods -n %s", maxPods, len(pods), e.Status.Namespace))
+		r.Notes = append(r.Notes, fmt.Sprintf("%d of %d pods are shown. To list all: kubectl get pods -n %s", maxPods, len(pods), e.Status.Namespace))
 		pods = pods[:maxPods]
 	}
 	for _, pod := range pods {

@@ -41,7 +41,7 @@ func AwaitSince(
 		return !now.Behind && done(now)
 	})
 	if err != nil && errors.Is(ctx.Err(), context.DeadlineExceeded) {
-		err = fmt.Errorf("timed out after %s; the platform keeps trying: kubectl steading why %s", timeout, trace.Summarize(claim).Argument())
+		err = fmt.Errorf("timed out after %s; the platform keeps trying. To see the cause: kubectl steading why %s", timeout, trace.Summarize(claim).Argument())
 	}
 	return last, err
 }

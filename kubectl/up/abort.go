@@ -50,7 +50,7 @@ func (o *Options) checkAbort(p *project.Project) error {
 // earlierExits returns the exits that have happened before this up, and that must not abort it.
 func (o *Options) earlierExits(ctx context.Context, stored *steading.Environment, stack *compose.Stack) ([]containercmd.Exit, error) {
 	if from := o.Abort.ExitCodeFrom; from != "" && (stack.Names[from] == "" || !o.selection.has(stack.Names[from])) {
-		return nil, terminal.UsageError(fmt.Sprintf("--exit-code-from %s is not among the services that this up starts: also pass the service as an argument", from))
+		return nil, terminal.UsageError(fmt.Sprintf("--exit-code-from %s is not among the services that this \"up\" starts: also pass the service as an argument", from))
 	}
 	if !o.Abort.enabled() || stored.Status.Power != steading.PowerRunning {
 		return nil, nil

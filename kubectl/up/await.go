@@ -68,13 +68,13 @@ func (o *Options) awaitServices(ctx context.Context, stored, e *steading.Environ
 	s.Gap()
 	traceprint.Why(s, last)
 	s.Block(terminal.Cut, o.lastLines(ctx, e, last.Cause))
-	again := "run up again."
+	again := "run \"up\" again."
 	if o.InCI {
 		again = "push again. If the cause was temporary, run the job again."
 	}
 	next := rollbackNote(stored, e, last.Cause) + "The environment was not deleted. Correct the cause, and " + again
 	if o.Watch && !refusesChange(e) {
-		next = "The environment was not deleted. Editing the synced files may fix the failure; if you change the project's definition, run up again."
+		next = "The environment was not deleted. Editing the synced files may fix the failure; if you change the project's definition, run \"up\" again."
 	}
 	s.Paragraph(explainFields(e, last.Cause) + next)
 	return nil, errors.Join(s.Flush(), terminal.Exit(1))
@@ -106,9 +106,9 @@ func explainFields(e *steading.Environment, cause *trace.Cause) string {
 	hasSetup := e.Spec.Runtime != nil && len(e.Spec.Runtime.Setup) > 0
 	switch {
 	case reason == string(steading.ReasonCheckFailing):
-		return "In a compose file, healthcheck sets the field ready, and a longer start_period increases withinSeconds. "
+		return "In a compose file, \"healthcheck\" sets the field \"ready\", and a longer start_period increases withinSeconds. "
 	case reason == string(steading.ReasonContainerCrashing) && hasSetup && cause.Service() == "":
-		return "The set-up steps are the commands of devcontainer.json; run up --skip-setup to connect and try them manually. "
+		return "The set-up steps are the commands of devcontainer.json; run \"up --skip-setup\" to connect and try them manually. "
 	default:
 		return ""
 	}

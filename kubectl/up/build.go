@@ -75,7 +75,7 @@ func (o *Options) build(ctx context.Context, p *project.Project, e *steading.Env
 		if len(builds[0].Copies) > 0 {
 			purpose = " that copies this directory's files into its image"
 		}
-		return nil, fmt.Errorf("%s needs a build%s, but %w, or pass --image %[1]s=IMAGE", builds[0].Service, purpose, err)
+		return nil, fmt.Errorf("%s needs a build%s, but %w. To skip the build, pass --image %[1]s=IMAGE", builds[0].Service, purpose, err)
 	}
 	if err := o.resolveAddresses(ctx, p, e, builds, b.Registry); err != nil {
 		return nil, err
@@ -107,7 +107,7 @@ func (o *Options) build(ctx context.Context, p *project.Project, e *steading.Env
 			return nil, err
 		}
 		if r.DevContainer != "" && len(r.Bases) > 0 {
-			terminal.Sayf(o.Err, "Warning: %s has dev container features, so the devcontainer CLI builds it, and does not use the image that up builds for %s", r.Name, r.Bases[0].Name)
+			terminal.Sayf(o.Err, "Warning: %s has dev container features, so the devcontainer CLI builds it, and does not use the image that \"up\" builds for %s", r.Name, r.Bases[0].Name)
 			r.Bases = nil
 		}
 		recipes = append(recipes, r)
@@ -137,7 +137,7 @@ func (o *Options) applyTenantDefaults(ctx context.Context, b *Build, e *steading
 	}
 	b.Registry = strings.TrimSuffix(cmp.Or(b.Registry, cmp.Or(tenant.Spec.Registry, &steading.Registry{}).Prefix), "/")
 	if b.Registry == "" {
-		return fmt.Errorf("tenant %s has no registry: ask an operator to set spec.registry of the Tenant, choose an allowed registry with --registry", client.TenantOf(e))
+		return fmt.Errorf("tenant %s has no registry: ask an operator to set spec.registry of the Tenant, or choose an allowed registry with --registry", client.TenantOf(e))
 	}
 	if _, err := reference.ParseNormalizedNamed(b.Registry + "/image"); err != nil {
 		return fmt.Errorf("%q is not a valid registry: write --registry as host/path in lower case and without https://", b.Registry)

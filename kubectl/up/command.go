@@ -21,8 +21,8 @@ func Command(c *client.Client) *cobra.Command {
 		Long: `Run this directory's compose file as an environment, and wait until its services are running.
 
 The command reads the files as docker compose does, and reports the keys that behave differently or are refused.
-The environment is named after the project, unless you passed a name to the last up in this directory.
-Run up again after a change: only the affected services restart.
+The environment is named after the project, unless you passed a name to the last "up" in this directory.
+Run "up" again after a change: only the affected services restart.
 Bind mounts contain a copy of this directory. With --watch, each edit is synced immediately.`,
 		Example: `  # In a directory with a compose file
   kubectl steading up
@@ -75,7 +75,7 @@ Bind mounts contain a copy of this directory. With --watch, each edit is synced 
 	f.BoolVar(&o.NoDeps, "no-deps", false, "Do not start or change the dependencies of the named services")
 	f.BoolVar(&o.Recreate.Services, "force-recreate", false, "Recreate the containers of the named services (default: all), even if they are unchanged")
 	f.BoolVar(&o.Recreate.Dependencies, "always-recreate-deps", false, "Recreate the containers of the named services' dependencies")
-	f.BoolVar(&o.RemoveOrphans, "remove-orphans", false, "Also remove services that came from compose files that this up does not read")
+	f.BoolVar(&o.RemoveOrphans, "remove-orphans", false, "Also remove services that came from compose files that this \"up\" does not read")
 	f.BoolVar(&o.Abort.OnExit, "abort-on-container-exit", false, "Stream the logs until a service exits, then stop all services and return that exit code")
 	f.BoolVar(&o.Abort.OnFailure, "abort-on-container-failure", false, "Like --abort-on-container-exit, but only for a non-zero exit code")
 	f.StringVar(&o.Abort.ExitCodeFrom, "exit-code-from", "", "`SERVICE` whose exit code to return; implies --abort-on-container-exit")
@@ -114,7 +114,7 @@ func DownCommand(c *client.Client) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "down [[TENANT/]NAME] [SERVICE...] [flags]",
 		Short: "Stop the environment of this directory's compose file, and keep its volumes",
-		Example: `  # Stop the environment, and keep its data for the next up
+		Example: `  # Stop the environment, and keep its data for the next "up"
   kubectl steading down
 
   # Stop only the service worker

@@ -48,7 +48,7 @@ func (c *comparison) check(ctx context.Context, need containercmd.Need) error {
 		}
 		if len(keys) > 0 {
 			slices.Sort(keys)
-			return c.refusal(need, now.Name, fmt.Sprintf("%s differs from the last up in %s", now.Name, strings.Join(slices.Compact(keys), ", ")))
+			return c.refusal(need, now.Name, fmt.Sprintf("%s differs from the last \"up\" in these settings: %s", now.Name, strings.Join(slices.Compact(keys), ", ")))
 		}
 	}
 	return nil
@@ -58,8 +58,8 @@ func (c *comparison) refusal(need containercmd.Need, service, cause string) erro
 	if service != need.Service {
 		cause += fmt.Sprintf(", and %s depends on it", need.Service)
 	}
-	return fmt.Errorf("the command has not run, since %s.\nApply the files with kubectl steading up %s and the same flags, "+
-		"or use the settings of the last up with kubectl steading run %s %[2]s", cause, need.Service, client.NameOf(c.stored))
+	return fmt.Errorf("the command has not run, since %s.\nApply the files with kubectl steading up %s and the same flags. "+
+		"Alternatively, use the settings of the last \"up\" with kubectl steading run %s %[2]s", cause, need.Service, client.NameOf(c.stored))
 }
 
 // containerKeys returns the compose keys of the differences that only a new container can apply.
@@ -167,7 +167,7 @@ func (c *comparison) definition(service string) (*containercmd.Definition, error
 		value := c.value(v.Value, v.From)
 		if !utf8.Valid(value) {
 			return nil, fmt.Errorf("the command has not run, since the value of %s is not UTF-8 and cannot be passed to it. "+
-				"Use the settings of the last up with kubectl steading run %s %s", v.Name, client.NameOf(c.stored), service)
+				"Use the settings of the last \"up\" with kubectl steading run %s %s", v.Name, client.NameOf(c.stored), service)
 		}
 		d.Variables = append(d.Variables, v.Name+"="+string(value))
 	}

@@ -43,7 +43,7 @@ func Define(ctx context.Context, w applyenv.Writer, need containercmd.Need, s pr
 		return nil, err
 	}
 	if len(c.unverified) > 0 {
-		terminal.Sayf(w.Err, "Note: the command uses the %s of the last up, since you cannot read the Secret to compare them.", strings.Join(c.unverified, ", "))
+		terminal.Sayf(w.Err, "Note: the command uses the %s from the last \"up\", since you cannot read the Secret to compare them.", strings.Join(c.unverified, ", "))
 	}
 	return c.definition(need.Service)
 }
@@ -71,7 +71,7 @@ func useStoredSettings(w applyenv.Writer, need containercmd.Need, p *project.Pro
 			"omit these flags, and pass variables with -e", shown(need.Service))
 	}
 	if p != nil && p.Name == e.Annotations[names.AnnotationProject] {
-		terminal.Sayf(w.Err, "Note: the command gets the settings of the last up of %s, not those of this directory's files and the shell.", client.NameOf(e))
+		terminal.Sayf(w.Err, "Note: the command gets the settings of the last \"up\" of %s, not those of this directory's files and the shell.", client.NameOf(e))
 	}
 	return nil
 }
@@ -101,7 +101,7 @@ func (o *Options) translateAsStored(ctx context.Context, p *project.Project, e *
 	}
 	for _, f := range stack.Report.With(compose.Refused) {
 		if f.Service != "" && f.Service != p.Runtime() {
-			return nil, fmt.Errorf("the command has not run, since %s of %s is refused: %s", f.Key, f.Service, f.Text)
+			return nil, fmt.Errorf("the command has not run, since the key %s of service %s is refused: %s", f.Key, f.Service, f.Text)
 		}
 	}
 	return stack, nil

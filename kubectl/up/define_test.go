@@ -103,12 +103,12 @@ func TestRunPassesItsSettingsAndKeepsTheirValuesOutOfTheAuditLog(t *testing.T) {
 func TestRunDoesNotRunWithASettingThatItCannotApply(t *testing.T) {
 	c := newDatabaseCluster(t)
 	for override, want := range map[string]string{
-		"app: {image: other}":                               "app differs from the last up in image",
-		"app: {tmpfs: [/data]}":                             "app differs from the last up in volumes",
+		"app: {image: other}":                               "app differs from the last \"up\" in these settings: image",
+		"app: {tmpfs: [/data]}":                             "app differs from the last \"up\" in these settings: volumes",
 		"app: {extra_hosts: [db=10.0.0.1]}":                 "in extra_hosts",
-		"app: {privileged: true}":                           "privileged of app is refused",
+		"app: {privileged: true}":                           "privileged of service app is refused",
 		"app: {env_file: missing.env}":                      "missing.env not found",
-		"db: {environment: {LEVEL: 2}}":                     "db differs from the last up in environment, and app depends on it",
+		"db: {environment: {LEVEL: 2}}":                     "db differs from the last \"up\" in these settings: environment, and app depends on it",
 		"app: {depends_on: [cache]}, cache: {image: cache}": "the environment does not have cache",
 	} {
 		c.write(map[string]string{"other.yaml": "services: {" + override + "}"})
@@ -128,7 +128,7 @@ func TestRunDoesNotRunWithASettingThatItCannotApply(t *testing.T) {
 	if c.command("run --no-deps app -- true", "in a mounted file") != "" {
 		t.Error("the command has run with the earlier secret")
 	}
-	if c.command("run acme/shop app -- true", "gets the settings of the last up") == "" {
+	if c.command("run acme/shop app -- true", "gets the settings of the last \"up\"") == "" {
 		t.Error("the command has not run in the named environment")
 	}
 }
@@ -154,7 +154,7 @@ func TestRunAcceptsAnImageThatHasABindMountAsALayer(t *testing.T) {
 		t.Error("the command has not run")
 	}
 	t.Setenv("APP_IMAGE", "other")
-	if c.command("run app -- true", "app differs from the last up in image") != "" {
+	if c.command("run app -- true", "app differs from the last \"up\" in these settings: image") != "" {
 		t.Error("the command has run in the earlier image")
 	}
 }

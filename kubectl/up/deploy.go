@@ -66,7 +66,7 @@ func (o *Options) deploy(ctx context.Context, p *project.Project, stored *steadi
 	sayLeavingVolumes(o.Streams, stored, e)
 	if o.DryRun == client.DryRunClient {
 		if len(stack.Secret)+len(stack.RuntimeSecret) > 0 {
-			terminal.Say(o.Err, "The claim needs a Secret, which is not printed: run up --secret-only to create it")
+			terminal.Say(o.Err, "The claim needs a Secret, which is not printed: run \"up --secret-only\" to create it")
 		}
 		return o.Report(e, "created")
 	}
@@ -167,7 +167,7 @@ func explainOldPlatform(err error) error {
 	}
 	if kerrors.IsBadRequest(err) && (strings.Contains(err.Error(), `.postStart"`) || strings.Contains(err.Error(), `.preStop"`)) {
 		return errors.New("this platform is too old for post_start and pre_stop: ask an operator to upgrade it to v0.6.0, " +
-			"or remove the key with !reset null in an override file that you pass with -f")
+			"or remove the key with \"!reset null\" in an override file that you pass with -f")
 	}
 	return err
 }

@@ -32,7 +32,7 @@ type Down struct {
 // Run stops the project's environment, or deletes it with its Secrets.
 func (o *Down) Run(ctx context.Context) error {
 	if o.SkipBackup && !o.Volumes {
-		return terminal.UsageError("--skip-backup requires --volumes: down alone deletes nothing")
+		return terminal.UsageError("--skip-backup requires --volumes: \"down\" alone deletes nothing")
 	}
 	if stopped, err := o.stopServices(ctx); stopped || err != nil {
 		return err
@@ -48,7 +48,7 @@ func (o *Down) Run(ctx context.Context) error {
 		deletion := lifecycle.Delete{Writer: o.Writer, Names: []string{name}, Yes: o.Yes, Force: o.Force, SkipBackup: o.SkipBackup}
 		err = deletion.Run(ctx)
 		if err == nil && !o.Wait && !o.IsDryRun() && deletion.BacksUp(e) {
-			terminal.Say(o.Err, "The environment's Secret is kept for the final backup. To delete the Secret afterwards, run down --volumes again.")
+			terminal.Say(o.Err, "The environment's Secret is kept for the final backup. To delete the Secret afterwards, run \"down --volumes\" again.")
 			return nil
 		}
 	default:
@@ -71,7 +71,7 @@ func (o *Down) stopServices(ctx context.Context) (bool, error) {
 	switch {
 	case len(s.Rest) > 0 && o.Volumes:
 		return false, terminal.UsageError(fmt.Sprintf("%s is a service, and --volumes would delete the data of all services. "+
-			"To delete one volume, remove it from the compose file, run up, and then purge it. For an environment of that name, write TENANT/%[1]s", s.Rest[0]))
+			"To delete one volume, remove it from the compose file, run \"up\", and then purge it. For an environment of that name, write TENANT/%[1]s", s.Rest[0]))
 	case len(s.Rest) == 0 && errors.As(err, new(*client.NotFoundError)): // Continue without the environment, because its Secrets may still exist.
 		return false, nil
 	case len(s.Rest) == 0 || err != nil:

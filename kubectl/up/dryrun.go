@@ -37,7 +37,7 @@ func (o *Options) sayHowUpDiffers(p *project.Project, e *steading.Environment) e
 			"--dry-run=server shows both")
 	}
 	if o.DryRun == client.DryRunClient && o.Name == "" {
-		table.Add(label, "uses a name other than "+e.Name+" if you passed a name to the last up in this directory, or if you are a member of a team")
+		table.Add(label, "uses a name other than "+e.Name+" if you passed a name to the last \"up\" in this directory, or if you are a member of a team")
 	}
 	s := terminal.NewScreen(o.Err)
 	s.Block(terminal.Wrap, table)

@@ -28,7 +28,7 @@ func (o *Options) stopRolledBack(stored, e *steading.Environment, switches power
 		}
 	}
 	if len(stopped) > 0 {
-		terminal.Sayf(o.Err, "Leaving %s stopped, since the last change was rolled back. To start a stopped service, run up SERVICE.", abbreviateList(stopped))
+		terminal.Sayf(o.Err, "Leaving %s stopped, since the last change was rolled back. To start a stopped service, run \"up SERVICE\".", abbreviateList(stopped))
 	}
 }
 
@@ -49,7 +49,7 @@ func (o *Options) stopCrashing(stored, e *steading.Environment, switches power.S
 		}
 	}
 	if len(stopped) > 0 {
-		terminal.Sayf(o.Err, "Stopping %s, which keeps failing and would cause a rollback of this change. To start a stopped service, run up SERVICE.",
+		terminal.Sayf(o.Err, "Stopping %s, which keeps failing and would cause a rollback of this change. To start a stopped service, run \"up SERVICE\".",
 			abbreviateList(stopped))
 	}
 }
@@ -87,7 +87,7 @@ func (o *Options) checkFailed(e *steading.Environment) error {
 		if o.selection.has(s.Name) && !o.watching && !o.forRun {
 			return fmt.Errorf("service %s has failed (%s): run kubectl steading logs %s %[1]s", s.Name, s.Message, client.NameOf(e))
 		}
-		terminal.Sayf(o.Err, "Note: %s has failed, and this up does not start it again. See kubectl steading logs %s %[1]s", s.Name, client.NameOf(e))
+		terminal.Sayf(o.Err, "Note: %s has failed, and this \"up\" does not start it again. See kubectl steading logs %s %[1]s", s.Name, client.NameOf(e))
 	}
 	return nil
 }

@@ -28,7 +28,7 @@ func TestUpDoesNotFailOnAServiceThatItDoesNotSelect(t *testing.T) {
 	c.want("up --profile seed", "shop: db seed tests")
 	c.edit(setState("seed", steading.ServiceFailed))
 	c.setFailure(steading.EnvironmentFailed, "ContainerCrashing")
-	c.wantExit("up", 0, "seed has failed, and this up does not start it again")
+	c.wantExit("up", 0, "seed has failed, and this \"up\" does not start it again")
 	c.wantExit("up db", 0, "seed has failed")
 }
 

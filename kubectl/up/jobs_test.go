@@ -86,7 +86,7 @@ func TestAbortFlagsThatCannotWorkAreRejected(t *testing.T) {
 	c := newJobsCluster(t)
 	for flags, want := range map[string]string{
 		"--exit-code-from test":                     "name one of db, seed, tests",
-		"--exit-code-from tests db":                 "not among the services that this up starts",
+		"--exit-code-from tests db":                 "not among the services that this \"up\" starts",
 		"--exit-code-from tests -d":                 "leave out -d",
 		"--abort-on-container-exit --watch":         "do not combine them with --watch",
 		"--abort-on-container-failure --wait=false": "do not combine them with --watch",
@@ -251,7 +251,7 @@ services:
 		t.Errorf("recreated services are missing corrections:\n%s", diff)
 	}
 	c.write(map[string]string{"compose.yaml": strings.Replace(file, "NOT_SET_ANYWHERE", "", 1)})
-	if c.command("run tests -- true", "tests differs from the last up in environment") != "" {
+	if c.command("run tests -- true", "tests differs from the last \"up\" in these settings: environment") != "" {
 		t.Error("the command has run without the image's value")
 	}
 }

@@ -80,7 +80,7 @@ func (o *Options) postponeCorrections(stored, e *steading.Environment, stack *co
 	postponed = append(postponed, o.postponeInRuntime(stored, e)...)
 	for _, c := range corrections {
 		if affected := c.affected(postponed); affected != "" && !o.watching {
-			terminal.Sayf(o.Err, "Note: "+c.without+", as before the upgrade. The new behavior applies when the service next changes, or after up --force-recreate.", affected)
+			terminal.Sayf(o.Err, "Note: "+c.without+", as before the upgrade. The new behavior applies when the service next changes, or after \"up --force-recreate\".", affected)
 		}
 	}
 }

@@ -42,7 +42,7 @@ func showReport(out io.Writer, p *project.Project, report compose.Report, full b
 	if !slices.ContainsFunc(report.With(compose.Refused), func(f compose.Finding) bool { return f.Key != "--expose" }) {
 		return errors.New("nothing was started: correct --expose")
 	}
-	return errors.New("nothing was started: correct the refused keys in the compose file, or in an override file that you pass with -f. In an override file, KEY: !reset null removes a key")
+	return errors.New("nothing was started: correct the refused keys in the compose file, or in an override file that you pass with -f. In an override file, \"KEY: !reset null\" removes a key")
 }
 
 // sayFindings prints how the given compose key behaves differently than under docker. It skips the findings in shown, which were already

@@ -61,7 +61,7 @@ func (s composeSecrets) checkComplete(e *steading.Environment, stack *compose.St
 		for _, reference := range compose.References(alone, s.prefix+names.ComposeSecret(s.of.Name)) {
 			if _, found := stack.Secret[reference.Key]; !found {
 				return fmt.Errorf("%s uses secret values that the project's files no longer provide, and your Secret can only be replaced as a whole: "+
-					"restore its env_file, pass its compose file with -f, or include it in this up", service.Name)
+					"restore its env_file, pass its compose file with -f, or include it in this \"up\"", service.Name)
 			}
 		}
 	}

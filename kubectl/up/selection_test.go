@@ -122,7 +122,7 @@ func TestADryRunDescribesTheRealUpOrSaysHowItDiffers(t *testing.T) {
 		out, _ := plugintest.Execute(t.Context(), t, line)
 		return strings.Join(strings.Fields(out), " ")
 	}
-	if out := words(line); strings.Contains(out, "no effect") || strings.Contains(out, "next up") || !strings.Contains(out, "--dry-run=server") {
+	if out := words(line); strings.Contains(out, "no effect") || strings.Contains(out, `next "up"`) || !strings.Contains(out, "--dry-run=server") {
 		t.Errorf("the report is not that of a real up:\n%s", out)
 	}
 	if out := words(line + " -o yaml"); !strings.Contains(out, "a real up syncs this directory") || strings.Contains(out, "synced: true") {

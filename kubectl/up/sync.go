@@ -89,7 +89,7 @@ func syncOf(p *project.Project, e *steading.Environment, notes io.Writer) (*comp
 	stack := compose.Translate(p.Compose, compose.Options{Tenant: client.TenantOf(e), Name: e.Name})
 	for _, refused := range stack.Report.With(compose.Refused) {
 		if slices.Contains([]string{"x-steading", "develop"}, refused.Key) { // Fail, so that a typo does not silently disable an ignore list.
-			return nil, fmt.Errorf("%s is refused: %s", refused.Key, refused.Text)
+			return nil, fmt.Errorf("the key %s is refused: %s", refused.Key, refused.Text)
 		}
 	}
 	sayFindings(notes, stack.Report, "develop", nil)
@@ -141,7 +141,7 @@ func (f *projectFolder) checkFits(e *steading.Environment) error {
 	}
 	if size := cmp.Or(v.Size, steading.DefaultVolumeSize); f.tree.Bytes > size.Quantity().Value() {
 		return fmt.Errorf("nothing was sent: the project's files take %s, most of it in %s, but their volume has only %s. "+
-			"Exclude some with x-steading.ignore at the top of the compose file, or run up to get a larger volume", terminal.Bytes(f.tree.Bytes), f.tree.Largest(f.Plan), size)
+			"Exclude some with x-steading.ignore at the top of the compose file, or run \"up\" to get a larger volume", terminal.Bytes(f.tree.Bytes), f.tree.Largest(f.Plan), size)
 	}
 	return nil
 }

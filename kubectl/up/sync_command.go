@@ -17,7 +17,7 @@ func SyncCommand(c *client.Client) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "sync [[TENANT/]NAME] [--back [-- PATH...]] [flags]",
 		Short: "Sync this directory's files to its environment, or fetch the files generated there",
-		Long: `Send the changed files in this directory to the environment that up created for it. No image is built.
+		Long: `Send the changed files in this directory to the environment that "up" created for it. No image is built.
 A service restarts only if it has crashed, or if a develop.watch rule requires a restart.
 
 Only previously sent files are replaced or deleted. Files that were created or changed in the environment are kept and listed.`,

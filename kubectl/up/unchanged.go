@@ -48,7 +48,7 @@ func (o *Options) findUnchangedServices(ctx context.Context, p *project.Project,
 		}
 	}
 	if len(orphans) > 0 && !o.watching {
-		terminal.Sayf(o.Err, "Leaving %s unchanged: defined in compose files that this up does not read. To remove such services, pass --remove-orphans.", abbreviateList(orphans))
+		terminal.Sayf(o.Err, "Leaving %s unchanged: defined in compose files that this \"up\" does not read. To remove such services, pass --remove-orphans.", abbreviateList(orphans))
 	}
 	if len(behindProfile)+len(orphans) > 0 {
 		o.bystanders = &unchangedServices{services: power.Needed(e.Spec, slices.Concat(behindProfile, orphans)), enabled: enabled}

@@ -52,7 +52,7 @@ func (d definition) sayChange(to io.Writer) {
 	for i, f := range d {
 		d[i].told = f.differs()
 		if d[i].told && !f.told {
-			terminal.Sayf(to, "Warning: %s has changed, but the change has not been applied. To apply it, press Ctrl-C and run up --watch again.", filepath.Base(f.path))
+			terminal.Sayf(to, "Warning: %s has changed, but the change has not been applied. To apply it, press Ctrl-C and run \"up --watch\" again.", filepath.Base(f.path))
 		}
 	}
 }

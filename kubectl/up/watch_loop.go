@@ -209,7 +209,7 @@ func (w *watch) check(ctx context.Context) error {
 		terminal.Sayf(w.Err, "After reconnecting, the environment has another version of %s, for example because of a restore", f.count(differing))
 		w.whole = true
 	default:
-		terminal.Sayf(w.Err, "Warning: the environment was sent another version of %s. To send your version, make another edit or run %s.", f.count(differing), c.syncCommand())
+		terminal.Sayf(w.Err, "Warning: another version of %s was sent to the environment. To send your version, make another edit or run %s.", f.count(differing), c.syncCommand())
 	}
 	return nil
 }

@@ -124,7 +124,7 @@ func nothingUsed(name string, p Period) string {
 	case strings.Contains(name, "/"):
 		return "No environment " + name + " existed " + during(p) + "."
 	default:
-		return "No tenant " + name + " had an environment " + during(p) + ". Name an environment as TENANT/ENVIRONMENT."
+		return "No tenant named " + name + " had an environment " + during(p) + ". Name an environment as TENANT/ENVIRONMENT."
 	}
 }
 

@@ -89,7 +89,7 @@ func Kubernetes(ctx context.Context, c *client.Client) (string, error) {
 // detect that, because a compatible plugin may still be missing the platform's newer features.
 func (r *Report) withPluginAge(fit Check) Check {
 	if order, known := compare(r.Plugin, r.Platform); fit.State == trace.Good && known && order < 0 {
-		return check(fit.Name, trace.Waiting, "the plugin works, but is older than the platform: install the plugin %s", r.Platform)
+		return check(fit.Name, trace.Waiting, "the plugin works, but is older than the platform: install the plugin version %s", r.Platform)
 	}
 	return fit
 }
@@ -104,7 +104,7 @@ func (r *Report) checkNewest(feedErr error) Check {
 	}
 	switch order, known := compare(r.Platform, r.Newest.Version); {
 	case !known:
-		return check(name, trace.Off, "%s, and the platform's version is unknown", r.Newest.Version)
+		return check(name, trace.Off, "the latest release is %s, but the platform's version is unknown", r.Newest.Version)
 	case order < 0:
 		return check(name, trace.Waiting, "%s is available", r.Newest)
 	default:
