@@ -79,7 +79,7 @@ func testUpdates(t *testing.T) {
 		"as in redis:8@": func(s *steading.EnvironmentSpec) {
 			s.Services = []steading.Service{{Name: "web", Image: "redis@" + digests["1.4.0"], Update: &steading.UpdatePolicy{}}}
 		},
-		"with runtime.image, ": func(s *steading.EnvironmentSpec) { s.Runtime = nil },
+		"'runtime.image', or ": func(s *steading.EnvironmentSpec) { s.Runtime = nil },
 	} {
 		wrong := &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: e.Namespace, Name: "wrong"}, Spec: *e.Spec.DeepCopy()}
 		edit(&wrong.Spec)

@@ -105,7 +105,7 @@ func testRelay(t *testing.T) {
 
 	getPods := "connect far -- " + kubectl + " get pods"
 	owner.Want(t, getPods, 0, "the platform relays", "walled-devops")
-	owner.Want(t, "connect far", 1, "add -- COMMAND, or --relay")
+	owner.Want(t, "connect far", 1, "add -- COMMAND to run a command. Alternatively, pass --relay")
 	harness.Get(t, suite, apiService(names.ClusterRelay))
 	suite.WantGone(t, apiService(names.MachineRelay))
 	wantRelayRefuses(t)

@@ -83,7 +83,7 @@ func testMistakes(t *testing.T) {
 	equal(t, "runs after a stop without its image", inspect(t, e).State.Running, false)
 	has(t, e, steading.ConditionDeployed, steading.ReasonStopped, "the registry has no such image: correct spec.runtime.image")
 	only(func(s *settings) { s.Runtime.Command = []string{"absent"} })
-	says(t, e, steading.EnvironmentFailed, "check that the image contains the executable in spec.runtime.command")
+	says(t, e, steading.EnvironmentFailed, "check that the image contains the executable named in spec.runtime.command")
 }
 
 func testOrphans(t *testing.T) {

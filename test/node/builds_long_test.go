@@ -234,6 +234,6 @@ func endBuilds(d developer) {
 		}
 		return nil
 	})
-	d.interrupt(func(*exec.Cmd) { suite.Delete(d.t, new(runtimePod(d.t, namespace))) }, 1, "run up again")
+	d.interrupt(func(*exec.Cmd) { suite.Delete(d.t, new(runtimePod(d.t, namespace))) }, 1, `run "up" again`)
 	d.step("RUN true && true", 0, "pushing to")
 }

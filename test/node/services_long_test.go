@@ -101,7 +101,7 @@ func servicesRollBack(t *testing.T) {
 	harness.Change(t, &suite, s.e, func(e *steading.Environment) {
 		e.Spec.Services = append(slices.Clone(good), steading.Service{Name: "hog", Image: good[3].Image, Memory: "64Mi", Init: new(false), Command: []string{"perl", "-e", `$x = "x" x 4e8`}})
 	})
-	says("set memory: 128Mi for hog in spec.services")
+	says(`set "memory: 128Mi" for hog in spec.services`)
 	harness.Change(t, &suite, s.e, func(e *steading.Environment) { e.Spec.Services = good })
 	suite.WaitFor(t, s.e, "mended", harness.Ready)
 	s.wantOneRun()

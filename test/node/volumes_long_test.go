@@ -42,7 +42,7 @@ func TestIncidents(t *testing.T) {
 	s.awaitMessage("volumes data and pages were deleted")
 	owner.Want(t, "start mishap/shop", 1, "were deleted")
 	s.wantNoPods()
-	owner.Want(t, s.remedy(`kubectl steading (restore [^,]+),`), 0)
+	owner.Want(t, s.remedy(`kubectl steading (restore [^.]+)\.`), 0)
 	s.awaitRecovery()
 	s.wantOneRun()
 	s.wantFiles("first page")

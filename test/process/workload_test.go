@@ -225,7 +225,7 @@ func TestBadArgumentsAreRefused(t *testing.T) {
 		"absolute paths":    {Binds: []engine.Bind{{Source: "srv", Target: "/x"}}},
 		"not a capability":  {CapAdd: []string{"FLY"}},
 		"a NUL byte":        {Env: map[string]string{"A": "\x00"}},
-		"remove publish":    {Raw: true, Publish: map[uint16]netip.AddrPort{80: netip.MustParseAddrPort("127.0.0.1:80")}},
+		`field "publish"`:   {Raw: true, Publish: map[uint16]netip.AddrPort{80: netip.MustParseAddrPort("127.0.0.1:80")}},
 	} {
 		ref := newRef()
 		spec.Image = image

@@ -123,7 +123,7 @@ func (c *crew) ci(t *testing.T) {
 	owner.Want(t, "whoami", 0, "Name "+owner.name, "crew owner")
 	owner.Want(t, "invite mallory --tenant crew --role owner", 1, "only the platform's operators can manage invitations")
 	operator.Want(t, "invite "+owner.name, 1, "has accepted an invitation")
-	operator.Want(t, "invite "+owner.name+" --replace --role viewer", 1, "is owner of crew already")
+	operator.Want(t, "invite "+owner.name+" --replace --role viewer", 1, "already has the role owner in tenant crew")
 	operator.Want(t, "invite --tenant crew "+c.roles["assigned member"].name, 1, "signs in at the identity provider")
 	operator.Want(t, "invite previews --tenant crew --ci --seed deb", 1, `"deb" not found`)
 
