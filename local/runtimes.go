@@ -17,8 +17,9 @@ import (
 	xppkgv1 "github.com/crossplane/crossplane/apis/v2/pkg/v1"
 )
 
-// healthyTimeout is how long Crossplane may take to install a package.
-const healthyTimeout = 4 * time.Minute
+// healthyTimeout is how long Crossplane may take to install a package. Crossplane retries conflicts with a backoff of up to a minute, and
+// on a busy machine each attempt to update a provider's CRDs is slow.
+const healthyTimeout = 10 * time.Minute
 
 // whileInstalling is the backoff for conflicts on a package revision. It lasts longer than Crossplane keeps writing to a revision that it
 // is installing. On a busy machine, Crossplane's writes cause many conflicts in a row.
