@@ -138,8 +138,8 @@ spec:
                     type: object
                 type: object
                 x-kubernetes-validations:
-                - message: credentials needs exactly one of secretRef, externalSecret
-                    and age
+                - message: '''credentials'' needs exactly one of ''secretRef'', ''externalSecret''
+                    and ''age'''
                   rule: '[has(self.secretRef), has(self.externalSecret), has(self.age)].exists_one(x,
                     x)'
               drain:
@@ -161,17 +161,17 @@ spec:
                       maxLength: 254
                       type: string
                       x-kubernetes-validations:
-                      - message: 'addresses are IP addresses or a host name, without
-                          scheme, brackets, port or mask: 203.0.113.7, 2001:db8::7
-                          or lb.example.com'
+                      - message: addresses must be IP addresses or a hostname, without
+                          scheme, brackets, port or mask, such as 203.0.113.7, 2001:db8::7
+                          or lb.example.com
                         rule: isIP(self) || self.matches('^(?i)([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?[.])+[a-z][-a-z0-9]{0,61}[a-z0-9][.]?$')
                     maxItems: 16
                     minItems: 1
                     type: array
                     x-kubernetes-list-type: set
                     x-kubernetes-validations:
-                    - message: 'give IP addresses, or one host name alone: a CNAME
-                        record has one target'
+                    - message: list either IP addresses or a single hostname, because
+                        a CNAME record has only one target
                       rule: size(self) == 1 || self.all(a, isIP(a))
                   annotations:
                     additionalProperties:
@@ -238,8 +238,8 @@ spec:
                     maxLength: 28
                     type: string
                     x-kubernetes-validations:
-                    - message: write a time in hours, minutes or seconds, such as
-                        5m, or 0s for no limit
+                    - message: write a duration in hours, minutes or seconds, such
+                        as 5m, or 0s for no limit
                       rule: self.matches("^([0-9]{1,5}(h|m|s|ms)){1,4}$")
                   wildcardCertificate:
                     description: |-
@@ -285,11 +285,11 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: write tcp://host:2376 for docker over TLS, or process://user@host
-                        for systemd over SSH, without a final slash
+                        for systemd over SSH, without a trailing slash
                       rule: self.matches('^(tcp://[^/@?#]+:[0-9]{1,5}|process://([^/@?#:]+@)?[^/@?#]+)$')
                         && isURL(self)
-                    - message: the endpoint is immutable, since environments would
-                        stay behind; create another Context
+                    - message: the endpoint is immutable, because existing environments
+                        would remain on the old machine; create another Context
                       rule: self == oldSelf
                   hostKeys:
                     description: |-
@@ -305,8 +305,8 @@ spec:
                 - endpoint
                 type: object
                 x-kubernetes-validations:
-                - message: hostKeys are for process:// endpoints; a docker daemon
-                    is verified by ca.crt of the credentials
+                - message: hostKeys are for process:// endpoints only; a docker daemon
+                    is verified with the ca.crt in the credentials
                   rule: '!has(self.hostKeys) || self.endpoint.startsWith(''process://'')'
               maxEnvironments:
                 default: 20
@@ -329,9 +329,10 @@ spec:
                     without user or query
                   rule: self.matches(r'^(?i)https://(\[[0-9a-f:.]+\]|[^/?#@\s:\[\]]+)(:[0-9]{1,5})?(/.*)?$')
                 - message: a server with a path, as behind Rancher's proxy, is not
-                    supported; write the API server's own address, https://host:port
+                    supported; write the API server's direct URL, https://host:port
                   rule: '!self.matches(''://[^/]*/.'')'
-                - message: the port of server is a number from 1 to 65535
+                - message: the port in the server's URL must be a number from 1 to
+                    65535
                   rule: '!isURL(self) || url(self).getPort() == '''' || (int(url(self).getPort())
                     >= 1 && int(url(self).getPort()) <= 65535)'
               zone:
@@ -344,24 +345,25 @@ spec:
                 type: string
                 x-kubernetes-validations:
                 - message: write a DNS name such as services.example.com, without
-                    https:// or *., and an international name as xn--
+                    https:// or a wildcard; write an internationalized name in Punycode
+                    (xn--)
                   rule: self.matches('^[A-Za-z0-9]([-A-Za-z0-9]*[A-Za-z0-9])?([.][A-Za-z0-9]([-A-Za-z0-9]*[A-Za-z0-9])?)+[.]?$')
             required:
             - credentials
             type: object
             x-kubernetes-validations:
-            - message: 'ingress needs zone: the DNS zone under which exposed services
-                get their names'
+            - message: '''ingress'' needs ''zone'', the DNS zone under which exposed
+                services get their hostnames'
               rule: '!has(self.ingress) || has(self.zone)'
-            - message: set server and caBundle for a cluster, or machine for a host
-                without Kubernetes
+            - message: set 'server' and 'caBundle' for a cluster, or set 'machine'
+                for a host without Kubernetes
               rule: 'has(self.machine) ? !has(self.server) && !has(self.caBundle)
                 : has(self.server) && has(self.caBundle)'
-            - message: a cluster cannot become a machine, nor a machine a cluster;
-                create another Context
+            - message: a Context cannot be changed from a cluster to a machine or
+                vice versa; create another Context
               rule: has(self.machine) == has(oldSelf.machine)
-            - message: ingress and zone need a cluster; remove them, and set machine.address
-                to where ports are published
+            - message: the fields 'ingress' and 'zone' need a cluster; remove them,
+                and set machine.address to the IP address on which ports are published
               rule: '!has(self.machine) || !(has(self.ingress) || has(self.zone))'
           status:
             description: ContextStatus is the observed state of a context.

@@ -214,8 +214,9 @@ spec:
                       minLength: 1
                       type: string
                       x-kubernetes-validations:
-                      - message: devops, mcp, edge and what begins with devops- are
-                          names of the runtime's own objects; choose another
+                      - message: the names devops, mcp and edge and the prefix devops-
+                          are reserved for the runtime's own objects; choose another
+                          name
                         rule: '!(self in [''devops'', ''mcp'', ''edge'']) && !self.startsWith(''devops-'')'
                       - message: write a name of lower-case letters, digits and hyphens,
                           which begins with a letter and does not end in a hyphen
@@ -327,7 +328,7 @@ spec:
                           type: string
                           x-kubernetes-validations:
                           - message: write a range such as 1.4.x, ^1.4 or '>=1.4 <3';
-                              to follow a tag such as latest, leave range out
+                              to follow a tag such as latest, omit the field 'range'
                             rule: self.matches('^[-<>=!~^ ]*v?[0-9xX*][-0-9A-Za-z.+*<>=!~^|,
                               ]*$')
                         when:
@@ -372,11 +373,11 @@ spec:
                           type: object
                       type: object
                       x-kubernetes-validations:
-                      - message: a component is updated within a range; set update.range,
-                          such as 1.4.x
+                      - message: updating a component requires a version range; set
+                          update.range, such as 1.4.x
                         rule: has(self.range)
-                      - message: 'when: InWindow and window go together; set both
-                          or neither'
+                      - message: '''when: InWindow'' and the field ''window'' require
+                          each other; set both or neither'
                         rule: has(self.window) == (has(self.when) && self.when ==
                           'InWindow')
                     values:
@@ -477,8 +478,8 @@ spec:
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
-                - message: write one number up to 9999 and one of s, m, h, d, such
-                    as 90m or 14d; for no limit, leave the field out
+                - message: write one number up to 9999 followed by the unit s, m,
+                    h or d, such as 90m or 14d; for no limit, leave the field out
                   rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
               expireAt:
                 allOf:
@@ -548,7 +549,7 @@ spec:
                           type: string
                           x-kubernetes-validations:
                           - message: write a path of letters, digits and -._~@ without
-                              a final slash or a wildcard, such as /api/hooks
+                              a trailing slash or a wildcard, such as /api/hooks
                             rule: self.matches("^/$|^(/[.]?[-A-Za-z0-9_~@][-A-Za-z0-9_~@.]*)+$")
                         service:
                           description: |-
@@ -575,18 +576,20 @@ spec:
                     - path
                     x-kubernetes-list-type: map
                     x-kubernetes-validations:
-                    - message: 'a path can be Public, and cannot have another access:
-                        give the host the login, and make its other paths public'
+                    - message: 'a route for a path other than / can set ''access''
+                        only to Public: require sign-in for the whole host, and add
+                        Public routes for the other paths'
                       rule: self.all(r, r.path == '/' || !has(r.access) || r.access
                         == 'Public')
-                    - message: 'a whole host leads to its entry of expose.services:
-                        give the route a path, or remove its service'
+                    - message: 'a route for a whole host always uses the host''s entry
+                        in expose.services: set the route''s path, or remove its service'
                       rule: self.all(r, r.path != '/' || !has(r.service))
-                    - message: 'the paths below /.steading are the gate''s: choose
-                        another'
+                    - message: 'the paths below /.steading are reserved for the auth
+                        proxy: choose another path'
                       rule: self.all(r, r.path != '/.steading' && !r.path.startsWith('/.steading/'))
-                    - message: 'all that lies below a public path is public: give
-                        the longer path the access Public too, or move it'
+                    - message: 'every path below a public path is also public: set
+                        ''access: Public'' on the nested route too, or change its
+                        path'
                       rule: self.all(a, !has(a.access) || self.all(b, has(b.access)
                         || b.host != a.host || !b.path.startsWith(a.path + '/')))
                   services:
@@ -613,8 +616,8 @@ spec:
                     type: array
                     x-kubernetes-list-type: set
                     x-kubernetes-validations:
-                    - message: 'a service has one host, which leads to one port: name
-                        each service once'
+                    - message: 'each service can be exposed on only one hostname and
+                        port: list each service once'
                       rule: self.all(a, self.exists_one(b, a.find('^[^:]*') == b.find('^[^:]*')))
                   wake:
                     description: |-
@@ -813,8 +816,8 @@ spec:
                     type: boolean
                 type: object
                 x-kubernetes-validations:
-                - message: 'allow lists the exceptions of an isolated environment;
-                    set isolated: true, or remove allow'
+                - message: 'the field ''allow'' applies only to an isolated environment;
+                    set ''isolated: true'', or remove ''allow'''
                   rule: '!has(self.allow) || has(self.isolated) && self.isolated'
               person:
                 description: |-
@@ -866,20 +869,21 @@ spec:
                     x-kubernetes-validations:
                     - message: write a URL such as https://git.example.com/acme/shop
                         or git@git.example.com:acme/shop.git, with %20 for a space;
-                        a password belongs in the Secret of secretRef
+                        a password belongs in the Secret named by secretRef
                       rule: self.matches('^(https?://([A-Za-z0-9_.%+-]+@)?[A-Za-z0-9.-]+(:[0-9]+)?/|ssh://([A-Za-z0-9_][A-Za-z0-9_.+-]*@)?[A-Za-z0-9][A-Za-z0-9.-]*(:[0-9]+)?/|[A-Za-z0-9_][A-Za-z0-9_.+-]*@[A-Za-z0-9][A-Za-z0-9.-]*:/?)([A-Za-z0-9_.~%+-]+/)*[A-Za-z0-9_%][A-Za-z0-9_.~%+-]*/?$')
                         && !self.contains(':-')
                     - message: the name before @ looks like a token; remove it, and
-                        put a token into the Secret of secretRef
+                        put a token into the Secret named by secretRef
                       rule: '!self.matches(''^https?://(glpat-[^/@]*|[^/@]{40,})@'')'
                 required:
                 - url
                 type: object
                 x-kubernetes-validations:
-                - message: a credential is sent by https or SSH only; change the url
+                - message: credentials can be sent only over HTTPS or SSH; change
+                    the url
                   rule: '!has(self.secretRef) || !self.url.startsWith(''http://'')'
-                - message: SSH needs a key and the host's keys; set secretRef to a
-                    Secret with ssh-privatekey and known_hosts
+                - message: SSH needs a private key and the server's host keys; set
+                    secretRef to a Secret with ssh-privatekey and known_hosts
                   rule: has(self.secretRef) || !self.url.matches('^(ssh://|[^:/]+@)')
               runtime:
                 description: |-
@@ -896,8 +900,8 @@ spec:
                       maxLength: 128
                       type: string
                       x-kubernetes-validations:
-                      - message: write a host's name of letters, digits, hyphens,
-                          underscores and dots
+                      - message: write a hostname of letters, digits, hyphens, underscores
+                          and dots
                         rule: self.matches("^[A-Za-z0-9_][A-Za-z0-9_.-]*$")
                     maxItems: 8
                     type: array
@@ -1017,7 +1021,7 @@ spec:
                       - name
                       type: object
                       x-kubernetes-validations:
-                      - message: set either value or from
+                      - message: set either 'value' or 'from'
                         rule: '!has(self.value) || !has(self.from)'
                     maxItems: 64
                     type: array
@@ -1133,14 +1137,14 @@ spec:
                           maxLength: 255
                           type: string
                           x-kubernetes-validations:
-                          - message: write an absolute path without a colon or a final
+                          - message: write an absolute path without a colon or a trailing
                               slash, such as /var/lib/data
                             rule: self.matches("^(/[^/:\\x00-\\x1f]+)+$")
                       required:
                       - path
                       type: object
                       x-kubernetes-validations:
-                      - message: set either content or from
+                      - message: set either 'content' or 'from'
                         rule: '!has(self.content) || !has(self.from)'
                     maxItems: 128
                     type: array
@@ -1164,8 +1168,8 @@ spec:
                         type: string
                         x-kubernetes-validations:
                         - message: write an absolute path such as /var/lib/data, without
-                            ~, .. or a final slash; its first folder may not begin
-                            with a dot
+                            ~, .. or a trailing slash; its first directory may not
+                            begin with a dot
                           rule: self.matches('^/[A-Za-z0-9_][A-Za-z0-9_.-]*(/[.]?[A-Za-z0-9_][A-Za-z0-9_.-]*)*$')
                       size:
                         allOf:
@@ -1181,12 +1185,12 @@ spec:
                           2Gi, or the volume's current size.
                         x-kubernetes-int-or-string: true
                         x-kubernetes-validations:
-                        - message: a home's size is a number from 1 with a unit, such
-                            as 500Mi or 10Gi
+                        - message: the home volume's size must be a number of at least
+                            1 with a unit, such as 500Mi or 10Gi
                           rule: string(self).matches('^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$')
-                        - message: 'write a number and its unit without a space or
-                            a final B, and with capitals as here: 2, 500m, 512Mi,
-                            4Gi'
+                        - message: write a number and its unit without a space or
+                            a trailing B, such as 2, 500m, 512Mi or 4Gi; units are
+                            case-sensitive
                           rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
                     type: object
                   hooks:
@@ -1305,7 +1309,7 @@ spec:
                           maxLength: 255
                           type: string
                           x-kubernetes-validations:
-                          - message: write an absolute path without a colon or a final
+                          - message: write an absolute path without a colon or a trailing
                               slash, such as /var/lib/data
                             rule: self.matches("^(/[^/:\\x00-\\x1f]+)+$")
                         readOnly:
@@ -1343,11 +1347,11 @@ spec:
                       - path
                       type: object
                       x-kubernetes-validations:
-                      - message: set one of volume, source and temporary
+                      - message: set one of 'volume', 'source' and 'temporary'
                         rule: '(has(self.volume) ? 1 : 0) + (has(self.source) ? 1
                           : 0) + (self.?temporary.orValue(false) ? 1 : 0) == 1'
-                      - message: subPath is a folder of a volume; for a folder of
-                          the clone, write it in source
+                      - message: '''subPath'' requires ''volume''; to mount a directory
+                          of the cloned repository, put its path in ''source'''
                         rule: '!has(self.subPath) || has(self.volume)'
                     maxItems: 32
                     type: array
@@ -1423,8 +1427,9 @@ spec:
                           maxLength: 65
                           type: string
                           x-kubernetes-validations:
-                          - message: write a user's name or number, and perhaps a
-                              group's after a colon, such as postgres or 1000:1000
+                          - message: write a user name or UID, optionally followed
+                              by a colon and a group name or GID, such as postgres
+                              or 1000:1000
                             rule: self.matches("^([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*)(:([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*))?$")
                         workingDir:
                           description: 'WorkingDir is the absolute path in which the
@@ -1476,8 +1481,9 @@ spec:
                           maxLength: 65
                           type: string
                           x-kubernetes-validations:
-                          - message: write a user's name or number, and perhaps a
-                              group's after a colon, such as postgres or 1000:1000
+                          - message: write a user name or UID, optionally followed
+                              by a colon and a group name or GID, such as postgres
+                              or 1000:1000
                             rule: self.matches("^([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*)(:([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*))?$")
                         workingDir:
                           description: 'WorkingDir is the absolute path in which the
@@ -1537,7 +1543,8 @@ spec:
                         type: integer
                     type: object
                     x-kubernetes-validations:
-                    - message: check either a command, or a port and its path
+                    - message: a readiness check cannot combine 'command' with 'port'
+                        or 'path'
                       rule: '!has(self.command) || !has(self.port) && !has(self.path)'
                   setup:
                     description: |-
@@ -1605,11 +1612,11 @@ spec:
                       there counts toward the runtime''s memory. Default: 64Mi.'
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
-                    - message: shmSize is a number from 1 with a unit, such as 256Mi
-                        or 2Gi
+                    - message: shmSize must be a number of at least 1 with a unit,
+                        such as 256Mi or 2Gi
                       rule: string(self).matches('^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$')
-                    - message: 'write a number and its unit without a space or a final
-                        B, and with capitals as here: 2, 500m, 512Mi, 4Gi'
+                    - message: write a number and its unit without a space or a trailing
+                        B, such as 2, 500m, 512Mi or 4Gi; units are case-sensitive
                       rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
                   stopTimeoutSeconds:
                     description: |-
@@ -1717,8 +1724,8 @@ spec:
                     maxLength: 65
                     type: string
                     x-kubernetes-validations:
-                    - message: write a user's name or number, and perhaps a group's
-                        after a colon, such as postgres or 1000:1000
+                    - message: write a user name or UID, optionally followed by a
+                        colon and a group name or GID, such as postgres or 1000:1000
                       rule: self.matches("^([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*)(:([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*))?$")
                   workingDir:
                     description: 'WorkingDir is the absolute path in which the command
@@ -1734,17 +1741,18 @@ spec:
                     another name
                   rule: has(self.image) || !has(self.ports) || self.ports.all(p, p.name
                     != 'mcp')
-                - message: the default image has health checks of its own; set image,
-                    or remove ready
+                - message: the default image has health checks of its own; set 'image',
+                    or remove 'ready'
                   rule: '!has(self.ready) || has(self.image)'
-                - message: ready has no port to check; set ready.port, or add one
-                    to ports
+                - message: the readiness check has no port to check; set ready.port,
+                    or add an entry to 'ports'
                   rule: '!has(self.ready) || has(self.ready.port) || has(self.ready.command)
                     || has(self.ports) && size(self.ports) > 0'
-                - message: the default image has no set-up; set image, or remove setup
+                - message: the default image does not support set-up steps; set 'image',
+                    or remove 'setup'
                   rule: '!has(self.setup) || has(self.image)'
-                - message: the default image runs as its own user; set image, or remove
-                    user
+                - message: the default image runs as its own user; set 'image', or
+                    remove 'user'
                   rule: '!has(self.user) || has(self.image)'
               services:
                 description: |-
@@ -1763,8 +1771,8 @@ spec:
                         maxLength: 128
                         type: string
                         x-kubernetes-validations:
-                        - message: write a host's name of letters, digits, hyphens,
-                            underscores and dots
+                        - message: write a hostname of letters, digits, hyphens, underscores
+                            and dots
                           rule: self.matches("^[A-Za-z0-9_][A-Za-z0-9_.-]*$")
                       maxItems: 8
                       type: array
@@ -1797,8 +1805,7 @@ spec:
                         - multipleOf: 1
                       - anyOf:
                         - enum:
-                          - write cores or thousandths of one, such as 2, '0.5' or
-                            500m
+                          - write cores or millicores, such as 2, '0.5' or 500m
                         - pattern: ^[0-9]{1,6}([.][0-9]{1,3}|m)?$
                       anyOf:
                       - type: integer
@@ -1899,7 +1906,7 @@ spec:
                         - name
                         type: object
                         x-kubernetes-validations:
-                        - message: set either value or from
+                        - message: set either 'value' or 'from'
                           rule: '!has(self.value) || !has(self.from)'
                       maxItems: 256
                       type: array
@@ -2024,13 +2031,13 @@ spec:
                             type: string
                             x-kubernetes-validations:
                             - message: write an absolute path without a colon or a
-                                final slash, such as /var/lib/data
+                                trailing slash, such as /var/lib/data
                               rule: self.matches("^(/[^/:\\x00-\\x1f]+)+$")
                         required:
                         - path
                         type: object
                         x-kubernetes-validations:
-                        - message: set either content or from
+                        - message: set either 'content' or 'from'
                           rule: '!has(self.content) || !has(self.from)'
                       maxItems: 128
                       type: array
@@ -2141,7 +2148,7 @@ spec:
                       type: string
                       x-kubernetes-validations:
                       - message: write a number and its unit without a space or a
-                          final B, such as 512Mi or 4Gi
+                          trailing B, such as 512Mi or 4Gi
                         rule: self.matches("^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$")
                     mounts:
                       description: 'Mounts lists the volumes, and the folders of the
@@ -2162,7 +2169,7 @@ spec:
                             type: string
                             x-kubernetes-validations:
                             - message: write an absolute path without a colon or a
-                                final slash, such as /var/lib/data
+                                trailing slash, such as /var/lib/data
                               rule: self.matches("^(/[^/:\\x00-\\x1f]+)+$")
                           readOnly:
                             description: ReadOnly forbids writing there. Default false.
@@ -2199,11 +2206,11 @@ spec:
                         - path
                         type: object
                         x-kubernetes-validations:
-                        - message: set one of volume, source and temporary
+                        - message: set one of 'volume', 'source' and 'temporary'
                           rule: '(has(self.volume) ? 1 : 0) + (has(self.source) ?
                             1 : 0) + (self.?temporary.orValue(false) ? 1 : 0) == 1'
-                        - message: subPath is a folder of a volume; for a folder of
-                            the clone, write it in source
+                        - message: '''subPath'' requires ''volume''; to mount a directory
+                            of the cloned repository, put its path in ''source'''
                           rule: '!has(self.subPath) || has(self.volume)'
                       maxItems: 32
                       type: array
@@ -2217,8 +2224,9 @@ spec:
                       maxLength: 30
                       type: string
                       x-kubernetes-validations:
-                      - message: devops, and what begins with devops- or steading-,
-                          are names of the platform's own objects; choose another
+                      - message: the name devops and the prefixes devops- and steading-
+                          are reserved for the platform's own objects; choose another
+                          name
                         rule: self != 'devops' && !self.startsWith('devops-') && !self.startsWith('steading-')
                       - message: write a name of lower-case letters, digits and hyphens,
                           which begins with a letter and does not end in a hyphen
@@ -2276,8 +2284,9 @@ spec:
                             maxLength: 65
                             type: string
                             x-kubernetes-validations:
-                            - message: write a user's name or number, and perhaps
-                                a group's after a colon, such as postgres or 1000:1000
+                            - message: write a user name or UID, optionally followed
+                                by a colon and a group name or GID, such as postgres
+                                or 1000:1000
                               rule: self.matches("^([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*)(:([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*))?$")
                           workingDir:
                             description: 'WorkingDir is the absolute path in which
@@ -2330,8 +2339,9 @@ spec:
                             maxLength: 65
                             type: string
                             x-kubernetes-validations:
-                            - message: write a user's name or number, and perhaps
-                                a group's after a colon, such as postgres or 1000:1000
+                            - message: write a user name or UID, optionally followed
+                                by a colon and a group name or GID, such as postgres
+                                or 1000:1000
                               rule: self.matches("^([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*)(:([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*))?$")
                           workingDir:
                             description: 'WorkingDir is the absolute path in which
@@ -2392,7 +2402,8 @@ spec:
                           type: integer
                       type: object
                       x-kubernetes-validations:
-                      - message: check either a command, or a port and its path
+                      - message: a readiness check cannot combine 'command' with 'port'
+                          or 'path'
                         rule: '!has(self.command) || !has(self.port) && !has(self.path)'
                     restart:
                       description: |-
@@ -2482,7 +2493,7 @@ spec:
                       type: string
                       x-kubernetes-validations:
                       - message: write a number and its unit without a space or a
-                          final B, such as 512Mi or 4Gi
+                          trailing B, such as 512Mi or 4Gi
                         rule: self.matches("^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$")
                     stopTimeoutSeconds:
                       description: 'StopTimeoutSeconds is how long the service''s
@@ -2495,8 +2506,8 @@ spec:
                     stores:
                       description: |-
                         Stores specify how to back up the service's databases, such as [{name: db, recipe: postgres}]. The data must be on a volume that is
-                        listed in mounts. If the service mounts several volumes, set the store's field volumes to those that the dump replaces. Omit the
-                        store's fields workload, container and service. Default: the service's volumes are copied as they are.
+                        listed in mounts. If the service mounts several volumes, list those that the dump replaces in stores[].volumes. Leave the
+                        store's fields "workload", "container" and "service" unset. Default: the service's volumes are copied as they are.
                       items:
                         description: 'A Store specifies how to back up a component''s
                           data: with a recipe, or with a pair of commands in the component''s
@@ -2620,7 +2631,7 @@ spec:
                           type: string
                           x-kubernetes-validations:
                           - message: write a range such as 1.4.x, ^1.4 or '>=1.4 <3';
-                              to follow a tag such as latest, leave range out
+                              to follow a tag such as latest, omit the field 'range'
                             rule: self.matches('^[-<>=!~^ ]*v?[0-9xX*][-0-9A-Za-z.+*<>=!~^|,
                               ]*$')
                         when:
@@ -2665,8 +2676,8 @@ spec:
                           type: object
                       type: object
                       x-kubernetes-validations:
-                      - message: 'when: InWindow and window go together; set both
-                          or neither'
+                      - message: '''when: InWindow'' and the field ''window'' require
+                          each other; set both or neither'
                         rule: has(self.window) == (has(self.when) && self.when ==
                           'InWindow')
                     user:
@@ -2675,8 +2686,8 @@ spec:
                       maxLength: 65
                       type: string
                       x-kubernetes-validations:
-                      - message: write a user's name or number, and perhaps a group's
-                          after a colon, such as postgres or 1000:1000
+                      - message: write a user name or UID, optionally followed by
+                          a colon and a group name or GID, such as postgres or 1000:1000
                         rule: self.matches("^([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*)(:([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*))?$")
                     workingDir:
                       description: 'WorkingDir is the absolute path in which the command
@@ -2691,15 +2702,16 @@ spec:
                   - name
                   type: object
                   x-kubernetes-validations:
-                  - message: ready has no port to check; set ready.port, or add one
-                      to ports
+                  - message: the readiness check has no port to check; set ready.port,
+                      or add an entry to 'ports'
                     rule: '!has(self.ready) || has(self.ready.port) || has(self.ready.command)
                       || has(self.ports) && size(self.ports) > 0'
-                  - message: update follows a tag, and the image has only a digest;
-                      add the tag, as in redis:8@sha256:...
+                  - message: the field 'update' needs a tag to track, but the image
+                      has only a digest; add the tag, as in redis:8@sha256:...
                     rule: '!has(self.update) || !self.image.contains(''@'') || self.image.matches('':[^/@]+@'')'
-                  - message: a service that runs once has neither a ready check nor
-                      stores; remove them, or once
+                  - message: 'a service that runs once cannot have a readiness check
+                      or stores; remove ''ready'' and ''stores'', or remove ''once:
+                      true'''
                     rule: '!self.?once.orValue(false) || !has(self.ready) && !has(self.stores)'
                 maxItems: 32
                 type: array
@@ -2768,8 +2780,8 @@ spec:
                       cores ("16") or millicores ("500m").
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
-                    - message: 'write a number and its unit without a space or a final
-                        B, and with capitals as here: 2, 500m, 512Mi, 4Gi'
+                    - message: write a number and its unit without a space or a trailing
+                        B, such as 2, 500m, 512Mi or 4Gi; units are case-sensitive
                       rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
                   memory:
                     allOf:
@@ -2784,8 +2796,8 @@ spec:
                       in bytes with a unit ("36864Mi").
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
-                    - message: 'write a number and its unit without a space or a final
-                        B, and with capitals as here: 2, 500m, 512Mi, 4Gi'
+                    - message: write a number and its unit without a space or a trailing
+                        B, such as 2, 500m, 512Mi or 4Gi; units are case-sensitive
                       rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
                   storage:
                     allOf:
@@ -2800,8 +2812,8 @@ spec:
                       in bytes with a unit ("72Gi").
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
-                    - message: 'write a number and its unit without a space or a final
-                        B, and with capitals as here: 2, 500m, 512Mi, 4Gi'
+                    - message: write a number and its unit without a space or a trailing
+                        B, such as 2, 500m, 512Mi or 4Gi; units are case-sensitive
                       rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
                 required:
                 - cpu
@@ -2809,8 +2821,8 @@ spec:
                 - storage
                 type: object
                 x-kubernetes-validations:
-                - message: 'an amount is zero or more and below 1E, in digits and
-                    a unit, without sign and exponent: 8, 500m, 20Gi'
+                - message: each quantity must be zero or more and below 1E, written
+                    without a sign or an exponent, such as 8, 500m or 20Gi
                   rule: '[self.cpu, self.memory, self.storage].all(q, string(q).matches(''^[0-9]{1,30}([.][0-9]{1,9})?([KMGTPE]i|[numkMGTPE])?$'')
                     && quantity(string(q)).compareTo(quantity(''1E'')) < 0)'
               state:
@@ -2832,8 +2844,8 @@ spec:
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
-                - message: write one number up to 9999 and one of s, m, h, d, such
-                    as 90m or 14d; for no limit, leave the field out
+                - message: write one number up to 9999 followed by the unit s, m,
+                    h or d, such as 90m or 14d; for no limit, leave the field out
                   rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
               type:
                 description: |-
@@ -2847,7 +2859,7 @@ spec:
                 type: string
                 x-kubernetes-validations:
                 - message: type is immutable; delete the environment and create it
-                    anew
+                    again
                   rule: self == oldSelf
               update:
                 description: |-
@@ -2865,7 +2877,7 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: write a range such as 1.4.x, ^1.4 or '>=1.4 <3'; to
-                        follow a tag such as latest, leave range out
+                        follow a tag such as latest, omit the field 'range'
                       rule: self.matches('^[-<>=!~^ ]*v?[0-9xX*][-0-9A-Za-z.+*<>=!~^|,
                         ]*$')
                   when:
@@ -2910,7 +2922,8 @@ spec:
                     type: object
                 type: object
                 x-kubernetes-validations:
-                - message: 'when: InWindow and window go together; set both or neither'
+                - message: '''when: InWindow'' and the field ''window'' require each
+                    other; set both or neither'
                   rule: has(self.window) == (has(self.when) && self.when == 'InWindow')
               version:
                 description: |-
@@ -2948,7 +2961,7 @@ spec:
                       type: string
                       x-kubernetes-validations:
                       - message: write a number and its unit without a space or a
-                          final B, such as 512Mi or 4Gi
+                          trailing B, such as 512Mi or 4Gi
                         rule: self.matches("^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$")
                     synced:
                       description: |-
@@ -2968,54 +2981,55 @@ spec:
             - type
             type: object
             x-kubernetes-validations:
-            - message: docker is privileged and can leave an isolated network; turn
+            - message: docker is privileged and can bypass network isolation; turn
                 off docker.enabled or network.isolated
               rule: '!(self.?network.?isolated.orValue(false) && self.?docker.?enabled.orValue(false))'
-            - message: 'components are deployed with type runtime only; remove them
-                or set type: runtime'
+            - message: 'components are deployed with ''type: runtime'' only; remove
+                them or set ''type: runtime'''
               rule: self.type == 'runtime' || !has(self.components)
-            - message: 'runtime, repository, hours, stopAfterIdle and expiry are for
-                type runtime only; remove them or set type: runtime'
+            - message: 'the fields runtime, repository, hours, stopAfterIdle, expireAfter
+                and expireAt are for ''type: runtime'' only; remove them or set ''type:
+                runtime'''
               rule: self.type == 'runtime' || !(has(self.runtime) || has(self.repository)
                 || has(self.hours) || has(self.stopAfterIdle) || has(self.expireAfter)
                 || has(self.expireAt))
             - message: a port and a component have the same name, and would have the
-                same Service; rename one
+                same Service; rename the port or the component
               rule: '!has(self.components) || !has(self.runtime) || !has(self.runtime.ports)
                 || self.runtime.ports.all(p, self.components.all(c, c.name != p.name))'
-            - message: version does not choose the tag of runtime.image; write the
-                tag there, as in node:22
+            - message: the field 'version' does not set the tag of runtime.image;
+                add the tag to runtime.image, as in node:22
               rule: '!has(self.version) || !has(self.runtime) || !has(self.runtime.image)
                 || self.runtime.image.matches('':[^/]+$'')'
-            - message: from is for new environments; to replace the data of this one,
-                create a TenantRestore
+            - message: spec.from can be set only on a new environment; to replace
+                the data of an existing environment, create a TenantRestore
               rule: '!has(self.from) || has(oldSelf.from)'
-            - message: 'from and backup are for type runtime only; remove them or
-                set type: runtime'
+            - message: 'spec.from and spec.backup are for ''type: runtime'' only;
+                remove them or set ''type: runtime'''
               rule: self.type == 'runtime' || !(has(self.from) || has(self.backup))
-            - message: 'services and volumes are for type runtime only; remove them
-                or set type: runtime'
+            - message: 'services and volumes are for ''type: runtime'' only; remove
+                them or set ''type: runtime'''
               rule: self.type == 'runtime' || !(has(self.services) || has(self.volumes))
-            - message: update needs type runtime with runtime.image, or with version
-                and update.range
+            - message: 'the field ''update'' needs ''type: runtime''; it also needs
+                either ''runtime.image'', or both ''version'' and ''update.range'''
               rule: '!has(self.update) || self.type == ''runtime'' && (has(self.runtime)
                 && has(self.runtime.image) || has(self.version) && has(self.update.range))'
-            - message: update follows a tag, and runtime.image has only a digest;
-                add the tag, as in node:22@sha256:...
+            - message: the field 'update' needs a tag to track, but runtime.image
+                has only a digest; add the tag, as in node:22@sha256:...
               rule: '!has(self.update) || !has(self.runtime) || !has(self.runtime.image)
                 || !self.runtime.image.contains(''@'') || self.runtime.image.matches('':[^/@]+@'')'
-            - message: a builder needs type runtime and a person
+            - message: 'a builder needs ''type: runtime'' and spec.person'
               rule: '!has(self.builder) || self.type == ''runtime'' && has(self.person)'
-            - message: a builder runs only BuildKit, for one person and as the Tenant's
-                spec.builds says; keep only person, contextRef, network, state and
-                the expiry
+            - message: a builder runs only BuildKit for one user, and is configured
+                by the Tenant's spec.builds; remove all optional fields except builder,
+                person, contextRef, network, state, expireAfter and expireAt
               rule: '!has(self.builder) || !(has(self.version) || has(self.runtime)
                 || has(self.update) || has(self.services) || has(self.volumes) ||
                 has(self.repository) || has(self.from) || has(self.backup) || has(self.hours)
                 || has(self.stopAfterIdle) || has(self.sharedWith) || has(self.size)
                 || has(self.class) || has(self.components) || self.?docker.?enabled.orValue(false))'
-            - message: builder and its person are immutable; delete the environment
-                and create it anew
+            - message: spec.builder and a builder's spec.person are immutable; delete
+                the environment and create it again
               rule: has(self.builder) == has(oldSelf.builder) && (!has(self.builder)
                 || has(self.person) && has(oldSelf.person) && self.person == oldSelf.person
                 && has(self.builder.scope) == has(oldSelf.builder.scope) && (!has(self.builder.scope)
@@ -3236,8 +3250,8 @@ spec:
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
-                - message: write one number up to 9999 and one of s, m, h, d, such
-                    as 90m or 14d; for no limit, leave the field out
+                - message: write one number up to 9999 followed by the unit s, m,
+                    h or d, such as 90m or 14d; for no limit, leave the field out
                   rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
               keptAwakeBy:
                 description: |-
@@ -3447,8 +3461,9 @@ spec:
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
-                    - message: write one number up to 9999 and one of s, m, h, d,
-                        such as 90m or 14d; for no limit, leave the field out
+                    - message: write one number up to 9999 followed by the unit s,
+                        m, h or d, such as 90m or 14d; for no limit, leave the field
+                        out
                       rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                   visited:
                     description: Visited is true while a recent request through the

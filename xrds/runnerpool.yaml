@@ -139,7 +139,7 @@ spec:
                       - name
                       type: object
                       x-kubernetes-validations:
-                      - message: set either value or from
+                      - message: set either 'value' or 'from'
                         rule: '!has(self.value) || !has(self.from)'
                     maxItems: 32
                     type: array
@@ -147,8 +147,9 @@ spec:
                     - name
                     x-kubernetes-list-type: map
                     x-kubernetes-validations:
-                    - message: a runner's variables take no from, since every job
-                        could read it; give jobs their secrets in the forge
+                    - message: a runner's variables cannot use the field 'from', because
+                        every job could read the value; store secrets for jobs in
+                        Forgejo or Gitea
                       rule: self.all(v, !has(v.from))
                   group:
                     description: |-
@@ -205,13 +206,13 @@ spec:
                         description: CPU in cores ("2") or millicores ("500m").
                         x-kubernetes-int-or-string: true
                         x-kubernetes-validations:
-                        - message: write cores or millicores, such as 2 or 500m, and
-                            at least 10m
+                        - message: write cores or millicores, such as 2 or 500m; the
+                            value must be at least 10m
                           rule: string(self).matches('^[0-9.]{1,12}m?$') && isQuantity(string(self))
                             && !quantity(string(self)).isLessThan(quantity('10m'))
-                        - message: 'write a number and its unit without a space or
-                            a final B, and with capitals as here: 2, 500m, 512Mi,
-                            4Gi'
+                        - message: write a number and its unit without a space or
+                            a trailing B, such as 2, 500m, 512Mi or 4Gi; units are
+                            case-sensitive
                           rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
                       memory:
                         allOf:
@@ -225,13 +226,13 @@ spec:
                         description: Memory in bytes with a unit ("4Gi").
                         x-kubernetes-int-or-string: true
                         x-kubernetes-validations:
-                        - message: write memory in Mi or Gi, such as 512Mi or 4Gi,
-                            and at least 6Mi
+                        - message: write memory in Mi or Gi, such as 512Mi or 4Gi;
+                            the value must be at least 6Mi
                           rule: string(self).matches('^[0-9.]{1,15}([kKMGT]i?)?$')
                             && isQuantity(string(self)) && !quantity(string(self)).isLessThan(quantity('6Mi'))
-                        - message: 'write a number and its unit without a space or
-                            a final B, and with capitals as here: 2, 500m, 512Mi,
-                            4Gi'
+                        - message: write a number and its unit without a space or
+                            a trailing B, such as 2, 500m, 512Mi or 4Gi; units are
+                            case-sensitive
                           rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
                     required:
                     - cpu
@@ -301,8 +302,8 @@ spec:
                         minLength: 1
                         type: string
                         x-kubernetes-validations:
-                        - message: write the organization's name as its URL has it,
-                            such as acme, without slashes or spaces
+                        - message: write the organization's name as it appears in
+                            its URL, such as acme, without slashes or spaces
                           rule: self.matches('^[0-9a-zA-Z]([-._]?[0-9a-zA-Z])*$')
                       repository:
                         description: |-
@@ -360,12 +361,10 @@ spec:
                     maxLength: 512
                     type: string
                     x-kubernetes-validations:
-                    - message: write the address of the server's start page, such
-                        as https://git.example.com, without user, password, query
-                        or spaces
+                    - message: write the server's base URL, such as https://git.example.com,
+                        without user, password, query or spaces
                       rule: self.matches(r'^https?://(\[[0-9a-fA-F:.]+\]|[^/?#@\s:\[\]]+)(:[0-9]{1,5})?(/[^?#\s]*)?$')
-                    - message: write the address of the server's start page, without
-                        /api/v1
+                    - message: write the server's base URL, without /api/v1
                       rule: '!self.matches(''/api/v1/*$'')'
                 required:
                 - scope
@@ -402,8 +401,8 @@ spec:
                         minLength: 1
                         type: string
                         x-kubernetes-validations:
-                        - message: write the organization's name as its URL has it,
-                            such as acme, without slashes or spaces
+                        - message: write the organization's name as it appears in
+                            its URL, such as acme, without slashes or spaces
                           rule: self.matches('^[0-9a-zA-Z]([-._]?[0-9a-zA-Z])*$')
                       repository:
                         description: |-
@@ -461,12 +460,10 @@ spec:
                     maxLength: 512
                     type: string
                     x-kubernetes-validations:
-                    - message: write the address of the server's start page, such
-                        as https://git.example.com, without user, password, query
-                        or spaces
+                    - message: write the server's base URL, such as https://git.example.com,
+                        without user, password, query or spaces
                       rule: self.matches(r'^https?://(\[[0-9a-fA-F:.]+\]|[^/?#@\s:\[\]]+)(:[0-9]{1,5})?(/[^?#\s]*)?$')
-                    - message: write the address of the server's start page, without
-                        /api/v1
+                    - message: write the server's base URL, without /api/v1
                       rule: '!self.matches(''/api/v1/*$'')'
                 required:
                 - scope
@@ -547,9 +544,9 @@ spec:
                   minLength: 1
                   type: string
                   x-kubernetes-validations:
-                  - message: 'a label is the name alone, as jobs have it in runs-on:
-                      no kind or image after a colon, no commas or question marks,
-                      and no spaces around it'
+                  - message: a label must be only the name that jobs use in runs-on,
+                      without a :kind or :image suffix, commas, question marks or
+                      surrounding spaces
                     rule: self.matches('^[^\\s,:?]([^,:?]*[^\\s,:?])?$')
                 maxItems: 32
                 minItems: 1
@@ -599,9 +596,9 @@ spec:
                         x-kubernetes-validations:
                         - message: write the size in Mi, Gi or Ti, such as 20Gi
                           rule: string(self).matches('^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$')
-                        - message: 'write a number and its unit without a space or
-                            a final B, and with capitals as here: 2, 500m, 512Mi,
-                            4Gi'
+                        - message: write a number and its unit without a space or
+                            a trailing B, such as 2, 500m, 512Mi or 4Gi; units are
+                            case-sensitive
                           rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
                     required:
                     - size
@@ -648,13 +645,13 @@ spec:
                             description: CPU in cores ("2") or millicores ("500m").
                             x-kubernetes-int-or-string: true
                             x-kubernetes-validations:
-                            - message: write cores or millicores, such as 2 or 500m,
-                                and at least 10m
+                            - message: write cores or millicores, such as 2 or 500m;
+                                the value must be at least 10m
                               rule: string(self).matches('^[0-9.]{1,12}m?$') && isQuantity(string(self))
                                 && !quantity(string(self)).isLessThan(quantity('10m'))
-                            - message: 'write a number and its unit without a space
-                                or a final B, and with capitals as here: 2, 500m,
-                                512Mi, 4Gi'
+                            - message: write a number and its unit without a space
+                                or a trailing B, such as 2, 500m, 512Mi or 4Gi; units
+                                are case-sensitive
                               rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
                           memory:
                             allOf:
@@ -669,12 +666,12 @@ spec:
                             x-kubernetes-int-or-string: true
                             x-kubernetes-validations:
                             - message: write memory in Mi or Gi, such as 512Mi or
-                                4Gi, and at least 6Mi
+                                4Gi; the value must be at least 6Mi
                               rule: string(self).matches('^[0-9.]{1,15}([kKMGT]i?)?$')
                                 && isQuantity(string(self)) && !quantity(string(self)).isLessThan(quantity('6Mi'))
-                            - message: 'write a number and its unit without a space
-                                or a final B, and with capitals as here: 2, 500m,
-                                512Mi, 4Gi'
+                            - message: write a number and its unit without a space
+                                or a trailing B, such as 2, 500m, 512Mi or 4Gi; units
+                                are case-sensitive
                               rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
                         required:
                         - cpu
@@ -829,14 +826,14 @@ spec:
             x-kubernetes-validations:
             - message: a pool needs exactly one of forgejo and gitea
               rule: has(self.forgejo) != has(self.gitea)
-            - message: 'Gitea cannot give a runner one chosen job, which assignment
-                Targeted and fairness need: leave both out'
+            - message: 'Gitea cannot assign a specific job to a runner, so ''assignment:
+                Targeted'' and ''fairness'' are not supported: remove both fields'
               rule: '!has(self.gitea) || self.assignment == ''Any'' && self.fairness
                 == ''None'''
-            - message: each label of images has to be among labels
+            - message: each label in spec.images must also be listed in spec.labels
               rule: '!has(self.images) || self.images.all(i, i.label in self.labels)'
             - message: 'images need a docker daemon: set pod.docker, or use a vm whose
-                guest has one'
+                guest runs docker'
               rule: '!has(self.images) || size(self.images) == 0 || has(self.vm) ||
                 has(self.pod) && has(self.pod.docker)'
             - message: a pool needs exactly one of pod, vm and engine
@@ -846,8 +843,8 @@ spec:
               rule: self.minRunners <= self.maxRunners
             - message: minRunners of a schedule must not exceed maxRunners
               rule: '!has(self.schedule) || self.schedule.all(s, s.minRunners <= self.maxRunners)'
-            - message: 'fairness needs assignment Targeted: a runner that takes any
-                job takes the oldest'
+            - message: '''fairness'' needs ''assignment: Targeted'', because with
+                ''assignment: Any'' a runner always takes the oldest job'
               rule: self.fairness == 'None' || self.assignment == 'Targeted'
             - message: startupTimeoutSeconds must not exceed jobTimeoutSeconds
               rule: self.startupTimeoutSeconds <= self.jobTimeoutSeconds

@@ -106,8 +106,9 @@ spec:
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
-                    - message: write one number up to 9999 and one of s, m, h, d,
-                        such as 90m or 14d; for no limit, leave the field out
+                    - message: write one number up to 9999 followed by the unit s,
+                        m, h or d, such as 90m or 14d; for no limit, leave the field
+                        out
                       rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                   minInterval:
                     default: 12h
@@ -116,8 +117,9 @@ spec:
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
-                    - message: write one number up to 9999 and one of s, m, h, d,
-                        such as 90m or 14d; for no limit, leave the field out
+                    - message: write one number up to 9999 followed by the unit s,
+                        m, h or d, such as 90m or 14d; for no limit, leave the field
+                        out
                       rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                   recipients:
                     description: 'Recipients are age public keys of the tenant that
@@ -163,12 +165,13 @@ spec:
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
-                    - message: write one number up to 9999 and one of s, m, h, d,
-                        such as 90m or 14d; for no limit, leave the field out
+                    - message: write one number up to 9999 followed by the unit s,
+                        m, h or d, such as 90m or 14d; for no limit, leave the field
+                        out
                       rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                 type: object
                 x-kubernetes-validations:
-                - message: recipientsOnly needs at least one of recipients
+                - message: recipientsOnly needs at least one entry in recipients
                   rule: '!self.?recipientsOnly.orValue(false) || size(self.?recipients.orValue([]))
                     > 0'
               builds:
@@ -218,8 +221,8 @@ spec:
                           - multipleOf: 1
                         - anyOf:
                           - enum:
-                            - 'write a number and its unit without a space or a final
-                              B, and with capitals as here: 2, 500m, 512Mi, 4Gi'
+                            - write a number and its unit without a space or a trailing
+                              B, such as 2, 500m, 512Mi or 4Gi; units are case-sensitive
                           - pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                         anyOf:
                         - type: integer
@@ -235,8 +238,8 @@ spec:
                           - multipleOf: 1
                         - anyOf:
                           - enum:
-                            - 'write a number and its unit without a space or a final
-                              B, and with capitals as here: 2, 500m, 512Mi, 4Gi'
+                            - write a number and its unit without a space or a trailing
+                              B, such as 2, 500m, 512Mi or 4Gi; units are case-sensitive
                           - pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                         anyOf:
                         - type: integer
@@ -252,8 +255,8 @@ spec:
                           - multipleOf: 1
                         - anyOf:
                           - enum:
-                            - 'write a number and its unit without a space or a final
-                              B, and with capitals as here: 2, 500m, 512Mi, 4Gi'
+                            - write a number and its unit without a space or a trailing
+                              B, such as 2, 500m, 512Mi or 4Gi; units are case-sensitive
                           - pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                         anyOf:
                         - type: integer
@@ -267,8 +270,8 @@ spec:
                     - storage
                     type: object
                     x-kubernetes-validations:
-                    - message: 'an amount is zero or more and below 1E, in digits
-                        and a unit, without sign and exponent: 8, 500m, 20Gi'
+                    - message: each quantity must be zero or more and below 1E, written
+                        without a sign or an exponent, such as 8, 500m or 20Gi
                       rule: '[self.cpu, self.memory, self.storage].all(q, string(q).matches(''^[0-9]{1,30}([.][0-9]{1,9})?([KMGTPE]i|[numkMGTPE])?$'')
                         && quantity(string(q)).compareTo(quantity(''1E'')) < 0)'
                   stopAfterIdle:
@@ -277,8 +280,9 @@ spec:
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
-                    - message: write one number up to 9999 and one of s, m, h, d,
-                        such as 90m or 14d; for no limit, leave the field out
+                    - message: write one number up to 9999 followed by the unit s,
+                        m, h or d, such as 90m or 14d; for no limit, leave the field
+                        out
                       rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                 type: object
                 x-kubernetes-map-type: atomic
@@ -353,8 +357,9 @@ spec:
                         maxLength: 32
                         type: string
                         x-kubernetes-validations:
-                        - message: write one number up to 9999 and one of s, m, h,
-                            d, such as 90m or 14d; for no limit, leave the field out
+                        - message: write one number up to 9999 followed by the unit
+                            s, m, h or d, such as 90m or 14d; for no limit, leave
+                            the field out
                           rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                       hours:
                         description: |-
@@ -400,8 +405,9 @@ spec:
                         maxLength: 32
                         type: string
                         x-kubernetes-validations:
-                        - message: write one number up to 9999 and one of s, m, h,
-                            d, such as 90m or 14d; for no limit, leave the field out
+                        - message: write one number up to 9999 followed by the unit
+                            s, m, h or d, such as 90m or 14d; for no limit, leave
+                            the field out
                           rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                     type: object
                   expose:
@@ -443,8 +449,9 @@ spec:
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
-                    - message: write one number up to 9999 and one of s, m, h, d,
-                        such as 90m or 14d; for no limit, leave the field out
+                    - message: write one number up to 9999 followed by the unit s,
+                        m, h or d, such as 90m or 14d; for no limit, leave the field
+                        out
                       rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                   maxIdle:
                     description: |-
@@ -453,8 +460,9 @@ spec:
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
-                    - message: write one number up to 9999 and one of s, m, h, d,
-                        such as 90m or 14d; for no limit, leave the field out
+                    - message: write one number up to 9999 followed by the unit s,
+                        m, h or d, such as 90m or 14d; for no limit, leave the field
+                        out
                       rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                   whileStopped:
                     description: |-
@@ -501,18 +509,18 @@ spec:
                   - name
                   type: object
                   x-kubernetes-validations:
-                  - message: 'write an account as {kind: ServiceAccount, name: NAME,
-                      namespace: NAMESPACE}'
+                  - message: 'write a ServiceAccount as {kind: ServiceAccount, name:
+                      NAME, namespace: NAMESPACE}'
                     messageExpression: '''write this owner as {kind: ServiceAccount,
                       name: %s, namespace: %s}''.format([self.name.split('':'')[3],
                       self.name.split('':'')[2]])'
                     rule: '!self.name.startsWith(''system:serviceaccount:'')'
                   - message: a ServiceAccount needs its namespace; users and groups
-                      have none
+                      must not have a namespace
                     rule: self.name.startsWith('system:') || (self.kind == 'ServiceAccount')
                       == (has(self.__namespace__) && size(self.__namespace__) > 0)
-                  - message: 'no ServiceAccount can have that name: use lower-case
-                      letters, digits, hyphens and dots'
+                  - message: 'invalid ServiceAccount name: use lower-case letters,
+                      digits, hyphens and dots'
                     rule: self.name.startsWith('system:') || self.kind != 'ServiceAccount'
                       || !format.dns1123Subdomain().validate(self.name).hasValue()
                 maxItems: 64
@@ -559,18 +567,18 @@ spec:
                   - name
                   type: object
                   x-kubernetes-validations:
-                  - message: 'write an account as {kind: ServiceAccount, name: NAME,
-                      namespace: NAMESPACE}'
+                  - message: 'write a ServiceAccount as {kind: ServiceAccount, name:
+                      NAME, namespace: NAMESPACE}'
                     messageExpression: '''write this owner as {kind: ServiceAccount,
                       name: %s, namespace: %s}''.format([self.name.split('':'')[3],
                       self.name.split('':'')[2]])'
                     rule: '!self.name.startsWith(''system:serviceaccount:'')'
                   - message: a ServiceAccount needs its namespace; users and groups
-                      have none
+                      must not have a namespace
                     rule: self.name.startsWith('system:') || (self.kind == 'ServiceAccount')
                       == (has(self.__namespace__) && size(self.__namespace__) > 0)
-                  - message: 'no ServiceAccount can have that name: use lower-case
-                      letters, digits, hyphens and dots'
+                  - message: 'invalid ServiceAccount name: use lower-case letters,
+                      digits, hyphens and dots'
                     rule: self.name.startsWith('system:') || self.kind != 'ServiceAccount'
                       || !format.dns1123Subdomain().validate(self.name).hasValue()
                 maxItems: 64
@@ -601,7 +609,8 @@ spec:
                     maxProperties: 32
                     type: object
                     x-kubernetes-validations:
-                    - message: the amount of an extended resource is zero or more
+                    - message: the amount of an extended resource must be zero or
+                        more
                       rule: self.all(k, self[k] >= 0)
                   maxEnvironments:
                     default: 10
@@ -634,9 +643,9 @@ spec:
                           in cores ("16") or millicores ("500m").
                         x-kubernetes-int-or-string: true
                         x-kubernetes-validations:
-                        - message: 'write a number and its unit without a space or
-                            a final B, and with capitals as here: 2, 500m, 512Mi,
-                            4Gi'
+                        - message: write a number and its unit without a space or
+                            a trailing B, such as 2, 500m, 512Mi or 4Gi; units are
+                            case-sensitive
                           rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
                       memory:
                         allOf:
@@ -651,9 +660,9 @@ spec:
                           in bytes with a unit ("36864Mi").
                         x-kubernetes-int-or-string: true
                         x-kubernetes-validations:
-                        - message: 'write a number and its unit without a space or
-                            a final B, and with capitals as here: 2, 500m, 512Mi,
-                            4Gi'
+                        - message: write a number and its unit without a space or
+                            a trailing B, such as 2, 500m, 512Mi or 4Gi; units are
+                            case-sensitive
                           rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
                       storage:
                         allOf:
@@ -668,9 +677,9 @@ spec:
                           in bytes with a unit ("72Gi").
                         x-kubernetes-int-or-string: true
                         x-kubernetes-validations:
-                        - message: 'write a number and its unit without a space or
-                            a final B, and with capitals as here: 2, 500m, 512Mi,
-                            4Gi'
+                        - message: write a number and its unit without a space or
+                            a trailing B, such as 2, 500m, 512Mi or 4Gi; units are
+                            case-sensitive
                           rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
                     required:
                     - cpu
@@ -678,8 +687,8 @@ spec:
                     - storage
                     type: object
                     x-kubernetes-validations:
-                    - message: 'an amount is zero or more and below 1E, in digits
-                        and a unit, without sign and exponent: 8, 500m, 20Gi'
+                    - message: each quantity must be zero or more and below 1E, written
+                        without a sign or an exponent, such as 8, 500m or 20Gi
                       rule: '[self.cpu, self.memory, self.storage].all(q, string(q).matches(''^[0-9]{1,30}([.][0-9]{1,9})?([KMGTPE]i|[numkMGTPE])?$'')
                         && quantity(string(q)).compareTo(quantity(''1E'')) < 0)'
                   perPerson:
@@ -713,9 +722,9 @@ spec:
                               in cores ("16") or millicores ("500m").
                             x-kubernetes-int-or-string: true
                             x-kubernetes-validations:
-                            - message: 'write a number and its unit without a space
-                                or a final B, and with capitals as here: 2, 500m,
-                                512Mi, 4Gi'
+                            - message: write a number and its unit without a space
+                                or a trailing B, such as 2, 500m, 512Mi or 4Gi; units
+                                are case-sensitive
                               rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
                           memory:
                             allOf:
@@ -730,9 +739,9 @@ spec:
                               limits, in bytes with a unit ("36864Mi").
                             x-kubernetes-int-or-string: true
                             x-kubernetes-validations:
-                            - message: 'write a number and its unit without a space
-                                or a final B, and with capitals as here: 2, 500m,
-                                512Mi, 4Gi'
+                            - message: write a number and its unit without a space
+                                or a trailing B, such as 2, 500m, 512Mi or 4Gi; units
+                                are case-sensitive
                               rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
                           storage:
                             allOf:
@@ -747,9 +756,9 @@ spec:
                               requests, in bytes with a unit ("72Gi").
                             x-kubernetes-int-or-string: true
                             x-kubernetes-validations:
-                            - message: 'write a number and its unit without a space
-                                or a final B, and with capitals as here: 2, 500m,
-                                512Mi, 4Gi'
+                            - message: write a number and its unit without a space
+                                or a trailing B, such as 2, 500m, 512Mi or 4Gi; units
+                                are case-sensitive
                               rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
                         required:
                         - cpu
@@ -757,8 +766,9 @@ spec:
                         - storage
                         type: object
                         x-kubernetes-validations:
-                        - message: 'an amount is zero or more and below 1E, in digits
-                            and a unit, without sign and exponent: 8, 500m, 20Gi'
+                        - message: each quantity must be zero or more and below 1E,
+                            written without a sign or an exponent, such as 8, 500m
+                            or 20Gi
                           rule: '[self.cpu, self.memory, self.storage].all(q, string(q).matches(''^[0-9]{1,30}([.][0-9]{1,9})?([KMGTPE]i|[numkMGTPE])?$'')
                             && quantity(string(q)).compareTo(quantity(''1E'')) < 0)'
                     type: object
@@ -784,9 +794,9 @@ spec:
                           in cores ("16") or millicores ("500m").
                         x-kubernetes-int-or-string: true
                         x-kubernetes-validations:
-                        - message: 'write a number and its unit without a space or
-                            a final B, and with capitals as here: 2, 500m, 512Mi,
-                            4Gi'
+                        - message: write a number and its unit without a space or
+                            a trailing B, such as 2, 500m, 512Mi or 4Gi; units are
+                            case-sensitive
                           rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
                       memory:
                         allOf:
@@ -801,9 +811,9 @@ spec:
                           in bytes with a unit ("36864Mi").
                         x-kubernetes-int-or-string: true
                         x-kubernetes-validations:
-                        - message: 'write a number and its unit without a space or
-                            a final B, and with capitals as here: 2, 500m, 512Mi,
-                            4Gi'
+                        - message: write a number and its unit without a space or
+                            a trailing B, such as 2, 500m, 512Mi or 4Gi; units are
+                            case-sensitive
                           rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
                       storage:
                         allOf:
@@ -818,9 +828,9 @@ spec:
                           in bytes with a unit ("72Gi").
                         x-kubernetes-int-or-string: true
                         x-kubernetes-validations:
-                        - message: 'write a number and its unit without a space or
-                            a final B, and with capitals as here: 2, 500m, 512Mi,
-                            4Gi'
+                        - message: write a number and its unit without a space or
+                            a trailing B, such as 2, 500m, 512Mi or 4Gi; units are
+                            case-sensitive
                           rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
                     required:
                     - cpu
@@ -828,8 +838,8 @@ spec:
                     - storage
                     type: object
                     x-kubernetes-validations:
-                    - message: 'an amount is zero or more and below 1E, in digits
-                        and a unit, without sign and exponent: 8, 500m, 20Gi'
+                    - message: each quantity must be zero or more and below 1E, written
+                        without a sign or an exponent, such as 8, 500m or 20Gi
                       rule: '[self.cpu, self.memory, self.storage].all(q, string(q).matches(''^[0-9]{1,30}([.][0-9]{1,9})?([KMGTPE]i|[numkMGTPE])?$'')
                         && quantity(string(q)).compareTo(quantity(''1E'')) < 0)'
                 type: object
@@ -846,8 +856,9 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: prefix is host[:port]/path, the path in lower case
-                        and without scheme, tag, digest or trailing slash, e.g. ghcr.io/acme
+                    - message: prefix must be host[:port]/path, with a lower-case
+                        path and without scheme, tag, digest or trailing slash, e.g.
+                        ghcr.io/acme
                       rule: self.matches('^[a-zA-Z0-9]([a-zA-Z0-9.-]*[a-zA-Z0-9])?(:[0-9]+)?(/[a-z0-9]+(([.]|_|__|-+)[a-z0-9]+)*)*$')
                   pullSecretRef:
                     description: |-
@@ -907,18 +918,18 @@ spec:
                   - name
                   type: object
                   x-kubernetes-validations:
-                  - message: 'write an account as {kind: ServiceAccount, name: NAME,
-                      namespace: NAMESPACE}'
+                  - message: 'write a ServiceAccount as {kind: ServiceAccount, name:
+                      NAME, namespace: NAMESPACE}'
                     messageExpression: '''write this owner as {kind: ServiceAccount,
                       name: %s, namespace: %s}''.format([self.name.split('':'')[3],
                       self.name.split('':'')[2]])'
                     rule: '!self.name.startsWith(''system:serviceaccount:'')'
                   - message: a ServiceAccount needs its namespace; users and groups
-                      have none
+                      must not have a namespace
                     rule: self.name.startsWith('system:') || (self.kind == 'ServiceAccount')
                       == (has(self.__namespace__) && size(self.__namespace__) > 0)
-                  - message: 'no ServiceAccount can have that name: use lower-case
-                      letters, digits, hyphens and dots'
+                  - message: 'invalid ServiceAccount name: use lower-case letters,
+                      digits, hyphens and dots'
                     rule: self.name.startsWith('system:') || self.kind != 'ServiceAccount'
                       || !format.dns1123Subdomain().validate(self.name).hasValue()
                 maxItems: 64
@@ -927,9 +938,9 @@ spec:
             x-kubernetes-validations:
             - message: builds need a registry for their images; set spec.registry
               rule: '!has(self.builds) || has(self.registry)'
-            - message: builds can read the pull Secret; give builds.pushSecretRef
-                a Secret of its own, and registry.pullSecretRef one that can only
-                pull
+            - message: builds can read the pull Secret, so it must not allow pushing;
+                use a separate Secret for builds.pushSecretRef, and a pull-only Secret
+                for registry.pullSecretRef
               rule: '!has(self.builds) || !has(self.builds.pushSecretRef) || !has(self.registry)
                 || !has(self.registry.pullSecretRef) || self.registry.pullSecretRef.name
                 != self.builds.pushSecretRef.name'

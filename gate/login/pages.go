@@ -29,8 +29,8 @@ var brokenLink = errorpage.Page{
 var notInvited = errorpage.Page{
 	Status: http.StatusForbidden, Tone: errorpage.Locked, Title: "This browser is not signed in",
 	Text: "Open your invitation link in this browser. You are then redirected back here. The platform's operator can invite you. " +
-		"If you already have a kubeconfig for the cluster, run \"kubectl steading open\" to sign in to an environment.",
-	Advice: "If your terminal is signed in, this command prints a link for the browser:", Command: "kubectl steading login --link",
+		"If you use a kubeconfig instead of an invitation, run \"kubectl steading open\" to get a sign-in link for an environment.",
+	Advice: "If you accepted your invitation in a terminal, this command prints a link for the browser:", Command: "kubectl steading login --link",
 }
 
 // fail shows a page that explains why a sign-in has failed. Unless retry is empty, the page has a button that links to that URL. Causes

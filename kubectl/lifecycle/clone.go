@@ -40,7 +40,7 @@ func (o *Clone) Run(ctx context.Context) error {
 	case o.IsDryRun() && o.From == "":
 		return terminal.UsageError("--dry-run does not create a backup: select an existing backup with --from")
 	case o.Format != "" && len(o.Copies) > 1:
-		return terminal.UsageError("-o prints one manifest: name one copy")
+		return terminal.UsageError("-o can print only one manifest: specify only one new environment, or omit -o")
 	}
 	source, err := o.Caller.BackupSource(ctx, o.Source)
 	if err != nil {

@@ -146,8 +146,9 @@ spec:
                         maxLength: 32
                         type: string
                         x-kubernetes-validations:
-                        - message: write one number up to 9999 and one of s, m, h,
-                            d, such as 90m or 14d; for no limit, leave the field out
+                        - message: write one number up to 9999 followed by the unit
+                            s, m, h or d, such as 90m or 14d; for no limit, leave
+                            the field out
                           rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                       minInterval:
                         default: 12h
@@ -156,8 +157,9 @@ spec:
                         maxLength: 32
                         type: string
                         x-kubernetes-validations:
-                        - message: write one number up to 9999 and one of s, m, h,
-                            d, such as 90m or 14d; for no limit, leave the field out
+                        - message: write one number up to 9999 followed by the unit
+                            s, m, h or d, such as 90m or 14d; for no limit, leave
+                            the field out
                           rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                       recipients:
                         description: 'Recipients are age public keys of the tenant
@@ -203,12 +205,13 @@ spec:
                         maxLength: 32
                         type: string
                         x-kubernetes-validations:
-                        - message: write one number up to 9999 and one of s, m, h,
-                            d, such as 90m or 14d; for no limit, leave the field out
+                        - message: write one number up to 9999 followed by the unit
+                            s, m, h or d, such as 90m or 14d; for no limit, leave
+                            the field out
                           rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                     type: object
                     x-kubernetes-validations:
-                    - message: recipientsOnly needs at least one of recipients
+                    - message: recipientsOnly needs at least one entry in recipients
                       rule: '!self.?recipientsOnly.orValue(false) || size(self.?recipients.orValue([]))
                         > 0'
                 required:

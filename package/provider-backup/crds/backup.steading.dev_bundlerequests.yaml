@@ -207,11 +207,12 @@ spec:
             - type
             type: object
             x-kubernetes-validations:
-            - message: a request cannot be changed; create another
+            - message: a request cannot be changed; create another BundleRequest
               rule: self == oldSelf
-            - message: name the environment in from.environment
+            - message: from.environment is required
               rule: has(self.from.environment)
-            - message: set encryption for type File, and only for that
+            - message: encryption is required for type File, and not allowed for other
+                types
               rule: has(self.encryption) == (self.type == 'File')
           status:
             description: BundleRequestStatus is the progress and the result of a BundleRequest.

@@ -108,8 +108,9 @@ spec:
                         maxLength: 32
                         type: string
                         x-kubernetes-validations:
-                        - message: write one number up to 9999 and one of s, m, h,
-                            d, such as 90m or 14d; for no limit, leave the field out
+                        - message: write one number up to 9999 followed by the unit
+                            s, m, h or d, such as 90m or 14d; for no limit, leave
+                            the field out
                           rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                     required:
                     - period
@@ -171,8 +172,8 @@ spec:
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
-                - message: write one number up to 9999 and one of s, m, h, d, such
-                    as 90m or 14d; for no limit, leave the field out
+                - message: write one number up to 9999 followed by the unit s, m,
+                    h or d, such as 90m or 14d; for no limit, leave the field out
                   rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
               keysSecretRef:
                 description: |-
@@ -203,8 +204,8 @@ spec:
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
-                - message: write one number up to 9999 and one of s, m, h, d, such
-                    as 90m or 14d; for no limit, leave the field out
+                - message: write one number up to 9999 followed by the unit s, m,
+                    h or d, such as 90m or 14d; for no limit, leave the field out
                   rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
               maxRestore:
                 default: 6h
@@ -214,8 +215,8 @@ spec:
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
-                - message: write one number up to 9999 and one of s, m, h, d, such
-                    as 90m or 14d; for no limit, leave the field out
+                - message: write one number up to 9999 followed by the unit s, m,
+                    h or d, such as 90m or 14d; for no limit, leave the field out
                   rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
               recipients:
                 description: 'Recipients are additional age public keys that can decrypt
@@ -362,9 +363,9 @@ spec:
                                 maxLength: 32
                                 type: string
                                 x-kubernetes-validations:
-                                - message: write one number up to 9999 and one of
-                                    s, m, h, d, such as 90m or 14d; for no limit,
-                                    leave the field out
+                                - message: write one number up to 9999 followed by
+                                    the unit s, m, h or d, such as 90m or 14d; for
+                                    no limit, leave the field out
                                   rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                             required:
                             - period

@@ -180,8 +180,9 @@ spec:
                           pattern: ^[a-z]([-a-z0-9]*[a-z0-9])?$
                           type: string
                           x-kubernetes-validations:
-                          - message: devops, mcp, edge and what begins with devops-
-                              are names of the runtime's own objects; choose another
+                          - message: the names devops, mcp and edge and the prefix
+                              devops- are reserved for the runtime's own objects;
+                              choose another name
                             rule: '!(self in [''devops'', ''mcp'', ''edge'']) && !self.startsWith(''devops-'')'
                         stores:
                           description: |-
@@ -290,8 +291,8 @@ spec:
                               type: string
                               x-kubernetes-validations:
                               - message: write a range such as 1.4.x, ^1.4 or '>=1.4
-                                  <3'; to follow a tag such as latest, leave range
-                                  out
+                                  <3'; to follow a tag such as latest, omit the field
+                                  'range'
                                 rule: self.matches('^[-<>=!~^ ]*v?[0-9xX*][-0-9A-Za-z.+*<>=!~^|,
                                   ]*$')
                             when:
@@ -336,11 +337,11 @@ spec:
                               type: object
                           type: object
                           x-kubernetes-validations:
-                          - message: a component is updated within a range; set update.range,
-                              such as 1.4.x
+                          - message: updating a component requires a version range;
+                              set update.range, such as 1.4.x
                             rule: has(self.range)
-                          - message: 'when: InWindow and window go together; set both
-                              or neither'
+                          - message: '''when: InWindow'' and the field ''window''
+                              require each other; set both or neither'
                             rule: has(self.window) == (has(self.when) && self.when
                               == 'InWindow')
                         values:
@@ -426,8 +427,9 @@ spec:
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
-                    - message: write one number up to 9999 and one of s, m, h, d,
-                        such as 90m or 14d; for no limit, leave the field out
+                    - message: write one number up to 9999 followed by the unit s,
+                        m, h or d, such as 90m or 14d; for no limit, leave the field
+                        out
                       rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                 required:
                 - claim

@@ -101,8 +101,8 @@ spec:
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
-                - message: write one number up to 9999 and one of s, m, h, d, such
-                    as 90m or 14d; for no limit, leave the field out
+                - message: write one number up to 9999 followed by the unit s, m,
+                    h or d, such as 90m or 14d; for no limit, leave the field out
                   rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
               requester:
                 description: |-
@@ -140,7 +140,7 @@ spec:
                 type: string
             type: object
             x-kubernetes-validations:
-            - message: an export cannot be changed; create another
+            - message: an export cannot be changed; create another TenantExport
               rule: self == oldSelf
           status:
             description: TenantExportStatus is the progress of an export.

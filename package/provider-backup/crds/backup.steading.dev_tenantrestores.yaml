@@ -205,18 +205,19 @@ spec:
             - from
             type: object
             x-kubernetes-validations:
-            - message: a restore cannot be changed; create another
+            - message: a restore cannot be changed; create another TenantRestore
               rule: self == oldSelf
-            - message: volume and overwrite need a path
+            - message: the fields 'volume' and 'overwrite' need a path
               rule: has(self.path) || !(has(self.volume) || has(self.overwrite))
-            - message: 'a service is restored as a whole: leave out component and
-                path'
+            - message: 'a service is restored as a whole: remove the fields ''component''
+                and ''path'''
               rule: '!has(self.service) || !(has(self.component) || has(self.path))'
-            - message: set environment and environmentUID, which is its metadata.uid;
-                or set all
+            - message: set environment and environmentUID (the Environment's metadata.uid),
+                or set spec.all
               rule: has(self.all) || has(self.environment) && has(self.environmentUID)
-            - message: 'all restores each environment whole, from its own backup:
-                leave out environment, from.environment, component, service and path'
+            - message: 'spec.all restores each environment completely from its own
+                backup: remove the fields environment, from.environment, component,
+                service and path'
               rule: '!has(self.all) || !(has(self.environment) || has(self.component)
                 || has(self.service) || has(self.path) || has(self.from.environment))'
           status:

@@ -83,7 +83,7 @@ spec:
                     maxLength: 45
                     type: string
                     x-kubernetes-validations:
-                    - message: give one IP address of the machine
+                    - message: must be one IP address of the machine
                       rule: isIP(self) && !ip(self).isUnspecified()
                     - message: 'the address is immutable, since containers are bound
                         to it: create another EngineNode'
@@ -181,8 +181,8 @@ spec:
                             type: object
                         type: object
                         x-kubernetes-validations:
-                        - message: credentials needs exactly one of secretRef, externalSecret
-                            and age
+                        - message: '''credentials'' needs exactly one of ''secretRef'',
+                            ''externalSecret'' and ''age'''
                           rule: '[has(self.secretRef), has(self.externalSecret), has(self.age)].exists_one(x,
                             x)'
                       drain:
@@ -230,7 +230,7 @@ spec:
                     - name
                     type: object
                     x-kubernetes-validations:
-                    - message: name the Secret
+                    - message: the Secret's name is required
                       rule: size(self.name) > 0
                   endpoint:
                     description: |-
@@ -239,12 +239,13 @@ spec:
                     maxLength: 300
                     type: string
                     x-kubernetes-validations:
-                    - message: 'the known endpoints are: tcp://host:port, unix:///path,
-                        process://[user@]host[:port], virt-grpc://host:port, mock://name'
+                    - message: 'endpoint must have one of these forms: tcp://host:port,
+                        unix:///path, process://[user@]host[:port], virt-grpc://host:port,
+                        mock://name'
                       rule: self.matches('^((tcp|virt-grpc)://[^/@?#]+:[0-9]{1,5}|unix:///[^?#]+|process://([^/@?#:]+@)?[^/@?#]+|mock://[a-z0-9.-]+)$')
                         && isURL(self)
-                    - message: 'the endpoint is immutable, since workloads would stay
-                        behind: create another EngineNode'
+                    - message: 'the endpoint is immutable, because existing workloads
+                        would remain on the old machine: create another EngineNode'
                       rule: self == oldSelf
                   firewalled:
                     description: |-
@@ -272,10 +273,11 @@ spec:
                 - endpoint
                 type: object
                 x-kubernetes-validations:
-                - message: a Context's endpoint is tcp://host:port or process://[user@]host[:port]
+                - message: a Context's endpoint must be tcp://host:port or process://[user@]host[:port]
                   rule: '!has(self.context) || self.endpoint.startsWith(''tcp://'')
                     || self.endpoint.startsWith(''process://'')'
-                - message: a Context's node has neither credentialsSecretRef nor groups
+                - message: an EngineNode that belongs to a Context must not set credentialsSecretRef
+                    or groups
                   rule: '!has(self.context) || !(has(self.credentialsSecretRef) ||
                     has(self.groups))'
               managementPolicies:

@@ -113,12 +113,12 @@ spec:
                 - name
                 type: object
                 x-kubernetes-validations:
-                - message: 'it runs once, so forProvider is immutable: create another
-                    one'
+                - message: 'this resource runs only once, so forProvider is immutable:
+                    create a new resource'
                   rule: self == oldSelf
-                - message: give either dockerfile or workload
+                - message: set either dockerfile or workload
                   rule: has(self.dockerfile) != has(self.workload)
-                - message: files and args need a dockerfile
+                - message: the fields 'files' and 'args' need a dockerfile
                   rule: has(self.dockerfile) || !(has(self.files) || has(self.args))
               managementPolicies:
                 default:

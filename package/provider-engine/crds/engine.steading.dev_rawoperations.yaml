@@ -85,8 +85,8 @@ spec:
                 - workload
                 type: object
                 x-kubernetes-validations:
-                - message: 'it runs once, so forProvider is immutable: create another
-                    one'
+                - message: 'this resource runs only once, so forProvider is immutable:
+                    create a new resource'
                   rule: self == oldSelf
               managementPolicies:
                 default:

@@ -148,7 +148,7 @@ spec:
                       - name
                       type: object
                       x-kubernetes-validations:
-                      - message: give either value or secretKeyRef
+                      - message: set either 'value' or 'secretKeyRef'
                         rule: '!(has(self.value) && has(self.secretKeyRef))'
                     maxItems: 256
                     type: array
@@ -316,7 +316,8 @@ spec:
                             type: integer
                         type: object
                         x-kubernetes-validations:
-                        - message: check either a command, or a port and its path
+                        - message: a readiness check cannot combine 'command' with
+                            'port' or 'path'
                           rule: '!has(self.command) || !has(self.port) && !has(self.path)'
                       setup:
                         description: Setup lists the commands that run before the
@@ -435,7 +436,7 @@ spec:
                       - path
                       type: object
                       x-kubernetes-validations:
-                      - message: give one of content, secretKeyRef and fromImage
+                      - message: set at most one of content, secretKeyRef and fromImage
                         rule: '[has(self.content), has(self.secretKeyRef), has(self.fromImage)].filter(x,
                           x).size() <= 1'
                     maxItems: 32
@@ -544,7 +545,8 @@ spec:
                           - device
                           type: object
                           x-kubernetes-validations:
-                          - message: give at least one rate
+                          - message: 'set at least one rate: readIOPS, writeIOPS,
+                              readBandwidth or writeBandwidth'
                             rule: has(self.readIOPS) || has(self.writeIOPS) || has(self.readBandwidth)
                               || has(self.writeBandwidth)
                         maxItems: 8
@@ -764,15 +766,15 @@ spec:
                 - resources
                 type: object
                 x-kubernetes-validations:
-                - message: give either node or group
+                - message: set either node or group
                   rule: has(self.node) != has(self.group)
                 - message: 'node and group are immutable: create another Workload'
                   rule: 'has(self.node) ? has(oldSelf.node) && self.node == oldSelf.node
                     : has(oldSelf.group) && self.group == oldSelf.group'
                 - message: 'runOnce is immutable: create another Workload'
                   rule: self.?runOnce.orValue(false) == oldSelf.?runOnce.orValue(false)
-                - message: 'a workload in the host''s network listens there by itself:
-                    remove publish'
+                - message: 'a workload that uses the host network listens directly
+                    on the host''s ports: remove the field ''publish'''
                   rule: '!has(self.publish) || !self.?host.?network.orValue(false)'
                 - message: host.memoryReservation must not exceed resources.memory
                   rule: '!has(self.host) || !has(self.host.memoryReservation) || !quantity(string(self.host.memoryReservation)).isGreaterThan(quantity(string(self.resources.memory)))'

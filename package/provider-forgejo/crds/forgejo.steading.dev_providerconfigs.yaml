@@ -82,8 +82,8 @@ spec:
                     maxLength: 65536
                     type: string
                     x-kubernetes-validations:
-                    - message: caBundle holds certificates as PEM, without base64
-                        around it, and no private key
+                    - message: caBundle must contain PEM certificates without extra
+                        base64 encoding, and must not contain a private key
                       rule: self.contains('-----BEGIN CERTIFICATE-----') && !self.contains('PRIVATE
                         KEY')
                   noProxy:

@@ -302,7 +302,7 @@ spec:
                               - name
                               type: object
                               x-kubernetes-validations:
-                              - message: set either value or from
+                              - message: set either 'value' or 'from'
                                 rule: '!has(self.value) || !has(self.from)'
                             maxItems: 32
                             type: array
@@ -310,9 +310,9 @@ spec:
                             - name
                             x-kubernetes-list-type: map
                             x-kubernetes-validations:
-                            - message: a runner's variables take no from, since every
-                                job could read it; give jobs their secrets in the
-                                forge
+                            - message: a runner's variables cannot use the field 'from',
+                                because every job could read the value; store secrets
+                                for jobs in Forgejo or Gitea
                               rule: self.all(v, !has(v.from))
                           group:
                             description: |-
@@ -358,7 +358,7 @@ spec:
                                 x-kubernetes-int-or-string: true
                                 x-kubernetes-validations:
                                 - message: write cores or millicores, such as 2 or
-                                    500m, and at least 10m
+                                    500m; the value must be at least 10m
                                   rule: string(self).matches('^[0-9.]{1,12}m?$') &&
                                     isQuantity(string(self)) && !quantity(string(self)).isLessThan(quantity('10m'))
                               memory:
@@ -370,7 +370,7 @@ spec:
                                 x-kubernetes-int-or-string: true
                                 x-kubernetes-validations:
                                 - message: write memory in Mi or Gi, such as 512Mi
-                                    or 4Gi, and at least 6Mi
+                                    or 4Gi; the value must be at least 6Mi
                                   rule: string(self).matches('^[0-9.]{1,15}([kKMGT]i?)?$')
                                     && isQuantity(string(self)) && !quantity(string(self)).isLessThan(quantity('6Mi'))
                             required:
@@ -421,8 +421,8 @@ spec:
                                 minLength: 1
                                 type: string
                                 x-kubernetes-validations:
-                                - message: write the organization's name as its URL
-                                    has it, such as acme, without slashes or spaces
+                                - message: write the organization's name as it appears
+                                    in its URL, such as acme, without slashes or spaces
                                   rule: self.matches('^[0-9a-zA-Z]([-._]?[0-9a-zA-Z])*$')
                               repository:
                                 description: |-
@@ -479,12 +479,10 @@ spec:
                             maxLength: 512
                             type: string
                             x-kubernetes-validations:
-                            - message: write the address of the server's start page,
-                                such as https://git.example.com, without user, password,
-                                query or spaces
+                            - message: write the server's base URL, such as https://git.example.com,
+                                without user, password, query or spaces
                               rule: self.matches(r'^https?://(\[[0-9a-fA-F:.]+\]|[^/?#@\s:\[\]]+)(:[0-9]{1,5})?(/[^?#\s]*)?$')
-                            - message: write the address of the server's start page,
-                                without /api/v1
+                            - message: write the server's base URL, without /api/v1
                               rule: '!self.matches(''/api/v1/*$'')'
                         required:
                         - scope
@@ -520,8 +518,8 @@ spec:
                                 minLength: 1
                                 type: string
                                 x-kubernetes-validations:
-                                - message: write the organization's name as its URL
-                                    has it, such as acme, without slashes or spaces
+                                - message: write the organization's name as it appears
+                                    in its URL, such as acme, without slashes or spaces
                                   rule: self.matches('^[0-9a-zA-Z]([-._]?[0-9a-zA-Z])*$')
                               repository:
                                 description: |-
@@ -578,12 +576,10 @@ spec:
                             maxLength: 512
                             type: string
                             x-kubernetes-validations:
-                            - message: write the address of the server's start page,
-                                such as https://git.example.com, without user, password,
-                                query or spaces
+                            - message: write the server's base URL, such as https://git.example.com,
+                                without user, password, query or spaces
                               rule: self.matches(r'^https?://(\[[0-9a-fA-F:.]+\]|[^/?#@\s:\[\]]+)(:[0-9]{1,5})?(/[^?#\s]*)?$')
-                            - message: write the address of the server's start page,
-                                without /api/v1
+                            - message: write the server's base URL, without /api/v1
                               rule: '!self.matches(''/api/v1/*$'')'
                         required:
                         - scope
@@ -647,8 +643,9 @@ spec:
                             maxLength: 65536
                             type: string
                             x-kubernetes-validations:
-                            - message: caBundle holds certificates as PEM, without
-                                base64 around it, and no private key
+                            - message: caBundle must contain PEM certificates without
+                                extra base64 encoding, and must not contain a private
+                                key
                               rule: self.contains('-----BEGIN CERTIFICATE-----') &&
                                 !self.contains('PRIVATE KEY')
                           noProxy:
@@ -737,7 +734,7 @@ spec:
                                     x-kubernetes-int-or-string: true
                                     x-kubernetes-validations:
                                     - message: write cores or millicores, such as
-                                        2 or 500m, and at least 10m
+                                        2 or 500m; the value must be at least 10m
                                       rule: string(self).matches('^[0-9.]{1,12}m?$')
                                         && isQuantity(string(self)) && !quantity(string(self)).isLessThan(quantity('10m'))
                                   memory:
@@ -749,7 +746,7 @@ spec:
                                     x-kubernetes-int-or-string: true
                                     x-kubernetes-validations:
                                     - message: write memory in Mi or Gi, such as 512Mi
-                                        or 4Gi, and at least 6Mi
+                                        or 4Gi; the value must be at least 6Mi
                                       rule: string(self).matches('^[0-9.]{1,15}([kKMGT]i?)?$')
                                         && isQuantity(string(self)) && !quantity(string(self)).isLessThan(quantity('6Mi'))
                                 required:
@@ -827,7 +824,7 @@ spec:
                     - startupTimeoutSeconds
                     type: object
                     x-kubernetes-validations:
-                    - message: a runner keeps the config that it was made with
+                    - message: a runner's config is immutable
                       rule: self == oldSelf
                   drain:
                     description: Drain retires the runner, unless it is running a
@@ -906,10 +903,10 @@ spec:
                 - pool
                 type: object
                 x-kubernetes-validations:
-                - message: the job that a runner was made for is immutable
+                - message: a runner's job is immutable
                   rule: has(self.job) == has(oldSelf.job) && (!has(self.job) || self.job
                     == oldSelf.job)
-                - message: drain cannot be taken back
+                - message: the field 'drain' cannot be turned off once it is true
                   rule: '!has(oldSelf.drain) || !oldSelf.drain || (has(self.drain)
                     && self.drain)'
               managementPolicies:

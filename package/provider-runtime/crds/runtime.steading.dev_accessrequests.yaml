@@ -228,19 +228,23 @@ spec:
             x-kubernetes-validations:
             - message: 'spec cannot be changed: create another AccessRequest'
               rule: self == oldSelf
-            - message: set recipient for type Token, and only for that
+            - message: recipient is required for type Token, and allowed only for
+                types Token, Ticket and Logs
               rule: self.type in ['Ticket', 'Logs'] || has(self.recipient) == (self.type
                 == 'Token')
-            - message: type Ticket needs ticket and recipient, and no other type has
-                a ticket
+            - message: type Ticket needs the fields 'ticket' and 'recipient'; 'ticket'
+                is not allowed for other types
               rule: 'self.type == ''Ticket'' ? has(self.ticket) && has(self.recipient)
                 : !has(self.ticket)'
-            - message: set environment, or set workload with type Relay
+            - message: set either 'environment' or 'workload'; 'workload' requires
+                type Relay
               rule: 'has(self.workload) ? !has(self.environment) && self.type == ''Relay''
                 : has(self.environment)'
-            - message: set image for type Image, and only for that
+            - message: image is required for type Image, and not allowed for other
+                types
               rule: has(self.image) == (self.type == 'Image')
-            - message: type Logs needs log and recipient, and no other type has log
+            - message: type Logs needs the fields 'log' and 'recipient'; 'log' is
+                not allowed for other types
               rule: 'self.type == ''Logs'' ? has(self.log) && has(self.recipient)
                 : !has(self.log)'
           status:

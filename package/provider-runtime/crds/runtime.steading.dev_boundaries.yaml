@@ -342,8 +342,8 @@ spec:
                         type: boolean
                     type: object
                     x-kubernetes-validations:
-                    - message: 'allow lists the exceptions of an isolated environment;
-                        set isolated: true, or remove allow'
+                    - message: 'the field ''allow'' applies only to an isolated environment;
+                        set ''isolated: true'', or remove ''allow'''
                       rule: '!has(self.allow) || has(self.isolated) && self.isolated'
                   owners:
                     description: Owners are the subjects that may read objects and
@@ -377,19 +377,19 @@ spec:
                       - name
                       type: object
                       x-kubernetes-validations:
-                      - message: 'write an account as {kind: ServiceAccount, name:
-                          NAME, namespace: NAMESPACE}'
+                      - message: 'write a ServiceAccount as {kind: ServiceAccount,
+                          name: NAME, namespace: NAMESPACE}'
                         messageExpression: '''write this owner as {kind: ServiceAccount,
                           name: %s, namespace: %s}''.format([self.name.split('':'')[3],
                           self.name.split('':'')[2]])'
                         rule: '!self.name.startsWith(''system:serviceaccount:'')'
                       - message: a ServiceAccount needs its namespace; users and groups
-                          have none
+                          must not have a namespace
                         rule: self.name.startsWith('system:') || (self.kind == 'ServiceAccount')
                           == (has(self.__namespace__) && size(self.__namespace__)
                           > 0)
-                      - message: 'no ServiceAccount can have that name: use lower-case
-                          letters, digits, hyphens and dots'
+                      - message: 'invalid ServiceAccount name: use lower-case letters,
+                          digits, hyphens and dots'
                         rule: self.name.startsWith('system:') || self.kind != 'ServiceAccount'
                           || !format.dns1123Subdomain().validate(self.name).hasValue()
                     maxItems: 64

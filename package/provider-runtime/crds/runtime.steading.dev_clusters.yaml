@@ -152,8 +152,8 @@ spec:
                         type: object
                     type: object
                     x-kubernetes-validations:
-                    - message: credentials needs exactly one of secretRef, externalSecret
-                        and age
+                    - message: '''credentials'' needs exactly one of ''secretRef'',
+                        ''externalSecret'' and ''age'''
                       rule: '[has(self.secretRef), has(self.externalSecret), has(self.age)].exists_one(x,
                         x)'
                   drain:
@@ -189,17 +189,17 @@ spec:
                           maxLength: 254
                           type: string
                           x-kubernetes-validations:
-                          - message: 'addresses are IP addresses or a host name, without
-                              scheme, brackets, port or mask: 203.0.113.7, 2001:db8::7
-                              or lb.example.com'
+                          - message: addresses must be IP addresses or a hostname,
+                              without scheme, brackets, port or mask, such as 203.0.113.7,
+                              2001:db8::7 or lb.example.com
                             rule: isIP(self) || self.matches('^(?i)([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?[.])+[a-z][-a-z0-9]{0,61}[a-z0-9][.]?$')
                         maxItems: 16
                         minItems: 1
                         type: array
                         x-kubernetes-list-type: set
                         x-kubernetes-validations:
-                        - message: 'give IP addresses, or one host name alone: a CNAME
-                            record has one target'
+                        - message: list either IP addresses or a single hostname,
+                            because a CNAME record has only one target
                           rule: size(self) == 1 || self.all(a, isIP(a))
                       annotations:
                         additionalProperties:

@@ -159,9 +159,9 @@ spec:
                             maxLength: 32
                             type: string
                             x-kubernetes-validations:
-                            - message: write one number up to 9999 and one of s, m,
-                                h, d, such as 90m or 14d; for no limit, leave the
-                                field out
+                            - message: write one number up to 9999 followed by the
+                                unit s, m, h or d, such as 90m or 14d; for no limit,
+                                leave the field out
                               rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                           minInterval:
                             default: 12h
@@ -171,9 +171,9 @@ spec:
                             maxLength: 32
                             type: string
                             x-kubernetes-validations:
-                            - message: write one number up to 9999 and one of s, m,
-                                h, d, such as 90m or 14d; for no limit, leave the
-                                field out
+                            - message: write one number up to 9999 followed by the
+                                unit s, m, h or d, such as 90m or 14d; for no limit,
+                                leave the field out
                               rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                           recipients:
                             description: 'Recipients are age public keys of the tenant
@@ -220,13 +220,13 @@ spec:
                             maxLength: 32
                             type: string
                             x-kubernetes-validations:
-                            - message: write one number up to 9999 and one of s, m,
-                                h, d, such as 90m or 14d; for no limit, leave the
-                                field out
+                            - message: write one number up to 9999 followed by the
+                                unit s, m, h or d, such as 90m or 14d; for no limit,
+                                leave the field out
                               rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                         type: object
                         x-kubernetes-validations:
-                        - message: recipientsOnly needs at least one of recipients
+                        - message: recipientsOnly needs at least one entry in recipients
                           rule: '!self.?recipientsOnly.orValue(false) || size(self.?recipients.orValue([]))
                             > 0'
                       builds:
@@ -291,9 +291,9 @@ spec:
                             - storage
                             type: object
                             x-kubernetes-validations:
-                            - message: 'an amount is zero or more and below 1E, in
-                                digits and a unit, without sign and exponent: 8, 500m,
-                                20Gi'
+                            - message: each quantity must be zero or more and below
+                                1E, written without a sign or an exponent, such as
+                                8, 500m or 20Gi
                               rule: '[self.cpu, self.memory, self.storage].all(q,
                                 string(q).matches(''^[0-9]{1,30}([.][0-9]{1,9})?([KMGTPE]i|[numkMGTPE])?$'')
                                 && quantity(string(q)).compareTo(quantity(''1E''))
@@ -304,9 +304,9 @@ spec:
                             maxLength: 32
                             type: string
                             x-kubernetes-validations:
-                            - message: write one number up to 9999 and one of s, m,
-                                h, d, such as 90m or 14d; for no limit, leave the
-                                field out
+                            - message: write one number up to 9999 followed by the
+                                unit s, m, h or d, such as 90m or 14d; for no limit,
+                                leave the field out
                               rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                         type: object
                         x-kubernetes-map-type: atomic
@@ -375,9 +375,9 @@ spec:
                                 maxLength: 32
                                 type: string
                                 x-kubernetes-validations:
-                                - message: write one number up to 9999 and one of
-                                    s, m, h, d, such as 90m or 14d; for no limit,
-                                    leave the field out
+                                - message: write one number up to 9999 followed by
+                                    the unit s, m, h or d, such as 90m or 14d; for
+                                    no limit, leave the field out
                                   rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                               hours:
                                 description: |-
@@ -423,9 +423,9 @@ spec:
                                 maxLength: 32
                                 type: string
                                 x-kubernetes-validations:
-                                - message: write one number up to 9999 and one of
-                                    s, m, h, d, such as 90m or 14d; for no limit,
-                                    leave the field out
+                                - message: write one number up to 9999 followed by
+                                    the unit s, m, h or d, such as 90m or 14d; for
+                                    no limit, leave the field out
                                   rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                             type: object
                           expose:
@@ -469,9 +469,9 @@ spec:
                             maxLength: 32
                             type: string
                             x-kubernetes-validations:
-                            - message: write one number up to 9999 and one of s, m,
-                                h, d, such as 90m or 14d; for no limit, leave the
-                                field out
+                            - message: write one number up to 9999 followed by the
+                                unit s, m, h or d, such as 90m or 14d; for no limit,
+                                leave the field out
                               rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                           maxIdle:
                             description: |-
@@ -480,9 +480,9 @@ spec:
                             maxLength: 32
                             type: string
                             x-kubernetes-validations:
-                            - message: write one number up to 9999 and one of s, m,
-                                h, d, such as 90m or 14d; for no limit, leave the
-                                field out
+                            - message: write one number up to 9999 followed by the
+                                unit s, m, h or d, such as 90m or 14d; for no limit,
+                                leave the field out
                               rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                           whileStopped:
                             description: |-
@@ -526,18 +526,18 @@ spec:
                           - name
                           type: object
                           x-kubernetes-validations:
-                          - message: 'write an account as {kind: ServiceAccount, name:
-                              NAME, namespace: NAMESPACE}'
+                          - message: 'write a ServiceAccount as {kind: ServiceAccount,
+                              name: NAME, namespace: NAMESPACE}'
                             messageExpression: '''write this owner as {kind: ServiceAccount,
                               name: %s, namespace: %s}''.format([self.name.split('':'')[3],
                               self.name.split('':'')[2]])'
                             rule: '!self.name.startsWith(''system:serviceaccount:'')'
                           - message: a ServiceAccount needs its namespace; users and
-                              groups have none
+                              groups must not have a namespace
                             rule: self.name.startsWith('system:') || (self.kind ==
                               'ServiceAccount') == (has(self.__namespace__) && size(self.__namespace__)
                               > 0)
-                          - message: 'no ServiceAccount can have that name: use lower-case
+                          - message: 'invalid ServiceAccount name: use lower-case
                               letters, digits, hyphens and dots'
                             rule: self.name.startsWith('system:') || self.kind !=
                               'ServiceAccount' || !format.dns1123Subdomain().validate(self.name).hasValue()
@@ -582,18 +582,18 @@ spec:
                           - name
                           type: object
                           x-kubernetes-validations:
-                          - message: 'write an account as {kind: ServiceAccount, name:
-                              NAME, namespace: NAMESPACE}'
+                          - message: 'write a ServiceAccount as {kind: ServiceAccount,
+                              name: NAME, namespace: NAMESPACE}'
                             messageExpression: '''write this owner as {kind: ServiceAccount,
                               name: %s, namespace: %s}''.format([self.name.split('':'')[3],
                               self.name.split('':'')[2]])'
                             rule: '!self.name.startsWith(''system:serviceaccount:'')'
                           - message: a ServiceAccount needs its namespace; users and
-                              groups have none
+                              groups must not have a namespace
                             rule: self.name.startsWith('system:') || (self.kind ==
                               'ServiceAccount') == (has(self.__namespace__) && size(self.__namespace__)
                               > 0)
-                          - message: 'no ServiceAccount can have that name: use lower-case
+                          - message: 'invalid ServiceAccount name: use lower-case
                               letters, digits, hyphens and dots'
                             rule: self.name.startsWith('system:') || self.kind !=
                               'ServiceAccount' || !format.dns1123Subdomain().validate(self.name).hasValue()
@@ -625,8 +625,8 @@ spec:
                             maxProperties: 32
                             type: object
                             x-kubernetes-validations:
-                            - message: the amount of an extended resource is zero
-                                or more
+                            - message: the amount of an extended resource must be
+                                zero or more
                               rule: self.all(k, self[k] >= 0)
                           maxEnvironments:
                             default: 10
@@ -676,9 +676,9 @@ spec:
                             - storage
                             type: object
                             x-kubernetes-validations:
-                            - message: 'an amount is zero or more and below 1E, in
-                                digits and a unit, without sign and exponent: 8, 500m,
-                                20Gi'
+                            - message: each quantity must be zero or more and below
+                                1E, written without a sign or an exponent, such as
+                                8, 500m or 20Gi
                               rule: '[self.cpu, self.memory, self.storage].all(q,
                                 string(q).matches(''^[0-9]{1,30}([.][0-9]{1,9})?([KMGTPE]i|[numkMGTPE])?$'')
                                 && quantity(string(q)).compareTo(quantity(''1E''))
@@ -731,9 +731,9 @@ spec:
                                 - storage
                                 type: object
                                 x-kubernetes-validations:
-                                - message: 'an amount is zero or more and below 1E,
-                                    in digits and a unit, without sign and exponent:
-                                    8, 500m, 20Gi'
+                                - message: each quantity must be zero or more and
+                                    below 1E, written without a sign or an exponent,
+                                    such as 8, 500m or 20Gi
                                   rule: '[self.cpu, self.memory, self.storage].all(q,
                                     string(q).matches(''^[0-9]{1,30}([.][0-9]{1,9})?([KMGTPE]i|[numkMGTPE])?$'')
                                     && quantity(string(q)).compareTo(quantity(''1E''))
@@ -778,9 +778,9 @@ spec:
                             - storage
                             type: object
                             x-kubernetes-validations:
-                            - message: 'an amount is zero or more and below 1E, in
-                                digits and a unit, without sign and exponent: 8, 500m,
-                                20Gi'
+                            - message: each quantity must be zero or more and below
+                                1E, written without a sign or an exponent, such as
+                                8, 500m or 20Gi
                               rule: '[self.cpu, self.memory, self.storage].all(q,
                                 string(q).matches(''^[0-9]{1,30}([.][0-9]{1,9})?([KMGTPE]i|[numkMGTPE])?$'')
                                 && quantity(string(q)).compareTo(quantity(''1E''))
@@ -799,8 +799,8 @@ spec:
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: prefix is host[:port]/path, the path in lower
-                                case and without scheme, tag, digest or trailing slash,
+                            - message: prefix must be host[:port]/path, with a lower-case
+                                path and without scheme, tag, digest or trailing slash,
                                 e.g. ghcr.io/acme
                               rule: self.matches('^[a-zA-Z0-9]([a-zA-Z0-9.-]*[a-zA-Z0-9])?(:[0-9]+)?(/[a-z0-9]+(([.]|_|__|-+)[a-z0-9]+)*)*$')
                           pullSecretRef:
@@ -854,18 +854,18 @@ spec:
                           - name
                           type: object
                           x-kubernetes-validations:
-                          - message: 'write an account as {kind: ServiceAccount, name:
-                              NAME, namespace: NAMESPACE}'
+                          - message: 'write a ServiceAccount as {kind: ServiceAccount,
+                              name: NAME, namespace: NAMESPACE}'
                             messageExpression: '''write this owner as {kind: ServiceAccount,
                               name: %s, namespace: %s}''.format([self.name.split('':'')[3],
                               self.name.split('':'')[2]])'
                             rule: '!self.name.startsWith(''system:serviceaccount:'')'
                           - message: a ServiceAccount needs its namespace; users and
-                              groups have none
+                              groups must not have a namespace
                             rule: self.name.startsWith('system:') || (self.kind ==
                               'ServiceAccount') == (has(self.__namespace__) && size(self.__namespace__)
                               > 0)
-                          - message: 'no ServiceAccount can have that name: use lower-case
+                          - message: 'invalid ServiceAccount name: use lower-case
                               letters, digits, hyphens and dots'
                             rule: self.name.startsWith('system:') || self.kind !=
                               'ServiceAccount' || !format.dns1123Subdomain().validate(self.name).hasValue()
@@ -875,9 +875,9 @@ spec:
                     x-kubernetes-validations:
                     - message: builds need a registry for their images; set spec.registry
                       rule: '!has(self.builds) || has(self.registry)'
-                    - message: builds can read the pull Secret; give builds.pushSecretRef
-                        a Secret of its own, and registry.pullSecretRef one that can
-                        only pull
+                    - message: builds can read the pull Secret, so it must not allow
+                        pushing; use a separate Secret for builds.pushSecretRef, and
+                        a pull-only Secret for registry.pullSecretRef
                       rule: '!has(self.builds) || !has(self.builds.pushSecretRef)
                         || !has(self.registry) || !has(self.registry.pullSecretRef)
                         || self.registry.pullSecretRef.name != self.builds.pushSecretRef.name'

@@ -540,17 +540,17 @@ spec:
                               maxLength: 254
                               type: string
                               x-kubernetes-validations:
-                              - message: 'addresses are IP addresses or a host name,
-                                  without scheme, brackets, port or mask: 203.0.113.7,
-                                  2001:db8::7 or lb.example.com'
+                              - message: addresses must be IP addresses or a hostname,
+                                  without scheme, brackets, port or mask, such as
+                                  203.0.113.7, 2001:db8::7 or lb.example.com
                                 rule: isIP(self) || self.matches('^(?i)([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?[.])+[a-z][-a-z0-9]{0,61}[a-z0-9][.]?$')
                             maxItems: 16
                             minItems: 1
                             type: array
                             x-kubernetes-list-type: set
                             x-kubernetes-validations:
-                            - message: 'give IP addresses, or one host name alone:
-                                a CNAME record has one target'
+                            - message: list either IP addresses or a single hostname,
+                                because a CNAME record has only one target
                               rule: size(self) == 1 || self.all(a, isIP(a))
                           annotations:
                             additionalProperties:
@@ -1156,8 +1156,9 @@ spec:
                         maxLength: 32
                         type: string
                         x-kubernetes-validations:
-                        - message: write one number up to 9999 and one of s, m, h,
-                            d, such as 90m or 14d; for no limit, leave the field out
+                        - message: write one number up to 9999 followed by the unit
+                            s, m, h or d, such as 90m or 14d; for no limit, leave
+                            the field out
                           rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                       visited:
                         description: Visited is true while a recent request through
@@ -1226,8 +1227,9 @@ spec:
                         maxLength: 32
                         type: string
                         x-kubernetes-validations:
-                        - message: write one number up to 9999 and one of s, m, h,
-                            d, such as 90m or 14d; for no limit, leave the field out
+                        - message: write one number up to 9999 followed by the unit
+                            s, m, h or d, such as 90m or 14d; for no limit, leave
+                            the field out
                           rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                       operations:
                         description: Operations is true for the platform's own tenant.
@@ -1263,18 +1265,18 @@ spec:
                           - name
                           type: object
                           x-kubernetes-validations:
-                          - message: 'write an account as {kind: ServiceAccount, name:
-                              NAME, namespace: NAMESPACE}'
+                          - message: 'write a ServiceAccount as {kind: ServiceAccount,
+                              name: NAME, namespace: NAMESPACE}'
                             messageExpression: '''write this owner as {kind: ServiceAccount,
                               name: %s, namespace: %s}''.format([self.name.split('':'')[3],
                               self.name.split('':'')[2]])'
                             rule: '!self.name.startsWith(''system:serviceaccount:'')'
                           - message: a ServiceAccount needs its namespace; users and
-                              groups have none
+                              groups must not have a namespace
                             rule: self.name.startsWith('system:') || (self.kind ==
                               'ServiceAccount') == (has(self.__namespace__) && size(self.__namespace__)
                               > 0)
-                          - message: 'no ServiceAccount can have that name: use lower-case
+                          - message: 'invalid ServiceAccount name: use lower-case
                               letters, digits, hyphens and dots'
                             rule: self.name.startsWith('system:') || self.kind !=
                               'ServiceAccount' || !format.dns1123Subdomain().validate(self.name).hasValue()
@@ -1292,8 +1294,8 @@ spec:
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: prefix is host[:port]/path, the path in lower
-                                case and without scheme, tag, digest or trailing slash,
+                            - message: prefix must be host[:port]/path, with a lower-case
+                                path and without scheme, tag, digest or trailing slash,
                                 e.g. ghcr.io/acme
                               rule: self.matches('^[a-zA-Z0-9]([a-zA-Z0-9.-]*[a-zA-Z0-9])?(:[0-9]+)?(/[a-z0-9]+(([.]|_|__|-+)[a-z0-9]+)*)*$')
                           pullSecretRef:
@@ -1372,18 +1374,18 @@ spec:
                           - name
                           type: object
                           x-kubernetes-validations:
-                          - message: 'write an account as {kind: ServiceAccount, name:
-                              NAME, namespace: NAMESPACE}'
+                          - message: 'write a ServiceAccount as {kind: ServiceAccount,
+                              name: NAME, namespace: NAMESPACE}'
                             messageExpression: '''write this owner as {kind: ServiceAccount,
                               name: %s, namespace: %s}''.format([self.name.split('':'')[3],
                               self.name.split('':'')[2]])'
                             rule: '!self.name.startsWith(''system:serviceaccount:'')'
                           - message: a ServiceAccount needs its namespace; users and
-                              groups have none
+                              groups must not have a namespace
                             rule: self.name.startsWith('system:') || (self.kind ==
                               'ServiceAccount') == (has(self.__namespace__) && size(self.__namespace__)
                               > 0)
-                          - message: 'no ServiceAccount can have that name: use lower-case
+                          - message: 'invalid ServiceAccount name: use lower-case
                               letters, digits, hyphens and dots'
                             rule: self.name.startsWith('system:') || self.kind !=
                               'ServiceAccount' || !format.dns1123Subdomain().validate(self.name).hasValue()

@@ -256,19 +256,20 @@ spec:
                   - name
                   type: object
                   x-kubernetes-validations:
-                  - message: a key of nodeSelector is the name of a label, such as
+                  - message: each key of nodeSelector must be a label name, such as
                       example.com/pool
                     rule: '!has(self.nodeSelector) || self.nodeSelector.all(k, k.matches(''^([a-z0-9][-a-z0-9.]*/)?[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$''))'
-                  - message: an extended resource has a domain, as in nvidia.com/gpu;
-                      CPU, memory and storage are set in spec.size of an Environment
+                  - message: the name of an extended resource must include a domain,
+                      as in nvidia.com/gpu; CPU, memory and storage are set in spec.size
+                      of an Environment
                     rule: '!has(self.extendedResources) || self.extendedResources.all(k,
                       k.matches(''^[a-z0-9][-a-z0-9.]*/[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$''))'
-                  - message: the amount of an extended resource is a whole number
+                  - message: the amount of an extended resource must be a whole number
                       from 1 to 1000000000000
                     rule: '!has(self.extendedResources) || self.extendedResources.all(k,
                       self.extendedResources[k] > 0 && self.extendedResources[k] <=
                       1000000000000)'
-                  - message: a toleration with operator Exists has no value
+                  - message: a toleration with operator Exists must not have a value
                     rule: '!has(self.tolerations) || self.tolerations.all(t, !has(t.operator)
                       || t.operator != ''Exists'' || !has(t.value) || size(t.value)
                       == 0)'
@@ -332,8 +333,8 @@ spec:
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
-                - message: write one number up to 9999 and one of s, m, h, d, such
-                    as 90m or 14d; for no limit, leave the field out
+                - message: write one number up to 9999 followed by the unit s, m,
+                    h or d, such as 90m or 14d; for no limit, leave the field out
                   rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
               insecureRegistries:
                 description: |-
@@ -350,8 +351,8 @@ spec:
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
-                - message: write one number up to 9999 and one of s, m, h, d, such
-                    as 90m or 14d; for no limit, leave the field out
+                - message: write one number up to 9999 followed by the unit s, m,
+                    h or d, such as 90m or 14d; for no limit, leave the field out
                   rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
               machineFloor:
                 description: |-
@@ -398,8 +399,8 @@ spec:
                     maxLength: 65536
                     type: string
                     x-kubernetes-validations:
-                    - message: caBundle holds certificates as PEM, without base64
-                        around it, and no private key
+                    - message: caBundle must contain PEM certificates without extra
+                        base64 encoding, and must not contain a private key
                       rule: self.contains('-----BEGIN CERTIFICATE-----') && !self.contains('PRIVATE
                         KEY')
                   noProxy:
@@ -440,17 +441,17 @@ spec:
                               maxLength: 254
                               type: string
                               x-kubernetes-validations:
-                              - message: 'addresses are IP addresses or a host name,
-                                  without scheme, brackets, port or mask: 203.0.113.7,
-                                  2001:db8::7 or lb.example.com'
+                              - message: addresses must be IP addresses or a hostname,
+                                  without scheme, brackets, port or mask, such as
+                                  203.0.113.7, 2001:db8::7 or lb.example.com
                                 rule: isIP(self) || self.matches('^(?i)([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?[.])+[a-z][-a-z0-9]{0,61}[a-z0-9][.]?$')
                             maxItems: 16
                             minItems: 1
                             type: array
                             x-kubernetes-list-type: set
                             x-kubernetes-validations:
-                            - message: 'give IP addresses, or one host name alone:
-                                a CNAME record has one target'
+                            - message: list either IP addresses or a single hostname,
+                                because a CNAME record has only one target
                               rule: size(self) == 1 || self.all(a, isIP(a))
                           annotations:
                             additionalProperties:
@@ -632,8 +633,8 @@ spec:
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
-                - message: write one number up to 9999 and one of s, m, h, d, such
-                    as 90m or 14d; for no limit, leave the field out
+                - message: write one number up to 9999 followed by the unit s, m,
+                    h or d, such as 90m or 14d; for no limit, leave the field out
                   rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
             required:
             - canonicalImage

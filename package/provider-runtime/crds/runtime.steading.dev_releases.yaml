@@ -386,9 +386,9 @@ spec:
                         minLength: 1
                         type: string
                         x-kubernetes-validations:
-                        - message: prefix is host[:port]/path, the path in lower case
-                            and without scheme, tag, digest or trailing slash, e.g.
-                            ghcr.io/acme
+                        - message: prefix must be host[:port]/path, with a lower-case
+                            path and without scheme, tag, digest or trailing slash,
+                            e.g. ghcr.io/acme
                           rule: self.matches('^[a-zA-Z0-9]([a-zA-Z0-9.-]*[a-zA-Z0-9])?(:[0-9]+)?(/[a-z0-9]+(([.]|_|__|-+)[a-z0-9]+)*)*$')
                       pullSecretRef:
                         description: |-
@@ -451,8 +451,9 @@ spec:
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
-                    - message: write one number up to 9999 and one of s, m, h, d,
-                        such as 90m or 14d; for no limit, leave the field out
+                    - message: write one number up to 9999 followed by the unit s,
+                        m, h or d, such as 90m or 14d; for no limit, leave the field
+                        out
                       rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                   values:
                     description: |-
@@ -526,21 +527,22 @@ spec:
                             x-kubernetes-validations:
                             - message: write a URL such as https://git.example.com/acme/shop
                                 or git@git.example.com:acme/shop.git, with %20 for
-                                a space; a password belongs in the Secret of secretRef
+                                a space; a password belongs in the Secret named by
+                                secretRef
                               rule: self.matches('^(https?://([A-Za-z0-9_.%+-]+@)?[A-Za-z0-9.-]+(:[0-9]+)?/|ssh://([A-Za-z0-9_][A-Za-z0-9_.+-]*@)?[A-Za-z0-9][A-Za-z0-9.-]*(:[0-9]+)?/|[A-Za-z0-9_][A-Za-z0-9_.+-]*@[A-Za-z0-9][A-Za-z0-9.-]*:/?)([A-Za-z0-9_.~%+-]+/)*[A-Za-z0-9_%][A-Za-z0-9_.~%+-]*/?$')
                                 && !self.contains(':-')
                             - message: the name before @ looks like a token; remove
-                                it, and put a token into the Secret of secretRef
+                                it, and put a token into the Secret named by secretRef
                               rule: '!self.matches(''^https?://(glpat-[^/@]*|[^/@]{40,})@'')'
                         required:
                         - url
                         type: object
                         x-kubernetes-validations:
-                        - message: a credential is sent by https or SSH only; change
-                            the url
+                        - message: credentials can be sent only over HTTPS or SSH;
+                            change the url
                           rule: '!has(self.secretRef) || !self.url.startsWith(''http://'')'
-                        - message: SSH needs a key and the host's keys; set secretRef
-                            to a Secret with ssh-privatekey and known_hosts
+                        - message: SSH needs a private key and the server's host keys;
+                            set secretRef to a Secret with ssh-privatekey and known_hosts
                           rule: has(self.secretRef) || !self.url.matches('^(ssh://|[^:/]+@)')
                       runtime:
                         description: Runtime as specified in the claim.
@@ -663,7 +665,7 @@ spec:
                               - name
                               type: object
                               x-kubernetes-validations:
-                              - message: set either value or from
+                              - message: set either 'value' or 'from'
                                 rule: '!has(self.value) || !has(self.from)'
                             maxItems: 64
                             type: array
@@ -771,7 +773,7 @@ spec:
                               - path
                               type: object
                               x-kubernetes-validations:
-                              - message: set either content or from
+                              - message: set either 'content' or 'from'
                                 rule: '!has(self.content) || !has(self.from)'
                             maxItems: 128
                             type: array
@@ -795,7 +797,7 @@ spec:
                                 type: string
                                 x-kubernetes-validations:
                                 - message: write an absolute path such as /var/lib/data,
-                                    without ~, .. or a final slash; its first folder
+                                    without ~, .. or a trailing slash; its first directory
                                     may not begin with a dot
                                   rule: self.matches('^/[A-Za-z0-9_][A-Za-z0-9_.-]*(/[.]?[A-Za-z0-9_][A-Za-z0-9_.-]*)*$')
                               size:
@@ -808,8 +810,8 @@ spec:
                                 pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                                 x-kubernetes-int-or-string: true
                                 x-kubernetes-validations:
-                                - message: a home's size is a number from 1 with a
-                                    unit, such as 500Mi or 10Gi
+                                - message: the home volume's size must be a number
+                                    of at least 1 with a unit, such as 500Mi or 10Gi
                                   rule: string(self).matches('^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$')
                             type: object
                           hooks:
@@ -964,12 +966,13 @@ spec:
                               - path
                               type: object
                               x-kubernetes-validations:
-                              - message: set one of volume, source and temporary
+                              - message: set one of 'volume', 'source' and 'temporary'
                                 rule: '(has(self.volume) ? 1 : 0) + (has(self.source)
                                   ? 1 : 0) + (self.?temporary.orValue(false) ? 1 :
                                   0) == 1'
-                              - message: subPath is a folder of a volume; for a folder
-                                  of the clone, write it in source
+                              - message: '''subPath'' requires ''volume''; to mount
+                                  a directory of the cloned repository, put its path
+                                  in ''source'''
                                 rule: '!has(self.subPath) || has(self.volume)'
                             maxItems: 32
                             type: array
@@ -1151,7 +1154,8 @@ spec:
                                 type: integer
                             type: object
                             x-kubernetes-validations:
-                            - message: check either a command, or a port and its path
+                            - message: a readiness check cannot combine 'command'
+                                with 'port' or 'path'
                               rule: '!has(self.command) || !has(self.port) && !has(self.path)'
                           setup:
                             description: |-
@@ -1215,8 +1219,8 @@ spec:
                             pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                             x-kubernetes-int-or-string: true
                             x-kubernetes-validations:
-                            - message: shmSize is a number from 1 with a unit, such
-                                as 256Mi or 2Gi
+                            - message: shmSize must be a number of at least 1 with
+                                a unit, such as 256Mi or 2Gi
                               rule: string(self).matches('^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$')
                           stopTimeoutSeconds:
                             description: |-
@@ -1339,17 +1343,17 @@ spec:
                           rule: has(self.image) || !has(self.ports) || self.ports.all(p,
                             p.name != 'mcp')
                         - message: the default image has health checks of its own;
-                            set image, or remove ready
+                            set 'image', or remove 'ready'
                           rule: '!has(self.ready) || has(self.image)'
-                        - message: ready has no port to check; set ready.port, or
-                            add one to ports
+                        - message: the readiness check has no port to check; set ready.port,
+                            or add an entry to 'ports'
                           rule: '!has(self.ready) || has(self.ready.port) || has(self.ready.command)
                             || has(self.ports) && size(self.ports) > 0'
-                        - message: the default image has no set-up; set image, or
-                            remove setup
+                        - message: the default image does not support set-up steps;
+                            set 'image', or remove 'setup'
                           rule: '!has(self.setup) || has(self.image)'
-                        - message: the default image runs as its own user; set image,
-                            or remove user
+                        - message: the default image runs as its own user; set 'image',
+                            or remove 'user'
                           rule: '!has(self.user) || has(self.image)'
                       share:
                         description: 'Share is the runtime''s part of the environment''s
@@ -1405,7 +1409,7 @@ spec:
                 - releaseName
                 type: object
                 x-kubernetes-validations:
-                - message: a Release is either the runtime, with a version, or a component
+                - message: set exactly one of 'version' (for the runtime) and 'component'
                   rule: has(self.component) != has(self.version)
               managementPolicies:
                 default:

@@ -109,7 +109,7 @@ spec:
               rule: self == oldSelf
             - message: set either provider or invitation
               rule: has(self.provider) != has(self.invitation)
-            - message: only a provider gives groups
+            - message: '''groups'' can be set only together with ''provider'''
               rule: has(self.provider) || !has(self.groups)
           status:
             description: 'SignInStatus holds the provider''s response: a token, a

@@ -184,8 +184,8 @@ spec:
                               type: string
                               x-kubernetes-validations:
                               - message: write a range such as 1.4.x, ^1.4 or '>=1.4
-                                  <3'; to follow a tag such as latest, leave range
-                                  out
+                                  <3'; to follow a tag such as latest, omit the field
+                                  'range'
                                 rule: self.matches('^[-<>=!~^ ]*v?[0-9xX*][-0-9A-Za-z.+*<>=!~^|,
                                   ]*$')
                             when:
@@ -230,8 +230,8 @@ spec:
                               type: object
                           type: object
                           x-kubernetes-validations:
-                          - message: 'when: InWindow and window go together; set both
-                              or neither'
+                          - message: '''when: InWindow'' and the field ''window''
+                              require each other; set both or neither'
                             rule: has(self.window) == (has(self.when) && self.when
                               == 'InWindow')
                         ran:

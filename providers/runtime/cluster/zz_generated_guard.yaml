@@ -392,17 +392,17 @@ spec:
   - expression: variables.operator || variables.provider || variables.controller ||
       variables.token || variables.machine || variables.saved || !(variables.name.startsWith('steading-')
       || variables.labelled)
-    messageExpression: 'request.kind.kind + '' '' + variables.name + '' is one of
-      Steading\''s own in namespace '' + request.namespace + '': names that begin
-      with steading- and the label app.kubernetes.io/managed-by: steading are kept
-      for them; use others'''
+    messageExpression: 'request.kind.kind + '' '' + variables.name + '' is reserved
+      for Steading in namespace '' + request.namespace + '': only Steading may use
+      the name prefix steading- and the label app.kubernetes.io/managed-by: steading;
+      use another name or label'''
     reason: Forbidden
   - expression: variables.operator || variables.provider || variables.controller ||
       request.resource.resource != 'networkpolicies' || object == null || !has(object.spec.egress)
       || size(object.spec.egress) == 0
     messageExpression: '''NetworkPolicy '' + variables.name + '' may not have spec.egress
-      in namespace '' + request.namespace + '': what pods may reach is said by steading-egress;
-      leave it out'''
+      in namespace '' + request.namespace + '': egress is controlled by the NetworkPolicy
+      steading-egress; remove spec.egress'''
     reason: Forbidden
   variables:
   - expression: has(request.userInfo.groups) && request.userInfo.groups.exists(g,
@@ -479,9 +479,9 @@ spec:
   validations:
   - expression: variables.operator || variables.provider || variables.controller ||
       variables.decoration
-    messageExpression: '''namespace '' + request.name + '' carries the label app.kubernetes.io/managed-by:
-      steading, so that only Steading makes, changes and'' + '' deletes it: change
-      the Tenant or Environment it belongs to, or leave the label out'''
+    messageExpression: '''namespace '' + request.name + '' has the label app.kubernetes.io/managed-by:
+      steading, so only Steading may create, change or'' + '' delete it: change the
+      Tenant or Environment it belongs to, or omit the label'''
     reason: Forbidden
   variables:
   - expression: has(request.userInfo.groups) && request.userInfo.groups.exists(g,
@@ -549,13 +549,14 @@ spec:
   - expression: variables.leaving || !has(object.spec.externalIPs) || size(object.spec.externalIPs)
       == 0
     messageExpression: '''Service '' + object.metadata.name + '' may not have spec.externalIPs
-      in namespace '' + request.namespace + '': it would take traffic of others; leave
-      them out, and name the service in spec.expose.services of the Environment'''
+      in namespace '' + request.namespace + '': the Service could intercept traffic
+      of other workloads; remove the field, and list the service in spec.expose.services
+      of the Environment'''
     reason: Forbidden
   - expression: variables.leaving || object.spec.type != 'ExternalName'
     messageExpression: '''Service '' + object.metadata.name + '' may not be of type
-      ExternalName in namespace '' + request.namespace + '': an ingress would fetch
-      what it names; have pods use that name themselves'''
+      ExternalName in namespace '' + request.namespace + '': an Ingress could forward
+      requests to the external host; connect to that host directly from your pods'''
     reason: Forbidden
   variables:
   - expression: oldObject != null && has(object.metadata.deletionTimestamp) && object.spec
@@ -609,10 +610,10 @@ spec:
   - expression: '!variables.bound || variables.leaving || size(variables.foreign)
       == 0'
     messageExpression: '(variables.foreign[0] == '''' ? ''a route for every host''
-      : ''host '' + variables.foreign[0]) + '' is not this environment\''s: '' + (variables.suffix
-      == '''' ? ''namespace '' + request.namespace + '' exposes nothing; set spec.expose
-      on the environment'' : ''hosts in namespace '' + request.namespace + '' end
-      in '' + variables.suffix)'
+      : ''host '' + variables.foreign[0]) + '' does not belong to this environment:
+      '' + (variables.suffix == '''' ? ''namespace '' + request.namespace + '' exposes
+      nothing; set spec.expose on the environment'' : ''hosts in namespace '' + request.namespace
+      + '' must end in '' + variables.suffix)'
     reason: Forbidden
   variables:
   - expression: 'has(namespaceObject.metadata.labels) ? namespaceObject.metadata.labels
@@ -702,10 +703,11 @@ spec:
   validations:
   - expression: '!variables.bound || variables.leaving || size(variables.refused)
       == 0'
-    messageExpression: '''annotation '' + variables.refused[0] + '' may not be on
-      '' + request.kind.kind + '' '' + object.metadata.name + '' in namespace '' +
-      request.namespace + '': it could give out hosts, names or certificates of others;
-      leave it out, and name the service in spec.expose.services of the Environment'''
+    messageExpression: '''annotation '' + variables.refused[0] + '' is not allowed
+      on '' + request.kind.kind + '' '' + object.metadata.name + '' in namespace ''
+      + request.namespace + '': it could claim hostnames, DNS records or certificates
+      that belong to others; remove the annotation, and list the service in spec.expose.services
+      of the Environment'''
     reason: Forbidden
   variables:
   - expression: 'has(namespaceObject.metadata.labels) ? namespaceObject.metadata.labels
@@ -795,35 +797,35 @@ spec:
   validations:
   - expression: variables.skip || variables.pod.?runtimeClassName.orValue('') == variables.runtime
     messageExpression: '''a pod'' + variables.where + (variables.runtime == '''' ?
-      '' has no runtimeClassName: leave it out'' : '' has to set runtimeClassName:
+      '' may not set runtimeClassName: remove the field'' : '' has to set runtimeClassName:
       '' + variables.runtime)'
     reason: Forbidden
   - expression: variables.skip || variables.class[?'steading.dev/user-namespace'].orValue('')
       == '' || variables.pod.?hostUsers.orValue(true) == false
     messageExpression: '''a pod'' + variables.where + '' has to set hostUsers: false,
-      which a cluster keeps from Kubernetes 1.33 on'''
+      which requires Kubernetes 1.33 or later'''
     reason: Forbidden
   - expression: variables.skip || size(variables.unselected) == 0
     messageExpression: '''a pod'' + variables.where + '' has to have '' + variables.unselected[0]
       + '' in its nodeSelector'''
     reason: Forbidden
   - expression: variables.skip || variables.pod.?nodeName.orValue('') == ''
-    messageExpression: '''a pod'' + variables.where + '' may not set nodeName: leave
-      it out'''
+    messageExpression: '''a pod'' + variables.where + '' may not set nodeName: remove
+      the field'''
     reason: Forbidden
   - expression: variables.skip || size(variables.untolerated) == 0
     messageExpression: '''a pod'' + variables.where + '' may not tolerate '' + variables.untolerated[0][0]
       + ''='' + variables.untolerated[0][1] + '':'' + variables.untolerated[0][2]
-      + '': leave it out, or ask the operator to add it to the class'''
+      + '': remove the toleration, or ask the operator to add it to the class'''
     reason: Forbidden
   - expression: variables.skip || size(variables.unowned) == 0
-    messageExpression: '''a pod'' + variables.where + '' may not ask for '' + string(variables.unowned[0][0])
-      + '': choose a class that has it'''
+    messageExpression: '''a pod'' + variables.where + '' may not request '' + string(variables.unowned[0][0])
+      + '': choose a class that provides this resource'''
     reason: Forbidden
   - expression: variables.kind != 'PersistentVolumeClaim' || variables.storage ==
       '' || variables.storage == dyn(object).metadata.?annotations[?'volume.beta.kubernetes.io/storage-class'].orValue(dyn(object).spec.?storageClassName.orValue(''))
-    messageExpression: '''a volume claim'' + variables.where + '' has to set storageClassName:
-      '' + variables.storage'
+    messageExpression: '''a PersistentVolumeClaim'' + variables.where + '' has to
+      set storageClassName: '' + variables.storage'
     reason: Forbidden
   variables:
   - expression: namespaceObject.metadata.?annotations.orValue({})
@@ -928,8 +930,8 @@ spec:
       - services
   validations:
   - expression: '!variables.checked || variables.policy'
-    messageExpression: 'request.kind.kind + '' '' + variables.name + '' would lead
-      past the login of namespace '' + request.namespace + '': leave it out, and name
+    messageExpression: 'request.kind.kind + '' '' + variables.name + '' would bypass
+      sign-in for namespace '' + request.namespace + '': remove this object, and list
       the service in spec.expose.services of the Environment'''
     reason: Forbidden
   - expression: '!variables.checked || !variables.policy || variables.rules.all(r,
@@ -938,14 +940,16 @@ spec:
       !has(p.ipBlock) && (!has(p.namespaceSelector) || (has(p.namespaceSelector.matchLabels)
       && p.namespaceSelector.matchLabels == {''kubernetes.io/metadata.name'': ''steading-gate''})))))'
     messageExpression: '''NetworkPolicy '' + variables.name + '' would open a port
-      past the login of namespace '' + request.namespace + '': let in only pods of
-      this namespace, and name the service in spec.expose.services of the Environment'''
+      that bypasses sign-in for namespace '' + request.namespace + '': allow ingress
+      only from pods in this namespace, and list the service in spec.expose.services
+      of the Environment'''
     reason: Forbidden
   - expression: '!variables.service || !variables.name.startsWith(''steading-gate-'')
       || variables.unchanged || variables.operator || variables.controller || request.userInfo.username
       == ''system:serviceaccount:'' + request.namespace + '':steading-deployer'''
     messageExpression: '''Service '' + variables.name + '' in namespace '' + request.namespace
-      + '': names that begin with steading-gate- are kept for the gate; use another'''
+      + '': names that begin with steading-gate- are reserved for the auth proxy;
+      use another name'''
     reason: Forbidden
   variables:
   - expression: has(request.userInfo.groups) && request.userInfo.groups.exists(g,
@@ -1012,9 +1016,9 @@ spec:
       - pods/ephemeralcontainers
   validations:
   - expression: variables.places == '' || size(variables.unlisted) == 0
-    messageExpression: '''image '' + variables.unlisted[0] + '' is in none of the
-      places that the operator allows: choose another, or ask the operator to add
-      it'' + '' to allowedImages of the ClusterProviderConfig'''
+    messageExpression: '''image '' + variables.unlisted[0] + '' is not from a registry
+      or repository that the operator allows: choose another image, or ask the operator
+      to add it'' + '' to allowedImages of the ClusterProviderConfig'''
     reason: Forbidden
   variables:
   - expression: namespaceObject.metadata.?annotations[?'steading.dev/allowed-images'].orValue('')

@@ -60,7 +60,7 @@ func (e *external) observeGate(ctx context.Context, mg *v1alpha1.Edge, pl *targe
 	if g.wanted = p.Gate != nil || config.Gate != nil; config.Gate == nil {
 		kind, key := framework.ConfigRef(mg)
 		g.problem = problemf(steading.ReasonGateMissing,
-			"sign-in and wake on request need the auth proxy (gate), which is disabled: ask the operator to set spec.gate of %s %s", kind, key.Name)
+			"the auth proxy (gate) is disabled, so a URL cannot require sign-in or wake the environment: ask the operator to set spec.gate of %s %s", kind, key.Name)
 		return g, nil
 	}
 	image := gateconfig.Image{Name: cmp.Or(config.Gate.Image, names.GateImage(config.RuntimeChart.Repository, config.RuntimeChart.Version))}

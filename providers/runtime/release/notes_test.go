@@ -77,7 +77,7 @@ func TestNotesOfContainers(t *testing.T) {
 	c.ImageID, c.LastTerminationState.Terminated = "db@sha256:b", &corev1.ContainerStateTerminated{Reason: "OOMKilled"}
 	c.Resources = &corev1.ResourceRequirements{Limits: corev1.ResourceList{corev1.ResourceMemory: resource.MustParse("512Mi")}}
 	must(t, w.Status().Update(t.Context(), &pod))
-	w.wantNote("container java was restarted: the container ran out of its 512Mi of memory: set a value such as resources.limits.memory: 1Gi")
+	w.wantNote("container java was restarted: the container ran out of its 512Mi of memory: raise the limit in the component's Helm values, for example by setting resources.limits.memory to 1Gi")
 	w.wantNote("tag db:1 has moved: its digest was sha256:a at the first start, and is now sha256:b")
 }
 

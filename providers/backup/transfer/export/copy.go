@@ -122,7 +122,7 @@ func (c copier) copyLive(ctx context.Context) error {
 		return err
 	}
 	if live.Home.Stage == mover.Waiting && c.Task.Want().Hold == nil {
-		c.Status.Wait("preparing the other stores: " + c.Task.Message())
+		c.Status.Wait("preparing to copy the remaining volumes, databases and buckets: " + c.Task.Message())
 	}
 	c.reportRunningHook()
 	return nil

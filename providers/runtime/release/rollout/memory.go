@@ -33,7 +33,7 @@ func OutOfMemory(pod corev1.Pod, c corev1.ContainerStatus) string {
 		}
 	}
 	if limit.IsZero() {
-		return "the container ran out of memory: raise a value such as resources.limits.memory"
+		return "the container ran out of memory: raise the limit in the component's Helm values, such as resources.limits.memory"
 	}
-	return fmt.Sprintf("the container ran out of its %s of memory: set a value such as resources.limits.memory: %s", limit, resource.NewQuantity(2*limit.Value(), resource.BinarySI))
+	return fmt.Sprintf("the container ran out of its %s of memory: raise the limit in the component's Helm values, for example by setting resources.limits.memory to %s", limit, resource.NewQuantity(2*limit.Value(), resource.BinarySI))
 }
