@@ -90,7 +90,7 @@ func TestTheNewestGoodBackupIsChosen(t *testing.T) {
 		if err != nil {
 			b.Export = err.Error()
 		}
-		if b.Export != want || strings.Contains(said.String(), "since broken is incomplete") != (from == "") {
+		if b.Export != want || strings.Contains(said.String(), "because broken is incomplete") != (from == "") {
 			t.Errorf("--from %q: have %q and %q, want %q", from, b.Export, &said, want)
 		}
 	}

@@ -139,7 +139,7 @@ func TestEachLackIsNamedWithItsRemedy(t *testing.T) {
 		{answers{settings: "spec: {}", deployments: strings.Replace(fit[deployments], "status:", running("{env: [{name: https_proxy}]}")+", status:", 1)},
 			"Proxy and CA", trace.Waiting, "outbound.proxy"},
 		{answers{settings: exposed}, "Ingress", trace.Broken, "IngressClass nginx, which does not exist"},
-		{answers{"/apis/networking.k8s.io/v1/ingressclasses": "items: [{metadata: {name: traefik}}]"}, "Ingress", trace.Off, "with IngressClass traefik"},
+		{answers{"/apis/networking.k8s.io/v1/ingressclasses": "items: [{metadata: {name: traefik}}]"}, "Ingress", trace.Off, "to use IngressClass traefik"},
 		{answers{"/apis/backup.steading.dev/v1alpha1/clusterproviderconfigs/default": "{apiVersion: v1, kind: C, spec: {keysSecretRef: {name: lost}}}"},
 			"Bucket", trace.Broken, "its Secrets"},
 	} {

@@ -105,7 +105,7 @@ func TestRunDoesNotRunWithASettingThatItCannotApply(t *testing.T) {
 	for override, want := range map[string]string{
 		"app: {image: other}":                               "app differs from the last \"up\" in these settings: image",
 		"app: {tmpfs: [/data]}":                             "app differs from the last \"up\" in these settings: volumes",
-		"app: {extra_hosts: [db=10.0.0.1]}":                 "in extra_hosts",
+		"app: {extra_hosts: [db=10.0.0.1]}":                 "settings: extra_hosts",
 		"app: {privileged: true}":                           "privileged of service app is refused",
 		"app: {env_file: missing.env}":                      "missing.env not found",
 		"db: {environment: {LEVEL: 2}}":                     "db differs from the last \"up\" in these settings: environment, and app depends on it",
@@ -125,7 +125,7 @@ func TestRunDoesNotRunWithASettingThatItCannotApply(t *testing.T) {
 		t.Error("a changed dependency has to stop the command, except with --no-deps")
 	}
 	c.write(map[string]string{"key": "second"})
-	if c.command("run --no-deps app -- true", "in a mounted file") != "" {
+	if c.command("run --no-deps app -- true", "settings: a mounted file") != "" {
 		t.Error("the command has run with the earlier secret")
 	}
 	if c.command("run acme/shop app -- true", "gets the settings of the last \"up\"") == "" {

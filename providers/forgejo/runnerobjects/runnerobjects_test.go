@@ -234,7 +234,7 @@ func TestTemplatesAreRefusedByField(t *testing.T) {
 		"Command": {
 			reason: "a command would be lost",
 			of:     instance(t, pod(t, "spec: {containers: [{name: job, command: [sh]}]}")),
-			want:   "spec.pod.template.spec.containers[job]: command and args are not allowed, because Steading starts the runner in this container: remove them",
+			want:   "spec.pod.template.spec.containers[job]: the fields command and args are not allowed, because Steading starts the runner in this container: remove them",
 		},
 		"Restart": {
 			reason: "a credential is for one run",

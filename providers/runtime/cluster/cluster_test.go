@@ -375,7 +375,7 @@ func TestAClusterThatSaysTooMuchIsNotReached(t *testing.T) {
 	woken := make(chan string, 10)
 	w.c.clusterSet.OnExcess(func(name string) { woken <- name })
 	go func() { _ = w.c.clusterSet.Start(t.Context()) }()
-	mg := w.until("too much", not(steading.ReasonWrongAnswer, "sent a watch event that would take more than 4 MiB of memory"))
+	mg := w.until("too much", not(steading.ReasonWrongAnswer, "sent a watch event that would take more than 4 MiB of the provider's memory"))
 	if name := <-woken; mg.Status.AtProvider.Reachable || name != mg.Name {
 		t.Errorf("%s is woken, and it is said of the cluster: %+v", name, mg.Status.AtProvider)
 	}

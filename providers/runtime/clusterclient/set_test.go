@@ -182,7 +182,7 @@ func TestWhatIsKnownOfAContextIsSaid(t *testing.T) {
 		says string
 	}{
 		{found(steading.ReasonCAMismatch), steading.ReasonCAMismatch, "found CAMismatch"},
-		{nil, steading.ReasonTargetUnreachable, "context edge: it"}, // The cluster is either not synced yet or unreachable.
+		{nil, steading.ReasonTargetUnreachable, "context edge: the "}, // The cluster is either not synced yet or unreachable.
 	} {
 		clusterSet.Explain("acme-edge", tc.why)
 		_, err := clusterSet.Get(ctx, "acme-edge")

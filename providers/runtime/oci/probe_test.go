@@ -66,7 +66,7 @@ func TestProbe(t *testing.T) {
 		"HostsDiffer":          {reason: "a credential proven on one host says nothing about another", image: "registry.example.com/acme/acme-devops:1.4.2", want: Inconclusive, message: "not in the same registry"},
 		"Unparsable":           {reason: "an unparsable reference", image: f.host + "/Acme/:1", want: Inconclusive, message: "cannot parse"},
 		"PlainHTTP":            {reason: "plain HTTP to a host that is not listed", client: func(c *Client) { c.Insecure = nil }, image: absent, want: Inconclusive, message: "plain HTTP"},
-		"Untrusted":            {reason: "a certificate by a CA that nobody gave us, at an address that is tried by plain HTTP too", control: untrusted + "/steading/devops:1.4.2", image: untrusted + "/globex/globex-devops:1.4.2", want: Inconclusive, message: "certificate signed by unknown authority; a private CA"},
+		"Untrusted":            {reason: "a certificate by a CA that nobody gave us, at an address that is tried by plain HTTP too", control: untrusted + "/steading/devops:1.4.2", image: untrusted + "/globex/globex-devops:1.4.2", want: Inconclusive, message: "certificate signed by unknown authority; to make provider-runtime trust a private CA"},
 		"DownAndUnlisted":      {reason: "plain HTTP is not to blame for a registry that is not there", control: down + "/steading/devops:1.4.2", image: down + "/globex/globex-devops:1.4.2", want: Inconclusive, message: "cannot reach the registry"},
 		"Down":                 {reason: "a registry that is not there", client: func(c *Client) { c.Insecure = []string{"127.0.0.1:1"} }, control: "127.0.0.1:1/steading/devops:1.4.2", image: "127.0.0.1:1/globex/globex-devops:1.4.2", want: Inconclusive, message: "cannot reach the registry"},
 	}
