@@ -16,7 +16,8 @@ import (
 
 // Run waits for the service's dependencies. If any directories need to be filled, it returns them without waiting.
 func (s Start) Run(ctx context.Context, dns DNS, log io.Writer) (emptied []string, _ error) {
-	if emptied = imagevolumes.Emptied(s.Filled); len(emptied) > 0 {
+	emptied = imagevolumes.Emptied(s.Filled)
+	if len(emptied) > 0 {
 		return emptied, nil
 	}
 	return nil, dns.Await(ctx, s.Wait, log)

@@ -13,7 +13,7 @@ func TestAPoolSaysWhichWorkflowsItCannotRun(t *testing.T) {
 	for want, spec := range map[string]steading.RunnerPoolSpec{
 		"set spec.pod.docker":            {Labels: []string{"a"}, Pod: &steading.RunnerPod{}},
 		"use spec.pod.docker or spec.vm": {Labels: []string{"a"}, Engine: &steading.RunnerEngine{}},
-		"run on b: set an image":                 {Labels: []string{"a", "b"}, Pod: docker, Images: images},
+		"run on b: set an image":         {Labels: []string{"a", "b"}, Pod: docker, Images: images},
 		"":                               {Labels: []string{"a"}, VM: &steading.RunnerVM{}, Images: images},
 	} {
 		if have := unsupported(spec); !strings.Contains(have, want) || (have == "") != (want == "") {

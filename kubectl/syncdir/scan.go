@@ -170,7 +170,8 @@ func (w walk) begin(ctx context.Context) error {
 		return err
 	}
 	if dir := w.repositoryOf(at.local); dir != "" {
-		if at.git, err = w.repository(ctx, dir); err != nil {
+		at.git, err = w.repository(ctx, dir)
+		if err != nil {
 			return err
 		}
 		for above := at.local; above != dir; above = filepath.Dir(above) {
@@ -232,7 +233,8 @@ func (w walk) visit(ctx context.Context, at walkEntry, info fs.FileInfo) error {
 		w.leave(at, Database)
 		return nil
 	case !at.ignored && slices.ContainsFunc(entries, func(e fs.FileInfo) bool { return e.Name() == ".git" }):
-		if at.git, err = w.repository(ctx, at.local); err != nil {
+		at.git, err = w.repository(ctx, at.local)
+		if err != nil {
 			return err
 		}
 	}

@@ -64,7 +64,8 @@ func inputOf(t *testing.T, spec steading.EnvironmentSpec, password string) stack
 	secrets := map[steading.VariablesFrom]stackpods.Object{{Kind: "Secret", Name: "shop"}: {Data: map[string][]byte{"password": []byte(password)}}}
 	for _, s := range spec.Services {
 		var err error
-		if in.Settings[s.Name], err = stackpods.SettingsOf(steading.Container{Service: s}, secrets); err != nil {
+		in.Settings[s.Name], err = stackpods.SettingsOf(steading.Container{Service: s}, secrets)
+		if err != nil {
 			t.Fatal(err)
 		}
 		share := runtimev1.GrantedService{Name: s.Name, CPU: resource.MustParse("1"), Memory: resource.MustParse("1Gi")}

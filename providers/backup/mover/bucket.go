@@ -95,7 +95,8 @@ func (b bucket) do(ctx context.Context, method, url string, header http.Header, 
 		if body != nil {
 			request.Body, request.ContentLength = io.NopCloser(io.NewSectionReader(body.Outer())), body.Size()
 		}
-		if response, err = b.transport.RoundTrip(request); err != nil { //nolint:bodyclose // The caller closes the body.
+		response, err = b.transport.RoundTrip(request) //nolint:bodyclose // The caller closes the body.
+		if err != nil {
 			_, untrusted := errors.AsType[*tls.CertificateVerificationError](err)
 			return !untrusted, failedError{StoreUnreachable, fmt.Errorf("cannot reach the object store from the environment: %w", httptransport.WithoutURL(err))}
 		}

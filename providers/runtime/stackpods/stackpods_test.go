@@ -220,12 +220,12 @@ func TestWhichStartsAreQuick(t *testing.T) {
 
 func TestALastingObstacleIsNamed(t *testing.T) {
 	for want, before := range map[string]func(*cluster){
-		"":               func(*cluster) {},
-		"different images":  func(c *cluster) { c.ran = digestB },
-		"nearly full":    func(c *cluster) { c.report = "{}" },
-		"whole volume":   func(c *cluster) { c.in.Workspace.Runtime.Image = "" },
-		"need a sidecar": func(c *cluster) { c.in.Workspace.Stack.Services[0].Aliases = []string{"root_db"} },
-		"cannot read":    func(c *cluster) { c.in.Facts["db"] = imageconfig.Facts{Image: "db:1"} },
+		"":                 func(*cluster) {},
+		"different images": func(c *cluster) { c.ran = digestB },
+		"nearly full":      func(c *cluster) { c.report = "{}" },
+		"whole volume":     func(c *cluster) { c.in.Workspace.Runtime.Image = "" },
+		"need a sidecar":   func(c *cluster) { c.in.Workspace.Stack.Services[0].Aliases = []string{"root_db"} },
+		"cannot read":      func(c *cluster) { c.in.Facts["db"] = imageconfig.Facts{Image: "db:1"} },
 	} {
 		c := newCluster(t)
 		before(c)

@@ -270,7 +270,7 @@ func TestHooksThatFitNoContainerHaveAProblem(t *testing.T) {
 		"Deployment/web [Deployment/mongo]": {Workload: "web", Hooks: steading.Hooks{Needs: []string{"db"}}},
 		"2 workloads match":                 {},
 		"has no container php":              {Workload: "web", Container: "php"},
-		"refers to cache":                       {Workload: "web", Hooks: steading.Hooks{Needs: []string{"cache"}}},
+		"refers to cache":                   {Workload: "web", Hooks: steading.Hooks{Needs: []string{"cache"}}},
 	} {
 		found := findHooks(map[string]steading.ComponentHooks{"shop": declared}, all)[0]
 		if have := found.Workload + " [" + strings.Join(found.Needs, " ") + "]" + found.Problem; !strings.Contains(have, want) {
