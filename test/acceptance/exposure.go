@@ -70,9 +70,11 @@ func testEnvironmentExposed(t *testing.T) {
 	harness.Change(t, suite, e, func(e *steading.Environment) { e.Spec.Expose.Enabled = ptr.To(false) })
 	suite.WaitFor(t, e, "not exposed", condition("Exposed", "False", "NotExposed"))
 	wantNotExposed(t, dns, uid)
-	if !harness.Ready(e) || e.Status.Phase != steading.EnvironmentRunning {
-		t.Errorf("it does not run on: %s", harness.Describe(e))
+	if !harness.Ready(e) {
+		t.Errorf("the environment is no longer ready: %s", harness.Describe(e))
 	}
+	// The condition Exposed can change while the Release is still applying the same edit.
+	suite.WaitFor(t, e, "running", phase(steading.EnvironmentRunning))
 	suite.Delete(t, e)
 	suite.WantGone(t, e)
 

@@ -51,7 +51,7 @@ func wantDocumented(t *testing.T, namespace string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	doc = regexp.MustCompile(` +# And an ipBlock .*\n`).ReplaceAllLiteral(doc, regexp.MustCompile(`( +- ipBlock: .*\n)+`).Find(provider))
+	doc = regexp.MustCompile(` +# There is also an ipBlock .*\n`).ReplaceAllLiteral(doc, regexp.MustCompile(`( +- ipBlock: .*\n)+`).Find(provider))
 	documented := map[string]int{}
 	for m := range bytes.SplitSeq(doc, []byte("---\n")) {
 		want := &unstructured.Unstructured{}

@@ -111,7 +111,7 @@ func wantOnlyTokensLost(t *testing.T, owner client.Client, e *steading.Environme
 	}
 	harness.Eventually(t, "a refusal", func(context.Context) error {
 		q := answered(t, owner, tokenRequest(e.Name, key.Recipient().String()))
-		if suite.Delete(t, q); !strings.Contains(q.Status.Refusal, "the credential of context edge may not") {
+		if suite.Delete(t, q); !strings.Contains(q.Status.Refusal, "the credential of context edge is not permitted") {
 			return errors.New("got: " + q.Status.Refusal)
 		}
 		return nil
