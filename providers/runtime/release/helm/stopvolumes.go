@@ -4,23 +4,21 @@ import (
 	"errors"
 
 	"helm.sh/helm/v3/pkg/kube"
-	"k8s.io/apimachinery/pkg/api/equality"
 )
 
-// stoppedWith reports whether a deployment with the given labels stops a release that is running.
+// stoppedWith reports whether a deployment with the given labels stops a release that is running, or whose last attempt to start failed.
 func (o origin) stoppedWith(labels map[string]string) bool {
-	return stoppedBy(labels) && o.succeeded != nil && !stoppedBy(o.succeeded.Labels)
+	return stoppedBy(labels) && o.succeeded != nil && (!stoppedBy(o.succeeded.Labels) || !stoppedBy(o.last.Labels))
 }
 
-// tryVolumeChanges applies each new or changed PersistentVolumeClaim of a stop separately, and returns these objects so that the caller can
+// tryVolumeChanges applies each PersistentVolumeClaim of a stop separately, and returns these objects so that the caller can
 // leave them out of the update.
 //
 // It ignores a rejection by the API server. A stop deploys the whole spec, which may still contain a volume that exceeds the quota or
 // cannot be expanded. That volume must not keep the pods running. The next deployment applies the volume again, and reports the rejection.
 func (c kubeClient) tryVolumeChanges(original, target kube.ResourceList) (tried kube.ResourceList, _ error) {
 	for _, now := range target {
-		before := original.Get(now)
-		if now.Mapping.GroupVersionKind.Kind != kindClaim || before != nil && equality.Semantic.DeepEqual(before.Object, now.Object) {
+		if now.Mapping.GroupVersionKind.Kind != kindClaim {
 			continue
 		}
 		one := kube.ResourceList{now}

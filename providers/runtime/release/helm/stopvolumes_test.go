@@ -38,5 +38,6 @@ spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: %q}}}}`, na
 
 	wantError(t, deploy(steading.PowerRunning, data, invalid), `"empty" is invalid`)
 	wantError(t, deploy(steading.PowerRunning, expanded), `cannot patch "data"`)
+	must(t, deploy(steading.PowerStopped, expanded)) // This stop follows a failed start.
 	must(t, deploy(steading.PowerRunning, data))
 }
