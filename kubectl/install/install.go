@@ -85,8 +85,12 @@ func (o *Install) Run(ctx context.Context) error {
 		terminal.Say(o.Out, "The platform is already installed with these settings. Nothing was changed.")
 		return nil
 	}
-	if err := o.check(ctx, p); err != nil || o.DryRun {
+	if err := o.check(ctx, p); err != nil {
 		return err
+	}
+	if o.DryRun {
+		terminal.Say(o.Err, "This dry run did not check the images. Without --dry-run, they are checked before anything is changed.")
+		return nil
 	}
 	if err := confirm(ctx, o.Streams, o.Yes); err != nil {
 		return err

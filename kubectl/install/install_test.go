@@ -71,7 +71,8 @@ func TestANewServerGetsEverything(t *testing.T) {
 	k3s.want(t, first+" --dry-run",
 		"*.dev.example.com must point to IngressClass traefik, which is at 203.0.113.10", "uses Let's Encrypt", "off: pass --bucket", "--builds",
 		"1. Install crossplane 2.4.0", "2. Install cert-manager", "3. Install steading 0.5.0 from oci://ghcr.io/steading-dev/charts/steading",
-		"4. Create the tenant acme. An environment gets up to 2 CPU and 3Gi, and all running environments up to 15Gi in total", "5. Run a smoke test", "!error")
+		"4. Create the tenant acme. An environment gets up to 2 CPU and 3Gi, and all running environments up to 15Gi in total", "5. Run a smoke test",
+		"did not check the images", "!error")
 	k3s.want(t, first+" --print tenant", "access: Team", "!backup", "!status")
 
 	var got, want any
