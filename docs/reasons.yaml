@@ -91,7 +91,7 @@ ServicesInvalid:
 BelowFloor:
   conditions: [Admitted]
   means: The size is too small for the runtime, services and components.
-  do: Raise the named field of `spec.size`. The default image needs less if the claim has `spec.runtime`, which may be empty.
+  do: Raise the named field of `spec.size`. To run the default image with a smaller size, set `spec.runtime` to `{}`.
 OverEnvironmentCap:
   conditions: [Admitted]
   means: The size is too large for one environment.

@@ -5,7 +5,6 @@ package node
 import (
 	"os"
 	"path/filepath"
-	"strings"
 	"testing"
 
 	"github.com/steading-dev/steading/test/tutorial"
@@ -16,7 +15,6 @@ import (
 func testTutorial(t *testing.T) {
 	dir, registry := t.TempDir(), suite.Registry.Host()
 	script := tutorial.Script(t, tutorial.PushPostgres(t, registry), registry+"/local/busybox:1")
-	script = strings.Replace(script, "stop globex/web", "stop globex/web --dry-run=server", 1) // Another test needs the environment, and then stops it.
 	file := filepath.Join(dir, "tutorial.sh")
 	must(t, os.WriteFile(file, []byte(script), 0o600))
 	tutorial.Judge(t, typed(t, "TMPDIR="+dir+" XDG_CACHE_HOME="+dir+" XDG_CONFIG_HOME="+dir+" timeout 20m bash -e "+file))
