@@ -41,6 +41,7 @@ var parts = []part{
 	{name: "process", tests: []selection{{dir: "test/process"}}},
 	{name: "machines", tests: []selection{{dir: "test/machines"}, {dir: "kubectl/build"}}},
 	{name: "rollback", tests: []selection{{dir: "test/upgrade", flag: "-rollback"}}},
+	{name: "fifth-release", tests: []selection{{dir: "test/upgrade", flag: "-from=v0.5.0"}}},
 	{name: "fourth-release", tests: []selection{{dir: "test/upgrade", flag: "-from=v0.4.0"}}},
 	{name: "third-release", tests: []selection{{dir: "test/upgrade", flag: "-from=v0.3.0"}}},
 	{name: "second-release", tests: []selection{{dir: "test/upgrade", flag: "-from=v0.2.0"}}},
