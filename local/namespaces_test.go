@@ -4,9 +4,10 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"runtime"
 	"strings"
 	"testing"
+
+	"github.com/steading-dev/steading/test/needs"
 )
 
 // isolated runs a script in new mount and network namespaces, and returns its output.
@@ -17,10 +18,7 @@ func isolated(t *testing.T, script string, args ...string) string {
 		flags = append(flags, "--map-root-user")
 	}
 	if out, err := exec.Command("unshare", append(flags, "ip", "link")...).CombinedOutput(); err != nil {
-		if os.Getenv("CI") == "true" && runtime.GOOS == "linux" && os.Geteuid() == 0 {
-			t.Fatalf("cannot run ip in new namespaces: %v: %s", err, out)
-		}
-		t.Skipf("cannot run ip in new namespaces: %v: %s", err, out)
+		needs.Missing(t, "cannot run ip in new namespaces: %v: %s", err, out)
 	}
 	out, err := exec.CommandContext(t.Context(), "unshare", append(append(flags, "sh", "-euc", script, "sh"), args...)...).CombinedOutput()
 	if err != nil {
@@ -98,9 +96,7 @@ for route in $1; do ip route add "$route" dev vpn; done
 }
 
 func TestAKernelWithoutNFQUEUEGivesAWarning(t *testing.T) {
-	if os.Geteuid() != 0 {
-		t.Skip("the node's script needs root")
-	}
+	needs.Root(t, "run the node's script")
 	p := &Plane{dir: t.TempDir()}
 	for file, content := range map[string][]byte{"namespaces.sh": namespaces, "bin/iptables": []byte("#!/bin/sh\ncase \"$*\" in *NFQUEUE*) exit 2 ;; esac\n")} {
 		if err := writePrivate(p.nodeFile(file), content); err != nil {

@@ -17,6 +17,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/steading-dev/steading/test/slow"
 	"github.com/steading-dev/steading/test/timeout"
 )
 
@@ -59,9 +60,7 @@ spec:
 
 func startPlane(t *testing.T, o Options) *Plane {
 	t.Helper()
-	if testing.Short() {
-		t.Skip("starts a control plane; not under -short")
-	}
+	slow.Test(t)
 	started := time.Now()
 	o.Progress = func(line string) { t.Logf("%6.2fs %s", time.Since(started).Seconds(), line) }
 	p, err := Start(t.Context(), o)

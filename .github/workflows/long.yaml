@@ -57,5 +57,5 @@ jobs:
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: make test-long
         env:
-          CI: "true"
+          STEADING_NO_SKIP: "true"
           PART: ${{ matrix.part }}

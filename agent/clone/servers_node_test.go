@@ -12,13 +12,12 @@ import (
 
 	"github.com/steading-dev/steading/local"
 	"github.com/steading-dev/steading/test/fakes/githost"
+	"github.com/steading-dev/steading/test/needs"
 )
 
 func install(t *testing.T, program, debianPackage string) {
 	t.Helper()
-	if os.Geteuid() != 0 && os.Getenv("CI") != "true" {
-		t.Skip("installing " + debianPackage + " needs root")
-	}
+	needs.Root(t, "install "+debianPackage)
 	if err := local.InstallPrograms(t.Context(), func(s string) { t.Log(s) }, t.Name(), map[string]string{program: debianPackage}); err != nil {
 		t.Fatal(err)
 	}

@@ -8,12 +8,12 @@ import (
 	"path/filepath"
 	"syscall"
 	"testing"
+
+	"github.com/steading-dev/steading/test/needs"
 )
 
 func TestAUserGetsThePipesOfItsStreamsAndNoOtherFile(t *testing.T) {
-	if os.Geteuid() != 0 && os.Getenv("CI") != "true" {
-		t.Skip("only root can give a file away")
-	}
+	needs.Root(t, "change a file's owner")
 	const uid = 33
 	_, pipe, noPipe := os.Pipe()
 	null, noNull := os.Open(os.DevNull)

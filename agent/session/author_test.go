@@ -12,12 +12,11 @@ import (
 	"time"
 
 	"github.com/steading-dev/steading/agent/userprocs"
+	"github.com/steading-dev/steading/test/needs"
 )
 
 func TestTheCallerIsGitsAuthorUnlessTheEnvironmentHasOne(t *testing.T) {
-	if _, err := exec.LookPath("git"); err != nil && os.Getenv("CI") != "true" {
-		t.Skip("this machine has no git")
-	}
+	needs.Program(t, "git")
 	dir := t.TempDir()
 	system, global := filepath.Join(dir, "system"), filepath.Join(dir, "global")
 	must(t, errors.Join(os.WriteFile(system, []byte("[core]\neditor = ed\n"), 0o600), os.WriteFile(global, []byte("[user]\nemail = work@example.com\n"), 0o600)))

@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/test/needs"
 	"github.com/steading-dev/steading/test/timeout"
 )
 
@@ -31,9 +32,7 @@ type desk struct {
 }
 
 func TestOpenSSH(t *testing.T) {
-	if os.Geteuid() != 0 && os.Getenv("CI") != "true" {
-		t.Skip("installing OpenSSH's clients and rsync needs root")
-	}
+	needs.Root(t, "install OpenSSH's clients and rsync")
 	programs := map[string]string{"/usr/bin/ssh": "openssh-client", "/usr/bin/rsync": "rsync"}
 	must(t, local.InstallPrograms(t.Context(), func(s string) { t.Log(s) }, t.Name(), programs))
 	self, err := os.Executable()

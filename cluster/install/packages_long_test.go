@@ -34,6 +34,7 @@ import (
 	"github.com/steading-dev/steading/local"
 	builder "github.com/steading-dev/steading/package/build"
 	"github.com/steading-dev/steading/test/harness"
+	"github.com/steading-dev/steading/test/slow"
 )
 
 // mirror is the nested path in the test's registry that contains the packages.
@@ -138,9 +139,7 @@ func (s *site) checkInstalledBy(t *testing.T, command string) {
 
 func startSite(t *testing.T) *site {
 	t.Helper()
-	if testing.Short() {
-		t.Skip("starts a control plane; not under -short")
-	}
+	slow.Test(t)
 	registry, err := local.StartRegistry(t.TempDir())
 	if err != nil {
 		t.Fatal(err)

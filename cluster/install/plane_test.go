@@ -20,6 +20,7 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/local"
 	"github.com/steading-dev/steading/test/fakes/kubevirt"
+	"github.com/steading-dev/steading/test/slow"
 )
 
 // A user is an authenticated user of the cluster.
@@ -96,9 +97,7 @@ var testScheme = func() *runtime.Scheme {
 // Kubernetes controllers, which aggregate roles and type-check policies.
 func startCluster(t *testing.T) *cluster {
 	t.Helper()
-	if testing.Short() {
-		t.Skip("starts a control plane; not under -short")
-	}
+	slow.Test(t)
 	p, err := local.Start(t.Context(), local.Options{Name: "install", Progress: func(line string) { t.Log(line) }})
 	if err != nil {
 		t.Fatal(err)

@@ -9,6 +9,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/steading-dev/steading/test/needs"
 )
 
 // ordinary is a UID and GID that own nothing on this machine.
@@ -36,9 +38,7 @@ type person struct {
 
 func newPerson(t *testing.T) person {
 	t.Helper()
-	if os.Geteuid() != 0 && os.Getenv("CI") != "true" {
-		t.Skip("only root can play another user")
-	}
+	needs.Root(t, "act as another user")
 	home, err := os.MkdirTemp("", "steading-user-") //nolint:usetesting // Only root may enter the folders of t.TempDir.
 	must(t, err)
 	t.Cleanup(func() {

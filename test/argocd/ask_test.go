@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/test/slow"
 )
 
 const (
@@ -82,9 +83,7 @@ var runner = sync.OnceValues(func() (string, error) {
 // ask runs Argo CD's health assessment on objects, with the given settings.
 func ask(t *testing.T, settings map[string]string, objects ...*unstructured.Unstructured) answers {
 	t.Helper()
-	if testing.Short() {
-		t.Skip("Argo CD has to be built for this, and -short is set")
-	}
+	slow.Test(t)
 	program, err := runner()
 	if err != nil {
 		t.Fatal(err)

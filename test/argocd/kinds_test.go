@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/test/slow"
 )
 
 // TestEveryKindHasHealth checks that each Steading kind, and each Crossplane kind that installs Steading, has a health check under its
@@ -77,9 +78,7 @@ func ours(t *testing.T) []schema.GroupVersionKind {
 // crossplanes returns the Crossplane kinds of Steading's packages, and of the definitions in those packages.
 func crossplanes(t *testing.T) []schema.GroupVersionKind {
 	t.Helper()
-	if testing.Short() {
-		t.Skip("Crossplane has to be built for this, and -short is set")
-	}
+	slow.Test(t)
 	tools, err := local.BuildTools(t.Context(), func(line string) { t.Log(line) }, local.Crossplane)
 	if err != nil {
 		t.Fatal(err)

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/test/needs"
 	"github.com/steading-dev/steading/test/timeout"
 )
 
@@ -38,9 +39,7 @@ type Browser struct {
 // Start installs Chromium if necessary, and runs it until the test ends. Chromium trusts the given PEM CA certificates. Start needs root.
 func Start(t *testing.T, authorities ...[]byte) *Browser {
 	t.Helper()
-	if os.Geteuid() != 0 && os.Getenv("CI") != "true" {
-		t.Skip("this test needs root")
-	}
+	needs.Root(t, "install and run Chromium")
 	check(t, local.InstallPrograms(t.Context(), func(line string) { t.Log(line) }, "a browser", map[string]string{
 		chromium: "chromium", ip: "iproute2", "/usr/share/fonts/opentype/inter": "fonts-inter",
 	}))

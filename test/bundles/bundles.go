@@ -16,6 +16,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/bucket"
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/mover"
+	"github.com/steading-dev/steading/test/slow"
 )
 
 // TenantUID is the UID of the tenant that owns the backups.
@@ -53,9 +54,7 @@ func Start(ctx context.Context, dir string) (*Destination, error) {
 // New starts a destination for one test.
 func New(t testing.TB) *Destination {
 	t.Helper()
-	if testing.Short() {
-		t.Skip("the S3 server has to be built for this, and -short is set")
-	}
+	slow.Test(t)
 	d, err := Start(t.Context(), t.TempDir())
 	if err != nil {
 		t.Fatal(err)

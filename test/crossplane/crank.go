@@ -9,14 +9,13 @@ import (
 	"testing"
 
 	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/test/slow"
 )
 
 // built builds Crossplane and its CLI.
 func built(t *testing.T) *local.Toolchain {
 	t.Helper()
-	if testing.Short() {
-		t.Skip("it needs Crossplane's programs, and -short is set")
-	}
+	slow.Test(t)
 	tools, err := local.BuildTools(t.Context(), func(line string) { fmt.Println(line) }, local.Crossplane, local.Crank)
 	if err != nil {
 		t.Fatal(err)

@@ -2,10 +2,11 @@ package databases
 
 import (
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/steading-dev/steading/test/needs"
 )
 
 // Conda installs packages from conda-forge, such as valkey-server=9.1.0, and returns the directory of their binaries. They stay in the
@@ -19,9 +20,7 @@ func Conda(t testing.TB, packages ...string) string {
 	if _, err := os.Stat(done); err == nil {
 		return prefix + "/bin/"
 	}
-	if _, err := exec.LookPath("micromamba"); err != nil && os.Getenv("CI") != "true" {
-		t.Skip("this test needs micromamba")
-	}
+	needs.Program(t, "micromamba")
 	check(t, os.RemoveAll(prefix))
 	line := []string{"micromamba", "create", "--yes", "--quiet", "--override-channels", "--channel", "conda-forge", "--prefix", prefix}
 	_, err = output(command(t.Context(), nil, append(line, packages...)...))

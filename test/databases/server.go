@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/test/needs"
 	"github.com/steading-dev/steading/test/timeout"
 )
 
@@ -51,12 +52,7 @@ func (s *Server) Try(ctx context.Context, database, script string) (string, erro
 // Install installs the Debian package for each missing binary. The keys are the paths of the binaries.
 func Install(t testing.TB, packages map[string]string) {
 	t.Helper()
-	if os.Geteuid() != 0 {
-		if os.Getenv("CI") == "true" {
-			t.Fatal("this test needs root")
-		}
-		t.Skip("this test needs root")
-	}
+	needs.Root(t, "install database servers")
 	check(t, local.InstallPrograms(t.Context(), func(line string) { t.Log(line) }, "this test", packages))
 }
 

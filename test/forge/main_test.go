@@ -14,6 +14,7 @@ import (
 	"github.com/steading-dev/steading/local"
 	"github.com/steading-dev/steading/local/gitea"
 	"github.com/steading-dev/steading/providers/forgejo/api"
+	"github.com/steading-dev/steading/test/needs"
 )
 
 var (
@@ -23,9 +24,8 @@ var (
 )
 
 func TestMain(m *testing.M) {
-	if os.Geteuid() != 0 && os.Getenv("CI") != "true" {
-		fmt.Println("suite forge is skipped: it needs root")
-		return
+	if os.Geteuid() != 0 {
+		os.Exit(needs.MissingForSuite(errors.New("it needs root")))
 	}
 	if err := run(m); err != nil {
 		fmt.Println(err)

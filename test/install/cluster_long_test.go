@@ -27,6 +27,7 @@ import (
 	"github.com/steading-dev/steading/test/databases"
 	"github.com/steading-dev/steading/test/fakes/edgeoperators"
 	"github.com/steading-dev/steading/test/harness"
+	"github.com/steading-dev/steading/test/needs"
 )
 
 const (
@@ -65,10 +66,7 @@ func newClusterWith(t *testing.T, helmVersion string, fill func(context.Context,
 	t.Helper()
 	say := func(line string) { t.Log(line) }
 	if err := local.CanRunNode(t.Context(), say); err != nil {
-		if os.Getenv("CI") == "true" {
-			t.Fatal(err)
-		}
-		t.Skip(err)
+		needs.Missing(t, "%v", err)
 	}
 	tools, err := local.BuildTools(t.Context(), say, local.Kubectl, local.Crossplane)
 	must(t, err)

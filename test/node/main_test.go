@@ -4,7 +4,6 @@ package node
 
 import (
 	"context"
-	"fmt"
 	"os"
 	"strings"
 	"testing"
@@ -13,6 +12,7 @@ import (
 	"github.com/steading-dev/steading/local/hostcheck"
 	"github.com/steading-dev/steading/local/platform"
 	"github.com/steading-dev/steading/test/harness"
+	"github.com/steading-dev/steading/test/needs"
 )
 
 var suite harness.Suite
@@ -27,11 +27,7 @@ func TestMain(m *testing.M) {
 		return
 	}
 	if err := hostcheck.CanRunContainers(context.Background()); err != nil {
-		fmt.Println("suite node is skipped:", err)
-		if os.Getenv("CI") == "true" {
-			os.Exit(1)
-		}
-		return
+		os.Exit(needs.MissingForSuite(err))
 	}
 	os.Exit(suite.RunOn(m, "node", makeUp.start, makeUp.stop))
 }

@@ -33,6 +33,7 @@ import (
 	"github.com/steading-dev/steading/local/gitea"
 	"github.com/steading-dev/steading/test/browser"
 	"github.com/steading-dev/steading/test/harness"
+	"github.com/steading-dev/steading/test/needs"
 	"github.com/steading-dev/steading/test/rbacaudit"
 	"github.com/steading-dev/steading/test/testlogin"
 )
@@ -73,9 +74,7 @@ func testAColleagueGetsIn(t *testing.T) {
 
 func newCompany(t *testing.T) *company {
 	t.Helper()
-	if os.Geteuid() != 0 && os.Getenv("CI") != "true" {
-		t.Skip("this test needs root")
-	}
+	needs.Root(t, "install and run Chromium")
 	c := &company{login: testlogin.New(t), ada: testlogin.Laptop(t)}
 	c.startGitea(t)
 	c.gated = &gated{Browser: browser.Start(t, c.gitea.CA)}

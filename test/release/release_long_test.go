@@ -15,6 +15,7 @@ import (
 	"github.com/steading-dev/steading/local"
 	"github.com/steading-dev/steading/test/databases"
 	"github.com/steading-dev/steading/test/harness"
+	"github.com/steading-dev/steading/test/needs"
 )
 
 // A shell is an operator's shell, with a working directory outside the source tree and its own home directory. It has helm, crane and
@@ -98,10 +99,7 @@ kubectl apply -k .`
 
 func TestTheFilesOfAReleaseAreEnough(t *testing.T) {
 	if err := local.CanRunNode(t.Context(), func(line string) { t.Log(line) }); err != nil {
-		if os.Getenv("CI") == "true" {
-			t.Fatal(err)
-		}
-		t.Skip(err)
+		needs.Missing(t, "%v", err)
 	}
 	changelog, err := os.ReadFile("../../CHANGELOG.md")
 	must(t, err)

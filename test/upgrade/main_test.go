@@ -12,6 +12,7 @@ import (
 	"github.com/steading-dev/steading/local"
 	"github.com/steading-dev/steading/local/platform"
 	"github.com/steading-dev/steading/test/harness"
+	"github.com/steading-dev/steading/test/needs"
 	"github.com/steading-dev/steading/test/upgrade/released"
 )
 
@@ -40,7 +41,7 @@ func run(m *testing.M) int {
 	ctx := context.Background()
 	err := local.CanRunNode(ctx, func(line string) { fmt.Println(line) })
 	if err != nil {
-		return skip(err)
+		return needs.MissingForSuite(err)
 	}
 	if oldTree, err = os.MkdirTemp("", "steading-released-"); err != nil {
 		fmt.Println("cannot make a folder for the release:", err)
@@ -48,7 +49,7 @@ func run(m *testing.M) int {
 	}
 	defer os.RemoveAll(oldTree) //nolint:errcheck // The directory is temporary.
 	if err := from.CheckOut(ctx, thisTree, oldTree); err != nil {
-		return skip(err)
+		return needs.MissingForSuite(err)
 	}
 	if err := prepareRelease(); err != nil {
 		fmt.Println("cannot prepare the release:", err)
@@ -59,15 +60,6 @@ func run(m *testing.M) int {
 		// A lifecycle takes seconds here, which would trip Crossplane's circuit breaker for the composite.
 		CrossplaneArgs: []string{"--circuit-breaker-burst=10000"},
 	})
-}
-
-// skip prints why the suite cannot run, and returns its exit code. In CI that is a failure.
-func skip(why error) int {
-	fmt.Println("the suite cannot run:", why)
-	if os.Getenv("CI") == "true" {
-		return 1
-	}
-	return 0
 }
 
 func must(t *testing.T, err error) {

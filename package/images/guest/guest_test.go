@@ -23,6 +23,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/forgejo/runnerobjects"
 	"github.com/steading-dev/steading/test/fakes/forgejo"
+	"github.com/steading-dev/steading/test/needs"
 )
 
 // A guest holds the CD-ROM content that the provider writes for a virtual machine, and a Forgejo server on which the machine's runner is
@@ -230,12 +231,7 @@ func TestWhatIsInstalledStartsAtBoot(t *testing.T) {
 // TestSystemdTakesTheUnit checks that systemd accepts the unit, and that the files are installed at the paths that the unit names.
 func TestSystemdTakesTheUnit(t *testing.T) {
 	t.Parallel()
-	if _, err := exec.LookPath("systemd-analyze"); err != nil {
-		if os.Getenv("CI") == "true" {
-			t.Fatal("there is no systemd-analyze: install the Debian package systemd")
-		}
-		t.Skip("there is no systemd-analyze; the Debian package systemd has it")
-	}
+	needs.Program(t, "systemd-analyze")
 	root := installed(t)
 	path := filepath.Join(root, "etc/systemd/system/steading-runner.service")
 	unit, err := os.ReadFile(path)

@@ -36,6 +36,7 @@ import (
 	"github.com/steading-dev/steading/test/fakes/forgejo"
 	"github.com/steading-dev/steading/test/fakes/runnernode"
 	"github.com/steading-dev/steading/test/harness"
+	"github.com/steading-dev/steading/test/slow"
 )
 
 // root is the path of the module's root.
@@ -64,9 +65,7 @@ func TestOnAPlane(t *testing.T) {
 
 func newBench(t *testing.T) *bench {
 	t.Helper()
-	if testing.Short() {
-		t.Skip("starts a control plane; not under -short")
-	}
+	slow.Test(t)
 	ctrl.SetLogger(logr.Discard())
 	p, err := local.Start(t.Context(), local.Options{Name: "runners", Progress: func(line string) { t.Log(line) }})
 	must(t, err)

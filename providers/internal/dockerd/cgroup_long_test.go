@@ -4,7 +4,6 @@ package dockerd_test
 
 import (
 	"errors"
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -14,6 +13,7 @@ import (
 
 	"github.com/steading-dev/steading/providers/internal/dockerd"
 	"github.com/steading-dev/steading/test/hosts"
+	"github.com/steading-dev/steading/test/needs"
 )
 
 // prepareNode is a script that starts the test machine's own docker daemon, which plays the role of the kubelet. The container image uses
@@ -40,9 +40,7 @@ type machine struct {
 
 func newMachine(t *testing.T) machine {
 	t.Helper()
-	if os.Geteuid() != 0 && os.Getenv("CI") != "true" {
-		t.Skip("an emulated machine needs root")
-	}
+	needs.Root(t, "start an emulated machine")
 	host, err := hosts.StartSystemd(t.Context(), func(line string) { t.Log(line) }, "docker.io", "sed")
 	if err != nil {
 		t.Fatal(err)

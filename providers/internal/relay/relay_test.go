@@ -28,6 +28,7 @@ import (
 	"github.com/steading-dev/steading/local"
 	"github.com/steading-dev/steading/test/harness"
 	"github.com/steading-dev/steading/test/harness/apirequest"
+	"github.com/steading-dev/steading/test/slow"
 	"github.com/steading-dev/steading/test/testca"
 )
 
@@ -55,9 +56,7 @@ func must(t *testing.T, err error) {
 
 func newWorld(t *testing.T) *world {
 	t.Helper()
-	if testing.Short() {
-		t.Skip("starts a control plane")
-	}
+	slow.Test(t)
 	log.SetLogger(logr.Discard())
 	ctx := t.Context()
 	plane, err := local.Start(ctx, local.Options{Name: "relay", APIOnly: true})

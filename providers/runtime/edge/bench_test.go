@@ -36,6 +36,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/edge"
 	"github.com/steading-dev/steading/test/fakes/edgeoperators"
 	"github.com/steading-dev/steading/test/harness"
+	"github.com/steading-dev/steading/test/slow"
 )
 
 // root is the path of the module's root directory.
@@ -65,9 +66,7 @@ func (s *skewed) Since(t time.Time) time.Duration { return s.Now().Sub(t) }
 
 func newBench(t *testing.T) *bench {
 	t.Helper()
-	if testing.Short() {
-		t.Skip("starts a control plane; not under -short")
-	}
+	slow.Test(t)
 	ctrl.SetLogger(logr.Discard())
 	p, err := local.Start(t.Context(), local.Options{Name: "edge", Progress: func(line string) { t.Log(line) }})
 	if err != nil {

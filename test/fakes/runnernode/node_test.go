@@ -29,6 +29,7 @@ import (
 	"github.com/steading-dev/steading/local"
 	"github.com/steading-dev/steading/providers/forgejo/runnerobjects"
 	"github.com/steading-dev/steading/test/fakes/forgejo"
+	"github.com/steading-dev/steading/test/slow"
 	"github.com/steading-dev/steading/test/timeout"
 )
 
@@ -45,9 +46,7 @@ type world struct {
 
 func newWorld(t *testing.T) *world {
 	t.Helper()
-	if testing.Short() {
-		t.Skip("starts a control plane; not under -short")
-	}
+	slow.Test(t)
 	p, err := local.Start(t.Context(), local.Options{Name: "runnernode", Progress: func(line string) { t.Log(line) }})
 	if err != nil {
 		t.Fatal(err)

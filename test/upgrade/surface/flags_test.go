@@ -12,6 +12,7 @@ import (
 
 	"github.com/steading-dev/steading/local/toolchain"
 	"github.com/steading-dev/steading/package/build"
+	"github.com/steading-dev/steading/test/slow"
 )
 
 // programs maps each binary that users run to its package paths. If there are several paths, the first that exists in a source tree is
@@ -32,9 +33,7 @@ var programs = map[string][]string{
 // flags returns a line for each command and flag in a binary's help, and for each flag's shorthand, default and environment variable.
 func flags(t *testing.T, tree string) (lines []string) {
 	t.Helper()
-	if testing.Short() {
-		t.Skip("links the programs, and -short is set")
-	}
+	slow.Test(t)
 	dependOn(t, tree, "agent", "apis", "functions", "gate", "kubectl", "local", "package", "providers")
 	for name, paths := range programs {
 		i := slices.IndexFunc(paths, func(path string) bool {

@@ -20,6 +20,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
 	"github.com/steading-dev/steading/providers/runtime/render"
 	"github.com/steading-dev/steading/test/harness"
+	"github.com/steading-dev/steading/test/slow"
 )
 
 // A site is a namespace on a real control plane, in which Helm acts as a deployer with the production permissions.
@@ -29,9 +30,7 @@ type site struct {
 }
 
 func TestChartsOnAPlane(t *testing.T) { //nolint:tparallel // The package's other tests should not compete with a control plane.
-	if testing.Short() {
-		t.Skip("starts a control plane; not under -short")
-	}
+	slow.Test(t)
 	p, err := local.Start(t.Context(), local.Options{Name: "release", Progress: func(line string) { t.Log(line) }})
 	must(t, err)
 	t.Cleanup(func() {
