@@ -75,10 +75,13 @@ func (o *Options) deploy(ctx context.Context, t *attempt, log *tail) ([]steading
 
 func (o *Options) upFor(c *client.Client, t *attempt, p *project.Project, log io.Writer) *up.Options {
 	operation := &up.Options{
-		Writer:  applyenv.Writer{Caller: c, Streams: terminal.Streams{Out: log, Err: log}, Wait: true, Timeout: o.Timeout},
-		Project: p, Name: o.nameOf(o.Job.Number), Settings: o.Settings, Images: o.Images, Expose: o.exposed(p), DataFrom: o.DataFrom, NoSync: true, InCI: true,
-		Build: up.Build{Builder: up.InCluster, Scope: names.BuilderScope(o.name()), Untrusted: !o.BuildSecrets, OwnImages: true},
-		Guard: t.write,
+		Writer: applyenv.Writer{Caller: c, Streams: terminal.Streams{Out: log, Err: log}, Wait: true, Timeout: o.Timeout},
+		Flags: up.Flags{
+			Name: o.nameOf(o.Job.Number), Settings: o.Settings, Images: o.Images, Expose: o.exposed(p), DataFrom: o.DataFrom, NoSync: true, InCI: true,
+			Build: up.Build{Builder: up.InCluster, Scope: names.BuilderScope(o.name()), Untrusted: !o.BuildSecrets, OwnImages: true},
+		},
+		Project: p,
+		Guard:   t.write,
 		Amend: func(e *steading.Environment) {
 			metav1.SetMetaDataAnnotation(&e.ObjectMeta, trace.AnnotationPullRequest, o.Job.URL())
 			metav1.SetMetaDataAnnotation(&e.ObjectMeta, trace.AnnotationCommit, t.state.Head)

@@ -16,10 +16,10 @@ import (
 )
 
 // showAddresses prints how to reach each service, as the last output of up.
-func (o *Options) showAddresses(p *project.Project, e *steading.Environment) error {
-	out := o.Out
-	if o.Format != "" {
-		out = o.Err
+func (op *operation) showAddresses(p *project.Project, e *steading.Environment) error {
+	out := op.Out
+	if op.Format != "" {
+		out = op.Err
 	}
 	s, table := terminal.NewScreen(out), terminal.Rows{}
 	for _, service := range e.Spec.Services {
@@ -29,7 +29,7 @@ func (o *Options) showAddresses(p *project.Project, e *steading.Environment) err
 	}
 	s.Gap()
 	s.Block(terminal.Wrap, table)
-	if exposed := e.Status.GetCondition(steading.ConditionExposed); len(o.Expose) > 0 && trace.StateOf(exposed) != trace.Good {
+	if exposed := e.Status.GetCondition(steading.ConditionExposed); len(op.Expose) > 0 && trace.StateOf(exposed) != trace.Good {
 		s.Paragraph("No URL is reachable yet: " + cmp.Or(exposed.Message, "the platform is still setting up the URLs"))
 	}
 	if public := cmp.Or(trace.PublicNote(e), pendingPublicWarning(e)); public != "" {

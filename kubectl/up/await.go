@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/applyenv"
 	"github.com/steading-dev/steading/kubectl/power"
 	"github.com/steading-dev/steading/kubectl/terminal"
 	"github.com/steading-dev/steading/kubectl/trace"
@@ -23,32 +24,51 @@ var serviceMarks = map[steading.ServiceState]trace.State{
 	steading.ServiceWaiting: trace.Waiting, steading.ServiceStarting: trace.Waiting,
 }
 
+// A rollout waits for the result of a plan that has been executed, and reports the progress.
+type rollout struct {
+	applyenv.Writer
+	*deployPlan
+	flags Flags
+	mode  mode
+	// began is when the deployment started to write the claim.
+	began time.Time
+}
+
+// await waits until the services are running and returns the latest claim, or reports why they are not running.
+func (r *rollout) await(ctx context.Context) (*steading.Environment, error) {
+	if err := r.awaitRestarts(ctx); err != nil {
+		return nil, err
+	}
+	return r.awaitServices(ctx)
+}
+
 // awaitServices prints each service's progress until all are running, and returns the latest claim.
-func (o *Options) awaitServices(ctx context.Context, stored, e *steading.Environment, switches power.Switches, began time.Time) (*steading.Environment, error) {
+func (r *rollout) awaitServices(ctx context.Context) (*steading.Environment, error) {
+	stored, e := r.stored, r.claim
 	shown := map[string]string{}
 	start := power.Change{State: steading.StateRunning}
 	// A platform before v0.5.0 cannot stop individual services, so wait only for those that start.
-	switches = maps.Clone(switches)
+	switches := maps.Clone(r.switches)
 	maps.DeleteFunc(switches, func(_ string, runs bool) bool { return !runs })
 	runs := func(c *trace.Chain) bool {
-		return (c.State == trace.Good && c.Reached(start) || o.othersFailed(stored, e) && o.selectedRun(e)) && switches.Reached(e)
+		return (c.State == trace.Good && c.Reached(start) || r.othersFailed(e) && r.selectedRun(e)) && switches.Reached(e)
 	}
-	last, err := traceprint.AwaitSince(ctx, began, o.Caller, e, o.ChangeTimeout(), o.Err, func(c *trace.Chain) bool {
+	last, err := traceprint.AwaitSince(ctx, r.began, r.Caller, e, r.ChangeTimeout(), r.Err, func(c *trace.Chain) bool {
 		if now, ok := c.Claim.(*steading.Environment); ok {
 			e = now
 		}
 		// Print nothing until a service starts, because until then the status still describes the previous version.
 		begun := len(shown) > 0 || runs(c) ||
 			slices.ContainsFunc(c.Services, func(s steading.ServiceStatus) bool { return s.State == steading.ServiceStarting })
-		ends := runs(c) || c.Failed() && !o.othersFailed(stored, e) || refusesChange(e) || c.BundleRefused()
-		s, table := terminal.NewScreen(o.Err), terminal.Rows{}
+		ends := runs(c) || c.Failed() && !r.othersFailed(e) || refusesChange(e) || c.BundleRefused()
+		s, table := terminal.NewScreen(r.Err), terminal.Rows{}
 		for _, service := range c.Services {
 			state, underWay := serviceMarks[service.State]
 			line := strings.TrimSuffix(fmt.Sprintf("  %s %s %s: %s", state.Mark(), service.Name, service.State, service.Message), ": ")
 			isNews := shown[service.Name] != "" || ends || !isOutdated(service, stored, e)
 			if underWay && begun && isNews && shown[service.Name] != line {
 				shown[service.Name] = line
-				table.Add(fmt.Sprintf("%5s", s.Age(began)), line)
+				table.Add(fmt.Sprintf("%5s", s.Age(r.began)), line)
 			}
 		}
 		s.Block(terminal.Cut, table)
@@ -60,20 +80,20 @@ func (o *Options) awaitServices(ctx context.Context, stored, e *steading.Environ
 	}
 	if runs(last) {
 		if note := last.NotKept(); note != "" {
-			terminal.Say(o.Err, "Note: "+note)
+			terminal.Say(r.Err, "Note: "+note)
 		}
-		return e, o.checkFailed(e)
+		return e, r.checkFailed(e)
 	}
-	s := terminal.NewScreen(o.Err)
+	s := terminal.NewScreen(r.Err)
 	s.Gap()
 	traceprint.Why(s, last)
-	s.Block(terminal.Cut, o.lastLines(ctx, e, last.Cause))
+	s.Block(terminal.Cut, r.lastLines(ctx, e, last.Cause))
 	again := "run \"up\" again."
-	if o.InCI {
+	if r.flags.InCI {
 		again = "push again. If the cause was temporary, run the job again."
 	}
 	next := rollbackNote(stored, e, last.Cause) + "The environment was not deleted. Correct the cause, and " + again
-	if o.Watch && !refusesChange(e) {
+	if r.flags.Watch && !refusesChange(e) {
 		next = "The environment was not deleted. Editing the synced files may fix the failure; if you change the project's definition, run \"up\" again."
 	}
 	s.Paragraph(explainFields(e, last.Cause) + next)

@@ -12,6 +12,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/applyenv"
 	"github.com/steading-dev/steading/kubectl/build"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
@@ -45,45 +46,29 @@ const (
 	ByDocker  = "docker"
 )
 
-// keepBuiltImages implements --no-build. For each service that would be built, it copies the image from the stored claim into images.
-func (o *Options) keepBuiltImages(p *project.Project, e *steading.Environment, images map[string]string) error {
-	if !o.Build.Never {
-		return nil
-	}
-	stack, err := o.translate(p, e, images)
-	if err != nil {
-		return err
-	}
-	for _, b := range p.Builds() {
-		for _, c := range e.Spec.Containers() {
-			if c.Name == stack.Names[b.Service] || c.IsRuntime() && b.Service == p.Runtime() {
-				images[b.Service] = cmp.Or(images[b.Service], c.Image)
-			}
-		}
-		if images[b.Service] == "" && o.selection.needs(b, stack) {
-			return fmt.Errorf("%s has no image yet: leave out --no-build, or pass --image %[1]s=IMAGE", b.Service)
-		}
-	}
-	return nil
+// An imageBuilder builds a project's images, in the cluster or with docker.
+type imageBuilder struct {
+	applyenv.Writer
+	Flags
 }
 
 // build returns the image of each build, by service.
-func (o *Options) build(ctx context.Context, p *project.Project, e *steading.Environment, builds []compose.Build) (map[string]string, error) {
-	b := o.Build
-	if err := o.applyTenantDefaults(ctx, &b, e); err != nil {
+func (ib *imageBuilder) build(ctx context.Context, p *project.Project, e *steading.Environment, builds []compose.Build) (map[string]string, error) {
+	b := ib.Build
+	if err := ib.applyTenantDefaults(ctx, &b, e); err != nil {
 		purpose := ""
 		if len(builds[0].Copies) > 0 {
 			purpose = " that copies this directory's files into its image"
 		}
 		return nil, fmt.Errorf("%s needs a build%s, but %w. To skip the build, pass --image %[1]s=IMAGE", builds[0].Service, purpose, err)
 	}
-	if err := o.resolveAddresses(ctx, p, e, builds, b.Registry); err != nil {
+	if err := ib.resolveAddresses(ctx, p, e, builds, b.Registry); err != nil {
 		return nil, err
 	}
-	builder := &build.Builder{Platforms: b.Platforms, Afresh: b.Afresh, Watched: o.Watch, Log: o.Err}
+	builder := &build.Builder{Platforms: b.Platforms, Afresh: b.Afresh, Watched: ib.Watch, Log: ib.Err}
 	if b.Builder == InCluster {
 		var err error
-		builder.Cluster, err = o.cluster(ctx, e)
+		builder.Cluster, err = ib.cluster(ctx, e)
 		if err != nil {
 			return nil, err
 		}
@@ -91,7 +76,7 @@ func (o *Options) build(ctx context.Context, p *project.Project, e *steading.Env
 	}
 	setRepository := func(r *build.Recipe) error {
 		r.Repository = names.BuiltImage(b.Registry, p.Name, r.Name)
-		return o.assign(builder.Cluster, b.Registry, p.Name, r)
+		return ib.assign(builder.Cluster, b.Registry, p.Name, r)
 	}
 	var recipes []build.Recipe
 	for _, one := range builds {
@@ -107,27 +92,27 @@ func (o *Options) build(ctx context.Context, p *project.Project, e *steading.Env
 			return nil, err
 		}
 		if r.DevContainer != "" && len(r.Bases) > 0 {
-			terminal.Sayf(o.Err, "Warning: %s has dev container features, so the devcontainer CLI builds it, and does not use the image that \"up\" builds for %s", r.Name, r.Bases[0].Name)
+			terminal.Sayf(ib.Err, "Warning: %s has dev container features, so the devcontainer CLI builds it, and does not use the image that \"up\" builds for %s", r.Name, r.Bases[0].Name)
 			r.Bases = nil
 		}
 		recipes = append(recipes, r)
 	}
-	if !o.IsDryRun() || b.Afresh {
+	if !ib.IsDryRun() || b.Afresh {
 		return builder.Build(ctx, recipes)
 	}
-	terminal.Say(o.Err, "A dry run builds nothing, so the images may not exist yet: pass --build to build and push them")
+	terminal.Say(ib.Err, "A dry run builds nothing, so the images may not exist yet: pass --build to build and push them")
 	return builder.Tags(ctx, recipes)
 }
 
 var linuxPlatform = regexp.MustCompile(`^linux/[a-z0-9]+(/v[0-9]+)?$`)
 
 // applyTenantDefaults fills in the unset build options from the Tenant, and validates them.
-func (o *Options) applyTenantDefaults(ctx context.Context, b *Build, e *steading.Environment) error {
+func (ib *imageBuilder) applyTenantDefaults(ctx context.Context, b *Build, e *steading.Environment) error {
 	tenant := &steading.Tenant{}
 	if b.Registry == "" || len(b.Platforms) == 0 {
 		var err error
 		ref := client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace, Name: client.TenantOf(e)}
-		tenant, err = client.Get[steading.Tenant](ctx, o.Caller, ref)
+		tenant, err = client.Get[steading.Tenant](ctx, ib.Caller, ref)
 		if err != nil {
 			return fmt.Errorf("the Tenant cannot be read (%w): pass --registry and --platform", err)
 		}
@@ -143,11 +128,11 @@ func (o *Options) applyTenantDefaults(ctx context.Context, b *Build, e *steading
 		return fmt.Errorf("%q is not a valid registry: write --registry as host/path in lower case and without https://", b.Registry)
 	}
 	if len(b.Platforms) == 0 {
-		b.Platforms = platformsOf(tenant.Status.Architectures, contextOf(e, o.Settings.Context))
+		b.Platforms = platformsOf(tenant.Status.Architectures, contextOf(e, ib.Settings.Context))
 	}
 	if len(b.Platforms) == 0 {
 		b.Platforms = []string{"linux/amd64"}
-		terminal.Say(o.Err, "The platform does not report the nodes' architecture, so the images are built for linux/amd64: pass --platform to override")
+		terminal.Say(ib.Err, "The platform does not report the nodes' architecture, so the images are built for linux/amd64: pass --platform to override")
 	}
 	if i := slices.IndexFunc(b.Platforms, func(p string) bool { return !linuxPlatform.MatchString(p) }); i >= 0 {
 		return fmt.Errorf("%q is not a valid platform: write --platform linux/amd64 or linux/arm64", b.Platforms[i])

@@ -19,16 +19,16 @@ import (
 
 // resolveAddresses substitutes the environment's URLs and hostnames into the project's build arguments, if a build uses them. registry is
 // the tenant's registry prefix.
-func (o *Options) resolveAddresses(ctx context.Context, p *project.Project, e *steading.Environment, builds []compose.Build, registry string) error {
+func (ib *imageBuilder) resolveAddresses(ctx context.Context, p *project.Project, e *steading.Environment, builds []compose.Build, registry string) error {
 	needed := addressesInArguments(builds)
-	if len(needed) == 0 || !o.Build.OwnImages {
+	if len(needed) == 0 || !ib.Build.OwnImages {
 		return nil
 	}
 	values := currentAddresses(e)
 	isMissing := func(variable string) bool { return values[variable] == "" }
 	if slices.ContainsFunc(needed, isMissing) {
 		var err error
-		values, err = o.plannedAddresses(ctx, e, registry)
+		values, err = ib.plannedAddresses(ctx, e, registry)
 		if err != nil {
 			return fmt.Errorf("a build argument uses %s, but %w", needed[0], err)
 		}
@@ -76,7 +76,7 @@ func currentAddresses(e *steading.Environment) map[string]string {
 
 // plannedAddresses requests the URL and hostname variables from the platform, because computing them requires the platform's DNS zone and
 // ingress settings.
-func (o *Options) plannedAddresses(ctx context.Context, e *steading.Environment, registry string) (map[string]string, error) {
+func (ib *imageBuilder) plannedAddresses(ctx context.Context, e *steading.Environment, registry string) (map[string]string, error) {
 	// Send only each service's name, image and ports. The other fields may refer to the Secret, whose name does not have the member's
 	// prefix yet, and a member may not use that name.
 	subject := e.DeepCopy()
@@ -84,7 +84,7 @@ func (o *Options) plannedAddresses(ctx context.Context, e *steading.Environment,
 	for i, s := range subject.Spec.Services {
 		subject.Spec.Services[i] = steading.Service{Name: s.Name, Image: cmp.Or(s.Image, registry+"/not-built-yet"), Ports: s.Ports}
 	}
-	answer, err := plan.Evaluate(ctx, o.Caller, subject, o.Timeout)
+	answer, err := plan.Evaluate(ctx, ib.Caller, subject, ib.Timeout)
 	switch {
 	case err != nil:
 		return nil, fmt.Errorf("the platform cannot plan the environment: %w", err)

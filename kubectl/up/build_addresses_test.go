@@ -27,14 +27,14 @@ func TestBuildArgumentsGetTheURLsOfAnEnvironmentWithItsOwnImages(t *testing.T) {
 	e.Name = "shop-pr-7"
 	e.Spec.Expose.Services = []string{"web:80", "my-api"}
 	e.Status.Addresses = []steading.Address{{Name: "web", URL: "https://web.example.com"}, {Name: "my-api", URL: "http://api.example.com:8080"}}
-	o := &Options{Build: Build{OwnImages: true}}
-	stack, err := o.translate(p, e, nil)
-	if err != nil || len(stack.Report.With(compose.Refused)) > 0 {
-		t.Fatalf("the project is refused: %v, %+v", err, stack.Report)
+	flags := Flags{Build: Build{OwnImages: true}}
+	translated, err := (&planner{Flags: flags, project: p, stored: e}).translate()
+	if err != nil || len(translated.stack.Report.With(compose.Refused)) > 0 {
+		t.Fatalf("the project is refused: %v, %+v", err, translated.stack.Report)
 	}
 
 	builds := p.Builds()
-	if err := o.resolveAddresses(t.Context(), p, e, builds, ""); err != nil {
+	if err := (&imageBuilder{Flags: flags}).resolveAddresses(t.Context(), p, e, builds, ""); err != nil {
 		t.Fatal(err)
 	}
 	want := types.Mapping{"SITE": "https://web.example.com/shop", "API": "api.example.com", "PLAIN": "$(date)"}

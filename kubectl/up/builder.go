@@ -31,10 +31,10 @@ func (b *Build) chooseBuilder(tenant *steading.Tenant) error {
 }
 
 // cluster returns the caller's in-cluster builder for an environment. e is the claim as it is about to be written.
-func (o *Options) cluster(ctx context.Context, e *steading.Environment) (*build.Cluster, error) {
+func (ib *imageBuilder) cluster(ctx context.Context, e *steading.Environment) (*build.Cluster, error) {
 	c := &build.Cluster{
-		Caller: o.Caller, Namespace: e.Namespace, Person: o.Caller.UserName(ctx), Untrusted: o.Build.Untrusted, Timeout: o.Timeout, Log: o.Err,
-		WithoutGit: o.InCI, WithoutDocker: o.InCI,
+		Caller: ib.Caller, Namespace: e.Namespace, Person: ib.Caller.UserName(ctx), Untrusted: ib.Build.Untrusted, Timeout: ib.Timeout, Log: ib.Err,
+		WithoutGit: ib.InCI, WithoutDocker: ib.InCI,
 	}
 	if c.Person == "" {
 		remedy := "pass --builder docker"
@@ -46,24 +46,24 @@ func (o *Options) cluster(ctx context.Context, e *steading.Environment) (*build.
 	if n := e.Spec.Network; n != nil && n.Isolated {
 		c.Network = n
 	}
-	if e.Spec.ContextRef != nil && !o.onMachine(ctx, e) {
+	if e.Spec.ContextRef != nil && !onMachine(ctx, ib.Caller, e, ib.Settings.Context) {
 		c.Context = e.Spec.ContextRef
 	}
-	c.Scope = build.ScopeFor(o.Build.Scope, c.Context, c.Network)
+	c.Scope = build.ScopeFor(ib.Build.Scope, c.Context, c.Network)
 	return c, nil
 }
 
 // assign assigns a recipe to the in-cluster builder, if there is one and it can build the recipe.
-func (o *Options) assign(to *build.Cluster, registry, project string, r *build.Recipe) error {
+func (ib *imageBuilder) assign(to *build.Cluster, registry, project string, r *build.Recipe) error {
 	switch {
 	case to == nil:
 	case r.DevContainer == "":
 		r.Image = names.BuilderScope(cmp.Or(names.ServiceImage(project, r.Name), "image")) // Image names have the same format as scopes.
 		r.Repository = to.Repository(registry, r.Image)
-	case to.Untrusted || o.Build.Builder == InCluster:
+	case to.Untrusted || ib.Build.Builder == InCluster:
 		return fmt.Errorf("%s has dev container features, which only docker can build: install them in a Dockerfile, or pass --image %[1]s=IMAGE", r.Name)
 	default:
-		terminal.Sayf(o.Err, "%s has dev container features, so your local docker builds it", r.Name)
+		terminal.Sayf(ib.Err, "%s has dev container features, so your local docker builds it", r.Name)
 	}
 	return nil
 }

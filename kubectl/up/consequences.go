@@ -29,19 +29,19 @@ func changedContainers(stored, e *steading.Environment) (all []string) {
 
 // sayWhatChanges prints the services that are added to and removed from an existing environment. In a dry run it also prints those that
 // would restart.
-func (o *Options) sayWhatChanges(stored, e *steading.Environment) {
+func sayWhatChanges(to io.Writer, stored, e *steading.Environment, dryRun bool) {
 	if stored.UID == "" {
 		return
 	}
 	added, removed := servicesBeyond(e, stored), servicesBeyond(stored, e)
 	if len(removed) > 0 {
-		terminal.Say(o.Err, "This removes "+abbreviateList(removed)+", which the project no longer defines or has disabled with a profile")
+		terminal.Say(to, "This removes "+abbreviateList(removed)+", which the project no longer defines or has disabled with a profile")
 	}
 	if len(added) > 0 && stored.Status.Power == steading.PowerRunning {
-		terminal.Say(o.Err, "This adds "+abbreviateList(added)+". If the environment has no spare CPU or memory, the other services restart once with lower limits")
+		terminal.Say(to, "This adds "+abbreviateList(added)+". If the environment has no spare CPU or memory, the other services restart once with lower limits")
 	}
-	if o.IsDryRun() { // A real up prints this after sending files, which may restart more services.
-		sayRestarts(o.Err, stored, e)
+	if dryRun { // A real up prints this after sending files, which may restart more services.
+		sayRestarts(to, stored, e)
 	}
 }
 

@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/client"
 )
 
 func TestUpNamesTheServicesThatComeGoAndRestart(t *testing.T) {
@@ -13,9 +12,8 @@ func TestUpNamesTheServicesThatComeGoAndRestart(t *testing.T) {
 	stored.UID, stored.Status.Power = "1", steading.PowerRunning
 	stored.Spec.Services = []steading.Service{{Name: "db"}, {Name: "web", Image: "web:1"}, {Name: "old"}}
 	e.Spec.Services = []steading.Service{{Name: "db"}, {Name: "web", Image: "web:2"}, {Name: "tools"}}
-	o, said := &Options{}, &strings.Builder{}
-	o.Err, o.DryRun = said, client.DryRunServer
-	o.sayWhatChanges(stored, e)
+	said := &strings.Builder{}
+	sayWhatChanges(said, stored, e, true)
 	for _, want := range []string{"removes old,", "adds tools.", "restarts web\n"} {
 		if !strings.Contains(said.String(), want) {
 			t.Errorf("want %q in:\n%s", want, said)

@@ -33,8 +33,7 @@ func Define(ctx context.Context, w applyenv.Writer, need containercmd.Need, s pr
 	if written == "" || !s.InFolder && !need.Files.Given() {
 		return nil, useStoredSettings(w, need, p, e)
 	}
-	o := &Options{Writer: w, Files: need.Files, Services: []string{written}, NoDeps: need.NoDeps}
-	stack, err := o.translateAsStored(ctx, p, e)
+	stack, err := translateAsStored(ctx, need, written, p, e)
 	if err != nil {
 		return nil, err
 	}
@@ -76,13 +75,15 @@ func useStoredSettings(w applyenv.Writer, need containercmd.Need, p *project.Pro
 	return nil
 }
 
-// translateAsStored translates the selected services like an up that builds nothing, and that syncs files only if the last up did.
-func (o *Options) translateAsStored(ctx context.Context, p *project.Project, e *steading.Environment) (*compose.Stack, error) {
-	if err := o.enableProfiles(ctx, p, e); err != nil {
+// translateAsStored translates a service of the compose files and its dependencies like an up that builds nothing, and that syncs files
+// only if the last up did.
+func translateAsStored(ctx context.Context, need containercmd.Need, service string, p *project.Project, e *steading.Environment) (*compose.Stack, error) {
+	flags := Flags{Services: []string{service}, NoDeps: need.NoDeps}
+	if err := enableProfiles(ctx, need.Files, flags.Services, p, e); err != nil {
 		return nil, err
 	}
 	p.Compose.Bind(compose.Binding{Synced: p.DevContainer == nil && steading.SyncedVolume(e.Spec.Volumes) != nil, Volumes: volumesOf(e)})
-	o.inspect = func(image string) (compose.Image, bool) {
+	inspect := func(image string) (compose.Image, bool) {
 		if !compose.InCloudRegistry(image) { // Skip the lookup: the platform can read this image's command itself.
 			return compose.Image{}, false
 		}
@@ -95,16 +96,16 @@ func (o *Options) translateAsStored(ctx context.Context, p *project.Project, e *
 			images[name] = stored.Image
 		}
 	}
-	stack, err := o.translate(p, e, images)
+	t, err := (&planner{Flags: flags, project: p, stored: e, images: images, inspect: inspect}).translate()
 	if err != nil {
 		return nil, err
 	}
-	for _, f := range stack.Report.With(compose.Refused) {
+	for _, f := range t.stack.Report.With(compose.Refused) {
 		if f.Service != "" && f.Service != p.Runtime() {
 			return nil, fmt.Errorf("the command has not run, since the key %s of service %s is refused: %s", f.Key, f.Service, f.Text)
 		}
 	}
-	return stack, nil
+	return t.stack, nil
 }
 
 // keepsImage reports whether to use the image in the stored claim instead of the image in the compose files. That is the case if up:

@@ -4,134 +4,106 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"strings"
 	"time"
 
 	jsonpatch "gopkg.in/evanphx/json-patch.v4"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/applyenv"
 	"github.com/steading-dev/steading/kubectl/client"
-	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/manifest"
 	"github.com/steading-dev/steading/kubectl/plan"
 	"github.com/steading-dev/steading/kubectl/power"
-	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// deploy writes the Secrets and then the claim, and waits.
-func (o *Options) deploy(ctx context.Context, p *project.Project, stored *steading.Environment, stack *compose.Stack) error {
-	secrets := composeSecrets{role: o.role, of: stored}
-	if o.DryRun != client.DryRunClient {
-		secrets = secretsOf(ctx, o.role, stored)
-	}
-	if o.SecretOnly {
-		return o.writeOnlySecrets(ctx, secrets, stack)
-	}
-	if err := secrets.fit(ctx, stack, o.IsDryRun()); err != nil {
-		return err
-	}
-	e := stored.DeepCopy()
-	o.folder.fit(stack, stored)
-	o.folder.remember(e)
-	if o.Watch {
-		metav1.SetMetaDataAnnotation(&e.ObjectMeta, names.AnnotationRollbackNotBefore, *rollbackTime())
-	}
-	if err := o.apply(e, p, stack); err != nil {
-		return err
-	}
-	if err := secrets.checkComplete(e, stack); err != nil {
-		return err
-	}
-	if err := o.checkRollback(stored, e); err != nil {
-		return err
-	}
-	earlierExits, err := o.earlierExits(ctx, stored, stack)
-	if err != nil {
-		return err
-	}
-	o.requestRestarts(stored, e, stack, earlierExits)
-	o.postponeCorrections(stored, e, stack)
-	o.recordSources(e, p, stack)
-	switches := o.switches(stored, e)
-	o.stopRolledBack(stored, e, switches)
-	o.stopCrashing(stored, e, switches)
-	switches.Edit(e)
-	o.sayWhatChanges(stored, e)
-	sayLeavingVolumes(o.Streams, stored, e)
-	if o.DryRun == client.DryRunClient {
-		if len(stack.Secret)+len(stack.RuntimeSecret) > 0 {
-			terminal.Say(o.Err, "The claim needs a Secret, which is not printed: run \"up --secret-only\" to create it")
-		}
-		return o.Report(e, "created")
-	}
-	start := power.Change{State: steading.StateRunning}
-	if err := start.Check(e); err != nil && !errors.Is(err, power.ErrGit) {
-		return fmt.Errorf("cannot bring %s up: %w", e.Name, err)
-	}
-	start.Edit(e)
-	if err := o.validate(ctx, p, stored, e, stack); err != nil { // Validate first, so that an invalid claim leaves no Secret behind.
-		return err
-	}
-	if o.DryRun == client.DryRunServer {
-		return o.showPlan(ctx, e)
-	}
-	var began time.Time
-	err = o.guarded(ctx, func() error {
-		replaced, err := secrets.add(ctx, stack)
-		if err != nil {
-			return err
-		}
-		if err := o.stopOthers(ctx, stored, switches); err != nil {
-			return err
-		}
-		began = time.Now()
-		return o.writeAndSend(ctx, stored, e, replaced)
-	})
-	if o.written != nil && !o.watching && o.Project == nil {
-		project.Target{Project: p.Name, Folder: p.Folder, Name: o.Name}.Remember(ctx, o.Caller, e, o.Err)
-	}
-	if err != nil || !o.Wait {
-		return err
-	}
-	await := func(ctx context.Context) (*steading.Environment, error) {
-		if err := o.awaitRestarts(ctx, stored, e); err != nil {
-			return nil, err
-		}
-		return o.awaitServices(ctx, stored, e, switches, began)
-	}
-	if o.Abort.enabled() {
-		return o.runUntilExit(ctx, attachment{env: e, stack: stack, began: began, earlierExits: earlierExits, await: await})
-	}
-	e, err = await(ctx)
-	if err != nil {
-		return err
-	}
-	if err := secrets.prune(ctx); err != nil {
-		terminal.Say(o.Err, "Warning: cannot remove old values from the Secret: "+err.Error())
-	}
-	if o.forRun {
-		return nil
-	}
-	return o.showAddresses(p, e)
+// A deployment executes a plan: it writes the Secrets and the claim, and sends the files.
+type deployment struct {
+	applyenv.Writer
+	*deployPlan
+	secrets composeSecrets
+	sender  *sender
+	// began is the time after the Secrets were written. written is true once the claim has been written, even if a later step fails.
+	began   time.Time
+	written bool
 }
 
-func (o *Options) guarded(ctx context.Context, write func() error) error {
-	if o.Guard == nil {
-		return write()
+// validate checks the claim with a server-side dry run. If the platform is older than v0.6.0, it has pl adjust the plan, and checks again.
+func (d *deployment) validate(ctx context.Context, pl *planner) error {
+	_, err := d.write(ctx, true)
+	if err == nil || !unknownCorrection.MatchString(err.Error()) {
+		return err
 	}
-	return o.Guard(ctx, write)
+	warnings, err := pl.fitEarlierPlatform(d.deployPlan)
+	warnings.print(d.Err)
+	if err != nil {
+		return err
+	}
+	_, err = d.write(ctx, true)
+	return err
+}
+
+func (d *deployment) execute(ctx context.Context) error {
+	replaced, err := d.secrets.add(ctx, d.stack)
+	if err != nil {
+		return err
+	}
+	if err := d.stopOthers(ctx); err != nil {
+		return err
+	}
+	d.began = time.Now()
+	return d.writeAndSend(ctx, replaced)
+}
+
+// stopOthers marks services as stopped in the stored claim, before the new claim is written. The files are sent before that write, and
+// sending them starts the environment, which would otherwise start those services too.
+func (d *deployment) stopOthers(ctx context.Context) error {
+	if d.selection == nil || len(d.switches) == 0 || d.stored.Spec.State != steading.StateStopped {
+		return nil
+	}
+	return d.Caller.Patch(ctx, client.RefOf(d.stored), d.switches.Edit(d.stored.DeepCopy()))
+}
+
+// writeAndSend writes the claim and sends the files. It sends the files first if the synced volume already exists, and otherwise after the
+// write.
+func (d *deployment) writeAndSend(ctx context.Context, secretReplaced bool) error {
+	stored, e := d.stored, d.claim
+	sent, err := d.sender.sendFirst(ctx, stored, e)
+	if err != nil {
+		return err
+	}
+	verb, err := d.write(ctx, false)
+	if err != nil {
+		return err
+	}
+	d.written = true
+	if verb == "unchanged" && len(power.StartingAll(stored)) != len(power.StartingAll(e)) { // Starting a stopped service also counts as a change.
+		verb = "configured"
+	}
+	if verb == "unchanged" && len(d.restarts.containers) > 0 {
+		verb = "configured"
+	}
+	if secretReplaced && verb == "unchanged" {
+		verb = "configured"
+		terminal.Say(d.Err, "A value in the environment's Secret has changed. The services that use it will restart shortly; up does not wait for them.")
+	}
+	if stored.Status.Power == steading.PowerRunning {
+		sayRestarts(d.Err, stored, e)
+		power.SayFollowers(d.Err, e, changedContainers(stored, e))
+	}
+	if err := d.Report(e, verb); err != nil || sent {
+		return err
+	}
+	return d.sender.sendAfter(ctx, e)
 }
 
 // write creates or patches the claim, and returns kubectl's verb for the result: created, configured or unchanged.
-func (o *Options) write(ctx context.Context, stored, e *steading.Environment, dryRun bool) (verb string, _ error) {
+func (d *deployment) write(ctx context.Context, dryRun bool) (verb string, _ error) {
+	stored, e := d.stored, d.claim
 	if stored.UID == "" {
-		creation := applyenv.Writer{Caller: o.Caller, DryRun: client.DryRunServer}
+		creation := applyenv.Writer{Caller: d.Caller, DryRun: client.DryRunServer}
 		if !dryRun {
 			creation.DryRun = client.DryRunNone
 		}
@@ -148,11 +120,11 @@ func (o *Options) write(ctx context.Context, stored, e *steading.Environment, dr
 	}
 	ref := client.RefOf(e)
 	ref.DryRun = dryRun
-	if err := o.Caller.Patch(ctx, ref, json.RawMessage(patch)); err != nil || dryRun {
+	if err := d.Caller.Patch(ctx, ref, json.RawMessage(patch)); err != nil || dryRun {
 		return "", explainOldPlatform(err)
 	}
 	// Report "unchanged" if the generation is the same. The patch may only have removed default values, which the API server restores.
-	if now, err := client.Get[steading.Environment](ctx, o.Caller, ref); err == nil && now.Generation == stored.Generation {
+	if now, err := client.Get[steading.Environment](ctx, d.Caller, ref); err == nil && now.Generation == stored.Generation {
 		return "unchanged", nil
 	}
 	return "configured", nil
@@ -172,25 +144,11 @@ func explainOldPlatform(err error) error {
 	return err
 }
 
-func (o *Options) writeOnlySecrets(ctx context.Context, secrets composeSecrets, stack *compose.Stack) error {
-	if o.IsDryRun() || o.Format != "" {
-		return terminal.UsageError("--secret-only cannot be combined with --dry-run or -o, since a Secret is never printed")
-	}
-	if len(stack.Secret)+len(stack.RuntimeSecret) == 0 {
-		terminal.Say(o.Err, "The claim needs no Secret")
-		return nil
-	}
-	if _, err := secrets.add(ctx, stack); err != nil {
-		return err
-	}
-	_, err := fmt.Fprintf(o.Out, "secret/%s configured\n", secrets.prefix+names.ComposeSecret(secrets.of.Name))
-	return err
-}
-
-func (o *Options) showPlan(ctx context.Context, e *steading.Environment) error {
-	answer, err := plan.Evaluate(ctx, o.Caller, e, o.Timeout)
+// showVerdict prints how the platform would evaluate the claim.
+func (d *deployment) showVerdict(ctx context.Context) error {
+	answer, err := plan.Evaluate(ctx, d.Caller, d.claim, d.Timeout)
 	if err != nil {
 		return err
 	}
-	return answer.Show(o.Out, o.Format, e)
+	return answer.Show(d.Out, d.Format, d.claim)
 }

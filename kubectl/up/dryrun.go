@@ -11,35 +11,29 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// forGit reports whether this dry run prints a manifest to commit to git, or builds the images for such a manifest. No files are synced to
-// an environment that is deployed from git.
-func (o *Options) forGit() bool {
-	return o.DryRun == client.DryRunClient && (o.Format != "" || o.Build.Afresh)
-}
-
 // sayHowUpDiffers prints, after the report of a dry run, what a real up would do differently.
-func (o *Options) sayHowUpDiffers(p *project.Project, e *steading.Environment) error {
-	if !o.IsDryRun() {
+func (op *operation) sayHowUpDiffers(p *project.Project, e *steading.Environment) error {
+	if !op.IsDryRun() {
 		return nil
 	}
 	table := terminal.Rows{}
 	const label = "a real up"
-	if o.forGit() && o.wouldSync(p, e) && usesFolder(p) {
+	if op.forGit() && op.wouldSync(p, e) && usesFolder(p) {
 		table.Add(label, "syncs this directory, so bind mounts show your edits and keep written data, and develop.watch works. "+
 			"An environment deployed from git is not synced. To preview a real up, omit -o and --build")
 	}
 	table.Add(label, "queries the registries for each image's command, HEALTHCHECK and labels, and for the digest of each image that it pulls")
-	if o.DryRun == client.DryRunServer {
+	if op.DryRun == client.DryRunServer {
 		table.Add(label, "also writes the Secrets and sends this directory's edits, and may generate a different version name")
 	}
-	if o.DryRun == client.DryRunClient {
+	if op.DryRun == client.DryRunClient {
 		table.Add(label, "contacts the platform, which may refuse an image or the size, and updates the environment if it exists: "+
 			"--dry-run=server shows both")
 	}
-	if o.DryRun == client.DryRunClient && o.Name == "" {
+	if op.DryRun == client.DryRunClient && op.Name == "" {
 		table.Add(label, "uses a name other than "+e.Name+" if you passed a name to the last \"up\" in this directory, or if you are a member of a team")
 	}
-	s := terminal.NewScreen(o.Err)
+	s := terminal.NewScreen(op.Err)
 	s.Block(terminal.Wrap, table)
 	s.Gap()
 	return s.Flush()
@@ -52,4 +46,12 @@ func usesFolder(p *project.Project) bool {
 		}
 	}
 	return false
+}
+
+// showManifest prints the result of a client dry run.
+func (op *operation) showManifest(p *deployPlan) error {
+	if len(p.stack.Secret)+len(p.stack.RuntimeSecret) > 0 {
+		terminal.Say(op.Err, "The claim needs a Secret, which is not printed: run \"up --secret-only\" to create it")
+	}
+	return op.Report(p.claim, "created")
 }

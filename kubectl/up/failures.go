@@ -15,41 +15,43 @@ import (
 
 // stopRolledBack adds entries to switches that keep unselected services stopped if they are not running after a rollback. Those services
 // are still in the claim, so this change would otherwise start them again and be rolled back too.
-func (o *Options) stopRolledBack(stored, e *steading.Environment, switches power.Switches) {
-	if o.watching || stored.Spec.State != steading.StateRunning || power.CheckRollback(stored) == nil {
+func (p *deployPlan) stopRolledBack() {
+	stored, e := p.stored, p.claim
+	if stored.Spec.State != steading.StateRunning || power.CheckRollback(stored) == nil {
 		return
 	}
 	var stopped []string
 	down := []steading.ServiceState{steading.ServicePending, steading.ServiceStopped, steading.ServiceFailed}
 	for _, s := range e.Spec.Services {
-		if !o.selection.has(s.Name) && !power.IsStopped(stored, s.Name) && slices.Contains(down, power.StateOf(stored, s.Name)) {
-			switches[s.Name] = false
+		if !p.selection.has(s.Name) && !power.IsStopped(stored, s.Name) && slices.Contains(down, power.StateOf(stored, s.Name)) {
+			p.switches[s.Name] = false
 			stopped = append(stopped, s.Name)
 		}
 	}
 	if len(stopped) > 0 {
-		terminal.Sayf(o.Err, "Leaving %s stopped, since the last change was rolled back. To start a stopped service, run \"up SERVICE\".", abbreviateList(stopped))
+		p.notes.addf("Leaving %s stopped, since the last change was rolled back. To start a stopped service, run \"up SERVICE\".", abbreviateList(stopped))
 	}
 }
 
 // stopCrashing adds entries to switches that stop unselected services which keep crashing or fail their readiness check. It does so only if
 // this up changes containers, because the platform would then blame the change for those failures and roll it back.
-func (o *Options) stopCrashing(stored, e *steading.Environment, switches power.Switches) {
-	if o.watching || o.selection == nil || stored.Spec.State != steading.StateRunning || !changesPods(stored, e) {
+func (p *deployPlan) stopCrashing() {
+	stored, e := p.stored, p.claim
+	if p.selection == nil || stored.Spec.State != steading.StateRunning || !changesPods(stored, e) {
 		return
 	}
 	var stopped []string
-	needed := power.Needed(e.Spec, o.selection.needed)
+	needed := power.Needed(e.Spec, p.selection.needed)
 	for _, s := range e.Spec.Services {
-		runs, switched := switches[s.Name]
+		runs, switched := p.switches[s.Name]
 		crashes := (s.Retries == nil || s.Ready != nil) && power.StateOf(stored, s.Name) == steading.ServiceFailed
 		if crashes && !slices.Contains(needed, s.Name) && (runs || !switched) {
-			switches[s.Name] = false
+			p.switches[s.Name] = false
 			stopped = append(stopped, s.Name)
 		}
 	}
 	if len(stopped) > 0 {
-		terminal.Sayf(o.Err, "Stopping %s, which keeps failing and would cause a rollback of this change. To start a stopped service, run \"up SERVICE\".",
+		p.notes.addf("Stopping %s, which keeps failing and would cause a rollback of this change. To start a stopped service, run \"up SERVICE\".",
 			abbreviateList(stopped))
 	}
 }
@@ -62,32 +64,32 @@ func changesPods(stored, now *steading.Environment) bool {
 //
 // It returns false if containers have changed. The platform then decides whether the failures count against the change, and may roll it
 // back.
-func (o *Options) othersFailed(stored, now *steading.Environment) bool {
+func (p *deployPlan) othersFailed(now *steading.Environment) bool {
 	reason := now.Status.GetCondition(steading.ConditionDeployed).Reason
-	if changesPods(stored, now) || now.Status.Phase != steading.EnvironmentFailed || reason != steading.ReasonContainerCrashing || refusesChange(now) {
+	if changesPods(p.stored, now) || now.Status.Phase != steading.EnvironmentFailed || reason != steading.ReasonContainerCrashing || refusesChange(now) {
 		return false
 	}
 	failed := failedServices(now)
 	return len(failed) > 0 && !slices.ContainsFunc(failed, func(s steading.ServiceStatus) bool {
-		return o.selection.has(s.Name) || power.StateOf(stored, s.Name) != steading.ServiceFailed
+		return p.selection.has(s.Name) || power.StateOf(p.stored, s.Name) != steading.ServiceFailed
 	})
 }
 
 // selectedRun reports whether each selected service runs, has completed, or is meant to be stopped.
-func (o *Options) selectedRun(e *steading.Environment) bool {
+func (p *deployPlan) selectedRun(e *steading.Environment) bool {
 	return !slices.ContainsFunc(e.Spec.Services, func(s steading.Service) bool {
-		return o.selection.has(s.Name) && !power.IsStopped(e, s.Name) && trace.StateOfService(power.StateOf(e, s.Name)) != trace.Good
+		return p.selection.has(s.Name) && !power.IsStopped(e, s.Name) && trace.StateOfService(power.StateOf(e, s.Name)) != trace.Good
 	})
 }
 
 // checkFailed returns an error if a selected service has failed although the environment is ready. That can happen if an earlier change
 // started the service. For any other failed service, checkFailed prints a note.
-func (o *Options) checkFailed(e *steading.Environment) error {
+func (r *rollout) checkFailed(e *steading.Environment) error {
 	for _, s := range failedServices(e) {
-		if o.selection.has(s.Name) && !o.watching && !o.forRun {
+		if r.selection.has(s.Name) && r.mode == modeUp {
 			return fmt.Errorf("service %s has failed (%s): run kubectl steading logs %s %[1]s", s.Name, s.Message, client.NameOf(e))
 		}
-		terminal.Sayf(o.Err, "Note: %s has failed, and this \"up\" does not start it again. See kubectl steading logs %s %[1]s", s.Name, client.NameOf(e))
+		terminal.Sayf(r.Err, "Note: %s has failed, and this \"up\" does not start it again. See kubectl steading logs %s %[1]s", s.Name, client.NameOf(e))
 	}
 	return nil
 }

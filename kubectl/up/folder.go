@@ -14,7 +14,6 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
-	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/syncdir"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -36,36 +35,6 @@ type projectFolder struct {
 	// changed. Both are recorded so that each warning is printed only once.
 	failed    map[string]bool
 	toldTasks []string
-}
-
-// syncs reports whether bind mounts are translated to paths on a synced volume. They are not in these cases:
-//   - A manifest for git, because no files are sent to its environment.
-//   - A preview, because it runs the images that it is given.
-//   - A dev container, because it has its own git clone.
-func (o *Options) syncs(p *project.Project, e *steading.Environment) bool {
-	return !o.forGit() && o.wouldSync(p, e)
-}
-
-// wouldSync returns what [Options.syncs] would return for a real up with the same flags.
-func (o *Options) wouldSync(p *project.Project, e *steading.Environment) bool {
-	if o.NoSync || o.SecretOnly || p.Compose == nil || p.DevContainer != nil {
-		return false
-	}
-	return len(o.Images) == 0 || o.Watch || steading.SyncedVolume(e.Spec.Volumes) != nil
-}
-
-// bind configures how the project's bind mounts are translated for this environment.
-func (o *Options) bind(ctx context.Context, p *project.Project, e *steading.Environment) {
-	if p.Compose == nil {
-		return
-	}
-	volumes := volumesOf(e)
-	if from := e.Spec.From; e.UID == "" && from != nil && o.DryRun != client.DryRunClient { // Restored data uses the volume names of the source environment.
-		if source, err := client.Get[steading.Environment](ctx, o.Caller, client.Ref{Resource: client.Environments, Namespace: e.Namespace, Name: from.Environment}); err == nil {
-			volumes = volumesOf(source)
-		}
-	}
-	p.Compose.Bind(compose.Binding{Synced: o.syncs(p, e), Volumes: volumes})
 }
 
 // volumesOf returns the names of an environment's volumes, including retained volumes that are no longer mounted.
@@ -155,61 +124,6 @@ func (f *projectFolder) showLeftOut(s terminal.Streams) error {
 	screen.Block(terminal.Wrap, table)
 	screen.Gap()
 	return screen.Flush()
-}
-
-// scanFolder scans for the files to send, and rejects a directory that cannot be sent, before anything is built or written.
-func (o *Options) scanFolder(ctx context.Context, e *steading.Environment, stack *compose.Stack) error {
-	o.serviceNames = stack.Names
-	if o.folder = nil; stack.Sync == nil {
-		return nil
-	}
-	o.folder = newFolder(stack.Sync, e, o.SendIgnored)
-	if err := o.folder.scan(ctx); err != nil {
-		return err
-	}
-	if o.leavesFiles { // The running watch reports excluded files and checks the size.
-		return nil
-	}
-	if !o.IsDryRun() && !o.watching {
-		if err := o.folder.askAboutIgnored(ctx, o.Streams, e); err != nil {
-			return err
-		}
-	}
-	if err := o.folder.showLeftOut(o.Streams); err != nil {
-		return err
-	}
-	return o.checkStorage(ctx, e, stack)
-}
-
-// checkStorage returns an error if the project directory is too large for any volume that this environment could have. The check is best
-// effort, because admission checks the size in any case.
-func (o *Options) checkStorage(ctx context.Context, e *steading.Environment, stack *compose.Stack) error {
-	f := o.folder
-	tooLarge := func(remedy string) error {
-		return fmt.Errorf("nothing was sent: the project's files take %s, most of it in %s. Exclude some with x-steading.ignore at the top of the compose file, or %s",
-			terminal.Bytes(f.tree.Bytes), f.tree.Largest(f.Plan), remedy)
-	}
-	if stated := f.sync.Size.Quantity(); stated != nil && stated.Value() < f.tree.Bytes {
-		return tooLarge("raise x-steading.size in the compose file")
-	}
-	size := f.sizeIn(e)
-	if had := steading.SyncedVolume(e.Spec.Volumes); size == "" || o.DryRun == client.DryRunClient || had != nil && had.Size == size {
-		return nil
-	}
-	tenant, err := client.Get[steading.Tenant](ctx, o.Caller, client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace, Name: client.TenantOf(e)})
-	if err != nil {
-		return nil //nolint:nilerr // The check is best effort: admission also checks the size.
-	}
-	all := size.Quantity()
-	for _, v := range stack.Spec.Volumes {
-		if !v.Synced {
-			all.Add(*cmp.Or(v.Size, steading.DefaultVolumeSize).Quantity())
-		}
-	}
-	if most := tenant.Spec.Quota.WithDefaults().PerEnvironment.Storage; all.Cmp(most) >= 0 { // Leave room for the home volume.
-		return tooLarge(fmt.Sprintf("ask an operator for more than %s of storage per environment; the volume for these files would need %s", &most, size))
-	}
-	return nil
 }
 
 // sizeIn returns the size of the synced volume. Unless x-steading.size is set, it keeps the current size while the files use at most three

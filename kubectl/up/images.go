@@ -3,6 +3,7 @@ package up
 import (
 	"cmp"
 	"context"
+	"io"
 	"slices"
 	"time"
 
@@ -23,7 +24,7 @@ const (
 
 // checkImages queries whether the platform allows the stack's images, and adds a rejection to the stack's report. The user then sees all
 // rejections at once, before any build starts.
-func (o *Options) checkImages(ctx context.Context, e *steading.Environment, stack *compose.Stack) {
+func (op *operation) checkImages(ctx context.Context, e *steading.Environment, stack *compose.Stack) {
 	probe := &steading.Environment{ObjectMeta: e.ObjectMeta, Spec: steading.EnvironmentSpec{Type: steading.TypeRuntime}}
 	for _, s := range stack.Spec.Services {
 		// Skip images that are already admitted. A stack with a build would otherwise wait for this check on every up.
@@ -32,22 +33,22 @@ func (o *Options) checkImages(ctx context.Context, e *steading.Environment, stac
 			probe.Spec.Services = append(probe.Spec.Services, steading.Service{Name: s.Name, Image: s.Image})
 		}
 	}
-	if o.DryRun == client.DryRunClient || o.SecretOnly || len(probe.Spec.Services) == 0 {
+	if op.DryRun == client.DryRunClient || op.SecretOnly || len(probe.Spec.Services) == 0 {
 		return
 	}
-	slow := time.AfterFunc(imageSilence, func() { terminal.Say(o.Err, "checking with the platform whether the images are allowed") })
+	slow := time.AfterFunc(imageSilence, func() { terminal.Say(op.Err, "checking with the platform whether the images are allowed") })
 	defer slow.Stop()
-	answer, _ := plan.Evaluate(ctx, o.Caller, probe, min(cmp.Or(o.Timeout, imageTimeout), imageTimeout))
+	answer, _ := plan.Evaluate(ctx, op.Caller, probe, min(cmp.Or(op.Timeout, imageTimeout), imageTimeout))
 	if answer.Verdict.Reason == string(steading.ReasonImageDenied) {
 		stack.Report.Add(compose.Refused, "", "image", answer.Verdict.Message)
 	}
 }
 
 // warnOfUnsentFiles prints a warning for each service whose files would have been copied by a build that --image has replaced.
-func (o *Options) warnOfUnsentFiles(p *project.Project, given map[string]string) {
+func warnOfUnsentFiles(to io.Writer, p *project.Project, given map[string]string) {
 	for _, b := range p.Builds() {
 		if len(b.Copies) > 0 && given[b.Service] != "" {
-			terminal.Sayf(o.Err, "Warning: %s gets none of this directory's files, since --image replaces the build that would copy them. "+
+			terminal.Sayf(to, "Warning: %s gets none of this directory's files, since --image replaces the build that would copy them. "+
 				"Its mount paths contain only the image's files; a directory that is missing from the image is empty and belongs to root.", b.Service)
 		}
 	}

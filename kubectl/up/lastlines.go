@@ -20,14 +20,14 @@ const (
 
 // lastLines returns the last lines of the failed container's log. It returns nil if the log cannot be read, because the message about the
 // cause already explains how to try again.
-func (o *Options) lastLines(ctx context.Context, e *steading.Environment, cause *trace.Cause) terminal.Rows {
+func (r *rollout) lastLines(ctx context.Context, e *steading.Environment, cause *trace.Cause) terminal.Rows {
 	if !hasLog(e, cause) {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, logTimeout)
 	defer cancel()
 	log := &strings.Builder{}
-	err := o.Caller.Logs(ctx, client.ArgumentFor(e), client.Selector{Service: cause.Service()}, client.LogOptions{TailLines: new(int64(maxLastLines))}, log)
+	err := r.Caller.Logs(ctx, client.ArgumentFor(e), client.Selector{Service: cause.Service()}, client.LogOptions{TailLines: new(int64(maxLastLines))}, log)
 	if err != nil || log.Len() == 0 {
 		return nil
 	}

@@ -12,11 +12,16 @@ import (
 // the added services stopped.
 func Provide(ctx context.Context, w applyenv.Writer, need containercmd.Need) (*steading.Environment, error) {
 	w.Out = w.Err // Standard output is reserved for the command.
-	o := &Options{Writer: w, Files: need.Files, Services: []string{need.Service}, Build: Build{Afresh: need.Build}, forRun: true}
-	if err := o.Run(ctx); err != nil {
+	p, err := need.Files.Read(ctx)
+	if err != nil {
 		return nil, err
 	}
-	c := o.connect(o.written)
-	err := c.reload(ctx)
+	op := newOperation(Options{Writer: w, Flags: Flags{Files: need.Files, Services: []string{need.Service}, Build: Build{Afresh: need.Build}}}, modeRun)
+	defer op.close()
+	if err := op.run(ctx, p); err != nil {
+		return nil, err
+	}
+	c := op.sender.connect(op.written)
+	err = c.reload(ctx)
 	return c.env, err
 }

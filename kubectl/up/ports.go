@@ -45,10 +45,10 @@ func publishedPorts(p *project.Project) (all []publishedPort) {
 }
 
 // forwardPorts forwards each published port to localhost, using its published number if that port is free.
-func (o *Options) forwardPorts(ctx context.Context, p *project.Project, c *connection) error {
+func (op *operation) forwardPorts(ctx context.Context, p *project.Project, c *connection) error {
 	table := terminal.Rows{}
 	for _, port := range publishedPorts(p) {
-		service := cmp.Or(o.serviceNames[port.service], port.service)
+		service := cmp.Or(op.serviceNames[port.service], port.service)
 		switch {
 		case port.service == p.Runtime(), service == names.RuntimeContainer:
 			service = ""
@@ -68,7 +68,7 @@ func (o *Options) forwardPorts(ctx context.Context, p *project.Project, c *conne
 		}
 		table.Add(fmt.Sprintf("%s:%d", port.service, port.target), at)
 	}
-	s := terminal.NewScreen(o.Out)
+	s := terminal.NewScreen(op.Out)
 	s.Block(terminal.Wrap, table)
 	s.Gap()
 	return s.Flush()

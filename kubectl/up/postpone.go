@@ -1,7 +1,6 @@
 package up
 
 import (
-	"context"
 	"maps"
 	"regexp"
 	"slices"
@@ -10,8 +9,6 @@ import (
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/compose"
-	"github.com/steading-dev/steading/kubectl/project"
-	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 // A correction is a service setting that this version of the plugin derives from a compose file, but that v0.5.0 did not.
@@ -58,7 +55,8 @@ func lacksCorrection(written, translated steading.Service) bool {
 
 // postponeCorrections omits the corrections from containers that an earlier release deployed, until those containers restart for another
 // reason. The first up after an upgrade therefore restarts nothing.
-func (o *Options) postponeCorrections(stored, e *steading.Environment, stack *compose.Stack) {
+func (pl *planner) postponeCorrections(p *deployPlan) {
+	stored, e := p.stored, p.claim
 	if stored.Spec.State != steading.StateRunning {
 		return
 	}
@@ -66,34 +64,35 @@ func (o *Options) postponeCorrections(stored, e *steading.Environment, stack *co
 	var postponed []steading.Service
 	for i, s := range e.Spec.Services {
 		ofEarlierRelease := len(sources[s.Name].Files) == 0 || sources[s.Name].Postponed
-		if !ofEarlierRelease || slices.Contains(o.restarts.containers, s.Name) || !equality.Semantic.DeepEqual(uncorrected(s), containerOf(stored, s.Name).Service) {
+		if !ofEarlierRelease || slices.Contains(p.restarts.containers, s.Name) || !equality.Semantic.DeepEqual(uncorrected(s), containerOf(stored, s.Name).Service) {
 			continue
 		}
 		e.Spec.Services[i] = uncorrected(s)
 		postponed = append(postponed, s)
-		maps.DeleteFunc(stack.Secret, func(key string, _ []byte) bool {
+		maps.DeleteFunc(p.stack.Secret, func(key string, _ []byte) bool {
 			return slices.ContainsFunc(s.Env, func(v steading.ServiceVariable) bool {
 				return compose.IsPreStopVariable(v) && v.From != nil && v.From.Key == key
 			})
 		})
 	}
-	postponed = append(postponed, o.postponeInRuntime(stored, e)...)
+	postponed = append(postponed, p.postponeInRuntime()...)
 	for _, c := range corrections {
-		if affected := c.affected(postponed); affected != "" && !o.watching {
-			terminal.Sayf(o.Err, "Note: "+c.without+", as before the upgrade. The new behavior applies when the service next changes, or after \"up --force-recreate\".", affected)
+		if affected := c.affected(postponed); affected != "" && !pl.mode.inWatch() {
+			p.notes.addf("Note: "+c.without+", as before the upgrade. The new behavior applies when the service next changes, or after \"up --force-recreate\".", affected)
 		}
 	}
 }
 
 // postponeInRuntime postpones the pre_stop correction of a dev container's runtime. If it does, it returns the runtime as translated. The
 // runtime has no other correction, and no source record.
-func (o *Options) postponeInRuntime(stored, e *steading.Environment) []steading.Service {
-	if e.Spec.Runtime == nil || slices.Contains(o.restarts.containers, e.Spec.Runtime.Container().Name) {
+func (p *deployPlan) postponeInRuntime() []steading.Service {
+	e := p.claim
+	if e.Spec.Runtime == nil || slices.Contains(p.restarts.containers, e.Spec.Runtime.Container().Name) {
 		return nil
 	}
 	translated, without := e.Spec.Runtime.Container().Service, *e.Spec.Runtime
 	without.PreStop = nil
-	if !equality.Semantic.DeepEqual(&without, stored.Spec.Runtime) {
+	if !equality.Semantic.DeepEqual(&without, p.stored.Spec.Runtime) {
 		return nil
 	}
 	e.Spec.Runtime = &without
@@ -114,25 +113,18 @@ func (c correction) affected(services []steading.Service) string {
 // unknownCorrection matches the error with which a platform before v0.6.0 rejects the retries and unsetEnv fields.
 var unknownCorrection = regexp.MustCompile(`unknown field \\?"spec\.services\[\d+\]\.(retries|unsetEnv)`)
 
-// validate checks the claim with a server-side dry run. For a platform before v0.6.0, it removes the unsupported fields that the services
-// can run without.
-func (o *Options) validate(ctx context.Context, p *project.Project, stored, e *steading.Environment, stack *compose.Stack) error {
-	_, err := o.write(ctx, stored, e, true)
-	if err == nil || !unknownCorrection.MatchString(err.Error()) {
-		return err
-	}
+// fitEarlierPlatform removes the fields from a plan that a platform before v0.6.0 does not support, and that the services can run without.
+// It returns a warning for each such field.
+func (pl *planner) fitEarlierPlatform(p *deployPlan) (warnings notes, _ error) {
+	services := p.claim.Spec.Services
 	for _, c := range []correction{limitedRetries, unsetVariables} {
-		if affected := c.affected(e.Spec.Services); affected != "" {
-			terminal.Sayf(o.Err, "Warning: "+c.without+", since this platform is older than v0.6.0.", affected)
+		if affected := c.affected(services); affected != "" {
+			warnings.addf("Warning: "+c.without+", since this platform is older than v0.6.0.", affected)
 		}
-		for i := range e.Spec.Services {
-			c.remove(&e.Spec.Services[i])
+		for i := range services {
+			c.remove(&services[i])
 		}
 	}
-	if err := o.checkEarlierPlatform(stored, e); err != nil {
-		return err
-	}
-	o.recordSources(e, p, stack)
-	_, err = o.write(ctx, stored, e, true)
-	return err
+	pl.recordSources(p)
+	return warnings, pl.Abort.checkEarlierPlatform(p)
 }

@@ -23,7 +23,7 @@ var pullPolicies = []string{PullAlways, "missing", "never"}
 
 // pinImages implements pulling by writing each tag's current digest into the claim. The digest is necessary because a node reuses the image
 // that it has cached for a tag. A digest stays in the claim until the next pull, just as docker keeps its local image.
-func (o *Options) pinImages(ctx context.Context, stored *steading.Environment, stack *compose.Stack) error {
+func (op *operation) pinImages(ctx context.Context, stored *steading.Environment, stack *compose.Stack) error {
 	for _, c := range stack.Spec.Containers() {
 		image, followed := &c.Image, c.Update != nil
 		if i := slices.IndexFunc(stack.Spec.Services, func(s steading.Service) bool { return s.Name == c.Name }); i >= 0 {
@@ -37,33 +37,34 @@ func (o *Options) pinImages(ctx context.Context, stored *steading.Environment, s
 		if before := containerOf(stored, c.Name).Image; strings.HasPrefix(before, c.Image+"@") {
 			*image = before
 		}
-		if pulls := o.Pull == PullAlways || o.Pull == "" && slices.Contains(stack.Pulled, c.Name); !pulls || followed || o.IsDryRun() || o.SecretOnly {
+		if pulls := op.Pull == PullAlways || op.Pull == "" && slices.Contains(stack.Pulled, c.Name); !pulls || followed || op.IsDryRun() || op.SecretOnly {
 			continue
 		}
 		switch digest, err := build.Digest(ctx, c.Image); {
-		case err != nil && o.Pull == PullAlways:
+		case err != nil && op.Pull == PullAlways:
 			return fmt.Errorf("cannot pull %s: %w. Run docker login for its registry, or omit --pull", c.Image, err)
 		case err != nil:
-			terminal.Sayf(o.Err, "Warning: %s is not pulled again, since this computer cannot query its registry: %v", c.Image, err)
+			terminal.Sayf(op.Err, "Warning: %s is not pulled again, since this computer cannot query its registry: %v", c.Image, err)
 		case *image != c.Image+"@"+digest:
 			*image = c.Image + "@" + digest
-			terminal.Sayf(o.Err, "pulled %s for %s: %.19s", c.Image, shown(c.Name), digest)
+			terminal.Sayf(op.Err, "pulled %s for %s: %.19s", c.Image, shown(c.Name), digest)
 		}
 	}
 	return nil
 }
 
 // keepUpdates preserves the update policies that were added to the claim by hand, since a compose file has no key for them.
-func (o *Options) keepUpdates(stored *steading.Environment, stack *compose.Stack) {
+func keepUpdates(stored *steading.Environment, stack *compose.Stack) (warnings notes) {
 	for i, s := range stack.Spec.Services {
 		switch update := containerOf(stored, s.Name).Update; {
 		case update == nil:
 		case hasOnlyDigest(s.Image):
-			terminal.Sayf(o.Err, "Warning: the update policy of service %s is removed, since its image has no tag to follow", s.Name)
+			warnings.addf("Warning: the update policy of service %s is removed, since its image has no tag to follow", s.Name)
 		default:
 			stack.Spec.Services[i].Update = update
 		}
 	}
+	return warnings
 }
 
 func hasOnlyDigest(image string) bool {

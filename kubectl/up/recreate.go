@@ -9,7 +9,6 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/client"
-	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/containercmd"
 	"github.com/steading-dev/steading/kubectl/power"
 )
@@ -34,20 +33,20 @@ type restarts struct {
 
 // requestRestarts annotates the claim for the containers that the flags recreate, and for those that docker compose would start again
 // because they have exited.
-func (o *Options) requestRestarts(stored, e *steading.Environment, stack *compose.Stack, earlierExits []containercmd.Exit) {
-	o.restarts = restarts{asked: time.Now().UTC().Format(time.RFC3339Nano)}
-	if o.watching || o.forRun {
+func (pl *planner) requestRestarts(p *deployPlan) {
+	p.restarts = restarts{asked: time.Now().UTC().Format(time.RFC3339Nano)}
+	if pl.mode != modeUp {
 		return
 	}
-	named := withDerived(stack, claimNames(stack, o.Services))
-	for _, c := range e.Spec.Containers() {
+	named := withDerived(p.stack, claimNames(p.stack, pl.Services))
+	for _, c := range p.claim.Spec.Containers() {
 		isDependency := len(named) > 0 && !slices.Contains(named, c.Name)
-		forced := o.Recreate.Services && !isDependency || o.Recreate.Dependencies && isDependency && !c.IsRuntime()
+		forced := pl.Recreate.Services && !isDependency || pl.Recreate.Dependencies && isDependency && !c.IsRuntime()
 		// Use the pods' exits, because the claim's status reports an exit later.
-		exited := slices.ContainsFunc(earlierExits, func(exit containercmd.Exit) bool { return exit.Service == c.Name && !exit.Superseded })
-		if o.selection.has(c.Name) && (forced || exited || o.startsAgain(stored, c)) {
-			o.restarts.containers = append(o.restarts.containers, c.Name)
-			e.Annotations[names.AnnotationRestartOf(c.Name)] = o.restarts.asked
+		exited := slices.ContainsFunc(p.earlierExits, func(exit containercmd.Exit) bool { return exit.Service == c.Name && !exit.Superseded })
+		if p.selection.has(c.Name) && (forced || exited || pl.startsAgain(c)) {
+			p.restarts.containers = append(p.restarts.containers, c.Name)
+			p.claim.Annotations[names.AnnotationRestartOf(c.Name)] = p.restarts.asked
 		}
 	}
 }
@@ -56,15 +55,15 @@ func (o *Options) requestRestarts(stored, e *steading.Environment, stack *compos
 //
 // A completed one-off service without ports runs again only if an abort flag makes up wait for an exit. Its previous exit code would
 // otherwise be mistaken for a new result.
-func (o *Options) startsAgain(stored *steading.Environment, c steading.Container) bool {
-	state := power.StateOf(stored, c.Name)
-	if o.Abort.enabled() {
+func (pl *planner) startsAgain(c steading.Container) bool {
+	state := power.StateOf(pl.stored, c.Name)
+	if pl.Abort.enabled() {
 		return state == steading.ServiceFailed || state != steading.ServiceRunning && mayExit(c)
 	}
 	if state == steading.ServiceCompleted { // Restart a service with ports: it is a server that shut down, not a job.
 		return !c.Once && len(c.Ports) > 0
 	}
-	return state == steading.ServiceFailed && containerOf(stored, c.Name).Retries != nil
+	return state == steading.ServiceFailed && containerOf(pl.stored, c.Name).Retries != nil
 }
 
 // mayExit reports whether a container stays completed after its command has exited with 0.
@@ -72,13 +71,14 @@ func mayExit(c steading.Container) bool { return c.Once || c.Restart == steading
 
 // awaitRestarts waits for the new pods if only annotations have changed, since the claim's status then does not show whether the platform
 // has acted on them.
-func (o *Options) awaitRestarts(ctx context.Context, stored, e *steading.Environment) error {
-	wait := containercmd.RestartOptions{Services: o.restarts.containers, Timeout: o.ChangeTimeout(), Progress: o.Err}
+func (r *rollout) awaitRestarts(ctx context.Context) error {
+	stored, e := r.stored, r.claim
+	wait := containercmd.RestartOptions{Services: r.restarts.containers, Timeout: r.ChangeTimeout(), Progress: r.Err}
 	failureCleared := func() (bool, error) {
-		now, err := client.Get[steading.Environment](ctx, o.Caller, client.RefOf(e))
-		return err == nil && !o.restarts.anyFailed(now), err
+		now, err := client.Get[steading.Environment](ctx, r.Caller, client.RefOf(e))
+		return err == nil && !r.restarts.anyFailed(now), err
 	}
-	retriesStart := o.retriesStart(stored, e)
+	retriesStart := r.retriesStart()
 	switch {
 	case retriesStart:
 		// Once the status describes the new attempt, awaitServices takes over, because only the status reports an overdue ready check.
@@ -86,10 +86,10 @@ func (o *Options) awaitRestarts(ctx context.Context, stored, e *steading.Environ
 			cleared, _ := failureCleared() // Ignore the error: the next poll reads the claim again.
 			return cleared
 		}
-	case len(o.restarts.containers) == 0, stored.Status.Power != steading.PowerRunning, len(changedContainers(stored, e)) > 0:
+	case len(r.restarts.containers) == 0, stored.Status.Power != steading.PowerRunning, len(changedContainers(stored, e)) > 0:
 		return nil
 	}
-	err := containercmd.AwaitRestart(ctx, o.Caller, e, o.restarts.asked, wait)
+	err := containercmd.AwaitRestart(ctx, r.Caller, e, r.restarts.asked, wait)
 	if retriesStart && errors.As(err, new(containercmd.StartError)) { // awaitServices reports the failure, with the new pod's log.
 		return nil
 	}
@@ -105,9 +105,10 @@ func (o *Options) awaitRestarts(ctx context.Context, stored, e *steading.Environ
 
 // retriesStart reports whether this up repeats a failed start of the environment with the same pods. Such an environment has pods, although
 // status.power becomes Running only after a start has succeeded.
-func (o *Options) retriesStart(stored, e *steading.Environment) bool {
-	startFailed := stored.Spec.State == steading.StateRunning && stored.Status.Power != steading.PowerRunning && o.restarts.anyFailed(stored)
-	return startFailed && !changesPods(stored, e) && !refusesChange(stored)
+func (p *deployPlan) retriesStart() bool {
+	stored := p.stored
+	startFailed := stored.Spec.State == steading.StateRunning && stored.Status.Power != steading.PowerRunning && p.restarts.anyFailed(stored)
+	return startFailed && !changesPods(stored, p.claim) && !refusesChange(stored)
 }
 
 // anyFailed reports whether the claim's status shows any of the containers as failed.

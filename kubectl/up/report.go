@@ -71,11 +71,11 @@ func keptRows(report compose.Report) (table terminal.Rows) {
 
 // reportTo returns the writer for the report. It discards the report of a rebuild unless a key is rejected, so that the same report is not
 // repeated each time.
-func (o *Options) reportTo(report compose.Report) io.Writer {
-	if o.leavesFiles && len(report.With(compose.Refused)) == 0 {
+func (op *operation) reportTo(report compose.Report) io.Writer {
+	if op.mode == modeRebuild && len(report.With(compose.Refused)) == 0 {
 		return io.Discard
 	}
-	return o.Err
+	return op.Err
 }
 
 // findingRows returns one row for each distinct finding, listing all the services that it applies to.

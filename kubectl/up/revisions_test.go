@@ -19,13 +19,13 @@ services:
 	}
 	s := newSite(t, files)
 	o, _ := s.up(t.Context())
-	defer o.connection.close()
+	defer o.close()
 	revised := map[string][]string{"web.env": {"project/web.env"}, "main.js": {"project"}}
 	before := map[string]string{}
 	for name, content := range files {
 		s.write(s.here, map[string]string{name: content + "# edited\n"})
-		s.must(o.folder.scan(t.Context()))
-		r, err := o.folder.deliver(t.Context(), o.connection, nil)
+		s.must(o.sender.folder.scan(t.Context()))
+		r, err := o.sender.folder.deliver(t.Context(), o.sender.connection, nil)
 		s.must(err)
 		s.has(name, content+"# edited\n")
 		var changed []string

@@ -63,7 +63,7 @@ func snapshotBefore(ctx context.Context, c *connection, cmd containercmd.UserCom
 	if cmd.Back == nil && c.Caller.Colleague(ctx, c.env) != "" {
 		return nil, nil, errors.New("the environment has the files of another checkout")
 	}
-	if err := (&Options{Files: cmd.Files, Services: []string{cmd.Service}}).enableProfiles(ctx, p, c.env); err != nil {
+	if err := enableProfiles(ctx, cmd.Files, []string{cmd.Service}, p, c.env); err != nil {
 		return nil, nil, err
 	}
 	sync, err := syncOf(p, c.env, io.Discard)

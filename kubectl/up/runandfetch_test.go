@@ -23,7 +23,7 @@ func generated(t *testing.T) (*site, containercmd.UserCommand) {
 	t.Helper()
 	s := newSite(t, map[string]string{"compose.yaml": mountingFile, "routes": "1", "old": "1", "version": "1"})
 	o, _ := s.up(t.Context())
-	o.connection.close()
+	o.close()
 	s.write(s.there, map[string]string{"upload": "earlier", "version": "2"})
 	return s, containercmd.UserCommand{Streams: terminal.Streams{Out: io.Discard, Err: s}, Caller: s.by, Environment: s.env, Service: "web"}
 }
@@ -103,7 +103,7 @@ func TestFilesComeBackFromAServiceBehindAProfile(t *testing.T) {
 	s := newSite(t, map[string]string{"compose.yaml": `services: {web: {image: x, volumes: [".:/app"], profiles: [tools]}, db: {image: x}}`})
 	t.Setenv("COMPOSE_PROFILES", "tools")
 	o, _ := s.up(t.Context())
-	o.connection.close()
+	o.close()
 	t.Setenv("COMPOSE_PROFILES", "")
 	cmd := containercmd.UserCommand{Streams: o.Streams, Caller: s.by, Environment: s.env, Service: "web", Back: new(true)}
 	s.must(RunAndFetch(t.Context(), cmd, func(terminal.Streams) error {
@@ -129,7 +129,7 @@ func (s *site) openTerminal() (keyboard, tty *os.File) {
 func TestARequestForFilesThatCannotComeBackRunsNothing(t *testing.T) {
 	s := newSite(t, map[string]string{"compose.yaml": "services: {web: {image: x, develop: {watch: [{action: sync, path: src, target: /src}]}}}", "src/a": "1"})
 	o, _ := s.up(t.Context())
-	o.connection.close()
+	o.close()
 	cmd, runs := containercmd.UserCommand{Streams: o.Streams, Caller: s.by, Environment: s.env, Service: "web", OneOff: true}, 0
 	run := func(terminal.Streams) error {
 		runs++

@@ -10,11 +10,9 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/power"
 	"github.com/steading-dev/steading/kubectl/project"
-	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 // A selection holds the services that up SERVICE changes. Other services are left as they are in the claim, and are not added to it. A nil
@@ -29,62 +27,26 @@ type selection struct {
 	bystanders *unchangedServices
 }
 
-// splitArguments splits [NAME] [SERVICE...] into Name and Services. The first argument is the environment, unless it refers to a service.
-func (o *Options) splitArguments(ctx context.Context, p *project.Project) error {
-	if len(o.Arguments) == 0 {
-		return nil
-	}
-	service, err := o.meansService(ctx, p, o.Arguments[0])
-	if err != nil {
-		return err
-	}
-	o.Services = o.Arguments
-	if !service {
-		o.Name, o.Services = o.Arguments[0], o.Arguments[1:]
-	}
-	for _, name := range o.Services {
-		if !p.Has(name) {
-			return terminal.UsageError(fmt.Sprintf("%s is not a service: specify at most one environment name, followed by any of the services %s", name, abbreviateList(p.Services())))
-		}
-	}
-	return nil
-}
-
-// meansService reports whether an argument names a service rather than an environment. If the project and a service have the same name, the
-// argument names the project's environment as long as that environment does not exist yet.
-func (o *Options) meansService(ctx context.Context, p *project.Project, word string) (bool, error) {
-	if o.DryRun == client.DryRunClient || o.SecretOnly {
-		return p.Has(word) && word != p.Name, nil
-	}
-	service, err := p.MeansService(ctx, o.Caller, word, o.Err)
-	if service && word == p.Name {
-		_, missing := o.Caller.Environment(ctx, word)
-		return missing == nil, nil
-	}
-	return service, err
-}
-
 // enableProfiles reads the project again with more profiles, if a disabled profile contains a service that is named or that the environment
 // already has.
-func (o *Options) enableProfiles(ctx context.Context, p *project.Project, e *steading.Environment) error {
-	if len(o.Services) == 0 || p.Compose == nil {
+func enableProfiles(ctx context.Context, files project.Files, services []string, p *project.Project, e *steading.Environment) error {
+	if len(services) == 0 || p.Compose == nil {
 		return nil
 	}
 	var profiles []string
 	for name, s := range p.Compose.DisabledServices {
-		if slices.Contains(o.Services, name) || project.HasService(e, name) {
+		if slices.Contains(services, name) || project.HasService(e, name) {
 			profiles = append(profiles, s.Profiles...)
 		}
 	}
-	return o.addProfiles(ctx, p, profiles)
+	return addProfiles(ctx, files, p, profiles)
 }
 
 // addProfiles reads the project again, with further profiles.
-func (o *Options) addProfiles(ctx context.Context, p *project.Project, profiles []string) error {
+func addProfiles(ctx context.Context, files project.Files, p *project.Project, profiles []string) error {
 	if len(profiles) == 0 {
 		return nil
 	}
-	files := o.Files
 	files.Compose.Profiles = slices.Concat(p.Compose.Profiles, profiles)
 	again, err := files.Read(ctx)
 	if err == nil {
@@ -93,20 +55,20 @@ func (o *Options) addProfiles(ctx context.Context, p *project.Project, profiles 
 	return err
 }
 
-// narrow removes the unselected services from a stack. The stack's Secret keeps all its keys, since a member's Secret is replaced as a
-// whole.
-func (o *Options) narrow(stack *compose.Stack, stored *steading.Environment) error {
-	if len(o.Services) == 0 && o.bystanders == nil || len(stack.Names) == 0 { // The report explains why a stack has no services.
-		return nil
+// narrow removes the unselected services from a stack, and returns the selection. The stack's Secret keeps all its keys, since a member's
+// Secret is replaced as a whole.
+func (pl *planner) narrow(stack *compose.Stack) (s *selection, _ error) {
+	if len(pl.Services) == 0 && pl.bystanders == nil || len(stack.Names) == 0 { // The report explains why a stack has no services.
+		return s, nil
 	}
-	s := &selection{whole: *stack.Spec.DeepCopy(), bystanders: o.bystanders}
+	s = &selection{whole: *stack.Spec.DeepCopy(), bystanders: pl.bystanders}
 	roots := []string{names.RuntimeContainer}
-	if o.bystanders != nil {
-		roots = append(roots, claimNames(stack, o.bystanders.enabled)...)
+	if pl.bystanders != nil {
+		roots = append(roots, claimNames(stack, pl.bystanders.enabled)...)
 	}
-	for _, name := range o.Services {
+	for _, name := range pl.Services {
 		if stack.Names[name] == "" {
-			return fmt.Errorf("%s has no replicas, or is not in the dev container's runServices: enable it, or name another service", name)
+			return nil, fmt.Errorf("%s has no replicas, or is not in the dev container's runServices: enable it, or name another service", name)
 		}
 		roots = append(roots, stack.Names[name])
 	}
@@ -115,15 +77,14 @@ func (o *Options) narrow(stack *compose.Stack, stored *steading.Environment) err
 		roots = append(roots, name)
 	}
 	s.needed = power.Needed(withRuntime(stack.Spec), roots)
-	if o.NoDeps && len(o.Services) > 0 {
-		s.needed = dropDependencies(stack, stored, roots)
+	if pl.NoDeps && len(pl.Services) > 0 {
+		s.needed = dropDependencies(stack, pl.stored, roots)
 	}
-	o.selection = s
 
 	spec := &stack.Spec
 	spec.Services = slices.DeleteFunc(spec.Services, func(service steading.Service) bool { return !s.has(service.Name) })
 	spec.Volumes = slices.DeleteFunc(spec.Volumes, func(v steading.Volume) bool {
-		return !mounts(withRuntime(*spec), v.Name) && !mounts(stored.Spec, v.Name)
+		return !mounts(withRuntime(*spec), v.Name) && !mounts(pl.stored.Spec, v.Name)
 	})
 	stack.Report = slices.DeleteFunc(stack.Report, func(f compose.Finding) bool {
 		name, isService := stack.Names[f.Service]
@@ -131,13 +92,13 @@ func (o *Options) narrow(stack *compose.Stack, stored *steading.Environment) err
 	})
 	if stack.Sync != nil {
 		stack.Sync.Triggers = slices.DeleteFunc(stack.Sync.Triggers, func(t compose.Trigger) bool {
-			return !s.has(t.Service) && (s.bystanders != nil || !project.HasService(stored, t.Service))
+			return !s.has(t.Service) && (s.bystanders != nil || !project.HasService(pl.stored, t.Service))
 		})
 		if steading.SyncedVolume(s.whole.Volumes) != nil && steading.SyncedVolume(spec.Volumes) == nil {
 			stack.Sync = nil
 		}
 	}
-	return nil
+	return s, nil
 }
 
 // claimNames converts the names of services in the compose files to their names in the claim. It omits services that do not run.
@@ -189,12 +150,12 @@ func isRunning(e *steading.Environment, service string) bool {
 }
 
 // checkShared rejects --no-deps for a service that shares the network or the volumes of one that does not run, as docker compose does.
-func (o *Options) checkShared(p *project.Project, stored *steading.Environment, stack *compose.Stack) error {
-	if !o.NoDeps || o.forRun || p.Compose == nil {
+func (pl *planner) checkShared(t translation) error {
+	if !pl.NoDeps || pl.mode == modeRun || pl.project.Compose == nil {
 		return nil
 	}
-	for _, name := range o.Services {
-		s := p.Compose.Services[name]
+	for _, name := range pl.Services {
+		s := pl.project.Compose.Services[name]
 		shared := map[string]string{}
 		for _, from := range s.VolumesFrom {
 			other, _, _ := strings.Cut(from, ":")
@@ -204,7 +165,7 @@ func (o *Options) checkShared(p *project.Project, stored *steading.Environment, 
 			shared[other] = "network"
 		}
 		for _, other := range slices.Sorted(maps.Keys(shared)) {
-			if inClaim := stack.Names[other]; inClaim != "" && !o.selection.has(inClaim) && !isRunning(stored, inClaim) {
+			if inClaim := t.stack.Names[other]; inClaim != "" && !t.selection.has(inClaim) && !isRunning(pl.stored, inClaim) {
 				return fmt.Errorf("%s shares the %s of %s, which is not running: name %[3]s too, or leave out --no-deps", name, shared[other], other)
 			}
 		}
@@ -280,34 +241,25 @@ func (s *selection) sized(spec *steading.EnvironmentSpec) *steading.EnvironmentS
 }
 
 // switches returns which services this up starts or stops. e is the claim with the new services, before its power state is changed.
-func (o *Options) switches(stored, e *steading.Environment) power.Switches {
-	switch s := o.selection; {
-	case o.watching: // A rebuild must not start services that were stopped in the meantime.
+func (pl *planner) switches(s *selection, e *steading.Environment) power.Switches {
+	switch {
+	case pl.mode.inWatch(): // A rebuild must not start services that were stopped in the meantime.
 		return nil
 	case s == nil, s.bystanders != nil:
 		return power.StartingAll(e)
-	case o.forRun: // Added services stay stopped; the run command starts those that it needs.
+	case pl.mode == modeRun: // Added services stay stopped; the run command starts those that it needs.
 		switches, ofRuntime := power.Starting(e, nil), power.Needed(e.Spec, []string{names.RuntimeContainer})
 		for _, name := range s.needed {
-			if !project.HasService(stored, name) && !slices.Contains(ofRuntime, name) {
+			if !project.HasService(pl.stored, name) && !slices.Contains(ofRuntime, name) {
 				switches[name] = false
 			}
 		}
 		return switches
-	case o.NoDeps: // Start only selected services, even if a running dependency needs a stopped one.
+	case pl.NoDeps: // Start only selected services, even if a running dependency needs a stopped one.
 		switches := power.Starting(e, s.needed)
 		maps.DeleteFunc(switches, func(name string, runs bool) bool { return runs && !s.has(name) })
 		return switches
 	default:
 		return power.Starting(e, s.needed)
 	}
-}
-
-// stopOthers marks services as stopped in the stored claim, before the new claim is written. The files are sent before that write, and
-// sending them starts the environment, which would otherwise start those services too.
-func (o *Options) stopOthers(ctx context.Context, stored *steading.Environment, switches power.Switches) error {
-	if o.selection == nil || len(switches) == 0 || stored.Spec.State != steading.StateStopped {
-		return nil
-	}
-	return o.Caller.Patch(ctx, client.RefOf(stored), switches.Edit(stored.DeepCopy()))
 }

@@ -12,12 +12,12 @@ import (
 func TestALinkInPlaceOfADirectoryIsReportedAndNeverFollowed(t *testing.T) {
 	s := newSite(t, map[string]string{"compose.yaml": "services: {web: {image: x, volumes: ['.:/app']}}"})
 	o, _ := s.up(t.Context())
-	defer o.connection.close()
+	defer o.close()
 	destination := t.TempDir()
 	s.must(os.Symlink(destination, filepath.Join(s.there, "sub")))
 	s.write(s.here, map[string]string{"sub/a": "1"})
-	s.must(o.folder.scan(t.Context()))
-	_, err := o.folder.deliver(t.Context(), o.connection, nil)
+	s.must(o.sender.folder.scan(t.Context()))
+	_, err := o.sender.folder.deliver(t.Context(), o.sender.connection, nil)
 	s.must(err)
 	s.has("sub/a", "1")
 	if want := "sub is a local directory, but was a symbolic link"; !strings.Contains(s.printed(), want) {

@@ -102,9 +102,9 @@ func (s *site) write(dir string, files map[string]string) {
 }
 
 // up creates the claim for the checkout, and sends its files.
-func (s *site) up(ctx context.Context) (*Options, *project.Project) {
+func (s *site) up(ctx context.Context) (*operation, *project.Project) {
 	s.t.Helper()
-	o := &Options{Writer: applyenv.Writer{Streams: terminal.Streams{Out: s, Err: s}, Caller: s.by}}
+	o := newOperation(Options{Writer: applyenv.Writer{Streams: terminal.Streams{Out: s, Err: s}, Caller: s.by}}, modeUp)
 	p, err := o.Files.Read(ctx)
 	s.must(err)
 	p.Compose.Bind(compose.Binding{Synced: true})
@@ -116,8 +116,9 @@ func (s *site) up(ctx context.Context) (*Options, *project.Project) {
 	s.env.Spec.State = steading.StateRunning
 	s.env.Status.Context = &steading.PlacedContext{Name: steading.PlatformContext}
 	s.env.Status.Services = []steading.ServiceStatus{{Name: "web", State: steading.ServiceRunning}}
-	s.must(o.scanFolder(ctx, s.env, stack))
-	_, err = o.folder.deliver(ctx, o.connect(s.env), nil)
+	o.serviceNames = stack.Names
+	s.must(o.sender.scanFolder(ctx, s.env, stack, nil))
+	_, err = o.sender.folder.deliver(ctx, o.sender.connect(s.env), nil)
 	s.must(err)
 	return o, p
 }

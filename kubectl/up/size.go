@@ -11,22 +11,22 @@ import (
 
 // guessesSize reports whether up must choose defaults for part of spec.size. That is the case if the flags specify only some amounts, and
 // the environment has no size yet from which to take the others.
-func (o *Options) guessesSize(e *steading.Environment) bool {
-	return o.Settings.NamesSize() && e.Spec.Size == nil && e.Status.Caps == nil
+func (f *Flags) guessesSize(e *steading.Environment) bool {
+	return f.Settings.NamesSize() && e.Spec.Size == nil && e.Status.Caps == nil
 }
 
 // readLargestSize returns the largest size that the tenant allows for one environment. It returns nil if that size is not needed or cannot
 // be read, which is safe because admission checks the size in any case.
-func (o *Options) readLargestSize(ctx context.Context, e *steading.Environment) *steading.Resources {
-	if o.DryRun == client.DryRunClient || o.SecretOnly || !o.guessesSize(e) {
+func (r *inputReader) readLargestSize(ctx context.Context, e *steading.Environment) *steading.Resources {
+	if r.DryRun == client.DryRunClient || r.SecretOnly || !r.guessesSize(e) {
 		return nil
 	}
-	tenant, err := client.Get[steading.Tenant](ctx, o.Caller, client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace, Name: client.TenantOf(e)})
+	tenant, err := client.Get[steading.Tenant](ctx, r.Caller, client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace, Name: client.TenantOf(e)})
 	if err != nil {
 		return nil
 	}
 	quota := tenant.Spec.Quota.WithDefaults()
-	if quota.PerPerson != nil && quota.PerPerson.Total != nil && o.role.isMember(ctx, e) {
+	if quota.PerPerson != nil && quota.PerPerson.Total != nil && r.role.isMember(ctx, e) {
 		return new(quota.PerEnvironment.Min(*quota.PerPerson.Total))
 	}
 	return quota.PerEnvironment

@@ -6,7 +6,6 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/project"
 )
@@ -33,10 +32,10 @@ func sourcesOf(e *steading.Environment) map[string]source {
 	return all
 }
 
-// recordSources records the source of each service that this up writes. A manifest for git and a preview get no record, since no command
-// changes them from a checkout.
-func (o *Options) recordSources(e *steading.Environment, p *project.Project, stack *compose.Stack) {
-	if p.Compose == nil || o.DryRun == client.DryRunClient || o.Project != nil || o.watching {
+// recordSources records the source of each service that this up writes.
+func (pl *planner) recordSources(p *deployPlan) {
+	e, stack := p.claim, p.stack
+	if pl.project.Compose == nil || !pl.recordsSources {
 		return
 	}
 	before, all := sourcesOf(e), map[string]source{}
@@ -44,9 +43,9 @@ func (o *Options) recordSources(e *steading.Environment, p *project.Project, sta
 		all[s.Name] = before[s.Name]
 	}
 	for written, name := range stack.Names {
-		if _, exists := all[name]; exists && o.selection.has(name) {
+		if _, exists := all[name]; exists && p.selection.has(name) {
 			postponed := lacksCorrection(containerOf(e, name).Service, containerIn(stack, name).Service)
-			all[name] = source{Files: filesOf(p), ImageGiven: o.isImageGiven(written), BaseImage: baseImageOf(p, written), Postponed: postponed}
+			all[name] = source{Files: filesOf(pl.project), ImageGiven: pl.isImageGiven(written), BaseImage: baseImageOf(pl.project, written), Postponed: postponed}
 		}
 	}
 	text, _ := json.Marshal(all) //nolint:errchkjson // The records contain only strings and booleans.

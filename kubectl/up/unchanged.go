@@ -23,16 +23,11 @@ type unchangedServices struct {
 	enabled []string
 }
 
-// findUnchangedServices finds the running services that this up leaves unchanged. It also enables their profiles, so that their secret values and
-// files are still sent.
-func (o *Options) findUnchangedServices(ctx context.Context, p *project.Project, e *steading.Environment) error {
-	if len(o.Services) > 0 {
-		return nil
-	}
-	o.bystanders = nil // Reset the state, because a watch deploys more than once.
-	o.selection = nil
-	if p.Compose == nil || p.DevContainer != nil || o.Project != nil || e.Spec.State != steading.StateRunning {
-		return nil
+// findUnchangedServices returns the running services that this up leaves unchanged, or nil. It also enables their profiles, so that their
+// secret values and files are still sent.
+func (r *inputReader) findUnchangedServices(ctx context.Context, p *project.Project, e *steading.Environment) (bystanders *unchangedServices, _ error) {
+	if len(r.Services) > 0 || p.Compose == nil || p.DevContainer != nil || r.Project != nil || e.Spec.State != steading.StateRunning {
+		return bystanders, nil
 	}
 	enabled, sources := p.Compose.ServiceNames(), sourcesOf(e)
 	removeOrphans, _ := strconv.ParseBool(p.Compose.Environment["COMPOSE_REMOVE_ORPHANS"]) // An unset variable parses as false.
@@ -43,17 +38,17 @@ func (o *Options) findUnchangedServices(ctx context.Context, p *project.Project,
 		case written != "":
 			behindProfile = append(behindProfile, s.Name)
 			profiles = append(profiles, p.Compose.DisabledServices[written].Profiles...)
-		case !o.RemoveOrphans && !removeOrphans && hasUnreadFile(p, sources[s.Name]) && isSelfContained(s):
+		case !r.RemoveOrphans && !removeOrphans && hasUnreadFile(p, sources[s.Name]) && isSelfContained(s):
 			orphans = append(orphans, s.Name)
 		}
 	}
-	if len(orphans) > 0 && !o.watching {
-		terminal.Sayf(o.Err, "Leaving %s unchanged: defined in compose files that this \"up\" does not read. To remove such services, pass --remove-orphans.", abbreviateList(orphans))
+	if len(orphans) > 0 && !r.mode.inWatch() {
+		terminal.Sayf(r.Err, "Leaving %s unchanged: defined in compose files that this \"up\" does not read. To remove such services, pass --remove-orphans.", abbreviateList(orphans))
 	}
 	if len(behindProfile)+len(orphans) > 0 {
-		o.bystanders = &unchangedServices{services: power.Needed(e.Spec, slices.Concat(behindProfile, orphans)), enabled: enabled}
+		bystanders = &unchangedServices{services: power.Needed(e.Spec, slices.Concat(behindProfile, orphans)), enabled: enabled}
 	}
-	return o.addProfiles(ctx, p, profiles)
+	return bystanders, addProfiles(ctx, r.Files, p, profiles)
 }
 
 // hasUnreadFile reports whether a service comes from an existing compose file that this up does not read, as opposed to having been deleted

@@ -1,5 +1,14 @@
 // Package up implements the up, sync and down commands, which run the project in a directory as an environment, sync its files, and stop or
 // delete it.
+//
+// The up command has three stages:
+//
+//   - [Options] and [Flags] hold what the caller has requested. An inputReader adds what the files and the cluster contain.
+//   - A planner translates the project and computes a deployPlan, without side effects. Dry runs use the same planner as a real up.
+//   - A deployment writes the plan, with a sender for the files. A rollout then waits for the result.
+//
+// An operation runs these stages once, and has an imageBuilder build the images that the translation needs. A watch runs one more
+// operation for each rebuild.
 package up
 
 import (
@@ -7,228 +16,248 @@ import (
 	"context"
 	"fmt"
 	"maps"
-	"slices"
-	"strings"
 
+	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/applyenv"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
+	"github.com/steading-dev/steading/kubectl/containercmd"
 	"github.com/steading-dev/steading/kubectl/project"
-	"github.com/steading-dev/steading/kubectl/specflags"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Options holds the options of the up command.
-type Options struct {
-	applyenv.Writer
-	Files project.Files
-	// Project is set instead of Files by a caller that has already read the project. In that case, up does not remember the environment's
-	// name for the project's directory.
-	Project *project.Project
-	// Arguments holds the command-line arguments [NAME] [SERVICE...]. They are split into Name and Services once the project has been read.
-	Arguments []string
-	// Name is the name of the environment. Default: the project's environment.
-	Name string
-	// Services lists the services to start, together with their dependencies. Other services are left unchanged. Default: all services.
-	Services []string
-	// NoDeps leaves out the services that Services depend on.
-	NoDeps bool
-	// RemoveOrphans also removes the services of compose files that are not read this time.
-	RemoveOrphans bool
-	Recreate      Recreate
-	Abort         Abort
-	Settings      specflags.Settings
-	Build         Build
-	// Images holds the values of --image, as SERVICE=IMAGE. Expose holds the values of --expose, as SERVICE[:PORT].
-	Images, Expose []string
-	// Pull is the value of --pull. [PullAlways] runs the newest image of each tag. Any non-empty value overrides the services' pull_policy.
-	Pull string
-	// DataFrom is the environment whose newest backup a new environment starts with.
-	DataFrom string
-	// SecretOnly writes only the Secrets, for a claim that is in git.
-	SecretOnly bool
-	// Force changes the environment even if it comes from git or from another project.
-	Force bool
-	// Watch keeps running after the deployment to send each edit, follow the logs and forward the ports.
-	Watch bool
-	// NoSync disables file sync. Bind mounts are then translated as in a manifest for git.
-	NoSync bool
-	// SendIgnored controls whether the files that git ignores are sent. The default is the choice stored on the environment, or else the
-	// answer to a prompt.
-	SendIgnored *bool
-	// Verbose prints the full report, as a dry run does.
-	Verbose bool
-	// InCI is true if up runs in a CI job that a push triggered, so no user is at the machine.
-	InCI bool
-	// Amend is an optional hook that modifies the claim after the project and the settings have been applied.
-	Amend func(*steading.Environment)
-	// Guard is an optional wrapper around the function that writes the Secrets and the claim. It may return an error instead of calling
-	// that function.
-	Guard func(ctx context.Context, write func() error) error
+// A mode is the reason for which an [operation] runs.
+type mode int
 
-	// role is set when the target environment is resolved.
-	role *role
-	// largest caps the default amounts that up chooses for spec.size when the flags omit them. It is nil if the tenant's limit is unknown.
-	largest *steading.Resources
-	// folder is nil unless files are sent. connection is nil until it is needed.
-	folder     *projectFolder
-	connection *connection
-	// serviceNames maps each service's name in the compose files to its name in the claim.
+const (
+	modeUp mode = iota
+	// modeRun adds the services that the run command needs, without starting them.
+	modeRun
+	// modeRebuild rebuilds images for a watch. It sends no files, because the watch continues to send them concurrently.
+	modeRebuild
+	// modeRedeploy is a rebuild after the compose files have changed. It also sends the files.
+	modeRedeploy
+)
+
+// inWatch reports whether the operation follows the first deployment of a watch.
+func (m mode) inWatch() bool { return m == modeRebuild || m == modeRedeploy }
+
+// An operation takes a project through the stages of up once.
+type operation struct {
+	Options
+	mode   mode
+	sender *sender
+	// keptImages holds the current images of the services that a rebuild does not build, by their names in the compose files.
+	keptImages map[string]string
+
+	// serviceNames maps each service's name in the compose files to its name in the claim. It is nil before the translation.
 	serviceNames map[string]string
 	// written is the claim that was written, or nil before the write.
 	written *steading.Environment
-	// watching is true after a watch's first deployment. simulated is true if the cluster has no real pods.
-	watching, simulated bool
-	// leavesFiles is true for a rebuild that sends no files, because the watch continues to send them concurrently.
-	leavesFiles bool
-	// keptImages holds the current images of the services that a rebuild does not build, by their names in the compose files.
-	keptImages map[string]string
-	// selection is nil if up changes the whole project. forRun is true if up was called by the run command, and adds the selected services
-	// without starting them.
-	selection *selection
-	forRun    bool
-	// bystanders holds the running services that an up of the whole project leaves unchanged. It is nil if there are none.
-	bystanders *unchangedServices
-	// restarts are the restarts that this up requests for unchanged services.
-	restarts restarts
-	// inspect reads an image's configuration from its registry. It is nil if registries must not be queried.
-	inspect compose.Inspect
 }
+
+func newOperation(o Options, m mode) *operation {
+	return &operation{Options: o, mode: m, sender: &sender{Writer: o.Writer, mode: m}}
+}
+
+func (op *operation) close() { op.sender.connection.close() }
 
 // Run reads the project, builds its images, writes its Secrets and its claim, sends its files, and waits until its services run.
 func (o *Options) Run(ctx context.Context) error {
-	defer func() { o.connection.close() }()
-	if o.Project != nil {
-		return o.run(ctx, o.Project)
+	op := newOperation(*o, modeUp)
+	defer op.close()
+	if op.Project != nil {
+		return op.run(ctx, op.Project)
 	}
-	p, err := o.Files.Read(ctx)
+	p, err := op.Files.Read(ctx)
 	if err == nil {
-		err = o.splitArguments(ctx, p)
+		err = op.splitArguments(ctx, p)
 	}
 	if err == nil {
-		err = o.checkAbort(p)
+		err = op.checkAbort(p)
 	}
 	switch {
 	case err != nil:
 		return err
-	case o.Watch:
-		return o.watch(ctx, p)
+	case op.Watch:
+		return op.watch(ctx, p)
 	default:
-		return o.run(ctx, p)
+		return op.run(ctx, p)
 	}
 }
 
-func (o *Options) run(ctx context.Context, p *project.Project) error {
-	images, err := o.givenImages(p)
+func (op *operation) run(ctx context.Context, p *project.Project) error {
+	callerRole := &role{caller: op.Caller}
+	pl, err := (&inputReader{Options: &op.Options, mode: op.mode, role: callerRole}).read(ctx, p)
 	if err != nil {
 		return err
 	}
-	e, err := o.target(ctx, p)
+	if err := op.keepImages(pl); err != nil {
+		return err
+	}
+	t, err := op.prepare(ctx, pl)
 	if err != nil {
 		return err
 	}
-	if err := o.enableProfiles(ctx, p, e); err != nil {
-		return err
+	secrets := composeSecrets{role: callerRole, of: pl.stored}
+	if op.DryRun != client.DryRunClient {
+		secrets = secretsOf(ctx, callerRole, pl.stored)
 	}
-	if err := o.findUnchangedServices(ctx, p, e); err != nil {
-		return err
+	if op.SecretOnly {
+		return op.writeOnlySecrets(ctx, secrets, t.stack)
 	}
-	o.largest = o.readLargestSize(ctx, e)
-	if err := o.copyData(ctx, e); err != nil {
-		return err
-	}
-	o.allowInspection(ctx, p, e)
-	o.bind(ctx, p, e)
-	o.warnOfUnsentFiles(p, images)
-	for service, image := range o.keptImages {
-		images[service] = cmp.Or(images[service], image)
-	}
-	if err := o.keepBuiltImages(p, e, images); err != nil {
-		return err
-	}
-	stack, err := o.translate(p, e, images)
+	planned, err := op.plan(ctx, pl, t, secrets)
 	if err != nil {
 		return err
 	}
-	if err := o.checkShared(p, e, stack); err != nil {
-		return err
+	planned.notes.print(op.Err)
+	sayWhatChanges(op.Err, planned.stored, planned.claim, op.IsDryRun())
+	sayLeavingVolumes(op.Streams, planned.stored, planned.claim)
+	if op.DryRun == client.DryRunClient {
+		return op.showManifest(planned)
 	}
-	applied := e.DeepCopy()
-	if err := o.apply(applied, p, stack); err != nil { // Report an invalid flag before building.
-		return err
+	return op.deploy(ctx, pl, &deployment{Writer: op.Writer, deployPlan: planned, secrets: secrets, sender: op.sender})
+}
+
+// keepImages gives the planner the current images of the services that are not built again.
+func (op *operation) keepImages(pl *planner) error {
+	warnOfUnsentFiles(op.Err, pl.project, pl.images)
+	for service, image := range op.keptImages {
+		pl.images[service] = cmp.Or(pl.images[service], image)
 	}
-	builds := slices.DeleteFunc(slices.Clone(p.Builds()), func(b compose.Build) bool {
-		return images[b.Service]+images[b.Builder] != "" || o.SecretOnly || !o.selection.needs(b, stack)
-	})
-	if len(builds)+len(stack.Report.With(compose.Refused)) > 0 {
-		o.checkImages(ctx, e, stack)
+	return pl.keepBuiltImages()
+}
+
+// prepare returns the translation with its final images. It reports all problems that it can find before it starts a build.
+func (op *operation) prepare(ctx context.Context, pl *planner) (translation, error) {
+	t, err := pl.translate()
+	if err != nil {
+		return t, err
 	}
-	if err := showReport(o.reportTo(stack.Report), p, stack.Report, o.Verbose || o.IsDryRun()); err != nil {
-		return err
+	op.serviceNames = t.stack.Names
+	if err := pl.checkShared(t); err != nil {
+		return t, err
 	}
-	if err := o.sayHowUpDiffers(p, e); err != nil {
-		return err
+	e, err := pl.claim(t)
+	if err != nil {
+		return t, err
 	}
-	if err := o.scanFolder(ctx, e, stack); err != nil {
-		return err
+	builds := pl.builds(t)
+	if len(builds)+len(t.stack.Report.With(compose.Refused)) > 0 {
+		op.checkImages(ctx, pl.stored, t.stack)
+	}
+	if err := showReport(op.reportTo(t.stack.Report), pl.project, t.stack.Report, op.Verbose || op.IsDryRun()); err != nil {
+		return t, err
+	}
+	if err := op.sayHowUpDiffers(pl.project, pl.stored); err != nil {
+		return t, err
+	}
+	if err := op.sender.scanFolder(ctx, pl.stored, t.stack, op.SendIgnored); err != nil {
+		return t, err
 	}
 	if len(builds) > 0 {
-		built, err := o.build(ctx, p, applied, builds)
+		built, err := (&imageBuilder{Writer: op.Writer, Flags: op.Flags}).build(ctx, pl.project, e, builds)
 		if err != nil {
-			return err
+			return t, err
 		}
-		maps.Copy(images, built)
-		shown := stack.Report
-		stack, err = o.translate(p, e, images)
+		maps.Copy(pl.images, built)
+		shown := t.stack.Report
+		t, err = pl.translate()
 		if err != nil {
-			return err
+			return t, err
 		}
-		sayFindings(o.reportTo(nil), stack.Report, "environment", shown) // These findings depend on the registry of a built image.
+		sayFindings(op.reportTo(nil), t.stack.Report, "environment", shown) // These findings depend on the registry of a built image.
 	}
-	o.keepUpdates(e, stack)
-	if err := o.pinImages(ctx, e, stack); err != nil {
+	warnings := keepUpdates(pl.stored, t.stack)
+	warnings.print(op.Err)
+	return t, op.pinImages(ctx, pl.stored, t.stack)
+}
+
+// plan reads the inputs that depend on the translation, which are the stored Secret and the exits of the pods, and returns the plan.
+func (op *operation) plan(ctx context.Context, pl *planner, t translation, secrets composeSecrets) (*deployPlan, error) {
+	if err := secrets.fit(ctx, t.stack, op.IsDryRun()); err != nil {
+		return nil, err
+	}
+	op.sender.folder.fit(t.stack, pl.stored)
+	e, err := pl.claim(t)
+	if err != nil {
+		return nil, err
+	}
+	op.sender.folder.remember(e)
+	if err := secrets.checkComplete(e, t.stack); err != nil {
+		return nil, err
+	}
+	if err := op.Abort.check(t, pl.stored, e); err != nil {
+		return nil, err
+	}
+	exits, err := op.earlierExits(ctx, pl.stored)
+	if err != nil {
+		return nil, err
+	}
+	return pl.plan(t, e, exits), nil
+}
+
+// earlierExits returns the exits that have happened before this up, if an abort flag is set.
+func (op *operation) earlierExits(ctx context.Context, stored *steading.Environment) ([]containercmd.Exit, error) {
+	if !op.Abort.enabled() || stored.Status.Power != steading.PowerRunning {
+		return nil, nil
+	}
+	c := op.sender.connect(stored)
+	if err := c.logIn(ctx); err != nil {
+		return nil, err
+	}
+	return c.stack.Exits(ctx)
+}
+
+// deploy validates and executes a deployment, and waits for the result.
+func (op *operation) deploy(ctx context.Context, pl *planner, d *deployment) error {
+	if err := d.start(); err != nil {
 		return err
 	}
-	return o.deploy(ctx, p, e, stack)
+	if err := d.validate(ctx, pl); err != nil { // Validate first, so that an invalid claim leaves no Secret behind.
+		return err
+	}
+	if op.DryRun == client.DryRunServer {
+		return d.showVerdict(ctx)
+	}
+	err := op.guarded(ctx, func() error { return d.execute(ctx) })
+	if d.written {
+		op.written = d.claim
+	}
+	if d.written && !op.mode.inWatch() && op.Project == nil {
+		project.Target{Project: pl.project.Name, Folder: pl.project.Folder, Name: op.Name}.Remember(ctx, op.Caller, d.claim, op.Err)
+	}
+	if err != nil || !op.Wait {
+		return err
+	}
+	r := &rollout{Writer: op.Writer, deployPlan: d.deployPlan, flags: op.Flags, mode: op.mode, began: d.began}
+	if op.Abort.enabled() {
+		return (&attachment{rollout: r}).runUntilExit(ctx)
+	}
+	e, err := r.await(ctx)
+	if err != nil {
+		return err
+	}
+	if err := d.secrets.prune(ctx); err != nil {
+		terminal.Say(op.Err, "Warning: cannot remove old values from the Secret: "+err.Error())
+	}
+	if op.mode == modeRun {
+		return nil
+	}
+	return op.showAddresses(pl.project, e)
 }
 
-// target returns the stored environment. If there is none, it returns an empty environment without a UID.
-func (o *Options) target(ctx context.Context, p *project.Project) (*steading.Environment, error) {
-	o.role = &role{caller: o.Caller}
-	target := project.Target{Project: p.Name, Folder: p.Folder, Name: o.Name, Force: o.Force, GetsSecrets: true, IsMember: o.role.isMember}
-	switch {
-	case o.DryRun == client.DryRunClient, o.SecretOnly && (o.IsDryRun() || o.Format != ""):
-		return target.Empty(ctx, o.Caller)
-	case o.SecretOnly:
-		return target.ForSecrets(ctx, o.Caller, o.Err)
+func (op *operation) writeOnlySecrets(ctx context.Context, secrets composeSecrets, stack *compose.Stack) error {
+	if op.IsDryRun() || op.Format != "" {
+		return terminal.UsageError("--secret-only cannot be combined with --dry-run or -o, since a Secret is never printed")
 	}
-	e, err := target.ToChange(ctx, o.Caller)
-	if err == nil {
-		o.Caller.Announce(ctx, o.Err, e)
+	if len(stack.Secret)+len(stack.RuntimeSecret) == 0 {
+		terminal.Say(op.Err, "The claim needs no Secret")
+		return nil
 	}
-	return e, err
-}
-
-// givenImages returns the images of --image, by service.
-func (o *Options) givenImages(p *project.Project) (map[string]string, error) {
-	known := p.Services()
-	if p.Runtime() != "" {
-		known = append(known, p.Runtime())
+	if _, err := secrets.add(ctx, stack); err != nil {
+		return err
 	}
-	slices.Sort(known)
-	images := map[string]string{}
-	for _, text := range o.Images {
-		service, image, _ := strings.Cut(text, "=")
-		if image == "" || !slices.Contains(known, service) {
-			return nil, terminal.UsageError(fmt.Sprintf("--image %q: write SERVICE=IMAGE, where SERVICE is one of %s", text, strings.Join(slices.Compact(known), ", ")))
-		}
-		images[service] = image
-	}
-	return images, nil
-}
-
-// isImageGiven reports whether --image names a service.
-func (o *Options) isImageGiven(service string) bool {
-	return slices.ContainsFunc(o.Images, func(text string) bool { return strings.HasPrefix(text, service+"=") })
+	_, err := fmt.Fprintf(op.Out, "secret/%s configured\n", secrets.prefix+names.ComposeSecret(secrets.of.Name))
+	return err
 }

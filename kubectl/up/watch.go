@@ -20,16 +20,16 @@ const (
 
 // watch deploys, and then sends each edit, follows the logs and forwards the ports until ctx is done. A failing service does not stop the
 // watch, since the next edit may fix it.
-func (o *Options) watch(ctx context.Context, p *project.Project) error {
-	if o.IsDryRun() || o.SecretOnly || o.NoSync || o.Format != "" || !o.Wait {
+func (op *operation) watch(ctx context.Context, p *project.Project) error {
+	if op.IsDryRun() || op.SecretOnly || op.NoSync || op.Format != "" || !op.Wait {
 		return terminal.UsageError("--watch cannot be combined with --dry-run, --secret-only, --no-sync, -o or --wait=false")
 	}
-	err := o.run(ctx, p)
-	if o.written == nil {
+	err := op.run(ctx, p)
+	if op.written == nil {
 		return err
 	}
-	c := o.connect(o.written)
-	defer o.letRollBack(ctx, c)
+	c := op.sender.connect(op.written)
+	defer c.letRollBack(ctx)
 	if err != nil && (!errors.Is(err, terminal.Exit(1)) || c.reload(ctx) != nil || refusesChange(c.env)) {
 		return err
 	}
@@ -44,17 +44,16 @@ func (o *Options) watch(ctx context.Context, p *project.Project) error {
 	var background sync.WaitGroup
 	defer background.Wait()
 	defer cancel()
-	if err := o.forwardPorts(ctx, p, c); err != nil {
+	if err := op.forwardPorts(ctx, p, c); err != nil {
 		return err
 	}
-	terminal.Say(o.Err, "Watching. Press Ctrl-C to stop watching; the environment keeps running.")
-	sayStreamsAreMerged(o.Streams)
-	holder := connection{Writer: o.Writer, env: c.env, silence: responseTimeout}
+	terminal.Say(op.Err, "Watching. Press Ctrl-C to stop watching; the environment keeps running.")
+	sayStreamsAreMerged(op.Streams)
+	holder := connection{Writer: op.Writer, env: c.env, silence: responseTimeout}
 	background.Go(func() { holder.holdRollback(ctx) })
-	background.Go(func() { c.stack.FollowLogs(ctx, o.Out) })
-	o.watching = true
-	o.Name = client.ArgumentFor(c.env) // Pin the name: another up may change the checkout's default environment.
-	if err := newWatch(o, p).loop(ctx); ctx.Err() == nil {
+	background.Go(func() { c.stack.FollowLogs(ctx, op.Out) })
+	op.Name = client.ArgumentFor(c.env) // Pin the name: another up may change the checkout's default environment.
+	if err := newWatch(op, p).loop(ctx); ctx.Err() == nil {
 		return err
 	}
 	return nil
@@ -68,7 +67,7 @@ func (c *connection) holdRollback(ctx context.Context) {
 	}
 }
 
-func (o *Options) letRollBack(ctx context.Context, c *connection) {
+func (c *connection) letRollBack(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 3*time.Second)
 	defer cancel()
 	_ = c.annotate(ctx, map[string]*string{names.AnnotationRollbackNotBefore: nil}) // Ignore the error: the hold expires on its own.

@@ -26,9 +26,13 @@ const (
 
 // A watch holds the state of up --watch after its first deployment.
 type watch struct {
-	*Options
-	link     link
-	rebuilds rebuilds
+	terminal.Streams
+	// first is the operation that deployed the project. Each rebuild starts from its options.
+	first      *operation
+	folder     *projectFolder
+	connection *connection
+	link       link
+	rebuilds   rebuilds
 	// definition holds the checksums of the compose files at the last deployment.
 	definition definition
 
@@ -45,12 +49,13 @@ type watch struct {
 	problem string
 }
 
-func newWatch(o *Options, p *project.Project) *watch {
-	if o.folder == nil {
-		terminal.Say(o.Err, "No service has a bind mount of the project or a develop.watch rule, so edits are not synced")
-		o.folder = newFolder(&compose.Sync{}, o.connection.env, nil)
+func newWatch(first *operation, p *project.Project) *watch {
+	c := first.sender.connection
+	w := &watch{Streams: first.Streams, first: first, folder: first.sender.folder, connection: c, link: link{connection: c, every: checkEvery}, definition: definitionOf(p)}
+	if w.folder == nil {
+		terminal.Say(w.Err, "No service has a bind mount of the project or a develop.watch rule, so edits are not synced")
+		w.folder = newFolder(&compose.Sync{}, c.env, nil)
 	}
-	w := &watch{Options: o, link: link{connection: o.connection, every: checkEvery}, definition: definitionOf(p)}
 	w.link.limit(responseTimeout)
 	w.rebuilds.run = rebuild
 	w.begin()

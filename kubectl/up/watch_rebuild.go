@@ -29,7 +29,7 @@ type rebuilds struct {
 	outcome chan rebuilt
 	running sync.WaitGroup
 	// run performs one rebuild. It is [rebuild], except in tests.
-	run func(ctx context.Context, o *Options, e *steading.Environment, services []string) rebuilt
+	run func(ctx context.Context, op *operation, e *steading.Environment, services []string) rebuilt
 }
 
 // rebuilt is the result of a rebuild. folder and definition are set only if the rebuild has deployed changed compose files.
@@ -44,22 +44,31 @@ func (r *rebuilds) enqueue(service string) {
 	r.asked = time.Now()
 }
 
-// startRebuild starts a rebuild of the waiting services, with its own copy of the options. Unless the compose files have changed, the
+// startRebuild starts a rebuild of the waiting services, as a separate operation. Unless the compose files have changed, the
 // rebuild sends no files and restarts no other service.
 func (w *watch) startRebuild(ctx context.Context) {
 	r := &w.rebuilds
 	if r.outcome != nil || len(r.waiting) == 0 || time.Since(r.asked) < stepEvery/2 {
 		return
 	}
-	o, e := *w.Options, w.connection.env
-	o.connection = nil
-	o.written = nil
-	o.leavesFiles = !w.definition.changed()
+	m := modeRebuild
+	if w.definition.changed() {
+		m = modeRedeploy
+	}
+	op, e := w.first.again(m), w.connection.env
 	services, outcome := slices.Compact(slices.Sorted(slices.Values(r.waiting))), make(chan rebuilt, 1)
 	r.waiting = nil
 	r.outcome = outcome
 	terminal.Say(w.Err, "Rebuilding "+strings.Join(services, ", "))
-	r.running.Go(func() { outcome <- r.run(ctx, &o, e, services) })
+	r.running.Go(func() { outcome <- r.run(ctx, op, e, services) })
+}
+
+// again returns a new operation with the same options, for a rebuild.
+func (op *operation) again(m mode) *operation {
+	next := newOperation(op.Options, m)
+	next.serviceNames = op.serviceNames
+	next.sender.simulated = op.sender.simulated
+	return next
 }
 
 // takeRebuild processes the result of a finished rebuild, and reports whether it replaced the folder to watch. A failed rebuild is not
@@ -84,39 +93,39 @@ func (w *watch) takeRebuild(ctx context.Context) bool {
 }
 
 // rebuild runs another up that rebuilds the given services. The other services keep their images.
-func rebuild(ctx context.Context, o *Options, e *steading.Environment, services []string) rebuilt {
-	defer func() { o.connection.close() }()
-	for written, name := range o.serviceNames { // Select the rebuilt services: a rule may belong to an unselected service.
-		if len(o.Services) > 0 && slices.Contains(services, name) {
-			o.Services = append(slices.Clip(o.Services), written)
+func rebuild(ctx context.Context, op *operation, e *steading.Environment, services []string) rebuilt {
+	defer op.close()
+	for written, name := range op.serviceNames { // Select the rebuilt services: a rule may belong to an unselected service.
+		if len(op.Services) > 0 && slices.Contains(services, name) {
+			op.Services = append(slices.Clip(op.Services), written)
 		}
 	}
-	p, err := o.Files.Read(ctx)
+	p, err := op.Files.Read(ctx)
 	if err == nil {
-		err = o.enableProfiles(ctx, p, e)
+		err = enableProfiles(ctx, op.Files, op.Services, p, e)
 	}
 	if err != nil {
 		return rebuilt{err: err}
 	}
 	deployed := definitionOf(p)
-	awaitQuiet(ctx, o.Err, o.recipesOf(p, services))
-	stored := &connection{Writer: o.Writer, env: e, silence: responseTimeout}
+	awaitQuiet(ctx, op.Err, op.recipesOf(p, services))
+	stored := &connection{Writer: op.Writer, env: e, silence: responseTimeout}
 	if err := stored.reload(ctx); err != nil {
 		return rebuilt{err: err}
 	}
-	o.keptImages = o.otherImages(p, stored.env, services)
-	o.Build.Afresh = false
-	o.Build.Never = false
-	err = o.run(ctx, p)
-	if o.leavesFiles || o.written == nil {
+	op.keptImages = op.otherImages(p, stored.env, services)
+	op.Build.Afresh = false
+	op.Build.Never = false
+	err = op.run(ctx, p)
+	if op.mode == modeRebuild || op.written == nil {
 		return rebuilt{err: err}
 	}
-	return rebuilt{err: err, folder: o.folder, definition: deployed}
+	return rebuilt{err: err, folder: op.sender.folder, definition: deployed}
 }
 
 // servesAny reports whether a build produces the image of any of the services, which are given by their names in the claim.
-func (o *Options) servesAny(b compose.Build, services []string) bool {
-	for written, name := range o.serviceNames {
+func (op *operation) servesAny(b compose.Build, services []string) bool {
+	for written, name := range op.serviceNames {
 		if b.Serves(written) && slices.Contains(services, name) {
 			return true
 		}
@@ -124,9 +133,9 @@ func (o *Options) servesAny(b compose.Build, services []string) bool {
 	return false
 }
 
-func (o *Options) recipesOf(p *project.Project, services []string) (all []build.Recipe) {
+func (op *operation) recipesOf(p *project.Project, services []string) (all []build.Recipe) {
 	for _, b := range p.Builds() {
-		if o.servesAny(b, services) {
+		if op.servesAny(b, services) {
 			b.Views = nil // Clear Views: docker also reads the files that a mount will hide.
 			all = append(all, build.RecipeOf(b, p.Compose))
 		}
@@ -135,11 +144,11 @@ func (o *Options) recipesOf(p *project.Project, services []string) (all []build.
 }
 
 // otherImages returns the current images of the built services that are not being rebuilt, by service.
-func (o *Options) otherImages(p *project.Project, e *steading.Environment, services []string) map[string]string {
+func (op *operation) otherImages(p *project.Project, e *steading.Environment, services []string) map[string]string {
 	images := map[string]string{}
 	for _, b := range p.Builds() {
-		i := slices.IndexFunc(e.Spec.Services, func(s steading.Service) bool { return s.Name == o.serviceNames[b.Service] })
-		if i >= 0 && !o.servesAny(b, services) {
+		i := slices.IndexFunc(e.Spec.Services, func(s steading.Service) bool { return s.Name == op.serviceNames[b.Service] })
+		if i >= 0 && !op.servesAny(b, services) {
 			images[b.Service] = e.Spec.Services[i].Image
 		}
 	}

@@ -40,14 +40,14 @@ func (s *site) startWatch(change func(*watch)) {
 	ended := make(chan error, 2)
 	go func() { ended <- w.loop(ctx) }()
 	go func() {
-		o.connection.stack.FollowLogs(ctx, s)
+		o.sender.connection.stack.FollowLogs(ctx, s)
 		ended <- nil
 	}()
 	s.t.Cleanup(func() {
 		cancel()
 		s.must(<-ended)
 		s.must(<-ended)
-		o.connection.close()
+		o.close()
 	})
 }
 
@@ -104,8 +104,8 @@ func TestARebuildHoldsNoEditBack(t *testing.T) {
 	s := newSite(t, rebuildingProject)
 	s.images = map[string]string{"web": "web", "client": "client"}
 	s.startWatch(func(w *watch) {
-		w.rebuilds.run = func(ctx context.Context, o *Options, _ *steading.Environment, _ []string) rebuilt {
-			if !o.leavesFiles {
+		w.rebuilds.run = func(ctx context.Context, o *operation, _ *steading.Environment, _ []string) rebuilt {
+			if o.mode != modeRebuild {
 				t.Error("the rebuild would send files too")
 			}
 			<-ctx.Done()
@@ -129,10 +129,9 @@ func TestARebuildChangesOnlyTheImageOfItsService(t *testing.T) {
 	t.Setenv("DOCKER_CONFIG", t.TempDir())
 	s.images = map[string]string{"web": host + "/web:old", "client": host + "/client:old"}
 	o, p := s.up(t.Context())
-	o.connection.close()
+	o.close()
 	o.Name = "acme/shop"
 	o.Build = Build{Registry: host, Platforms: []string{"linux/amd64"}}
-	o.leavesFiles = true
 
 	// The registry already has the new image of the service web, so docker is not needed. It does not have the image of the service client.
 	repository := names.BuiltImage(host, p.Name, "web")
@@ -142,7 +141,7 @@ func TestARebuildChangesOnlyTheImageOfItsService(t *testing.T) {
 	s.must(err)
 	s.must(remote.Write(ref, empty.Image))
 	s.write(s.here, map[string]string{"src/code": "two"})
-	s.must(rebuild(t.Context(), o, s.env, []string{"web"}).err)
+	s.must(rebuild(t.Context(), o.again(modeRebuild), s.env, []string{"web"}).err)
 
 	var patched steading.Environment
 	s.must(json.Unmarshal(s.patch, &patched))
@@ -153,9 +152,8 @@ func TestARebuildChangesOnlyTheImageOfItsService(t *testing.T) {
 		t.Errorf("it has sent an edit, which the watch's rules would then miss:\n%s", s.printed())
 	}
 
-	o.leavesFiles = false // A rebuild prints its report only after a change of the compose files.
 	o.DryRun = client.DryRunClient
-	s.must(rebuild(t.Context(), o, s.env, []string{"web"}).err)
+	s.must(rebuild(t.Context(), o.again(modeRedeploy), s.env, []string{"web"}).err) // Only this mode prints its report.
 	if out := s.printed(); !strings.Contains(out, "compose.yaml") || strings.Contains(out, "--image") {
 		t.Errorf("want a report that does not mention --image:\n%s", out)
 	}
