@@ -398,11 +398,11 @@ UpdateAvailable:
   means: A newer version is waiting for its window, for a request, or for the environment to run.
   do: To apply it now, run `kubectl steading update`.
 Updating:
-  conditions: [Updated]
+  conditions: [Deployed, Updated]
   class: wait
   means: An update or its rollback is in progress, or the registry is being queried for the first time.
 UpdateFailed:
-  conditions: [Updated]
+  conditions: [Deployed, Updated]
   means: A newer version failed, and was rolled back. The message reports what happened to the data.
   do: Publish a fixed version, change the claim, or try again with `kubectl steading update`.
 UpdatesUnknown:

@@ -394,6 +394,13 @@ spec:
                 description: Message describes the current problem. Absent if there
                   is none.
                 type: string
+              observedGeneration:
+                description: |-
+                  ObservedGeneration is the latest metadata.generation of the claim whose result the status reports. While it is lower than
+                  metadata.generation, a change is still being applied, and the conditions may describe an earlier spec. The composite reports its
+                  claim's generation too.
+                format: int64
+                type: integer
               phase:
                 description: |-
                   Phase summarizes the state of the context. While the context is being deleted, the status no longer reports its capacity or whether

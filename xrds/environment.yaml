@@ -80,6 +80,12 @@ spec:
                 required:
                 - schedule
                 type: object
+              backupBeforeUpgrade:
+                description: |-
+                  BackupBeforeUpgrade takes a backup before a change of spec.version, an image or a chart version is deployed. If the change fails, the
+                  runtime, the services, the components and the data are rolled back. The field takes effect once the environment has been ready with
+                  it. It cannot be combined with automatic updates. Default false.
+                type: boolean
               builder:
                 description: |-
                   Builder runs the environment as an image builder, which the Tenant's spec.builds must allow. kubectl steading up creates and starts
@@ -3018,6 +3024,16 @@ spec:
                 has only a digest; add the tag, as in node:22@sha256:...
               rule: '!has(self.update) || !has(self.runtime) || !has(self.runtime.image)
                 || !self.runtime.image.contains(''@'') || self.runtime.image.matches('':[^/@]+@'')'
+            - message: 'backupBeforeUpgrade needs ''type: runtime'', and is not for
+                builders; remove it'
+              rule: '!self.?backupBeforeUpgrade.orValue(false) || self.type == ''runtime''
+                && !has(self.builder)'
+            - message: backupBeforeUpgrade is for versions that you change yourself,
+                and automatic updates take their own backups; remove either backupBeforeUpgrade
+                or every field 'update'
+              rule: '!self.?backupBeforeUpgrade.orValue(false) || !(has(self.update)
+                || has(self.services) && self.services.exists(s, has(s.update)) ||
+                has(self.components) && self.components.exists(c, has(c.update)))'
             - message: 'a builder needs ''type: runtime'' and spec.person'
               rule: '!has(self.builder) || self.type == ''runtime'' && has(self.person)'
             - message: a builder runs only BuildKit for one user, and is configured
@@ -3312,6 +3328,13 @@ spec:
                 description: Namespace is where the environment runs, on the cluster
                   of its context.
                 type: string
+              observedGeneration:
+                description: |-
+                  ObservedGeneration is the latest metadata.generation of the claim whose result the status reports. While it is lower than
+                  metadata.generation, a change is still being applied, and the conditions may describe an earlier spec. The composite reports its
+                  claim's generation too.
+                format: int64
+                type: integer
               pausedBy:
                 description: PausedBy names the backup or restore that has paused
                   the environment. It is set while the condition Paused is true.
@@ -3602,9 +3625,9 @@ spec:
                   update policy.
                 properties:
                   parts:
-                    description: Parts lists the components and the services that
-                      have an update policy, followed by the runtime if spec.update
-                      is set.
+                    description: |-
+                      Parts lists the components and the services that have an update policy, followed by the runtime if spec.update is set. With
+                      spec.backupBeforeUpgrade, it lists the parts whose version in the spec has not been deployed successfully yet.
                     items:
                       description: A PartUpdate is the update status of the runtime,
                         one service or one component.

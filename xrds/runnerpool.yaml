@@ -910,6 +910,13 @@ spec:
                   Absent if the pool is not backing off.
                 format: date-time
                 type: string
+              observedGeneration:
+                description: |-
+                  ObservedGeneration is the latest metadata.generation of the claim whose result the status reports. While it is lower than
+                  metadata.generation, a change is still being applied, and the conditions may describe an earlier spec. The composite reports its
+                  claim's generation too.
+                format: int64
+                type: integer
               phase:
                 description: Phase summarizes the state of the pool.
                 enum:

@@ -1086,6 +1086,13 @@ spec:
               namespace:
                 description: Namespace is where the tenant's owners write their claims.
                 type: string
+              observedGeneration:
+                description: |-
+                  ObservedGeneration is the latest metadata.generation of the claim whose result the status reports. While it is lower than
+                  metadata.generation, a change is still being applied, and the conditions may describe an earlier spec. The composite reports its
+                  claim's generation too.
+                format: int64
+                type: integer
               phase:
                 description: Phase summarizes the state of the tenant. While the tenant
                   is being deleted, the status no longer reports its environments

@@ -60,6 +60,8 @@ schema:
                     type: string
                   component:
                     type: string
+                  definition:
+                    type: string
                   from:
                     properties:
                       digest:
@@ -105,6 +107,7 @@ schema:
                     - Image
                     - DefaultImage
                     - Chart
+                    - Claim
                     type: string
                 type: object
               maxItems: 49
@@ -187,6 +190,8 @@ schema:
                   claimed:
                     type: string
                   component:
+                    type: string
+                  definition:
                     type: string
                   digest:
                     type: string

@@ -127,6 +127,8 @@ schema:
           type: boolean
         message:
           type: string
+        observedGeneration:
+          type: integer
         phase:
           enum:
           - Pending

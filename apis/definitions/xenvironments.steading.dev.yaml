@@ -15,6 +15,8 @@ schema:
               maxLength: 128
               type: string
           type: object
+        backupBeforeUpgrade:
+          type: boolean
         builder:
           properties:
             scope:
@@ -1368,6 +1370,8 @@ schema:
           type: string
         namespace:
           type: string
+        observedGeneration:
+          type: integer
         pausedBy:
           properties:
             kind:

@@ -293,6 +293,8 @@ schema:
           type: integer
         nextTryTime:
           type: string
+        observedGeneration:
+          type: integer
         phase:
           enum:
           - Pending

@@ -350,6 +350,8 @@ schema:
           type: string
         namespace:
           type: string
+        observedGeneration:
+          type: integer
         phase:
           enum:
           - Pending

@@ -47,6 +47,8 @@ type Environment struct {
 // +kubebuilder:validation:XValidation:rule="self.type == 'runtime' || !(has(self.services) || has(self.volumes))",message="services and volumes are for 'type: runtime' only; remove them or set 'type: runtime'"
 // +kubebuilder:validation:XValidation:rule="!has(self.update) || self.type == 'runtime' && (has(self.runtime) && has(self.runtime.image) || has(self.version) && has(self.update.range))",message="the field 'update' needs 'type: runtime'; it also needs either 'runtime.image', or both 'version' and 'update.range'"
 // +kubebuilder:validation:XValidation:rule="!has(self.update) || !has(self.runtime) || !has(self.runtime.image) || !self.runtime.image.contains('@') || self.runtime.image.matches(':[^/@]+@')",message="the field 'update' needs a tag to track, but runtime.image has only a digest; add the tag, as in node:22@sha256:..."
+// +kubebuilder:validation:XValidation:rule="!self.?backupBeforeUpgrade.orValue(false) || self.type == 'runtime' && !has(self.builder)",message="backupBeforeUpgrade needs 'type: runtime', and is not for builders; remove it"
+// +kubebuilder:validation:XValidation:rule="!self.?backupBeforeUpgrade.orValue(false) || !(has(self.update) || has(self.services) && self.services.exists(s, has(s.update)) || has(self.components) && self.components.exists(c, has(c.update)))",message="backupBeforeUpgrade is for versions that you change yourself, and automatic updates take their own backups; remove either backupBeforeUpgrade or every field 'update'"
 // +kubebuilder:validation:XValidation:rule="!has(self.builder) || self.type == 'runtime' && has(self.person)",message="a builder needs 'type: runtime' and spec.person"
 // +kubebuilder:validation:XValidation:rule="!has(self.builder) || !(has(self.version) || has(self.runtime) || has(self.update) || has(self.services) || has(self.volumes) || has(self.repository) || has(self.from) || has(self.backup) || has(self.hours) || has(self.stopAfterIdle) || has(self.sharedWith) || has(self.size) || has(self.class) || has(self.components) || self.?docker.?enabled.orValue(false))",message="a builder runs only BuildKit for one user, and is configured by the Tenant's spec.builds; remove all optional fields except builder, person, contextRef, network, state, expireAfter and expireAt"
 // +kubebuilder:validation:XValidation:rule="has(self.builder) == has(oldSelf.builder) && (!has(self.builder) || has(self.person) && has(oldSelf.person) && self.person == oldSelf.person && has(self.builder.scope) == has(oldSelf.builder.scope) && (!has(self.builder.scope) || self.builder.scope == oldSelf.builder.scope))",message="spec.builder and a builder's spec.person are immutable; delete the environment and create it again"
@@ -79,6 +81,12 @@ type EnvironmentSpec struct {
 	// older. Default: no updates.
 	// +optional
 	Update *UpdatePolicy `json:"update,omitempty"`
+
+	// BackupBeforeUpgrade takes a backup before a change of spec.version, an image or a chart version is deployed. If the change fails, the
+	// runtime, the services, the components and the data are rolled back. The field takes effect once the environment has been ready with
+	// it. It cannot be combined with automatic updates. Default false.
+	// +optional
+	BackupBeforeUpgrade bool `json:"backupBeforeUpgrade,omitempty"`
 
 	// Services are additional containers, which reach each other by name and start in order. They run on the runtime's node and share
 	// spec.size with the runtime. If neither spec.version nor spec.runtime.image is set, the environment consists only of the services. A
@@ -393,6 +401,12 @@ const (
 // EnvironmentStatus is the observed state of an environment.
 type EnvironmentStatus struct {
 	xpv2.ConditionedStatus `json:",inline"`
+
+	// ObservedGeneration is the latest metadata.generation of the claim whose result the status reports. While it is lower than
+	// metadata.generation, a change is still being applied, and the conditions may describe an earlier spec. The composite reports its
+	// claim's generation too.
+	// +optional
+	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
 	// Phase summarizes the state of the environment. While the environment is being deleted, the status no longer reports what runs.
 	// +optional

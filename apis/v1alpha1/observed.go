@@ -19,8 +19,8 @@ var machinery = []string{
 // annotations. A claim and its composite give the same message. The spec is untyped, so that a caller does not need types for all of its
 // fields.
 //
-// The generation cannot be used for this, because Crossplane sets a claim's new generation on conditions that were computed before the
-// change.
+// Unlike status.observedGeneration, the message changes as soon as a rollout begins, and it also covers the annotation
+// steading.dev/awake-until, which does not change the generation.
 func ObservedMessage(spec map[string]any, annotations map[string]string) string {
 	spec = maps.Clone(spec)
 	for _, field := range machinery {

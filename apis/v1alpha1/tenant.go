@@ -254,6 +254,12 @@ const (
 type TenantStatus struct {
 	xpv2.ConditionedStatus `json:",inline"`
 
+	// ObservedGeneration is the latest metadata.generation of the claim whose result the status reports. While it is lower than
+	// metadata.generation, a change is still being applied, and the conditions may describe an earlier spec. The composite reports its
+	// claim's generation too.
+	// +optional
+	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
+
 	// Phase summarizes the state of the tenant. While the tenant is being deleted, the status no longer reports its environments and usage.
 	// +optional
 	Phase TenantPhase `json:"phase,omitempty"`

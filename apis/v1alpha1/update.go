@@ -64,7 +64,8 @@ type UpdatesStatus struct {
 	// Request is the last value of the annotation steading.dev/update for which the registries were queried, up to 64 characters.
 	// +optional
 	Request string `json:"request,omitempty"`
-	// Parts lists the components and the services that have an update policy, followed by the runtime if spec.update is set.
+	// Parts lists the components and the services that have an update policy, followed by the runtime if spec.update is set. With
+	// spec.backupBeforeUpgrade, it lists the parts whose version in the spec has not been deployed successfully yet.
 	// +optional
 	// +listType=atomic
 	Parts []PartUpdate `json:"parts,omitempty"`
@@ -147,14 +148,14 @@ func (s *EnvironmentSpec) Updates() bool {
 }
 
 // Claimed returns the image or version that the spec sets for the named runtime, service or component. name is a [PartUpdate.Name]. The
-// result is empty if that part has no update policy.
+// result is empty if that part has no update policy, unless BackupBeforeUpgrade is set.
 func (s *EnvironmentSpec) Claimed(name string) string {
 	switch component, service := s.named(name); {
-	case component != nil && component.Update != nil:
+	case component != nil && (component.Update != nil || s.BackupBeforeUpgrade):
 		return component.Chart + ":" + component.Version
-	case service != nil && service.Update != nil:
+	case service != nil && (service.Update != nil || s.BackupBeforeUpgrade):
 		return service.Image
-	case name == "" && s.Update != nil:
+	case name == "" && (s.Update != nil || s.BackupBeforeUpgrade):
 		return cmp.Or(cmp.Or(s.Runtime, &Runtime{}).Image, s.Version)
 	default:
 		return ""

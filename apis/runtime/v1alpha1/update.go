@@ -81,7 +81,12 @@ type UpdateTarget struct {
 	// +optional
 	Ran string `json:"ran,omitempty"`
 	// Source is Image for spec.runtime.image and for a service, DefaultImage for the default runtime image, or Chart for a component.
+	// It is Claim for the only target of an environment with spec.backupBeforeUpgrade, which represents all of its parts together.
 	Source UpdateSource `json:"source"`
+	// Definition is the JSON encoding of the version, runtime, services and components in the Environment's spec. Absent unless the source
+	// is Claim.
+	// +optional
+	Definition string `json:"definition,omitempty"`
 	// Repository to query, including its host. Absent until the operator's rules have allowed it.
 	// +optional
 	Repository string `json:"repository,omitempty"`
@@ -94,8 +99,8 @@ type UpdateTarget struct {
 // Name is the target's [steading.PartUpdate.Name].
 func (t UpdateTarget) Name() string { return cmp.Or(t.Component, t.Service) }
 
-// UpdateSource is the kind of artifact in a target's repository.
-// +kubebuilder:validation:Enum=Image;DefaultImage;Chart
+// UpdateSource is where a target's builds come from.
+// +kubebuilder:validation:Enum=Image;DefaultImage;Chart;Claim
 type UpdateSource string
 
 // Sources of updates.
@@ -103,6 +108,7 @@ const (
 	SourceImage        UpdateSource = "Image"
 	SourceDefaultImage UpdateSource = "DefaultImage"
 	SourceChart        UpdateSource = "Chart"
+	SourceClaim        UpdateSource = "Claim"
 )
 
 // An UpdateReport describes the environment's health after a step of an update.
@@ -183,6 +189,9 @@ func (o *UpdaterObservation) Wanted(p *UpdatedPart) steading.Build {
 type UpdatedPart struct {
 	steading.PartUpdate `json:",inline"`
 
+	// Definition is the target's last definition with the recorded build. A rollback deploys it again.
+	// +optional
+	Definition string `json:"definition,omitempty"`
 	// Requested is true until a manually requested update has finished.
 	// +optional
 	Requested bool `json:"requested,omitempty"`

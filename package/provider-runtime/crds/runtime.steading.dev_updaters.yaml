@@ -158,6 +158,11 @@ spec:
                           description: Component is the name of the component. Absent
                             for the runtime and for a service.
                           type: string
+                        definition:
+                          description: |-
+                            Definition is the JSON encoding of the version, runtime, services and components in the Environment's spec. Absent unless the source
+                            is Claim.
+                          type: string
                         from:
                           description: From is the build that the claim names.
                           properties:
@@ -253,13 +258,14 @@ spec:
                             has failed is tried again.
                           type: string
                         source:
-                          description: Source is Image for spec.runtime.image and
-                            for a service, DefaultImage for the default runtime image,
-                            or Chart for a component.
+                          description: |-
+                            Source is Image for spec.runtime.image and for a service, DefaultImage for the default runtime image, or Chart for a component.
+                            It is Claim for the only target of an environment with spec.backupBeforeUpgrade, which represents all of its parts together.
                           enum:
                           - Image
                           - DefaultImage
                           - Chart
+                          - Claim
                           type: string
                       required:
                       - claimed
@@ -435,6 +441,10 @@ spec:
                         component:
                           description: Component is the name of the component. Absent
                             for the runtime and for a service.
+                          type: string
+                        definition:
+                          description: Definition is the target's last definition
+                            with the recorded build. A rollback deploys it again.
                           type: string
                         digest:
                           description: Digest of the manifest. Absent while it is
