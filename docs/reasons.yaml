@@ -2,6 +2,7 @@
 # docs/reference/conditions.md, docs/reference/status.md, internal/claimstatus and Argo CD's health check from this file.
 #
 #   conditions  the condition types that can have the reason
+#   do          the remedy, for the manual and for the plugin; docs/remedy.go defines the placeholders, such as {logs}
 #   class       failure  a user or an operator has to act (the default)
 #               wait     it resolves by itself
 #               note     the condition is false, but that is intended or harmless
@@ -125,7 +126,7 @@ PendingDecision:
   class: wait
   routine: true
   means: Admission has not decided on the claim yet.
-  do: If this persists, check that the function and the providers are running.
+  do: If this persists, ask an operator to check that the composition function and the providers are running.
 WaitingForBuilder:
   conditions: [Admitted]
   class: wait
@@ -308,25 +309,25 @@ DeployFailed:
 RolledBack:
   conditions: [ComponentsDeployed, Deployed]
   means: The change failed, and the previous version is running.
-  do: Correct the claim. To retry the same change, revert it first. For a preview, run its CI job again.
+  do: "Correct the claim. To retry the same change, revert it first. For a preview, run its CI job again. Read the failed version's log: `{logs} --rolled-back`"
 ImagePull:
   conditions: [ComponentsDeployed, Deployed]
   means: The image cannot be pulled.
-  do: Check `spec.runtime.image` or `spec.version`, the registry and its pull Secret.
+  do: Check {image}, whether its registry requires credentials, and whether the cluster can reach that registry.
 ContainerCrashing:
   conditions: [ComponentsDeployed, Deployed]
   means: A container keeps exiting, or cannot start.
-  do: Read its logs.
+  do: "Read the container's log: `{logs}`"
 SettingUp:
   conditions: [Deployed]
   class: wait
   means: The steps of `spec.runtime.setup` are running, or the ready check that follows them does not pass yet.
-  do: Wait. Their output is in the log.
+  do: "Follow the output of the set-up steps: `{logs} -f`"
 CheckFailing:
   conditions: [Deployed]
   class: wait
   means: The runtime is running, but the check of `spec.runtime.ready` does not pass.
-  do: Wait if it is still starting. Otherwise read its logs, or correct the check.
+  do: "If {container} should be ready by now, fix {check} or read its log: `{logs}`"
 QuotaExceeded:
   conditions: [ComponentsDeployed, Deployed]
   means: A pod does not fit the environment's quota.

@@ -1,13 +1,16 @@
 package trace
 
 import (
+	"cmp"
 	"regexp"
 	"strings"
 	"sync"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	"sigs.k8s.io/yaml"
 
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/docs"
 )
 
@@ -33,5 +36,34 @@ func adviceForSync(message string) string {
 	return ""
 }
 
-// adviceFor returns the plain-text advice for a reason, or "" if the reason is not one of Steading's.
-func adviceFor(reason string) string { return strings.ReplaceAll(manual()[reason].Do, "`", "") }
+// sameRemedy maps the reasons that pods and services report to the condition reason that has their remedy.
+var sameRemedy = map[string]xpv2.ConditionReason{
+	"CrashLoopBackOff": steading.ReasonContainerCrashing, "Error": steading.ReasonContainerCrashing,
+	string(steading.ServiceFailed): steading.ReasonContainerCrashing, "ErrImagePull": steading.ReasonImagePull, "ImagePullBackOff": steading.ReasonImagePull,
+}
+
+// adviceFor returns the remedy for a cause as plain text, or "" if there is none. The remedies of all condition reasons are in
+// docs/reasons.yaml.
+func adviceFor(cause *Cause, s Summary) string {
+	subject := subjectOf(cause, s)
+	switch {
+	case cause.Reason == "OOMKilled" && subject.Service != "":
+		return "Raise the memory of service " + subject.Service + ", or spec.size.memory."
+	case cause.Reason == "OOMKilled":
+		return "Raise spec.size.memory."
+	case cause.Reason == string(steading.ServiceFailed) && subject.Service == "": // Other parts than services also have this reason.
+		return ""
+	}
+	reason := cmp.Or(string(sameRemedy[cause.Reason]), cause.Reason)
+	return strings.ReplaceAll(subject.Expand(manual()[reason].Do), "`", "")
+}
+
+// subjectOf returns the container that is the cause. The log of a failed version is kept for a whole release, so a rollback names no
+// service.
+func subjectOf(cause *Cause, s Summary) docs.Subject {
+	environment := s.Tenant + "/" + s.Name
+	if service := cause.Service(); service != "" && cause.Reason != string(steading.ReasonRolledBack) {
+		return docs.Subject{LogArguments: environment + " " + service, Service: service}
+	}
+	return docs.Subject{LogArguments: environment + componentFlag(cause.Path)}
+}

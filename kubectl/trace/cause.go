@@ -25,24 +25,13 @@ func causeOf(s Summary, conditions []Part, root Part) *Cause {
 		culprit = end
 	}
 	cause := &Cause{
-		State: cmp.Or(culprit.State, s.State), Reason: culprit.Reason, Advice: adviceFor(culprit.Reason), Path: path,
+		State: cmp.Or(culprit.State, s.State), Reason: culprit.Reason, Path: path,
 		Message: cmp.Or(culprit.Message, s.Message, "the platform is still reconciling the claim"),
 	}
+	cause.Advice = adviceFor(cause, s)
 	switch xpv2.ConditionReason(cause.Reason) {
-	case steading.ReasonContainerCrashing, "CrashLoopBackOff", "Error":
-		cause.Advice = "Read the container's log: kubectl steading logs " + s.Tenant + "/" + s.Name + componentFlag(path)
 	case xpv2.ReasonReconcileError:
 		cause.Advice = cmp.Or(adviceForSync(cause.Message), cause.Advice)
-	case steading.ReasonRolledBack:
-		cause.Advice += " Read the failed version's log: kubectl steading logs " + s.Tenant + "/" + s.Name + componentFlag(path) + " --rolled-back"
-	case steading.ReasonSettingUp:
-		cause.Advice = "Follow the output of the set-up steps: kubectl steading logs " + s.Tenant + "/" + s.Name + " -f"
-	case steading.ReasonCheckFailing:
-		cause.Advice = "If the runtime should be ready by now, fix spec.runtime.ready or read its log: kubectl steading logs " + s.Tenant + "/" + s.Name
-	case steading.ReasonImagePull, "ErrImagePull", "ImagePullBackOff":
-		cause.Advice = "Check the image's name and tag (spec.runtime.image or spec.version), " + aboutTheRegistry
-	case "OOMKilled":
-		cause.Advice = "Raise spec.size.memory."
 	case steading.ReasonRollingOut:
 		if end := path[len(path)-1]; end.isPendingPod() {
 			cause.Message = cmp.Or(end.Message, cause.Message)
@@ -51,15 +40,10 @@ func causeOf(s Summary, conditions []Part, root Part) *Cause {
 		if isLoss(cause, conditions) { // The message already contains the remedies.
 			cause.Advice = ""
 		}
-	case steading.ReasonPendingDecision:
-		cause.Advice = "If this persists, ask an operator to check that the composition function and the providers are running."
 	default:
 	}
-	adviseOnService(cause, s)
 	return cause
 }
-
-const aboutTheRegistry = "whether its registry requires credentials, and whether the cluster can reach that registry."
 
 // adviseOnRestore replaces the advice for a crashing container while a restore has paused the environment. cause may be nil.
 func adviseOnRestore(cause *Cause, status steading.EnvironmentStatus) {

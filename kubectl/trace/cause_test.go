@@ -2,6 +2,7 @@ package trace
 
 import (
 	"errors"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -134,5 +135,30 @@ func TestAFieldThatWasEmptiedIsNamed(t *testing.T) {
 	conditions := conditionParts(status, false)
 	if cause := causeOf(s, conditions, Part{Name: "dev", State: s.State, Parts: conditions}); cause == nil || !strings.Contains(cause.Advice, "spec.runtime to {}") {
 		t.Errorf("the cause is %+v", cause)
+	}
+}
+
+func TestAdviceNamesTheContainerThatFailed(t *testing.T) {
+	runtime, db := []Part{{}}, []Part{{Kind: KindService, Name: "db"}}
+	for want, cause := range map[string]Cause{
+		"fix spec.runtime.ready or read its log: kubectl steading logs acme/shop":     {Reason: "CheckFailing", Path: runtime},
+		"fix its readiness check or read its log: kubectl steading logs acme/shop db": {Reason: "CheckFailing", Path: db},
+		"Check the image's name and tag (spec.runtime.image or spec.version),":        {Reason: "ErrImagePull", Path: runtime},
+		"Check the name and tag of the image of service db,":                          {Reason: "ImagePull", Path: db},
+		"log: kubectl steading logs acme/shop --rolled-back":                          {Reason: "RolledBack", Path: db},
+		"Raise the memory of service db,":                                             {Reason: "OOMKilled", Path: db},
+	} {
+		if got := adviceFor(&cause, Summary{Tenant: "acme", Name: "shop"}); !strings.Contains(got, want) {
+			t.Errorf("the advice for %s is %q, want %q", cause.Reason, got, want)
+		}
+	}
+}
+
+func TestRemediesUseOnlyDefinedPlaceholders(t *testing.T) {
+	placeholder := regexp.MustCompile(`\{[a-z]+\}`)
+	for reason := range manual() {
+		if left := placeholder.FindString(adviceFor(&Cause{Reason: reason}, Summary{})); left != "" {
+			t.Errorf("the remedy of %s uses the unknown placeholder %s", reason, left)
+		}
 	}
 }

@@ -50,20 +50,3 @@ func (c *Cause) Service() string {
 	}
 	return ""
 }
-
-// adviseOnService replaces the default advice, which refers to the runtime, with advice for the service if a service is the cause.
-func adviseOnService(cause *Cause, s Summary) {
-	name := cause.Service()
-	logs := "kubectl steading logs " + s.Tenant + "/" + s.Name + " " + name
-	switch reason := cause.Reason; {
-	case name == "":
-	case slices.Contains([]string{string(steading.ReasonContainerCrashing), string(steading.ServiceFailed), "CrashLoopBackOff", "Error"}, reason):
-		cause.Advice = "Read the container's log: " + logs
-	case reason == string(steading.ReasonCheckFailing):
-		cause.Advice = "If service " + name + " should be ready by now, fix its readiness check or read its log: " + logs
-	case slices.Contains([]string{string(steading.ReasonImagePull), "ErrImagePull", "ImagePullBackOff"}, reason):
-		cause.Advice = "Check the name and tag of the image of service " + name + ", " + aboutTheRegistry
-	case reason == "OOMKilled":
-		cause.Advice = "Raise the memory of service " + name + ", or spec.size.memory."
-	}
-}

@@ -13,6 +13,8 @@ import (
 	"strings"
 
 	"sigs.k8s.io/yaml"
+
+	"github.com/steading-dev/steading/docs"
 )
 
 // A reason is an entry of docs/reasons.yaml.
@@ -98,7 +100,7 @@ func reasonsTable(top string) (string, error) {
 	out.WriteString("| reason | conditions | meaning and remedy |\n|---|---|---|\n")
 	for _, name := range slices.Sorted(maps.Keys(reasons)) {
 		r := reasons[name]
-		fmt.Fprintf(out, "| `%s` | %s | %s |\n", name, strings.Join(r.Conditions, ", "), strings.TrimSpace(r.Means+" "+r.Do))
+		fmt.Fprintf(out, "| `%s` | %s | %s |\n", name, strings.Join(r.Conditions, ", "), strings.TrimSpace(r.Means+" "+docs.Subject{}.Expand(r.Do)))
 	}
 	return out.String(), nil
 }
