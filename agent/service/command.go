@@ -13,6 +13,7 @@ import (
 	"syscall"
 
 	"github.com/steading-dev/steading/agent/imagevolumes"
+	"github.com/steading-dev/steading/agent/message"
 )
 
 // As execs the command as a user of the image. who is NAME or NAME:GROUP, and either part may be numeric. Kubernetes itself supports only
@@ -28,7 +29,7 @@ func As(who string, command []string) error {
 		groups = []string{u.Gid}
 	}
 	if err != nil {
-		return fmt.Errorf("the image does not know user %s: correct the container's user, or use numeric IDs", who)
+		return fmt.Errorf("the image %s %s: correct the container's user, or use numeric IDs", message.UnknownUser, who)
 	}
 	if uid := os.Getuid(); uid != 0 && uid == number(u.Uid) && (group == "" || os.Getgid() == number(u.Gid)) { // Only root may set groups.
 		return Become(command)
@@ -42,7 +43,7 @@ func As(who string, command []string) error {
 	}
 	chownStreams(number(u.Uid), os.Stdin, os.Stdout, os.Stderr)
 	if err := errors.Join(syscall.Setgroups(numbers), syscall.Setgid(number(u.Gid)), syscall.Setuid(number(u.Uid))); err != nil {
-		return fmt.Errorf("cannot become user %s: %w", who, err)
+		return fmt.Errorf("%s %s: %w", message.CannotBecomeUser, who, err)
 	}
 	// Replace a HOME that the container runtime set for root. Keep a value that the image or the Environment sets.
 	if home := os.Getenv("HOME"); u.HomeDir != "" && (home == "/root" || home == "/" || home == "") {

@@ -43,3 +43,7 @@ func Phase[P ~string](claim metav1.Object, reported P) P {
 	}
 	return cmp.Or(reported, P(steading.EnvironmentPending))
 }
+
+// StalePrefix starts the status message of an environment whose cluster is unreachable. Do not change it: plugins up to v0.3.0 match it,
+// and the current plugin matches it on platforms that have no status.stale.
+const StalePrefix = "this is as it was seen last"

@@ -13,6 +13,7 @@ import (
 	"k8s.io/client-go/tools/remotecommand"
 	"k8s.io/client-go/util/exec"
 
+	"github.com/steading-dev/steading/agent/message"
 	agent "github.com/steading-dev/steading/agent/session"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/client"
@@ -113,7 +114,7 @@ func (d sshEndpoint) carry(ctx context.Context, in io.Reader, out io.Writer) err
 	switch {
 	case !exited:
 		return err
-	case strings.HasPrefix(said.text, "usage: agent"), strings.Contains(said.text, "no such command"):
+	case strings.HasPrefix(said.text, "usage: agent"), strings.Contains(said.text, message.NoSuchCommand):
 		return fmt.Errorf("environment %s has the agent of an earlier release, which does not support ssh: "+
 			"run kubectl steading stop %s, and then start the environment", d.visit.Env.Name, d.visit.Name())
 	default:

@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/steading-dev/steading/agent"
+	"github.com/steading-dev/steading/agent/message"
 	"github.com/steading-dev/steading/agent/service"
 )
 
@@ -46,9 +47,9 @@ func withoutValues(line []string) []string {
 // explainUser converts the output of an agent that failed to switch users into an error.
 func explainUser(user, said string) error {
 	switch {
-	case strings.Contains(said, "does not know user"):
+	case strings.Contains(said, message.UnknownUser):
 		return fmt.Errorf("the image has no user %s: specify a user from its /etc/passwd, or a numeric ID", user)
-	case strings.Contains(said, "cannot become user"):
+	case strings.Contains(said, message.CannotBecomeUser):
 		return fmt.Errorf("cannot become %s, because the container did not start as root and privilege escalation is not allowed. "+
 			"Set the service's user by name in the compose file, as in \"user: node\", and run \"up\": the container then starts as root and switches to that user", user)
 	default:

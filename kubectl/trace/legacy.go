@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/claimstatus"
 )
 
 // Platforms up to v0.3.0 report some information only in message text, which later versions also report in status fields. This file parses
@@ -32,7 +33,7 @@ func IgnoresPlanFor(draft *steading.Environment) bool {
 
 // isStale reports whether an environment's cluster is unreachable. The environment's conditions then keep their last values.
 func isStale(status steading.EnvironmentStatus) bool {
-	return status.Stale || strings.HasPrefix(status.Message, "this is as it was seen last")
+	return status.Stale || strings.HasPrefix(status.Message, claimstatus.StalePrefix)
 }
 
 // isRestoring reports whether a restore has paused an environment.

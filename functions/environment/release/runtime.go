@@ -12,6 +12,7 @@ import (
 	"github.com/steading-dev/steading/functions/environment/edge"
 	"github.com/steading-dev/steading/functions/environment/observed"
 	"github.com/steading-dev/steading/functions/environment/volumeloss"
+	"github.com/steading-dev/steading/internal/claimstatus"
 )
 
 func (r Releases) emitRuntime(out *compose.Output) error {
@@ -138,14 +139,13 @@ func (r Releases) Phase(out compose.Output) steading.EnvironmentPhase {
 	}
 }
 
-// StaleMessage returns a message that explains why the status may be stale, for example because the cluster is unreachable, or "". Do not
-// change the message's first words: kubectl steading up to v0.3.0 matches them.
+// StaleMessage returns a message that explains why the status may be stale, for example because the cluster is unreachable, or "".
 func StaleMessage(e *observed.Environment) string {
 	if e.Release == nil {
 		return ""
 	}
 	if why, failed := compose.Failure(e.Release); failed && why.Message != "" {
-		return "this is as it was seen last: " + why.Message
+		return claimstatus.StalePrefix + ": " + why.Message
 	}
 	return ""
 }

@@ -56,6 +56,7 @@ import (
 	"github.com/steading-dev/steading/agent/clone"
 	"github.com/steading-dev/steading/agent/filesync"
 	"github.com/steading-dev/steading/agent/freeze"
+	"github.com/steading-dev/steading/agent/message"
 	"github.com/steading-dev/steading/agent/probe"
 	"github.com/steading-dev/steading/agent/process"
 	"github.com/steading-dev/steading/agent/service"
@@ -172,7 +173,7 @@ func run(ctx context.Context, args []string) error {
 		_ = session.ParseAuthor(args[1:]).SetAsDefault() // As above.
 		return session.ServeSSH(ctx)
 	}
-	return errors.New("the agent has no such command; this binary is for Steading's internal use")
+	return errors.New("the agent has " + message.NoSuchCommand + "; this binary is for Steading's internal use")
 }
 
 func install(from, to string) error {

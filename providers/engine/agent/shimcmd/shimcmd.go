@@ -20,6 +20,7 @@ import (
 	"time"
 
 	"github.com/steading-dev/steading/agent"
+	"github.com/steading-dev/steading/agent/message"
 	"github.com/steading-dev/steading/agent/process"
 	"github.com/steading-dev/steading/agent/session"
 	"github.com/steading-dev/steading/agent/setupsteps"
@@ -73,7 +74,7 @@ func run(ctx context.Context, args []string) (int, error) {
 	case len(args) == 1 && args[0] == "sshd":
 		return 0, session.ServeSSH(ctx)
 	}
-	return 0, errors.New("the agent has no such command; this binary is only for Steading's internal use")
+	return 0, errors.New("the agent has " + message.NoSuchCommand + "; this binary is only for Steading's internal use")
 }
 
 func stop(ctx context.Context, seconds string) error {
