@@ -168,6 +168,8 @@ schema:
                     type: integer
                   emptied:
                     type: boolean
+                  errors:
+                    type: string
                   index:
                     properties:
                       dataSize:
@@ -180,6 +182,8 @@ schema:
                   kind:
                     type: string
                   name:
+                    type: string
+                  patchedSHA256:
                     type: string
                   sha256:
                     type: string
@@ -267,6 +271,8 @@ schema:
               type: string
             frozenMilliseconds:
               type: integer
+            lockTimeouts:
+              type: integer
             message:
               type: string
             name:
@@ -335,6 +341,8 @@ schema:
                     type: integer
                   emptied:
                     type: boolean
+                  errors:
+                    type: string
                   index:
                     properties:
                       dataSize:
@@ -347,6 +355,8 @@ schema:
                   kind:
                     type: string
                   name:
+                    type: string
+                  patchedSHA256:
                     type: string
                   sha256:
                     type: string

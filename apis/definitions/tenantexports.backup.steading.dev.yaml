@@ -26,6 +26,8 @@ schema:
             type: string
           maxItems: 256
           type: array
+        files:
+          type: boolean
         keepFor:
           maxLength: 32
           type: string
@@ -114,6 +116,8 @@ schema:
                 type: string
               frozenMilliseconds:
                 type: integer
+              lockTimeouts:
+                type: integer
               message:
                 type: string
               name:
@@ -182,6 +186,8 @@ schema:
                       type: integer
                     emptied:
                       type: boolean
+                    errors:
+                      type: string
                     index:
                       properties:
                         dataSize:
@@ -194,6 +200,8 @@ schema:
                     kind:
                       type: string
                     name:
+                      type: string
+                    patchedSHA256:
                       type: string
                     sha256:
                       type: string

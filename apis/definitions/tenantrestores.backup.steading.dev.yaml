@@ -187,6 +187,8 @@ schema:
                       type: integer
                     emptied:
                       type: boolean
+                    errors:
+                      type: string
                     index:
                       properties:
                         dataSize:
@@ -199,6 +201,8 @@ schema:
                     kind:
                       type: string
                     name:
+                      type: string
+                    patchedSHA256:
                       type: string
                     sha256:
                       type: string
@@ -300,6 +304,8 @@ schema:
               type: string
             frozenMilliseconds:
               type: integer
+            lockTimeouts:
+              type: integer
             message:
               type: string
             name:
@@ -368,6 +374,8 @@ schema:
                     type: integer
                   emptied:
                     type: boolean
+                  errors:
+                    type: string
                   index:
                     properties:
                       dataSize:
@@ -380,6 +388,8 @@ schema:
                   kind:
                     type: string
                   name:
+                    type: string
+                  patchedSHA256:
                     type: string
                   sha256:
                     type: string
@@ -435,6 +445,8 @@ schema:
                 type: integer
               emptied:
                 type: boolean
+              errors:
+                type: string
               index:
                 properties:
                   dataSize:
@@ -447,6 +459,8 @@ schema:
               kind:
                 type: string
               name:
+                type: string
+              patchedSHA256:
                 type: string
               sha256:
                 type: string

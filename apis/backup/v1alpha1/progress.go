@@ -106,8 +106,8 @@ type StoreProgress struct {
 	// it is in use. Its latest changes are then copied while the environment is paused.
 	// +optional
 	WithHome bool `json:"withHome,omitempty"`
-	// Base is the earlier backup bundle that contains the full copy of this volume. The current bundle contains only the changes since that
-	// copy.
+	// Base is the earlier backup bundle that contains the full copy of this volume or dump. The current bundle contains only the changes
+	// since that copy.
 	// +optional
 	Base string `json:"base,omitempty"`
 	// Ahead is the full copy of the volume that was taken before the environment was paused. Its size is zero if no full copy was needed.
@@ -131,6 +131,12 @@ type StoreProgress struct {
 	// SHA256 is the digest of the stored bytes.
 	// +optional
 	SHA256 string `json:"sha256,omitempty"`
+	// PatchedSHA256 is set if the stored file is a delta against the full copy. It is the digest of the data that applying the delta yields.
+	// +optional
+	PatchedSHA256 string `json:"patchedSHA256,omitempty"`
+	// Errors lists the statements of a dump that failed during a restore. The rest of the dump was loaded.
+	// +optional
+	Errors string `json:"errors,omitempty"`
 	// Damage explains why the database server could not accept the restore. The server's volumes are then emptied, and the server restarts
 	// without data.
 	// +optional

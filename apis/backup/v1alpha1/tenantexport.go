@@ -47,6 +47,11 @@ type TenantExportSpec struct {
 	// KeepFor is how long the bundles are retained, such as 7d. Default: until an operator deletes them.
 	// +optional
 	KeepFor steading.Period `json:"keepFor,omitempty"`
+	// Files copies the volumes of databases instead of dumping the databases. Such a backup is much faster to restore or clone, but only
+	// into the same major version of the database, and with the same passwords. Servers whose files may be missing data, such as Redis,
+	// are still dumped. Default false.
+	// +optional
+	Files bool `json:"files,omitempty"`
 	// Encryption encrypts the backups so that the platform cannot decrypt their data. Default: as set in the Tenant's spec.backup.
 	// +optional
 	Encryption *Encryption `json:"encryption,omitempty"`
@@ -124,6 +129,10 @@ type EnvironmentExport struct {
 	// Restarted explains why the runtime or services were restarted instead of frozen. Absent if none was restarted.
 	// +optional
 	Restarted string `json:"restarted,omitempty"`
+	// LockTimeouts is how often the export resumed the environment and started again, because a dump was waiting for a database lock.
+	// These tries are not counted in attempts.
+	// +optional
+	LockTimeouts int32 `json:"lockTimeouts,omitempty"`
 	// VerifiedAt is when the whole backup was read back from the bucket and verified.
 	// +optional
 	VerifiedAt *metav1.Time `json:"verifiedAt,omitempty"`

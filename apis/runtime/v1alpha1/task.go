@@ -357,7 +357,8 @@ type FoundStore struct {
 	// Covered is true for a volume whose data is backed up through a declared store. Only a cold copy includes the volume.
 	// +optional
 	Covered bool `json:"covered,omitempty"`
-	// CoveredBy is the workload, as kind/name, of the declared store through which the volume's data is backed up.
+	// CoveredBy is the workload, as kind/name, of the declared store whose data is on the volume. If the volume also has other files,
+	// covered is false.
 	// +optional
 	CoveredBy string `json:"coveredBy,omitempty"`
 	// Capacity of the store's volumes in bytes.

@@ -378,8 +378,8 @@ spec:
                           type: boolean
                         base:
                           description: |-
-                            Base is the earlier backup bundle that contains the full copy of this volume. The current bundle contains only the changes since that
-                            copy.
+                            Base is the earlier backup bundle that contains the full copy of this volume or dump. The current bundle contains only the changes
+                            since that copy.
                           type: string
                         component:
                           description: Component that contains the store, or devops
@@ -399,6 +399,10 @@ spec:
                           description: Emptied is true once the server's volumes have
                             been emptied for the reason given in damage.
                           type: boolean
+                        errors:
+                          description: Errors lists the statements of a dump that
+                            failed during a restore. The rest of the dump was loaded.
+                          type: string
                         index:
                           description: Index is the file that later exports use to
                             detect changes.
@@ -423,6 +427,11 @@ spec:
                           type: string
                         name:
                           description: Name within the component.
+                          type: string
+                        patchedSHA256:
+                          description: PatchedSHA256 is set if the stored file is
+                            a delta against the full copy. It is the digest of the
+                            data that applying the delta yields.
                           type: string
                         sha256:
                           description: SHA256 is the digest of the stored bytes.
@@ -624,6 +633,12 @@ spec:
                       runtime and the services were frozen.
                     format: int64
                     type: integer
+                  lockTimeouts:
+                    description: |-
+                      LockTimeouts is how often the export resumed the environment and started again, because a dump was waiting for a database lock.
+                      These tries are not counted in attempts.
+                    format: int32
+                    type: integer
                   message:
                     description: Message describes the current activity, or the failure.
                     type: string
@@ -734,8 +749,8 @@ spec:
                           type: boolean
                         base:
                           description: |-
-                            Base is the earlier backup bundle that contains the full copy of this volume. The current bundle contains only the changes since that
-                            copy.
+                            Base is the earlier backup bundle that contains the full copy of this volume or dump. The current bundle contains only the changes
+                            since that copy.
                           type: string
                         component:
                           description: Component that contains the store, or devops
@@ -755,6 +770,10 @@ spec:
                           description: Emptied is true once the server's volumes have
                             been emptied for the reason given in damage.
                           type: boolean
+                        errors:
+                          description: Errors lists the statements of a dump that
+                            failed during a restore. The rest of the dump was loaded.
+                          type: string
                         index:
                           description: Index is the file that later exports use to
                             detect changes.
@@ -779,6 +798,11 @@ spec:
                           type: string
                         name:
                           description: Name within the component.
+                          type: string
+                        patchedSHA256:
+                          description: PatchedSHA256 is set if the stored file is
+                            a delta against the full copy. It is the digest of the
+                            data that applying the delta yields.
                           type: string
                         sha256:
                           description: SHA256 is the digest of the stored bytes.

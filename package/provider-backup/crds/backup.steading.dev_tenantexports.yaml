@@ -95,6 +95,12 @@ spec:
                 maxItems: 256
                 type: array
                 x-kubernetes-list-type: set
+              files:
+                description: |-
+                  Files copies the volumes of databases instead of dumping the databases. Such a backup is much faster to restore or clone, but only
+                  into the same major version of the database, and with the same passwords. Servers whose files may be missing data, such as Redis,
+                  are still dumped. Default false.
+                type: boolean
               keepFor:
                 description: 'KeepFor is how long the bundles are retained, such as
                   7d. Default: until an operator deletes them.'
@@ -294,6 +300,12 @@ spec:
                         the runtime and the services were frozen.
                       format: int64
                       type: integer
+                    lockTimeouts:
+                      description: |-
+                        LockTimeouts is how often the export resumed the environment and started again, because a dump was waiting for a database lock.
+                        These tries are not counted in attempts.
+                      format: int32
+                      type: integer
                     message:
                       description: Message describes the current activity, or the
                         failure.
@@ -406,8 +418,8 @@ spec:
                             type: boolean
                           base:
                             description: |-
-                              Base is the earlier backup bundle that contains the full copy of this volume. The current bundle contains only the changes since that
-                              copy.
+                              Base is the earlier backup bundle that contains the full copy of this volume or dump. The current bundle contains only the changes
+                              since that copy.
                             type: string
                           component:
                             description: Component that contains the store, or devops
@@ -427,6 +439,10 @@ spec:
                             description: Emptied is true once the server's volumes
                               have been emptied for the reason given in damage.
                             type: boolean
+                          errors:
+                            description: Errors lists the statements of a dump that
+                              failed during a restore. The rest of the dump was loaded.
+                            type: string
                           index:
                             description: Index is the file that later exports use
                               to detect changes.
@@ -451,6 +467,11 @@ spec:
                             type: string
                           name:
                             description: Name within the component.
+                            type: string
+                          patchedSHA256:
+                            description: PatchedSHA256 is set if the stored file is
+                              a delta against the full copy. It is the digest of the
+                              data that applying the delta yields.
                             type: string
                           sha256:
                             description: SHA256 is the digest of the stored bytes.

@@ -441,8 +441,8 @@ spec:
                             type: boolean
                           base:
                             description: |-
-                              Base is the earlier backup bundle that contains the full copy of this volume. The current bundle contains only the changes since that
-                              copy.
+                              Base is the earlier backup bundle that contains the full copy of this volume or dump. The current bundle contains only the changes
+                              since that copy.
                             type: string
                           component:
                             description: Component that contains the store, or devops
@@ -462,6 +462,10 @@ spec:
                             description: Emptied is true once the server's volumes
                               have been emptied for the reason given in damage.
                             type: boolean
+                          errors:
+                            description: Errors lists the statements of a dump that
+                              failed during a restore. The rest of the dump was loaded.
+                            type: string
                           index:
                             description: Index is the file that later exports use
                               to detect changes.
@@ -486,6 +490,11 @@ spec:
                             type: string
                           name:
                             description: Name within the component.
+                            type: string
+                          patchedSHA256:
+                            description: PatchedSHA256 is set if the stored file is
+                              a delta against the full copy. It is the digest of the
+                              data that applying the delta yields.
                             type: string
                           sha256:
                             description: SHA256 is the digest of the stored bytes.
@@ -688,6 +697,12 @@ spec:
                       runtime and the services were frozen.
                     format: int64
                     type: integer
+                  lockTimeouts:
+                    description: |-
+                      LockTimeouts is how often the export resumed the environment and started again, because a dump was waiting for a database lock.
+                      These tries are not counted in attempts.
+                    format: int32
+                    type: integer
                   message:
                     description: Message describes the current activity, or the failure.
                     type: string
@@ -798,8 +813,8 @@ spec:
                           type: boolean
                         base:
                           description: |-
-                            Base is the earlier backup bundle that contains the full copy of this volume. The current bundle contains only the changes since that
-                            copy.
+                            Base is the earlier backup bundle that contains the full copy of this volume or dump. The current bundle contains only the changes
+                            since that copy.
                           type: string
                         component:
                           description: Component that contains the store, or devops
@@ -819,6 +834,10 @@ spec:
                           description: Emptied is true once the server's volumes have
                             been emptied for the reason given in damage.
                           type: boolean
+                        errors:
+                          description: Errors lists the statements of a dump that
+                            failed during a restore. The rest of the dump was loaded.
+                          type: string
                         index:
                           description: Index is the file that later exports use to
                             detect changes.
@@ -843,6 +862,11 @@ spec:
                           type: string
                         name:
                           description: Name within the component.
+                          type: string
+                        patchedSHA256:
+                          description: PatchedSHA256 is set if the stored file is
+                            a delta against the full copy. It is the digest of the
+                            data that applying the delta yields.
                           type: string
                         sha256:
                           description: SHA256 is the digest of the stored bytes.
@@ -940,8 +964,8 @@ spec:
                       type: boolean
                     base:
                       description: |-
-                        Base is the earlier backup bundle that contains the full copy of this volume. The current bundle contains only the changes since that
-                        copy.
+                        Base is the earlier backup bundle that contains the full copy of this volume or dump. The current bundle contains only the changes
+                        since that copy.
                       type: string
                     component:
                       description: Component that contains the store, or devops for
@@ -961,6 +985,10 @@ spec:
                       description: Emptied is true once the server's volumes have
                         been emptied for the reason given in damage.
                       type: boolean
+                    errors:
+                      description: Errors lists the statements of a dump that failed
+                        during a restore. The rest of the dump was loaded.
+                      type: string
                     index:
                       description: Index is the file that later exports use to detect
                         changes.
@@ -983,6 +1011,11 @@ spec:
                       type: string
                     name:
                       description: Name within the component.
+                      type: string
+                    patchedSHA256:
+                      description: PatchedSHA256 is set if the stored file is a delta
+                        against the full copy. It is the digest of the data that applying
+                        the delta yields.
                       type: string
                     sha256:
                       description: SHA256 is the digest of the stored bytes.

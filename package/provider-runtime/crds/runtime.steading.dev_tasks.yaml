@@ -819,9 +819,9 @@ spec:
                                 copy includes the volume.
                               type: boolean
                             coveredBy:
-                              description: CoveredBy is the workload, as kind/name,
-                                of the declared store through which the volume's data
-                                is backed up.
+                              description: |-
+                                CoveredBy is the workload, as kind/name, of the declared store whose data is on the volume. If the volume also has other files,
+                                covered is false.
                               type: string
                             declaration:
                               description: Declaration of the store.
