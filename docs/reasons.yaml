@@ -61,6 +61,40 @@ DockerDenied:
   conditions: [Admitted]
   means: The Tenant does not allow the docker sidecar.
   do: Set `spec.docker.enabled` to false, or have the operator allow it.
+CannotRestrict:
+  conditions: [Admitted, RunnersMade]
+  means: The network has to be restricted, which is not possible with docker, on a machine, in a virtual machine or in a privileged namespace.
+  do: Remove the setting that the message names, or have the operator change `spec.network` of the Tenant.
+Enforcing:
+  conditions: [EgressReady]
+  class: ok
+  means: The pods reach only the listed hosts.
+Auditing:
+  conditions: [EgressReady]
+  class: ok
+  means: Unlisted hosts are allowed, and recorded in `status.egress.refusals`.
+NoAllowlist:
+  conditions: [EgressReady]
+  class: ok
+  means: The environment no longer has an allowlist of hosts.
+EgressProxyStarting:
+  conditions: [EgressReady, RunnersMade]
+  class: wait
+  routine: true
+  means: The egress proxy is starting, or is loading a changed allowlist.
+  do: Wait a few seconds.
+EgressProxyDown:
+  conditions: [EgressReady, RunnersMade]
+  means: The egress proxy cannot be created or does not run, so the pods can neither resolve names nor reach hosts.
+  do: Have the operator check the Deployment that the message names.
+DestinationDenied:
+  conditions: [EgressReady, RunnersMade]
+  means: An entry of `spec.network` exceeds the Tenant's limit, or is a wildcard for a public suffix. The entry has no effect.
+  do: Remove the entry, or have the operator add it to `spec.network.limit` of the Tenant.
+HostSecretUnusable:
+  conditions: [EgressReady]
+  means: The Secret with a host's credential is missing or invalid. Requests to the host are sent without the credential.
+  do: Create or correct the Secret that the message names.
 BuildsDenied:
   conditions: [Admitted]
   means: The environment is a builder, and the Tenant does not allow builds.

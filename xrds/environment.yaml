@@ -769,8 +769,9 @@ spec:
                 x-kubernetes-list-type: atomic
               network:
                 description: |-
-                  Network can isolate the environment, for code that you do not trust. A change applies to new connections, and restarts nothing.
-                  Default: the pods can connect to everything except the metadata services of clouds.
+                  Network can isolate the environment, for code that you do not trust. A change of isolated or allow applies to new connections, and
+                  restarts nothing. Default: the Tenant's spec.network.default, or else the pods can connect to everything except the metadata services
+                  of clouds.
                 properties:
                   allow:
                     description: |-
@@ -814,6 +815,181 @@ spec:
                     maxItems: 16
                     type: array
                     x-kubernetes-list-type: atomic
+                  egress:
+                    description: |-
+                      Egress replaces the access to DNS and to all public IP addresses with an allowlist of hosts. Adding or removing the field restarts
+                      the pods. Default: the Tenant's spec.network.default.egress, or else no allowlist.
+                    properties:
+                      hosts:
+                        description: |-
+                          Hosts that the pods may connect to. Removing a host closes its connections. Default: none. A change restarts nothing, unless it adds
+                          the first or removes the last host with inspect or credential, or changes a credential's env.
+                        items:
+                          description: An AllowedHost is an entry of an allowlist.
+                          properties:
+                            at:
+                              description: |-
+                                At lists the private networks that the name may resolve to, such as 10.0.8.7/32. Default: none, and the name must resolve to a public
+                                IPv4 address, or to an address in network.allow.
+                              items:
+                                maxLength: 43
+                                type: string
+                                x-kubernetes-validations:
+                                - message: write a network such as 10.0.8.0/24, or
+                                    10.0.8.7/32 for one address
+                                  rule: isCIDR(self)
+                              maxItems: 4
+                              type: array
+                              x-kubernetes-list-type: set
+                            credential:
+                              description: |-
+                                Credential is added by the proxy to each HTTPS request to the host, so that the pods never have it. It implies inspect. Default:
+                                none.
+                              properties:
+                                env:
+                                  description: |-
+                                    Env is the name of an environment variable that the runtime and the services get with a placeholder as its value, for programs that
+                                    do not start without a key. Default: none. A change restarts the pods.
+                                  maxLength: 128
+                                  type: string
+                                  x-kubernetes-validations:
+                                  - message: write only the variable's name, such
+                                      as API_KEY, which may not begin with a digit
+                                    rule: self.matches("^[A-Za-z_][A-Za-z0-9_]*$")
+                                header:
+                                  description: 'Header is the name of a header that
+                                    contains only the value, such as x-api-key. Default:
+                                    none.'
+                                  maxLength: 64
+                                  type: string
+                                  x-kubernetes-validations:
+                                  - message: write only the header's name, such as
+                                      x-api-key
+                                    rule: self.matches("^[A-Za-z][-A-Za-z0-9_]*$")
+                                secretKeyRef:
+                                  description: SecretKeyRef names the key of a Secret
+                                    in the tenant's namespace. A changed Secret takes
+                                    effect without a restart.
+                                  properties:
+                                    key:
+                                      description: Key in the Secret.
+                                      maxLength: 253
+                                      type: string
+                                      x-kubernetes-validations:
+                                      - message: write a key of letters, digits, hyphens,
+                                          underscores and dots
+                                        rule: self.matches("^[-._a-zA-Z0-9]+$")
+                                    name:
+                                      description: Name of the Secret.
+                                      maxLength: 253
+                                      type: string
+                                      x-kubernetes-validations:
+                                      - message: write a name of lower-case letters,
+                                          digits, hyphens and dots, with a letter
+                                          or digit at both ends and without a namespace
+                                        rule: self.matches("^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$")
+                                  required:
+                                  - key
+                                  - name
+                                  type: object
+                                username:
+                                  description: 'Username selects HTTP basic authentication
+                                    with the value as the password, as git uses it.
+                                    Default: none.'
+                                  maxLength: 128
+                                  type: string
+                                  x-kubernetes-validations:
+                                  - message: write a username without colons or spaces,
+                                      such as x-access-token
+                                    rule: self.matches("^[^:\\s]+$")
+                              required:
+                              - secretKeyRef
+                              type: object
+                              x-kubernetes-validations:
+                              - message: set either header or username
+                                rule: '!(has(self.header) && has(self.username))'
+                            inspect:
+                              description: |-
+                                Inspect makes the proxy terminate TLS on all of the host's ports except 22 and 80, and refuse HTTP requests for another host. The
+                                runtime and the services are configured to trust the proxy's CA. Default false.
+                              type: boolean
+                            name:
+                              description: |-
+                                Name is a hostname in lower case, such as api.example.com, or a wildcard such as *.example.com. A wildcard matches subdomains of any
+                                depth, but not example.com itself.
+                              maxLength: 253
+                              type: string
+                              x-kubernetes-validations:
+                              - message: write a hostname in lower case, such as api.example.com
+                                  or *.example.com, without scheme or port; an IP
+                                  address belongs in network.allow
+                                rule: self.matches('^([*][.])?([a-z0-9_][-a-z0-9_]*[.])+[a-z][-a-z0-9]*$')
+                            ports:
+                              description: 'Ports are the host''s TCP ports. Port
+                                80 must carry HTTP, and port 443 TLS. Other ports
+                                may carry any protocol. Default: 80 and 443.'
+                              items:
+                                format: int32
+                                maximum: 65535
+                                minimum: 1
+                                type: integer
+                              maxItems: 8
+                              type: array
+                              x-kubernetes-list-type: set
+                          required:
+                          - name
+                          type: object
+                          x-kubernetes-validations:
+                          - message: a wildcard supports only ports 80 and 443, because
+                              other protocols do not send a hostname; list each host
+                              by its full name
+                            rule: '!self.name.startsWith(''*'') || !has(self.ports)
+                              || self.ports.all(p, p == 80 || p == 443)'
+                          - message: a credential cannot be sent to a wildcard; list
+                              each host by its full name
+                            rule: '!self.name.startsWith(''*'') || !has(self.credential)'
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-map-keys:
+                        - name
+                        x-kubernetes-list-type: map
+                      mode:
+                        description: |-
+                          Mode is Enforce or Audit. Enforce refuses unlisted hosts. Audit also allows unlisted public hosts on ports 80 and 443, and records
+                          them in status.egress.refusals. Default Enforce. A change restarts nothing.
+                        enum:
+                        - Enforce
+                        - Audit
+                        type: string
+                      presets:
+                        description: 'Presets allow the hosts of common package registries
+                          and forges, on ports 80 and 443. Default: none. A change
+                          restarts nothing.'
+                        items:
+                          description: An EgressPreset names the hosts of a package
+                            registry or a forge.
+                          enum:
+                          - alpine
+                          - cargo
+                          - codeberg
+                          - debian
+                          - dockerhub
+                          - ghcr
+                          - github
+                          - gitlab
+                          - go
+                          - maven
+                          - npm
+                          - nuget
+                          - pypi
+                          - rubygems
+                          - ubuntu
+                          type: string
+                        maxItems: 32
+                        type: array
+                        x-kubernetes-list-type: set
+                    type: object
+                    x-kubernetes-map-type: atomic
                   isolated:
                     default: false
                     description: |-
@@ -825,6 +1001,9 @@ spec:
                 - message: 'the field ''allow'' applies only to an isolated environment;
                     set ''isolated: true'', or remove ''allow'''
                   rule: '!has(self.allow) || has(self.isolated) && self.isolated'
+                - message: 'the field ''egress'' applies only to an isolated network;
+                    set ''isolated: true'', or remove ''egress'''
+                  rule: '!has(self.egress) || has(self.isolated) && self.isolated'
               person:
                 description: |-
                   Person is the user to whom the environment belongs, as kubectl auth whoami prints the name. Members must name themselves. Only an
@@ -3201,6 +3380,204 @@ spec:
                 description: DeployedVersion is the version that was last deployed
                   with success.
                 type: string
+              egress:
+                description: Egress is the allowlist of hosts that is in effect, and
+                  its recent refusals. Absent if the environment has no allowlist.
+                properties:
+                  hosts:
+                    description: |-
+                      Hosts that the pods may connect to. Removing a host closes its connections. Default: none. A change restarts nothing, unless it adds
+                      the first or removes the last host with inspect or credential, or changes a credential's env.
+                    items:
+                      description: An AllowedHost is an entry of an allowlist.
+                      properties:
+                        at:
+                          description: |-
+                            At lists the private networks that the name may resolve to, such as 10.0.8.7/32. Default: none, and the name must resolve to a public
+                            IPv4 address, or to an address in network.allow.
+                          items:
+                            maxLength: 43
+                            type: string
+                            x-kubernetes-validations:
+                            - message: write a network such as 10.0.8.0/24, or 10.0.8.7/32
+                                for one address
+                              rule: isCIDR(self)
+                          maxItems: 4
+                          type: array
+                          x-kubernetes-list-type: set
+                        credential:
+                          description: |-
+                            Credential is added by the proxy to each HTTPS request to the host, so that the pods never have it. It implies inspect. Default:
+                            none.
+                          properties:
+                            env:
+                              description: |-
+                                Env is the name of an environment variable that the runtime and the services get with a placeholder as its value, for programs that
+                                do not start without a key. Default: none. A change restarts the pods.
+                              maxLength: 128
+                              pattern: ^[A-Za-z_][A-Za-z0-9_]*$
+                              type: string
+                            header:
+                              description: 'Header is the name of a header that contains
+                                only the value, such as x-api-key. Default: none.'
+                              maxLength: 64
+                              pattern: ^[A-Za-z][-A-Za-z0-9_]*$
+                              type: string
+                            secretKeyRef:
+                              description: SecretKeyRef names the key of a Secret
+                                in the tenant's namespace. A changed Secret takes
+                                effect without a restart.
+                              properties:
+                                key:
+                                  description: Key in the Secret.
+                                  maxLength: 253
+                                  pattern: ^[-._a-zA-Z0-9]+$
+                                  type: string
+                                name:
+                                  description: Name of the Secret.
+                                  maxLength: 253
+                                  pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                                  type: string
+                              required:
+                              - key
+                              - name
+                              type: object
+                            username:
+                              description: 'Username selects HTTP basic authentication
+                                with the value as the password, as git uses it. Default:
+                                none.'
+                              maxLength: 128
+                              pattern: ^[^:\s]+$
+                              type: string
+                          required:
+                          - secretKeyRef
+                          type: object
+                          x-kubernetes-validations:
+                          - message: set either header or username
+                            rule: '!(has(self.header) && has(self.username))'
+                        inspect:
+                          description: |-
+                            Inspect makes the proxy terminate TLS on all of the host's ports except 22 and 80, and refuse HTTP requests for another host. The
+                            runtime and the services are configured to trust the proxy's CA. Default false.
+                          type: boolean
+                        name:
+                          description: |-
+                            Name is a hostname in lower case, such as api.example.com, or a wildcard such as *.example.com. A wildcard matches subdomains of any
+                            depth, but not example.com itself.
+                          maxLength: 253
+                          type: string
+                          x-kubernetes-validations:
+                          - message: write a hostname in lower case, such as api.example.com
+                              or *.example.com, without scheme or port; an IP address
+                              belongs in network.allow
+                            rule: self.matches('^([*][.])?([a-z0-9_][-a-z0-9_]*[.])+[a-z][-a-z0-9]*$')
+                        ports:
+                          description: 'Ports are the host''s TCP ports. Port 80 must
+                            carry HTTP, and port 443 TLS. Other ports may carry any
+                            protocol. Default: 80 and 443.'
+                          items:
+                            format: int32
+                            maximum: 65535
+                            minimum: 1
+                            type: integer
+                          maxItems: 8
+                          type: array
+                          x-kubernetes-list-type: set
+                      required:
+                      - name
+                      type: object
+                      x-kubernetes-validations:
+                      - message: a wildcard supports only ports 80 and 443, because
+                          other protocols do not send a hostname; list each host by
+                          its full name
+                        rule: '!self.name.startsWith(''*'') || !has(self.ports) ||
+                          self.ports.all(p, p == 80 || p == 443)'
+                      - message: a credential cannot be sent to a wildcard; list each
+                          host by its full name
+                        rule: '!self.name.startsWith(''*'') || !has(self.credential)'
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - name
+                    x-kubernetes-list-type: map
+                  mode:
+                    description: |-
+                      Mode is Enforce or Audit. Enforce refuses unlisted hosts. Audit also allows unlisted public hosts on ports 80 and 443, and records
+                      them in status.egress.refusals. Default Enforce. A change restarts nothing.
+                    enum:
+                    - Enforce
+                    - Audit
+                    type: string
+                  presets:
+                    description: 'Presets allow the hosts of common package registries
+                      and forges, on ports 80 and 443. Default: none. A change restarts
+                      nothing.'
+                    items:
+                      description: An EgressPreset names the hosts of a package registry
+                        or a forge.
+                      enum:
+                      - alpine
+                      - cargo
+                      - codeberg
+                      - debian
+                      - dockerhub
+                      - ghcr
+                      - github
+                      - gitlab
+                      - go
+                      - maven
+                      - npm
+                      - nuget
+                      - pypi
+                      - rubygems
+                      - ubuntu
+                      type: string
+                    maxItems: 32
+                    type: array
+                    x-kubernetes-list-type: set
+                  refusals:
+                    description: |-
+                      Refusals are the 20 most recently refused hosts, newest first. In the mode Audit, they are the hosts that Enforce would refuse. The
+                      list is updated at most once a minute.
+                    items:
+                      description: A RefusedHost counts the refused lookups and connections
+                        for one host.
+                      properties:
+                        count:
+                          description: Count of refusals since the proxy started.
+                          format: int64
+                          type: integer
+                        host:
+                          description: Host is the name that a program requested.
+                            Characters that hostnames cannot contain are replaced
+                            with a question mark.
+                          maxLength: 253
+                          type: string
+                        lastAt:
+                          description: LastAt is the time of the last refusal.
+                          format: date-time
+                          type: string
+                        port:
+                          description: Port is absent if the lookup of the name was
+                            refused.
+                          format: int32
+                          type: integer
+                        reason:
+                          description: |-
+                            Reason is NotListed, PrivateAddress (the name resolves to a network that the host's field "at" does not cover), OtherHost (a request
+                            on a connection to another host), NoHostname (TLS without a server name) or TooManyConnections.
+                          maxLength: 32
+                          type: string
+                      required:
+                      - count
+                      - lastAt
+                      - reason
+                      type: object
+                    maxItems: 20
+                    type: array
+                    x-kubernetes-list-type: atomic
+                type: object
+                x-kubernetes-map-type: atomic
               extendedResources:
                 additionalProperties:
                   format: int64

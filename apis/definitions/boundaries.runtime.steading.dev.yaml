@@ -128,6 +128,80 @@ schema:
                     type: object
                   maxItems: 16
                   type: array
+                egress:
+                  properties:
+                    hosts:
+                      items:
+                        properties:
+                          at:
+                            items:
+                              maxLength: 43
+                              type: string
+                            maxItems: 4
+                            type: array
+                          credential:
+                            properties:
+                              env:
+                                maxLength: 128
+                                type: string
+                              header:
+                                maxLength: 64
+                                type: string
+                              secretKeyRef:
+                                properties:
+                                  key:
+                                    maxLength: 253
+                                    type: string
+                                  name:
+                                    maxLength: 253
+                                    type: string
+                                type: object
+                              username:
+                                maxLength: 128
+                                type: string
+                            type: object
+                          inspect:
+                            type: boolean
+                          name:
+                            maxLength: 253
+                            type: string
+                          ports:
+                            items:
+                              maximum: 65535
+                              minimum: 1
+                              type: integer
+                            maxItems: 8
+                            type: array
+                        type: object
+                      maxItems: 64
+                      type: array
+                    mode:
+                      enum:
+                      - Enforce
+                      - Audit
+                      type: string
+                    presets:
+                      items:
+                        enum:
+                        - alpine
+                        - cargo
+                        - codeberg
+                        - debian
+                        - dockerhub
+                        - ghcr
+                        - github
+                        - gitlab
+                        - go
+                        - maven
+                        - npm
+                        - nuget
+                        - pypi
+                        - rubygems
+                        - ubuntu
+                        type: string
+                      maxItems: 32
+                      type: array
+                  type: object
                 isolated:
                   type: boolean
               type: object
@@ -150,6 +224,65 @@ schema:
                 type: object
               maxItems: 64
               type: array
+            proxy:
+              properties:
+                hosts:
+                  items:
+                    properties:
+                      at:
+                        items:
+                          maxLength: 43
+                          type: string
+                        maxItems: 4
+                        type: array
+                      credential:
+                        properties:
+                          env:
+                            maxLength: 128
+                            type: string
+                          header:
+                            maxLength: 64
+                            type: string
+                          secretKeyRef:
+                            properties:
+                              key:
+                                maxLength: 253
+                                type: string
+                              name:
+                                maxLength: 253
+                                type: string
+                            type: object
+                          username:
+                            maxLength: 128
+                            type: string
+                        type: object
+                      inspect:
+                        type: boolean
+                      name:
+                        maxLength: 253
+                        type: string
+                      ports:
+                        items:
+                          maximum: 65535
+                          minimum: 1
+                          type: integer
+                        maxItems: 8
+                        type: array
+                    type: object
+                  maxItems: 4
+                  type: array
+                repository:
+                  properties:
+                    host:
+                      type: string
+                    secret:
+                      type: string
+                    username:
+                      type: string
+                  type: object
+                stopped:
+                  type: boolean
+              type: object
             pullSecretRef:
               properties:
                 name:
@@ -225,6 +358,51 @@ schema:
               type: array
             namespace:
               type: string
+            proxy:
+              properties:
+                address:
+                  type: string
+                ca:
+                  type: string
+                generation:
+                  type: integer
+                message:
+                  type: string
+                reason:
+                  type: string
+                refusals:
+                  items:
+                    properties:
+                      count:
+                        type: integer
+                      host:
+                        maxLength: 253
+                        type: string
+                      lastAt:
+                        type: string
+                      port:
+                        type: integer
+                      reason:
+                        maxLength: 32
+                        type: string
+                    type: object
+                  type: array
+                refusalsChangedAt:
+                  type: string
+                stores:
+                  items:
+                    properties:
+                      address:
+                        type: string
+                      host:
+                        type: string
+                      port:
+                        type: integer
+                      proxyPort:
+                        type: integer
+                    type: object
+                  type: array
+              type: object
             quota:
               properties:
                 generation:

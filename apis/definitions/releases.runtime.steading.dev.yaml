@@ -134,6 +134,17 @@ schema:
               type: string
             docker:
               type: boolean
+            egress:
+              properties:
+                ca:
+                  type: string
+                nameserver:
+                  type: string
+                placeholders:
+                  items:
+                    type: string
+                  type: array
+              type: object
             identity:
               properties:
                 environment:

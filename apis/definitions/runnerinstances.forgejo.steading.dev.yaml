@@ -278,6 +278,13 @@ schema:
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                   type: object
+                restriction:
+                  properties:
+                    checkImage:
+                      type: string
+                    nameserver:
+                      type: string
+                  type: object
                 startupTimeoutSeconds:
                   type: integer
                 vm:

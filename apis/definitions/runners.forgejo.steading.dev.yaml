@@ -202,6 +202,101 @@ schema:
                   maximum: 1000
                   minimum: 0
                   type: integer
+                network:
+                  properties:
+                    allow:
+                      items:
+                        properties:
+                          cidr:
+                            maxLength: 43
+                            type: string
+                          namespace:
+                            maxLength: 63
+                            type: string
+                          port:
+                            maximum: 65535
+                            minimum: 1
+                            type: integer
+                        type: object
+                      maxItems: 16
+                      type: array
+                    egress:
+                      properties:
+                        hosts:
+                          items:
+                            properties:
+                              at:
+                                items:
+                                  maxLength: 43
+                                  type: string
+                                maxItems: 4
+                                type: array
+                              credential:
+                                properties:
+                                  env:
+                                    maxLength: 128
+                                    type: string
+                                  header:
+                                    maxLength: 64
+                                    type: string
+                                  secretKeyRef:
+                                    properties:
+                                      key:
+                                        maxLength: 253
+                                        type: string
+                                      name:
+                                        maxLength: 253
+                                        type: string
+                                    type: object
+                                  username:
+                                    maxLength: 128
+                                    type: string
+                                type: object
+                              inspect:
+                                type: boolean
+                              name:
+                                maxLength: 253
+                                type: string
+                              ports:
+                                items:
+                                  maximum: 65535
+                                  minimum: 1
+                                  type: integer
+                                maxItems: 8
+                                type: array
+                            type: object
+                          maxItems: 64
+                          type: array
+                        mode:
+                          enum:
+                          - Enforce
+                          - Audit
+                          type: string
+                        presets:
+                          items:
+                            enum:
+                            - alpine
+                            - cargo
+                            - codeberg
+                            - debian
+                            - dockerhub
+                            - ghcr
+                            - github
+                            - gitlab
+                            - go
+                            - maven
+                            - npm
+                            - nuget
+                            - pypi
+                            - rubygems
+                            - ubuntu
+                            type: string
+                          maxItems: 32
+                          type: array
+                      type: object
+                    isolated:
+                      type: boolean
+                  type: object
                 pod:
                   properties:
                     cache:
@@ -293,6 +388,98 @@ schema:
               type: integer
             consecutiveFailures:
               type: integer
+            egress:
+              properties:
+                hosts:
+                  items:
+                    properties:
+                      at:
+                        items:
+                          maxLength: 43
+                          type: string
+                        maxItems: 4
+                        type: array
+                      credential:
+                        properties:
+                          env:
+                            maxLength: 128
+                            type: string
+                          header:
+                            maxLength: 64
+                            type: string
+                          secretKeyRef:
+                            properties:
+                              key:
+                                maxLength: 253
+                                type: string
+                              name:
+                                maxLength: 253
+                                type: string
+                            type: object
+                          username:
+                            maxLength: 128
+                            type: string
+                        type: object
+                      inspect:
+                        type: boolean
+                      name:
+                        maxLength: 253
+                        type: string
+                      ports:
+                        items:
+                          maximum: 65535
+                          minimum: 1
+                          type: integer
+                        maxItems: 8
+                        type: array
+                    type: object
+                  maxItems: 64
+                  type: array
+                mode:
+                  enum:
+                  - Enforce
+                  - Audit
+                  type: string
+                presets:
+                  items:
+                    enum:
+                    - alpine
+                    - cargo
+                    - codeberg
+                    - debian
+                    - dockerhub
+                    - ghcr
+                    - github
+                    - gitlab
+                    - go
+                    - maven
+                    - npm
+                    - nuget
+                    - pypi
+                    - rubygems
+                    - ubuntu
+                    type: string
+                  maxItems: 32
+                  type: array
+                refusals:
+                  items:
+                    properties:
+                      count:
+                        type: integer
+                      host:
+                        maxLength: 253
+                        type: string
+                      lastAt:
+                        type: string
+                      port:
+                        type: integer
+                      reason:
+                        maxLength: 32
+                        type: string
+                    type: object
+                  maxItems: 20
+                  type: array
+              type: object
             lastPoll:
               properties:
                 message:

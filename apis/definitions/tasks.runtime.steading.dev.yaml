@@ -138,6 +138,8 @@ schema:
             earlierStores:
               items:
                 properties:
+                  host:
+                    type: string
                   networks:
                     items:
                       type: string
@@ -229,6 +231,8 @@ schema:
                       type: string
                   type: object
               type: object
+            storeHost:
+              type: string
             storeNetworks:
               items:
                 type: string

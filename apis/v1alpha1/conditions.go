@@ -36,6 +36,9 @@ const (
 	ConditionExposed xpv2.ConditionType = "Exposed"
 	// ConditionGateReady reports whether the gate is serving the exposed services. It is absent if they never needed the gate.
 	ConditionGateReady xpv2.ConditionType = "GateReady"
+	// ConditionEgressReady is true when the allowlist of hosts is in effect as requested. It is absent if the environment never had an
+	// allowlist, and none of its entries was ever denied.
+	ConditionEgressReady xpv2.ConditionType = "EgressReady"
 	// ConditionCertificateReady is true when the exposed services have a certificate.
 	ConditionCertificateReady xpv2.ConditionType = "CertificateReady"
 	// ConditionDeletionBlocked is true when deletion waits for something that will not go away by itself.
@@ -262,6 +265,18 @@ const (
 	ReasonVolumeLost     xpv2.ConditionReason = "VolumeLost"
 	ReasonResizing       xpv2.ConditionReason = "Resizing"
 	ReasonResizeFailed   xpv2.ConditionReason = "ResizeFailed"
+)
+
+// Reasons of EgressReady, and of claims whose network cannot be restricted as their Tenant requires.
+const (
+	ReasonEnforcing           xpv2.ConditionReason = "Enforcing"
+	ReasonAuditing            xpv2.ConditionReason = "Auditing"
+	ReasonNoAllowlist         xpv2.ConditionReason = "NoAllowlist"
+	ReasonEgressProxyStarting xpv2.ConditionReason = "EgressProxyStarting"
+	ReasonEgressProxyDown     xpv2.ConditionReason = "EgressProxyDown"
+	ReasonDestinationDenied   xpv2.ConditionReason = "DestinationDenied"
+	ReasonHostSecretUnusable  xpv2.ConditionReason = "HostSecretUnusable"
+	ReasonCannotRestrict      xpv2.ConditionReason = "CannotRestrict"
 )
 
 // Reasons of DefinitionsCurrent.

@@ -168,8 +168,9 @@ type EnvironmentSpec struct {
 	// +kubebuilder:default={}
 	Expose Expose `json:"expose,omitempty"`
 
-	// Network can isolate the environment, for code that you do not trust. A change applies to new connections, and restarts nothing.
-	// Default: the pods can connect to everything except the metadata services of clouds.
+	// Network can isolate the environment, for code that you do not trust. A change of isolated or allow applies to new connections, and
+	// restarts nothing. Default: the Tenant's spec.network.default, or else the pods can connect to everything except the metadata services
+	// of clouds.
 	// +optional
 	Network *Network `json:"network,omitempty"`
 
@@ -508,6 +509,10 @@ type EnvironmentStatus struct {
 	// +optional
 	// +listType=atomic
 	UnlistedImages []string `json:"unlistedImages,omitempty"`
+
+	// Egress is the allowlist of hosts that is in effect, and its recent refusals. Absent if the environment has no allowlist.
+	// +optional
+	Egress *EgressStatus `json:"egress,omitempty"`
 
 	// Schedule shows the current effect of hours, idleness and expiry on the environment. Absent if none of them applies.
 	// +optional

@@ -3,6 +3,7 @@ package v1alpha1
 // Network restricts the destinations that the pods of an environment can connect to.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.allow) || has(self.isolated) && self.isolated",message="the field 'allow' applies only to an isolated environment; set 'isolated: true', or remove 'allow'"
+// +kubebuilder:validation:XValidation:rule="!has(self.egress) || has(self.isolated) && self.isolated",message="the field 'egress' applies only to an isolated network; set 'isolated: true', or remove 'egress'"
 type Network struct {
 	// Isolated pods can connect only to each other, DNS, public IPv4 addresses and the destinations in allow. They cannot connect to other
 	// environments or private networks. Default false.
@@ -16,6 +17,19 @@ type Network struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
 	Allow []Destination `json:"allow,omitempty"`
+
+	// Egress replaces the access to DNS and to all public IP addresses with an allowlist of hosts. Adding or removing the field restarts
+	// the pods. Default: the Tenant's spec.network.default.egress, or else no allowlist.
+	// +optional
+	Egress *Egress `json:"egress,omitempty"`
+}
+
+// GetEgress returns the allowlist, or nil if n is nil or has none.
+func (n *Network) GetEgress() *Egress {
+	if n == nil {
+		return nil
+	}
+	return n.Egress
 }
 
 // A Destination is a network or a namespace that isolated pods may connect to.

@@ -50,6 +50,8 @@ const (
 // +kubebuilder:validation:XValidation:rule="!has(self.schedule) || self.schedule.all(s, s.minRunners <= self.maxRunners)",message="minRunners of a schedule must not exceed maxRunners"
 // +kubebuilder:validation:XValidation:rule="self.fairness == 'None' || self.assignment == 'Targeted'",message="'fairness' needs 'assignment: Targeted', because with 'assignment: Any' a runner always takes the oldest job"
 // +kubebuilder:validation:XValidation:rule="self.startupTimeoutSeconds <= self.jobTimeoutSeconds",message="startupTimeoutSeconds must not exceed jobTimeoutSeconds"
+// +kubebuilder:validation:XValidation:rule="!self.?network.?isolated.orValue(false) || has(self.pod) && !has(self.pod.docker)",message="only runners in pods without docker can be isolated; remove network, or use pod without pod.docker"
+// +kubebuilder:validation:XValidation:rule="!self.?network.?egress.?hosts.hasValue() || self.network.egress.hosts.all(h, !has(h.credential) && !h.?inspect.orValue(false))",message="a pool's hosts support neither credential nor inspect; remove these fields, and use the forge's secrets"
 type RunnerPoolSpec struct {
 	// Forgejo specifies the Forgejo server whose jobs are served, with the scope and the token. It requires Forgejo 15 or newer. Set
 	// exactly one of spec.forgejo and spec.gitea. A change replaces existing runners. A runner with a job finishes it first.
@@ -194,6 +196,12 @@ type RunnerPoolSpec struct {
 	// replaces existing runners. A runner with a job finishes it first.
 	// +optional
 	Engine *RunnerEngine `json:"engine,omitempty"`
+
+	// Network restricts the destinations that jobs can connect to. With an allowlist, the pool's server is always allowed. It requires
+	// spec.pod without docker. Default: the Tenant's spec.network.default, or else no restriction. Adding or removing the isolation or the
+	// allowlist replaces existing runners. A runner with a job finishes it first.
+	// +optional
+	Network *Network `json:"network,omitempty"`
 }
 
 // ForgejoServer specifies the server whose jobs are served, the scope, and the token. Gitea uses the same settings.
@@ -440,6 +448,10 @@ type RunnerPoolStatus struct {
 
 // RunnerPoolObservation is the state of a pool's queue and runners, as of the last poll that changed it.
 type RunnerPoolObservation struct {
+	// Egress is the allowlist of hosts that is in effect, and its recent refusals. Absent if the pool has no allowlist.
+	// +optional
+	Egress *EgressStatus `json:"egress,omitempty"`
+
 	// Waiting is the number of queued jobs that this pool serves. A job that several pools could serve is counted for only one of them.
 	// +optional
 	Waiting int32 `json:"waiting"`

@@ -67,6 +67,12 @@ type TenantSpec struct {
 	// +optional
 	Environments *EnvironmentPolicy `json:"environments,omitempty"`
 
+	// Network restricts the network of the tenant's environments, builders and runner pools by default, and can require the restriction. A
+	// change also applies to existing claims. A running environment restarts once when it gets or loses an allowlist of hosts. Default:
+	// none.
+	// +optional
+	Network *TenantNetwork `json:"network,omitempty"`
+
 	// Classes specifies which of the operator's classes environments may use, and the default class. Default: none.
 	// +optional
 	Classes *TenantClasses `json:"classes,omitempty"`

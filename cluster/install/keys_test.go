@@ -53,7 +53,7 @@ func keyGroups() map[string]keyGroup {
 			on:   []string{"TenantExport.backup.steading.dev/v1alpha1 tenant-acme/nightly"}, may: []user{owner}, mayNot: []user{person},
 		},
 		"on Steading's namespaces, by the platform": {
-			keys: `allowed-images behind-login class composite-uid environment extended-resources host-suffix in-use node-selector overdrawn
+			keys: `allowed-images behind-login class composite-uid environment extended-resources host-suffix in-use network node-selector overdrawn
 				reserved-resources reserved-runtime-classes reserved-taints runtime-class storage-class tenant tolerations user-namespace`,
 			on: []string{"Namespace.v1 acme-dev", "Namespace.v1 tenant-acme"}, mayNot: []user{argocd, owner, deployer},
 		},
@@ -64,7 +64,8 @@ func keyGroups() map[string]keyGroup {
 		"on objects in the platform's namespaces and those of runners, by the platform": {
 			keys: `cache-inputs context credential-since credential-source day dns-policy gate-route next-day pool registration registration-uuid
 				runner runner-cache contexts.steading.dev/ forgejo.steading.dev/counted forgejo.steading.dev/made-at gate.steading.dev/held
-				gate.steading.dev/held-by- gate.steading.dev/spent gate.steading.dev/used gate.steading.dev/wake`,
+				gate.steading.dev/held-by- gate.steading.dev/spent gate.steading.dev/used gate.steading.dev/wake
+				egress-proxy reload restricted`,
 			on: []string{
 				"Boundary.runtime.steading.dev/v1alpha1 steading-system/acme-dev", "UsageDay.runtime.steading.dev/v1alpha1 tenant-acme/acme-20260101",
 				"Secret.v1 steading-edge/account-key", "Secret.v1 acme-ci/acme-linux-bbbbbbbb-credentials",

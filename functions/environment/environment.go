@@ -2,6 +2,7 @@ package environment
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
@@ -28,6 +29,9 @@ func Compose(in compose.Input) (compose.Output, error) {
 	e, err := observed.Read(in)
 	if err != nil {
 		return compose.Output{}, err
+	}
+	if e.Spec.Network.GetEgress() != nil {
+		return compose.Output{}, errors.New("spec.network.egress is not enforced by this version: remove the field")
 	}
 	updates := update.Apply(e)
 	c := &composition{env: e, workspace: workspace.Of(e, updates.Unpinned), power: power.Wanted(e)}

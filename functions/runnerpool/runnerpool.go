@@ -3,6 +3,7 @@ package runnerpool
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 	"strings"
 
@@ -29,6 +30,9 @@ func Compose(in compose.Input) (compose.Output, error) {
 	xr, err := compose.DecodeComposite[steading.RunnerPool](in)
 	if err != nil {
 		return compose.Output{}, err
+	}
+	if xr.Spec.Network != nil {
+		return compose.Output{}, errors.New("spec.network is not enforced by this version: remove the field")
 	}
 	out, observed, err := compose.Only(in, runner, desiredRunner(m, tenant, xr.Spec))
 	if err != nil {

@@ -11,6 +11,7 @@ var reasons = map[xpv2.ConditionReason]Reason{
 	"DataKept":             {Function: Note, Plugin: Note, Routine: false, Secondary: false},
 	"DefinitionsNotReady":  {Function: Wait, Plugin: Wait, Routine: false, Secondary: false},
 	"Deleting":             {Function: Wait, Plugin: Wait, Routine: false, Secondary: false},
+	"EgressProxyStarting":  {Function: Wait, Plugin: Wait, Routine: true, Secondary: false},
 	"Expired":              {Function: Note, Plugin: Note, Routine: false, Secondary: false},
 	"Exporting":            {Function: Wait, Plugin: Wait, Routine: false, Secondary: false},
 	"Exposing":             {Function: Wait, Plugin: Wait, Routine: true, Secondary: false},

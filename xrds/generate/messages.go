@@ -38,6 +38,10 @@ var messages = map[string]string{
 	`^[A-Za-z0-9][A-Za-z0-9_.-]*$`:             "write a name of letters, digits, hyphens, underscores and dots, which begins with a letter or digit",
 	`^[A-Za-z0-9_][A-Za-z0-9_.-]*$`:            "write a hostname of letters, digits, hyphens, underscores and dots",
 
+	`^[^:\s]+$`:                "write a username without colons or spaces, such as x-access-token",
+	`^[A-Za-z][-A-Za-z0-9_]*$`: "write only the header's name, such as x-api-key",
+	`^[A-Za-z_][A-Za-z0-9_]*$`: "write only the variable's name, such as API_KEY, which may not begin with a digit",
+
 	`^/$|^(/[.]?[-A-Za-z0-9_~@][-A-Za-z0-9_~@.]*)+$`:          "write a path of letters, digits and -._~@ without a trailing slash or a wildcard, such as /api/hooks",
 	`^[a-z]([-a-z0-9]{0,61}[a-z0-9])?(:[a-z0-9][-a-z0-9]*)?$`: "write a service's name, alone or with a port: api, api:8080 or api:http",
 

@@ -107,6 +107,9 @@ type RunnerConfig struct {
 	// Outbound contains the operator's CA and proxy settings for the runner's pod.
 	// +optional
 	Outbound steading.Outbound `json:"outbound,omitzero"`
+	// Restriction of the runner's network. Absent if the network is not restricted.
+	// +optional
+	Restriction *NetworkRestriction `json:"restriction,omitempty"`
 	// Class of the runner's pod, as named by the label steading.dev/class on the job namespace. Absent if the pod has no class.
 	// +optional
 	Class *runtimev1.GrantedClass `json:"class,omitempty"`
@@ -120,6 +123,16 @@ type RunnerConfig struct {
 
 // Forge returns the server that the runner registers with.
 func (c RunnerConfig) Forge() steading.Forge { return steading.ForgeOf(c.Forgejo, c.Gitea) }
+
+// A NetworkRestriction holds the settings of a runner's pod to which the network policy of its pool applies.
+type NetworkRestriction struct {
+	// Nameserver is the IP address of the pool's egress proxy. Absent if the pool has no allowlist of hosts.
+	// +optional
+	Nameserver string `json:"nameserver,omitempty"`
+	// CheckImage is the image that verifies that the network policy is enforced. Absent if the pool has no allowlist of hosts.
+	// +optional
+	CheckImage string `json:"checkImage,omitempty"`
+}
 
 // A QueuedJob is one attempt of a job in a server's queue.
 type QueuedJob struct {

@@ -73,6 +73,9 @@ type BoundaryParameters struct {
 	// Network restricts the destinations that pods can connect to. Absent: all destinations except the metadata services of clouds.
 	// +optional
 	Network *steading.Network `json:"network,omitempty"`
+	// Proxy contains further settings of the egress proxy. It applies only if network.egress is set.
+	// +optional
+	Proxy *ProxyParameters `json:"proxy,omitempty"`
 	// BehindLogin is true if only the gate (the auth proxy) may connect to the namespace's pods. Admission then rejects other ways of
 	// exposing the pods.
 	// +optional
@@ -177,6 +180,9 @@ type BoundaryObservation struct {
 	// +optional
 	// +listType=atomic
 	KeptVolumes []steading.KeptVolume `json:"keptVolumes,omitempty"`
+	// Proxy is the state of the egress proxy. Absent if the environment has no allowlist of hosts.
+	// +optional
+	Proxy *ProxyObservation `json:"proxy,omitempty"`
 	// FirstReadyAt is when the namespace was first ready.
 	// +optional
 	FirstReadyAt *metav1.Time `json:"firstReadyAt,omitempty"`

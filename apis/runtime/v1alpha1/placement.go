@@ -354,6 +354,9 @@ type TenantSettings struct {
 	// Expose is the tenant's policy for the URLs of its environments.
 	// +optional
 	Expose *steading.ExposePolicy `json:"expose,omitempty"`
+	// Network is the tenant's default and limit for the networks of its environments.
+	// +optional
+	Network *steading.TenantNetwork `json:"network,omitempty"`
 	// KeepDeleted is how long the backup that is taken before a deletion is retained. If it is absent, no such backup is taken.
 	// +optional
 	KeepDeleted steading.Period `json:"keepDeleted,omitempty"`

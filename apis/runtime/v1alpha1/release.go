@@ -91,6 +91,9 @@ type ReleaseParameters struct {
 	// BehindLogin is true if only the gate may reach the namespace's pods. The chart's network policies then open no port.
 	// +optional
 	BehindLogin bool `json:"behindLogin,omitempty"`
+	// Egress connects the Release's pods to the environment's egress proxy. Absent if the environment has no allowlist of hosts.
+	// +optional
+	Egress *PodEgress `json:"egress,omitempty"`
 	// Addresses are the variables with the environment's URLs and hostnames, for the runtime and the services. Absent if it has none.
 	// +optional
 	Addresses *map[string]string `json:"addresses,omitempty"` // A pointer, so that the struct stays comparable.

@@ -63,6 +63,9 @@ type TaskParameters struct {
 	// UnitImage is the image with the binary that steps run. Default: the image that is published with the runtime chart.
 	// +optional
 	UnitImage string `json:"unitImage,omitempty"`
+	// StoreHost is the hostname or IP address of the S3 server, which steps may reach from an environment with an allowlist of hosts.
+	// +optional
+	StoreHost string `json:"storeHost,omitempty"`
 	// StorePort is the TCP port of the S3 server, which steps may reach from an isolated environment.
 	StorePort int32 `json:"storePort"`
 	// StoreNetworks are the CIDRs in which steps may connect to storePort. Default: all IP addresses.
@@ -117,6 +120,9 @@ type TaskParameters struct {
 
 // A StoreAddress is where steps may reach an S3 server from an isolated environment.
 type StoreAddress struct {
+	// Host is the hostname or IP address of the server.
+	// +optional
+	Host string `json:"host,omitempty"`
 	// Port of the server.
 	Port int32 `json:"port"`
 	// Networks are the CIDRs of the S3 server. Default: all IP addresses.

@@ -787,6 +787,21 @@ spec:
                         required:
                         - template
                         type: object
+                      restriction:
+                        description: Restriction of the runner's network. Absent if
+                          the network is not restricted.
+                        properties:
+                          checkImage:
+                            description: CheckImage is the image that verifies that
+                              the network policy is enforced. Absent if the pool has
+                              no allowlist of hosts.
+                            type: string
+                          nameserver:
+                            description: Nameserver is the IP address of the pool's
+                              egress proxy. Absent if the pool has no allowlist of
+                              hosts.
+                            type: string
+                        type: object
                       startupTimeoutSeconds:
                         description: StartupTimeoutSeconds is how long the runner
                           may take to connect to the server.

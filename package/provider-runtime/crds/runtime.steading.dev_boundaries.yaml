@@ -334,6 +334,165 @@ spec:
                         maxItems: 16
                         type: array
                         x-kubernetes-list-type: atomic
+                      egress:
+                        description: |-
+                          Egress replaces the access to DNS and to all public IP addresses with an allowlist of hosts. Adding or removing the field restarts
+                          the pods. Default: the Tenant's spec.network.default.egress, or else no allowlist.
+                        properties:
+                          hosts:
+                            description: |-
+                              Hosts that the pods may connect to. Removing a host closes its connections. Default: none. A change restarts nothing, unless it adds
+                              the first or removes the last host with inspect or credential, or changes a credential's env.
+                            items:
+                              description: An AllowedHost is an entry of an allowlist.
+                              properties:
+                                at:
+                                  description: |-
+                                    At lists the private networks that the name may resolve to, such as 10.0.8.7/32. Default: none, and the name must resolve to a public
+                                    IPv4 address, or to an address in network.allow.
+                                  items:
+                                    maxLength: 43
+                                    type: string
+                                    x-kubernetes-validations:
+                                    - message: write a network such as 10.0.8.0/24,
+                                        or 10.0.8.7/32 for one address
+                                      rule: isCIDR(self)
+                                  maxItems: 4
+                                  type: array
+                                  x-kubernetes-list-type: set
+                                credential:
+                                  description: |-
+                                    Credential is added by the proxy to each HTTPS request to the host, so that the pods never have it. It implies inspect. Default:
+                                    none.
+                                  properties:
+                                    env:
+                                      description: |-
+                                        Env is the name of an environment variable that the runtime and the services get with a placeholder as its value, for programs that
+                                        do not start without a key. Default: none. A change restarts the pods.
+                                      maxLength: 128
+                                      pattern: ^[A-Za-z_][A-Za-z0-9_]*$
+                                      type: string
+                                    header:
+                                      description: 'Header is the name of a header
+                                        that contains only the value, such as x-api-key.
+                                        Default: none.'
+                                      maxLength: 64
+                                      pattern: ^[A-Za-z][-A-Za-z0-9_]*$
+                                      type: string
+                                    secretKeyRef:
+                                      description: SecretKeyRef names the key of a
+                                        Secret in the tenant's namespace. A changed
+                                        Secret takes effect without a restart.
+                                      properties:
+                                        key:
+                                          description: Key in the Secret.
+                                          maxLength: 253
+                                          pattern: ^[-._a-zA-Z0-9]+$
+                                          type: string
+                                        name:
+                                          description: Name of the Secret.
+                                          maxLength: 253
+                                          pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                                          type: string
+                                      required:
+                                      - key
+                                      - name
+                                      type: object
+                                    username:
+                                      description: 'Username selects HTTP basic authentication
+                                        with the value as the password, as git uses
+                                        it. Default: none.'
+                                      maxLength: 128
+                                      pattern: ^[^:\s]+$
+                                      type: string
+                                  required:
+                                  - secretKeyRef
+                                  type: object
+                                  x-kubernetes-validations:
+                                  - message: set either header or username
+                                    rule: '!(has(self.header) && has(self.username))'
+                                inspect:
+                                  description: |-
+                                    Inspect makes the proxy terminate TLS on all of the host's ports except 22 and 80, and refuse HTTP requests for another host. The
+                                    runtime and the services are configured to trust the proxy's CA. Default false.
+                                  type: boolean
+                                name:
+                                  description: |-
+                                    Name is a hostname in lower case, such as api.example.com, or a wildcard such as *.example.com. A wildcard matches subdomains of any
+                                    depth, but not example.com itself.
+                                  maxLength: 253
+                                  type: string
+                                  x-kubernetes-validations:
+                                  - message: write a hostname in lower case, such
+                                      as api.example.com or *.example.com, without
+                                      scheme or port; an IP address belongs in network.allow
+                                    rule: self.matches('^([*][.])?([a-z0-9_][-a-z0-9_]*[.])+[a-z][-a-z0-9]*$')
+                                ports:
+                                  description: 'Ports are the host''s TCP ports. Port
+                                    80 must carry HTTP, and port 443 TLS. Other ports
+                                    may carry any protocol. Default: 80 and 443.'
+                                  items:
+                                    format: int32
+                                    maximum: 65535
+                                    minimum: 1
+                                    type: integer
+                                  maxItems: 8
+                                  type: array
+                                  x-kubernetes-list-type: set
+                              required:
+                              - name
+                              type: object
+                              x-kubernetes-validations:
+                              - message: a wildcard supports only ports 80 and 443,
+                                  because other protocols do not send a hostname;
+                                  list each host by its full name
+                                rule: '!self.name.startsWith(''*'') || !has(self.ports)
+                                  || self.ports.all(p, p == 80 || p == 443)'
+                              - message: a credential cannot be sent to a wildcard;
+                                  list each host by its full name
+                                rule: '!self.name.startsWith(''*'') || !has(self.credential)'
+                            maxItems: 64
+                            type: array
+                            x-kubernetes-list-map-keys:
+                            - name
+                            x-kubernetes-list-type: map
+                          mode:
+                            description: |-
+                              Mode is Enforce or Audit. Enforce refuses unlisted hosts. Audit also allows unlisted public hosts on ports 80 and 443, and records
+                              them in status.egress.refusals. Default Enforce. A change restarts nothing.
+                            enum:
+                            - Enforce
+                            - Audit
+                            type: string
+                          presets:
+                            description: 'Presets allow the hosts of common package
+                              registries and forges, on ports 80 and 443. Default:
+                              none. A change restarts nothing.'
+                            items:
+                              description: An EgressPreset names the hosts of a package
+                                registry or a forge.
+                              enum:
+                              - alpine
+                              - cargo
+                              - codeberg
+                              - debian
+                              - dockerhub
+                              - ghcr
+                              - github
+                              - gitlab
+                              - go
+                              - maven
+                              - npm
+                              - nuget
+                              - pypi
+                              - rubygems
+                              - ubuntu
+                              type: string
+                            maxItems: 32
+                            type: array
+                            x-kubernetes-list-type: set
+                        type: object
+                        x-kubernetes-map-type: atomic
                       isolated:
                         default: false
                         description: |-
@@ -345,6 +504,9 @@ spec:
                     - message: 'the field ''allow'' applies only to an isolated environment;
                         set ''isolated: true'', or remove ''allow'''
                       rule: '!has(self.allow) || has(self.isolated) && self.isolated'
+                    - message: 'the field ''egress'' applies only to an isolated network;
+                        set ''isolated: true'', or remove ''egress'''
+                      rule: '!has(self.egress) || has(self.isolated) && self.isolated'
                   owners:
                     description: Owners are the subjects that may read objects and
                       logs, exec and port-forward in the namespace.
@@ -395,6 +557,151 @@ spec:
                     maxItems: 64
                     type: array
                     x-kubernetes-list-type: atomic
+                  proxy:
+                    description: Proxy contains further settings of the egress proxy.
+                      It applies only if network.egress is set.
+                    properties:
+                      hosts:
+                        description: 'Hosts are added to the allowlist: a builder''s
+                          registry, and the inspected entry for the host of the environment''s
+                          repository.'
+                        items:
+                          description: An AllowedHost is an entry of an allowlist.
+                          properties:
+                            at:
+                              description: |-
+                                At lists the private networks that the name may resolve to, such as 10.0.8.7/32. Default: none, and the name must resolve to a public
+                                IPv4 address, or to an address in network.allow.
+                              items:
+                                maxLength: 43
+                                type: string
+                                x-kubernetes-validations:
+                                - message: write a network such as 10.0.8.0/24, or
+                                    10.0.8.7/32 for one address
+                                  rule: isCIDR(self)
+                              maxItems: 4
+                              type: array
+                              x-kubernetes-list-type: set
+                            credential:
+                              description: |-
+                                Credential is added by the proxy to each HTTPS request to the host, so that the pods never have it. It implies inspect. Default:
+                                none.
+                              properties:
+                                env:
+                                  description: |-
+                                    Env is the name of an environment variable that the runtime and the services get with a placeholder as its value, for programs that
+                                    do not start without a key. Default: none. A change restarts the pods.
+                                  maxLength: 128
+                                  pattern: ^[A-Za-z_][A-Za-z0-9_]*$
+                                  type: string
+                                header:
+                                  description: 'Header is the name of a header that
+                                    contains only the value, such as x-api-key. Default:
+                                    none.'
+                                  maxLength: 64
+                                  pattern: ^[A-Za-z][-A-Za-z0-9_]*$
+                                  type: string
+                                secretKeyRef:
+                                  description: SecretKeyRef names the key of a Secret
+                                    in the tenant's namespace. A changed Secret takes
+                                    effect without a restart.
+                                  properties:
+                                    key:
+                                      description: Key in the Secret.
+                                      maxLength: 253
+                                      pattern: ^[-._a-zA-Z0-9]+$
+                                      type: string
+                                    name:
+                                      description: Name of the Secret.
+                                      maxLength: 253
+                                      pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                                      type: string
+                                  required:
+                                  - key
+                                  - name
+                                  type: object
+                                username:
+                                  description: 'Username selects HTTP basic authentication
+                                    with the value as the password, as git uses it.
+                                    Default: none.'
+                                  maxLength: 128
+                                  pattern: ^[^:\s]+$
+                                  type: string
+                              required:
+                              - secretKeyRef
+                              type: object
+                              x-kubernetes-validations:
+                              - message: set either header or username
+                                rule: '!(has(self.header) && has(self.username))'
+                            inspect:
+                              description: |-
+                                Inspect makes the proxy terminate TLS on all of the host's ports except 22 and 80, and refuse HTTP requests for another host. The
+                                runtime and the services are configured to trust the proxy's CA. Default false.
+                              type: boolean
+                            name:
+                              description: |-
+                                Name is a hostname in lower case, such as api.example.com, or a wildcard such as *.example.com. A wildcard matches subdomains of any
+                                depth, but not example.com itself.
+                              maxLength: 253
+                              type: string
+                              x-kubernetes-validations:
+                              - message: write a hostname in lower case, such as api.example.com
+                                  or *.example.com, without scheme or port; an IP
+                                  address belongs in network.allow
+                                rule: self.matches('^([*][.])?([a-z0-9_][-a-z0-9_]*[.])+[a-z][-a-z0-9]*$')
+                            ports:
+                              description: 'Ports are the host''s TCP ports. Port
+                                80 must carry HTTP, and port 443 TLS. Other ports
+                                may carry any protocol. Default: 80 and 443.'
+                              items:
+                                format: int32
+                                maximum: 65535
+                                minimum: 1
+                                type: integer
+                              maxItems: 8
+                              type: array
+                              x-kubernetes-list-type: set
+                          required:
+                          - name
+                          type: object
+                          x-kubernetes-validations:
+                          - message: a wildcard supports only ports 80 and 443, because
+                              other protocols do not send a hostname; list each host
+                              by its full name
+                            rule: '!self.name.startsWith(''*'') || !has(self.ports)
+                              || self.ports.all(p, p == 80 || p == 443)'
+                          - message: a credential cannot be sent to a wildcard; list
+                              each host by its full name
+                            rule: '!self.name.startsWith(''*'') || !has(self.credential)'
+                        maxItems: 4
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      repository:
+                        description: Repository is the credential of the environment's
+                          repository, if the proxy holds it instead of the runtime.
+                        properties:
+                          host:
+                            description: Host of the repository.
+                            type: string
+                          secret:
+                            description: Secret is the name of the Secret in the tenant's
+                              namespace.
+                            type: string
+                          username:
+                            description: Username in the repository's URL. It applies
+                              if the Secret has no key "username".
+                            type: string
+                        required:
+                        - host
+                        - secret
+                        type: object
+                      stopped:
+                        description: Stopped is true if all of the environment's Releases
+                          have stopped. The proxy then runs only during a backup or
+                          a restore.
+                        type: boolean
+                    type: object
+                    x-kubernetes-map-type: atomic
                   pullSecretRef:
                     description: PullSecretRef names the Secret in steading-system
                       to copy for image pulls.
@@ -560,6 +867,108 @@ spec:
                   namespace:
                     description: Namespace that was created.
                     type: string
+                  proxy:
+                    description: Proxy is the state of the egress proxy. Absent if
+                      the environment has no allowlist of hosts.
+                    properties:
+                      address:
+                        description: Address is the IP address of the proxy's Service,
+                          which is the name server of the restricted pods.
+                        type: string
+                      ca:
+                        description: CA is the certificate with which the proxy signs
+                          the certificates of inspected hosts, as PEM.
+                        type: string
+                      generation:
+                        description: Generation of the resource that reason and message
+                          describe.
+                        format: int64
+                        type: integer
+                      message:
+                        description: Message explains the reason.
+                        type: string
+                      reason:
+                        description: Reason is one of the reasons of the condition
+                          EgressReady. Absent if the proxy has loaded its configuration,
+                          or is stopped.
+                        type: string
+                      refusals:
+                        description: Refusals are the most recently refused hosts,
+                          newest first.
+                        items:
+                          description: A RefusedHost counts the refused lookups and
+                            connections for one host.
+                          properties:
+                            count:
+                              description: Count of refusals since the proxy started.
+                              format: int64
+                              type: integer
+                            host:
+                              description: Host is the name that a program requested.
+                                Characters that hostnames cannot contain are replaced
+                                with a question mark.
+                              maxLength: 253
+                              type: string
+                            lastAt:
+                              description: LastAt is the time of the last refusal.
+                              format: date-time
+                              type: string
+                            port:
+                              description: Port is absent if the lookup of the name
+                                was refused.
+                              format: int32
+                              type: integer
+                            reason:
+                              description: |-
+                                Reason is NotListed, PrivateAddress (the name resolves to a network that the host's field "at" does not cover), OtherHost (a request
+                                on a connection to another host), NoHostname (TLS without a server name) or TooManyConnections.
+                              maxLength: 32
+                              type: string
+                          required:
+                          - count
+                          - lastAt
+                          - reason
+                          type: object
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      refusalsChangedAt:
+                        description: RefusalsChangedAt is when refusals were last
+                          added.
+                        format: date-time
+                        type: string
+                      stores:
+                        description: Stores are the routes to the S3 servers of the
+                          current backup or restore.
+                        items:
+                          description: A StoreRoute leads through an egress proxy
+                            to an S3 server. Only the pods of a Task's steps may use
+                            it.
+                          properties:
+                            address:
+                              description: Address is the IP address of the Service
+                                that the steps connect to.
+                              type: string
+                            host:
+                              description: Host of the S3 server.
+                              type: string
+                            port:
+                              description: Port of the S3 server.
+                              format: int32
+                              type: integer
+                            proxyPort:
+                              description: ProxyPort is the port of the proxy's pod
+                                that the Service targets.
+                              format: int32
+                              type: integer
+                          required:
+                          - address
+                          - host
+                          - port
+                          - proxyPort
+                          type: object
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    type: object
                   quota:
                     description: Quota is the status of the namespace's ResourceQuota
                       once the cluster enforces the caps. Absent until then.

@@ -543,6 +543,453 @@ spec:
                               'ServiceAccount' || !format.dns1123Subdomain().validate(self.name).hasValue()
                         maxItems: 64
                         type: array
+                      network:
+                        description: |-
+                          Network restricts the network of the tenant's environments, builders and runner pools by default, and can require the restriction. A
+                          change also applies to existing claims. A running environment restarts once when it gets or loses an allowlist of hosts. Default:
+                          none.
+                        properties:
+                          default:
+                            description: |-
+                              Default applies to claims without spec.network. An isolated claim gets the default's allow and egress unless it sets these fields
+                              itself.
+                            properties:
+                              allow:
+                                description: |-
+                                  Allow lists additional destinations for isolated pods, such as a git server with a private IP address. The metadata services of
+                                  clouds stay blocked. Default: none.
+                                items:
+                                  description: A Destination is a network or a namespace
+                                    that isolated pods may connect to.
+                                  properties:
+                                    cidr:
+                                      description: 'CIDR is a network outside the
+                                        cluster: 10.0.8.0/24, or 10.0.8.7/32 for one
+                                        address.'
+                                      maxLength: 43
+                                      type: string
+                                      x-kubernetes-validations:
+                                      - message: write a network such as 10.0.8.0/24,
+                                          or 10.0.8.7/32 for one address
+                                        rule: isCIDR(self)
+                                    namespace:
+                                      description: Namespace selects all pods of that
+                                        namespace on the environment's cluster. Their
+                                        own network policies still apply.
+                                      maxLength: 63
+                                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                                      type: string
+                                    port:
+                                      description: 'Port is a TCP port. In a namespace
+                                        it is the pod''s port, not the Service''s.
+                                        Default: all ports and protocols.'
+                                      format: int32
+                                      maximum: 65535
+                                      minimum: 1
+                                      type: integer
+                                  type: object
+                                  x-kubernetes-validations:
+                                  - message: set either cidr or namespace
+                                    rule: has(self.cidr) != has(self.__namespace__)
+                                maxItems: 16
+                                type: array
+                                x-kubernetes-list-type: atomic
+                              egress:
+                                description: |-
+                                  Egress replaces the access to DNS and to all public IP addresses with an allowlist of hosts. Adding or removing the field restarts
+                                  the pods. Default: the Tenant's spec.network.default.egress, or else no allowlist.
+                                properties:
+                                  hosts:
+                                    description: |-
+                                      Hosts that the pods may connect to. Removing a host closes its connections. Default: none. A change restarts nothing, unless it adds
+                                      the first or removes the last host with inspect or credential, or changes a credential's env.
+                                    items:
+                                      description: An AllowedHost is an entry of an
+                                        allowlist.
+                                      properties:
+                                        at:
+                                          description: |-
+                                            At lists the private networks that the name may resolve to, such as 10.0.8.7/32. Default: none, and the name must resolve to a public
+                                            IPv4 address, or to an address in network.allow.
+                                          items:
+                                            maxLength: 43
+                                            type: string
+                                            x-kubernetes-validations:
+                                            - message: write a network such as 10.0.8.0/24,
+                                                or 10.0.8.7/32 for one address
+                                              rule: isCIDR(self)
+                                          maxItems: 4
+                                          type: array
+                                          x-kubernetes-list-type: set
+                                        credential:
+                                          description: |-
+                                            Credential is added by the proxy to each HTTPS request to the host, so that the pods never have it. It implies inspect. Default:
+                                            none.
+                                          properties:
+                                            env:
+                                              description: |-
+                                                Env is the name of an environment variable that the runtime and the services get with a placeholder as its value, for programs that
+                                                do not start without a key. Default: none. A change restarts the pods.
+                                              maxLength: 128
+                                              pattern: ^[A-Za-z_][A-Za-z0-9_]*$
+                                              type: string
+                                            header:
+                                              description: 'Header is the name of
+                                                a header that contains only the value,
+                                                such as x-api-key. Default: none.'
+                                              maxLength: 64
+                                              pattern: ^[A-Za-z][-A-Za-z0-9_]*$
+                                              type: string
+                                            secretKeyRef:
+                                              description: SecretKeyRef names the
+                                                key of a Secret in the tenant's namespace.
+                                                A changed Secret takes effect without
+                                                a restart.
+                                              properties:
+                                                key:
+                                                  description: Key in the Secret.
+                                                  maxLength: 253
+                                                  pattern: ^[-._a-zA-Z0-9]+$
+                                                  type: string
+                                                name:
+                                                  description: Name of the Secret.
+                                                  maxLength: 253
+                                                  pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                                                  type: string
+                                              required:
+                                              - key
+                                              - name
+                                              type: object
+                                            username:
+                                              description: 'Username selects HTTP
+                                                basic authentication with the value
+                                                as the password, as git uses it. Default:
+                                                none.'
+                                              maxLength: 128
+                                              pattern: ^[^:\s]+$
+                                              type: string
+                                          required:
+                                          - secretKeyRef
+                                          type: object
+                                          x-kubernetes-validations:
+                                          - message: set either header or username
+                                            rule: '!(has(self.header) && has(self.username))'
+                                        inspect:
+                                          description: |-
+                                            Inspect makes the proxy terminate TLS on all of the host's ports except 22 and 80, and refuse HTTP requests for another host. The
+                                            runtime and the services are configured to trust the proxy's CA. Default false.
+                                          type: boolean
+                                        name:
+                                          description: |-
+                                            Name is a hostname in lower case, such as api.example.com, or a wildcard such as *.example.com. A wildcard matches subdomains of any
+                                            depth, but not example.com itself.
+                                          maxLength: 253
+                                          type: string
+                                          x-kubernetes-validations:
+                                          - message: write a hostname in lower case,
+                                              such as api.example.com or *.example.com,
+                                              without scheme or port; an IP address
+                                              belongs in network.allow
+                                            rule: self.matches('^([*][.])?([a-z0-9_][-a-z0-9_]*[.])+[a-z][-a-z0-9]*$')
+                                        ports:
+                                          description: 'Ports are the host''s TCP
+                                            ports. Port 80 must carry HTTP, and port
+                                            443 TLS. Other ports may carry any protocol.
+                                            Default: 80 and 443.'
+                                          items:
+                                            format: int32
+                                            maximum: 65535
+                                            minimum: 1
+                                            type: integer
+                                          maxItems: 8
+                                          type: array
+                                          x-kubernetes-list-type: set
+                                      required:
+                                      - name
+                                      type: object
+                                      x-kubernetes-validations:
+                                      - message: a wildcard supports only ports 80
+                                          and 443, because other protocols do not
+                                          send a hostname; list each host by its full
+                                          name
+                                        rule: '!self.name.startsWith(''*'') || !has(self.ports)
+                                          || self.ports.all(p, p == 80 || p == 443)'
+                                      - message: a credential cannot be sent to a
+                                          wildcard; list each host by its full name
+                                        rule: '!self.name.startsWith(''*'') || !has(self.credential)'
+                                    maxItems: 64
+                                    type: array
+                                    x-kubernetes-list-map-keys:
+                                    - name
+                                    x-kubernetes-list-type: map
+                                  mode:
+                                    description: |-
+                                      Mode is Enforce or Audit. Enforce refuses unlisted hosts. Audit also allows unlisted public hosts on ports 80 and 443, and records
+                                      them in status.egress.refusals. Default Enforce. A change restarts nothing.
+                                    enum:
+                                    - Enforce
+                                    - Audit
+                                    type: string
+                                  presets:
+                                    description: 'Presets allow the hosts of common
+                                      package registries and forges, on ports 80 and
+                                      443. Default: none. A change restarts nothing.'
+                                    items:
+                                      description: An EgressPreset names the hosts
+                                        of a package registry or a forge.
+                                      enum:
+                                      - alpine
+                                      - cargo
+                                      - codeberg
+                                      - debian
+                                      - dockerhub
+                                      - ghcr
+                                      - github
+                                      - gitlab
+                                      - go
+                                      - maven
+                                      - npm
+                                      - nuget
+                                      - pypi
+                                      - rubygems
+                                      - ubuntu
+                                      type: string
+                                    maxItems: 32
+                                    type: array
+                                    x-kubernetes-list-type: set
+                                type: object
+                                x-kubernetes-map-type: atomic
+                              isolated:
+                                default: false
+                                description: |-
+                                  Isolated pods can connect only to each other, DNS, public IPv4 addresses and the destinations in allow. They cannot connect to other
+                                  environments or private networks. Default false.
+                                type: boolean
+                            type: object
+                            x-kubernetes-validations:
+                            - message: 'the field ''allow'' applies only to an isolated
+                                environment; set ''isolated: true'', or remove ''allow'''
+                              rule: '!has(self.allow) || has(self.isolated) && self.isolated'
+                            - message: 'the field ''egress'' applies only to an isolated
+                                network; set ''isolated: true'', or remove ''egress'''
+                              rule: '!has(self.egress) || has(self.isolated) && self.isolated'
+                          limit:
+                            description: |-
+                              Limit lists what claims may allow in addition to the entries of the default. Other entries have no effect, and are reported on the
+                              claim. Default: claims may allow anything.
+                            properties:
+                              allow:
+                                description: 'Allow lists the networks and namespaces
+                                  that claims may put in network.allow. Default: none.'
+                                items:
+                                  description: A Destination is a network or a namespace
+                                    that isolated pods may connect to.
+                                  properties:
+                                    cidr:
+                                      description: 'CIDR is a network outside the
+                                        cluster: 10.0.8.0/24, or 10.0.8.7/32 for one
+                                        address.'
+                                      maxLength: 43
+                                      type: string
+                                      x-kubernetes-validations:
+                                      - message: write a network such as 10.0.8.0/24,
+                                          or 10.0.8.7/32 for one address
+                                        rule: isCIDR(self)
+                                    namespace:
+                                      description: Namespace selects all pods of that
+                                        namespace on the environment's cluster. Their
+                                        own network policies still apply.
+                                      maxLength: 63
+                                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                                      type: string
+                                    port:
+                                      description: 'Port is a TCP port. In a namespace
+                                        it is the pod''s port, not the Service''s.
+                                        Default: all ports and protocols.'
+                                      format: int32
+                                      maximum: 65535
+                                      minimum: 1
+                                      type: integer
+                                  type: object
+                                  x-kubernetes-validations:
+                                  - message: set either cidr or namespace
+                                    rule: has(self.cidr) != has(self.__namespace__)
+                                maxItems: 16
+                                type: array
+                                x-kubernetes-list-type: atomic
+                              hosts:
+                                description: |-
+                                  Hosts that claims may list, with the ports and private networks that they may use. A wildcard covers the hosts and wildcards below
+                                  it. An entry with inspect covers only hosts that are inspected. Default: none.
+                                items:
+                                  description: An AllowedHost is an entry of an allowlist.
+                                  properties:
+                                    at:
+                                      description: |-
+                                        At lists the private networks that the name may resolve to, such as 10.0.8.7/32. Default: none, and the name must resolve to a public
+                                        IPv4 address, or to an address in network.allow.
+                                      items:
+                                        maxLength: 43
+                                        type: string
+                                        x-kubernetes-validations:
+                                        - message: write a network such as 10.0.8.0/24,
+                                            or 10.0.8.7/32 for one address
+                                          rule: isCIDR(self)
+                                      maxItems: 4
+                                      type: array
+                                      x-kubernetes-list-type: set
+                                    credential:
+                                      description: |-
+                                        Credential is added by the proxy to each HTTPS request to the host, so that the pods never have it. It implies inspect. Default:
+                                        none.
+                                      properties:
+                                        env:
+                                          description: |-
+                                            Env is the name of an environment variable that the runtime and the services get with a placeholder as its value, for programs that
+                                            do not start without a key. Default: none. A change restarts the pods.
+                                          maxLength: 128
+                                          pattern: ^[A-Za-z_][A-Za-z0-9_]*$
+                                          type: string
+                                        header:
+                                          description: 'Header is the name of a header
+                                            that contains only the value, such as
+                                            x-api-key. Default: none.'
+                                          maxLength: 64
+                                          pattern: ^[A-Za-z][-A-Za-z0-9_]*$
+                                          type: string
+                                        secretKeyRef:
+                                          description: SecretKeyRef names the key
+                                            of a Secret in the tenant's namespace.
+                                            A changed Secret takes effect without
+                                            a restart.
+                                          properties:
+                                            key:
+                                              description: Key in the Secret.
+                                              maxLength: 253
+                                              pattern: ^[-._a-zA-Z0-9]+$
+                                              type: string
+                                            name:
+                                              description: Name of the Secret.
+                                              maxLength: 253
+                                              pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                                              type: string
+                                          required:
+                                          - key
+                                          - name
+                                          type: object
+                                        username:
+                                          description: 'Username selects HTTP basic
+                                            authentication with the value as the password,
+                                            as git uses it. Default: none.'
+                                          maxLength: 128
+                                          pattern: ^[^:\s]+$
+                                          type: string
+                                      required:
+                                      - secretKeyRef
+                                      type: object
+                                      x-kubernetes-validations:
+                                      - message: set either header or username
+                                        rule: '!(has(self.header) && has(self.username))'
+                                    inspect:
+                                      description: |-
+                                        Inspect makes the proxy terminate TLS on all of the host's ports except 22 and 80, and refuse HTTP requests for another host. The
+                                        runtime and the services are configured to trust the proxy's CA. Default false.
+                                      type: boolean
+                                    name:
+                                      description: |-
+                                        Name is a hostname in lower case, such as api.example.com, or a wildcard such as *.example.com. A wildcard matches subdomains of any
+                                        depth, but not example.com itself.
+                                      maxLength: 253
+                                      type: string
+                                      x-kubernetes-validations:
+                                      - message: write a hostname in lower case, such
+                                          as api.example.com or *.example.com, without
+                                          scheme or port; an IP address belongs in
+                                          network.allow
+                                        rule: self.matches('^([*][.])?([a-z0-9_][-a-z0-9_]*[.])+[a-z][-a-z0-9]*$')
+                                    ports:
+                                      description: 'Ports are the host''s TCP ports.
+                                        Port 80 must carry HTTP, and port 443 TLS.
+                                        Other ports may carry any protocol. Default:
+                                        80 and 443.'
+                                      items:
+                                        format: int32
+                                        maximum: 65535
+                                        minimum: 1
+                                        type: integer
+                                      maxItems: 8
+                                      type: array
+                                      x-kubernetes-list-type: set
+                                  required:
+                                  - name
+                                  type: object
+                                  x-kubernetes-validations:
+                                  - message: a wildcard supports only ports 80 and
+                                      443, because other protocols do not send a hostname;
+                                      list each host by its full name
+                                    rule: '!self.name.startsWith(''*'') || !has(self.ports)
+                                      || self.ports.all(p, p == 80 || p == 443)'
+                                  - message: a credential cannot be sent to a wildcard;
+                                      list each host by its full name
+                                    rule: '!self.name.startsWith(''*'') || !has(self.credential)'
+                                maxItems: 64
+                                type: array
+                                x-kubernetes-list-map-keys:
+                                - name
+                                x-kubernetes-list-type: map
+                                x-kubernetes-validations:
+                                - message: a limit provides no credentials; move the
+                                    host to default.egress.hosts
+                                  rule: self.all(h, !has(h.credential))
+                              presets:
+                                description: 'Presets that claims may use. Claims
+                                  may also list single hosts of these presets. Default:
+                                  none.'
+                                items:
+                                  description: An EgressPreset names the hosts of
+                                    a package registry or a forge.
+                                  enum:
+                                  - alpine
+                                  - cargo
+                                  - codeberg
+                                  - debian
+                                  - dockerhub
+                                  - ghcr
+                                  - github
+                                  - gitlab
+                                  - go
+                                  - maven
+                                  - npm
+                                  - nuget
+                                  - pypi
+                                  - rubygems
+                                  - ubuntu
+                                  type: string
+                                maxItems: 32
+                                type: array
+                                x-kubernetes-list-type: set
+                            type: object
+                            x-kubernetes-map-type: atomic
+                          required:
+                            description: |-
+                              Required applies the default even if a claim sets 'isolated: false', and ignores a claim's mode Audit unless the default has that
+                              mode. Environments with docker or on machines are rejected and stopped, and runner pools that cannot be restricted create no runners.
+                              Default false: such claims stay unrestricted.
+                            type: boolean
+                        required:
+                        - default
+                        type: object
+                        x-kubernetes-validations:
+                        - message: 'the default must restrict the network; set ''default.isolated:
+                            true'''
+                          rule: self.default.isolated
+                        - message: 'a claim can avoid a limit unless the restriction
+                            is required; set ''required: true'', or remove ''limit'''
+                          rule: '!has(self.limit) || has(self.required) && self.required'
+                        - message: a limit on hosts needs an allowlist by default;
+                            set 'default.egress', for example to {}
+                          rule: '!has(self.limit) || has(self.default.egress) || !has(self.limit.hosts)
+                            && !has(self.limit.presets)'
                       operations:
                         description: |-
                           Operations marks the tenant of the platform's own operators. It only affects status.image of the tenant's environments. When the

@@ -346,6 +346,28 @@ spec:
                       run in the namespace. The runtime's chart then includes the
                       sidecar.
                     type: boolean
+                  egress:
+                    description: Egress connects the Release's pods to the environment's
+                      egress proxy. Absent if the environment has no allowlist of
+                      hosts.
+                    properties:
+                      ca:
+                        description: CA is the proxy's CA certificate, as PEM. Absent
+                          if no host is inspected.
+                        type: string
+                      nameserver:
+                        description: Nameserver is the IP address of the proxy's Service.
+                        type: string
+                      placeholders:
+                        description: Placeholders are the names of the environment
+                          variables that get a placeholder instead of a credential.
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    required:
+                    - nameserver
+                    type: object
                   identity:
                     description: Identity of the environment.
                     properties:

@@ -306,6 +306,9 @@ spec:
                       description: A StoreAddress is where steps may reach an S3 server
                         from an isolated environment.
                       properties:
+                        host:
+                          description: Host is the hostname or IP address of the server.
+                          type: string
                         networks:
                           description: 'Networks are the CIDRs of the S3 server. Default:
                             all IP addresses.'
@@ -496,6 +499,11 @@ spec:
                     required:
                     - id
                     type: object
+                  storeHost:
+                    description: StoreHost is the hostname or IP address of the S3
+                      server, which steps may reach from an environment with an allowlist
+                      of hosts.
+                    type: string
                   storeNetworks:
                     description: 'StoreNetworks are the CIDRs in which steps may connect
                       to storePort. Default: all IP addresses.'

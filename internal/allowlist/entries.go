@@ -1,0 +1,148 @@
+package allowlist
+
+import (
+	"errors"
+	"fmt"
+	"net/netip"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"golang.org/x/net/idna"
+	"golang.org/x/net/publicsuffix"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+// maxName is the maximum length of a hostname.
+const maxName = 253
+
+// hostname is the pattern of [steading.AllowedHost.Name].
+var hostname = regexp.MustCompile(`^([*][.])?([a-z0-9_][-a-z0-9_]*[.])+[a-z][-a-z0-9]*$`)
+
+// None is the entry that turns the allowlist on without allowing a host.
+const None = "none"
+
+// Add isolates a network and adds entries to its allowlist, which it creates if necessary. An entry is a preset, HOST, HOST:PORT or [None].
+// A host may be a wildcard. Without entries, Add changes nothing.
+func Add(n *steading.Network, entries ...string) error {
+	for _, entry := range entries {
+		if n.Egress == nil {
+			n.Egress = &steading.Egress{}
+		}
+		n.Isolated = true
+		preset := steading.EgressPreset(entry)
+		switch {
+		case entry == None, slices.Contains(n.Egress.Presets, preset):
+		case presets[preset] != "":
+			n.Egress.Presets = append(n.Egress.Presets, preset)
+		default:
+			h, err := parseHost(entry)
+			if err != nil {
+				return fmt.Errorf("cannot allow %.300q: %w", entry, err)
+			}
+			n.Egress.Hosts = merge(n.Egress.Hosts, h)
+		}
+	}
+	return nil
+}
+
+// Remove removes a preset, a host or one port of a host from an allowlist. It returns an error if the allowlist has no such entry.
+func Remove(e *steading.Egress, entry string) error {
+	if i := slices.Index(e.Presets, steading.EgressPreset(entry)); i >= 0 {
+		e.Presets = slices.Delete(e.Presets, i, i+1)
+		return nil
+	}
+	h, _ := parseHost(entry) // An invalid entry matches no host.
+	i := slices.IndexFunc(e.Hosts, func(listed steading.AllowedHost) bool {
+		return listed.Name == h.Name && (h.Ports == nil || slices.Contains(Ports(listed), h.Ports[0]))
+	})
+	if i < 0 {
+		return fmt.Errorf("the allowlist has no entry %.300q: its entries are %s", entry, strings.Join(Entries(*e), ", "))
+	}
+	left := slices.DeleteFunc(slices.Clone(Ports(e.Hosts[i])), func(port int32) bool { return h.Ports == nil || port == h.Ports[0] })
+	e.Hosts[i].Ports = left
+	if len(left) == 0 {
+		e.Hosts = slices.Delete(e.Hosts, i, i+1)
+	}
+	return nil
+}
+
+// Entries returns an allowlist's presets and hosts in the form that [Add] accepts.
+func Entries(e steading.Egress) (all []string) {
+	for _, preset := range e.Presets {
+		all = append(all, string(preset))
+	}
+	for _, h := range e.Hosts {
+		if len(h.Ports) == 0 {
+			all = append(all, h.Name)
+		}
+		for _, port := range h.Ports {
+			all = append(all, fmt.Sprint(h.Name, ":", port))
+		}
+	}
+	if len(all) == 0 {
+		return []string{None}
+	}
+	return all
+}
+
+// EntriesFor returns the entries that would allow the refused hosts, preferring presets. It skips refusals that no entry can remedy. The
+// entries are valid, so they are safe to print in a command line.
+func EntriesFor(refusals ...steading.RefusedHost) (all []string) {
+	for _, r := range refusals {
+		entry := r.Host
+		if preset := presetOf(r.Host); preset != "" {
+			entry = string(preset)
+		}
+		if r.Reason == steading.RefusedNotListed && hostname.MatchString(r.Host) && r.Host[0] != '*' && !slices.Contains(all, entry) {
+			all = append(all, entry)
+		}
+	}
+	return all
+}
+
+func parseHost(entry string) (steading.AllowedHost, error) {
+	name, port, hasPort := strings.Cut(entry, ":")
+	name, wildcard := strings.CutPrefix(strings.TrimSuffix(strings.ToLower(name), "."), "*.")
+	if len(name) <= maxName {
+		name, _ = idna.ToASCII(name) // The pattern below rejects an invalid name.
+	}
+	if wildcard {
+		name = "*." + name
+	}
+	number, portErr := strconv.ParseUint(port, 10, 16)
+	h := steading.AllowedHost{Name: name}
+	if hasPort {
+		h.Ports = []int32{int32(number)}
+	}
+	switch {
+	case isAddress(name), isAddress(entry):
+		return h, errors.New("an allowlist contains only hostnames; allow an IP address with --allow CIDR[:PORT]")
+	case strings.Contains(entry, "/"):
+		return h, errors.New("write only the hostname, such as api.example.com, without scheme and path")
+	case !hostname.MatchString(name), len(name) > maxName:
+		return h, fmt.Errorf("write a hostname such as api.example.com, a wildcard such as *.example.com, or a preset: %s", strings.Join(Presets(), ", "))
+	case hasPort && (portErr != nil || number == 0):
+		return h, errors.New("the port must be a number from 1 to 65535")
+	case wildcard && hasPort && !slices.Contains(webPorts, h.Ports[0]):
+		return h, errors.New("a wildcard supports only ports 80 and 443; list the host by its full name")
+	case coversPublicSuffix(name):
+		return h, errors.New("anyone can register a name below this domain; list your own domain")
+	}
+	return h, nil
+}
+
+func isAddress(text string) bool {
+	address, _, _ := strings.Cut(text, "/")
+	_, err := netip.ParseAddr(address)
+	return err == nil
+}
+
+// coversPublicSuffix reports whether a name is a wildcard for a domain such as co.uk or github.io, below which anyone can get a name.
+func coversPublicSuffix(name string) bool {
+	domain, wildcard := strings.CutPrefix(name, "*.")
+	suffix, _ := publicsuffix.PublicSuffix("x." + domain)
+	return wildcard && len(suffix) >= len(domain)
+}
