@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/steading-dev/steading/agent/session"
 	"github.com/steading-dev/steading/kubectl/backups"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/composecompat"
@@ -103,6 +104,9 @@ func Run(ctx context.Context, root *cobra.Command) int {
 	}
 	if errors.As(err, new(terminal.UsageError)) {
 		terminal.Sayf(root.ErrOrStderr(), "See '%s --help' for examples", cmd.CommandPath())
+	}
+	if failed, ok := errors.AsType[session.StartError](err); ok {
+		return failed.Code()
 	}
 	return 1
 }

@@ -1140,11 +1140,17 @@ spec:
                       required:
                       - service
                       type: object
-                    maxItems: 32
+                    maxItems: 64
                     type: array
                     x-kubernetes-list-map-keys:
                     - service
                     x-kubernetes-list-type: map
+                  dockerResolver:
+                    description: |-
+                      DockerResolver runs a DNS server at this container's 127.0.0.11, the IP address of docker's resolver. It resolves the exact names and
+                      aliases of the services, and forwards other queries to the pod's nameserver. Use it for servers such as nginx that do not read
+                      /etc/resolv.conf. Default false.
+                    type: boolean
                   env:
                     description: 'Env are the runtime''s environment variables. They
                       override those of envFrom. Default: none.'
@@ -1690,7 +1696,7 @@ spec:
                       runtime. Default: the runtime is ready when it has run for five seconds.
                     properties:
                       command:
-                        description: 'Command that has to exit with 0 within ten seconds,
+                        description: 'Command that has to exit with 0 within timeoutSeconds,
                           in the runtime''s container and without a shell. Default:
                           none.'
                         items:
@@ -1716,6 +1722,14 @@ spec:
                           ports.'
                         format: int32
                         maximum: 65535
+                        minimum: 1
+                        type: integer
+                      timeoutSeconds:
+                        description: |-
+                          TimeoutSeconds is how long one run of the check may take. It has no effect on a machine, or with a runtime chart before 0.7.0.
+                          Default: 10.
+                        format: int32
+                        maximum: 600
                         minimum: 1
                         type: integer
                       withinSeconds:
@@ -1903,6 +1917,56 @@ spec:
                     maxItems: 4
                     type: array
                     x-kubernetes-list-type: atomic
+                  ulimits:
+                    description: |-
+                      Ulimits are resource limits for the container's command, and for the commands of kubectl steading exec, run and ssh. A limit above
+                      the node's hard limit is lowered to that limit, and the container's log reports it. The container's command keeps the node's limits
+                      if the field command is not set and the platform cannot read the image. Default: the node's limits.
+                    items:
+                      description: A Ulimit is a resource limit of a process, in the
+                        units of setrlimit(2).
+                      properties:
+                        hard:
+                          description: Hard is the highest value to which a process
+                            may raise the soft limit, or -1 for no limit.
+                          format: int64
+                          minimum: -1
+                          type: integer
+                        name:
+                          description: Name of the limit, as in docker.
+                          enum:
+                          - core
+                          - cpu
+                          - data
+                          - fsize
+                          - locks
+                          - memlock
+                          - msgqueue
+                          - nice
+                          - nofile
+                          - nproc
+                          - rss
+                          - rtprio
+                          - rttime
+                          - sigpending
+                          - stack
+                          type: string
+                        soft:
+                          description: Soft is the limit that the kernel enforces,
+                            or -1 for no limit. It must not exceed the hard limit.
+                          format: int64
+                          minimum: -1
+                          type: integer
+                      required:
+                      - hard
+                      - name
+                      - soft
+                      type: object
+                    maxItems: 15
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - name
+                    x-kubernetes-list-type: map
                   user:
                     description: 'User that runs the command, in docker''s format:
                       1000, 1000:1000 or node. Default: the image''s user.'
@@ -2029,11 +2093,17 @@ spec:
                         required:
                         - service
                         type: object
-                      maxItems: 32
+                      maxItems: 64
                       type: array
                       x-kubernetes-list-map-keys:
                       - service
                       x-kubernetes-list-type: map
+                    dockerResolver:
+                      description: |-
+                        DockerResolver runs a DNS server at this container's 127.0.0.11, the IP address of docker's resolver. It resolves the exact names and
+                        aliases of the services, and forwards other queries to the pod's nameserver. Use it for servers such as nginx that do not read
+                        /etc/resolv.conf. Default false.
+                      type: boolean
                     env:
                       description: 'Env are the service''s environment variables.
                         They override those of envFrom. Default: none.'
@@ -2046,13 +2116,15 @@ spec:
                               that contains the value.
                             properties:
                               key:
+                                allOf:
+                                - anyOf:
+                                  - enum:
+                                    - write a key of letters, digits, hyphens, underscores
+                                      and dots
+                                  - pattern: ^[-._A-Za-z0-9]+$
                                 description: Key in the object.
                                 maxLength: 253
                                 type: string
-                                x-kubernetes-validations:
-                                - message: write a key of letters, digits, hyphens,
-                                    underscores and dots
-                                  rule: self.matches("^[-._A-Za-z0-9]+$")
                               kind:
                                 description: Kind is Secret or ConfigMap.
                                 enum:
@@ -2060,14 +2132,16 @@ spec:
                                 - ConfigMap
                                 type: string
                               name:
+                                allOf:
+                                - anyOf:
+                                  - enum:
+                                    - write a name of lower-case letters, digits,
+                                      hyphens and dots, with a letter or digit at
+                                      both ends and without a namespace
+                                  - pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
                                 description: Name of the object in the tenant's namespace.
                                 maxLength: 253
                                 type: string
-                                x-kubernetes-validations:
-                                - message: write a name of lower-case letters, digits,
-                                    hyphens and dots, with a letter or digit at both
-                                    ends and without a namespace
-                                  rule: self.matches("^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$")
                             required:
                             - key
                             - kind
@@ -2183,13 +2257,15 @@ spec:
                               that contains the content, which may be binary.
                             properties:
                               key:
+                                allOf:
+                                - anyOf:
+                                  - enum:
+                                    - write a key of letters, digits, hyphens, underscores
+                                      and dots
+                                  - pattern: ^[-._A-Za-z0-9]+$
                                 description: Key in the object.
                                 maxLength: 253
                                 type: string
-                                x-kubernetes-validations:
-                                - message: write a key of letters, digits, hyphens,
-                                    underscores and dots
-                                  rule: self.matches("^[-._A-Za-z0-9]+$")
                               kind:
                                 description: Kind is Secret or ConfigMap.
                                 enum:
@@ -2197,14 +2273,16 @@ spec:
                                 - ConfigMap
                                 type: string
                               name:
+                                allOf:
+                                - anyOf:
+                                  - enum:
+                                    - write a name of lower-case letters, digits,
+                                      hyphens and dots, with a letter or digit at
+                                      both ends and without a namespace
+                                  - pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
                                 description: Name of the object in the tenant's namespace.
                                 maxLength: 253
                                 type: string
-                                x-kubernetes-validations:
-                                - message: write a name of lower-case letters, digits,
-                                    hyphens and dots, with a letter or digit at both
-                                    ends and without a namespace
-                                  rule: self.matches("^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$")
                             required:
                             - key
                             - kind
@@ -2549,9 +2627,9 @@ spec:
                         Default: the service is healthy while it runs.
                       properties:
                         command:
-                          description: 'Command that has to exit with 0 within ten
-                            seconds, in the runtime''s container and without a shell.
-                            Default: none.'
+                          description: 'Command that has to exit with 0 within timeoutSeconds,
+                            in the runtime''s container and without a shell. Default:
+                            none.'
                           items:
                             maxLength: 4096
                             type: string
@@ -2575,6 +2653,14 @@ spec:
                             ports.'
                           format: int32
                           maximum: 65535
+                          minimum: 1
+                          type: integer
+                        timeoutSeconds:
+                          description: |-
+                            TimeoutSeconds is how long one run of the check may take. It has no effect on a machine, or with a runtime chart before 0.7.0.
+                            Default: 10.
+                          format: int32
+                          maximum: 600
                           minimum: 1
                           type: integer
                         withinSeconds:
@@ -2786,6 +2872,56 @@ spec:
                         standard input, which keeps a shell from exiting. Default
                         false.
                       type: boolean
+                    ulimits:
+                      description: |-
+                        Ulimits are resource limits for the container's command, and for the commands of kubectl steading exec, run and ssh. A limit above
+                        the node's hard limit is lowered to that limit, and the container's log reports it. The container's command keeps the node's limits
+                        if the field command is not set and the platform cannot read the image. Default: the node's limits.
+                      items:
+                        description: A Ulimit is a resource limit of a process, in
+                          the units of setrlimit(2).
+                        properties:
+                          hard:
+                            description: Hard is the highest value to which a process
+                              may raise the soft limit, or -1 for no limit.
+                            format: int64
+                            minimum: -1
+                            type: integer
+                          name:
+                            description: Name of the limit, as in docker.
+                            enum:
+                            - core
+                            - cpu
+                            - data
+                            - fsize
+                            - locks
+                            - memlock
+                            - msgqueue
+                            - nice
+                            - nofile
+                            - nproc
+                            - rss
+                            - rtprio
+                            - rttime
+                            - sigpending
+                            - stack
+                            type: string
+                          soft:
+                            description: Soft is the limit that the kernel enforces,
+                              or -1 for no limit. It must not exceed the hard limit.
+                            format: int64
+                            minimum: -1
+                            type: integer
+                        required:
+                        - hard
+                        - name
+                        - soft
+                        type: object
+                      maxItems: 15
+                      type: array
+                      x-kubernetes-list-map-keys:
+                      - name
+                      x-kubernetes-list-type: map
                     unsetEnv:
                       description: |-
                         UnsetEnv names variables from the image or from envFrom to remove. They are removed for the service's command, its ready check,
@@ -2898,7 +3034,7 @@ spec:
                       or stores; remove ''ready'' and ''stores'', or remove ''once:
                       true'''
                     rule: '!self.?once.orValue(false) || !has(self.ready) && !has(self.stores)'
-                maxItems: 32
+                maxItems: 64
                 type: array
                 x-kubernetes-list-map-keys:
                 - name

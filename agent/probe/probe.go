@@ -5,7 +5,9 @@
 package probe
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"net"
@@ -20,16 +22,22 @@ const Command = "probe"
 // AddressVariable holds the pod's IP address. Ports are checked at that address, because other pods connect to it.
 const AddressVariable = "STEADING_POD_IP"
 
+// TimeoutVariable holds the timeout of one check in seconds. If it is unset, the timeout is ten seconds.
+const TimeoutVariable = "STEADING_READY_TIMEOUT"
+
 const (
 	// Period is how often a check runs once it has passed.
 	Period = 10 * time.Second
-	// Timeout is the longest that [Probe.Answer] can take, with a margin for a slow container.
-	Timeout = Period + checkTimeout + 10*time.Second
 
-	checkTimeout = 10 * time.Second
+	defaultTimeout = 10 * time.Second
 	// The pause between the first attempts grows from minPause to maxPause.
 	minPause, maxPause = 50 * time.Millisecond, time.Second
 )
+
+// AnswerTimeout returns the longest that [Probe.Answer] can take with the given [Probe.Timeout], with a margin for a slow container.
+func AnswerTimeout(check time.Duration) time.Duration {
+	return Period + cmp.Or(check, defaultTimeout) + 10*time.Second
+}
 
 // A Check returns nil if the container is ready.
 type Check func(context.Context) error
@@ -37,6 +45,8 @@ type Check func(context.Context) error
 // A Probe runs a check on its own schedule, independent of the kubelet's period.
 type Probe struct {
 	Check Check
+	// Timeout limits one run of the check. Default: ten seconds.
+	Timeout time.Duration
 	// Marker is the path of a file in this container. The file exists once the check has passed, and its modification time is the time of
 	// the last check.
 	Marker string
@@ -72,9 +82,14 @@ func (p Probe) first(ctx context.Context) error {
 }
 
 func (p Probe) check(ctx context.Context) error {
-	ctx, cancel := context.WithTimeout(ctx, checkTimeout)
+	timeout := cmp.Or(p.Timeout, defaultTimeout)
+	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	return p.Check(ctx)
+	err := p.Check(ctx)
+	if err != nil && errors.Is(ctx.Err(), context.DeadlineExceeded) {
+		return fmt.Errorf("the check did not finish within %s: make it faster, or raise ready.timeoutSeconds", timeout)
+	}
+	return err
 }
 
 // mark sets the marker file's modification time to now, and creates the file if needed. It ignores errors: without the marker, the check

@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 )
@@ -24,7 +25,7 @@ func TestACheckRunsOftenUntilItPassesAndSeldomAfterwards(t *testing.T) {
 			return nil
 		},
 	}
-	if err := p.Answer(t.Context()); err == nil || now.Sub(start) > Timeout-checkTimeout {
+	if err := p.Answer(t.Context()); err == nil || now.Sub(start) > AnswerTimeout(0)-defaultTimeout {
 		t.Fatalf("a server that is not up yet: %v after %s", err, now.Sub(start))
 	}
 	if err := p.Answer(t.Context()); err != nil || now.Sub(start) > 14*time.Second {
@@ -36,6 +37,29 @@ func TestACheckRunsOftenUntilItPassesAndSeldomAfterwards(t *testing.T) {
 		if err := p.Answer(t.Context()); (err == nil) != want || runs != 1 || now.Sub(before) != Period {
 			t.Errorf("%d checks in %s gave %v, want one in %s that passes: %t", runs, now.Sub(before), err, Period, want)
 		}
+	}
+}
+
+func TestACheckGetsItsTimeoutAndReportsExceedingIt(t *testing.T) {
+	now := time.Now()
+	p := Probe{Marker: filepath.Join(t.TempDir(), "passed"), Now: func() time.Time { return now }, Sleep: func(time.Duration) { now = now.Add(Period) }}
+	p.Timeout = time.Millisecond
+	p.Check = func(ctx context.Context) error {
+		<-ctx.Done()
+		return errors.New("signal: killed")
+	}
+	if err := p.Answer(t.Context()); err == nil || !strings.Contains(err.Error(), "did not finish within 1ms") {
+		t.Errorf("a check that hangs gives %v", err)
+	}
+	p.Timeout = time.Hour
+	p.Check = func(ctx context.Context) error {
+		if deadline, _ := ctx.Deadline(); time.Until(deadline) < 30*time.Minute {
+			return errors.New("the deadline is too early")
+		}
+		return nil
+	}
+	if err := p.Answer(t.Context()); err != nil {
+		t.Error(err)
 	}
 }
 

@@ -26,6 +26,7 @@ const (
 	RunCommand      = "run"
 	HandOverCommand = "hand-over"
 	UnsetCommand    = "unset"
+	UlimitCommand   = "ulimit"
 )
 
 // Paths in the containers.
@@ -59,6 +60,8 @@ const (
 	UserVariable = "STEADING_USER"
 	// UnsetVariable lists the variables that the agent removes before it does anything else, separated by spaces.
 	UnsetVariable = "STEADING_UNSET"
+	// UlimitsVariable holds the container's [Ulimits], encoded by [Argument].
+	UlimitsVariable = "STEADING_ULIMITS"
 	// ExpandVariable lists the variables that a readiness probe's command may reference as $(NAME), separated by commas.
 	ExpandVariable = "STEADING_EXPAND"
 )
@@ -121,6 +124,18 @@ type Link struct {
 	Aliases map[string][]string `json:"aliases,omitempty"`
 	// Local maps a hostname to the ports on 127.0.0.1 that are forwarded to it.
 	Local map[string][]int32 `json:"local,omitempty"`
+	// Resolver is true if the pod answers DNS queries at the IP address of docker's resolver.
+	Resolver bool `json:"resolver,omitempty"`
+}
+
+// Ulimits are the resource limits of a container's processes.
+type Ulimits []Ulimit
+
+// A Ulimit is a resource limit, named as in docker. The value -1 means no limit.
+type Ulimit struct {
+	Name string `json:"name"`
+	Soft int64  `json:"soft"`
+	Hard int64  `json:"hard"`
 }
 
 // HoldExpiry is the age at which a hold that has not begun is considered abandoned. A pod may take that long to pull its image.
@@ -138,14 +153,14 @@ type OneOff struct {
 	WorkingDir string `json:"workingDir,omitempty"`
 }
 
-// Argument encodes a [Plan], a [Start], a [Link], a [OneOff] or [Hooks] for the agent's command line.
-func Argument[T Plan | Start | Link | OneOff | Hooks](v T) string {
+// Argument encodes a [Plan], a [Start], a [Link], a [OneOff], [Hooks] or [Ulimits] for the agent's command line.
+func Argument[T Plan | Start | Link | OneOff | Hooks | Ulimits](v T) string {
 	raw, _ := json.Marshal(v) //nolint:errchkjson // These types contain only values that JSON can encode.
 	return string(raw)
 }
 
 // Parse reads an [Argument].
-func Parse[T Plan | Start | Link | OneOff | Hooks](argument string) (v T, _ error) {
+func Parse[T Plan | Start | Link | OneOff | Hooks | Ulimits](argument string) (v T, _ error) {
 	if err := json.Unmarshal([]byte(argument), &v); err != nil {
 		return v, fmt.Errorf("cannot read the agent's instructions: %w", err)
 	}

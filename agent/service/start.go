@@ -23,11 +23,14 @@ func (s Start) Run(ctx context.Context, dns DNS, log io.Writer) (emptied []strin
 	return nil, dns.Await(ctx, s.Wait, log)
 }
 
+// ErrCannotRun means that a command is missing or cannot be executed.
+var ErrCannotRun = errors.New("cannot run the command")
+
 // Become replaces the process with the command. It returns only if that fails.
 func Become(command []string) error {
 	program, err := exec.LookPath(command[0])
 	if err == nil || errors.Is(err, exec.ErrDot) {
 		err = syscall.Exec(program, command, os.Environ()) //nolint:gosec // The claim's own command, in its own container.
 	}
-	return fmt.Errorf("cannot run the command: %w", err)
+	return fmt.Errorf("%w: %w", ErrCannotRun, err)
 }

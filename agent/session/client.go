@@ -14,6 +14,20 @@ import (
 // ErrConnectionLost means that the connection closed before the command's exit code arrived.
 var ErrConnectionLost = errors.New("the connection closed before the command exited, so the command's input and output may be incomplete")
 
+// A StartError is the agent's message about a command that it could not start.
+type StartError string
+
+func (e StartError) Error() string { return string(e) }
+
+// Code returns the exit code that a shell or docker would report: 127 if the command is missing, and otherwise 126. It examines the message,
+// because the agents of earlier releases send nothing else.
+func (e StartError) Code() int {
+	if strings.Contains(string(e), "executable file not found") || strings.Contains(string(e), "no such file or directory") {
+		return 127
+	}
+	return 126
+}
+
 // A Command is a command line to run, and its streams.
 type Command struct {
 	// Args is the command line. The first element is looked up in the container's PATH.
@@ -143,7 +157,7 @@ func open(conn ssh.Conn, command Command) (ssh.Channel, <-chan *ssh.Request, err
 	}
 	channel, requests, err := conn.OpenChannel(commandChannel, ssh.Marshal(o))
 	if refused, ok := errors.AsType[*ssh.OpenChannelError](err); ok {
-		return nil, nil, errors.New(refused.Message)
+		return nil, nil, StartError(refused.Message)
 	}
 	if err != nil {
 		return nil, nil, ErrConnectionLost

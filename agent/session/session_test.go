@@ -229,6 +229,17 @@ func TestHowACommandEnds(t *testing.T) {
 	}
 }
 
+func TestACommandThatCannotStartHasDockersExitCode(t *testing.T) {
+	for program, want := range map[string]int{"no-such-program": 127, "/no/such/program": 127, os.DevNull: 126, os.TempDir(): 126} {
+		c := script("")
+		c.Args = []string{program}
+		_, err := startAgent(t, heartbeat).client.Run(t.Context(), c)
+		if failed, ok := errors.AsType[StartError](err); !ok || failed.Code() != want {
+			t.Errorf("%s: got %v, want the code %d", program, err, want)
+		}
+	}
+}
+
 func TestACutUploadIsNoEndOfInput(t *testing.T) {
 	a, c := startAgent(t, heartbeat), script(`echo $$ >pid; cat >part; echo >whole`)
 	input, typed := io.Pipe()

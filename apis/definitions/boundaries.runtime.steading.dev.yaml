@@ -224,6 +224,8 @@ schema:
                 type: object
               maxItems: 64
               type: array
+            pods:
+              type: integer
             proxy:
               properties:
                 hosts:

@@ -165,6 +165,7 @@ schema:
                         asked:
                           type: string
                         cpu: {}
+                        linkCPU: {}
                         memory: {}
                         name:
                           type: string

@@ -397,6 +397,7 @@ schema:
                           asked:
                             type: string
                           cpu: {}
+                          linkCPU: {}
                           memory: {}
                           name:
                             type: string

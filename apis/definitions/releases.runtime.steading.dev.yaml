@@ -271,8 +271,10 @@ schema:
                             - Completed
                             type: string
                         type: object
-                      maxItems: 32
+                      maxItems: 64
                       type: array
+                    dockerResolver:
+                      type: boolean
                     env:
                       items:
                         properties:
@@ -517,6 +519,10 @@ schema:
                           maximum: 65535
                           minimum: 1
                           type: integer
+                        timeoutSeconds:
+                          maximum: 600
+                          minimum: 1
+                          type: integer
                         withinSeconds:
                           maximum: 1500
                           minimum: 1
@@ -605,6 +611,36 @@ schema:
                             type: string
                         type: object
                       maxItems: 4
+                      type: array
+                    ulimits:
+                      items:
+                        properties:
+                          hard:
+                            minimum: -1
+                            type: integer
+                          name:
+                            enum:
+                            - core
+                            - cpu
+                            - data
+                            - fsize
+                            - locks
+                            - memlock
+                            - msgqueue
+                            - nice
+                            - nofile
+                            - nproc
+                            - rss
+                            - rtprio
+                            - rttime
+                            - sigpending
+                            - stack
+                            type: string
+                          soft:
+                            minimum: -1
+                            type: integer
+                        type: object
+                      maxItems: 15
                       type: array
                     user:
                       maxLength: 65

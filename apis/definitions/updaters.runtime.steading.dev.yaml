@@ -110,7 +110,7 @@ schema:
                     - Claim
                     type: string
                 type: object
-              maxItems: 49
+              maxItems: 81
               type: array
           type: object
         managementPolicies:

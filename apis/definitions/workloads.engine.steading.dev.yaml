@@ -123,6 +123,10 @@ schema:
                       maximum: 65535
                       minimum: 1
                       type: integer
+                    timeoutSeconds:
+                      maximum: 600
+                      minimum: 1
+                      type: integer
                     withinSeconds:
                       maximum: 1500
                       minimum: 1

@@ -452,8 +452,10 @@ schema:
                     - Completed
                     type: string
                 type: object
-              maxItems: 32
+              maxItems: 64
               type: array
+            dockerResolver:
+              type: boolean
             env:
               items:
                 properties:
@@ -698,6 +700,10 @@ schema:
                   maximum: 65535
                   minimum: 1
                   type: integer
+                timeoutSeconds:
+                  maximum: 600
+                  minimum: 1
+                  type: integer
                 withinSeconds:
                   maximum: 1500
                   minimum: 1
@@ -787,6 +793,36 @@ schema:
                 type: object
               maxItems: 4
               type: array
+            ulimits:
+              items:
+                properties:
+                  hard:
+                    minimum: -1
+                    type: integer
+                  name:
+                    enum:
+                    - core
+                    - cpu
+                    - data
+                    - fsize
+                    - locks
+                    - memlock
+                    - msgqueue
+                    - nice
+                    - nofile
+                    - nproc
+                    - rss
+                    - rtprio
+                    - rttime
+                    - sigpending
+                    - stack
+                    type: string
+                  soft:
+                    minimum: -1
+                    type: integer
+                type: object
+              maxItems: 15
+              type: array
             user:
               maxLength: 65
               type: string
@@ -832,8 +868,10 @@ schema:
                       - Completed
                       type: string
                   type: object
-                maxItems: 32
+                maxItems: 64
                 type: array
+              dockerResolver:
+                type: boolean
               env:
                 items:
                   properties:
@@ -1076,6 +1114,10 @@ schema:
                     maximum: 65535
                     minimum: 1
                     type: integer
+                  timeoutSeconds:
+                    maximum: 600
+                    minimum: 1
+                    type: integer
                   withinSeconds:
                     maximum: 1500
                     minimum: 1
@@ -1184,6 +1226,36 @@ schema:
                 type: array
               terminal:
                 type: boolean
+              ulimits:
+                items:
+                  properties:
+                    hard:
+                      minimum: -1
+                      type: integer
+                    name:
+                      enum:
+                      - core
+                      - cpu
+                      - data
+                      - fsize
+                      - locks
+                      - memlock
+                      - msgqueue
+                      - nice
+                      - nofile
+                      - nproc
+                      - rss
+                      - rtprio
+                      - rttime
+                      - sigpending
+                      - stack
+                      type: string
+                    soft:
+                      minimum: -1
+                      type: integer
+                  type: object
+                maxItems: 15
+                type: array
               unsetEnv:
                 items:
                   maxLength: 128
@@ -1222,7 +1294,7 @@ schema:
                 maxLength: 255
                 type: string
             type: object
-          maxItems: 32
+          maxItems: 64
           type: array
         sharedWith:
           items:

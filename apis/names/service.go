@@ -42,6 +42,8 @@ const (
 	AnnotationEntrypoints = "steading.dev/entrypoints"
 	// AnnotationComposeSources on an Environment records, as JSON, from which compose files kubectl steading up has read each service.
 	AnnotationComposeSources = "steading.dev/compose-sources"
+	// AnnotationComposeVolumes on an Environment records, as JSON, which name each volume of the compose file had when it was first used.
+	AnnotationComposeVolumes = "steading.dev/compose-volumes"
 	// AnnotationLeaders on a Deployment lists container names, separated by spaces. When the pod of one of these containers is replaced,
 	// this Deployment's pod is replaced too.
 	AnnotationLeaders = "steading.dev/leaders"

@@ -41,6 +41,28 @@ type Common struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=8
 	PreStop []LifecycleHook `json:"preStop,omitempty"`
+
+	// Ulimits are resource limits for the container's command, and for the commands of kubectl steading exec, run and ssh. A limit above
+	// the node's hard limit is lowered to that limit, and the container's log reports it. The container's command keeps the node's limits
+	// if the field command is not set and the platform cannot read the image. Default: the node's limits.
+	// +optional
+	// +listType=map
+	// +listMapKey=name
+	// +kubebuilder:validation:MaxItems=15
+	Ulimits []Ulimit `json:"ulimits,omitempty"`
+}
+
+// A Ulimit is a resource limit of a process, in the units of setrlimit(2).
+type Ulimit struct {
+	// Name of the limit, as in docker.
+	// +kubebuilder:validation:Enum=core;cpu;data;fsize;locks;memlock;msgqueue;nice;nofile;nproc;rss;rtprio;rttime;sigpending;stack
+	Name string `json:"name"`
+	// Soft is the limit that the kernel enforces, or -1 for no limit. It must not exceed the hard limit.
+	// +kubebuilder:validation:Minimum=-1
+	Soft int64 `json:"soft"`
+	// Hard is the highest value to which a process may raise the soft limit, or -1 for no limit.
+	// +kubebuilder:validation:Minimum=-1
+	Hard int64 `json:"hard"`
 }
 
 // A LifecycleHook is a command that runs in a container in addition to the container's own command.
@@ -186,10 +208,10 @@ func servicesOf(containers []Container) (all []Service) {
 	return all
 }
 
-// Linked reports whether the service's pod needs the link sidecar. The sidecar is needed if the service sets localhost, or if any of
-// members has an alias that is not a valid name in the cluster's DNS.
+// Linked reports whether the service's pod needs the link sidecar. The sidecar is needed if the service sets localhost or
+// dockerResolver, or if any of members has an alias that is not a valid name in the cluster's DNS.
 func (s Service) Linked(members []Service) bool {
-	return len(s.Localhost) > 0 || slices.ContainsFunc(members, func(m Service) bool {
+	return len(s.Localhost) > 0 || s.DockerResolver || slices.ContainsFunc(members, func(m Service) bool {
 		return slices.ContainsFunc(m.Aliases, func(alias string) bool { return !InClusterDNS(alias) })
 	})
 }

@@ -92,7 +92,7 @@ type EnvironmentSpec struct {
 	// spec.size with the runtime. If neither spec.version nor spec.runtime.image is set, the environment consists only of the services. A
 	// change must be admitted again, restarts only the affected services, and is rolled back as a whole if it fails. Default: none.
 	// +optional
-	// +kubebuilder:validation:MaxItems=32
+	// +kubebuilder:validation:MaxItems=64
 	// +listType=map
 	// +listMapKey=name
 	Services []Service `json:"services,omitempty"`

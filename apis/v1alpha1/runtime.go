@@ -139,7 +139,7 @@ type ReadyCheck struct {
 	// +kubebuilder:validation:MaxLength=512
 	// +kubebuilder:validation:XValidation:rule="self.matches('^/[!-~]*$')",message="write a path such as /healthz, without host and spaces"
 	Path string `json:"path,omitempty"`
-	// Command that has to exit with 0 within ten seconds, in the runtime's container and without a shell. Default: none.
+	// Command that has to exit with 0 within timeoutSeconds, in the runtime's container and without a shell. Default: none.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
@@ -152,6 +152,12 @@ type ReadyCheck struct {
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=1500
 	WithinSeconds int32 `json:"withinSeconds,omitempty"`
+	// TimeoutSeconds is how long one run of the check may take. It has no effect on a machine, or with a runtime chart before 0.7.0.
+	// Default: 10.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=600
+	TimeoutSeconds int32 `json:"timeoutSeconds,omitempty"`
 }
 
 // Check returns the runtime's ready check with its defaults, or nil.

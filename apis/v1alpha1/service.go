@@ -9,7 +9,11 @@ import (
 
 // Limits of spec.services. The kubebuilder markers on the fields repeat these numbers.
 const (
-	// MostServices is how many services an environment may have.
+	// MaxServices is how many services an environment may have.
+	MaxServices = 64
+	// MostServices is how many services an environment could have before v0.7.0.
+	//
+	// Deprecated: Use [MaxServices].
 	MostServices = 32
 	// MostVolumes is how many volumes its services may have together.
 	MostVolumes = 32
@@ -248,7 +252,7 @@ type Links struct {
 	// +optional
 	// +listType=map
 	// +listMapKey=service
-	// +kubebuilder:validation:MaxItems=32
+	// +kubebuilder:validation:MaxItems=64
 	DependsOn []Dependency `json:"dependsOn,omitempty"`
 
 	// Localhost names services whose ports are also reachable at this container's 127.0.0.1, as if they shared a network. Default: none.
@@ -257,6 +261,12 @@ type Links struct {
 	// +kubebuilder:validation:MaxItems=8
 	// +kubebuilder:validation:items:MaxLength=30
 	Localhost []string `json:"localhost,omitempty"`
+
+	// DockerResolver runs a DNS server at this container's 127.0.0.11, the IP address of docker's resolver. It resolves the exact names and
+	// aliases of the services, and forwards other queries to the pod's nameserver. Use it for servers such as nginx that do not read
+	// /etc/resolv.conf. Default false.
+	// +optional
+	DockerResolver bool `json:"dockerResolver,omitempty"`
 
 	// Mounts lists the volumes, and the folders of the cloned spec.repository, that this container mounts. Default: none.
 	// +optional

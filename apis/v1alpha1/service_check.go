@@ -32,7 +32,7 @@ func (s EnvironmentSpec) ServiceProblems(tenant string) []string {
 		c.hosts[m.Name] = m.Name
 	}
 	for _, m := range c.members {
-		for _, check := range []func(Service){c.names, c.order, c.localhost, c.mounts, c.variables, c.stores, c.hooks, c.extraHosts, c.restart} {
+		for _, check := range []func(Service){c.names, c.order, c.localhost, c.mounts, c.variables, c.stores, c.hooks, c.extraHosts, c.ulimits, c.restart} {
 			check(m)
 		}
 	}
@@ -91,6 +91,9 @@ func (c *serviceCheck) runtime() {
 	}
 	if len(c.spec.Services)+len(c.spec.Volumes) == 0 && len(r.Aliases)+len(r.DependsOn)+len(r.Localhost)+len(r.Mounts) > 0 {
 		c.refuse(runtime, "the fields aliases, dependsOn, localhost and mounts need spec.services or spec.volumes: add a service or a volume, or remove these fields")
+	}
+	if len(c.spec.Services)+len(c.spec.Volumes) == 0 && r.DockerResolver {
+		c.refuse(runtime, "the field dockerResolver needs spec.services: add a service, or remove the field")
 	}
 }
 
@@ -252,6 +255,14 @@ func (c *serviceCheck) extraHosts(m Service) {
 	for _, h := range m.ExtraHosts {
 		if address, err := netip.ParseAddr(h.IP); err != nil || address.Zone() != "" || address.Is4In6() {
 			c.refuse(m, "%q is not an IP address: correct the entry of %s in extraHosts", h.IP, h.Name)
+		}
+	}
+}
+
+func (c *serviceCheck) ulimits(m Service) {
+	for _, u := range m.Ulimits {
+		if u.Hard >= 0 && (u.Soft < 0 || u.Soft > u.Hard) {
+			c.refuse(m, "the soft limit of %s exceeds its hard limit: correct the entry in ulimits", u.Name)
 		}
 	}
 }

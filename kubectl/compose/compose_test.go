@@ -327,7 +327,7 @@ secrets: {gone: {file: gone.txt}, outer: {external: true}}
 
 func TestLimits(t *testing.T) {
 	many := "services:\n"
-	for i := range steading.MostServices + 1 {
+	for i := range steading.MaxServices + 1 {
 		many += fmt.Sprintf("  s%d: {image: x}\n", i) //nolint:perfsprint // A short loop.
 	}
 	translate(t, files{"compose.yaml": many}).want(t, Refused, "there are 33 services, but an environment may have at most 32")

@@ -86,7 +86,7 @@ func Load(ctx context.Context, s Source) (*Project, error) {
 
 // ClassifyBinds classifies the bind mounts by inspecting their sources. [Load] calls it. Call it again after the project's files have changed.
 func (p *Project) ClassifyBinds(ctx context.Context) {
-	if len(p.Services) <= steading.MostServices { // Larger projects are rejected without reading their directories.
+	if len(p.Services) <= steading.MaxServices { // Larger projects are rejected without reading their directories.
 		p.classifyBinds(ctx)
 	}
 }

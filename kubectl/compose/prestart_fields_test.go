@@ -15,7 +15,7 @@ import (
 func TestPreStartHookInheritsEachFieldOfItsService(t *testing.T) {
 	notInherited := []string{
 		// These fields are translated from the hook's keys, into which compose-go has copied the service's keys.
-		"Command", "Args", "WorkingDir", "User", "Env", "UnsetEnv", "Init", "Terminal", "StopTimeoutSeconds",
+		"Command", "Args", "WorkingDir", "User", "Env", "UnsetEnv", "Init", "Terminal", "StopTimeoutSeconds", "Ulimits", "DockerResolver",
 		// These fields are the same for every hook.
 		"Once", "Retries", "Share", "DependsOn.Restart",
 		// These fields apply only to a container that keeps running, or that others connect to.

@@ -59,8 +59,8 @@ func Translate(p *Project, o Options) *Stack {
 	case len(running) == 0:
 		t.Report.Add(Refused, "", "services", "there is no service to start: add one, or enable one with --profile")
 		return t.Stack
-	case len(p.Services) > steading.MostServices:
-		t.Report.Add(Refused, "", "services", fmt.Sprintf("there are %d services, but an environment may have at most %d: disable some with a profile", len(p.Services), steading.MostServices))
+	case len(p.Services) > steading.MaxServices:
+		t.Report.Add(Refused, "", "services", fmt.Sprintf("there are %d services, but an environment may have at most %d: disable some with a profile", len(p.Services), steading.MaxServices))
 		return t.Stack
 	}
 	services := t.name(running)
@@ -161,8 +161,8 @@ func (s *service) limits() {
 
 func (t *translation) limits() {
 	slices.SortFunc(t.Spec.Volumes, func(a, b steading.Volume) int { return cmp.Compare(a.Name, b.Name) })
-	if n := len(t.Spec.Services); n > steading.MostServices {
-		t.Report.Add(Refused, "", "services", fmt.Sprintf("there are %d services including the pre_start hooks, but an environment may have at most %d: combine some hooks", n, steading.MostServices))
+	if n := len(t.Spec.Services); n > steading.MaxServices {
+		t.Report.Add(Refused, "", "services", fmt.Sprintf("there are %d services including the pre_start hooks, but an environment may have at most %d: combine some hooks", n, steading.MaxServices))
 	}
 	if n := len(t.Spec.Volumes); n > steading.MostVolumes {
 		t.Report.Add(Refused, "", "volumes", fmt.Sprintf("there are %d volumes, but an environment may have at most %d: combine some volumes, and mount their directories with volume.subpath", n, steading.MostVolumes))

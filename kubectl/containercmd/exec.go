@@ -16,6 +16,7 @@ import (
 	"k8s.io/client-go/tools/remotecommand"
 
 	"github.com/steading-dev/steading/agent/service"
+	agent "github.com/steading-dev/steading/agent/session"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/project"
@@ -141,7 +142,11 @@ func execute(ctx context.Context, streams terminal.Streams, p executor, command 
 	}
 	query := queryOf(s)
 	query["command"] = command
-	return p.exec(ctx, query, s)
+	err := p.exec(ctx, query, s)
+	if err != nil && strings.Contains(err.Error(), "OCI runtime exec failed") { // Without the agent, the container runtime starts the command.
+		return agent.StartError(err.Error())
+	}
+	return err
 }
 
 // makeRaw puts the caller's terminal into raw mode, and configures s to use a TTY. It sends the terminal's size changes to s until ctx is

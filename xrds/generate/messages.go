@@ -70,6 +70,10 @@ func explain(path string, s *extv1.JSONSchemaProps) error {
 			// Use advice instead of a CEL rule. Kubernetes 1.34 cannot bound the cost of a rule for an int-or-string value, and therefore
 			// rejects such a rule inside a list.
 			advise(s, extv1.JSONSchemaProps{Pattern: s.Pattern}, message)
+		case strings.HasPrefix(path, "spec.services[].") && strings.Contains(path, "[].from."):
+			// A rule's cost is multiplied by the maximum number of services, and of their variables or files. CEL rules for these references
+			// would exceed the schema's cost budget.
+			advise(s, extv1.JSONSchemaProps{Pattern: s.Pattern}, message)
 		default:
 			s.XValidations = append(s.XValidations, extv1.ValidationRule{Rule: "self" + matches, Message: message})
 		}

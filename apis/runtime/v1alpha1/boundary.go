@@ -47,6 +47,10 @@ type BoundaryParameters struct {
 	Namespace string `json:"namespace"`
 	// Caps are the resource limits of the namespace.
 	Caps steading.Resources `json:"caps"`
+	// Pods is the maximum number of pods in the namespace. It is set only if the services need more pods than caps allows. Default: 10 per
+	// CPU, and at least 20.
+	// +optional
+	Pods int64 `json:"pods,omitempty"`
 	// Owners are the subjects that may read objects and logs, exec and port-forward in the namespace.
 	// +optional
 	// +listType=atomic

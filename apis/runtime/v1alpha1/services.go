@@ -54,7 +54,8 @@ type ServiceRequest struct {
 	Linked bool `json:"linked,omitempty"`
 }
 
-// LinkLimits returns the limits of the container that maintains host aliases and local ports.
+// LinkLimits returns the limits of the container that maintains host aliases and local ports. In a service's pod,
+// [GrantedService.LinkCPU] replaces the CPU limit.
 func LinkLimits() steading.Resources { return *steading.MustResources("100m", "48Mi", "0") }
 
 // A GrantedService holds the CPU and memory that a service was granted from the environment's spec.size.
@@ -65,6 +66,10 @@ type GrantedService struct {
 	CPU resource.Quantity `json:"cpu"`
 	// Memory limit of its container.
 	Memory resource.Quantity `json:"memory"`
+	// LinkCPU is the CPU limit of the container that maintains the pod's host aliases and local ports. Absent if the pod has no such
+	// container. Also absent if the grant was made before v0.7.0, in which case the limit is 100m.
+	// +optional
+	LinkCPU *resource.Quantity `json:"linkCPU,omitempty"`
 	// Asked identifies the share, CPU and memory that the service requested. While this request and the environment's spec.size are
 	// unchanged, the service keeps its granted limits, provided that they still fit.
 	// +optional

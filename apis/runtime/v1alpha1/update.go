@@ -45,7 +45,7 @@ type UpdaterParameters struct {
 	Claim ClaimReference `json:"claim"`
 	// Targets in the order in which they are updated.
 	// +listType=atomic
-	// +kubebuilder:validation:MaxItems=49
+	// +kubebuilder:validation:MaxItems=81
 	Targets []UpdateTarget `json:"targets"`
 	// PullSecretRef names the tenant's pull Secret in steading-system.
 	// +optional

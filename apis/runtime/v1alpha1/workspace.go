@@ -62,6 +62,10 @@ const (
 	FeatureRetries ChartFeature = "retries"
 	// FeatureUnsetEnv means that the agent in the chart's pods removes the variables in a service's unsetEnv. It was added in chart 0.6.0.
 	FeatureUnsetEnv ChartFeature = "unset-env"
+	// FeatureUlimits means that the agent in the chart's pods applies a container's ulimits. It was added in chart 0.7.0.
+	FeatureUlimits ChartFeature = "ulimits"
+	// FeatureDockerResolver means that the agent in the chart's pods answers DNS queries at 127.0.0.11. It was added in chart 0.7.0.
+	FeatureDockerResolver ChartFeature = "docker-resolver"
 )
 
 // NeedsWorkloads reports whether a container has a field that only a chart with [FeatureWorkloads] can run.

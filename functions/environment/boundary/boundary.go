@@ -10,6 +10,10 @@ import (
 	"github.com/steading-dev/steading/functions/environment/observed"
 )
 
+// sparePods is how many pods a namespace always allows in addition to those of its services, for the runtime and the components. A service
+// may have less CPU than entitles the namespace to a pod, so the quota that follows from the size can be too low for the granted services.
+const sparePods = 5
+
 // Emit adds the Boundary once a context is granted, and keeps an existing one.
 func Emit(e *observed.Environment, behindLogin bool, out *compose.Output) error {
 	g := e.Grant()
@@ -33,6 +37,9 @@ func Emit(e *observed.Environment, behindLogin bool, out *compose.Output) error 
 		Purge:       purge(e),
 		BehindLogin: behindLogin,
 		Owners:      t.Owners,
+	}
+	if pods := int64(len(g.Workspace.GetServices())) + sparePods; pods > runtimev1.MostPods(p.Caps) {
+		p.Pods = pods
 	}
 	if t.AllowedImagesFor == runtimev1.ImageScopeAllPods {
 		p.AllowedImages = t.AllowedImages

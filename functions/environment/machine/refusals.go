@@ -46,6 +46,8 @@ func ClusterOnly(e *observed.Environment) (fields []string) {
 		{"spec.runtime.home.keepUserHome", r.Home != nil && r.Home.KeepUserHome},
 		{"spec.runtime.postStart", len(r.PostStart) > 0},
 		{"spec.runtime.preStop", len(r.PreStop) > 0},
+		{"spec.runtime.ulimits", len(r.Ulimits) > 0},
+		{"spec.runtime.dockerResolver", r.DockerResolver},
 	} {
 		if field.set {
 			fields = append(fields, field.name)

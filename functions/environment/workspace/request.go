@@ -32,6 +32,10 @@ func (w Workspace) Request() *runtimev1.WorkspaceRequest {
 		}
 	}
 	switch {
+	case slices.ContainsFunc(spec.Containers(), func(c steading.Container) bool { return c.DockerResolver }):
+		request.Feature = runtimev1.FeatureDockerResolver
+	case slices.ContainsFunc(spec.Containers(), func(c steading.Container) bool { return len(c.Ulimits) > 0 }):
+		request.Feature = runtimev1.FeatureUlimits
 	case slices.ContainsFunc(spec.Containers(), steading.Container.HasLifecycleHooks):
 		request.Feature = runtimev1.FeatureLifecycleHooks
 	case slices.ContainsFunc(spec.Services, func(s steading.Service) bool { return s.Retries != nil }):

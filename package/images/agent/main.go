@@ -18,7 +18,7 @@
 //	agent freeze ID TIME ALL     suspends the container's processes for a backup, and starts agent thaw-later ID
 //	agent thaw ID                resumes the suspended processes
 //	agent prepare-service PLAN   fills a service's volumes, and waits for its dependencies
-//	agent link LINK              maintains a service's aliases in /etc/hosts, and forwards its local ports
+//	agent link LINK              maintains a service's aliases in /etc/hosts, forwards its local ports, and serves docker's resolver
 //	agent once SECONDS COMMAND   runs the command unless it has completed for this change
 //	agent finish SECONDS COMMAND is like once, but as the init of a long-running container, which idles afterwards
 //	agent hold TIME COMMAND      waits while one-off commands run, and execs the command
@@ -26,6 +26,7 @@
 //	agent hand-over USER COMMAND makes a user of the image the home's owner, and execs the command as that user
 //	agent as USER COMMAND        execs the command as a user of the image
 //	agent unset COMMAND          execs the command without the variables in the service's unsetEnv
+//	agent ulimit COMMAND         execs the command with the container's ulimits
 //	agent rest                   idles until it is stopped
 //	agent sync [SESSION]         receives a project's files on standard input, for kubectl steading up and sync
 //	agent builder BYTES HOST...  runs BuildKit in a builder, and limits its cache to the volume's size
@@ -76,6 +77,9 @@ func main() {
 		// Write the error to the termination message. The kubelet copies it into the pod's status, from where it reaches the Environment's
 		// status.
 		_ = os.WriteFile(terminationLog, []byte(err.Error()), 0o600) //nolint:gosec // The path is fixed.
+	}
+	if failed, ok := errors.AsType[session.StartError](err); ok {
+		os.Exit(failed.Code())
 	}
 	if !errors.As(err, new(clone.NonFatalError)) {
 		os.Exit(1)
@@ -152,6 +156,8 @@ func run(ctx context.Context, args []string) error {
 		return service.As(args[1], args[2:])
 	case len(args) > 1 && args[0] == service.UnsetCommand: // main has already unset the variables.
 		return service.Become(args[1:])
+	case len(args) > 1 && args[0] == service.UlimitCommand:
+		return withUlimits(args[1:])
 	case len(args) > 0 && args[0] == filesync.Command:
 		return filesync.Serve(filesync.Mount, os.Stdin, os.Stdout)
 	case len(args) > 1 && args[0] == builder.DaemonCommand:
@@ -167,10 +173,10 @@ func run(ctx context.Context, args []string) error {
 			"session": session.Revoke, "sshd": session.Revoke, filesync.Command: syscall.SIGTERM, builder.Command: syscall.SIGTERM,
 		})
 	case len(args) > 0 && args[0] == "session":
-		_ = session.ParseAuthor(args[1:]).SetAsDefault() // On error, git asks for the author's name as usual.
+		prepareSession(args[1:])
 		return session.Serve(ctx)
 	case len(args) > 0 && args[0] == "sshd":
-		_ = session.ParseAuthor(args[1:]).SetAsDefault() // As above.
+		prepareSession(args[1:])
 		return session.ServeSSH(ctx)
 	}
 	return errors.New("the agent has " + message.NoSuchCommand + "; this binary is for Steading's internal use")

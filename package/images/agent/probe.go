@@ -35,7 +35,8 @@ func runProbe(ctx context.Context, args []string) error {
 	// includes the mount namespace, which changes on restart.
 	container, _ := os.Readlink("/proc/self/ns/mnt") // On error, the first check after a crash is delayed.
 	marker := "/dev/shm/.steading-ready-" + strings.Trim(container, "mnt:[]")
-	return probe.Probe{Check: afterSetup(then), Marker: marker, Now: time.Now, Sleep: time.Sleep}.Answer(ctx)
+	timeout, _ := time.ParseDuration(os.Getenv(probe.TimeoutVariable) + "s") // If the variable is unset, the default applies.
+	return probe.Probe{Check: afterSetup(then), Timeout: timeout, Marker: marker, Now: time.Now, Sleep: time.Sleep}.Answer(ctx)
 }
 
 func openPorts() []int32 {

@@ -4,12 +4,15 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"os/signal"
 	"syscall"
 
 	"github.com/steading-dev/steading/agent/imagevolumes"
+	"github.com/steading-dev/steading/agent/resolver"
 	"github.com/steading-dev/steading/agent/service"
+	"github.com/steading-dev/steading/agent/session"
 )
 
 var hosts = service.Hosts{Kubelet: "/etc/hosts", Own: service.HostsFile}
@@ -68,7 +71,44 @@ func link(ctx context.Context, argument string) error {
 	}
 	ctx, cancel := signal.NotifyContext(ctx, syscall.SIGTERM)
 	defer cancel()
-	return l.Run(ctx, service.OwnDNS(), hosts)
+	dns := service.OwnDNS()
+	if l.Resolver {
+		nameservers, err := resolver.NameserversIn("/etc/resolv.conf")
+		if err != nil {
+			return err
+		}
+		if err := (resolver.Server{Nameservers: nameservers, Suffix: dns.Suffix, Aliases: l.Aliases}).Listen(ctx, resolver.Address); err != nil {
+			return fmt.Errorf("cannot serve docker's resolver: %w", err)
+		}
+	}
+	return l.Run(ctx, dns, hosts)
+}
+
+// applyUlimits applies the container's ulimits, if it has any, to this process.
+func applyUlimits(log io.Writer) error {
+	argument := os.Getenv(service.UlimitsVariable)
+	if argument == "" {
+		return nil
+	}
+	limits, err := service.Parse[service.Ulimits](argument)
+	if err != nil {
+		return err
+	}
+	return limits.Apply(log)
+}
+
+func withUlimits(command []string) error {
+	if err := applyUlimits(os.Stderr); err != nil {
+		return err
+	}
+	return service.Become(command)
+}
+
+// prepareSession sets the git author and the ulimits for a user's commands. It ignores errors: git then asks for the author's name as
+// usual, and the container's own command has reported any problem with the ulimits.
+func prepareSession(author []string) {
+	_ = session.ParseAuthor(author).SetAsDefault()
+	_ = applyUlimits(io.Discard)
 }
 
 func idle(ctx context.Context) error {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/steading-dev/steading/agent/process"
 	"github.com/steading-dev/steading/agent/service"
+	"github.com/steading-dev/steading/agent/session"
 	"github.com/steading-dev/steading/agent/termination"
 )
 
@@ -120,5 +121,9 @@ func oneOff(argument string, command []string) error {
 	if err != nil {
 		return err
 	}
-	return o.Become(service.PodFolder, command)
+	err = o.Become(service.PodFolder, command)
+	if errors.Is(err, service.ErrCannotRun) {
+		return session.StartError(err.Error())
+	}
+	return err
 }

@@ -278,9 +278,9 @@ spec:
                           to be ready.
                         properties:
                           command:
-                            description: 'Command that has to exit with 0 within ten
-                              seconds, in the runtime''s container and without a shell.
-                              Default: none.'
+                            description: 'Command that has to exit with 0 within timeoutSeconds,
+                              in the runtime''s container and without a shell. Default:
+                              none.'
                             items:
                               maxLength: 4096
                               type: string
@@ -304,6 +304,14 @@ spec:
                               runtime''s ports.'
                             format: int32
                             maximum: 65535
+                            minimum: 1
+                            type: integer
+                          timeoutSeconds:
+                            description: |-
+                              TimeoutSeconds is how long one run of the check may take. It has no effect on a machine, or with a runtime chart before 0.7.0.
+                              Default: 10.
+                            format: int32
+                            maximum: 600
                             minimum: 1
                             type: integer
                           withinSeconds:

@@ -557,6 +557,12 @@ spec:
                     maxItems: 64
                     type: array
                     x-kubernetes-list-type: atomic
+                  pods:
+                    description: |-
+                      Pods is the maximum number of pods in the namespace. It is set only if the services need more pods than caps allows. Default: 10 per
+                      CPU, and at least 20.
+                    format: int64
+                    type: integer
                   proxy:
                     description: Proxy contains further settings of the egress proxy.
                       It applies only if network.egress is set.

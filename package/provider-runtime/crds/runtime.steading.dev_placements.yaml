@@ -1004,6 +1004,15 @@ spec:
                                   description: CPU limit of its container.
                                   pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                                   x-kubernetes-int-or-string: true
+                                linkCPU:
+                                  anyOf:
+                                  - type: integer
+                                  - type: string
+                                  description: |-
+                                    LinkCPU is the CPU limit of the container that maintains the pod's host aliases and local ports. Absent if the pod has no such
+                                    container. Also absent if the grant was made before v0.7.0, in which case the limit is 100m.
+                                  pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                                  x-kubernetes-int-or-string: true
                                 memory:
                                   anyOf:
                                   - type: integer

@@ -629,11 +629,17 @@ spec:
                               required:
                               - service
                               type: object
-                            maxItems: 32
+                            maxItems: 64
                             type: array
                             x-kubernetes-list-map-keys:
                             - service
                             x-kubernetes-list-type: map
+                          dockerResolver:
+                            description: |-
+                              DockerResolver runs a DNS server at this container's 127.0.0.11, the IP address of docker's resolver. It resolves the exact names and
+                              aliases of the services, and forwards other queries to the pod's nameserver. Use it for servers such as nginx that do not read
+                              /etc/resolv.conf. Default false.
+                            type: boolean
                           env:
                             description: 'Env are the runtime''s environment variables.
                               They override those of envFrom. Default: none.'
@@ -1139,8 +1145,8 @@ spec:
                             properties:
                               command:
                                 description: 'Command that has to exit with 0 within
-                                  ten seconds, in the runtime''s container and without
-                                  a shell. Default: none.'
+                                  timeoutSeconds, in the runtime''s container and
+                                  without a shell. Default: none.'
                                 items:
                                   maxLength: 4096
                                   type: string
@@ -1164,6 +1170,14 @@ spec:
                                   the runtime''s ports.'
                                 format: int32
                                 maximum: 65535
+                                minimum: 1
+                                type: integer
+                              timeoutSeconds:
+                                description: |-
+                                  TimeoutSeconds is how long one run of the check may take. It has no effect on a machine, or with a runtime chart before 0.7.0.
+                                  Default: 10.
+                                format: int32
+                                maximum: 600
                                 minimum: 1
                                 type: integer
                               withinSeconds:
@@ -1344,6 +1358,58 @@ spec:
                             maxItems: 4
                             type: array
                             x-kubernetes-list-type: atomic
+                          ulimits:
+                            description: |-
+                              Ulimits are resource limits for the container's command, and for the commands of kubectl steading exec, run and ssh. A limit above
+                              the node's hard limit is lowered to that limit, and the container's log reports it. The container's command keeps the node's limits
+                              if the field command is not set and the platform cannot read the image. Default: the node's limits.
+                            items:
+                              description: A Ulimit is a resource limit of a process,
+                                in the units of setrlimit(2).
+                              properties:
+                                hard:
+                                  description: Hard is the highest value to which
+                                    a process may raise the soft limit, or -1 for
+                                    no limit.
+                                  format: int64
+                                  minimum: -1
+                                  type: integer
+                                name:
+                                  description: Name of the limit, as in docker.
+                                  enum:
+                                  - core
+                                  - cpu
+                                  - data
+                                  - fsize
+                                  - locks
+                                  - memlock
+                                  - msgqueue
+                                  - nice
+                                  - nofile
+                                  - nproc
+                                  - rss
+                                  - rtprio
+                                  - rttime
+                                  - sigpending
+                                  - stack
+                                  type: string
+                                soft:
+                                  description: Soft is the limit that the kernel enforces,
+                                    or -1 for no limit. It must not exceed the hard
+                                    limit.
+                                  format: int64
+                                  minimum: -1
+                                  type: integer
+                              required:
+                              - hard
+                              - name
+                              - soft
+                              type: object
+                            maxItems: 15
+                            type: array
+                            x-kubernetes-list-map-keys:
+                            - name
+                            x-kubernetes-list-type: map
                           user:
                             description: 'User that runs the command, in docker''s
                               format: 1000, 1000:1000 or node. Default: the image''s

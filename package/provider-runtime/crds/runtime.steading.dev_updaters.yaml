@@ -274,7 +274,7 @@ spec:
                       - settings
                       - source
                       type: object
-                    maxItems: 49
+                    maxItems: 81
                     type: array
                     x-kubernetes-list-type: atomic
                 required:

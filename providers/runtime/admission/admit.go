@@ -83,7 +83,7 @@ func (d *decider) floor(a Applicant, want steading.Resources) *v1alpha1.Refusal 
 	for i, w := range want.Amounts() {
 		if least := floor.Amounts()[i].Quantity; w.Quantity.Cmp(least) < 0 {
 			return refuse(steading.ReasonBelowFloor, "%s %s is below the %s that %s, %s short: %s",
-				w.Name, formatQuantity(w.Quantity), formatQuantity(least), d.describeFloor(a, want, w.Name), formatQuantity(minus(least, w.Quantity)), d.remedy(a, w.Name, least))
+				w.Name, formatQuantity(w.Quantity), formatQuantity(least), d.describeFloor(a, want, w.Name), formatQuantity(minus(least, w.Quantity)), d.remedy(a, w.Name, least)+a.storageAdvice(w.Name))
 		}
 	}
 	return nil
@@ -121,9 +121,11 @@ func (d *decider) describeFloor(a Applicant, want steading.Resources, resource s
 	if resource == "storage" && a.minVolume != "" {
 		overhead = fmt.Sprintf(" with the class's minimum of %s per volume", a.minVolume)
 	}
-	linked := slices.ContainsFunc(a.requestedServices().Services, func(s v1alpha1.ServiceRequest) bool { return s.Linked })
-	if q := amountOf(v1alpha1.LinkLimits(), resource); linked && !q.IsZero() {
-		overhead += fmt.Sprintf(" (%s per pod is for the sidecar that serves localhost and aliases containing an underscore or a dot)", formatQuantity(q))
+	if i := slices.IndexFunc(a.requestedServices().Services, func(s v1alpha1.ServiceRequest) bool { return s.Linked }); i >= 0 {
+		linked := a.requestedServices().Services[i]
+		if q := amountOf(a.linkOverhead(linked).Add(a.leastLink(linked)), resource); !q.IsZero() {
+			overhead += fmt.Sprintf(" (%s per pod is for the sidecar that serves localhost, docker's resolver, and aliases containing an underscore or a dot)", formatQuantity(q))
+		}
 	}
 	if i := slices.IndexFunc(a.requestedServices().Services, func(s v1alpha1.ServiceRequest) bool { return s.Name == names.SyncService }); i >= 0 {
 		if q := amountOf(leastOf(a.requestedServices().Services[i]), resource); !q.IsZero() {

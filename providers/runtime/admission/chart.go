@@ -24,6 +24,8 @@ var features = map[v1alpha1.ChartFeature]struct{ settings, since string }{
 	v1alpha1.FeatureLifecycleHooks: {"postStart and preStop", "0.6.0"},
 	v1alpha1.FeatureRetries:        {"spec.services[].retries", "0.6.0"},
 	v1alpha1.FeatureUnsetEnv:       {"spec.services[].unsetEnv", "0.6.0"},
+	v1alpha1.FeatureUlimits:        {"ulimits", "0.7.0"},
+	v1alpha1.FeatureDockerResolver: {"dockerResolver", "0.7.0"},
 }
 
 // missingFeature returns a feature that the applicant needs and the configured chart does not support, or "".

@@ -243,6 +243,7 @@ func (d *decider) evaluate(a Applicant) evaluation {
 		v.applyRules(a, d.place, d.limit, needsCluster, d.allowImage, d.resources, container)
 		return v
 	}
+	a.fixedLinks = d.keepsFixedLinks(a)
 	v.applyRules(a, d.allowBuilder, d.allowClass, d.place, d.class)
 	v.applyRules(a.withClass(v.grant.Class),
 		d.limit, d.docker, d.chartFeatures, d.workspace, d.services, d.components, d.resources, d.extendedResources, d.defaultMemory,

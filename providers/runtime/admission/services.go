@@ -67,8 +67,8 @@ func leastOf(s v1alpha1.ServiceRequest) steading.Resources {
 	return steading.MustResources(leastCPU, leastMemory, "0").Max(steading.Resources{CPU: *cmp.Or(s.CPU, none), Memory: *cmp.Or(s.Memory, none)})
 }
 
-// servicesOverhead returns the resources that the services need in addition to their own containers: the storage of volumes, LinkLimits for
-// each linked pod, and the class's per-pod overhead.
+// servicesOverhead returns the resources that the services need in addition to their own containers: the storage of volumes, the fixed
+// part of each link sidecar, and the class's per-pod overhead.
 func (a Applicant) servicesOverhead() steading.Resources {
 	stack := a.requestedServices()
 	all := steading.Resources{Storage: a.volumesStorage()}
@@ -76,9 +76,7 @@ func (a Applicant) servicesOverhead() steading.Resources {
 		all = all.Add(v1alpha1.LinkLimits())
 	}
 	for _, s := range stack.Services {
-		if all = all.Add(a.overhead); s.Linked {
-			all = all.Add(v1alpha1.LinkLimits())
-		}
+		all = all.Add(a.overhead).Add(a.linkOverhead(s))
 	}
 	return all
 }
@@ -87,7 +85,7 @@ func (a Applicant) servicesOverhead() steading.Resources {
 func (a Applicant) servicesFloor() steading.Resources {
 	all := a.servicesOverhead()
 	for _, s := range a.requestedServices().Services {
-		all = all.Add(leastOf(s))
+		all = all.Add(leastOf(s)).Add(a.leastLink(s))
 	}
 	return all
 }
@@ -120,7 +118,7 @@ func (d *decider) split(a Applicant, v *evaluation, left steading.Resources) {
 	parts := func(m measure, fixed func(v1alpha1.ServiceRequest) bool) []int64 {
 		var takers []participant
 		for i, s := range stack.Services {
-			t := participant{least: m.of(leastOf(s))}
+			t := participant{least: m.of(leastOf(s).Add(a.leastLink(s)))}
 			if !fixed(s) {
 				t.weight = weights[s.Share]
 			}
@@ -129,7 +127,7 @@ func (d *decider) split(a Applicant, v *evaluation, left steading.Resources) {
 			}
 			for _, g := range had.GetServices() {
 				if g.Name == s.Name && g.Asked == granted[i].Asked {
-					t.had = m.of(steading.Resources{CPU: g.CPU, Memory: g.Memory})
+					t.had = m.of(a.grantedPod(s, g))
 				}
 			}
 			takers = append(takers, t)
@@ -140,13 +138,18 @@ func (d *decider) split(a Applicant, v *evaluation, left steading.Resources) {
 	memories := parts(memory, func(s v1alpha1.ServiceRequest) bool { return s.Memory != nil })
 	for i, s := range stack.Services {
 		g := &granted[i]
-		g.CPU, g.Memory = *resource.NewMilliQuantity(cpus[i], resource.DecimalSI), *resource.NewQuantity(memories[i], resource.BinarySI)
+		link := min(a.linkCPU(s, cpus[i]), cpus[i]-cpu.of(leastOf(s)))
+		if link > 0 {
+			g.LinkCPU = new(millicores(link))
+		}
+		g.CPU, g.Memory = millicores(cpus[i]-link), *resource.NewQuantity(memories[i], resource.BinarySI)
 		if s.Name == names.SyncService {
 			v.step("receive the project's files with %s CPU, %s memory", &g.CPU, &g.Memory)
 			continue
 		}
 		v.step("run service %s from image %s with %s CPU, %s memory", s.Name, s.Image, &g.CPU, &g.Memory)
 	}
+	a.stepForLinks(v, granted)
 	last := len(granted)
 	w.Services, w.Share.CPU, w.Share.Memory = &granted, *resource.NewMilliQuantity(cpus[last], resource.DecimalSI), *resource.NewQuantity(memories[last], resource.BinarySI)
 	if !stack.Alone {

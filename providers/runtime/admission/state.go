@@ -116,6 +116,8 @@ type Applicant struct {
 	overhead steading.Resources
 	// minVolume is the class's minimum volume size.
 	minVolume steading.Bytes
+	// fixedLinks is true if the services' link sidecars keep the fixed limits of a grant from before v0.7.0.
+	fixedLinks bool
 }
 
 // A Candidate is a requested component with the result of its chart lookup.

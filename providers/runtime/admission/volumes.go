@@ -2,6 +2,7 @@ package admission
 
 import (
 	"cmp"
+	"fmt"
 
 	"k8s.io/apimachinery/pkg/api/resource"
 
@@ -31,4 +32,15 @@ func (a Applicant) volumesStorage() resource.Quantity {
 		}
 	}
 	return sum
+}
+
+// storageAdvice returns a sentence about how to reduce the storage of spec.volumes, to append to a refusal for the given resource. It
+// returns "" for another resource, or if there are no volumes.
+func (a Applicant) storageAdvice(resource string) string {
+	n := len(a.requestedServices().VolumeSizes)
+	if resource != "storage" || n == 0 {
+		return ""
+	}
+	return fmt.Sprintf(". The environment has %s, and a volume without a size takes %s; to need less storage, set a smaller spec.volumes[].size for each new volume",
+		count(n, "volume"), steading.DefaultVolumeSize)
 }

@@ -81,7 +81,7 @@ func quota(p v1alpha1.BoundaryParameters) *corev1.ResourceQuota {
 		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "ResourceQuota"},
 		ObjectMeta: meta(p, names.Quota),
 		Spec: corev1.ResourceQuotaSpec{Hard: withExtended(p.Class, corev1.ResourceList{
-			corev1.ResourcePods:                  *resource.NewQuantity(v1alpha1.MostPods(p.Caps), resource.DecimalSI),
+			corev1.ResourcePods:                  *resource.NewQuantity(mostPods(p), resource.DecimalSI),
 			corev1.ResourceLimitsCPU:             p.Caps.CPU,
 			corev1.ResourceLimitsMemory:          p.Caps.Memory,
 			corev1.ResourceRequestsStorage:       p.Caps.Storage,
@@ -90,6 +90,8 @@ func quota(p v1alpha1.BoundaryParameters) *corev1.ResourceQuota {
 		})},
 	}
 }
+
+func mostPods(p v1alpha1.BoundaryParameters) int64 { return max(p.Pods, v1alpha1.MostPods(p.Caps)) }
 
 // priority returns a ResourceQuota that forbids the system priority classes, whose pods could preempt the pods of other tenants.
 func priority(p v1alpha1.BoundaryParameters) *corev1.ResourceQuota {

@@ -212,7 +212,7 @@ func (e *external) countPods(ctx context.Context, p v1alpha1.BoundaryParameters)
 	for _, s := range statefulSets.Items {
 		count += int64(max(1, ptr.Deref(s.Spec.Replicas, 1)))
 	}
-	return min(count, v1alpha1.MostPods(p.Caps))
+	return min(count, mostPods(p))
 }
 
 func sidecarEvent(s v1alpha1.Sidecars) event.Event {

@@ -15,7 +15,7 @@ import (
 
 const (
 	// maxDigests limits the number of digests in a Release's status.
-	maxDigests = 32
+	maxDigests = 96
 	// tagAge is how long the result of a tag lookup is cached, even if the lookup failed.
 	tagAge = 10 * time.Minute
 )

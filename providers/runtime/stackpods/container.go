@@ -43,7 +43,7 @@ func (p *pod) stopSeconds() string { return strconv.Itoa(int(p.StopSeconds())) }
 
 // agentWrappers returns the subcommands of the in-pod agent that precede the container's command. Each subcommand execs the next.
 func (p *pod) agentWrappers() []string {
-	front := slices.Concat(p.hold(), p.unset(), p.switchUserCommand())
+	front := slices.Concat(p.hold(), p.unset(), p.ulimit(), p.switchUserCommand())
 	if len(p.Setup) > 0 {
 		records := service.OnceFolder
 		if p.IsRuntime() {
@@ -79,6 +79,13 @@ func (p *pod) unset() []string {
 		return nil
 	}
 	return []string{agent.Path, service.UnsetCommand}
+}
+
+func (p *pod) ulimit() []string {
+	if len(p.Ulimits) == 0 {
+		return nil
+	}
+	return []string{agent.Path, service.UlimitCommand}
 }
 
 func (p *pod) init() imageconfig.Init { return InitOf(p.Container, p.facts) }

@@ -31,7 +31,7 @@ type parts struct {
 	volumes []corev1.Volume
 	// mounts holds the main container's mounts. whole holds the mounts of entire volumes, for the init container that prepares the volumes.
 	mounts, whole []corev1.VolumeMount
-	// link is the sidecar that maintains host aliases and forwards local ports, if one is needed.
+	// link is the sidecar that maintains host aliases, forwards local ports and serves docker's resolver, if one is needed.
 	link []corev1.Container
 }
 
@@ -60,7 +60,7 @@ func (b builder) parts(m steading.Container) *parts {
 		p.mounts = append(p.mounts, own)
 	}
 	if m.LinkedAmong(b.containers) && (!m.IsRuntime() || !b.keepsCloneOnly()) {
-		p.addLink(b.link(m), b.agentContainer(names.LinkContainer, resources(v1alpha1.LinkLimits())))
+		p.addLink(b.link(m), b.agentContainer(names.LinkContainer, resources(b.linkLimits(m))))
 	}
 	if m.IsRuntime() { // The runtime creates the git clone, and notifies the services that wait for it.
 		p.plan.Clone = ""
@@ -124,7 +124,7 @@ func (p *parts) has(at string) bool {
 }
 
 func (b builder) link(m steading.Container) service.Link {
-	l := service.Link{Aliases: map[string][]string{}, Local: map[string][]int32{}}
+	l := service.Link{Aliases: map[string][]string{}, Local: map[string][]int32{}, Resolver: m.DockerResolver}
 	for _, other := range b.containers {
 		if odd := slices.DeleteFunc(slices.Clone(other.Aliases), steading.InClusterDNS); len(odd) > 0 {
 			l.Aliases[names.ServiceHost(other.Name)] = odd
@@ -134,6 +134,16 @@ func (b builder) link(m steading.Container) service.Link {
 		l.Local[names.ServiceHost(name)] = b.container(name).Ports
 	}
 	return l
+}
+
+func (b builder) linkLimits(m steading.Container) steading.Resources {
+	limits := v1alpha1.LinkLimits()
+	for _, g := range b.stack.Shares {
+		if g.Name == m.Name && g.LinkCPU != nil {
+			limits.CPU = *g.LinkCPU
+		}
+	}
+	return limits
 }
 
 func (p *parts) addLink(l service.Link, c corev1.Container) {

@@ -110,7 +110,7 @@ func (p *pod) commonSpec() corev1.PodSpec {
 		spec.InitContainers = []corev1.Container{install}
 		spec.Volumes = append(spec.Volumes, emptyVolume(agentVolume, corev1.EmptyDirVolumeSource{SizeLimit: new(resource.MustParse("64Mi"))}))
 	}
-	if p.customImage() { // As in Docker, let every user listen on low ports such as 80.
+	if p.customImage() || p.DockerResolver { // As in Docker, let every user listen on low ports, such as 80 or the sidecar's 53.
 		spec.SecurityContext.Sysctls = []corev1.Sysctl{{Name: "net.ipv4.ip_unprivileged_port_start", Value: "0"}}
 	}
 	if p.init() == imageconfig.Pause {

@@ -3,6 +3,7 @@ package stackpods
 import (
 	"slices"
 	"strconv"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
@@ -17,7 +18,8 @@ func (p *pod) addProbes(c *corev1.Container) {
 	case !p.customImage():
 		p.addHealthChecks(c)
 	case check != nil:
-		c.ReadinessProbe = &corev1.Probe{ProbeHandler: byAgent(probe.Command, p.probeArguments(*check)...), TimeoutSeconds: int32(probe.Timeout.Seconds()), PeriodSeconds: 1}
+		timeout := probe.AnswerTimeout(time.Duration(check.TimeoutSeconds) * time.Second)
+		c.ReadinessProbe = &corev1.Probe{ProbeHandler: byAgent(probe.Command, p.probeArguments(*check)...), TimeoutSeconds: int32(timeout.Seconds()), PeriodSeconds: 1}
 	case (len(p.Setup) > 0 || p.heldSince() != "") && !p.Once:
 		c.StartupProbe = commandStartedProbe()
 	case p.Retries != nil && !p.Once && p.isAwaitedHealthy():

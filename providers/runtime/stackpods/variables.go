@@ -27,6 +27,12 @@ func (p *pod) variables() []corev1.EnvVar {
 	if len(p.UnsetEnv) > 0 {
 		all = append(all, corev1.EnvVar{Name: service.UnsetVariable, Value: strings.Join(p.UnsetEnv, " ")})
 	}
+	if len(p.Ulimits) > 0 {
+		all = append(all, corev1.EnvVar{Name: service.UlimitsVariable, Value: p.ulimits()})
+	}
+	if check := p.Check(); check != nil && check.TimeoutSeconds > 0 {
+		all = append(all, corev1.EnvVar{Name: probe.TimeoutVariable, Value: strconv.Itoa(int(check.TimeoutSeconds))})
+	}
 	if asked := p.env.Restarts.Asked[p.Name]; asked != "" {
 		all = append(all, corev1.EnvVar{Name: service.RestartVariable, Value: literal(asked)[0]})
 	}
@@ -47,6 +53,14 @@ func (p *pod) variables() []corev1.EnvVar {
 		}
 	}
 	return all
+}
+
+func (p *pod) ulimits() string {
+	var all service.Ulimits
+	for _, u := range p.Ulimits {
+		all = append(all, service.Ulimit(u))
+	}
+	return service.Argument(all)
 }
 
 func (p *pod) checkVariables() []corev1.EnvVar {
@@ -71,6 +85,12 @@ func (p *pod) changeDigest() string {
 	s.Retries = nil
 	s.UnsetEnv = nil
 	s.PreStop = nil
+	s.Ulimits = nil
+	s.DockerResolver = false
+	if s.Ready != nil {
+		s.Ready = s.Ready.DeepCopy()
+		s.Ready.TimeoutSeconds = 0
+	}
 	return Digest(s, p.settings.Variables, p.settings.Files, p.plan.Clone)
 }
 

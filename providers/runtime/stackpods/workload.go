@@ -133,6 +133,8 @@ func (p *pod) fullStartReason() string {
 		return "a builder prepares its volume at each start"
 	case len(p.PostStart) > 0: // In a quick start, the hook would block the kubelet while the container waits for other services.
 		return "postStart needs init containers that wait for its dependencies"
+	case p.DockerResolver:
+		return "dockerResolver needs a sidecar"
 	case len(p.link) > 0:
 		return "localhost, and an alias with _ or a dot, need a sidecar"
 	case p.env.mountsWholeHome(): // The runtime could modify the copy of the in-pod agent on the home volume.

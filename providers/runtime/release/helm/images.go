@@ -10,7 +10,7 @@ import (
 )
 
 // maxRepositories is the maximum number of repositories that RepositoriesOf returns. It limits the size of the Release's status.
-const maxRepositories = 64
+const maxRepositories = 128
 
 // RepositoriesOf returns the repositories of the images in a revision's workloads and hooks, sorted. The result is never nil.
 func (c *Client) RepositoriesOf(revision int64) ([]string, error) {

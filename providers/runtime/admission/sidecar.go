@@ -1,0 +1,82 @@
+package admission
+
+import (
+	"slices"
+
+	"k8s.io/apimachinery/pkg/api/resource"
+
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+// The link sidecar of a service gets a tenth of its pod's CPU, but at least leastLinkCPU millicores and at most v1alpha1.LinkLimits. The
+// sidecar is mostly idle. A fixed low limit would still delay each start, because the limit also applies while the container is created.
+const linkDivisor, leastLinkCPU = 10, 20
+
+// linkCPU returns the millicores of a service's link sidecar, if the pod has the given millicores. It returns zero if the pod's CPU is not
+// shared with a sidecar.
+func (a Applicant) linkCPU(s v1alpha1.ServiceRequest, pod int64) int64 {
+	if !s.Linked || a.fixedLinks {
+		return 0
+	}
+	return min(max(pod/linkDivisor/cpu.step*cpu.step, leastLinkCPU), cpu.of(v1alpha1.LinkLimits()))
+}
+
+// leastLink returns the minimum share of a service's pod that its link sidecar takes.
+func (a Applicant) leastLink(s v1alpha1.ServiceRequest) steading.Resources {
+	return steading.Resources{CPU: millicores(a.linkCPU(s, cpu.of(leastOf(s))))}
+}
+
+// linkOverhead returns the resources of a service's link sidecar that do not depend on the service's share.
+func (a Applicant) linkOverhead(s v1alpha1.ServiceRequest) steading.Resources {
+	switch {
+	case !s.Linked:
+		return steading.Resources{}
+	case a.fixedLinks:
+		return v1alpha1.LinkLimits()
+	default:
+		return steading.Resources{Memory: v1alpha1.LinkLimits().Memory}
+	}
+}
+
+// keepsFixedLinks reports whether the applicant keeps the sidecars of a grant from before v0.7.0, which each have v1alpha1.LinkLimits. It
+// keeps them until its containers or its size change, because changing a limit restarts the pod.
+func (d *decider) keepsFixedLinks(a Applicant) bool {
+	granted := a.grantedWorkspace().GetServices()
+	return len(granted) > 0 && !a.workspacePending() && sameSize(a.Granted.Grant.Caps, new(d.size(a))) &&
+		!slices.ContainsFunc(granted, func(g v1alpha1.GrantedService) bool { return g.LinkCPU != nil })
+}
+
+// grantedPod returns the part of an earlier grant that a service retains, including the CPU of its sidecar. A service whose sidecar has no
+// share yet retains no CPU: its pod restarts anyway, and its earlier limit may have been lowered to make room for a fixed sidecar.
+func (a Applicant) grantedPod(s v1alpha1.ServiceRequest, g v1alpha1.GrantedService) steading.Resources {
+	pod := steading.Resources{CPU: g.CPU, Memory: g.Memory}
+	switch {
+	case g.LinkCPU != nil:
+		return pod.Add(steading.Resources{CPU: *g.LinkCPU})
+	case s.Linked && !a.fixedLinks:
+		return steading.Resources{Memory: g.Memory}
+	default:
+		return pod
+	}
+}
+
+// stepForLinks adds the total resources of the services' sidecars to the plan, if there are any.
+func (a Applicant) stepForLinks(v *evaluation, granted []v1alpha1.GrantedService) {
+	var all steading.Resources
+	pods := 0
+	for i, s := range a.requestedServices().Services {
+		if s.Linked {
+			pods++
+		}
+		all = all.Add(a.linkOverhead(s))
+		if own := granted[i].LinkCPU; own != nil {
+			all.CPU.Add(*own)
+		}
+	}
+	if pods > 0 {
+		v.step("run the sidecar for aliases, localhost and docker's resolver in %s, with %s CPU, %s memory in total", count(pods, "pod"), &all.CPU, &all.Memory)
+	}
+}
+
+func millicores(n int64) resource.Quantity { return *resource.NewMilliQuantity(n, resource.DecimalSI) }

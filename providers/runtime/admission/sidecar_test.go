@@ -1,0 +1,82 @@
+package admission
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	"k8s.io/apimachinery/pkg/api/resource"
+
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+func linkedServices(n int) (all []v1alpha1.ServiceRequest) {
+	for i := range n {
+		s := serviceOf(fmt.Sprint("s", i), steading.ShareMedium)
+		s.Linked = true
+		all = append(all, s)
+	}
+	return all
+}
+
+func TestASidecarTakesATenthOfItsPodsCPU(t *testing.T) {
+	limited := linkedServices(1)
+	limited[0].CPU = new(resource.MustParse("500m"))
+	for name, tc := range map[string]struct {
+		cpu      string
+		services []v1alpha1.ServiceRequest
+		want     string
+	}{
+		"13 services":                 {"2", linkedServices(13), "130m+20m"},
+		"57 services":                 {"4", linkedServices(57), "50m+20m"},
+		"4 services":                  {"2", linkedServices(4), "450m+40m"},
+		"at most the earlier limit":   {"2", linkedServices(1), "1890m+100m"},
+		"a service's own limit stays": {"2", limited, "500m+50m"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			a := asks("dev", sized(sizeOf(tc.cpu, "8Gi", "4Gi")))
+			if refusal := splitFor(&a, "", tc.services...); a.Granted == nil {
+				t.Fatal(refusal)
+			}
+			for _, g := range a.grantedWorkspace().GetServices() {
+				if got := fmt.Sprintf("%s+%s", &g.CPU, g.LinkCPU); got != tc.want {
+					t.Fatalf("%s gets %s, want %s", g.Name, got, tc.want)
+				}
+			}
+		})
+	}
+}
+
+func TestARefusalForStorageExplainsHowToNeedLess(t *testing.T) {
+	a := asks("dev", sized(sizeOf("1", "1Gi", "5Gi")))
+	a.Request.Workspace = &v1alpha1.WorkspaceRequest{Digest: "1", Services: &v1alpha1.ServicesRequest{
+		Alone: true, Storage: resource.MustParse("4Gi"), VolumeSizes: []steading.Bytes{"2Gi", "2Gi"},
+	}}
+	refusal := Decide(tenant(with(a)))[0].Refusal
+	if refusal == nil || !strings.Contains(refusal.Message, "has 2 volumes, and a volume without a size takes 2Gi; to need less storage, set") {
+		t.Errorf("the refusal is %v", refusal)
+	}
+}
+
+func TestSidecarsOfAnEarlierReleaseKeepTheirLimitUntilTheServicesChange(t *testing.T) {
+	a := asks("dev", sized(sizeOf("2", "4Gi", "4Gi")))
+	splitFor(&a, "", linkedServices(13)...)
+	earlier := a.grantedWorkspace().GetServices()
+	for i := range earlier {
+		earlier[i].CPU, earlier[i].LinkCPU = resource.MustParse("50m"), nil
+	}
+	a.Granted.Request = v1alpha1.Request{} // Force a new decision, as a change of a component does.
+	splitFor(&a, "", linkedServices(13)...)
+	if a.Granted.Request.Workspace == nil {
+		t.Fatal("the request was not decided again")
+	}
+	if diff := cmp.Diff(earlier, a.grantedWorkspace().GetServices()); diff != "" {
+		t.Errorf("unchanged services would restart:\n%s", diff)
+	}
+	splitFor(&a, "", linkedServices(12)...)
+	if g := a.grantedWorkspace().GetServices()[0]; g.CPU.String() != "140m" || g.LinkCPU.String() != "20m" {
+		t.Errorf("after a change, a service gets %s and its sidecar %s", &g.CPU, g.LinkCPU)
+	}
+}
