@@ -400,7 +400,7 @@ spec:
   selector:
     app.kubernetes.io/instance: acme-devops
     app.kubernetes.io/name: service
-    steading.dev/revision: b5fe343a74fa05a8c66c0773
+    steading.dev/revision: 326b0438894ebc8f4ebe1f49
     steading.dev/service: db
 ---
 apiVersion: v1
@@ -479,7 +479,7 @@ metadata:
       from its registry: ask the operator for a pull Secret'
     steading.dev/image-facts: '{"image":"postgres:17","volumes":["/var/lib/postgresql/data"],"cmd":["postgres"]}'
     steading.dev/needs: ""
-    steading.dev/template: c6d909e36e31e861878481fb
+    steading.dev/template: 6bef7ede7a78ed3dac2a9bd9
   labels:
     app.kubernetes.io/instance: acme-devops
     app.kubernetes.io/name: service
@@ -503,11 +503,11 @@ spec:
       annotations:
         kubectl.kubernetes.io/default-container: service
         steading.dev/memory: 1Gi
-        steading.dev/preparation: aa1330ac72afad5f72591016
+        steading.dev/preparation: 1d3d6c776a8c7ad0bd4789ae
       labels:
         app.kubernetes.io/instance: acme-devops
         app.kubernetes.io/name: service
-        steading.dev/revision: b5fe343a74fa05a8c66c0773
+        steading.dev/revision: 326b0438894ebc8f4ebe1f49
         steading.dev/service: db
     spec:
       affinity:
@@ -659,7 +659,7 @@ metadata:
   annotations:
     steading.dev/full-start: localhost, and an alias with _ or a dot, need a sidecar
     steading.dev/needs: acme-devops-service-db
-    steading.dev/template: 1b61cf1bcfbd339d15fee3e6
+    steading.dev/template: 0cc6176e2dc9e21f91899f92
   labels:
     app.kubernetes.io/component: devops
     app.kubernetes.io/instance: acme-devops
@@ -684,7 +684,7 @@ spec:
     metadata:
       annotations:
         kubectl.kubernetes.io/default-container: devops
-        steading.dev/preparation: 1b091e1f7e1851fd107349dc
+        steading.dev/preparation: 98c5666f12a9c9e1f8702c40
       labels:
         app.kubernetes.io/instance: acme-devops
         app.kubernetes.io/name: runtime
