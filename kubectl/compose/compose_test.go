@@ -330,7 +330,7 @@ func TestLimits(t *testing.T) {
 	for i := range steading.MaxServices + 1 {
 		many += fmt.Sprintf("  s%d: {image: x}\n", i) //nolint:perfsprint // A short loop.
 	}
-	translate(t, files{"compose.yaml": many}).want(t, Refused, "there are 33 services, but an environment may have at most 32")
+	translate(t, files{"compose.yaml": many}).want(t, Refused, "there are 65 services, but an environment may have at most 64")
 	translate(t, files{"compose.yaml": "services: {a: {image: x, profiles: [p]}}"}).want(t, Refused, "--profile")
 	translate(t, files{
 		"compose.yaml": "{services: {a: {image: x, secrets: [big]}}, secrets: {big: {file: big}}}", "big": strings.Repeat("x", 1<<20),
@@ -353,7 +353,7 @@ func TestEachStatedLimitIsExact(t *testing.T) {
 		file func(n int) string
 		want string
 	}{
-		{32, func(n int) string { return "services: {" + list(n, "s%d: {image: x}") + "}" }, "services: there are 33"},
+		{64, func(n int) string { return "services: {" + list(n, "s%d: {image: x}") + "}" }, "services: there are 65"},
 		{32, func(n int) string {
 			return "services: {a: {image: x, volumes: [/a]}, b: {image: x, volumes: [" + list(n-1, "/v%d") + "]}}"
 		}, "volumes: there are 33"},

@@ -76,7 +76,7 @@ func TestAnImagesCheckCompletesTheFiles(t *testing.T) {
   d: {image: unasked, healthcheck: {test: [CMD, own]}}
   e: {image: unasked, depends_on: {a: {condition: service_healthy}, c: {condition: service_healthy}}}
 `}.write(t)), Options{Name: "shop", Inspect: inspect})
-	for i, want := range []string{"&{0  [of-image] 600}", "&{0  [of-image] 240}", "<nil>", "&{0  [own] 180}", "<nil>"} {
+	for i, want := range []string{"&{0  [of-image] 600 0}", "&{0  [of-image] 240 0}", "<nil>", "&{0  [own] 180 0}", "<nil>"} {
 		if got := fmt.Sprint(s.Spec.Services[i].Ready); got != want {
 			t.Errorf("%s has the check %s, want %s", s.Spec.Services[i].Name, got, want)
 		}
