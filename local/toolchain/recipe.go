@@ -56,7 +56,7 @@ var recipes = map[Tool]recipe{
 	CoreDNS:         {module: "addons", command: modulePath + "/local/tools/addons/coredns"},
 	Provisioner:     {module: "addons", command: modulePath + "/local/tools/addons/provisioner"},
 	NetworkPolicies: {module: "addons", command: "sigs.k8s.io/kube-network-policies/cmd"},
-	Crank:           {module: "crank", command: "github.com/crossplane/crossplane/v2/cmd/crank"},
+	Crank:           {module: "crank", command: "github.com/crossplane/cli/v2/cmd/crossplane"},
 	OpenFGA:         {module: "openfga", command: "github.com/openfga/openfga/cmd/openfga"},
 	Dex:             {module: "dex", command: "github.com/dexidp/dex/cmd/dex"},
 	BuildKit:        {module: "buildkit", command: "github.com/moby/buildkit/cmd/buildkitd"},

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -116,7 +117,7 @@ func validate(t *testing.T, objects string) string {
 		t.Fatal(err)
 	}
 	extensions := strings.Join([]string{filepath.Join(top, "xrds"), filepath.Join(top, "package/provider-backup/crds"), filepath.Join(top, "package/provider-engine/crds"), filepath.Join(top, "package/provider-forgejo/crds"), filepath.Join(top, "package/provider-runtime/crds")}, ",")
-	return crank(t, "beta", "validate", extensions, file, "--error-on-missing-schemas", "--cache-dir="+cache, "--crossplane-image=crossplane:v2.4.0")
+	return crank(t, "resource", "validate", extensions, file, "--error-on-missing-schemas", "--cache-dir="+cache, "--crossplane-image=crossplane:v2.4.0")
 }
 
 // TestExamplesAreValid validates the examples with Crossplane's CLI.
@@ -147,7 +148,7 @@ func TestCompositionsRender(t *testing.T) {
 			t.Fatal(err)
 		}
 		singular := strings.ToLower(kind)
-		out := crank(t, "render", xr, filepath.Join(top, "compositions", singular+".yaml"), functions, "--xrd="+filepath.Join(top, "xrds", singular+".yaml"), "--include-full-xr")
+		out := crank(t, "render", xr, filepath.Join(top, "compositions", singular+".yaml"), functions, "--xrd="+filepath.Join(top, "xrds", singular+".yaml"), "--include-full-xr", renderEngine(t))
 		if want := firstComposed(claim); !strings.Contains(out, want) {
 			t.Errorf("it renders no %q:\n%s", want, out)
 		}
@@ -158,12 +159,20 @@ func TestCompositionsRender(t *testing.T) {
 
 func TestRenderAsDocumented(t *testing.T) {
 	commands := harness.Documented(t, filepath.Join(top, "docs/operate/crossplane.md"), "## Render without a cluster")
-	args := strings.Fields(commands[2])[1:]
+	args := strings.Fields(commands[3])[1:]
 	args = append(args, "--function-annotations=render.crossplane.io/runtime-development-target=dns:///"+serving(t))
+	args = slices.DeleteFunc(args, func(arg string) bool { return strings.HasPrefix(arg, "--crossplane-binary=") })
+	args = append(args, renderEngine(t))
 	t.Chdir(top)
 	if out := crank(t, args...); !strings.Contains(out, "kind: Placement") || strings.Contains(out, "kind: Release") {
 		t.Errorf("want only a Placement:\n%s", out)
 	}
+}
+
+// renderEngine returns the flag with which the CLI renders without docker.
+func renderEngine(t *testing.T) string {
+	t.Helper()
+	return "--crossplane-binary=" + built(t).Path(local.Crossplane)
 }
 
 // firstComposed returns the kind line of the first resource that a claim composes, or "" if the object is not a claim.

@@ -54,7 +54,7 @@ func (n traced) lines(indent string) []string {
 func trace(t *testing.T, kind, name, namespace string) []string {
 	t.Helper()
 	n := traced{}
-	out := crank(t, "beta", "trace", kind+".steading.dev", name, "-n", namespace, "-o", "json")
+	out := crank(t, "resource", "trace", kind+".steading.dev", name, "-n", namespace, "-o", "json")
 	if err := json.Unmarshal([]byte(out), &n); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}

@@ -116,7 +116,7 @@ func runPage(t *testing.T, path string) (ran int) {
 }
 
 // looks matches read-only commands, which may be retried until their output matches.
-var looks = regexp.MustCompile(`^(kubectl (--kubeconfig=\S+ )?(get|describe|events|auth|logs|steading status|steading why)|crossplane beta trace)\b`)
+var looks = regexp.MustCompile(`^(kubectl (--kubeconfig=\S+ )?(get|describe|events|auth|logs|steading status|steading why)|crossplane resource trace)\b`)
 
 // runUntil runs a command until it prints the expected output. The error describes the difference.
 func runUntil(ctx context.Context, command string, want []string) ([]string, error) {
