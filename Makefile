@@ -168,15 +168,19 @@ test-upgrade: ## Upgrade from the last release on a real node, and uninstall. Ne
 test-ci: tools argocd-tools ## Run unit, suites, test-node, test-engine, test-recipes, test-git, test-argocd, test-page, test-upgrade and the short tests of test-forge in parallel.
 	@$(RUN_TESTS) ci $(TESTFLAGS)
 
-# The oldest Kubernetes that Steading supports, in a version that conda-forge provides. The newest is the pinned release.
+# The oldest Kubernetes that Steading supports, in a version that conda-forge provides. local/tools/kubernetes-newest pins the newest.
 OLDEST := 1.32.3
 
 .PHONY: test-versions
-test-versions: ## Run the acceptance tests on the oldest and the newest Kubernetes. Needs micromamba.
+test-versions: ## Run the acceptance tests on the oldest and the newest Kubernetes, and test-node on the one that make up downloads. Needs root, and micromamba.
 	micromamba create --yes --quiet --no-deps --override-channels --channel conda-forge --prefix '$(CURDIR)/$(BUILD)/$(OLDEST)' \
 		$(foreach part,server node client,kubernetes-$(part)=$(OLDEST))
 	STEADING_KUBERNETES='$(CURDIR)/$(BUILD)/$(OLDEST)/bin' $(MAKE) suites ONLY=test/acceptance
-	STEADING_SOURCES=$${STEADING_SOURCES:-release,build} $(MAKE) suites ONLY=test/acceptance
+	cd local/tools/kubernetes-newest && version=$$($(GO) list -m -f '{{.Version}}' k8s.io/kubernetes) && \
+		$(GO) build -o '$(CURDIR)/$(BUILD)/newest/' -ldflags="-X k8s.io/component-base/version.gitVersion=$$version" \
+		$(addprefix k8s.io/kubernetes/cmd/,kube-apiserver kube-controller-manager kube-scheduler kubectl)
+	STEADING_KUBERNETES='$(CURDIR)/$(BUILD)/newest' $(MAKE) suites ONLY=test/acceptance
+	STEADING_SOURCES=$${STEADING_SOURCES:-release,build} $(MAKE) test-node
 
 .PHONY: test-previews
 test-previews: ## Test environments for pull requests with Argo CD, Gitea and a real node. Needs root on Debian 12, and micromamba.

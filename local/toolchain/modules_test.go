@@ -13,11 +13,14 @@ import (
 // differences cause no additional compilation in "make up".
 var unaligned = []string{
 	"argocd", "external-secrets", "function-patch-and-transform", "provider-kubernetes", // Written for older Kubernetes libraries.
-	"gitea-runner", // Only make forge and its tests build it.
-	"buildkit",     // Needs a newer gRPC and containerd.
-	"crank github.com/crossplane/crossplane-runtime/v2", "crank github.com/mattn/go-runewidth", "openfga github.com/spf13/cast",
-	"addons github.com/coreos/go-systemd/v22", // In Steading, only the shim imports it.
-	"addons k8s.io/component-helpers",         // In addons, only the provisioner imports one small package of it.
+	"gitea-runner",                            // Only make forge and its tests build it.
+	"buildkit",                                // Needs a newer gRPC and containerd.
+	"kubernetes", "kubernetes-newest", "node", // Each release compiles only with its own libraries. make up downloads them where it can.
+	// Crossplane 2.4 and its CLI do not compile with the API types of 2.5.
+	"crossplane github.com/crossplane/crossplane-runtime/v2", "crossplane github.com/crossplane/crossplane/apis/v2",
+	"crank github.com/crossplane/crossplane-runtime/v2", "crank github.com/crossplane/crossplane/apis/v2", "crank github.com/crossplane/function-sdk-go",
+	"crank github.com/mattn/go-runewidth", "crank github.com/docker/go-connections", "crank github.com/spf13/cast", "openfga github.com/spf13/cast",
+	"etcd go.etcd.io/etcd/api/v3", "etcd go.etcd.io/etcd/client/pkg/v3", "etcd go.etcd.io/etcd/client/v3", // They must match etcd's server.
 }
 
 // A single module at a different version makes Go recompile everything that imports it, which may be most of Kubernetes' libraries.

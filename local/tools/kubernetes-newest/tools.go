@@ -1,0 +1,11 @@
+//go:build tools
+
+// Package tools pins the newest Kubernetes, on which make test-versions runs the acceptance tests.
+package tools
+
+import (
+	_ "k8s.io/kubernetes/cmd/kube-apiserver"
+	_ "k8s.io/kubernetes/cmd/kube-controller-manager"
+	_ "k8s.io/kubernetes/cmd/kube-scheduler"
+	_ "k8s.io/kubernetes/cmd/kubectl"
+)
