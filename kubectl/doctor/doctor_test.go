@@ -126,6 +126,7 @@ func TestEachLackIsNamedWithItsRemedy(t *testing.T) {
 		{answers{settings: issued("wildcardRecord: true"), nginx: "{}"}, "Certificates", trace.Waiting, "do not resolve"},
 		{answers{settings: issued("wildcardRecord: true, wildcardCertificate: true"), nginx: "{}"}, "Certificates", trace.Good, "*.example.com"},
 		{answers{settings: exposed, nginx: "spec: {controller: k8s.io/ingress-nginx}"}, "Routes", trace.Waiting, "proxy-body-size"},
+		{answers{settings: issued("annotations: {nginx.ingress.kubernetes.io/proxy-body-size: '0'}"), nginx: "spec: {controller: k8s.io/ingress-nginx}"}, "Routes", trace.Waiting, "no security fixes"},
 		{answers{settings: exposed, nginx: "spec: {controller: ingress.k8s.aws/alb}"}, "Routes", trace.Waiting, "group.name"},
 		{answers{
 			settings: issued("gatewayRef: {namespace: a, name: b}"), gateway + "namespaces/a/gateways/b": "spec: {gatewayClassName: eg}",

@@ -49,6 +49,8 @@ func (c cluster) classOf(ctx context.Context, ingress steading.ContextIngress) (
 	return client.Get[routingClass](ctx, c.Caller, client.NewRef(gateways.Resource.Group, "v1", "gatewayclasses").Named("", gateway.Spec.GatewayClassName))
 }
 
+const nginxRetired = "The ingress-nginx project ended in March 2026, and publishes no security fixes: move to another ingress controller, or to a Gateway"
+
 // checkRoutes warns about ingress controllers whose default settings are known to cause problems.
 func (c cluster) checkRoutes(ctx context.Context, s *runtimev1.ClusterProviderConfig) finding {
 	const bodySize, group = "nginx.ingress.kubernetes.io/proxy-body-size", "alb.ingress.kubernetes.io/group.name"
@@ -64,7 +66,9 @@ func (c cluster) checkRoutes(ctx context.Context, s *runtimev1.ClusterProviderCo
 	case strings.HasPrefix(controller, "gateway.envoyproxy.io/") && ingress.RequestTimeout == "":
 		return warning("Envoy Gateway times out each response after 15 seconds: set ingress.requestTimeout to 0s")
 	case controller == "k8s.io/ingress-nginx" && ingress.Annotations[bodySize] == "":
-		return warning("ingress-nginx refuses uploads above 1 MB, unless its own settings allow more: add %s to ingress.annotations", bodySize)
+		return warning("ingress-nginx refuses uploads above 1 MB, unless its own settings allow more: add %s to ingress.annotations. %s", bodySize, nginxRetired)
+	case controller == "k8s.io/ingress-nginx":
+		return warning("%s", nginxRetired)
 	case controller == "ingress.k8s.aws/alb" && ingress.Annotations[group] == "" && class.Spec.Parameters == nil:
 		return warning("each environment gets a load balancer of its own: add %s to ingress.annotations", group)
 	default:

@@ -28,9 +28,11 @@ import (
 	"helm.sh/helm/v3/pkg/chartutil"
 	"helm.sh/helm/v3/pkg/engine"
 	"helm.sh/helm/v3/pkg/release"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/install/helm"
 )
 
 const (
@@ -264,6 +266,24 @@ func TestThePullSecretHasNoOtherLogin(t *testing.T) {
 	must(t, s.useCredential(&values{}, "ghcr.io/you"))
 	if want := `{"auths":{"ghcr.io":{"auth":"` + base64.StdEncoding.EncodeToString([]byte("you:secret")) + `"}}}`; string(s.credential) != want {
 		t.Errorf("got %s, want %s", s.credential, want)
+	}
+}
+
+func TestDockerHubCredentialsAreStoredUnderTheHostThatCrossplaneMatches(t *testing.T) {
+	s := &Source{RegistryConfig: file(t, testRegistry{host: "https://index.docker.io/v1/"}.config("secret"))}
+	must(t, s.useCredential(&values{}, "docker.io/you"))
+	if want := `{"auths":{"index.docker.io":`; !strings.HasPrefix(string(s.credential), want) {
+		t.Errorf("got %s, want the prefix %s", s.credential, want)
+	}
+}
+
+func TestCrossplaneFromTheOperatorsOwnChartIsNotUpgradedFromThePublicOne(t *testing.T) {
+	for own, want := range map[string]string{"": crossplaneChart.Version, "true": "2.4.0"} {
+		last := helm.Revision{Status: "deployed", Version: "2.4.0", Secret: metav1.ObjectMeta{Labels: map[string]string{labelOwnChart: own}}}
+		r, err := (&Source{}).crossplane(t.Context(), helm.CLI{}, &cluster{crossplane: last})
+		if err != nil || r.Chart.Version != want {
+			t.Errorf("with %s=%q, got version %s and error %v, want %s", labelOwnChart, own, r.Chart.Version, err, want)
+		}
 	}
 }
 

@@ -38,7 +38,8 @@ func (s *Source) useCredential(v *values, registry string) error {
 			s.RegistryConfig, host)
 	}
 	auth := base64.StdEncoding.EncodeToString([]byte(logins[0].Username + ":" + logins[0].Password))
-	s.credential, err = json.Marshal(map[string]map[string]map[string]string{"auths": {host: {"auth": auth}}})
+	// Use the canonical host: Crossplane matches Docker Hub only as index.docker.io.
+	s.credential, err = json.Marshal(map[string]map[string]map[string]string{"auths": {pullsecret.HostOf(host): {"auth": auth}}})
 	if !slices.Contains(v.Packages.PullSecrets, registrySecret) {
 		v.Packages.PullSecrets = append(v.Packages.PullSecrets, registrySecret)
 	}

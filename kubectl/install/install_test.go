@@ -70,7 +70,7 @@ func installed(t *testing.T) answers {
 func TestANewServerGetsEverything(t *testing.T) {
 	k3s.want(t, first+" --dry-run",
 		"*.dev.example.com must point to IngressClass traefik, which is at 203.0.113.10", "uses Let's Encrypt", "off: pass --bucket", "--builds",
-		"1. Install crossplane 2.4.0", "2. Install cert-manager", "3. Install steading 0.5.0 from oci://ghcr.io/steading-dev/charts/steading",
+		"1. Install crossplane 2.4.3", "2. Install cert-manager", "3. Install steading 0.5.0 from oci://ghcr.io/steading-dev/charts/steading",
 		"4. Create the tenant acme. An environment gets up to 2 CPU and 3Gi, and all running environments up to 15Gi in total", "5. Run a smoke test",
 		"did not check the images", "!error")
 	k3s.want(t, first+" --print tenant", "access: Team", "!backup", "!status")
@@ -148,6 +148,7 @@ func TestASecondRunDoesWhatIsLeft(t *testing.T) {
 	with(revision{version: "0.5.0", values: values, status: release.StatusPendingInstall}).want(t, first+" --dry-run", "1. Install steading 0.5.0", "unfinished Helm operation")
 	with(revision{version: "0.4.0", values: values, tested: true}).want(t, "install --dry-run", "1. Update steading from 0.4.0 to 0.5.0", "2. Run a smoke test")
 	with(revision{version: "0.6.0", values: values, tested: true}).want(t, "install", "Nothing was changed")
+	with(revision{version: "0.6.0", values: values, tested: true}).want(t, "install --dry-run --version 0.5.0", "1. Downgrade steading from 0.6.0 to 0.5.0", "Warning: the earlier version")
 
 	at.want(t, bucket, "Create the Secret backup-keys", "Create the Secret backup-bucket", "Give the tenant acme a backup each night")
 	at.with(answers{secretList: "items: [{metadata: {name: backup-keys}}]"}).want(t, bucket, "!backup-keys")

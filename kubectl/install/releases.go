@@ -20,12 +20,15 @@ const (
 	// labelPartOf, with the value partOf, marks the Helm releases that the install command created. The plugin upgrades and removes only
 	// the prerequisite releases with this label.
 	labelPartOf, partOf = "app.kubernetes.io/part-of", "steading"
+	// labelOwnChart marks a Crossplane that was installed with --crossplane-chart. Its cluster may not reach the public chart, so only
+	// that flag upgrades it.
+	labelOwnChart = "steading.dev/own-chart"
 )
 
-// The charts that Steading needs, in their tested minor versions.
+// The charts that Steading needs.
 var (
-	crossplaneChart  = helm.Chart{Ref: "crossplane", Repository: "https://charts.crossplane.io/stable", Version: "2.4.0"}
-	certManagerChart = helm.Chart{Ref: certManager, Repository: "https://charts.jetstack.io", Version: "v1.20.3"}
+	crossplaneChart  = helm.Chart{Ref: "crossplane", Repository: "https://charts.crossplane.io/stable", Version: "2.4.3"}
+	certManagerChart = helm.Chart{Ref: certManager, Repository: "https://charts.jetstack.io", Version: "v1.21.3"}
 )
 
 // Source specifies where the charts and packages come from. An empty field keeps the installed value.
@@ -127,7 +130,11 @@ func (s *Source) crossplane(ctx context.Context, h helm.CLI, at *cluster) (r hel
 		first = `{"args": ["--max-reconcile-rate=20"]}`
 	}
 	r = prerequisite(at.crossplane, crossplaneChart, first)
+	if at.crossplane.Exists() && at.crossplane.Secret.Labels[labelOwnChart] != "" {
+		r.Chart.Version = at.crossplane.Version
+	}
 	if s.CrossplaneChart != "" {
+		r.Flags = append(r.Flags, "--labels", labelOwnChart+"=true")
 		r.Chart = helm.Chart{Ref: s.CrossplaneChart}
 		r.Chart.Version, err = h.Version(ctx, r.Chart)
 		if err != nil {
@@ -159,6 +166,9 @@ func describeRelease(r helm.Release) string {
 		return fmt.Sprintf("Install %s %s from %s", name, r.Chart.Version, from)
 	case r.Last.Unfinished():
 		return fmt.Sprintf("Install %s %s from %s, replacing an unfinished Helm operation", name, r.Chart.Version, from)
+	case older(r.Chart.Version, r.Last.Version):
+		return fmt.Sprintf("Downgrade %s from %s to %s, using %s. Warning: the earlier version discards the fields that it does not have, "+
+			"and may accept revoked sessions; read \"Rolling back\" in docs/operate/upgrade.md first", name, r.Last.Version, r.Chart.Version, from)
 	case r.Last.Version != r.Chart.Version:
 		return fmt.Sprintf("Update %s from %s to %s, using %s", name, r.Last.Version, r.Chart.Version, from)
 	}
