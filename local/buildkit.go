@@ -34,7 +34,8 @@ func (r *Registry) BuildKitImage() string { return r.host + "/" + buildKitImage 
 // PushBuildKit builds and pushes an image with the layout of BuildKit's rootless image, and returns its full name. The image has no git and
 // no emulators.
 func (r *Registry) PushBuildKit(ctx context.Context, progress func(string)) (string, error) {
-	tools, err := BuildTools(ctx, progress, toolchain.BuildKit, toolchain.Buildctl)
+	// The compilation takes minutes, during which the platform's API server must keep responding.
+	tools, err := toolchain.Get(ctx, toolchain.Options{LowPriority: true, Progress: progress}, toolchain.BuildKit, toolchain.Buildctl)
 	if err != nil {
 		return "", err
 	}

@@ -18,6 +18,8 @@ type Options struct {
 	Releases bool
 	// FixedPorts allows binaries that always listen on the same port. Only one platform per machine can run them.
 	FixedPorts bool
+	// LowPriority compiles with the lowest CPU priority, for builds beside a running platform.
+	LowPriority bool
 	// Progress gets a line for every step that takes time, one call at a time. Optional.
 	Progress func(string)
 }

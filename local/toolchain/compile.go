@@ -38,7 +38,7 @@ func (c *Cache) compile(ctx context.Context, name, dir string, flags []string, p
 	defer c.compiling.Unlock()
 	began := time.Now()
 	export := goCommand(ctx, dir, compileDefaults, slices.Concat([]string{"list", "-export", "-v"}, commonFlags, flags, packages)...)
-	compiled, err := c.count(name, "compiling packages", export)
+	compiled, err := c.count(name, "compiling packages", c.prioritized(export))
 	if err != nil {
 		return fmt.Errorf("cannot compile: %w", err)
 	}
@@ -51,8 +51,20 @@ func (c *Cache) compile(ctx context.Context, name, dir string, flags []string, p
 // link links a package's binary. The package must have been compiled with the same flags.
 func (c *Cache) link(ctx context.Context, name, dir string, flags []string, pkg, file string) error {
 	defer c.report(name, func() string { return "linking" })()
-	_, err := runGo(ctx, dir, compileDefaults, slices.Concat([]string{"build", "-o", file}, commonFlags, flags, []string{pkg})...)
-	return err
+	build := goCommand(ctx, dir, compileDefaults, slices.Concat([]string{"build", "-o", file}, commonFlags, flags, []string{pkg})...)
+	if _, err := output(c.prioritized(build)); err != nil {
+		return fmt.Errorf("go build: %w", err)
+	}
+	return nil
+}
+
+// prioritized applies [Options.LowPriority] to a command. A machine without nice runs the command unchanged.
+func (c *Cache) prioritized(cmd *exec.Cmd) *exec.Cmd {
+	if nice, err := exec.LookPath("nice"); err == nil && c.options.LowPriority {
+		cmd.Args = slices.Concat([]string{"nice", "-n", "19", cmd.Path}, cmd.Args[1:])
+		cmd.Path = nice
+	}
+	return cmd
 }
 
 // count runs a go command that prints a line for each module or package, and reports their number.
