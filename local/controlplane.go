@@ -101,7 +101,7 @@ func (p *Plane) forNode() []string {
 	}
 	cert, key, ca := p.tls("kubelet-client")
 	return []string{
-		"--authorization-mode=Node,RBAC", "--enable-admission-plugins=NodeRestriction", "--service-cluster-ip-range=" + p.subnet.services(),
+		"--authorization-mode=Node,RBAC", "--enable-admission-plugins=NodeRestriction", "--service-cluster-ip-range=" + p.subnet.Services(),
 		"--kubelet-client-certificate=" + cert, "--kubelet-client-key=" + key, "--kubelet-certificate-authority=" + ca,
 		"--kubelet-preferred-address-types=InternalIP",
 	}
@@ -200,7 +200,7 @@ func (p *Plane) makeCertificates() error {
 	}
 	hosts := []string{"kubernetes", "kubernetes.default", "kubernetes.default.svc", "kubernetes.default.svc.cluster.local", p.host}
 	if p.subnet != nil {
-		hosts = append(hosts, p.subnet.api())
+		hosts = append(hosts, p.subnet.API())
 	}
 	for _, server := range []string{"etcd", "kube-apiserver", "controllers"} {
 		c, err := ca.server(server, hosts...)

@@ -26,7 +26,7 @@ type JoinConfig struct {
 // Join moves link, a network interface that connects this machine to another, into the real node's network namespace. It returns what the
 // other machine needs to join as a node.
 func (p *Plane) Join(ctx context.Context, name, link string) (*JoinConfig, error) {
-	gateway, address, pods := p.subnet.second()
+	gateway, address, pods := p.subnet.Second()
 	move := hostcheck.AsRoot(ctx, "ip", "link", "set", link, "netns", strconv.Itoa(p.Supervisor.Pid("namespaces")))
 	if out, err := move.CombinedOutput(); err != nil {
 		return nil, fmt.Errorf("cannot move %s to the node: %w: %s", link, err, out)

@@ -58,7 +58,7 @@ func (p *Plane) startKubelet(ctx context.Context) error {
 	if err := p.Apply(ctx, access...); err != nil {
 		return err
 	}
-	serving, err := p.ca.server("kubelet", NodeName, p.subnet.node())
+	serving, err := p.ca.server("kubelet", NodeName, p.subnet.Node())
 	if err != nil {
 		return fmt.Errorf("cannot create the kubelet's certificate: %w", err)
 	}
@@ -77,9 +77,9 @@ func (p *Plane) startKubelet(ctx context.Context) error {
 	}
 	c := p.onNode("kubelet", program,
 		"--config="+nodeMountPoint+"/kubelet.yaml", "--kubeconfig="+nodeMountPoint+"/kubelet.kubeconfig", "--root-dir="+nodeMountPoint+"/kubelet",
-		"--hostname-override="+NodeName, "--node-ip="+p.subnet.node())
+		"--hostname-override="+NodeName, "--node-ip="+p.subnet.Node())
 	c.Env = relaxedGCEnv
-	c.Ready = p.healthy("https://"+p.subnet.node()+":10250/healthz", "admin")
+	c.Ready = p.healthy("https://"+p.subnet.Node()+":10250/healthz", "admin")
 	return p.Supervisor.Start(ctx, c)
 }
 

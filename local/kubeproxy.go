@@ -31,7 +31,7 @@ func (p *Plane) startKubeProxy(ctx context.Context) error {
 	}
 	c := p.onNode("kube-proxy", program, "--config="+nodeMountPoint+"/kube-proxy.yaml")
 	c.Ready = func(ctx context.Context) error {
-		return get(ctx, http.DefaultClient, "http://"+p.subnet.node()+":10256/healthz")
+		return get(ctx, http.DefaultClient, "http://"+p.subnet.Node()+":10256/healthz")
 	}
 	return p.Supervisor.Start(ctx, c)
 }

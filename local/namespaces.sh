@@ -18,6 +18,13 @@ fi
 shift
 folder=$1 link=$2 host=$3 node=$4 all=$5 pods=$6
 
+# The kubelet exits if a line of /proc/mounts has more than six fields. Under WSL, Docker Desktop mounts /Docker/host with a space in its
+# options (kubernetes/kubernetes#135554). The mounts are still private here, so the host keeps its own.
+mounts=$(cat /proc/mounts)
+printf '%s\n' "$mounts" | while read -r _ target _ _ _ _ more; do
+  [ -z "$more" ] || umount --lazy "$(printf %b "$target")"
+done
+
 # Later mounts on the node propagate to containers, but not to the host.
 mount --make-rshared /
 mount --bind "$folder" /mnt

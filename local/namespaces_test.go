@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/steading-dev/steading/local/internal/subnet"
 	"github.com/steading-dev/steading/test/needs"
 )
 
@@ -75,23 +76,46 @@ for route in $1; do ip route add "$route" dev vpn; done
 			t.Setenv("XDG_CACHE_HOME", t.TempDir())
 			table := filepath.Join(t.TempDir(), "route")
 			isolated(t, vpn+`cat /proc/net/route >"$2"`, tc.routes, table)
-			routes, err := readRoutes(table)
+			routes, err := subnet.ReadRoutes(table)
 			if err != nil {
 				t.Fatal(err)
 			}
 			warned := false
-			s, err := chooseSubnet(routes, func(string) { warned = true })
+			s, err := subnet.Choose(routes, func(string) { warned = true })
 			if err != nil {
 				t.Fatal(err)
 			}
-			defer s.release()
-			if s.all() != tc.want || warned != tc.warns {
-				t.Errorf("got %s and warning %t, want %s and %t", s.all(), warned, tc.want, tc.warns)
+			defer s.Release()
+			if s.All() != tc.want || warned != tc.warns {
+				t.Errorf("got %s and warning %t, want %s and %t", s.All(), warned, tc.want, tc.warns)
 			}
-			if got := isolated(t, vpn+`ip route add "$2" dev node; ip route get "$3"`, tc.routes, s.all(), s.api()); !strings.Contains(got, "dev node") {
+			if got := isolated(t, vpn+`ip route add "$2" dev node; ip route get "$3"`, tc.routes, s.All(), s.API()); !strings.Contains(got, "dev node") {
 				t.Errorf("packets for the node take the route %s", got)
 			}
 		})
+	}
+}
+
+func TestTheNodeDropsAMountThatTheKubeletCannotParse(t *testing.T) {
+	needs.Root(t, "run the node's script")
+	// No file system here prints a space in its options, so the fake cat adds the line that WSL has.
+	const cat = `#!/bin/sh
+/bin/cat "$@"
+[ "$1" != /proc/mounts ] || printf '%s\n' 'C:\134Program\040Files '"$FOLDER"'/Docker\040host 9p rw,aname=drvfs;path=C:\Program Files\Docker 0 0'
+`
+	p := &Plane{dir: t.TempDir()}
+	for file, content := range map[string][]byte{"namespaces.sh": namespaces, "bin/cat": []byte(cat), "bin/iptables": []byte("#!/bin/sh\n"), "bin/rm": []byte("#!/bin/sh\n")} {
+		if err := writePrivate(p.nodeFile(file), content); err != nil {
+			t.Fatal(err)
+		}
+	}
+	got := isolated(t, `cd "$1"; chmod +x bin/*; mkfifo up; mkdir 'Docker host'; mount -t tmpfs tmpfs 'Docker host'; mount --make-shared 'Docker host'
+FOLDER=$1 PATH="$1/bin:$PATH" sh namespaces.sh "$1" steading180 10.180.255.1 10.180.255.2 10.180.0.0/16 10.180.0.0/20 >log 2>&1 &
+trap 'kill -KILL $!' EXIT
+timeout 60 cat up >/dev/null || { cat log; exit 1; }
+echo "host $(grep -c Docker /proc/mounts), node $(grep -c Docker /proc/$!/mounts)"`, p.nodeFile(""))
+	if want := "host 1, node 0"; got != want {
+		t.Errorf("the numbers of such mounts are %q, want %q", got, want)
 	}
 }
 

@@ -14,6 +14,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/steading-dev/steading/local/internal/apt"
+	"github.com/steading-dev/steading/local/internal/subnet"
 	"github.com/steading-dev/steading/local/toolchain"
 )
 
@@ -97,11 +98,11 @@ func (p *Plane) nodeFile(path string) string { return p.file("node/" + path) }
 func (p *Plane) startNamespaces(ctx context.Context) error {
 	p.progress("creating the node's Linux namespaces")
 	var err error
-	p.subnet, err = newSubnet(p.warn)
+	p.subnet, err = subnet.New(p.warn)
 	if err != nil {
 		return err
 	}
-	p.host = p.subnet.machine()
+	p.host = p.subnet.Machine()
 	if err := makeCgroups(ctx, p.dir); err != nil {
 		return err
 	}
@@ -115,12 +116,12 @@ func (p *Plane) startNamespaces(ctx context.Context) error {
 	}
 	err = p.Supervisor.Start(ctx, Component{
 		Name: "namespaces", Path: "/bin/sh", Root: true,
-		Args: []string{p.nodeFile("namespaces.sh"), p.nodeFile(""), p.subnet.link(), p.subnet.machine(), p.subnet.node(), p.subnet.all(), p.subnet.pods()},
+		Args: []string{p.nodeFile("namespaces.sh"), p.nodeFile(""), p.subnet.Link(), p.subnet.Machine(), p.subnet.Node(), p.subnet.All(), p.subnet.Pods()},
 		Ready: func(ctx context.Context) error {
 			if !exists(p.nodeFile("up")) {
 				return errors.New("the namespaces are not up yet")
 			}
-			return p.subnet.up(ctx)
+			return p.subnet.Up(ctx)
 		},
 	})
 	if err != nil {
@@ -160,7 +161,7 @@ func (p *Plane) writeNodeConfig(file, content string) error {
 func (p *Plane) expandPlaceholders(text string) string {
 	return strings.NewReplacer(
 		"${INSIDE}", nodeMountPoint, "${REGISTRY}", p.registryHost(), "${CNI_PLUGINS}", apt.CNIPlugins, "${CGROUP}", cgroupOf(p.dir),
-		"${NODE}", NodeName, "${NODE_ADDRESS}", p.subnet.node(), "${PODS}", p.subnet.pods(), "${DNS}", p.subnet.dns(), "${FORWARD}", p.forwardDNS,
+		"${NODE}", NodeName, "${NODE_ADDRESS}", p.subnet.Node(), "${PODS}", p.subnet.Pods(), "${DNS}", p.subnet.DNS(), "${FORWARD}", p.forwardDNS,
 		"${PAUSE}", p.images[Pause], "${COREDNS}", p.images[CoreDNS], "${PROVISIONER}", p.images[Provisioner], "${NETWORK_POLICIES}", p.images[NetworkPolicies],
 	).Replace(text)
 }
@@ -177,7 +178,7 @@ func (p *Plane) releaseNode() error {
 	if p.subnet == nil {
 		return nil
 	}
-	p.subnet.release()
+	p.subnet.Release()
 	errs := []error{RemoveCgroups(p.dir)}
 	if p.registry != nil {
 		errs = append(errs, p.registry.Stop())

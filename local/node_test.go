@@ -5,12 +5,14 @@ import (
 	"testing"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/steading-dev/steading/local/internal/subnet"
 )
 
 // told returns a Plane with values for all placeholders in the node's configuration templates.
 func told() *Plane {
 	return &Plane{
-		dir: "/plane", subnet: &subnet{n: 200}, registry: &Registry{host: "10.200.255.1:5000"},
+		dir: "/plane", subnet: subnet.Numbered(200), registry: &Registry{host: "10.200.255.1:5000"},
 		images: map[Tool]string{Pause: "r/pause@1", CoreDNS: "r/coredns@2", Provisioner: "r/provisioner@3", NetworkPolicies: "r/policies@4"},
 	}
 }

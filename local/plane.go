@@ -22,6 +22,7 @@ import (
 	xppkgv1 "github.com/crossplane/crossplane/apis/v2/pkg/v1"
 	xppkgv1beta1 "github.com/crossplane/crossplane/apis/v2/pkg/v1beta1"
 
+	"github.com/steading-dev/steading/local/internal/subnet"
 	"github.com/steading-dev/steading/local/toolchain"
 )
 
@@ -92,7 +93,7 @@ type Plane struct {
 	apiServerArgs []string
 
 	// Set only with a real node.
-	subnet     *subnet
+	subnet     *subnet.Subnet
 	registry   *Registry
 	images     map[Tool]string
 	forwardDNS string // the Corefile's line for names outside the cluster

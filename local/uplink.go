@@ -34,10 +34,10 @@ func (p *Plane) startUplink(ctx context.Context) error {
 	if err := apt.Provide(ctx, p.progress, "a real node", apt.Uplink); err != nil {
 		return err
 	}
-	if err := p.runOnNode(ctx, uplinkSetup, p.subnet.uplinkDNS()); err != nil {
+	if err := p.runOnNode(ctx, uplinkSetup, p.subnet.UplinkDNS()); err != nil {
 		return fmt.Errorf("cannot set up the node's uplink: %w", err)
 	}
-	p.forwardDNS = "forward . " + p.subnet.uplinkDNS()
+	p.forwardDNS = "forward . " + p.subnet.UplinkDNS()
 	// Ignore errors: if either lookup fails, slirp4netns's sandbox stays enabled.
 	resolvConf, _ := filepath.EvalSymlinks("/etc/resolv.conf")
 	about, _ := exec.CommandContext(ctx, apt.Uplink.Program, "--version").Output() //nolint:gosec // A fixed path.
@@ -47,7 +47,7 @@ func (p *Plane) startUplink(ctx context.Context) error {
 	const slirp = `exec unshare --mount slirp4netns --configure --disable-host-loopback $3 --enable-seccomp \
 		--cidr="$2" --netns-type=path "/proc/$(cat "$1")/ns/net" uplink`
 	return p.Supervisor.Start(ctx, Component{
-		Name: "uplink", Path: "/bin/sh", Root: true, Args: []string{"-c", slirp, "sh", p.nodeFile("pid"), p.subnet.uplink(), sandbox},
+		Name: "uplink", Path: "/bin/sh", Root: true, Args: []string{"-c", slirp, "sh", p.nodeFile("pid"), p.subnet.Uplink(), sandbox},
 		Ready: func(ctx context.Context) error { return p.runOnNode(ctx, "ip route show default | grep uplink") },
 	})
 }

@@ -33,6 +33,7 @@ type cli struct {
 
 // Main runs the command that the process was started with.
 func Main() {
+	bypassProxy()
 	c := &cli{}
 	k := kong.Parse(c, kong.Name("steading-local"), kong.Description("Runs Steading on this machine."), kong.UsageOnError())
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
@@ -60,6 +61,8 @@ type upCommand struct {
 	Edge     bool          `default:"true" negatable:"" help:"Start a second control plane (the edge cluster), which the examples register as a Context."`
 	Node     string        `default:"kwok" enum:"auto,kwok,containerd" help:"Node type: containerd runs pods on this machine, and kwok simulates them. The value 'auto' selects containerd when run as root on Debian or Ubuntu. 'make up' uses 'auto'."`
 	Timeout  time.Duration `default:"5m" help:"How long the example claims may take to be ready."`
+
+	WhySimulated string `hidden:"" help:"The reason why 'make up' has chosen simulated pods."`
 }
 
 // Run starts the supervisor if needed, and asks it to install the platform and apply the examples.
@@ -69,7 +72,7 @@ func (u *upCommand) Run(ctx context.Context, s *state) error {
 	}
 	fmt.Println("Starting the platform. Log:", s.log())
 	terminal := console.Start(os.Stdout)
-	report, err := s.up(ctx, upRequest{Node: local.Node(u.Node), Examples: u.Examples, Timeout: u.Timeout}, terminal.Print)
+	report, err := s.up(ctx, upRequest{Node: local.Node(u.Node), WhySimulated: u.WhySimulated, Examples: u.Examples, Timeout: u.Timeout}, terminal.Print)
 	terminal.Stop()
 	if ctx.Err() != nil {
 		return errors.New("interrupted. The platform continues to start in the background: run `make down` to stop it")

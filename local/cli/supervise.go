@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -38,6 +39,8 @@ type upRequest struct {
 	Node     local.Node    `json:"node"`
 	Examples string        `json:"examples"`
 	Timeout  time.Duration `json:"timeout"`
+	// WhySimulated is set if make up has found that pods must be simulated.
+	WhySimulated string `json:"whySimulated,omitempty"`
 }
 
 // report holds the platform details that the up and status commands print.
@@ -207,7 +210,7 @@ func (s *supervisor) follow(w http.ResponseWriter, r *http.Request, work func() 
 func (s *supervisor) install(ctx context.Context, req upRequest) message {
 	s.busy.Lock()
 	defer s.busy.Unlock()
-	if err := s.startOrUpdate(ctx, req.Node); err != nil {
+	if err := s.startOrUpdate(ctx, req.Node, req.WhySimulated); err != nil {
 		return message{Error: err.Error(), Last: true}
 	}
 	p := s.running()
@@ -220,7 +223,7 @@ func (s *supervisor) install(ctx context.Context, req upRequest) message {
 	return m
 }
 
-func (s *supervisor) startOrUpdate(ctx context.Context, wanted local.Node) error {
+func (s *supervisor) startOrUpdate(ctx context.Context, wanted local.Node, whySimulated string) error {
 	if p := s.running(); p != nil {
 		if wanted != autoNode && wanted != s.node {
 			return fmt.Errorf("cannot switch to NODE=%s while the platform runs with %s: run `make down` first", wanted, s.node)
@@ -232,7 +235,7 @@ func (s *supervisor) startOrUpdate(ctx context.Context, wanted local.Node) error
 	if err != nil {
 		return err
 	}
-	s.node, s.pods = node, describeNode(node, why)
+	s.node, s.pods = node, describeNode(node, cmp.Or(whySimulated, why))
 	s.announce(s.pods)
 	outside, _ := container.ReadHostMachine()
 	p, err := s.start(ctx, platform.Options{

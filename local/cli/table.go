@@ -64,6 +64,9 @@ func printAccess(w io.Writer, r *report) {
 	line(w, "\nPaste these lines into your shell to use kubectl and `kubectl steading`:")
 	line(w, "export KUBECONFIG="+quoted(r.Kubeconfig))
 	line(w, "export PATH="+quoted(r.Bin)+`:"$PATH" STEADING_REGISTRY=`+r.Registry)
+	for _, export := range proxyExports(r.Registry) {
+		line(w, export)
+	}
 }
 
 // printMissingBinaries explains how to get the binaries that are not in r.Bin.

@@ -69,15 +69,34 @@ func Check(ctx context.Context) error {
 	if _, err := docker(ctx, "version"); err != nil {
 		return fmt.Errorf("the docker daemon does not respond: %w", err)
 	}
-	if options, _ := docker(ctx, "info", "--format={{.SecurityOptions}}"); strings.Contains(options, "rootless") {
+	options, err := docker(ctx, "info", "--format={{.SecurityOptions}}")
+	if err != nil { // The command may be podman, whose information has other fields.
+		return checkPodman(ctx, err)
+	}
+	if strings.Contains(options, "rootless") {
 		return errors.New("docker is rootless, and a node needs a daemon that runs as root")
 	}
 	return nil
 }
 
+// checkPodman returns nil if the docker command is a podman that runs as root. noInfo is the error of docker info.
+func checkPodman(ctx context.Context, noInfo error) error {
+	switch rootless, _ := docker(ctx, "info", "--format={{.Host.Security.Rootless}}"); rootless {
+	case "false":
+		return nil
+	case "true":
+		return errors.New("the docker command runs rootless podman, and a node needs a daemon that runs as root")
+	default:
+		return fmt.Errorf("the docker daemon does not respond: %w", noInfo)
+	}
+}
+
 // Memory returns the total memory, in bytes, of the machine that runs the docker daemon, or 0 if docker does not report it.
 func Memory(ctx context.Context) int64 {
-	text, _ := docker(ctx, "info", "--format={{.MemTotal}}")
+	text, err := docker(ctx, "info", "--format={{.MemTotal}}")
+	if err != nil {
+		text, _ = docker(ctx, "info", "--format={{.Host.MemTotal}}") // The field's name in podman.
+	}
 	total, _ := strconv.ParseInt(text, 10, 64)
 	return total
 }

@@ -3,50 +3,17 @@
 package hostcheck
 
 import (
-	"bytes"
 	"context"
-	"errors"
-	"fmt"
 	"os"
 	"os/exec"
 	"regexp"
 	"strconv"
 	"strings"
 	"syscall"
-
-	"github.com/steading-dev/steading/local/toolchain"
 )
 
 // LockFile is the file in a platform's state folder that its supervisor keeps locked.
 const LockFile = "steading-local.lock"
-
-// probe is a shell script that tries the first steps of starting a node, in the directory $1. It fails for root in an unprivileged
-// container.
-const probe = `set -e
-test -c /dev/net/tun || { echo "there is no /dev/net/tun"; exit 1; }
-test -w /sys/fs/cgroup/cgroup.procs || test -w /sys/fs/cgroup/memory/cgroup.procs || { echo "cgroups are read-only"; exit 1; }
-test "$(stat -f -c %T "$1")" != overlayfs || { echo "$1 is on overlayfs, where containerd cannot keep images"; exit 1; }
-unshare --mount --net --pid --fork --mount-proc true`
-
-// CanRunContainers returns nil if this process can run a node on this machine, and otherwise an error with the reason.
-func CanRunContainers(ctx context.Context) error {
-	if !HasPackages() {
-		return errors.New("this system is neither Debian 12 or newer, nor Ubuntu 22.04 or newer")
-	}
-	if !Privileged() {
-		return errors.New("real containers need root or sudo")
-	}
-	planes, err := toolchain.CacheDir("planes")
-	if err != nil {
-		return err
-	}
-	cmd := exec.CommandContext(ctx, "/bin/sh", "-c", probe, "sh", planes) //nolint:gosec // Our own script.
-	cmd.SysProcAttr = &syscall.SysProcAttr{Credential: Root()}
-	if out, err := cmd.CombinedOutput(); err != nil {
-		return fmt.Errorf("root cannot run containers here: %s", bytes.TrimSpace(out))
-	}
-	return nil
-}
 
 // HasPackages reports whether this machine's distribution has apt packages that install a node's binaries at the expected paths.
 func HasPackages() bool {

@@ -31,17 +31,23 @@ const (
 	simulated
 )
 
+// A plan is the chosen mode.
+type plan struct {
+	mode runMode
+	// whySimulated is the reason why pods are simulated. It is empty if the user has selected simulated pods.
+	whySimulated string
+}
+
 // A machine holds the facts that determine how the platform is run. Checks that are slow or prompt the user are functions, so that they run
 // only when needed.
 type machine struct {
 	linux, hasPackages, privileged, hasSudo bool
 	// runsHere and runsInDocker indicate where a platform is already running.
 	runsHere, runsInDocker bool
-	// containers checks whether real containers can run on this machine, and docker checks whether the platform can run in docker. Each
-	// returns an error with the reason if not.
-	containers, docker func() error
-	agreesToSudo       func() bool
-	say                func(string)
+	// docker returns an error with the reason if the platform cannot run in docker.
+	docker       func() error
+	agreesToSudo func() bool
+	say          func(string)
 }
 
 func thisMachine(ctx context.Context, box *container.Container) machine {
@@ -49,7 +55,6 @@ func thisMachine(ctx context.Context, box *container.Container) machine {
 	return machine{
 		linux: runtime.GOOS == "linux", hasPackages: hostcheck.HasPackages(), privileged: hostcheck.Privileged(), hasSudo: noSudo == nil,
 		runsHere: platformRuns(), runsInDocker: box.Started() && box.Runs(ctx),
-		containers:   func() error { return hostcheck.CanRunContainers(ctx) },
 		docker:       func() error { return container.Check(ctx) },
 		agreesToSudo: func() bool { return agreesToSudo(ctx) },
 		say:          func(line string) { fmt.Println(line) },
@@ -57,50 +62,78 @@ func thisMachine(ctx context.Context, box *container.Container) machine {
 }
 
 // choose returns how to run the platform for a value of NODE.
-func (m machine) choose(node string) (runMode, error) {
+func (m machine) choose(node string) (plan, error) {
 	switch {
 	case !slices.Contains([]string{nodeAuto, nodeContainerd, nodeDocker, nodeKWOK}, node):
-		return 0, fmt.Errorf("cannot use NODE=%s: choose auto, containerd, docker or kwok", node)
+		return plan{}, fmt.Errorf("cannot use NODE=%s: choose auto, containerd, docker or kwok", node)
 	case m.runsInDocker && node != nodeKWOK:
-		return inDocker, nil
+		return plan{mode: inDocker}, nil
 	case m.runsInDocker, m.runsHere && node == nodeDocker:
-		return 0, fmt.Errorf("cannot switch to NODE=%s while the platform runs: run `make down` first", node)
+		return plan{}, fmt.Errorf("cannot switch to NODE=%s while the platform runs: run `make down` first", node)
 	case m.runsHere:
-		return updateRunning, nil
+		return plan{mode: updateRunning}, nil
 	case node == nodeDocker, !m.linux && node != nodeKWOK:
 		if err := m.docker(); err != nil {
-			return 0, fmt.Errorf("cannot run the platform in docker: %w", err)
+			return plan{}, fmt.Errorf("cannot run the platform in docker: %w", err)
 		}
-		return inDocker, nil
+		return plan{mode: inDocker}, nil
 	case !m.linux:
-		return 0, errors.New("cannot simulate pods: simulation needs Linux; `make up` runs real containers in docker")
+		return plan{}, errors.New("cannot simulate pods: simulation needs Linux; `make up` runs real containers in docker")
 	case node == nodeKWOK:
-		return simulated, nil
+		return plan{mode: simulated}, nil
 	case node == nodeAuto:
 		return m.best(), nil
 	case m.privileged:
-		return withContainers, nil
+		return plan{mode: withContainers}, nil
 	case m.hasSudo:
 		m.say("Real containers need root privileges, so `make up` runs sudo.")
-		return withSudo, nil
+		return plan{mode: withSudo}, nil
 	}
-	return 0, errors.New("cannot run containers on this machine without root or sudo: try NODE=docker, or simulate pods with NODE=kwok")
+	return plan{}, errors.New("cannot run containers on this machine without root or sudo: try NODE=docker, or simulate pods with NODE=kwok")
 }
 
-// best returns the best available mode. In order of preference, the modes are real containers on this machine, real containers in docker,
+// best returns the mode to try first. In order of preference, the modes are real containers on this machine, real containers in docker,
 // and simulated pods.
-func (m machine) best() runMode {
-	here := m.containers()
-	if here == nil {
-		return withContainers
+func (m machine) best() plan {
+	switch {
+	case !m.hasPackages:
+		return m.elsewhere(hostcheck.ErrNoPackages)
+	case m.privileged:
+		return plan{mode: withContainers}
+	case m.hasSudo && m.agreesToSudo():
+		return plan{mode: withSudo}
 	}
-	if m.hasPackages && !m.privileged && m.hasSudo && m.agreesToSudo() {
-		return withSudo
+	return m.elsewhere(hostcheck.ErrNotPrivileged)
+}
+
+// elsewhere returns the best mode for a machine that cannot run containers itself, for the given reason.
+func (m machine) elsewhere(reason error) plan {
+	noDocker := m.docker()
+	if noDocker == nil {
+		return plan{mode: inDocker}
 	}
-	there := m.docker()
-	if there == nil {
-		return inDocker
+	why := fmt.Sprintf("%v, and %v", reason, noDocker)
+	m.say("Pods will be simulated: " + why + ".")
+	return plan{mode: simulated, whySimulated: why}
+}
+
+// up starts the platform for a value of NODE. Whether containers can run on this machine is known only with root privileges, so start may
+// still return a [hostcheck.UnsuitableError]. With NODE=auto, up then uses the next mode.
+func (m machine) up(node string, start func(plan) error) error {
+	chosen, err := m.choose(node)
+	if err != nil {
+		return err
 	}
-	m.say(fmt.Sprintf("Pods will be simulated: %v, and %v.", here, there))
-	return simulated
+	err = start(chosen)
+	if _, unsuitable := errors.AsType[*hostcheck.UnsuitableError](err); !unsuitable {
+		return err
+	}
+	if node != nodeAuto {
+		return fmt.Errorf("cannot run containers on this machine: %w\nTry NODE=docker, or simulate pods with NODE=kwok", err)
+	}
+	next := m.elsewhere(err)
+	if next.mode == inDocker {
+		m.say(fmt.Sprintf("Containers cannot run directly on this machine: %v.", err))
+	}
+	return start(next)
 }

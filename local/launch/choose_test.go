@@ -2,10 +2,14 @@ package launch
 
 import (
 	"errors"
+	"os"
 	"os/exec"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/steading-dev/steading/local/hostcheck"
 )
 
 func TestWhereThePlatformRuns(t *testing.T) {
@@ -17,11 +21,11 @@ func TestWhereThePlatformRuns(t *testing.T) {
 		want runMode
 		said string
 	}{
-		"root":                         {"auto", func(m *machine) { m.privileged, m.containers = true, works }, withContainers, ""},
+		"root":                         {"auto", func(m *machine) { m.privileged = true }, withContainers, ""},
 		"sudo before docker":           {"auto", func(m *machine) { m.docker, m.agreesToSudo = works, func() bool { return true } }, withSudo, ""},
 		"sudo declined":                {"auto", func(m *machine) { m.docker = works }, inDocker, ""},
 		"another Linux is not asked":   {"auto", func(m *machine) { m.hasPackages, m.docker, m.agreesToSudo = false, works, nil }, inDocker, ""},
-		"the last resort":              {"auto", func(*machine) {}, simulated, "simulated: no root, and no docker"},
+		"the last resort":              {"auto", func(*machine) {}, simulated, "simulated: real containers need root or sudo, and no docker"},
 		"containerd is consent":        {"containerd", func(m *machine) { m.agreesToSudo = nil }, withSudo, "runs sudo"},
 		"containerd without sudo":      {"containerd", func(m *machine) { m.hasSudo = false }, 0, "try NODE=docker"},
 		"kwok asks nothing":            {"kwok", func(m *machine) { m.agreesToSudo, m.docker = nil, nil }, simulated, ""},
@@ -39,17 +43,69 @@ func TestWhereThePlatformRuns(t *testing.T) {
 			said := ""
 			m := machine{
 				linux: true, hasPackages: true, hasSudo: true, agreesToSudo: func() bool { return false }, say: func(line string) { said += line },
-				containers: func() error { return errors.New("no root") }, docker: func() error { return errors.New("no docker") },
+				docker: func() error { return errors.New("no docker") },
 			}
 			tc.has(&m)
 			got, err := m.choose(tc.node)
 			if err != nil {
 				said = err.Error()
 			}
-			if got != tc.want || !strings.Contains(said, tc.said) || (said == "") != (tc.said == "") {
-				t.Errorf("got way %d and %q, want %d and %q", got, said, tc.want, tc.said)
+			if got.mode != tc.want || !strings.Contains(said, tc.said) || (said == "") != (tc.said == "") {
+				t.Errorf("got way %d and %q, want %d and %q", got.mode, said, tc.want, tc.said)
 			}
 		})
+	}
+}
+
+func TestAnUnsuitableMachineUsesTheNextMode(t *testing.T) {
+	const reason = "the cache is on overlayfs"
+	cases := map[string]struct {
+		node   string
+		docker error
+		want   []plan
+		said   string
+	}{
+		"docker works": {node: nodeAuto, want: []plan{{mode: withSudo}, {mode: inDocker}}, said: "cannot run directly on this machine: " + reason},
+		"no docker": {
+			node: nodeAuto, docker: errors.New("no docker"), said: "simulated: " + reason,
+			want: []plan{{mode: withSudo}, {mode: simulated, whySimulated: reason + ", and no docker"}},
+		},
+		"the user has selected the mode": {node: nodeContainerd, want: []plan{{mode: withSudo}}, said: reason + "\nTry NODE=docker"},
+	}
+	for name, tc := range cases {
+		t.Run(name, func(t *testing.T) {
+			var said string
+			var started []plan
+			m := machine{
+				linux: true, hasPackages: true, hasSudo: true, agreesToSudo: func() bool { return true },
+				docker: func() error { return tc.docker }, say: func(line string) { said += line },
+			}
+			err := m.up(tc.node, func(p plan) error {
+				started = append(started, p)
+				if p.mode == withSudo {
+					return &hostcheck.UnsuitableError{Reason: reason}
+				}
+				return nil
+			})
+			if err != nil {
+				said += err.Error()
+			}
+			if !slices.Equal(started, tc.want) || !strings.Contains(said, tc.said) || (err == nil) != (tc.node == nodeAuto) {
+				t.Errorf("started %v with the output %q and the error %v, want %v and %q", started, said, err, tc.want, tc.said)
+			}
+		})
+	}
+}
+
+func TestTheReasonOfThePrivilegedProcessReachesItsParent(t *testing.T) {
+	bin := t.TempDir()
+	const sudo = "#!/bin/sh\nfor report; do :; done\nprintf 'cgroups are read-only' >\"$report\"\n"
+	if err := os.WriteFile(filepath.Join(bin, "sudo"), []byte(sudo), 0o700); err != nil {
+		t.Fatal(err)
+	}
+	t.Setenv("PATH", bin)
+	if got, ok := errors.AsType[*hostcheck.UnsuitableError](upWithSudo()); !ok || got.Reason != "cgroups are read-only" {
+		t.Errorf("got %v", got)
 	}
 }
 

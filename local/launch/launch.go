@@ -3,7 +3,6 @@
 package launch
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -44,6 +43,8 @@ func run(args []string) error {
 	switch {
 	case len(args) > 1 && args[0] == asCaller:
 		return runAsCaller(args[1:])
+	case len(args) == 2 && args[0] == upPrivileged:
+		return reportUnsuitable(upWithContainers(ctx), args[1])
 	case len(args) == 2 && args[0] == "up":
 		return up(ctx, box, args[1])
 	case len(args) == 2 && args[0] == "load" && box.Started():
@@ -62,36 +63,53 @@ func run(args []string) error {
 
 func up(ctx context.Context, box *container.Container, node string) error {
 	m := thisMachine(ctx, box)
-	chosen, err := m.choose(node)
-	if err := cmp.Or(ctx.Err(), err); err != nil { // An interrupt at the prompt must not count as an answer.
-		return err
-	}
-	if !m.runsHere && !m.runsInDocker {
-		if err := checkMemory(ctx, chosen); err != nil {
+	return m.up(node, func(chosen plan) error {
+		if err := ctx.Err(); err != nil { // An interrupt at the prompt must not count as an answer.
 			return err
 		}
-	}
-	if chosen != inDocker && box.Started() {
-		if err := box.Forget(ctx); err != nil {
-			return err
+		if !m.runsHere && !m.runsInDocker {
+			if err := checkMemory(ctx, chosen.mode); err != nil {
+				return err
+			}
 		}
-	}
-	switch chosen {
+		if chosen.mode != inDocker && box.Started() {
+			if err := box.Forget(ctx); err != nil {
+				return err
+			}
+		}
+		return start(ctx, box, chosen, node)
+	})
+}
+
+func start(ctx context.Context, box *container.Container, chosen plan, node string) error {
+	switch chosen.mode {
 	case inDocker:
 		return upInDocker(ctx, box)
 	case withSudo:
-		return sudo("up", nodeContainerd)
+		return upWithSudo()
 	case withContainers:
-		err = preparetools.UpWithContainers(ctx)
+		return upWithContainers(ctx)
 	case simulated:
-		err = preparetools.Up(ctx, toolchain.AllTools)
-	case updateRunning:
-		err = preparetools.Up(ctx, nil)
+		if err := preparetools.Up(ctx, toolchain.AllTools); err != nil {
+			return err
+		}
+		return steadingLocal("up", "--node="+nodeKWOK, "--why-simulated="+chosen.whySimulated)
+	default:
+		if err := preparetools.Up(ctx, nil); err != nil {
+			return err
+		}
+		return steadingLocal("up", "--node="+node)
 	}
-	if err != nil {
+}
+
+func upWithContainers(ctx context.Context) error {
+	if err := hostcheck.Probe(ctx); err != nil {
 		return err
 	}
-	return steadingLocal("up", "--node="+node)
+	if err := preparetools.UpWithContainers(ctx); err != nil {
+		return err
+	}
+	return steadingLocal("up", "--node="+nodeContainerd)
 }
 
 func upInDocker(ctx context.Context, box *container.Container) error {

@@ -3,15 +3,23 @@ package launch
 import (
 	"bufio"
 	"context"
+	"errors"
 	"fmt"
+	"io"
 	"os"
+	"os/exec"
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/steading-dev/steading/local/hostcheck"
 )
 
 // asCaller is the subcommand that is run through sudo. It calls runAsCaller.
 const asCaller = "as-caller"
+
+// upPrivileged is the subcommand that starts the platform under sudo. Its argument is the file for reportUnsuitable.
+const upPrivileged = "up-privileged"
 
 const question = `Real containers need root privileges. With sudo, 'make up' installs containerd and a few other packages, and the
 platform keeps these privileges until 'make down'. You still own its files. Without sudo, 'make up' uses docker, or simulates pods.
@@ -53,6 +61,40 @@ func sudo(args ...string) error {
 		return err
 	}
 	return execReplace("sudo", sudoArguments(os.Environ(), self, args)...)
+}
+
+// upWithSudo starts the platform in a child process with root privileges. This process stays unprivileged, so that it can use another mode
+// if the child finds that the machine cannot run containers.
+func upWithSudo() error {
+	self, err := os.Executable()
+	if err != nil {
+		return err
+	}
+	report, err := os.CreateTemp("", "steading-launch-")
+	if err != nil {
+		return err
+	}
+	defer os.Remove(report.Name()) //nolint:errcheck // A leftover temporary file is harmless.
+	defer report.Close()           //nolint:errcheck // The file is only read.
+	args := sudoArguments(os.Environ(), self, []string{upPrivileged, report.Name()})
+	cmd := exec.Command("sudo", args...) //nolint:gosec,noctx // The child gets the terminal's signals directly.
+	cmd.Stdin, cmd.Stdout, cmd.Stderr = os.Stdin, os.Stdout, os.Stderr
+	if err := cmd.Run(); err != nil {
+		return err
+	}
+	reason, err := io.ReadAll(report)
+	if len(reason) > 0 {
+		return &hostcheck.UnsuitableError{Reason: string(reason)}
+	}
+	return err
+}
+
+// reportUnsuitable writes a [hostcheck.UnsuitableError] to the file that upWithSudo reads. It returns any other error.
+func reportUnsuitable(err error, file string) error {
+	if unsuitable, ok := errors.AsType[*hostcheck.UnsuitableError](err); ok {
+		return os.WriteFile(file, []byte(unsuitable.Reason), 0o600) //nolint:gosec // The parent process has created the file.
+	}
+	return err
 }
 
 func sudoArguments(environ []string, self string, args []string) []string {

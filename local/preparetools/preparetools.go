@@ -72,15 +72,27 @@ func timed() func(string) {
 	return func(line string) { fmt.Printf("%6.1fs  %s\n", time.Since(began).Seconds(), line) }
 }
 
-// UpWithContainers is [Up] for a real node. Meanwhile it installs the node's Debian packages.
+// UpWithContainers is [Up] for a real node. Meanwhile it installs the node's Debian packages. If that fails, it stops compiling and returns
+// a [hostcheck.UnsuitableError].
 func UpWithContainers(ctx context.Context) error {
+	building, stop := context.WithCancel(ctx)
+	defer stop()
 	var installing sync.WaitGroup
-	defer installing.Wait() // Wait even if Up fails, so that dpkg is not interrupted.
+	var notInstalled error
 	if hostcheck.Privileged() {
-		// Ignore the error. The platform retries the installation when it starts, and then reports the failure or simulates its pods.
-		installing.Go(func() { _ = apt.Provide(ctx, func(line string) { fmt.Println(line) }, "a real node", apt.Examples...) })
+		installing.Go(func() {
+			notInstalled = apt.Provide(ctx, func(line string) { fmt.Println(line) }, "a real node", apt.Examples...)
+			if notInstalled != nil {
+				stop()
+			}
+		})
 	}
-	return Up(ctx, toolchain.FirstTools)
+	err := Up(building, toolchain.FirstTools)
+	installing.Wait() // Wait even if Up has failed, so that dpkg is not interrupted.
+	if notInstalled != nil && ctx.Err() == nil {
+		return &hostcheck.UnsuitableError{Reason: notInstalled.Error()}
+	}
+	return err
 }
 
 // Up gets the tools and compiles Steading's binaries. It writes its progress to a log file, and prints only a part of it.

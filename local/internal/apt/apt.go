@@ -4,6 +4,7 @@ package apt
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -99,13 +100,27 @@ func install(ctx context.Context, packages []string) error {
 		return err
 	}
 	defer policy()
-	for _, args := range [][]string{{"update"}, append([]string{"install", "--yes", "--no-install-recommends", "--no-remove"}, packages...)} {
-		cmd := hostcheck.AsRoot(ctx, "apt-get", args...)
-		cmd.Env = append(os.Environ(), "DEBIAN_FRONTEND=noninteractive")
-		if out, err := cmd.CombinedOutput(); err != nil {
-			lines := strings.Split(strings.TrimSpace(string(out)), "\n")
-			return fmt.Errorf("apt-get %s: %w: %s", args[0], err, strings.Join(lines[max(0, len(lines)-5):], "\n"))
-		}
+	return updateAndInstall(ctx, packages)
+}
+
+// updateAndInstall reports a failed update only if the installation fails too. The update fails if any source is expired or unsigned, even
+// if the packages come from another source.
+func updateAndInstall(ctx context.Context, packages []string) error {
+	notUpdated := aptGet(ctx, "update")
+	// Wait for dpkg's lock, which unattended-upgrades holds for a while after a boot.
+	flags := []string{"install", "--yes", "--no-install-recommends", "--no-remove", "--option=DPkg::Lock::Timeout=300"}
+	if err := aptGet(ctx, append(flags, packages...)...); err != nil {
+		return errors.Join(notUpdated, err)
+	}
+	return nil
+}
+
+func aptGet(ctx context.Context, args ...string) error {
+	cmd := hostcheck.AsRoot(ctx, "apt-get", args...)
+	cmd.Env = append(os.Environ(), "DEBIAN_FRONTEND=noninteractive")
+	if out, err := cmd.CombinedOutput(); err != nil {
+		lines := strings.Split(strings.TrimSpace(string(out)), "\n")
+		return fmt.Errorf("apt-get %s: %w: %s", args[0], err, strings.Join(lines[max(0, len(lines)-5):], "\n"))
 	}
 	return nil
 }

@@ -1,4 +1,4 @@
-package local
+package subnet
 
 import (
 	"net/netip"
@@ -23,7 +23,7 @@ func TestReadRoutes(t *testing.T) {
 	if err := os.WriteFile(path, []byte(routeTable), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	got, err := readRoutes(path)
+	got, err := ReadRoutes(path)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -55,7 +55,7 @@ func TestSubnetsKeepClearOfRoutes(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			if got := (&subnet{n: tc.n}).overlaps(routes); got != tc.want {
+			if got := (&Subnet{n: tc.n}).overlaps(routes); got != tc.want {
 				t.Errorf("overlaps: %t, want %t", got, tc.want)
 			}
 		})
@@ -64,26 +64,26 @@ func TestSubnetsKeepClearOfRoutes(t *testing.T) {
 
 func TestTwoNodesHaveTwoSubnets(t *testing.T) {
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
-	first, err := newSubnet(func(string) {})
+	first, err := New(func(string) {})
 	if err != nil {
 		t.Fatal(err)
 	}
-	second, err := newSubnet(func(string) {})
+	second, err := New(func(string) {})
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer second.release()
-	if first.all() == second.all() {
-		t.Errorf("both have %s", first.all())
+	defer second.Release()
+	if first.All() == second.All() {
+		t.Errorf("both have %s", first.All())
 	}
-	first.release()
-	third, err := newSubnet(func(string) {})
+	first.Release()
+	third, err := New(func(string) {})
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer third.release()
-	if third.all() != first.all() {
-		t.Errorf("what was released is not used again: got %s, want %s", third.all(), first.all())
+	defer third.Release()
+	if third.All() != first.All() {
+		t.Errorf("what was released is not used again: got %s, want %s", third.All(), first.All())
 	}
 }
 
@@ -91,9 +91,9 @@ func TestWithoutAnyNetworkTheErrorNamesDocker(t *testing.T) {
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	var routes []netip.Prefix
 	for n := firstSubnet; n <= lastSubnet; n++ {
-		routes = append(routes, netip.MustParsePrefix((&subnet{n: n}).pods()))
+		routes = append(routes, netip.MustParsePrefix((&Subnet{n: n}).Pods()))
 	}
-	if _, err := chooseSubnet(routes, func(string) {}); err == nil || !strings.Contains(err.Error(), "NODE=docker") {
+	if _, err := Choose(routes, func(string) {}); err == nil || !strings.Contains(err.Error(), "NODE=docker") {
 		t.Errorf("got error %v", err)
 	}
 }
