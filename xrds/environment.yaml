@@ -3833,6 +3833,11 @@ spec:
                   type: object
                 type: array
                 x-kubernetes-list-type: atomic
+              mcpURL:
+                description: |-
+                  MCPURL is the URL that you add to an MCP client to let a coding agent work in this environment. Absent unless the operator has
+                  enabled MCP in the login service.
+                type: string
               message:
                 description: Message describes what the environment is waiting for
                   or why it failed, or gives a note about a running environment.

@@ -7,6 +7,22 @@ schema:
   properties:
     spec:
       properties:
+        change:
+          properties:
+            action:
+              enum:
+              - Created
+              - Started
+              - Stopped
+              - Deleted
+              type: string
+            client:
+              maxLength: 200
+              type: string
+            user:
+              maxLength: 512
+              type: string
+          type: object
         environment:
           maxLength: 63
           type: string
@@ -92,6 +108,7 @@ schema:
           - Ticket
           - Image
           - Logs
+          - Event
           type: string
         workload:
           maxLength: 253
@@ -118,6 +135,8 @@ schema:
             truncated:
               type: boolean
           type: object
+        recorded:
+          type: boolean
         refusal:
           type: string
         relay:

@@ -63,6 +63,17 @@ schema:
         sessions:
           items:
             properties:
+              agent:
+                properties:
+                  client:
+                    maxLength: 200
+                    type: string
+                  exchanges:
+                    type: integer
+                  scope:
+                    maxLength: 127
+                    type: string
+                type: object
               createdAt:
                 type: string
               environments:
@@ -87,6 +98,7 @@ schema:
                 - Terminal
                 - Browser
                 - Link
+                - Agent
                 type: string
             type: object
           maxItems: 512

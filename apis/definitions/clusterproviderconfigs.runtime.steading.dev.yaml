@@ -131,6 +131,8 @@ schema:
             loginURL:
               maxLength: 300
               type: string
+            mcp:
+              type: boolean
           type: object
         hookTimeout:
           maxLength: 32

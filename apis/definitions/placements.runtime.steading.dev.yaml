@@ -411,6 +411,8 @@ schema:
                       type: object
                   type: object
               type: object
+            mcpURL:
+              type: string
             placedAt:
               type: string
             plan:

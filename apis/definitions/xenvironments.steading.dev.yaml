@@ -1604,6 +1604,8 @@ schema:
                 type: string
             type: object
           type: array
+        mcpURL:
+          type: string
         message:
           type: string
         namespace:

@@ -63,7 +63,7 @@ const (
 	AnnotationAwakeUntil = "steading.dev/awake-until"
 	// AnnotationRestart on an Environment restarts it once for each new value.
 	AnnotationRestart = "steading.dev/restart"
-	// LabelAgent on an Environment identifies the coding agent that created it through kubectl steading mcp.
+	// LabelAgent on an Environment identifies the coding agent that created it through MCP.
 	LabelAgent = "steading.dev/agent"
 	// AnnotationPlanFor on a new Environment with spec.state Planned names the environment that the plan is computed for.
 	AnnotationPlanFor = "steading.dev/plan-for"
@@ -102,6 +102,14 @@ func EnvironmentNamespace(tenant, environment string) string { return tenant + "
 
 // Environment returns the name of an environment's Placement, Boundary and Edge, and of the Release of its runtime.
 func Environment(tenant, environment string) string { return EnvironmentNamespace(tenant, environment) }
+
+// MCPPath is the path of the login service's MCP endpoint for a whole tenant.
+const MCPPath = "/mcp"
+
+// EnvironmentMCPPath returns the path of the login service's MCP endpoint for a single environment.
+func EnvironmentMCPPath(tenant, environment string) string {
+	return MCPPath + "/" + tenant + "/" + environment
+}
 
 // Context returns the name of the Cluster resource of a Context.
 func Context(tenant, context string) string { return tenant + "-" + context }

@@ -469,6 +469,11 @@ type EnvironmentStatus struct {
 	// +optional
 	URL string `json:"url,omitempty"`
 
+	// MCPURL is the URL that you add to an MCP client to let a coding agent work in this environment. Absent unless the operator has
+	// enabled MCP in the login service.
+	// +optional
+	MCPURL string `json:"mcpURL,omitempty"`
+
 	// Access specifies who may open the URLs, with the tenant's default and limit applied. If spec.expose.routes is set, this is the
 	// narrowest access of any route, and status.addresses shows the access of each host. Absent if the URLs are public.
 	// +optional

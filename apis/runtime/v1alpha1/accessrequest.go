@@ -31,6 +31,7 @@ type AccessRequest struct {
 // +kubebuilder:validation:XValidation:rule="has(self.workload) ? !has(self.environment) && self.type == 'Relay' : has(self.environment)",message="set either 'environment' or 'workload'; 'workload' requires type Relay"
 // +kubebuilder:validation:XValidation:rule="has(self.image) == (self.type == 'Image')",message="image is required for type Image, and not allowed for other types"
 // +kubebuilder:validation:XValidation:rule="self.type == 'Logs' ? has(self.log) && has(self.recipient) : !has(self.log)",message="type Logs needs the fields 'log' and 'recipient'; 'log' is not allowed for other types"
+// +kubebuilder:validation:XValidation:rule="has(self.change) == (self.type == 'Event')",message="change is required for type Event, and not allowed for other types"
 type AccessRequestSpec struct {
 	// Environment is the name of the Environment to access. It is required unless spec.workload is set.
 	// +optional
@@ -44,7 +45,7 @@ type AccessRequestSpec struct {
 	Workload string `json:"workload,omitempty"`
 	// Type is the kind of access. Token requests a token for the environment's namespace. Relay requests a connection through a provider.
 	// Ticket requests a sign-in to the environment's URLs. Image requests a builder's access to the registry. Logs requests the tail of a
-	// container's log.
+	// container's log. Event requests an event about a coding agent's change.
 	Type AccessType `json:"type"`
 	// Recipient is the age public key to which the token or the log is encrypted.
 	// +optional
@@ -59,6 +60,9 @@ type AccessRequestSpec struct {
 	// Log selects the log for a request of type Logs.
 	// +optional
 	Log *LogRequest `json:"log,omitempty"`
+	// Change describes the change for a request of type Event.
+	// +optional
+	Change *AgentChange `json:"change,omitempty"`
 	// Requester identifies the user who requests access. Members and viewers must set it, and get only the access that the Environment
 	// grants them.
 	// +optional
@@ -69,6 +73,30 @@ type AccessRequestSpec struct {
 	// +kubebuilder:validation:MaxLength=32
 	Session string `json:"session,omitempty"`
 }
+
+// An AgentChange is a change that a coding agent has made to an environment. Users cannot create events, so provider-runtime records it.
+type AgentChange struct {
+	// User for whom the agent acts, as kubectl auth whoami prints it. Any other name than the caller's is rejected.
+	// +kubebuilder:validation:MaxLength=512
+	User string `json:"user"`
+	// Client is the name of the MCP client.
+	// +kubebuilder:validation:MaxLength=200
+	Client string `json:"client"`
+	// Action is what the agent has done.
+	Action AgentAction `json:"action"`
+}
+
+// An AgentAction is the kind of an [AgentChange].
+// +kubebuilder:validation:Enum=Created;Started;Stopped;Deleted
+type AgentAction string
+
+// Actions of coding agents.
+const (
+	AgentCreated AgentAction = "Created"
+	AgentStarted AgentAction = "Started"
+	AgentStopped AgentAction = "Stopped"
+	AgentDeleted AgentAction = "Deleted"
+)
 
 // A TicketRequest requests a link that signs a browser in at one host, or a token that is valid for all hosts of the environment.
 type TicketRequest struct {
@@ -146,7 +174,7 @@ type LogExcerpt struct {
 }
 
 // AccessType is the type of access that an AccessRequest requests.
-// +kubebuilder:validation:Enum=Token;Relay;Ticket;Image;Logs
+// +kubebuilder:validation:Enum=Token;Relay;Ticket;Image;Logs;Event
 type AccessType string
 
 // Types of access.
@@ -156,6 +184,7 @@ const (
 	AccessTicket AccessType = "Ticket"
 	AccessImage  AccessType = "Image"
 	AccessLogs   AccessType = "Logs"
+	AccessEvent  AccessType = "Event"
 )
 
 // AccessRequestStatus holds the provider's response. Exactly one field is set once the provider has responded.
@@ -173,6 +202,9 @@ type AccessRequestStatus struct {
 	// Log answers a request of type Logs.
 	// +optional
 	Log *LogExcerpt `json:"log,omitempty"`
+	// Recorded answers a request of type Event.
+	// +optional
+	Recorded bool `json:"recorded,omitempty"`
 	// Refusal explains why access was denied, and what to do.
 	// +optional
 	Refusal string `json:"refusal,omitempty"`

@@ -98,13 +98,13 @@ type AccountStatus struct {
 	ServiceAccounts []AccountUse `json:"serviceAccounts,omitempty"`
 }
 
-// An AccountSession is a signed-in terminal or browser, or a link that signs one in.
+// An AccountSession is a signed-in terminal or browser, a link that signs one in, or the grant of a coding agent.
 type AccountSession struct {
 	// ID identifies the session in the credentials that are derived from it. It is not secret.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=32
 	ID string `json:"id"`
-	// Type is Terminal, Browser or Link.
+	// Type is Terminal, Browser, Link or Agent.
 	Type SessionType `json:"type"`
 	// CreatedAt is when the session was added to the list.
 	CreatedAt metav1.Time `json:"createdAt"`
@@ -126,10 +126,28 @@ type AccountSession struct {
 	// +optional
 	// +listType=atomic
 	Environments []string `json:"environments,omitempty"`
+	// Agent describes the grant of a session of type Agent.
+	// +optional
+	Agent *AgentSession `json:"agent,omitempty"`
+}
+
+// An AgentSession describes the grant with which a coding agent uses the MCP server of the login service. The limits that the server
+// enforces are encrypted in the agent's tokens.
+type AgentSession struct {
+	// Client is the name of the MCP client, as the client or the user has specified it.
+	// +kubebuilder:validation:MaxLength=200
+	Client string `json:"client"`
+	// Scope is the tenant that the agent works in, or TENANT/NAME if the grant is for a single environment.
+	// +kubebuilder:validation:MaxLength=127
+	Scope string `json:"scope"`
+	// Exchanges counts how often the client has exchanged its authorization code or a refresh token. Each of them is valid for only one
+	// value, and therefore works only once.
+	// +optional
+	Exchanges int64 `json:"exchanges,omitempty"`
 }
 
 // A SessionType is the kind of client that holds a session.
-// +kubebuilder:validation:Enum=Terminal;Browser;Link
+// +kubebuilder:validation:Enum=Terminal;Browser;Link;Agent
 type SessionType string
 
 // Types of sessions.
@@ -137,7 +155,11 @@ const (
 	SessionTerminal SessionType = "Terminal"
 	SessionBrowser  SessionType = "Browser"
 	SessionLink     SessionType = "Link"
+	SessionAgent    SessionType = "Agent"
 )
+
+// OpensConnections reports whether a session of this type can connect to containers.
+func (t SessionType) OpensConnections() bool { return t == SessionTerminal || t == SessionAgent }
 
 // An AccountUse is a ServiceAccount of an Account.
 type AccountUse struct {

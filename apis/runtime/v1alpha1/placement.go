@@ -215,6 +215,9 @@ type PlacementObservation struct {
 	// Certificates is true if the platform issues TLS certificates for the hostnames on the granted context.
 	// +optional
 	Certificates bool `json:"certificates,omitempty"`
+	// MCPURL is the URL at which coding agents work in the environment. Absent if the login service does not serve MCP.
+	// +optional
+	MCPURL string `json:"mcpURL,omitempty"`
 	// PlacedAt is when a context was granted.
 	// +optional
 	PlacedAt *metav1.Time `json:"placedAt,omitempty"`

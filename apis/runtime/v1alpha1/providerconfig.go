@@ -166,6 +166,11 @@ type GateSettings struct {
 	// +kubebuilder:validation:XValidation:rule="self.matches('^(https://[-a-z0-9.]+|http://[-a-z0-9.]*localhost)(:[0-9]+)?$')",message="write https://host or https://host:port, without a path"
 	LoginURL string `json:"loginURL,omitempty"`
 
+	// MCP specifies that the login service serves the tools for coding agents, which the Helm chart's value login.mcp enables. Each
+	// Environment then shows its URL in status.mcpURL.
+	// +optional
+	MCP bool `json:"mcp,omitempty"`
+
 	// Image of the gate, with its tag. Default: the image named "gate" in the runtime chart's registry, at the chart's version.
 	// +optional
 	Image string `json:"image,omitempty"`

@@ -55,6 +55,31 @@ spec:
             description: AccessRequestSpec describes the requested access. It cannot
               be changed.
             properties:
+              change:
+                description: Change describes the change for a request of type Event.
+                properties:
+                  action:
+                    description: Action is what the agent has done.
+                    enum:
+                    - Created
+                    - Started
+                    - Stopped
+                    - Deleted
+                    type: string
+                  client:
+                    description: Client is the name of the MCP client.
+                    maxLength: 200
+                    type: string
+                  user:
+                    description: User for whom the agent acts, as kubectl auth whoami
+                      prints it. Any other name than the caller's is rejected.
+                    maxLength: 512
+                    type: string
+                required:
+                - action
+                - client
+                - user
+                type: object
               environment:
                 description: Environment is the name of the Environment to access.
                   It is required unless spec.workload is set.
@@ -208,13 +233,14 @@ spec:
                 description: |-
                   Type is the kind of access. Token requests a token for the environment's namespace. Relay requests a connection through a provider.
                   Ticket requests a sign-in to the environment's URLs. Image requests a builder's access to the registry. Logs requests the tail of a
-                  container's log.
+                  container's log. Event requests an event about a coding agent's change.
                 enum:
                 - Token
                 - Relay
                 - Ticket
                 - Image
                 - Logs
+                - Event
                 type: string
               workload:
                 description: Workload is the name of the Workload to access. It is
@@ -247,6 +273,9 @@ spec:
                 not allowed for other types
               rule: 'self.type == ''Logs'' ? has(self.log) && has(self.recipient)
                 : !has(self.log)'
+            - message: change is required for type Event, and not allowed for other
+                types
+              rule: has(self.change) == (self.type == 'Event')
           status:
             description: AccessRequestStatus holds the provider's response. Exactly
               one field is set once the provider has responded.
@@ -285,6 +314,9 @@ spec:
                 required:
                 - ciphertext
                 type: object
+              recorded:
+                description: Recorded answers a request of type Event.
+                type: boolean
               refusal:
                 description: Refusal explains why access was denied, and what to do.
                 type: string

@@ -173,8 +173,32 @@ spec:
                   A session that is not listed here is not valid.
                 items:
                   description: An AccountSession is a signed-in terminal or browser,
-                    or a link that signs one in.
+                    a link that signs one in, or the grant of a coding agent.
                   properties:
+                    agent:
+                      description: Agent describes the grant of a session of type
+                        Agent.
+                      properties:
+                        client:
+                          description: Client is the name of the MCP client, as the
+                            client or the user has specified it.
+                          maxLength: 200
+                          type: string
+                        exchanges:
+                          description: |-
+                            Exchanges counts how often the client has exchanged its authorization code or a refresh token. Each of them is valid for only one
+                            value, and therefore works only once.
+                          format: int64
+                          type: integer
+                        scope:
+                          description: Scope is the tenant that the agent works in,
+                            or TENANT/NAME if the grant is for a single environment.
+                          maxLength: 127
+                          type: string
+                      required:
+                      - client
+                      - scope
+                      type: object
                     createdAt:
                       description: CreatedAt is when the session was added to the
                         list.
@@ -213,11 +237,12 @@ spec:
                       format: date-time
                       type: string
                     type:
-                      description: Type is Terminal, Browser or Link.
+                      description: Type is Terminal, Browser, Link or Agent.
                       enum:
                       - Terminal
                       - Browser
                       - Link
+                      - Agent
                       type: string
                   required:
                   - createdAt

@@ -327,6 +327,11 @@ spec:
                     - message: write https://host or https://host:port, without a
                         path
                       rule: self.matches('^(https://[-a-z0-9.]+|http://[-a-z0-9.]*localhost)(:[0-9]+)?$')
+                  mcp:
+                    description: |-
+                      MCP specifies that the login service serves the tools for coding agents, which the Helm chart's value login.mcp enables. Each
+                      Environment then shows its URL in status.mcpURL.
+                    type: boolean
                 type: object
               hookTimeout:
                 description: HookTimeout is how long each hook of a chart may run,

@@ -1068,6 +1068,11 @@ spec:
                         - share
                         type: object
                     type: object
+                  mcpURL:
+                    description: MCPURL is the URL at which coding agents work in
+                      the environment. Absent if the login service does not serve
+                      MCP.
+                    type: string
                   placedAt:
                     description: PlacedAt is when a context was granted.
                     format: date-time
