@@ -26,6 +26,9 @@ const fewestChecks, maxChecks = 3, 7
 // reaperName duplicates session.ReaperName, so that the providers that import this package do not depend on SSH.
 const reaperName = "agent-reaper"
 
+// commandsName is the process name of the daemon of package background, while it runs a command.
+const commandsName = "agent-commands"
+
 // Ports are the ports that health checks connect to. Zero means no port.
 type Ports struct {
 	// Health is a port that serves only health checks, so all connections to it are ignored.
@@ -85,7 +88,7 @@ func (s *Sample) processes(proc procfs.FS, root string, self int) (checking bool
 		entered := stat.PPID == 0 && pid != 1 && pid != first && stat.Comm != reaperName
 		switch {
 		case stat.State == "Z":
-		case entered:
+		case entered, stat.Comm == commandsName:
 			s.Sessions++
 		case stat.TTY != 0 && stat.TTY != stats[first].TTY:
 			at, known := lastOutput(root, stat.TTY)

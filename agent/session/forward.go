@@ -48,7 +48,7 @@ func hostPort(host string, port uint32) string {
 }
 
 // connectOut connects a channel to the port or socket that it names.
-func connectOut(ctx context.Context, asked ssh.NewChannel) {
+func connectOut(ctx context.Context, asked ssh.NewChannel, dial func(context.Context, ssh.NewChannel) (net.Conn, error)) {
 	conn, err := dial(ctx, asked)
 	if err != nil {
 		_ = asked.Reject(ssh.ConnectionFailed, err.Error()) // The caller may be gone.

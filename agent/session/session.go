@@ -31,6 +31,7 @@ const ReaperName = "agent-reaper"
 // command line, because an image may have no shell.
 const (
 	commandChannel = "command@steading.dev"
+	tableChannel   = "commands@steading.dev"
 	projectFolder  = "project@steading.dev"
 	windowChange   = "window-change"
 	exitStatus     = "exit-status"
@@ -46,6 +47,13 @@ type openRequest struct {
 	Args            string
 	Input, Terminal bool
 	Columns, Rows   uint32
+}
+
+// A tableRequest is the payload of a request to open a tableChannel, which connects to the daemon of package background.
+type tableRequest struct {
+	Owner string
+	// Start starts the daemon if it is not running.
+	Start bool
 }
 
 // A window is the payload of windowChange.

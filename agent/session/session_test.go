@@ -19,6 +19,8 @@ import (
 	"testing"
 	"testing/iotest"
 	"time"
+
+	"github.com/steading-dev/steading/agent/background"
 )
 
 // beatVariable is the environment variable that makes the test binary act as an agent. Its value is the heartbeat interval. If the binary
@@ -29,6 +31,10 @@ func TestMain(m *testing.M) {
 	beat, err := time.ParseDuration(os.Getenv(beatVariable))
 	if err != nil {
 		os.Exit(m.Run())
+	}
+	if len(os.Args) > 1 && os.Args[1] == background.Command {
+		_ = background.Serve(context.Background())
+		return
 	}
 	reapers = nil // Do not depend on this machine's PID 1.
 	talk := serveOneCommand

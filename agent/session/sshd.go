@@ -78,8 +78,10 @@ func (s *server) open(stopping context.Context, asked ssh.NewChannel) {
 		} else {
 			_ = c.serve(stopping, asked)
 		}
+	case tableChannel:
+		connectOut(stopping, asked, s.dialTable)
 	case directTCP, directUnix:
-		connectOut(stopping, asked)
+		connectOut(stopping, asked, dial)
 	default:
 		_ = asked.Reject(ssh.UnknownChannelType, "Steading's agent does not support this channel type")
 	}

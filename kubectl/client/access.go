@@ -114,6 +114,12 @@ func requestAccess(ctx context.Context, c *Client, namespace, subject string, sp
 	return &q.Status, nil
 }
 
+// RecordChange requests that provider-runtime record a coding agent's change as an event of the environment.
+func (c *Client) RecordChange(ctx context.Context, e *steading.Environment, change runtimev1.AgentChange) error {
+	_, err := requestAccess(ctx, c, e.Namespace, "environment "+e.Name, runtimev1.AccessRequestSpec{Environment: e.Name, Type: runtimev1.AccessEvent, Change: &change})
+	return err
+}
+
 // RequestImage requests that provider-runtime look up or push a builder's image. Only a push needs a running builder.
 func RequestImage(ctx context.Context, c *Client, builder *steading.Environment, image runtimev1.ImageRequest) (runtimev1.BuiltImage, error) {
 	answer, err := requestAccess(ctx, c, builder.Namespace, "builder "+builder.Name, runtimev1.AccessRequestSpec{Environment: builder.Name, Type: runtimev1.AccessImage, Image: &image})

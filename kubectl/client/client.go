@@ -68,6 +68,12 @@ func For(cfg *rest.Config, namespace string) *Client {
 // SignedIn returns a client without a kubeconfig, whose tokens come from a session of the login service.
 func SignedIn(p signinproto.Platform, source signinproto.Source) *Client {
 	cfg := &rest.Config{Host: p.Server, TLSClientConfig: rest.TLSClientConfig{CAData: []byte(p.CA), ServerName: p.ServerName}}
+	return InSession(cfg, source)
+}
+
+// InSession returns a client whose tokens come from a session of the login service. cfg must have no credential.
+func InSession(cfg *rest.Config, source signinproto.Source) *Client {
+	cfg = rest.CopyConfig(cfg)
 	cfg.Wrap(source.Wrap)
 	c := For(cfg, "")
 	c.source = source

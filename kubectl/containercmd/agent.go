@@ -4,16 +4,17 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"io"
-	"path"
-	"slices"
+	"strings"
+	"time"
 
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/client-go/tools/remotecommand"
 	"k8s.io/client-go/util/exec"
 
 	agent "github.com/steading-dev/steading/agent/session"
 	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/kubectl/containerexec"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -21,17 +22,10 @@ import (
 // sessions.
 var errNoSession = errors.New("the agent did not start a session")
 
-func (p pod) hasAgent(container string) bool {
-	return slices.ContainsFunc(slices.Concat(p.Spec.InitContainers, p.Spec.Containers), func(c corev1.Container) bool {
-		return c.Name == container &&
-			slices.ContainsFunc(c.VolumeMounts, func(m corev1.VolumeMount) bool { return m.MountPath == path.Dir(agent.AgentCommand()[0]) })
-	})
-}
-
 // takesSettings reports whether a container has an agent of chart 0.4.0 or later, which can set a command's variables and working
 // directory.
 func (p pod) takesSettings(container string) bool {
-	return p.Annotations[names.AnnotationPreparation] != "" && p.hasAgent(container)
+	return p.Annotations[names.AnnotationPreparation] != "" && p.remote().HasAgent(container)
 }
 
 // execByAgent runs a command in a session of the container's agent. If user is empty, the command runs as the container's user.
@@ -42,18 +36,15 @@ func (p pod) execByAgent(ctx context.Context, container, user string, command []
 	fromAgent, output := io.Pipe()
 	lastWords := make(chan string, 1)
 	go func() {
-		said := &headBuffer{}
-		streams := remotecommand.StreamOptions{Stdin: input, Stdout: output}
-		if user != "" {
-			streams.Stderr = said
-		}
+		said := &containerexec.Head{}
+		streams := remotecommand.StreamOptions{Stdin: input, Stdout: output, Stderr: said}
 		query := queryOf(streams)
 		query.Set("container", container)
-		query["command"] = asUser(user, append(agent.AgentCommand(), p.author(ctx)...))
+		query["command"] = asUser(user, append(agent.AgentCommand(), p.remote().AgentArguments(containerexec.GitAuthor(ctx))...))
 		query["runs"] = withoutValues(command) // The API server ignores this parameter, but records it in the audit log.
 		err := p.exec(ctx, query, streams)
-		if errors.As(err, new(exec.CodeExitError)) { // The streams are closed, so reading said.text is safe.
-			lastWords <- said.text
+		if errors.As(err, new(exec.CodeExitError)) { // The streams are closed, so reading said.Text is safe.
+			lastWords <- said.Text
 		}
 		close(lastWords)
 		_ = input.CloseWithError(err) // Closing a pipe cannot fail.
@@ -76,8 +67,24 @@ func (p pod) execByAgent(ctx context.Context, container, user string, command []
 		}
 	}
 	code, err := client.Run(ctx, c)
-	if err == nil && code != 0 {
+	switch {
+	case errors.Is(err, agent.ErrConnectionLost):
+		return withReason(err, lastWords)
+	case err == nil && code != 0:
 		return terminal.Exit(code)
 	}
 	return err
+}
+
+// withReason adds the agent's own error message to the error of a lost connection, such as after a revocation. The wait is limited, because
+// the agent may keep running to reap leftover processes.
+func withReason(lost error, lastWords <-chan string) error {
+	select {
+	case text := <-lastWords:
+		if reason := strings.TrimSpace(text); reason != "" {
+			return fmt.Errorf("%s\n%w", reason, lost)
+		}
+	case <-time.After(2 * time.Second):
+	}
+	return lost
 }

@@ -16,6 +16,7 @@ import (
 
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
+	"github.com/steading-dev/steading/kubectl/containerexec"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -68,7 +69,7 @@ Press Ctrl-P and then Ctrl-Q to detach and leave the process running. Ctrl-C is 
 			if !ok {
 				return fmt.Errorf("environment %s is on a machine, where attach is not supported: use the logs and exec commands", s.Environment.Name)
 			}
-			return n.whileAllowed(cmd.Context(), recheck, func(ctx context.Context) error { return a.run(ctx, n, keys) })
+			return containerexec.WhileAllowed(cmd.Context(), &n.Target, func(ctx context.Context) error { return a.run(ctx, n, keys) })
 		},
 	}
 	ch.addContainerFlags(cmd)
@@ -129,7 +130,7 @@ func (a attachment) stream(ctx context.Context, p pod, c corev1.Container, s rem
 	}
 	query := queryOf(s)
 	query.Set("container", c.Name)
-	return p.stream(ctx, "attach", query, s)
+	return p.remote().Stream(ctx, "attach", query, s)
 }
 
 // untilDetachReader is a reader that does not return EOF until the caller detaches, because a container runtime closes the output when the input is

@@ -17,6 +17,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
+	"github.com/steading-dev/steading/kubectl/containerexec"
 	"github.com/steading-dev/steading/kubectl/internal/localport"
 	"github.com/steading-dev/steading/kubectl/project"
 )
@@ -35,7 +36,7 @@ type place interface {
 	exec(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error
 	// port returns a carrier to a service's port, or to a port of the selected container if service is empty.
 	port(ctx context.Context, service, port string) (localport.Carrier, error)
-	sshEndpoint(ctx context.Context) (sshEndpoint, error)
+	sshEndpoint(ctx context.Context) (containerexec.Endpoint, error)
 }
 
 // A choice holds the flags that select the target container and how to connect to it.

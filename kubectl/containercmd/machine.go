@@ -10,6 +10,7 @@ import (
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/containerexec"
 	"github.com/steading-dev/steading/kubectl/internal/localport"
 )
 
@@ -23,7 +24,7 @@ func (m machine) exec(ctx context.Context, query url.Values, s remotecommand.Str
 	if m.visit.Env.Status.Power == steading.PowerStopped {
 		return m.visit.Missing("running container")
 	}
-	return checked(ctx, s, func(ctx context.Context, s remotecommand.StreamOptions) error { return m.Stream(ctx, "exec", query, s) })
+	return containerexec.Checked(ctx, s, func(ctx context.Context, s remotecommand.StreamOptions) error { return m.Stream(ctx, "exec", query, s) })
 }
 
 func (m machine) port(ctx context.Context, service, port string) (localport.Carrier, error) {

@@ -12,14 +12,6 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// sessionArguments returns the agent arguments that associate a connection with the caller's login session, or nil if there is no session.
-func (p pod) sessionArguments() []string {
-	if p.session == "" {
-		return nil
-	}
-	return []string{agent.SessionArgument(p.session)}
-}
-
 // syncCommand returns the command line that makes the agent in the pod receive synced files. An older agent rejects the session argument,
 // so syncCommand probes for support first.
 func (p pod) syncCommand(ctx context.Context) []string {
@@ -28,5 +20,5 @@ func (p pod) syncCommand(ctx context.Context) []string {
 	if p.session == "" || p.exec(ctx, probe, remotecommand.StreamOptions{Stdout: io.Discard}) != nil {
 		return command
 	}
-	return append(command, p.sessionArguments()...)
+	return append(command, p.remote().SessionArguments()...)
 }

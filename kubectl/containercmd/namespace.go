@@ -14,6 +14,7 @@ import (
 	"k8s.io/client-go/tools/remotecommand"
 	"k8s.io/client-go/transport/spdy"
 
+	"github.com/steading-dev/steading/kubectl/containerexec"
 	"github.com/steading-dev/steading/kubectl/internal/localport"
 )
 
@@ -21,7 +22,7 @@ import (
 type namespace struct{ *visit }
 
 func (n *namespace) exec(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error {
-	return n.whileAllowed(ctx, recheck, func(ctx context.Context) error { return n.execInPod(ctx, query, s) })
+	return containerexec.WhileAllowed(ctx, &n.Target, func(ctx context.Context) error { return n.execInPod(ctx, query, s) })
 }
 
 func (n *namespace) execInPod(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error {
@@ -38,14 +39,14 @@ func (n *namespace) execInPod(ctx context.Context, query url.Values, s remotecom
 	if n.needsAgent && !p.takesSettings(n.containerOf(p)) {
 		return errNoSettings
 	}
-	if p.hasAgent(n.containerOf(p)) {
+	if p.remote().HasAgent(n.containerOf(p)) {
 		p.session = n.Client.Session(ctx)
 		if err := p.execByAgent(ctx, n.containerOf(p), n.user, query["command"], s); !errors.Is(err, errNoSession) {
 			return err
 		}
 	}
 	query.Set("container", n.containerOf(p))
-	return checked(ctx, s, func(ctx context.Context, s remotecommand.StreamOptions) error { return p.exec(ctx, query, s) })
+	return containerexec.Checked(ctx, s, func(ctx context.Context, s remotecommand.StreamOptions) error { return p.exec(ctx, query, s) })
 }
 
 func (n *namespace) port(ctx context.Context, service, port string) (localport.Carrier, error) {
@@ -73,7 +74,7 @@ func (n *namespace) port(ctx context.Context, service, port string) (localport.C
 }
 
 func (p pod) dial() (httpstream.Connection, error) {
-	cfg, at, err := p.via.Locate(p.path("portforward"), nil)
+	cfg, at, err := p.via.Locate(p.remote().Path("portforward"), nil)
 	if err != nil {
 		return nil, err
 	}
@@ -86,7 +87,7 @@ func (p pod) dial() (httpstream.Connection, error) {
 		return nil, err
 	}
 	second := spdy.NewDialer(upgrader, &http.Client{Transport: transport}, http.MethodPost, at)
-	remote, _, err := portforward.NewFallbackDialer(first, second, needsSPDY).Dial(portforward.PortForwardProtocolV1Name)
+	remote, _, err := portforward.NewFallbackDialer(first, second, containerexec.NeedsSPDY).Dial(portforward.PortForwardProtocolV1Name)
 	return remote, err
 }
 

@@ -2,12 +2,14 @@ package containercmd
 
 import (
 	"context"
-	"slices"
+	"net/url"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/client-go/tools/remotecommand"
 
 	"github.com/steading-dev/steading/internal/podselect"
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/containerexec"
 )
 
 // A pod is a Pod together with the client that found it.
@@ -19,14 +21,14 @@ type pod struct {
 	session string
 }
 
-func (p pod) path(subresource string) string {
-	return client.Ref{Resource: client.Pods, Namespace: p.Namespace, Name: p.Name}.Path() + "/" + subresource
+func (p pod) remote() containerexec.Pod {
+	return containerexec.Pod{Pod: &p.Pod, Via: p.via, Session: p.session}
 }
 
-func (p pod) runs(container string) bool {
-	return slices.ContainsFunc(slices.Concat(p.Status.InitContainerStatuses, p.Status.ContainerStatuses), func(c corev1.ContainerStatus) bool {
-		return c.Name == container && c.State.Running != nil
-	})
+func (p pod) runs(container string) bool { return p.remote().Runs(container) }
+
+func (p pod) exec(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error {
+	return p.remote().Stream(ctx, "exec", query, s)
 }
 
 // chosenPod returns a pod of the runtime, or of the service or component that the command names.

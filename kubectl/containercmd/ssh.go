@@ -111,7 +111,7 @@ func (v *visit) proxy(cmd *cobra.Command) error {
 	if err != nil {
 		return err
 	}
-	return d.carry(cmd.Context(), cmd.InOrStdin(), &activityWriter{to: cmd.OutOrStdout(), contact: last})
+	return d.Carry(cmd.Context(), cmd.InOrStdin(), &activityWriter{to: cmd.OutOrStdout(), contact: last})
 }
 
 // runSSH runs OpenSSH's client with the settings that config-ssh would write.

@@ -1,22 +1,11 @@
 package containercmd
 
 import (
-	"context"
-	"errors"
 	"fmt"
-	"io"
-	"net/url"
 	"path/filepath"
 	"strings"
 	"testing"
 	"time"
-
-	corev1 "k8s.io/api/core/v1"
-	"k8s.io/client-go/tools/remotecommand"
-	"k8s.io/client-go/util/exec"
-
-	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/client"
 )
 
 func TestHostsNameEnvironments(t *testing.T) {
@@ -27,22 +16,6 @@ func TestHostsNameEnvironments(t *testing.T) {
 		if got := environmentOfHost(host); got != want {
 			t.Errorf("%s: got %s, want %s", host, got, want)
 		}
-	}
-}
-
-func TestAPodThatServesNoSSHSaysWhatToDo(t *testing.T) {
-	v, p := &visit{Target: client.Target{Env: &steading.Environment{}}}, pod{}
-	p.Spec.Containers = []corev1.Container{{Name: "a"}}
-	p.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: "a", State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}}}
-	if _, err := (&namespace{visit: v}).sshEndpointOf(p); err == nil || !strings.Contains(err.Error(), "set its spec.stopAfterIdle") {
-		t.Errorf("without the agent: %v", err)
-	}
-	released := sshEndpoint{v, func(_ context.Context, _ url.Values, s remotecommand.StreamOptions) error {
-		_, _ = io.WriteString(s.Stderr, "usage: agent install FILE | clone URL REF FOLDER | credential get | sample\n")
-		return exec.CodeExitError{Err: errors.New("exit code 1"), Code: 1}
-	}}
-	if _, err := released.connect(t.Context()); err == nil || !strings.Contains(err.Error(), "kubectl steading stop") {
-		t.Errorf("with an earlier agent: %v", err)
 	}
 }
 

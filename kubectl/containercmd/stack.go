@@ -20,6 +20,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/containerexec"
 	"github.com/steading-dev/steading/kubectl/internal/localport"
 )
 
@@ -112,12 +113,12 @@ func (p pod) execConn(ctx context.Context, container string, command []string) i
 	fromAgent, output := io.Pipe()
 	context.AfterFunc(ctx, func() { output.CloseWithError(ctx.Err()) }) // Unblock readers: on a dead connection the exec may hang.
 	go func() {
-		said := &headBuffer{}
+		said := &containerexec.Head{}
 		query := url.Values{"container": {container}, "command": command, "stdin": {"true"}, "stdout": {"true"}, "stderr": {"true"}}
-		err := p.execInBulk(ctx, query, remotecommand.StreamOptions{Stdin: input, Stdout: output, Stderr: said})
+		err := p.remote().ExecInBulk(ctx, query, remotecommand.StreamOptions{Stdin: input, Stdout: output, Stderr: said})
 		// Replace the CodeExitError, or the plugin would exit with the agent's exit code and print no message.
 		if errors.As(err, new(exec.CodeExitError)) {
-			err = errors.New(cmp.Or(strings.TrimSpace(said.text), err.Error()))
+			err = errors.New(cmp.Or(strings.TrimSpace(said.Text), err.Error()))
 		}
 		err = cmp.Or(err, errors.New("the connection was closed"))
 		_ = input.CloseWithError(err) // Closing a pipe cannot fail.
@@ -126,7 +127,7 @@ func (p pod) execConn(ctx context.Context, container string, command []string) i
 	return struct {
 		io.Reader
 		io.WriteCloser
-	}{fromAgent, cancelOnClose{toAgent, cancel}}
+	}{fromAgent, containerexec.CancelOnClose(toAgent, cancel)}
 }
 
 // Exec runs a command in a service, without input.

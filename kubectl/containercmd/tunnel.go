@@ -33,11 +33,11 @@ func newTunnel(ctx context.Context, n *namespace) *tunnel {
 		if err != nil {
 			return p, nil, err
 		}
-		d, err := n.sshEndpointOf(p)
+		d, err := n.sshEndpointOf(ctx, p)
 		if err != nil {
 			return p, nil, err
 		}
-		client, err := d.connect(ctx)
+		client, err := d.Connect(ctx)
 		return p, client, err
 	}}
 }

@@ -9,6 +9,7 @@ import (
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/containerexec"
 	"github.com/steading-dev/steading/kubectl/power"
 	"github.com/steading-dev/steading/kubectl/trace"
 	"github.com/steading-dev/steading/kubectl/traceprint"
@@ -36,10 +37,10 @@ func starting(e *steading.Environment, woken bool) bool {
 
 // awaitSSHEndpoint returns the runtime's SSH endpoint, starting the environment first if wake is set. It does not wait for the ready check, because
 // users also connect to find out why that check fails.
-func (v *visit) awaitSSHEndpoint(ctx context.Context, wake bool) (sshEndpoint, error) {
+func (v *visit) awaitSSHEndpoint(ctx context.Context, wake bool) (containerexec.Endpoint, error) {
 	p, err := v.place(ctx)
 	if err != nil {
-		return sshEndpoint{}, err
+		return containerexec.Endpoint{}, err
 	}
 	if !wake {
 		return p.sshEndpoint(ctx)
@@ -47,11 +48,11 @@ func (v *visit) awaitSSHEndpoint(ctx context.Context, wake bool) (sshEndpoint, e
 	woken := asleep(v.Env)
 	if woken {
 		if err := v.wake(ctx); err != nil {
-			return sshEndpoint{}, err
+			return containerexec.Endpoint{}, err
 		}
 	}
 	var (
-		d    sshEndpoint
+		d    containerexec.Endpoint
 		said string
 	)
 	err = client.Poll(ctx, startTimeout, func() (bool, error) {

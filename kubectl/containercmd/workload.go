@@ -20,6 +20,7 @@ import (
 	agent "github.com/steading-dev/steading/agent/session"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/containerexec"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -65,19 +66,19 @@ func inWorkload(cmd *cobra.Command, c *client.Client, name string, use func(work
 }
 
 func (w workload) exec(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error {
-	return checked(ctx, s, func(ctx context.Context, s remotecommand.StreamOptions) error { return w.Stream(ctx, "exec", query, s) })
+	return containerexec.Checked(ctx, s, func(ctx context.Context, s remotecommand.StreamOptions) error { return w.Stream(ctx, "exec", query, s) })
 }
 
 // ssh connects to the agent, which provider-engine puts into the container.
 func (w workload) ssh(ctx context.Context) (*ssh.Client, error) {
-	return connectBy(ctx, func(ctx context.Context, in io.Reader, out io.Writer) error {
-		said := &headBuffer{}
+	return containerexec.ConnectBy(ctx, func(ctx context.Context, in io.Reader, out io.Writer) error {
+		said := &containerexec.Head{}
 		s := remotecommand.StreamOptions{Stdin: in, Stdout: out, Stderr: said}
 		query := queryOf(s)
 		query["command"] = agent.SSHCommand()
 		err := w.exec(ctx, query, s)
 		if exit, exited := errors.AsType[exec.CodeExitError](err); exited {
-			return fmt.Errorf("the agent in the Workload exited with code %d. %s", exit.Code, said.text)
+			return fmt.Errorf("the agent in the Workload exited with code %d. %s", exit.Code, said.Text)
 		}
 		return err
 	})

@@ -13,7 +13,6 @@ import (
 	"io"
 	"io/fs"
 	"os"
-	"regexp"
 	"slices"
 	"sync"
 	"time"
@@ -21,6 +20,7 @@ import (
 	"github.com/pkg/sftp"
 	"golang.org/x/sync/errgroup"
 
+	"github.com/steading-dev/steading/kubectl/internal/sftperror"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -113,7 +113,7 @@ func (c *copying) all(ctx context.Context, items []item) error {
 	}
 	for _, it := range slices.Backward(made) {
 		if err := c.setAttributes(it.to, it); err != nil {
-			return fmt.Errorf("cannot write %s: %w", it.to, Cause(err))
+			return fmt.Errorf("cannot write %s: %w", it.to, sftperror.Cause(err))
 		}
 	}
 	return nil
@@ -126,7 +126,7 @@ func (c *copying) folder(name string) (isNew bool, _ error) {
 	}
 	switch there, missing := c.To.Lstat(name); {
 	case missing != nil:
-		return false, fmt.Errorf("cannot create the directory %s: %w", name, Cause(err))
+		return false, fmt.Errorf("cannot create the directory %s: %w", name, sftperror.Cause(err))
 	case !there.IsDir():
 		return false, fmt.Errorf("cannot copy a directory to %s, which is a file or a link: remove it, or choose another destination", name)
 	default:
@@ -154,7 +154,7 @@ func (c *copying) entry(ctx context.Context, it item) error {
 		write = func(name string) error { return c.To.Symlink(target, name) }
 	}
 	if err := c.place(it, write); err != nil {
-		return fmt.Errorf("cannot copy %s to %s: %w", it.from, it.to, Cause(err))
+		return fmt.Errorf("cannot copy %s to %s: %w", it.from, it.to, sftperror.Cause(err))
 	}
 	c.progress.Files.Add(1)
 	return nil
@@ -162,7 +162,7 @@ func (c *copying) entry(ctx context.Context, it item) error {
 
 // skip records a source that the user may not read or that no longer exists. It returns any other error, which aborts the copy.
 func (c *copying) skip(it item, cause error) error {
-	err := fmt.Errorf("cannot read %s: %w", it.from, Cause(cause))
+	err := fmt.Errorf("cannot read %s: %w", it.from, sftperror.Cause(cause))
 	if !errors.Is(cause, fs.ErrPermission) && !errors.Is(cause, fs.ErrNotExist) {
 		return err
 	}
@@ -233,19 +233,4 @@ func (m meter) Read(p []byte) (int, error) {
 func (m meter) Write(p []byte) (int, error) {
 	n, err := m.to.Write(p)
 	return n, cmp.Or(m.count(n), err)
-}
-
-// sftpFailure matches the format in which the sftp library quotes the server's error.
-var sftpFailure = regexp.MustCompile(`^sftp: ".*: (.*)" \(SSH_FX_\w+\)$`)
-
-// Cause returns err without the file path that it contains. The caller's message already names the file, and the path in err may be that of
-// a temporary file.
-func Cause(err error) error {
-	if m := sftpFailure.FindStringSubmatch(err.Error()); m != nil {
-		return errors.New(m[1])
-	}
-	if inner := errors.Unwrap(err); inner != nil && (errors.As(err, new(*fs.PathError)) || errors.As(err, new(*os.LinkError))) {
-		return inner
-	}
-	return err
 }

@@ -7,6 +7,8 @@ import (
 	"io/fs"
 	"os"
 	"strings"
+
+	"github.com/steading-dev/steading/kubectl/internal/sftperror"
 )
 
 // An item is a folder, a file or a link to copy.
@@ -27,7 +29,7 @@ type plan struct {
 func (j Job) plan(ctx context.Context) (*plan, error) {
 	there, err := j.To.Stat(j.Destination)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return nil, fmt.Errorf("cannot use %s: %w", j.Destination, Cause(err))
+		return nil, fmt.Errorf("cannot use %s: %w", j.Destination, sftperror.Cause(err))
 	}
 	intoFolder := err == nil && there.IsDir()
 	p := &plan{}
@@ -50,7 +52,7 @@ func (j Job) top(source string, intoFolder bool) (item, error) {
 		return item{}, fmt.Errorf("there is no file %s, and cp does not expand wildcards: copy the directory, or use scp", source)
 	}
 	if err != nil {
-		return item{}, fmt.Errorf("cannot read %s: %w", source, Cause(err))
+		return item{}, fmt.Errorf("cannot read %s: %w", source, sftperror.Cause(err))
 	}
 	top := item{from: source, to: j.Destination, info: info}
 	_, base := j.From.split(j.From.Join(source))
@@ -90,7 +92,7 @@ func (j Job) walk(ctx context.Context, p *plan, it item) error {
 	}
 	entries, err := j.From.ReadDir(it.from)
 	if err != nil {
-		p.skipped = append(p.skipped, fmt.Errorf("cannot list %s: %w", it.from, Cause(err)))
+		p.skipped = append(p.skipped, fmt.Errorf("cannot list %s: %w", it.from, sftperror.Cause(err)))
 	}
 	for _, e := range entries {
 		if !j.To.isValidName(e.Name()) {

@@ -1,9 +1,9 @@
+// Package mcp implements the command mcp, which serves the tools of package mcptools on standard input and output.
 package mcp
 
 import (
 	"os"
 
-	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
 	"github.com/spf13/cobra"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -16,7 +16,7 @@ import (
 
 // Command returns the mcp command.
 func Command(c *client.Client) *cobra.Command {
-	var o Options
+	var o Stdio
 	s := specflags.Settings{CPU: "1", Memory: "1Gi", Storage: "5Gi", StopAfterIdle: "30m", ExpireAfter: "7d", Isolated: true}
 	cmd := &cobra.Command{
 		Use:   "mcp [[TENANT/]NAME...] [flags] [-- COMMAND...]",
@@ -56,7 +56,7 @@ The flags are the same as for create, and configure the environments that the ag
 			}
 			o.Version = cmd.Root().Version
 			o.Template = e.Spec
-			return Serve(cmd.Context(), c, o, &sdk.StdioTransport{})
+			return o.Run(cmd.Context(), c)
 		},
 	}
 	cmd.Flags().StringVar(&o.Agent, "agent", "", "`NAME` that identifies the agent's environments across sessions (default: the current directory)")

@@ -57,6 +57,7 @@ func (c *Chain) environmentFacts(e *steading.Environment) {
 		c.fact("Address", a.URL+" ("+Audience(e.Spec.People, a)+")")
 		c.fact("Routes", routesOf(e.Spec.Expose, a.Name)...)
 	}
+	c.fact("MCP", s.MCPURL)
 	var ports []string
 	for _, p := range s.Ports {
 		ports = append(ports, p.Name+" at "+p.Address)

@@ -81,6 +81,10 @@ spec:
       sets.equivalent(has(variables.spec.ticket.groups) ? variables.spec.ticket.groups : [], variables.groups)
     reason: Forbidden
     message: spec.ticket must contain your own user and all your groups, as kubectl auth whoami prints them
+  - expression: >-
+      request.resource.resource != 'accessrequests' || !has(variables.spec.change) || variables.spec.change.user == request.userInfo.username
+    reason: Forbidden
+    message: spec.change.user must be your own user name, as kubectl auth whoami prints it
   - expression: variables.system || size(variables.fields) == 0 || size(variables.all) == size(variables.fields)
     reason: Forbidden
     messageExpression: >-

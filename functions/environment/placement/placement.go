@@ -101,6 +101,7 @@ func SetStatus(e *observed.Environment, st *steading.EnvironmentStatus) {
 	g := e.Grant()
 	st.Context = &steading.PlacedContext{Name: g.Context, Reason: g.Reason}
 	st.Caps = g.Caps
+	st.MCPURL = e.Admission().MCPURL
 	st.Class = g.Class.GetName()
 	st.ExtendedResources = g.Class.GetExtendedResources()
 }

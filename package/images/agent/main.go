@@ -34,7 +34,8 @@
 //	agent note-jobs              records the processes that users left running, to show at the login after a stop
 //	agent session [AUTHOR...]    runs a command for kubectl steading exec
 //	agent sshd [AUTHOR...]       serves SSH on standard input and output, for kubectl steading ssh
-//	agent hang-up [SESSION]      terminates every session, sshd, sync and build, or only those with the argument SESSION
+//	agent commands [AUTHOR...]   runs a coding agent's commands and keeps their output; sshd starts it
+//	agent hang-up [SESSION]      terminates every session, sshd, commands, sync and build, or only those with the argument SESSION
 //	agent sessions-supported     succeeds, to show that sync and hang-up accept that argument
 package main
 
@@ -53,6 +54,7 @@ import (
 
 	"github.com/steading-dev/steading/agent"
 	"github.com/steading-dev/steading/agent/activity"
+	"github.com/steading-dev/steading/agent/background"
 	"github.com/steading-dev/steading/agent/builder"
 	"github.com/steading-dev/steading/agent/clone"
 	"github.com/steading-dev/steading/agent/filesync"
@@ -171,6 +173,7 @@ func run(ctx context.Context, args []string) error {
 	case len(args) > 0 && args[0] == agent.HangUp:
 		return process.SignalAgents(self, args[1:], map[string]syscall.Signal{
 			"session": session.Revoke, "sshd": session.Revoke, filesync.Command: syscall.SIGTERM, builder.Command: syscall.SIGTERM,
+			background.Command: background.Revoke,
 		})
 	case len(args) > 0 && args[0] == "session":
 		prepareSession(args[1:])
@@ -178,6 +181,8 @@ func run(ctx context.Context, args []string) error {
 	case len(args) > 0 && args[0] == "sshd":
 		prepareSession(args[1:])
 		return session.ServeSSH(ctx)
+	case len(args) > 0 && args[0] == background.Command:
+		return background.Serve(ctx)
 	}
 	return errors.New("the agent has " + message.NoSuchCommand + "; this binary is for Steading's internal use")
 }

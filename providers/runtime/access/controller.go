@@ -97,6 +97,9 @@ func (r *reconciler) answer(ctx context.Context, q *v1alpha1.AccessRequest) erro
 	if q.Spec.Workload != "" {
 		return r.answerForWorkload(q)
 	}
+	if q.Spec.Type == v1alpha1.AccessEvent {
+		return r.recordChange(ctx, q)
+	}
 	p, err := r.placement(ctx, q)
 	if err != nil {
 		return err

@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/class"
@@ -91,6 +92,7 @@ func (p *reconciliation) mark(pl *v1alpha1.Placement, d admission.Decision) {
 	o.Exposure = p.exposure(place)
 	o.Certificates = o.Exposure != nil && p.config != nil && p.config.Certificates != nil &&
 		(p.config.Certificates.Challenge != v1alpha1.ChallengeHTTP01 || place.Context == steading.PlatformContext)
+	o.MCPURL = p.mcpURL(pl)
 	if p.home != nil {
 		s, before := p.home.Spec.ForProvider.Settings, o.Tenant
 		o.Tenant = &v1alpha1.TenantSettings{Owners: s.Owners, Registry: s.Registry, Operations: s.Operations}
@@ -109,6 +111,15 @@ func (p *reconciliation) mark(pl *v1alpha1.Placement, d admission.Decision) {
 		return
 	}
 	framework.MarkReady(pl)
+}
+
+// mcpURL returns the URL at which coding agents work in an environment, or "" if the login service does not serve MCP.
+func (p *reconciliation) mcpURL(pl *v1alpha1.Placement) string {
+	if p.config == nil || p.config.Gate == nil || !p.config.Gate.MCP || p.config.Gate.LoginURL == "" || pl.Spec.ForProvider.Request.Builder {
+		return ""
+	}
+	id := pl.Spec.ForProvider.Identity
+	return p.config.Gate.LoginURL + names.EnvironmentMCPPath(id.Tenant, id.Environment)
 }
 
 // markDeleting reports in a deleted Placement's conditions which resources it waits for.

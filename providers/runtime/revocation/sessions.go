@@ -103,9 +103,9 @@ func (r *sessionCloser) Reconcile(ctx context.Context, req reconcile.Request) (r
 	return reconcile.Result{RequeueAfter: next}, nil
 }
 
-// schedule returns the time at which the connections of each ended session are due to be closed, keyed by session ID. A terminal session
-// can reconnect until the API server rejects its token. Its delay therefore starts only when package accounttoken has deleted the session's
-// ServiceAccounts.
+// schedule returns the time at which the connections of each ended session are due to be closed, keyed by session ID. A terminal or a
+// coding agent can reconnect until the API server rejects its token. Its delay therefore starts only when package accounttoken has deleted
+// the session's ServiceAccounts.
 func (r *sessionCloser) schedule(a *v1alpha1.Account, now time.Time) map[string]time.Time {
 	stored, _ := r.deadlines.LoadAndDelete(a.Name)
 	previous, _ := stored.(map[string]time.Time)
@@ -113,7 +113,7 @@ func (r *sessionCloser) schedule(a *v1alpha1.Account, now time.Time) map[string]
 	for _, s := range a.Status.Sessions {
 		switch due, scheduled := previous[s.ID]; {
 		case credentialcheck.EndOf(&s, now) == nil:
-		case s.Type != v1alpha1.SessionTerminal:
+		case !s.Type.OpensConnections():
 			deadlines[s.ID] = now
 		case slices.ContainsFunc(a.Status.ServiceAccounts, func(u v1alpha1.AccountUse) bool { return u.Origin == s.ID }):
 		case scheduled:
@@ -128,9 +128,10 @@ func (r *sessionCloser) schedule(a *v1alpha1.Account, now time.Time) map[string]
 	return deadlines
 }
 
-// disconnect closes a session's connections in every environment that it may have accessed. Only terminal sessions have connections.
+// disconnect closes a session's connections in every environment that it may have accessed. This also terminates a coding
+// agent's commands.
 func (r *sessionCloser) disconnect(ctx context.Context, a *v1alpha1.Account, s v1alpha1.AccountSession) error {
-	if s.Type != v1alpha1.SessionTerminal {
+	if !s.Type.OpensConnections() {
 		return nil
 	}
 	boundaries := &v1alpha1.BoundaryList{}

@@ -1,20 +1,24 @@
-package mcp
+package mcptools
 
 import (
 	"context"
 	"fmt"
 	"io"
+	"maps"
 	"path"
+	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 
 	"golang.org/x/crypto/ssh"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/steading-dev/steading/agent/background"
 	"github.com/steading-dev/steading/agent/session"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/client"
-	"github.com/steading-dev/steading/kubectl/containercmd"
+	"github.com/steading-dev/steading/kubectl/containerexec"
 	"github.com/steading-dev/steading/kubectl/trace"
 )
 
@@ -47,6 +51,11 @@ type connection struct {
 	// project is the directory that relative paths are resolved against.
 	project string
 	end     context.CancelFunc
+	// local holds the commands that run on this connection, and get SIGHUP when it closes. It is used only if bound is true.
+	local *background.Table
+	// bound is true if the container's agent is too old to keep commands. It is also true on a machine, where a revocation only closes
+	// connections, and so would not terminate a command that outlives its connection.
+	bound atomic.Bool
 }
 
 func (c *connection) resolve(name string) string {
@@ -90,16 +99,14 @@ func (all *connections) keep(to container, c *connection) *connection {
 	return c
 }
 
-func (all *connections) closeAll() {
+func (all *connections) list() []*connection {
 	all.mu.Lock()
 	defer all.mu.Unlock()
-	for _, c := range all.open {
-		_ = c.Close() // Ignore the error: it may be closed already.
-	}
+	return slices.Collect(maps.Values(all.open))
 }
 
 // enter finds an environment and connects to one of its containers.
-func (s *server) enter(ctx context.Context, at containerInput) (*steading.Environment, *connection, error) {
+func (s *Server) enter(ctx context.Context, at containerInput) (*steading.Environment, *connection, error) {
 	e, err := s.find(ctx, at.Environment)
 	if err != nil {
 		return nil, nil, err
@@ -112,19 +119,25 @@ func (s *server) enter(ctx context.Context, at containerInput) (*steading.Enviro
 	if err != nil {
 		return nil, nil, err
 	}
+	c, err := s.connectionTo(ctx, e, to)
+	return e, c, err
+}
+
+// connectionTo returns the cached connection to a container, or opens one. It does not start the environment.
+func (s *Server) connectionTo(ctx context.Context, e *steading.Environment, to container) (*connection, error) {
 	if c := s.connections.get(to); c != nil {
-		return e, c, nil
+		return c, nil
 	}
 	c, err := s.connect(ctx, e, to)
 	if err != nil {
-		return nil, nil, fmt.Errorf("cannot connect to environment %s, which is %s: %w", client.NameOf(e), state(e), err)
+		return nil, fmt.Errorf("cannot connect to environment %s, which is %s: %w", client.NameOf(e), state(e), err)
 	}
-	return e, s.connections.keep(to, c), nil
+	return s.connections.keep(to, c), nil
 }
 
 // ensureRunning starts an environment that is idle or outside its hours, and waits for one that is starting. It also accepts a failed
 // environment, which may still have a container that can be inspected.
-func (s *server) ensureRunning(ctx context.Context, e *steading.Environment) (*steading.Environment, error) {
+func (s *Server) ensureRunning(ctx context.Context, e *steading.Environment) (*steading.Environment, error) {
 	if e.Spec.State == steading.StateStopped {
 		return nil, fmt.Errorf("environment %s was stopped: call start_environment", client.NameOf(e))
 	}
@@ -148,9 +161,16 @@ func state(e *steading.Environment) string {
 	return strings.TrimSuffix(s.Phase+" ("+s.Message+")", " ()")
 }
 
-// connect opens a connection that outlives the tool call.
-func (s *server) connect(ctx context.Context, e *steading.Environment, to container) (_ *connection, err error) {
+// connect opens a connection that outlives the tool call, but not the server.
+func (s *Server) connect(ctx context.Context, e *steading.Environment, to container) (_ *connection, err error) {
 	lasting, end := context.WithCancel(context.WithoutCancel(ctx))
+	go func() {
+		select {
+		case <-s.closed:
+			end()
+		case <-lasting.Done():
+		}
+	}()
 	defer func() {
 		if err != nil {
 			end()
@@ -159,7 +179,15 @@ func (s *server) connect(ctx context.Context, e *steading.Environment, to contai
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
 	defer context.AfterFunc(ctx, end)()
-	conn, err := containercmd.SSH(lasting, s.caller, client.ArgumentFor(e), containercmd.SSHOptions{Service: to.service, Progress: io.Discard})
+	target, err := s.caller.Target(e, client.Selector{Service: to.service}, io.Discard)
+	if err != nil {
+		return nil, err
+	}
+	endpoint, err := containerexec.FindEndpoint(lasting, target, s.Author)
+	if err != nil {
+		return nil, err
+	}
+	conn, err := endpoint.Connect(lasting)
 	if err != nil {
 		return nil, err
 	}
@@ -173,5 +201,7 @@ func (s *server) connect(ctx context.Context, e *steading.Environment, to contai
 		return nil, fmt.Errorf("environment %s was deleted and created again", client.NameOf(e))
 	}
 	project, err := session.Project(conn)
-	return &connection{Client: conn, container: to, project: project, end: end}, err
+	c := &connection{Client: conn, container: to, project: project, end: end, local: session.BoundTable(lasting, conn)}
+	c.bound.Store(endpoint.OnMachine)
+	return c, err
 }

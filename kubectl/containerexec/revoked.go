@@ -1,4 +1,4 @@
-package containercmd
+package containerexec
 
 import (
 	"context"
@@ -15,20 +15,24 @@ const recheck = time.Minute
 
 var errRevoked = errors.New("your access was revoked")
 
-// whileAllowed runs a stream, and closes it once the caller is no longer allowed to open it. The platform itself closes connections when a
+// WhileAllowed runs a stream, and closes it once the caller is no longer allowed to open it. The platform itself closes connections when a
 // Tenant or a claim changes. This check covers a member who was removed from a group at the identity provider, which only a new request
 // reveals.
-func (v *visit) whileAllowed(ctx context.Context, every time.Duration, stream func(context.Context) error) error {
-	if len(v.Env.Spec.Invited()) == 0 {
+func WhileAllowed(ctx context.Context, t *client.Target, stream func(context.Context) error) error {
+	return whileAllowed(ctx, t, recheck, stream)
+}
+
+func whileAllowed(ctx context.Context, t *client.Target, every time.Duration, stream func(context.Context) error) error {
+	if len(t.Env.Spec.Invited()) == 0 {
 		return stream(ctx)
 	}
 	ctx, end := context.WithCancelCause(ctx)
 	defer end(nil)
-	opened := *v // Copy v, because starting the environment replaces v.Env.
+	opened := *t // Copy t, because starting the environment replaces t.Env.
 	go func() {
 		for client.Sleep(ctx, every) {
 			// Ignore errors, so that an unreachable API server does not interrupt the user's work.
-			if allowed, err := opened.mayEnter(ctx); err == nil && !allowed {
+			if allowed, err := mayEnter(ctx, &opened); err == nil && !allowed {
 				end(errRevoked)
 			}
 		}
@@ -42,23 +46,23 @@ func (v *visit) whileAllowed(ctx context.Context, every time.Duration, stream fu
 
 // mayEnter reports whether the platform would allow the caller a new connection. It evaluates the permissions locally instead of creating
 // an AccessRequest, which would write to the API server.
-func (v *visit) mayEnter(ctx context.Context) (bool, error) {
-	if v.OnPlatform() {
-		if allowed, err := v.MayExec(ctx); allowed || err != nil {
+func mayEnter(ctx context.Context, t *client.Target) (bool, error) {
+	if t.OnPlatform() {
+		if allowed, err := t.MayExec(ctx); allowed || err != nil {
 			return allowed, err
 		}
 	}
-	allowed, err := v.Client.May(ctx, "create", client.Ref{Resource: client.AccessRequests, Namespace: v.Env.Namespace})
-	if !allowed || !v.Client.InTeam(ctx, v.Env.Namespace) {
+	allowed, err := t.Client.May(ctx, "create", client.Ref{Resource: client.AccessRequests, Namespace: t.Env.Namespace})
+	if !allowed || !t.Client.InTeam(ctx, t.Env.Namespace) {
 		return allowed, err
 	}
-	if member, err := v.Client.May(ctx, "patch", client.RefOf(v.Env)); !member {
+	if member, err := t.Client.May(ctx, "patch", client.RefOf(t.Env)); !member {
 		return false, err
 	}
-	now, err := client.Get[steading.Environment](ctx, v.Client, client.RefOf(v.Env))
+	now, err := client.Get[steading.Environment](ctx, t.Client, client.RefOf(t.Env))
 	if err != nil {
 		return false, err
 	}
-	who, err := v.Client.User(ctx)
+	who, err := t.Client.User(ctx)
 	return now.Spec.LetsWork(who.Username, who.Groups), err
 }

@@ -1,4 +1,4 @@
-package mcp
+package mcptools
 
 import (
 	"context"
@@ -20,7 +20,7 @@ type editInput struct {
 	All bool   `json:"all,omitempty" jsonschema:"Replace each occurrence."`
 }
 
-func (s *server) editFile(ctx context.Context, in editInput) (w writeResult, err error) {
+func (s *Server) editFile(ctx context.Context, in editInput) (w writeResult, err error) {
 	err = s.withFiles(ctx, in.location, func(files *sftp.Client, name string) error {
 		before, err := readWhole(files, name)
 		if err != nil {

@@ -1,4 +1,4 @@
-package containercmd
+package containerexec
 
 import (
 	"context"
@@ -11,8 +11,8 @@ import (
 	"k8s.io/client-go/tools/remotecommand"
 )
 
-func (p pod) executors(subresource string, query url.Values) (webSocket, bySPDY remotecommand.Executor, _ error) {
-	cfg, at, err := p.via.Locate(p.path(subresource), query)
+func (p Pod) executors(subresource string, query url.Values) (webSocket, bySPDY remotecommand.Executor, _ error) {
+	cfg, at, err := p.Via.Locate(p.Path(subresource), query)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -23,24 +23,21 @@ func (p pod) executors(subresource string, query url.Values) (webSocket, bySPDY 
 	return webSocket, bySPDY, err
 }
 
-func (p pod) exec(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error {
-	return p.stream(ctx, "exec", query, s)
-}
-
-func (p pod) stream(ctx context.Context, subresource string, query url.Values, s remotecommand.StreamOptions) error {
+// Stream connects to a subresource of the pod, such as exec or attach. The query holds the parameters of that subresource.
+func (p Pod) Stream(ctx context.Context, subresource string, query url.Values, s remotecommand.StreamOptions) error {
 	first, second, err := p.executors(subresource, query)
 	if err != nil {
 		return err
 	}
-	if err := first.StreamWithContext(ctx, s); !needsSPDY(err) {
+	if err := first.StreamWithContext(ctx, s); !NeedsSPDY(err) {
 		return err
 	}
 	return second.StreamWithContext(ctx, s)
 }
 
-// execInBulk runs an exec that transfers a lot of data. It prefers SPDY, which the API server proxies unchanged, whereas it must translate
+// ExecInBulk runs an exec that transfers a lot of data. It prefers SPDY, which the API server proxies unchanged, whereas it must translate
 // each WebSocket frame. A proxy may reject SPDY with any error, so every failure before the first byte falls back to WebSocket.
-func (p pod) execInBulk(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error {
+func (p Pod) ExecInBulk(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error {
 	second, first, err := p.executors("exec", query)
 	if err != nil {
 		return err
@@ -64,6 +61,7 @@ func (r *watchedReader) Read(p []byte) (int, error) {
 	return r.from.Read(p)
 }
 
-func needsSPDY(err error) bool {
+// NeedsSPDY reports whether a WebSocket connection has failed for a reason that does not affect SPDY.
+func NeedsSPDY(err error) bool {
 	return httpstream.IsUpgradeFailure(err) || httpstream.IsHTTPSProxyError(err)
 }

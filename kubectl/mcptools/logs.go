@@ -1,9 +1,10 @@
-package mcp
+package mcptools
 
 import (
 	"cmp"
 	"context"
 
+	"github.com/steading-dev/steading/agent/background"
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
@@ -18,13 +19,13 @@ type log struct {
 	Log string `json:"log" jsonschema:"The log. A long log is truncated in the middle."`
 }
 
-func (s *server) readLogs(ctx context.Context, in logQuery) (log, error) {
+func (s *Server) readLogs(ctx context.Context, in logQuery) (log, error) {
 	e, err := s.find(ctx, in.Environment)
 	if err != nil {
 		return log{}, err
 	}
-	out, selector := &output{}, client.Selector{Service: in.Service, Component: in.Component}
+	out, selector := &background.Output{}, client.Selector{Service: in.Service, Component: in.Component}
 	o := client.LogOptions{TailLines: new(int64(cmp.Or(in.Lines, 200))), Previous: in.Previous}
 	err = s.caller.Logs(ctx, client.ArgumentFor(e), selector, o, out)
-	return log{Log: out.take(false)}, err
+	return log{Log: out.Take(false)}, err
 }

@@ -1,4 +1,4 @@
-package mcp
+package background
 
 import (
 	"fmt"
@@ -14,15 +14,15 @@ const (
 	tailSize = 24 << 10
 )
 
-// An output buffers the beginning and the end of the data written since the last call of take. It never blocks its writer.
-type output struct {
+// An Output buffers the beginning and the end of the data written since the last call of Take. It never blocks its writer.
+type Output struct {
 	mu         sync.Mutex
 	head, tail []byte
 	// cut is the number of bytes that were dropped between head and tail.
 	cut int64
 }
 
-func (o *output) Write(p []byte) (int, error) {
+func (o *Output) Write(p []byte) (int, error) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	room := min(headSize-len(o.head), len(p))
@@ -33,9 +33,9 @@ func (o *output) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// take returns the output as text, with a marker where bytes were omitted, and empties the buffer. If more is true, an incomplete last
+// Take returns the output as text, with a marker where bytes were omitted, and empties the buffer. If more is true, an incomplete last
 // UTF-8 character stays in the buffer.
-func (o *output) take(more bool) string {
+func (o *Output) Take(more bool) string {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	text := o.head
@@ -45,14 +45,14 @@ func (o *output) take(more bool) string {
 	text = append(text, o.tail...)
 	whole := len(text)
 	if more {
-		whole = wholeCharacters(text)
+		whole = WholeCharacters(text)
 	}
 	o.head, o.tail, o.cut = append([]byte(nil), text[whole:]...), nil, 0
 	return strings.ToValidUTF8(string(text[:whole]), string(utf8.RuneError))
 }
 
-// wholeCharacters returns the length of text, excluding an incomplete last UTF-8 character.
-func wholeCharacters(text []byte) int {
+// WholeCharacters returns the length of text, excluding an incomplete last UTF-8 character.
+func WholeCharacters(text []byte) int {
 	for i := len(text) - 1; i >= max(0, len(text)-utf8.UTFMax+1); i-- {
 		if utf8.RuneStart(text[i]) && !utf8.FullRune(text[i:]) {
 			return i

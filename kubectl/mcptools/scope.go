@@ -1,4 +1,4 @@
-package mcp
+package mcptools
 
 import (
 	"context"
@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	authenticationv1 "k8s.io/api/authentication/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/steading-dev/steading/apis/names"
@@ -25,34 +24,25 @@ type accessScope struct {
 	named []client.Ref
 }
 
-func newAccessScope(ctx context.Context, c *client.Client, o Options) (accessScope, error) {
-	user := &authenticationv1.SelfSubjectReview{}
-	if err := c.Create(ctx, client.Ref{Resource: authenticationv1.SchemeGroupVersion.WithResource("selfsubjectreviews")}, user); err != nil {
-		return accessScope{}, err
+func newAccessScope(o Options) accessScope {
+	r := accessScope{mark: fmt.Sprintf("%.16x", sha256.Sum256([]byte(o.User+"\x00"+o.Agent))), scope: o.Scope, named: o.Lent}
+	if o.Single {
+		r.scope = client.Scope{}
+		return r
 	}
-	scope, err := c.Scope(ctx)
-	if err != nil {
-		return accessScope{}, err
-	}
-	r := accessScope{mark: fmt.Sprintf("%.16x", sha256.Sum256([]byte(user.Status.UserInfo.Username+"\x00"+o.Agent))), scope: scope}
-	for _, name := range o.Named {
-		e, err := c.Environment(ctx, name)
-		if err != nil {
-			return accessScope{}, err
-		}
-		r.named = append(r.named, client.RefOf(e))
+	for _, ref := range o.Lent {
 		// Add the environment's namespace to the scope, because a copy is created in its source's namespace.
-		if !r.scope.All && !slices.Contains(r.scope.Namespaces, e.Namespace) {
-			r.scope.Namespaces = append(r.scope.Namespaces, e.Namespace)
+		if !r.scope.All && !slices.Contains(r.scope.Namespaces, ref.Namespace) {
+			r.scope.Namespaces = append(slices.Clip(r.scope.Namespaces), ref.Namespace)
 		}
 	}
-	return r, nil
+	return r
 }
 
 func (r accessScope) isOwn(e *steading.Environment) bool { return e.Labels[names.LabelAgent] == r.mark }
 
 // own lists the environments that the coding agent created.
-func (s *server) own(ctx context.Context) ([]*steading.Environment, error) {
+func (s *Server) own(ctx context.Context) ([]*steading.Environment, error) {
 	var all []*steading.Environment
 	for _, ref := range s.reach.scope.Refs(client.Environments) {
 		ref.Labels = names.LabelAgent + "=" + s.reach.mark
@@ -65,8 +55,8 @@ func (s *server) own(ctx context.Context) ([]*steading.Environment, error) {
 	return all, nil
 }
 
-// reachable lists the environments that the coding agent created, and those in Options.Named that still exist.
-func (s *server) reachable(ctx context.Context) ([]*steading.Environment, error) {
+// reachable lists the environments that the coding agent created, and those in Options.Lent that still exist.
+func (s *Server) reachable(ctx context.Context) ([]*steading.Environment, error) {
 	all, err := s.own(ctx)
 	if err != nil {
 		return nil, err
@@ -85,7 +75,7 @@ func (s *server) reachable(ctx context.Context) ([]*steading.Environment, error)
 
 // find returns an environment that the coding agent may use. It compares name only with the reachable environments and never queries the
 // API server for it, so errors reveal nothing about other environments.
-func (s *server) find(ctx context.Context, name string) (*steading.Environment, error) {
+func (s *Server) find(ctx context.Context, name string) (*steading.Environment, error) {
 	all, err := s.reachable(ctx)
 	if err != nil {
 		return nil, err
@@ -106,8 +96,12 @@ func (s *server) find(ctx context.Context, name string) (*steading.Environment, 
 	case len(found) > 1:
 		return nil, fmt.Errorf("several environments are called %s: write %s or %s", name, client.NameOf(found[0]), client.NameOf(found[1]))
 	}
-	return nil, fmt.Errorf("you have no environment %.100q; you have %s. To use an environment that you did not create, your user has to name it when "+
-		"starting kubectl steading mcp", name, display.List(known))
+	when := "starting kubectl steading mcp"
+	if s.Hosted != nil {
+		when = "authorizing you"
+	}
+	return nil, fmt.Errorf("you have no environment %.100q; you have %s. To use an environment that you did not create, your user has to name it when %s",
+		name, display.List(known), when)
 }
 
 // namespaceFor returns the namespace for a new environment of a tenant. The tenant may be empty if there is only one.

@@ -1,4 +1,4 @@
-package containercmd
+package containerexec
 
 import (
 	"io"
@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/remotecommand"
 
@@ -21,11 +22,11 @@ func TestAProxyThatRefusesSPDYIsAskedForAWebSocket(t *testing.T) {
 		http.Error(w, "no "+r.Header.Get("Upgrade"), http.StatusBadRequest)
 	}))
 	defer proxy.Close()
-	p := pod{via: client.For(&rest.Config{Host: proxy.URL}, "dev")}
+	p := Pod{Pod: &corev1.Pod{}, Via: client.For(&rest.Config{Host: proxy.URL}, "dev")}
 	p.Namespace, p.Name = "dev", "runtime"
 	input := strings.NewReader("greeting")
 
-	err := p.execInBulk(t.Context(), url.Values{}, remotecommand.StreamOptions{Stdin: input, Stdout: io.Discard})
+	err := p.ExecInBulk(t.Context(), url.Values{}, remotecommand.StreamOptions{Stdin: input, Stdout: io.Discard})
 	if err == nil || len(asked) != 2 {
 		t.Fatalf("%d requests ended with %v", len(asked), err)
 	}

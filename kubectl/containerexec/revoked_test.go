@@ -1,4 +1,4 @@
-package containercmd
+package containerexec
 
 import (
 	"context"
@@ -57,10 +57,10 @@ func TestAConnectionEndsWithItsUsersAccess(t *testing.T) {
 				}
 			}))
 			defer server.Close()
-			v := &visit{Target: client.Target{Client: client.For(&rest.Config{Host: server.URL}, ""), Env: &steading.Environment{}}}
+			v := &client.Target{Client: client.For(&rest.Config{Host: server.URL}, ""), Env: &steading.Environment{}}
 			v.Env.Spec.Person = "ada"
 			v.Env.Status.Context = &steading.PlacedContext{Name: steading.PlatformContext}
-			err := v.whileAllowed(ctx, time.Millisecond, func(ctx context.Context) error {
+			err := whileAllowed(ctx, v, time.Millisecond, func(ctx context.Context) error {
 				<-ctx.Done()
 				return ctx.Err()
 			})
@@ -77,9 +77,9 @@ func TestAConnectionToTheOwnersEnvironmentCostsNoRequest(t *testing.T) {
 			t.Error("it has sent a request")
 			return nil, net.ErrClosed
 		}
-		v := &visit{Target: client.Target{Client: client.For(&rest.Config{Host: "http://127.0.0.1", Dial: dial}, ""), Env: &steading.Environment{}}}
+		v := &client.Target{Client: client.For(&rest.Config{Host: "http://127.0.0.1", Dial: dial}, ""), Env: &steading.Environment{}}
 		v.Env.Status.Context = &steading.PlacedContext{Name: steading.PlatformContext}
-		_ = v.whileAllowed(t.Context(), recheck, func(context.Context) error {
+		_ = WhileAllowed(t.Context(), v, func(context.Context) error {
 			time.Sleep(2 * recheck)
 			return nil
 		})

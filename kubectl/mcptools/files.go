@@ -1,6 +1,7 @@
-package mcp
+package mcptools
 
 import (
+	"cmp"
 	"context"
 	"encoding/base64"
 	"errors"
@@ -15,7 +16,8 @@ import (
 
 	"github.com/pkg/sftp"
 
-	copying "github.com/steading-dev/steading/kubectl/filecopy"
+	"github.com/steading-dev/steading/agent/background"
+	"github.com/steading-dev/steading/kubectl/internal/sftperror"
 )
 
 // maxRead is the maximum number of bytes of a file or directory listing in one result.
@@ -28,7 +30,7 @@ type location struct {
 
 // withFiles passes an SFTP session and the absolute path to the callback. The session is not cached, because an open session counts as use
 // of the environment.
-func (s *server) withFiles(ctx context.Context, at location, use func(files *sftp.Client, name string) error) error {
+func (s *Server) withFiles(ctx context.Context, at location, use func(files *sftp.Client, name string) error) error {
 	if at.Path == "~" || strings.HasPrefix(at.Path, "~/") {
 		return errors.New("~ is not expanded: use the absolute path of the home directory, which is in $HOME")
 	}
@@ -36,15 +38,15 @@ func (s *server) withFiles(ctx context.Context, at location, use func(files *sft
 	if err != nil {
 		return err
 	}
-	files, err := sftp.NewClient(conn.Client)
+	ctx, fail := context.WithCancelCause(ctx)
+	defer fail(nil)
+	files, err := s.openSFTP(ctx, conn, fail)
 	if err != nil {
 		return fmt.Errorf("cannot access the environment's files: %w", err)
 	}
-	defer files.Close() //nolint:errcheck // Each file operation returns its own error.
-	defer context.AfterFunc(ctx, func() { _ = files.Close() })()
 	name := conn.resolve(at.Path)
 	if err := use(files, name); err != nil {
-		return fmt.Errorf("%s: %w", name, copying.Cause(err))
+		return fmt.Errorf("%s: %w", name, cmp.Or(context.Cause(ctx), sftperror.Cause(err)))
 	}
 	return nil
 }
@@ -64,7 +66,7 @@ type content struct {
 	NextOffset int64  `json:"next_offset,omitempty" jsonschema:"The offset for the next call. Present only if there is more content."`
 }
 
-func (s *server) readFile(ctx context.Context, in readInput) (c content, err error) {
+func (s *Server) readFile(ctx context.Context, in readInput) (c content, err error) {
 	if in.Offset < 0 {
 		return c, errors.New("offset cannot be negative")
 	}
@@ -115,7 +117,7 @@ func (c *content) fill(from io.ReaderAt, offset int64) error {
 		return err
 	}
 	if part = part[:n]; n > maxRead {
-		part = part[:wholeCharacters(part[:maxRead])]
+		part = part[:background.WholeCharacters(part[:maxRead])]
 		c.NextOffset = offset + int64(len(part))
 	}
 	if c.Content, c.Base64 = string(part), !utf8.Valid(part) || slices.Contains(part, 0); c.Base64 {
@@ -137,7 +139,7 @@ type writeResult struct {
 	Size int64  `json:"size" jsonschema:"The new size of the file, in bytes."`
 }
 
-func (s *server) writeFile(ctx context.Context, in writeInput) (w writeResult, err error) {
+func (s *Server) writeFile(ctx context.Context, in writeInput) (w writeResult, err error) {
 	data := []byte(in.Content)
 	if in.Base64 {
 		if data, err = base64.StdEncoding.DecodeString(in.Content); err != nil {

@@ -1,4 +1,4 @@
-package mcp
+package mcptools
 
 import (
 	"cmp"
@@ -30,29 +30,64 @@ type address struct {
 	OutsideProblem string `json:"outside_problem,omitempty" jsonschema:"Why the external URL does not respond, for example because the process listens only on localhost."`
 }
 
-func (s *server) address(ctx context.Context, in portQuery) (address, error) {
-	e, conn, err := s.enter(ctx, in.containerInput)
+func (s *Server) address(ctx context.Context, in portQuery) (address, error) {
+	e, to, listening, err := s.probe(ctx, in)
 	if err != nil {
 		return address{}, err
-	}
-	to := destination{container: conn.container, port: cmp.Or(int(in.Port), firstPort(e, conn.service))}
-	if to.port == 0 {
-		return address{}, fmt.Errorf("%s declares no port: set the argument \"port\"", cmp.Or(conn.service, client.NameOf(e)))
 	}
 	lasting := context.WithoutCancel(ctx)
 	local, err := s.forwards.listen(ctx, to, func(peer net.Conn) { s.forward(lasting, e, to, peer) })
 	if err != nil {
 		return address{}, err
 	}
-	probe, refused := conn.DialContext(ctx, "tcp", to.address())
+	return address{URL: "http://" + local.String(), Listening: listening, OutsideURL: outsideURL(e, to.service), OutsideProblem: outsideProblem(e, to.service)}, nil
+}
+
+// A hostedAddress replaces [address] over HTTP, where no port can be forwarded to the caller.
+type hostedAddress struct {
+	Listening      bool   `json:"listening" jsonschema:"Whether a process accepts connections on the port now."`
+	OutsideURL     string `json:"outside_url,omitempty" jsonschema:"The external URL, if the port is exposed. It may require your user to sign in."`
+	OutsideProblem string `json:"outside_problem,omitempty" jsonschema:"Why there is no external URL or why it does not respond, and what to do."`
+}
+
+func (s *Server) hostedAddress(ctx context.Context, in portQuery) (hostedAddress, error) {
+	e, to, listening, err := s.probe(ctx, in)
+	if err != nil {
+		return hostedAddress{}, err
+	}
+	if url := outsideURL(e, to.service); url != "" && to.port == firstPort(e, to.service) {
+		return hostedAddress{Listening: listening, OutsideURL: url, OutsideProblem: outsideProblem(e, to.service)}, nil
+	}
+	port := strconv.Itoa(to.port)
+	if to.service != "" {
+		port = to.service + ":" + port
+	}
+	return hostedAddress{Listening: listening, OutsideProblem: fmt.Sprintf("the port has no external URL. Call run_command to send requests to %s. "+
+		"Your user can forward the port with: kubectl steading open %s %s", to.address(), client.NameOf(e), port)}, nil
+}
+
+// probe resolves a port, and reports whether a process listens on it.
+func (s *Server) probe(ctx context.Context, in portQuery) (_ *steading.Environment, _ destination, listening bool, _ error) {
+	e, conn, err := s.enter(ctx, in.containerInput)
+	if err != nil {
+		return nil, destination{}, false, err
+	}
+	to := destination{container: conn.container, port: cmp.Or(int(in.Port), firstPort(e, conn.service))}
+	if to.port == 0 {
+		return nil, to, false, fmt.Errorf("%s declares no port: set the argument \"port\"", cmp.Or(conn.service, client.NameOf(e)))
+	}
+	peer, refused := conn.DialContext(ctx, "tcp", to.address())
 	if refused == nil {
-		_ = probe.Close() // Ignore the error: nothing was sent.
+		_ = peer.Close() // Ignore the error: nothing was sent.
 	}
-	a := address{URL: "http://" + local.String(), Listening: refused == nil, OutsideURL: outsideURL(e, conn.service)}
-	if c := e.Status.GetCondition(steading.ConditionListening); a.OutsideURL != "" && conn.service == "" && c.Reason == steading.ReasonNotListening {
-		a.OutsideProblem = c.Message
+	return e, to, refused == nil, nil
+}
+
+func outsideProblem(e *steading.Environment, service string) string {
+	if c := e.Status.GetCondition(steading.ConditionListening); e.Status.URL != "" && service == "" && c.Reason == steading.ReasonNotListening {
+		return c.Message
 	}
-	return a, nil
+	return ""
 }
 
 // firstPort returns the first port that a service or the runtime declares, or zero.
@@ -77,7 +112,7 @@ func outsideURL(e *steading.Environment, service string) string {
 
 // forward forwards a local connection to a port in the environment. Like any tool call, it starts an environment that is idle or outside
 // its hours. It works only while the coding agent still has access to the environment.
-func (s *server) forward(ctx context.Context, e *steading.Environment, to destination, peer net.Conn) {
+func (s *Server) forward(ctx context.Context, e *steading.Environment, to destination, peer net.Conn) {
 	defer peer.Close() //nolint:errcheck // The local client detects a broken connection itself.
 	now, conn, err := s.enter(ctx, containerInput{target: target{Environment: client.NameOf(e)}, Service: to.service})
 	if err != nil || now.UID != to.environment {

@@ -1,4 +1,4 @@
-package mcp
+package mcptools
 
 import (
 	"context"
@@ -8,6 +8,7 @@ import (
 
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/power"
@@ -38,12 +39,9 @@ type environment struct {
 	Commands   []runningCommand `json:"running_commands,omitempty"`
 }
 
-func (s *server) describe(e *steading.Environment) environment {
+func (s *Server) describe(e *steading.Environment) environment {
 	summary, status := trace.Summarize(e), e.Status
-	d := environment{
-		Name: client.NameOf(e), Phase: summary.Phase, Message: summary.Message, Yours: s.reach.isOwn(e), URL: status.URL,
-		Commands: s.commands.runningIn(e.UID),
-	}
+	d := environment{Name: client.NameOf(e), Phase: summary.Phase, Message: summary.Message, Yours: s.reach.isOwn(e), URL: status.URL}
 	if e.Spec.State == steading.StateRunning && power.Asleep(e) {
 		d.Message = "the environment was stopped automatically, and your next command starts it"
 	}
@@ -76,24 +74,27 @@ type environments struct {
 	Environments []environment `json:"environments"`
 }
 
-func (s *server) list(ctx context.Context, _ struct{}) (environments, error) {
+func (s *Server) list(ctx context.Context, _ struct{}) (environments, error) {
 	all, err := s.reachable(ctx)
 	list := environments{Environments: []environment{}}
+	running := s.runningCommands(ctx, all)
 	for _, e := range all {
-		list.Environments = append(list.Environments, s.describe(e))
+		d := s.describe(e)
+		d.Commands = running[e.UID]
+		list.Environments = append(list.Environments, d)
 	}
 	return list, err
 }
 
-func (s *server) start(ctx context.Context, in target) (environment, error) {
+func (s *Server) start(ctx context.Context, in target) (environment, error) {
 	return s.setState(ctx, in, steading.StateRunning)
 }
 
-func (s *server) stop(ctx context.Context, in target) (environment, error) {
+func (s *Server) stop(ctx context.Context, in target) (environment, error) {
 	return s.setState(ctx, in, steading.StateStopped)
 }
 
-func (s *server) setState(ctx context.Context, in target, state steading.EnvironmentState) (environment, error) {
+func (s *Server) setState(ctx context.Context, in target, state steading.EnvironmentState) (environment, error) {
 	e, err := s.find(ctx, in.Environment)
 	if err != nil {
 		return environment{}, err
@@ -105,7 +106,7 @@ func (s *server) setState(ctx context.Context, in target, state steading.Environ
 }
 
 // change stops or starts an environment, and returns its state once the change is complete or the wait has timed out.
-func (s *server) change(ctx context.Context, e *steading.Environment, state steading.EnvironmentState) (*steading.Environment, error) {
+func (s *Server) change(ctx context.Context, e *steading.Environment, state steading.EnvironmentState) (*steading.Environment, error) {
 	to := power.Change{State: state}
 	if power.Asleep(e) { // Keep the environment running only for its usual idle timeout.
 		to.Awake = e.Status.Schedule.StopAfterIdle.Duration()
@@ -116,6 +117,13 @@ func (s *server) change(ctx context.Context, e *steading.Environment, state stea
 	patch, err := s.caller.SetPower(ctx, e, client.PowerOptions{To: to})
 	if err != nil {
 		return nil, err
+	}
+	switch {
+	case patch == power.Patch{}:
+	case state == steading.StateStopped:
+		s.record(ctx, e, runtimev1.AgentStopped)
+	default:
+		s.record(ctx, e, runtimev1.AgentStarted)
 	}
 	return s.await(ctx, e, func(c *trace.Chain) bool { return c.Reached(to) }, trace.StartFailed(to, e, patch))
 }
@@ -136,7 +144,7 @@ func (f failureError) Error() string {
 
 // await watches an environment until it has succeeded or failed. A timeout is not an error, because the returned phase shows the coding
 // agent that the environment is still in progress.
-func (s *server) await(ctx context.Context, e *steading.Environment, succeeded, failed func(*trace.Chain) bool) (*steading.Environment, error) {
+func (s *Server) await(ctx context.Context, e *steading.Environment, succeeded, failed func(*trace.Chain) bool) (*steading.Environment, error) {
 	waiting, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
 	var outcome error
@@ -162,7 +170,7 @@ func (s *server) await(ctx context.Context, e *steading.Environment, succeeded, 
 	return e, err
 }
 
-func (s *server) delete(ctx context.Context, in target) (environment, error) {
+func (s *Server) delete(ctx context.Context, in target) (environment, error) {
 	e, err := s.find(ctx, in.Environment)
 	if err != nil {
 		return environment{}, err
@@ -173,10 +181,11 @@ func (s *server) delete(ctx context.Context, in target) (environment, error) {
 	return s.remove(ctx, e)
 }
 
-func (s *server) remove(ctx context.Context, e *steading.Environment) (environment, error) {
+func (s *Server) remove(ctx context.Context, e *steading.Environment) (environment, error) {
 	if err := s.caller.DeleteEnvironment(ctx, e, client.DeleteOptions{}); err != nil {
 		return environment{}, err
 	}
+	s.record(ctx, e, runtimev1.AgentDeleted)
 	s.forwards.close(e.UID)
 	never := func(*trace.Chain) bool { return false }
 	e, err := s.await(ctx, e, never, never)

@@ -1,4 +1,4 @@
-package mcp
+package mcptools
 
 import (
 	"fmt"
@@ -15,7 +15,7 @@ import (
 func TestEveryToolThatWorksInAContainerTakesAService(t *testing.T) {
 	ofWholeEnvironments := []string{"clone_environment", "delete_environment", "start_environment", "stop_environment"}
 	tools := sdk.NewServer(&sdk.Implementation{Name: "steading"}, nil)
-	(&server{Options: Options{Template: steading.EnvironmentSpec{Runtime: &steading.Runtime{}}}}).addTools(tools)
+	(&Server{Options: Options{Template: steading.EnvironmentSpec{Runtime: &steading.Runtime{}}}}).addTools(tools)
 	near, far := sdk.NewInMemoryTransports()
 	if _, err := tools.Connect(t.Context(), far, nil); err != nil {
 		t.Fatal(err)

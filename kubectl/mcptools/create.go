@@ -1,4 +1,4 @@
-package mcp
+package mcptools
 
 import (
 	"cmp"
@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/rand"
 
 	"github.com/steading-dev/steading/apis/names"
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/trace"
@@ -31,7 +32,7 @@ type createInput struct {
 	Port       uint16            `json:"port,omitempty" jsonschema:"The port to expose. It gets an external URL only if your user allows that."`
 }
 
-func (s *server) createDescription() string {
+func (s *Server) createDescription() string {
 	t := s.Template
 	text := fmt.Sprintf("Create an environment, and wait up to %s for it to start; if it takes longer, other tools wait for it. "+
 		"You may have up to %d environments.", callTimeout, s.MaxEnvironments)
@@ -50,7 +51,7 @@ func (s *server) createDescription() string {
 	return text
 }
 
-func (s *server) create(ctx context.Context, in createInput) (environment, error) {
+func (s *Server) create(ctx context.Context, in createInput) (environment, error) {
 	name, err := newName(in.Name)
 	if err != nil {
 		return environment{}, err
@@ -105,7 +106,7 @@ type cloneInput struct {
 	Name        string `json:"name,omitempty" jsonschema:"The copy's name, in lower-case letters, digits and hyphens. Default: a generated name."`
 }
 
-func (s *server) clone(ctx context.Context, in cloneInput) (environment, error) {
+func (s *Server) clone(ctx context.Context, in cloneInput) (environment, error) {
 	source, err := s.find(ctx, in.Environment)
 	if err != nil {
 		return environment{}, err
@@ -117,7 +118,7 @@ func (s *server) clone(ctx context.Context, in cloneInput) (environment, error) 
 	if tenant := client.TenantOf(source); cmp.Or(name.Tenant, tenant) != tenant {
 		return environment{}, fmt.Errorf("a copy must be in the tenant %s: omit the tenant from its name", tenant)
 	}
-	if err := s.checkLimit(ctx); err != nil { // Check before the slow backup.
+	if err := s.checkLimit(ctx, 1); err != nil { // Check before the slow backup.
 		return environment{}, err
 	}
 	made, err := s.caller.Clone(ctx, source, name.Name, client.CloneOptions{Progress: io.Discard})
@@ -146,10 +147,11 @@ func confine(spec, template *steading.EnvironmentSpec) {
 
 // launch creates an environment that belongs to the coding agent, and waits for it to run. If admission rejects the claim, launch deletes
 // it, so that the coding agent can retry with corrected input. Such a claim has no data.
-func (s *server) launch(ctx context.Context, e *steading.Environment) (environment, error) {
+func (s *Server) launch(ctx context.Context, e *steading.Environment) (environment, error) {
 	if err := s.submit(ctx, e); err != nil {
 		return environment{}, err
 	}
+	s.record(ctx, e, runtimev1.AgentCreated)
 	e, err := s.await(ctx, e, func(c *trace.Chain) bool { return c.State.Urgency() == 0 }, (*trace.Chain).Failed)
 	if failure, ok := errors.AsType[failureError](err); ok && failure.Refused() && e.Status.Context == nil {
 		_, undone := s.remove(ctx, e)
@@ -158,30 +160,45 @@ func (s *server) launch(ctx context.Context, e *steading.Environment) (environme
 	return s.describe(e), err
 }
 
-func (s *server) submit(ctx context.Context, e *steading.Environment) error {
+func (s *Server) submit(ctx context.Context, e *steading.Environment) error {
 	s.creating.Lock()
 	defer s.creating.Unlock()
-	if err := s.checkLimit(ctx); err != nil {
+	if err := s.checkLimit(ctx, 1); err != nil {
 		return err
 	}
 	e.TypeMeta = metav1.TypeMeta{APIVersion: steading.GroupVersion.String(), Kind: steading.EnvironmentKind}
 	metav1.SetMetaDataLabel(&e.ObjectMeta, names.LabelAgent, s.reach.mark)
 	s.caller.AnnotateCreator(ctx, e)
+	// Ignore cancellation from here on, so that a disconnect cannot skip the second count below.
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), callTimeout)
+	defer cancel()
 	err := s.caller.CreateOwn(ctx, e, func() error { return s.caller.Create(ctx, client.RefOf(e), e) })
 	if kerrors.IsAlreadyExists(err) {
 		return fmt.Errorf("the name %s is taken: choose another name, or omit the name", client.NameOf(e))
 	}
-	return err
+	if err != nil || s.Hosted == nil {
+		return err
+	}
+	// Count again, because another replica may have created an environment at the same time.
+	if err := s.checkLimit(ctx, 0); err != nil {
+		return errors.Join(err, s.caller.DeleteEnvironment(ctx, e, client.DeleteOptions{}))
+	}
+	return nil
 }
 
-func (s *server) checkLimit(ctx context.Context) error {
+// checkLimit returns an error if the coding agent's environments and the given number of further ones exceed its limit.
+func (s *Server) checkLimit(ctx context.Context, further int) error {
 	own, err := s.own(ctx)
 	if err != nil {
 		return err
 	}
 	own = slices.DeleteFunc(own, func(e *steading.Environment) bool { return e.DeletionTimestamp != nil })
-	if len(own) >= s.MaxEnvironments {
-		return fmt.Errorf("you may have %d environments, and already have %d: delete an environment, or ask your user to raise --max-environments", s.MaxEnvironments, len(own))
+	if len(own)+further <= s.MaxEnvironments {
+		return nil
 	}
-	return nil
+	remedy := "raise --max-environments"
+	if s.Hosted != nil {
+		remedy = "authorize you again with a higher limit"
+	}
+	return fmt.Errorf("you may have %d environments, and already have %d: delete an environment, or ask your user to %s", s.MaxEnvironments, len(own)+further-1, remedy)
 }

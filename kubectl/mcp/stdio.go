@@ -1,0 +1,48 @@
+package mcp
+
+import (
+	"context"
+
+	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
+
+	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/containerexec"
+	"github.com/steading-dev/steading/kubectl/mcptools"
+)
+
+// Stdio holds the options of the command mcp.
+type Stdio struct {
+	mcptools.Options
+	// Named lists the environments that the coding agent may use in addition to those it created, as NAME or TENANT/NAME.
+	Named []string
+}
+
+// Run serves one client on standard input and output.
+func (o Stdio) Run(ctx context.Context, c *client.Client) error {
+	if err := o.resolve(ctx, c); err != nil {
+		return err
+	}
+	o.Author = containerexec.GitAuthor(ctx)
+	return mcptools.New(c, o.Options).Serve(ctx, &sdk.StdioTransport{})
+}
+
+// resolve looks up the caller's name, the caller's tenants and the named environments.
+func (o *Stdio) resolve(ctx context.Context, c *client.Client) error {
+	user, err := c.User(ctx)
+	if err != nil {
+		return err
+	}
+	o.User = user.Username
+	o.Scope, err = c.Scope(ctx)
+	if err != nil {
+		return err
+	}
+	for _, name := range o.Named {
+		e, err := c.Environment(ctx, name)
+		if err != nil {
+			return err
+		}
+		o.Lent = append(o.Lent, client.RefOf(e))
+	}
+	return nil
+}
