@@ -14,5 +14,6 @@
 //
 // To issue an API token, the login service only creates a SignIn that identifies the user. providers/runtime/accounttoken answers it, and
 // kubectl/credential stores the sealed session on the user's computer. All server-side state is in the user's Account.
-// docs/reference/signing-in.md describes the rules.
+// The grants of coding agents are sessions too, and package agentgrant defines their limits. docs/reference/signing-in.md and
+// docs/reference/mcp.md describe the rules.
 package gate

@@ -61,8 +61,14 @@ type Page struct {
 	Advice, Command string
 	// Link is shown as a button.
 	Link Link
-	// Submit is the label of a button that sends a POST to the page's own URL.
+	// Facts describe what the user is asked to confirm.
+	Facts []Fact
+	// Items are the rows of a list.
+	Items []Item
+	// Submit is the label of a button that sends Fields in a POST to the page's own URL. Cancel is shown next to that button.
 	Submit string
+	Fields []Field
+	Cancel Link
 	// Watch is a URL that responds when the page is out of date. The browser then reloads the page.
 	Watch string
 	// Calls are requests that the browser sends as soon as it loads the page. If Reload is true, the browser then reloads the page.
@@ -70,6 +76,24 @@ type Page struct {
 	Reload bool
 	// User is the name of the signed-in user.
 	User string
+}
+
+// A Fact is a value with its label, and an optional note.
+type Fact struct{ Label, Value, Note string }
+
+// A Field is a field of a form. It is hidden if it has no label.
+type Field struct {
+	Name, Value, Label, Hint string
+	// Options are the values to choose from. Without options, the field takes any text.
+	Options []string
+	// Narrow places up to three fields in one row.
+	Narrow bool
+}
+
+// An Item is a row of a list. If Button has a label, the row has a button that sends that field in a POST to the page's own URL.
+type Item struct {
+	Title, Text string
+	Button      Field
 }
 
 // A Call is a POST that the browser sends to another host, with its cookies. The response can set a cookie.

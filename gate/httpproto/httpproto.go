@@ -33,6 +33,8 @@ const (
 	LoginConfirmSignOutPath = "/sign-out/confirm"
 	// LoginDevicePath lets a signed-in browser sign in another device.
 	LoginDevicePath = "/device"
+	// LoginSessionsPath lists the user's sessions, and revokes one on a POST.
+	LoginSessionsPath = "/sessions"
 )
 
 // Parameters of queries.

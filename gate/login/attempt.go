@@ -24,19 +24,21 @@ var (
 	port      = regexp.MustCompile(`^[1-9][0-9]{0,4}$`)
 )
 
-// A purpose is the target of a sign-in attempt: an environment's URL, the web UI or a terminal.
+// A purpose is the target of a sign-in attempt: an environment's URL, the web UI, a terminal or a coding agent.
 type purpose string
 
 const (
 	forEnvironment purpose = "address"
 	forWebUI       purpose = "page"
 	forTerminal    purpose = "terminal"
+	forAgent       purpose = "agent"
 )
 
 // An attempt is a sign-in in progress. It is stored in a cookie that is named after the OAuth state, so that each tab has its own.
 type attempt struct {
 	purpose purpose
-	// back is where to return to: the environment's URL, the path in the web UI, or the terminal's port.
+	// back is where to return to: the environment's URL, the path in the web UI, or the terminal's port. For a coding agent, it is the
+	// sealed approval.
 	back string
 	// client is the digest by which the gate identifies the browser, or the terminal's PKCE challenge.
 	client string
@@ -71,6 +73,8 @@ func (a attempt) wellFormed() bool {
 		return a.back == ownPath(a.back)
 	case forTerminal:
 		return challenge.MatchString(a.client) && port.MatchString(a.back)
+	case forAgent:
+		return len(a.back) <= maxApproval
 	}
 	return false
 }
@@ -87,8 +91,11 @@ func (a attempt) nonce() string { return ticket.Digest(string(a.purpose) + " " +
 
 // retry returns the URL at which a browser can restart the attempt, or "".
 func (a attempt) retry() string {
-	if a.purpose == forTerminal {
+	if !a.forBrowser() {
 		return ""
 	}
 	return a.back
 }
+
+// forBrowser reports whether the attempt signs in the browser itself, instead of a client that needs a refresh token.
+func (a attempt) forBrowser() bool { return a.purpose != forTerminal && a.purpose != forAgent }

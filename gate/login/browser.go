@@ -3,6 +3,7 @@ package login
 import (
 	"context"
 	"net/http"
+	"net/url"
 	"strings"
 	"sync"
 	"time"
@@ -73,6 +74,10 @@ func (l *Login) checkCookie(ctx context.Context, s session) error {
 
 // Source returns a source of API tokens for a user, which works as long as the session is valid.
 func (l *Login) Source(p Person) signinproto.Source {
+	return l.source(p.session, func(ctx context.Context) error { return l.checkCookie(ctx, p.session) })
+}
+
+func (l *Login) source(s session, check func(context.Context) error) signinproto.Source {
 	var (
 		mu      sync.Mutex
 		grant   signinproto.Grant
@@ -81,13 +86,13 @@ func (l *Login) Source(p Person) signinproto.Source {
 	return func(ctx context.Context, refused string) (signinproto.Grant, error) {
 		mu.Lock()
 		defer mu.Unlock()
-		if err := l.checkCookie(ctx, p.session); err != nil {
+		if err := check(ctx); err != nil {
 			return signinproto.Grant{}, err
 		}
 		if grant.Token != refused && time.Now().Before(renewAt) {
 			return grant, nil
 		}
-		next, err := l.grant(ctx, &p.session)
+		next, err := l.grant(ctx, &s)
 		if err == nil {
 			grant, renewAt = next, next.RenewAt()
 		}
@@ -106,6 +111,11 @@ func (l *Login) signIn(w http.ResponseWriter, r *http.Request) {
 	default:
 		l.fail(w, r, back, err)
 	}
+}
+
+// signInAt redirects a browser to the sign-in, from which it returns to a path of the login service.
+func signInAt(w http.ResponseWriter, back string) {
+	errorpage.Redirect(w, httpproto.LoginSignInPath+"?"+url.Values{httpproto.ParamReturn: {back}}.Encode())
 }
 
 // ownPath returns path if no browser could interpret it as another host, and otherwise "/".

@@ -14,7 +14,7 @@ const (
 
 // rememberDestination stores the attempt's URL in a cookie, so that the browser returns there if it later opens an invitation.
 func (l *Login) rememberDestination(w http.ResponseWriter, a attempt) {
-	if a.purpose != forTerminal && l.o.APIServer != nil {
+	if a.forBrowser() && l.o.APIServer != nil {
 		l.cookies.Set(w, destinationCookie, attempt{purpose: a.purpose, back: a.back, client: a.client}.String(), destinationLife)
 	}
 }

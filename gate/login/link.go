@@ -82,7 +82,7 @@ func (l *Login) link(ctx context.Context, s session) (string, error) {
 func (l *Login) device(w http.ResponseWriter, r *http.Request) {
 	s, err := l.sessionOf(r)
 	if refused(err) {
-		errorpage.Redirect(w, httpproto.LoginSignInPath+"?"+url.Values{httpproto.ParamReturn: {httpproto.LoginDevicePath}}.Encode())
+		signInAt(w, httpproto.LoginDevicePath)
 		return
 	}
 	p := errorpage.Page{Status: http.StatusOK, Tone: errorpage.Locked, Title: "Sign in another device", User: s.User}

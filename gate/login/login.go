@@ -2,6 +2,8 @@
 // browser back to a gate with a ticket for one host, and issues API server tokens to terminals and to the web UI. Clients store their own
 // sessions, in encrypted form.
 //
+// The login service is also the OAuth authorization server of MCP clients. A coding agent's code and tokens are sealed sessions too.
+//
 // The login service only authenticates. The gate decides who may open a URL, and provider-runtime decides who gets a token.
 package login
 
@@ -104,6 +106,8 @@ func (l *Login) Handler(hosted http.Handler) http.Handler {
 	handle("POST "+httpproto.LoginConfirmSignOutPath, l.signOut)
 	handle("GET "+httpproto.LoginDevicePath, l.device)
 	handle("POST "+httpproto.LoginDevicePath, l.device)
+	handle("GET "+httpproto.LoginSessionsPath, l.sessions)
+	handle("POST "+httpproto.LoginSessionsPath, l.sessions)
 	handle("GET "+signinproto.InvitationPath, l.showInvitation)
 	handle("POST "+signinproto.InvitationPath, l.acceptInvitation)
 	handle("GET "+signinproto.TerminalPath, l.terminal)
@@ -112,6 +116,7 @@ func (l *Login) Handler(hosted http.Handler) http.Handler {
 	handle("POST "+signinproto.TokenPath, l.serve(l.token))
 	handle("POST "+signinproto.LinkPath, l.serve(l.browserLink))
 	handle("POST "+signinproto.EndPath, l.serve(l.endTerminal))
+	l.handleMCP(mux, handle)
 	return mux
 }
 
@@ -154,7 +159,7 @@ func (l *Login) toProvider(w http.ResponseWriter, r *http.Request, a attempt) {
 	if r.URL.Query().Has(httpproto.ParamAgain) {
 		options = append(options, oauth2.SetAuthURLParam("prompt", "login"))
 	}
-	if a.purpose == forTerminal {
+	if !a.forBrowser() {
 		options = append(options, client.offline()...)
 	}
 	errorpage.Redirect(w, client.config.AuthCodeURL(state, options...))
@@ -177,6 +182,8 @@ func (l *Login) callback(w http.ResponseWriter, r *http.Request) {
 		l.fail(w, r, a.retry(), signinproto.RefusedError(fmt.Sprintf("the identity provider returned %.60s: %.300s", query.Get("error"), query.Get("error_description"))))
 	case a.purpose == forTerminal:
 		codePage(a, providerCode+query.Get("code"), "").Write(w, r)
+	case a.purpose == forAgent:
+		l.finishApproval(w, r, a, query.Get("code"))
 	default:
 		l.finish(w, r, a, query.Get("code"))
 	}

@@ -22,6 +22,8 @@ type Options struct {
 	Claims   Claims
 	// APIServer enables invitations, terminal sign-in and the web UI. Optional.
 	APIServer *APIServer
+	// MCP enables the tools for coding agents. It requires APIServer. Optional.
+	MCP *MCP
 	// Session is how long a browser stays signed in at a host. It is also how long a terminal's authentication at the OIDC provider stays
 	// valid before it is refreshed.
 	Session time.Duration
@@ -54,6 +56,8 @@ func (o Options) Check() error {
 		return errors.New("the OIDC provider needs an issuer and a client ID")
 	case o.Provider.Issuer == "" && o.APIServer == nil:
 		return errors.New("no sign-in method is configured: set an OIDC provider, or the API server's URL for invitations")
+	case o.MCP != nil && o.APIServer == nil:
+		return errors.New("MCP needs the users' Accounts: also set the API server's URL")
 	case o.APIServer != nil && !strings.HasPrefix(o.APIServer.URL, "https://"):
 		return fmt.Errorf("the API server URL %q is invalid: write https://HOST:PORT", o.APIServer.URL)
 	case o.issuesAccounts() && o.Claims.UsernamePrefix+o.Claims.GroupsPrefix != "":

@@ -25,7 +25,16 @@ const (
 	inTerminal use = "terminal"
 	inCookie   use = "cookie"
 	inLink     use = "link"
+
+	inAuthorizationCode use = "agent code"
+	inAccessToken       use = "agent access"
+	inRefreshToken      use = "agent refresh"
 )
+
+// inConsent and inApproval return the [use] values that bind a coding agent's authorization request to a browser's session, before and
+// after the user has approved the request.
+func inConsent(session string) use  { return use("agent consent " + session) }
+func inApproval(session string) use { return use("agent approval " + session) }
 
 // inCode returns the [use] value that binds an invited user's code to the terminal that has the challenge's verifier.
 func inCode(challenge string) use { return use("code " + challenge) }

@@ -59,12 +59,15 @@ type session struct {
 	Subject string `json:"subject,omitempty"`
 	// Until is when the session must be revalidated with the provider, in seconds since 1970.
 	Until int64 `json:"until,omitempty"`
-	// Refresh is the provider's refresh token. Only terminals have it.
+	// Refresh is the provider's refresh token. Only terminals and coding agents have it.
 	Refresh string `json:"refresh,omitempty"`
 	// UserInfo is true if the provider's UserInfo endpoint has responded for this user.
 	UserInfo bool `json:"userInfo,omitempty"`
 	// IDToken is the OIDC provider's ID token. It is stored only if the API server accepts such tokens.
 	IDToken string `json:"idToken,omitempty"`
+
+	// Agent is set only in a coding agent's session.
+	Agent agentGrant `json:"agent,omitzero"`
 }
 
 func (s session) invited() bool { return s.Subject == "" }

@@ -62,7 +62,7 @@ func codePage(a attempt, code, user string) errorpage.Page {
 
 func (l *Login) describe(w http.ResponseWriter, _ *http.Request) {
 	s := l.o.APIServer
-	writeJSON(w, http.StatusOK, signinproto.Platform{Server: s.URL, CA: s.CA, ServerName: s.ServerName, Provider: l.o.Provider.Issuer != ""})
+	writeJSON(w, http.StatusOK, signinproto.Platform{Server: s.URL, CA: s.CA, ServerName: s.ServerName, Provider: l.o.Provider.Issuer != "", MCP: l.o.MCP != nil})
 }
 
 // An operation handles one kind of request from the plugin.

@@ -1,9 +1,15 @@
 package signinproto
 
 import (
+	"bufio"
 	"context"
+	"encoding/json"
+	"io"
 	"net/http"
+	"slices"
 	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
 // HeaderSession carries [Grant.Session] to a relay, which closes the connection when that session ends.
@@ -47,7 +53,7 @@ type transport struct {
 func (t transport) RoundTrip(r *http.Request) (*http.Response, error) {
 	response, token, err := t.send(r, "")
 	repeatable := r.Header.Get("Upgrade") == "" && (r.Body == nil || r.GetBody != nil)
-	if err != nil || response.StatusCode != http.StatusUnauthorized || !repeatable {
+	if err != nil || !repeatable || !rejectsToken(response) {
 		return response, err
 	}
 	_ = response.Body.Close()
@@ -60,6 +66,22 @@ func (t transport) RoundTrip(r *http.Request) (*http.Response, error) {
 	}
 	response, _, err = t.send(r, token)
 	return response, err
+}
+
+// rejectsToken reports whether the API server has rejected the token itself. The API server caches tokens for a few seconds, so right after
+// a revocation it still accepts the token, and instead forbids the impersonation of the user.
+func rejectsToken(response *http.Response) bool {
+	if response.StatusCode != http.StatusForbidden {
+		return response.StatusCode == http.StatusUnauthorized
+	}
+	head := bufio.NewReader(response.Body)
+	text, _ := head.Peek(head.Size()) // A Status is shorter than the buffer.
+	response.Body = struct {
+		io.Reader
+		io.Closer
+	}{head, response.Body}
+	var status metav1.Status
+	return json.Unmarshal(text, &status) == nil && status.Details != nil && status.Details.Group == "" && slices.Contains([]string{"users", "groups"}, status.Details.Kind)
 }
 
 func (t transport) send(r *http.Request, refused string) (_ *http.Response, token string, _ error) {

@@ -6,6 +6,9 @@ package signinproto
 import (
 	"net/url"
 	"strconv"
+	"time"
+
+	"github.com/steading-dev/steading/gate/agentgrant"
 )
 
 // Paths of the login service for browsers.
@@ -24,6 +27,8 @@ const (
 	TokenPath    = "/session/token" //nolint:gosec,nolintlint // This is a URL path, not a credential.
 	LinkPath     = "/session/link"
 	EndPath      = "/session/end"
+	// AgentPath is served only if [Platform.MCP] is true.
+	AgentPath = "/session/agent"
 )
 
 // Parameters of queries.
@@ -47,6 +52,8 @@ type Platform struct {
 	ServerName string `json:"serverName,omitempty"`
 	// Provider is true if users can sign in without an invitation.
 	Provider bool `json:"provider,omitempty"`
+	// MCP is true if the login service serves the tools for coding agents.
+	MCP bool `json:"mcp,omitempty"`
 }
 
 // A Request to [BeginPath] contains an invitation, or a code with its verifier. A request to any other path contains a session.
@@ -55,6 +62,27 @@ type Request struct {
 	Code       string `json:"code,omitempty"`
 	Verifier   string `json:"verifier,omitempty"`
 	Session    string `json:"session,omitempty"`
+	// Agent is set for [AgentPath].
+	Agent AgentRequest `json:"agent,omitzero"`
+}
+
+// An AgentRequest requests a bearer token for a coding agent.
+type AgentRequest struct {
+	Limits agentgrant.Limits `json:"limits"`
+	// Client is the name under which the agent's session is listed.
+	Client string `json:"client"`
+	// Seconds is the token's lifetime.
+	Seconds int64 `json:"seconds"`
+}
+
+// An AgentToken is the response to an [AgentRequest].
+type AgentToken struct {
+	Token string `json:"token"`
+	// URL is the only MCP endpoint that accepts the token.
+	URL string `json:"url"`
+	// Session is the ID under which the user's Account lists the token.
+	Session   string    `json:"session"`
+	ExpiresAt time.Time `json:"expiresAt"`
 }
 
 // An Answer is the response to a [Request]. Problem is set unless the status is 200. With status 403, the problem is a [RefusedError].
@@ -67,8 +95,9 @@ type Answer struct {
 	// Invited is true for an invited user, who has no identity provider at which to sign in again.
 	Invited bool `json:"invited,omitempty"`
 	// Link signs a browser in.
-	Link    string `json:"link,omitempty"`
-	Problem string `json:"problem,omitempty"`
+	Link    string     `json:"link,omitempty"`
+	Agent   AgentToken `json:"agent,omitzero"`
+	Problem string     `json:"problem,omitempty"`
 }
 
 // A RefusedError is an error that may be shown to the user, and that a retry does not fix.

@@ -1,6 +1,7 @@
 package install
 
 import (
+	"strconv"
 	"strings"
 	"time"
 
@@ -90,6 +91,11 @@ func (o *Install) platformFlags(f *pflag.FlagSet) {
 	f.StringSliceVar(&o.SignIn.Scopes, "scopes", nil, "Scopes to request from the OIDC provider (default: chosen from its discovery document)")
 	f.StringVar(&o.SignIn.UsernameClaim, "username-claim", "", "OIDC `CLAIM` that contains the user name (default: email)")
 	f.StringVar(&o.SignIn.APIServer, "api-server", "", "URL at which users' computers reach the API server (default: from your kubeconfig)")
+	f.BoolFunc("mcp", "Serve the tools for coding agents at the login service's path /mcp (default: off)", func(text string) error {
+		enabled, err := strconv.ParseBool(text)
+		o.SignIn.MCP = &enabled
+		return err
+	})
 	f.StringArrayVar(&o.Operators, "operator", nil, "An operator of the platform besides you, as NAME or group:NAME")
 	f.StringVar(&o.Backups.Bucket, "bucket", "", "Back up to the S3 bucket at `https://SERVER/BUCKET`")
 	f.StringVar(&o.Backups.Region, "bucket-region", "", "Region of the backup bucket")

@@ -250,6 +250,9 @@ func (o *Install) facts(p *plan) (rows terminal.Rows) {
 	rows.Add("Addresses", describeAddresses(s.Runtime.PlatformCluster.Exposure, p.at.usesLetsEncrypt(&v)))
 	rows.Add("https", describeHTTPS(&v))
 	rows.Add("Sign-in", describeSignIn(p.values.Login))
+	if p.values.Login.servesMCP() {
+		rows.Add("Coding agents", "at "+p.values.Login.URL+names.MCPPath)
+	}
 	if named := v.Operators.String(); named != "" {
 		rows.Add("Operators", named+"; add others with --operator")
 	}

@@ -29,6 +29,8 @@ type SignIn struct {
 	UsernameClaim string
 	// APIServer is the URL at which users' machines reach the API server.
 	APIServer string
+	// MCP enables or disables the tools for coding agents in the login service. Nil keeps the current setting.
+	MCP *bool
 }
 
 type loginValues struct {
@@ -37,6 +39,7 @@ type loginValues struct {
 	GatewayRef       *steading.GatewayReference `json:"gatewayRef,omitempty"`
 	TLSSecretName    string                     `json:"tlsSecretName,omitempty"`
 	APIServer        apiServer                  `json:"apiServer,omitzero"`
+	MCP              *bool                      `json:"mcp,omitempty"`
 
 	Issuer           string   `json:"issuer,omitempty"`
 	ClientID         string   `json:"clientID,omitempty"`
@@ -87,7 +90,7 @@ func placeLogin(v *values) {
 }
 
 func (s SignIn) given() bool {
-	return s.Issuer+s.ClientID+s.ClientSecretFile+s.UsernameClaim+s.APIServer != "" || len(s.Scopes) > 0
+	return s.Issuer+s.ClientID+s.ClientSecretFile+s.UsernameClaim+s.APIServer != "" || len(s.Scopes) > 0 || s.MCP != nil && *s.MCP
 }
 
 // choose fills in the chart values of the login service. If accounts is true, it also sets the API server's URL, so that users get
@@ -108,6 +111,10 @@ func (s SignIn) choose(v *values, at *cluster, accounts, groups bool) error {
 	}
 	if accounts && login.APIServer.URL == "" {
 		login.APIServer = at.apiServer(v.Settings.Runtime.PlatformCluster.Exposure, login.APIServer)
+	}
+	login.MCP = cmp.Or(s.MCP, login.MCP)
+	if login.servesMCP() && login.APIServer.URL == "" {
+		return terminal.UsageError("--mcp needs users to sign in for the API server: also pass --api-server")
 	}
 	if s.Issuer != "" && login.Issuer == "" {
 		login.ClientSecretName = cmp.Or(login.ClientSecretName, "steading-login")
@@ -186,6 +193,8 @@ func (l loginValues) prefix() string {
 	}
 	return names.AccountPrefix
 }
+
+func (l loginValues) servesMCP() bool { return l.MCP != nil && *l.MCP }
 
 // entraIssuer is the prefix of the issuer URL of every Microsoft Entra ID tenant.
 const entraIssuer = "https://login.microsoftonline.com/"

@@ -62,13 +62,17 @@ func invitationRows(all []v1alpha1.Account, tenants []steading.Tenant, now time.
 }
 
 func sessionRows(a *v1alpha1.Account, now time.Time) terminal.Rows {
-	rows := terminal.Rows{{"SESSION", "TYPE", "AGE", "EXPIRES"}}
+	rows := terminal.Rows{{"SESSION", "TYPE", "AGE", "EXPIRES", "CLIENT"}}
 	for _, s := range credentialcheck.Sessions(a, now) {
 		expires := "never"
 		if s.ExpiresAt != nil {
 			expires = "in " + duration.HumanDuration(s.ExpiresAt.Sub(now))
 		}
-		rows.Add(s.ID, string(s.Type), duration.HumanDuration(max(0, now.Sub(s.CreatedAt.Time))), expires)
+		agent := ""
+		if s.Agent != nil {
+			agent = s.Agent.Client + " in " + s.Agent.Scope
+		}
+		rows.Add(s.ID, string(s.Type), duration.HumanDuration(max(0, now.Sub(s.CreatedAt.Time))), expires, agent)
 	}
 	return rows
 }

@@ -10,15 +10,15 @@ import (
 	"github.com/steading-dev/steading/kubectl/mcptools"
 )
 
-// Stdio holds the options of the command mcp.
-type Stdio struct {
+// Settings holds the limits that the command's arguments and flags set for the coding agent.
+type Settings struct {
 	mcptools.Options
 	// Named lists the environments that the coding agent may use in addition to those it created, as NAME or TENANT/NAME.
 	Named []string
 }
 
-// Run serves one client on standard input and output.
-func (o Stdio) Run(ctx context.Context, c *client.Client) error {
+// Serve serves one client on standard input and output.
+func (o Settings) Serve(ctx context.Context, c *client.Client) error {
 	if err := o.resolve(ctx, c); err != nil {
 		return err
 	}
@@ -27,7 +27,7 @@ func (o Stdio) Run(ctx context.Context, c *client.Client) error {
 }
 
 // resolve looks up the caller's name, the caller's tenants and the named environments.
-func (o *Stdio) resolve(ctx context.Context, c *client.Client) error {
+func (o *Settings) resolve(ctx context.Context, c *client.Client) error {
 	user, err := c.User(ctx)
 	if err != nil {
 		return err

@@ -14,6 +14,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/duration"
 
+	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/local/platform"
 )
 
@@ -58,6 +59,7 @@ func printAccess(w io.Writer, r *report) {
 		line(w, "Kubeconfig of the edge cluster: "+r.Edge)
 	}
 	if r.Login != "" {
+		line(w, "MCP URL for coding agents: "+r.Login+names.MCPPath)
 		line(w, "To sign in as a second user, run `kubectl steading invite ada --tenant globex`, and then `kubectl steading login 'LINK'`.")
 	}
 	printMissingBinaries(w, r)

@@ -66,7 +66,7 @@ func (p *Platform) StartLogin(ctx context.Context) error {
 	defer cancel()
 	err = p.run(ctx, local.Component{Name: LoginAccount, Path: program, Ready: ready("http://" + health + "/readyz"), Args: []string{
 		"login", "--listen=127.0.0.1:" + strconv.Itoa(port), "--health=" + health, "--kubeconfig=" + kubeconfig, "--drain=0s",
-		"--url=" + p.Login(), "--api-server=" + server,
+		"--url=" + p.Login(), "--api-server=" + server, "--mcp",
 	}})
 	if err != nil {
 		return err
@@ -74,7 +74,7 @@ func (p *Platform) StartLogin(ctx context.Context) error {
 	settings := &unstructured.Unstructured{}
 	settings.SetGroupVersionKind(runtimev1.GroupVersion.WithKind(runtimev1.ClusterProviderConfigKind))
 	settings.SetName(names.DefaultProviderConfig)
-	return p.Plane.Client().Patch(ctx, settings, client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"spec": {"gate": {"loginURL": %q}}}`, p.Login())))
+	return p.Plane.Client().Patch(ctx, settings, client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"spec": {"gate": {"loginURL": %q, "mcp": true}}}`, p.Login())))
 }
 
 func (p *Platform) reserveLoginPort() (port int, err error) {

@@ -74,7 +74,7 @@ func launch(t *testing.T, n network, home string) connection {
 		"--disable-gpu", "--disable-dev-shm-usage", "--disable-lcd-text", "--font-render-hinting=none", "--hide-scrollbars",
 		"--no-first-run", "--disable-extensions", "--disable-background-networking", "--disable-component-update", "--disable-sync",
 		"--disable-quic", "--no-proxy-server",
-		"--host-resolver-rules=MAP "+ForeignHost+" 127.0.0.1, MAP *."+Zone+" 127.0.0.1, MAP *.localhost 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
+		"--host-resolver-rules=MAP "+ForeignHost+" 127.0.0.1, MAP *."+Zone+" 127.0.0.1, MAP *.localhost 127.0.0.1, MAP localhost 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
 		"about:blank")
 	var log bytes.Buffer
 	cmd.Env = []string{"PATH=/usr/bin:/bin", "HOME=" + home, "DBUS_SESSION_BUS_ADDRESS=disabled:", "DBUS_SYSTEM_BUS_ADDRESS=disabled:"}

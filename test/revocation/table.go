@@ -41,6 +41,8 @@ const (
 	APIToken           Credential = "a token for the API server"             //nolint:gosec,nolintlint // A label.
 	NamespaceToken     Credential = "a token for an environment's namespace" //nolint:gosec,nolintlint // A label.
 	Connection         Credential = "an open `exec`, `ssh` or `sync` connection"
+	AgentToken         Credential = "a coding agent's token for MCP" //nolint:gosec,nolintlint // A label.
+	AgentCommand       Credential = "a coding agent's running command"
 	WebCookie          Credential = "the cookie of the web UI"
 	URLCookie          Credential = "the cookie of an `Owners` or `Team` URL"
 	URLToken           Credential = "a token for an `Owners` or `Team` URL" //nolint:gosec,nolintlint // A label.
@@ -81,6 +83,8 @@ func Rows() []Row {
 		{Credential: APIToken},
 		{NamespaceToken, map[Loss]Exception{Logout: shared, SessionExpiry: shared}},
 		{Credential: Connection},
+		{Credential: AgentToken},
+		{Credential: AgentCommand},
 		{WebCookie, map[Loss]Exception{Removal: noRole}},
 		{Credential: URLCookie},
 		{Credential: URLToken},

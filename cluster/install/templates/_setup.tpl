@@ -16,7 +16,7 @@ runtime:
   allowedImages: [docker.io/library]
   components:
   - prefix: {{ $registry }}{{ ternary "" "/components" $flat }}
-  gate: { {{- with (.Values.login | default dict).url }}loginURL: {{ quote . }}{{ end -}} }
+  gate: { {{- with (.Values.login | default dict).url }}loginURL: {{ quote . }}{{ if $.Values.login.mcp }}, mcp: true{{ end }}{{ end -}} }
 forgejo:
   runnerImage: code.forgejo.org/forgejo/runner:12.13.2
   giteaRunnerImage: docker.io/gitea/runner:3.3.1

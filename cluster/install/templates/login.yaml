@@ -9,6 +9,7 @@
 {{- if and $login.issuer $server (not (hasKey $server "trustsIssuer")) }}
 {{- fail "set login.apiServer.trustsIssuer: true if the API server accepts the ID tokens of login.issuer. Otherwise set it to false, and user and group names get the prefix 'login:'" }}
 {{- end }}
+{{- if and $login.mcp (not $server) }}{{ fail "login.mcp needs login.apiServer" }}{{ end }}
 {{- $accounts := and $server (not $server.trustsIssuer) }}
 {{- if and $accounts (or $login.usernamePrefix $login.groupsPrefix) }}
 {{- fail "user and group names that the platform issues always have the prefix 'login:'; remove login.usernamePrefix and login.groupsPrefix" }}
@@ -89,6 +90,9 @@ spec:
         - {{ printf "--api-server-name=%s" . | quote }}
         {{- end }}
         - {{ printf "--plugin-url=%s" ($login.pluginURL | default (printf "https://github.com/steading-dev/steading/releases/download/%s" $.Chart.AppVersion)) | quote }}
+        {{- if $login.mcp }}
+        - --mcp
+        {{- end }}
         {{- if .trustsIssuer }}
         - --api-server-trusts-issuer
         {{- end }}

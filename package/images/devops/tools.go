@@ -17,7 +17,8 @@ type nothing struct{}
 // newMCP returns an MCP server that describes the environment. Requests are counted, but not logged.
 func newMCP(e *environment, m *metrics) *mcp.Server {
 	s := mcp.NewServer(&mcp.Implementation{Name: "steading-devops", Title: "Steading environment", Version: e.identity.Version}, &mcp.ServerOptions{
-		Instructions: fmt.Sprintf("This is environment %s of tenant %s on the Steading platform, in namespace %s. All tools are read-only.",
+		Instructions: fmt.Sprintf("This is environment %s of tenant %s on the Steading platform, in namespace %s. All tools are read-only. "+
+			"To run commands and edit files, use the MCP URL that kubectl steading status %[2]s/%[1]s shows, or run kubectl steading mcp %[2]s/%[1]s.",
 			e.identity.Environment, e.identity.Tenant, e.identity.Namespace),
 	})
 	s.AddReceivingMiddleware(m.count)

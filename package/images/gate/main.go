@@ -29,6 +29,7 @@ import (
 	"github.com/steading-dev/steading/gate/login"
 	"github.com/steading-dev/steading/gate/proxy"
 	"github.com/steading-dev/steading/gate/route"
+	"github.com/steading-dev/steading/kubectl/mcphttp"
 	"github.com/steading-dev/steading/kubectl/ui/hosting"
 )
 
@@ -69,6 +70,7 @@ type loginCommand struct {
 	APIServerName         string `name:"api-server-name" help:"Server name in the API server's certificate. Default: the URL's host."`
 	APIServerTrustsIssuer bool   `name:"api-server-trusts-issuer" help:"Set this if the API server accepts the OIDC provider's ID tokens. The platform then issues no tokens for that provider's users."`
 	PluginURL             string `name:"plugin-url" help:"Download link for the kubectl plugin in the hosted web UI: a release directory, such as .../download/v0.5.0, or any web page."`
+	MCP                   bool   `name:"mcp" help:"Serve the tools for coding agents at URL/mcp. Requires --api-server."`
 }
 
 func main() {
@@ -114,7 +116,23 @@ func (c *command) run(ctx context.Context, name string) error {
 			return err
 		}
 	}
+	if c.Login.MCP {
+		o.MCP = hostedMCP(ctx, config)
+	}
 	return gate.Login{Config: config, Listener: l, Options: o, Page: hosting.Page(ctx, o.URL, c.Login.PluginURL), Drain: c.Drain, Ready: ready}.Run(ctx)
+}
+
+func hostedMCP(ctx context.Context, config *rest.Config) *login.MCP {
+	version := "unknown"
+	if info, ok := debug.ReadBuildInfo(); ok {
+		version = info.Main.Version
+	}
+	m := &login.MCP{Tools: mcphttp.Tools(ctx, config, version)}
+	// A proxy would resolve a client's hostname itself, so the IP address could not be checked. Clients then register dynamically instead.
+	if os.Getenv("HTTPS_PROXY")+os.Getenv("https_proxy") == "" {
+		m.Documents = login.DocumentClient()
+	}
+	return m
 }
 
 func (c *command) config() (*rest.Config, error) {

@@ -10,6 +10,8 @@ import (
 	networkingv1 "k8s.io/api/networking/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
+
+	"github.com/steading-dev/steading/internal/publicnet"
 )
 
 // linkLocal holds the link-local networks, in which most clouds have their metadata services.
@@ -87,7 +89,7 @@ func blocks(cidrs []string) []networkingv1.NetworkPolicyPeer {
 
 func metadataNetworks() []netip.Prefix {
 	closed := slices.Clone(linkLocal)
-	for _, a := range metadataServices {
+	for _, a := range publicnet.MetadataServices {
 		closed = append(closed, netip.PrefixFrom(a, a.BitLen()))
 	}
 	return closed

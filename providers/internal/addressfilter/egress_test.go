@@ -7,6 +7,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	networkingv1 "k8s.io/api/networking/v1"
+
+	"github.com/steading-dev/steading/internal/publicnet"
 )
 
 // reached reports whether pods can reach an IP address on any port.
@@ -38,7 +40,7 @@ func TestPodsDoNotReachMetadataServices(t *testing.T) {
 
 // TestPodsReachWhatClaimsMayName checks that the addresses that claims may name and the addresses that pods can reach follow the same list.
 func TestPodsReachWhatClaimsMayName(t *testing.T) {
-	for _, a := range metadataServices {
+	for _, a := range publicnet.MetadataServices {
 		if reached(Egress(), a) {
 			t.Errorf("pods reach %s, which no claim may name", a)
 		}
@@ -53,7 +55,7 @@ func TestPodsReachWhatClaimsMayName(t *testing.T) {
 // TestOnlyClosedAddressesAreLeftOut tries an address in each network that borders on a closed one.
 func TestOnlyClosedAddressesAreLeftOut(t *testing.T) {
 	rules := Egress()
-	for _, closed := range append([]netip.Addr{linkLocal[0].Addr(), linkLocal[1].Addr()}, metadataServices...) {
+	for _, closed := range append([]netip.Addr{linkLocal[0].Addr(), linkLocal[1].Addr()}, publicnet.MetadataServices...) {
 		for bit := range closed.BitLen() {
 			raw := closed.AsSlice()
 			raw[bit/8] ^= 1 << (bit % 8)

@@ -10,18 +10,13 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/publicnet"
 )
-
-// reserved are the IPv4 networks that the internet does not route (RFC 6890). Clusters take their pods' addresses from them.
-var reserved = []string{
-	"0.0.0.0/8", "10.0.0.0/8", "100.64.0.0/10", "127.0.0.0/8", "172.16.0.0/12", "192.0.0.0/24", "192.0.2.0/24", "192.88.99.0/24",
-	"192.168.0.0/16", "198.18.0.0/15", "198.51.100.0/24", "203.0.113.0/24", "224.0.0.0/3",
-}
 
 // publicNetworks returns the public IPv4 networks. It omits IPv6, because pods often have public IPv6 addresses.
 var publicNetworks = sync.OnceValue(func() []string {
 	closed := metadataNetworks()
-	for _, cidr := range reserved {
+	for _, cidr := range publicnet.Reserved {
 		closed = append(closed, netip.MustParsePrefix(cidr))
 	}
 	return without(netip.MustParsePrefix("0.0.0.0/0"), closed)

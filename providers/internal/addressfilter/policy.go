@@ -11,6 +11,8 @@ import (
 	"strings"
 	"syscall"
 	"time"
+
+	"github.com/steading-dev/steading/internal/publicnet"
 )
 
 // A Policy restricts the addresses of servers that tenants name. It checks the resolved address of each connection, so DNS
@@ -38,11 +40,6 @@ func ParseAllowed(field string, cidrs []string) ([]netip.Prefix, error) {
 		ps = append(ps, p.Masked())
 	}
 	return ps, nil
-}
-
-// metadataServices are the cloud metadata addresses that are not link-local: AWS over IPv6, Alibaba Cloud and Azure.
-var metadataServices = []netip.Addr{
-	netip.MustParseAddr("fd00:ec2::254"), netip.MustParseAddr("100.100.100.200"), netip.MustParseAddr("168.63.129.16"),
 }
 
 // translated is the NAT64 prefix, whose addresses carry an IPv4 address in their last four bytes (RFC 6052).
@@ -80,7 +77,7 @@ func (p Policy) special(a netip.Addr) string {
 		return "not a host address"
 	case a.IsMulticast(), a == netip.AddrFrom4([4]byte{255, 255, 255, 255}):
 		return "a multicast address"
-	case slices.Contains(metadataServices, a):
+	case slices.Contains(publicnet.MetadataServices, a):
 		return "the address of a cloud's metadata service"
 	case slices.Contains(p.ControlPlane, a):
 		return "the control plane's own API server"

@@ -108,7 +108,9 @@ func newPlatform(t *testing.T, adaOwns bool, objects ...client.Object) *platform
 	log := slog.New(slog.DiscardHandler)
 	for i := range p.replicas {
 		p.replicas[i] = &replica{p: p}
-		l, err := login.New(login.Options{URL: "https://" + loginHost, Session: time.Hour, APIServer: &login.APIServer{URL: "https://api.example.com"}}, p.replicas[i], log)
+		l, err := login.New(login.Options{
+			URL: "https://" + loginHost, Session: time.Hour, APIServer: &login.APIServer{URL: "https://api.example.com"}, MCP: &login.MCP{Tools: p.serveTools},
+		}, p.replicas[i], log)
 		p.check(err)
 		p.replicas[i].handler = l.Handler(nil)
 	}

@@ -130,6 +130,7 @@ func (s scenario) signIn(p *platform, code string) *holder {
 		h.laptop = p.begin(ada, signinproto.Request{Invitation: code})
 	}
 	h.holdInTerminal(h.laptop)
+	h.holdInAgent(h.laptop)
 	if !s.ci {
 		h.holdInBrowser(h.browserFrom(h.laptop))
 	}
@@ -167,6 +168,19 @@ func (h *holder) holdInTerminal(t *terminal) {
 	h.checks[table.SignedInToken] = func() bool { return h.admits(signedInHost, token) }
 	h.checks[table.UnmarkedToken] = func() bool { return h.admits(teamHost, unmarkedToken) }
 	h.checks[table.OpenLink] = func() bool { return h.newBrowser().status(http.MethodGet, link) == http.StatusSeeOther }
+}
+
+func (h *holder) holdInAgent(t *terminal) {
+	agent := t.agentToken()
+	works := func() bool {
+		return h.newBrowser().send(http.MethodPost, agent.URL, nil, http.Header{"Authorization": {"Bearer " + agent.Token}}).Code == http.StatusOK
+	}
+	command := t.connect(agent.Session)
+	h.signOuts = append(h.signOuts, func() {
+		h.newBrowser().send(http.MethodPost, loginURL+"/oauth/revoke", []byte("token="+agent.Token), http.Header{"Content-Type": {"application/x-www-form-urlencoded"}})
+	})
+	h.checks[table.AgentToken] = works
+	h.checks[table.AgentCommand] = func() bool { return !command.closed }
 }
 
 func (h *holder) holdInBrowser(b *browser) {

@@ -23,7 +23,9 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/gate/agentgrant"
 	"github.com/steading-dev/steading/gate/httpproto"
+	"github.com/steading-dev/steading/gate/login"
 	"github.com/steading-dev/steading/gate/signinproto"
 	"github.com/steading-dev/steading/gate/ticket"
 	"github.com/steading-dev/steading/providers/runtime/access"
@@ -146,6 +148,18 @@ func (t *terminal) connect(session string) *connection {
 	c := &connection{session: session}
 	t.connections = append(t.connections, c)
 	return c
+}
+
+// serveTools replaces the MCP tools. Like them, it gets an API token for the coding agent's session.
+func (p *platform) serveTools(w http.ResponseWriter, r *http.Request, agent login.Agent) {
+	if grant, err := agent.Source(r.Context(), ""); err != nil || grant.Session != agent.Session {
+		w.WriteHeader(http.StatusForbidden)
+	}
+}
+
+func (t *terminal) agentToken() signinproto.AgentToken {
+	limits := agentgrant.Limits{Tenant: "acme", Template: agentgrant.DefaultTemplate()}
+	return t.ask(signinproto.AgentPath, signinproto.Request{Session: t.sealed, Agent: signinproto.AgentRequest{Limits: limits, Seconds: 86400}}).Agent
 }
 
 func (p *platform) admits(host, token string) bool {

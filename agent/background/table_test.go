@@ -1,0 +1,69 @@
+package background
+
+import (
+	"context"
+	"encoding/json"
+	"io"
+	"net"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+)
+
+// A fakeProcess prints its script, and exits at its first signal.
+type fakeProcess chan struct{}
+
+func (p fakeProcess) Wait() (int, error) {
+	<-p
+	return 143, nil
+}
+
+func (p fakeProcess) Signal(context.Context, string) error {
+	close(p)
+	return nil
+}
+
+func fakeTable() *Table {
+	return &Table{Start: func(s Script, output io.Writer) (Process, error) {
+		_, err := io.WriteString(output, s.Text)
+		return make(fakeProcess), err
+	}}
+}
+
+func TestRunningAndFinishedCommandsAreLimited(t *testing.T) {
+	table := fakeTable()
+	do := func(o Operation, id int) error {
+		_, err := table.Do(t.Context(), Request{Operation: o, ID: strconv.Itoa(id)})
+		return err
+	}
+	for id := range 3 * MaxRunning {
+		if id >= MaxRunning {
+			if err := do(Run, -1); err == nil || !strings.Contains(err.Error(), "which is the limit") {
+				t.Fatalf("a further command gives %v", err)
+			}
+			if err := do(Stop, id-MaxRunning); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if err := do(Run, id); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if err := do(Read, 0); err == nil || len(table.all) != 2*MaxRunning {
+		t.Errorf("the table has %d commands, and the oldest gives %v", len(table.all), err)
+	}
+}
+
+func TestADisconnectedClientLeavesTheOutputForTheNext(t *testing.T) {
+	table := fakeTable()
+	near, far := net.Pipe()
+	go func() {
+		_ = json.NewEncoder(near).Encode(Request{Operation: Run, ID: "a", Script: Script{Text: "out"}, Wait: time.Hour})
+		_ = near.Close()
+	}()
+	table.answer(t.Context(), far)
+	if r, err := table.Do(t.Context(), Request{Operation: Stop, ID: "a"}); err != nil || r.Output != "out" {
+		t.Errorf("got %+v, %v", r, err)
+	}
+}

@@ -1,0 +1,230 @@
+package login
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+
+	"golang.org/x/oauth2"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/gate/agentgrant"
+	"github.com/steading-dev/steading/gate/errorpage"
+	"github.com/steading-dev/steading/gate/httpproto"
+	"github.com/steading-dev/steading/gate/signinproto"
+	"github.com/steading-dev/steading/gate/ticket"
+)
+
+const (
+	// maxState is the maximum length of a client's state parameter, and maxForm that of a form, in bytes.
+	maxState, maxForm = 1024, 32 << 10
+	// maxApproval is the maximum length of a sealed approval, which must fit into the cookie of an attempt.
+	maxApproval = 2800
+)
+
+const errOldConsent signinproto.RefusedError = "this authorization has expired, or began in another session: start it again from your MCP client"
+
+var signInFirst = errorpage.Page{
+	Status: http.StatusUnauthorized, Tone: errorpage.Locked, Title: "Sign in first",
+	Text: "Sign in from another tab, and then reload this page.", Link: errorpage.Link{Label: "Sign in", URL: httpproto.LoginSignInPath},
+}
+
+// authorize serves a client's authorization request. It always shows the consent page, even if the user has approved the client before.
+func (l *Login) authorize(w http.ResponseWriter, r *http.Request) {
+	browser, err := l.sessionOf(r)
+	switch back := r.URL.RequestURI(); {
+	case refused(err) && ownPath(back) != back:
+		signInFirst.Write(w, r)
+		return
+	case refused(err):
+		signInAt(w, back)
+		return
+	case err != nil:
+		l.fail(w, r, back, err)
+		return
+	}
+	g, problem := l.parseAuthorization(r.Context(), browser, r.URL.Query())
+	if problem != nil {
+		l.refusalPage(browser, g, *problem).Write(w, r)
+		return
+	}
+	l.askConsent(w, r, browser, g, defaultChoices(), "")
+}
+
+// parseAuthorization validates an authorization request, and returns the grant that it asks for. After an error, the grant has a redirect
+// URI only if that URI belongs to the client.
+func (l *Login) parseAuthorization(ctx context.Context, browser session, query url.Values) (agentGrant, *oauthError) {
+	if name := repeatedParameter(query); name != "" {
+		return agentGrant{}, &oauthError{"invalid_request", fmt.Sprintf("the parameter %.30s is repeated", name)}
+	}
+	c, err := l.findClient(ctx, query.Get("client_id"))
+	if err != nil {
+		return agentGrant{}, &oauthError{"invalid_client", err.Error()}
+	}
+	redirect := c.redirectURI(query.Get("redirect_uri"))
+	if redirect == nil || len(query.Get("state")) > maxState {
+		return agentGrant{}, &oauthError{"invalid_request", "the redirect URI is not registered for this client, or the state is longer than 1024 bytes"}
+	}
+	limits, known := agentgrant.ForPath(l.resourcePath(cmp.Or(query.Get("resource"), l.o.URL+names.MCPPath)))
+	// A client that registers again keeps its environments. Another website cannot get them by taking the client's name.
+	limits.Agent = ticket.Digest(strings.Join([]string{c.Name, c.publisher, redirect.Hostname()}, "\n"))
+	g := agentGrant{Limits: limits, Client: c.Name, ClientID: ticket.Digest(query.Get("client_id")), Request: authorization{
+		RedirectURI: cmp.Or(query.Get("redirect_uri"), c.RedirectURIs[0]), State: query.Get("state"), Challenge: query.Get("code_challenge"), Publisher: c.publisher,
+	}}
+	switch {
+	case query.Get("response_type") != "code":
+		return g, &oauthError{"unsupported_response_type", "the response type must be code"}
+	case query.Get("code_challenge_method") != "S256" || !challenge.MatchString(g.Request.Challenge):
+		return g, &oauthError{"invalid_request", "the client must use PKCE with the method S256"}
+	case !known:
+		return g, &oauthError{"invalid_target", "the resource is not an MCP endpoint of " + l.o.URL}
+	case browser.Account == "":
+		return g, &oauthError{"access_denied", errNoAccount.Error()}
+	}
+	if tenants, _ := l.platform.Tenants(browser.User, browser.Groups); len(tenants) == 0 || limits.Single && !slices.Contains(tenants, limits.Tenant) {
+		return g, &oauthError{"access_denied", "you have no role in the tenant: ask the platform's operator for one"}
+	}
+	return g, nil
+}
+
+func repeatedParameter(parameters url.Values) string {
+	for name, values := range parameters {
+		if len(values) > 1 {
+			return name
+		}
+	}
+	return ""
+}
+
+// resourcePath returns the path of a resource indicator (RFC 8707), or "" if the resource belongs to another server.
+func (l *Login) resourcePath(resource string) string {
+	u, err := url.Parse(resource)
+	if err != nil || u.User != nil || strings.ContainsAny(resource, "?#") {
+		return ""
+	}
+	if !strings.EqualFold(strings.TrimSuffix(u.Scheme+"://"+u.Host, ":443"), strings.TrimSuffix(l.o.URL, ":443")) {
+		return ""
+	}
+	return strings.TrimSuffix(u.Path, "/")
+}
+
+// response returns the URL that delivers the result of an authorization request to the client.
+func (l *Login) response(to authorization, result url.Values) string {
+	result.Set("iss", l.o.URL)
+	if to.State != "" {
+		result.Set("state", to.State)
+	}
+	if strings.Contains(to.RedirectURI, "?") {
+		return to.RedirectURI + "&" + result.Encode()
+	}
+	return to.RedirectURI + "?" + result.Encode()
+}
+
+// approve handles the form of the consent page.
+func (l *Login) approve(w http.ResponseWriter, r *http.Request) {
+	r.Body = http.MaxBytesReader(w, r.Body, maxForm)
+	browser, g, err := l.resume(r, inConsent, r.PostFormValue(fieldRequest))
+	if err != nil {
+		l.failConsent(w, r, err)
+		return
+	}
+	limits, err := applyChoices(g.Limits, r.PostForm)
+	if err == nil {
+		err = l.checkTenant(browser, limits.Tenant)
+	}
+	if err != nil {
+		l.askConsent(w, r, browser, g, r.PostForm, err.Error())
+		return
+	}
+	g.Limits = limits
+	if browser.invited() {
+		l.issueCode(w, r, browser, browser, g)
+		return
+	}
+	// Get a refresh token from the identity provider, so that the grant lasts only while the provider accepts the user.
+	approval, err := l.sealGrant(r.Context(), inApproval(browser.ID), session{Agent: g}, time.Now().Add(attemptLife))
+	if len(approval) > maxApproval {
+		err = errLargeGrant
+	}
+	if err != nil {
+		l.failConsent(w, r, err)
+		return
+	}
+	l.toProvider(w, r, attempt{purpose: forAgent, back: approval, verifier: oauth2.GenerateVerifier()})
+}
+
+// resume returns the browser's session, and the grant that was sealed for that session.
+func (l *Login) resume(r *http.Request, u func(session string) use, sealed string) (session, agentGrant, error) {
+	browser, err := l.sessionOf(r)
+	var pending session
+	if err == nil {
+		pending, err = l.openGrant(r.Context(), u(browser.ID), sealed)
+	}
+	if refused(err) {
+		err = errOldConsent
+	}
+	return browser, pending.Agent, err
+}
+
+// finishApproval completes an approved authorization when the browser returns from the identity provider.
+func (l *Login) finishApproval(w http.ResponseWriter, r *http.Request, a attempt, code string) {
+	browser, g, err := l.resume(r, inApproval, a.back)
+	var s session
+	if err == nil {
+		s, err = l.identify(r.Context(), a, code)
+	}
+	if err == nil && (s.User != browser.User || s.Subject != browser.Subject) {
+		err = signinproto.RefusedError("the identity provider has signed in another user than " + browser.User + ": sign out, and start again from your MCP client")
+	}
+	if err != nil {
+		l.failConsent(w, r, err)
+		return
+	}
+	s.Account = browser.Account
+	l.issueCode(w, r, browser, s, g)
+}
+
+// issueCode adds a grant for the identity s to the Account, and redirects the browser to the client with an authorization code.
+func (l *Login) issueCode(w http.ResponseWriter, r *http.Request, browser, s session, g agentGrant) {
+	s.Agent = g
+	s.Agent.Request.State = "" // Keep the code short.
+	expires := time.Now().Add(codeLife)
+	if err := l.addGrant(r.Context(), browser, &s, expires); err != nil {
+		l.failConsent(w, r, err)
+		return
+	}
+	code, err := l.sealGrant(r.Context(), inAuthorizationCode, s, expires)
+	if err != nil {
+		l.failConsent(w, r, err) // The session expires with its code.
+		return
+	}
+	l.log.Info("User authorized a coding agent", "user", s.User, "client", g.Client, "scope", g.Limits.Scope(), "session", s.ID)
+	errorpage.Redirect(w, l.response(g.Request, url.Values{"code": {code}}))
+}
+
+func (l *Login) failConsent(w http.ResponseWriter, r *http.Request, err error) {
+	if !refused(err) {
+		l.fail(w, r, "", err)
+		return
+	}
+	l.refusalPage(session{}, agentGrant{}, oauthError{Description: err.Error()}).Write(w, r)
+}
+
+// refusalPage explains why an authorization has failed. It links to the client instead of redirecting, because anyone can register any
+// redirect URI.
+func (l *Login) refusalPage(browser session, g agentGrant, problem oauthError) errorpage.Page {
+	p := errorpage.Page{
+		Status: http.StatusBadRequest, Tone: errorpage.Broken, Title: "The coding agent was not authorized", Detail: problem.Description, User: browser.User,
+	}
+	if to := parseRedirectURI(g.Request.RedirectURI); to != nil {
+		p.Link = errorpage.Link{
+			Label: "Return to " + to.Host, URL: l.response(g.Request, url.Values{"error": {problem.Code}, "error_description": {problem.Description}}),
+		}
+	}
+	return p
+}

@@ -1,0 +1,221 @@
+package login
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"net/http"
+	"net/url"
+	"regexp"
+	"time"
+
+	"golang.org/x/oauth2"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/gate/credentialcheck"
+	"github.com/steading-dev/steading/gate/signinproto"
+	"github.com/steading-dev/steading/gate/ticket"
+)
+
+// The grant types of the token endpoint.
+const grantByCode, grantByRefresh = "authorization_code", "refresh_token"
+
+const errReplayed signinproto.RefusedError = "the code or refresh token was used before, so the grant is revoked: authorize the client again"
+
+// An oauthError is an error response of OAuth (RFC 6749).
+type oauthError struct {
+	Code        string `json:"error"`
+	Description string `json:"error_description"`
+}
+
+type tokenResponse struct {
+	AccessToken  string `json:"access_token"`
+	TokenType    string `json:"token_type"`
+	ExpiresIn    int    `json:"expires_in"`
+	RefreshToken string `json:"refresh_token,omitempty"`
+}
+
+// exchange serves the token endpoint.
+func (l *Login) exchange(w http.ResponseWriter, r *http.Request) {
+	if !parseClientForm(w, r) {
+		return
+	}
+	s, problem, err := l.presentedGrant(r)
+	var tokens tokenResponse
+	if problem == nil && err == nil {
+		tokens, err = l.rotate(r.Context(), s)
+	}
+	switch {
+	case problem != nil:
+		writeJSON(w, http.StatusBadRequest, problem)
+	case refused(err):
+		writeJSON(w, http.StatusBadRequest, oauthError{"invalid_grant", err.Error()})
+	case err != nil:
+		l.failOAuth(w, r, err)
+	default:
+		writeJSON(w, http.StatusOK, tokens)
+	}
+}
+
+// parseClientForm parses a client's form into r.PostForm. It returns false after it has responded with an error.
+func parseClientForm(w http.ResponseWriter, r *http.Request) bool {
+	r.Body = http.MaxBytesReader(w, r.Body, maxForm)
+	if err := r.ParseForm(); err != nil || repeatedParameter(r.PostForm) != "" {
+		writeJSON(w, http.StatusBadRequest, oauthError{"invalid_request", "the request must be a form of at most 32 KiB, without repeated parameters"})
+		return false
+	}
+	// Some libraries send the ID of a public client as basic authentication with an empty password.
+	if user, _, ok := r.BasicAuth(); ok && !r.PostForm.Has("client_id") {
+		id, _ := url.QueryUnescape(user)
+		r.PostForm.Set("client_id", id)
+	}
+	return true
+}
+
+// presentedGrant returns the session in a token request's code or refresh token, if the request may use it. It does not check the Account.
+func (l *Login) presentedGrant(r *http.Request) (s session, _ *oauthError, err error) {
+	form := r.PostForm
+	switch form.Get("grant_type") {
+	case grantByCode:
+		s, err = l.openGrant(r.Context(), inAuthorizationCode, form.Get("code"))
+		if err == nil {
+			err = s.Agent.Request.checkRedemption(form)
+		}
+	case grantByRefresh:
+		s, err = l.openGrant(r.Context(), inRefreshToken, form.Get("refresh_token"))
+	default:
+		return s, &oauthError{"unsupported_grant_type", "the grant type must be authorization_code or refresh_token"}, nil
+	}
+	switch {
+	case err != nil:
+		return s, nil, err
+	case ticket.Digest(form.Get("client_id")) != s.Agent.ClientID:
+		return s, nil, signinproto.RefusedError("the grant belongs to another client")
+	case form.Get("resource") != "" && l.resourcePath(form.Get("resource")) != s.Agent.Limits.Path():
+		return s, &oauthError{"invalid_target", "the grant is valid only for " + l.o.URL + s.Agent.Limits.Path()}, nil
+	}
+	return s, nil, nil
+}
+
+// verifier matches a PKCE code verifier (RFC 7636).
+var verifier = regexp.MustCompile(`^[-._~A-Za-z0-9]{43,128}$`)
+
+// checkRedemption returns an error unless a token request comes from the client that sent the authorization request.
+func (a authorization) checkRedemption(form url.Values) error {
+	if given := form.Get("code_verifier"); !verifier.MatchString(given) || oauth2.S256ChallengeFromVerifier(given) != a.Challenge {
+		return signinproto.RefusedError("the code verifier does not match the challenge")
+	}
+	if cmp.Or(form.Get("redirect_uri"), a.RedirectURI) != a.RedirectURI { // OAuth 2.1 clients omit the redirect URI.
+		return signinproto.RefusedError("the redirect URI differs from that of the authorization request")
+	}
+	return nil
+}
+
+// rotate exchanges a code or a refresh token for new tokens. A second use revokes the grant, because one of the two callers has stolen it.
+func (l *Login) rotate(ctx context.Context, s session) (tokenResponse, error) {
+	tokens, err := l.nextTokens(ctx, s)
+	if errors.Is(err, errReplayed) {
+		l.log.Warn("A code or refresh token was used twice, so its grant is revoked", "user", s.User, "client", s.Agent.Client, "session", s.ID)
+		l.abandon(ctx, s)
+	}
+	return tokens, err
+}
+
+func (l *Login) nextTokens(ctx context.Context, s session) (tokenResponse, error) {
+	if err := l.checkGrant(ctx, s); err != nil {
+		return tokenResponse{}, err
+	}
+	// Detect a replay before the identity provider's refresh token is used. The cache may not have the last exchange yet.
+	a, err := l.platform.Current(ctx, s.User)
+	if err != nil {
+		return tokenResponse{}, unavailable(err)
+	}
+	if err := s.checkUnused(a); err != nil {
+		return tokenResponse{}, err
+	}
+	next, err := l.renew(ctx, s)
+	if err == nil {
+		err = l.checkTenant(next, s.Agent.Limits.Tenant)
+	}
+	if err != nil {
+		return tokenResponse{}, err
+	}
+	next.Listed = time.Now().Unix()
+	next.Agent = s.Agent
+	next.Agent.Request = authorization{}
+	next.Agent.Exchanges++
+	// Seal first, so that a failure leaves the client's token usable.
+	tokens, ends, err := l.sealTokens(ctx, next)
+	if err != nil {
+		return tokenResponse{}, err
+	}
+	return tokens, l.record(ctx, s, func(a *v1alpha1.Account) error {
+		if err := s.checkUnused(a); err != nil {
+			return err
+		}
+		entry := credentialcheck.Find(&a.Status, s.ID)
+		entry.Agent.Exchanges++
+		entry.ExpiresAt = new(metav1.NewTime(ends))
+		return nil
+	})
+}
+
+// checkUnused returns an error unless the Account accepts a code or a refresh token, and has not seen it before.
+func (s session) checkUnused(a *v1alpha1.Account) error {
+	if err := s.checkIn(a); err != nil {
+		return err
+	}
+	if entry := credentialcheck.Find(&a.Status, s.ID); entry == nil || entry.Agent == nil || entry.Agent.Exchanges != s.Agent.Exchanges {
+		return errReplayed
+	}
+	return nil
+}
+
+// sealTokens returns the tokens of a session, and when the session expires unless it is refreshed. An access token never outlives the
+// identity provider's confirmation of the user.
+func (l *Login) sealTokens(ctx context.Context, s session) (_ tokenResponse, ends time.Time, _ error) {
+	life := accessLife
+	if !s.invited() {
+		life = s.left()
+	}
+	refreshes := s.invited() || s.Refresh != ""
+	if refreshes {
+		life = min(life, accessLife)
+	}
+	ends = time.Now().Add(life)
+	access, err := l.sealGrant(ctx, inAccessToken, s, ends)
+	tokens := tokenResponse{AccessToken: access, TokenType: "Bearer", ExpiresIn: int(life.Seconds())}
+	if err != nil || !refreshes {
+		return tokens, ends, err
+	}
+	ends = time.Now().Add(grantLife)
+	tokens.RefreshToken, err = l.sealGrant(ctx, inRefreshToken, s, ends)
+	return tokens, ends, err
+}
+
+// revokeToken serves the revocation endpoint (RFC 7009). Either token revokes the whole grant, and an invalid token is not an error.
+func (l *Login) revokeToken(w http.ResponseWriter, r *http.Request) {
+	if !parseClientForm(w, r) {
+		return
+	}
+	s, err := l.openGrant(r.Context(), inRefreshToken, r.PostForm.Get("token"))
+	if refused(err) {
+		s, err = l.openGrant(r.Context(), inAccessToken, r.PostForm.Get("token"))
+	}
+	if err == nil {
+		err = l.revokeInAccount(r.Context(), s)
+	}
+	if err != nil && !refused(err) {
+		l.failOAuth(w, r, err)
+	}
+}
+
+// failOAuth responds to an error that does not mean that the client's grant is invalid.
+func (l *Login) failOAuth(w http.ResponseWriter, r *http.Request, err error) {
+	l.log.Error("Cannot handle a request from an MCP client", "path", r.URL.Path, "error", err)
+	w.Header().Set("Retry-After", "5")
+	writeJSON(w, http.StatusServiceUnavailable, oauthError{
+		"temporarily_unavailable", "the login service is unavailable: if the problem persists, ask the platform's operator to check the service's log",
+	})
+}

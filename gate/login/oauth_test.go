@@ -1,0 +1,375 @@
+package login
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"net/url"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"golang.org/x/oauth2"
+
+	"github.com/steading-dev/steading/gate/agentgrant"
+	"github.com/steading-dev/steading/gate/httpproto"
+	"github.com/steading-dev/steading/gate/signinproto"
+	"github.com/steading-dev/steading/internal/publicnet"
+)
+
+const callback = "http://127.0.0.1:1/back"
+
+// withMCP enables MCP with tools that respond with the agent's identity and limits.
+func withMCP(o *Options) {
+	o.MCP = &MCP{Tools: func(w http.ResponseWriter, _ *http.Request, a Agent) {
+		l := a.Limits
+		_, _ = fmt.Fprintf(w, "%s %q in %s lent=%v max=%d memory=%s isolated=%t", a.User, a.Client, l.Tenant, l.Lent, l.MaxEnvironments, &l.Template.Size.Memory, l.Template.Network.Isolated)
+	}}
+}
+
+// An mcpClient is an OAuth client, together with the browser of its user.
+type mcpClient struct {
+	*world
+	id, verifier string
+}
+
+// newClient returns a registered client, whose user Ada is signed in.
+func newClient(t *testing.T, changes ...func(*Options)) *mcpClient {
+	t.Helper()
+	c := &mcpClient{verifier: oauth2.GenerateVerifier(), world: newWorld(t, func(o *Options) {
+		withMCP(o)
+		for _, change := range changes {
+			change(o)
+		}
+	})}
+	c.stop = "/back"
+	c.inviteBrowser()
+	c.register("Robot", callback)
+	return c
+}
+
+func (c *mcpClient) send(method, path, body string, headers ...string) answer {
+	c.Helper()
+	r, _ := http.NewRequestWithContext(c.Context(), method, c.login+path, strings.NewReader(body))
+	r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
+	for pair := range slices.Chunk(headers, 2) {
+		r.Header.Set(pair[0], pair[1])
+	}
+	return c.read(c.client.Do(r)) //nolint:bodyclose // c.read closes the body.
+}
+
+func (c *mcpClient) register(name string, uris ...string) answer {
+	body, _ := json.Marshal(clientMetadata{Name: name, RedirectURIs: uris}) //nolint:errchkjson // It has only strings.
+	a := c.send(http.MethodPost, registerPath, string(body))
+	var m clientMetadata
+	_ = json.Unmarshal([]byte(a.body), &m)
+	c.id = m.ID
+	return a
+}
+
+func with(form url.Values, pairs []string) string {
+	for pair := range slices.Chunk(pairs, 2) {
+		form.Set(pair[0], pair[1])
+	}
+	return form.Encode()
+}
+
+// consent opens the consent page. The pairs replace parameters.
+func (c *mcpClient) consent(pairs ...string) answer {
+	return c.send(http.MethodGet, authorizePath+"?"+with(url.Values{
+		"client_id": {c.id}, "redirect_uri": {callback}, "response_type": {"code"}, "state": {"a&b"}, "resource": {c.login + "/mcp"},
+		"code_challenge": {oauth2.S256ChallengeFromVerifier(c.verifier)}, "code_challenge_method": {"S256"},
+	}, pairs), "", "Sec-Fetch-Mode", "navigate")
+}
+
+func approvalOf(page answer, pairs ...string) string {
+	_, rest, _ := strings.Cut(page.body, `name="request" value="`)
+	sealed, _, _ := strings.Cut(rest, `"`)
+	form := defaultChoices()
+	form.Set(fieldRequest, sealed)
+	form.Set(fieldTenant, "acme")
+	return with(form, pairs)
+}
+
+func (c *mcpClient) allow(page answer, pairs ...string) answer {
+	return c.send(http.MethodPost, authorizePath, approvalOf(page, pairs...))
+}
+
+func (c *mcpClient) codeIn(redirect answer) string {
+	c.Helper()
+	to, err := url.Parse(redirect.to)
+	if err != nil || !strings.HasPrefix(redirect.to, callback+"?") || to.Query().Get("state") != "a&b" || to.Query().Get("iss") != c.login {
+		c.Fatalf("the approval gives %+v", redirect)
+	}
+	return to.Query().Get("code")
+}
+
+// exchange sends a token request, and expects an error that contains the phrase, or no error if the phrase is empty.
+func (c *mcpClient) exchange(phrase string, pairs ...string) (tokens tokenResponse) {
+	c.Helper()
+	a := c.send(http.MethodPost, exchangePath, with(url.Values{"client_id": {c.id}, "grant_type": {grantByCode}, "code_verifier": {c.verifier}}, pairs))
+	if err := json.Unmarshal([]byte(a.body), &tokens); err != nil || (phrase == "") != (a.status == http.StatusOK) || !strings.Contains(a.body, phrase) {
+		c.Fatalf("got %d %s, want the error %q", a.status, a.body, phrase)
+	}
+	return tokens
+}
+
+func (c *mcpClient) refresh(phrase string, tokens tokenResponse) tokenResponse {
+	c.Helper()
+	return c.exchange(phrase, "grant_type", grantByRefresh, "refresh_token", tokens.RefreshToken)
+}
+
+func (c *mcpClient) authorize(pairs ...string) tokenResponse {
+	c.Helper()
+	return c.exchange("", "code", c.codeIn(c.allow(c.consent(pairs...))))
+}
+
+func (c *mcpClient) call(path, token string) answer {
+	return c.send(http.MethodPost, path, "", "Authorization", "Bearer "+token)
+}
+
+func (c *mcpClient) wantRejected(path, token string) {
+	c.Helper()
+	if a := c.call(path, token); a.status != http.StatusUnauthorized {
+		c.Errorf("%s gives %+v", path, a)
+	}
+}
+
+func TestAGrantHasTheLimitsThatTheUserChose(t *testing.T) {
+	c := newClient(t)
+	page := c.consent()
+	for _, phrase := range []string{"Robot", "127.0.0.1:1", "a process on your computer", "<option>acme</option>"} {
+		c.want(page, phrase)
+	}
+	c.want(c.allow(page, fieldTenant, "globex"), "no role in the tenant globex")
+	c.want(c.allow(page, fieldMemory, "1e999999999"), "not a valid quantity")
+	c.want(c.allow(page, fieldMax, "51"), "between 0 and 50")
+	c.want(c.allow(page, fieldLent, "globex/dev"), "not a valid name")
+	tokens := c.exchange("", "code", c.codeIn(c.allow(page, fieldLent, "dev, acme/shop", fieldMax, "2", fieldMemory, "4Gi")))
+	const want = `login:ada "Robot" in acme lent=[dev shop] max=2 memory=4Gi isolated=true`
+	c.want(c.call("/mcp", tokens.AccessToken), want)
+	c.want(c.call("/mcp", c.refresh("", tokens).AccessToken), want)
+
+	c.team.people.Users = nil
+	c.wantRejected("/mcp", tokens.AccessToken)
+}
+
+func TestATokenWorksOnlyAtItsOwnEndpoint(t *testing.T) {
+	c := newClient(t)
+	c.want(c.consent("resource", c.login+"/mcp/globex/dev"), "no role in the tenant")
+	c.want(c.consent("resource", "https://example.org/mcp"), "not an MCP endpoint")
+	code := c.codeIn(c.allow(c.consent("resource", c.login+"/mcp/acme/dev"), fieldLent, "shop", fieldMax, "9"))
+	c.exchange("invalid_target", "code", code, "resource", c.login+"/mcp")
+	single, whole := c.exchange("", "code", code, "resource", strings.ToUpper(c.login)+"/mcp/acme/dev/"), c.authorize()
+	c.want(c.call("/mcp/acme/dev", single.AccessToken), "lent=[dev] max=0")
+	for _, path := range []string{"/mcp", "/mcp/acme/shop", "/mcp/globex/dev"} {
+		c.wantRejected(path, single.AccessToken)
+	}
+	c.wantRejected("/mcp/acme/dev", whole.AccessToken)
+
+	at, _ := url.Parse(c.login)
+	terminal := c.ask(signinproto.BeginPath, c.code(), "")
+	for _, other := range []string{"", code, whole.RefreshToken, terminal.Session, terminal.Grant.Token, c.client.Jar.Cookies(at)[0].Value} {
+		c.wantRejected("/mcp", other) // The request also has the browser's cookie.
+	}
+	c.exchange("invalid_grant", "grant_type", grantByRefresh, "refresh_token", whole.AccessToken)
+	c.ask(signinproto.TokenPath, signinproto.Request{Session: whole.AccessToken}, "has ended")
+	c.ask(signinproto.AgentPath, signinproto.Request{Session: whole.AccessToken}, "has ended")
+	c.client.Jar.SetCookies(at, []*http.Cookie{{Name: httpproto.Cookies{Plain: true}.Name(sessionCookie), Value: whole.AccessToken}})
+	if a := c.consent(); strings.Contains(a.body, "Authorize") {
+		t.Error("an access token works as a cookie")
+	}
+	if a := c.send(http.MethodPost, "/mcp", "", "Authorization", "Bearer "+whole.AccessToken, "Origin", "https://"+host); a.status != http.StatusForbidden {
+		t.Errorf("another origin gets %+v", a)
+	}
+}
+
+func TestAReplayedCodeOrRefreshTokenRevokesTheGrant(t *testing.T) {
+	c := newClient(t)
+	code := c.codeIn(c.allow(c.consent()))
+	c.exchange("verifier does not match", "code", code, "code_verifier", oauth2.GenerateVerifier())
+	c.exchange("another client", "code", code, "client_id", "mcp.other")
+	c.exchange("redirect URI differs", "code", code, "redirect_uri", callback+"2")
+	tokens := c.exchange("", "code", code, "redirect_uri", callback)
+	c.exchange("used before", "code", code)
+	c.wantRejected("/mcp", tokens.AccessToken)
+	c.refresh("invalid_grant", tokens)
+
+	first := c.authorize()
+	c.team.apiOutage = errors.New("connection refused")
+	c.refresh("temporarily_unavailable", first)
+	c.team.apiOutage = nil
+	second := c.refresh("", first)
+	c.refresh("used before", first)
+	c.wantRejected("/mcp", second.AccessToken)
+	c.refresh("invalid_grant", second)
+}
+
+func TestAnExpiredTokenIsRejected(t *testing.T) {
+	l := &Login{platform: oneHost{&team{}}, sealer: &sealer{platform: oneHost{}}}
+	for life, want := range map[time.Duration]error{time.Minute: nil, 0: errBadToken} {
+		token, _ := l.sealGrant(t.Context(), inAccessToken, session{}, time.Now().Add(life))
+		if _, err := l.openGrant(t.Context(), inAccessToken, token); !errors.Is(err, want) {
+			t.Errorf("after %s: %v", life, err)
+		}
+	}
+}
+
+func TestTheConsentPageCannotBeSkippedOrFramed(t *testing.T) {
+	c := newClient(t)
+	c.authorize()
+	page := c.consent("prompt", "none")
+	c.want(page, "Authorize a coding agent")
+	c.want(c.allow(answer{}), "has expired")
+	if a := c.send(http.MethodPost, authorizePath, approvalOf(page), "Sec-Fetch-Site", "same-site"); a.status != http.StatusForbidden {
+		t.Errorf("an environment's page gets %+v", a)
+	}
+	response, err := c.client.Get(page.at.String())
+	if c.read(response, err); response.Header.Get("X-Frame-Options") != "DENY" { //nolint:bodyclose // c.read closes the body.
+		t.Errorf("the headers are %v", response.Header)
+	}
+	c.inviteBrowser()
+	c.want(c.allow(page), "began in another session")
+}
+
+func TestAnInvalidAuthorizationRequestIsNotRedirected(t *testing.T) {
+	c := newClient(t)
+	for phrase, pairs := range map[string][]string{
+		"client ID is unknown": {"client_id", "https://example.org/client"},
+		"not registered":       {"redirect_uri", "http://127.0.0.1:1/other"},
+		"longer than 1024":     {"state", strings.Repeat("x", maxState+1)},
+		"must use PKCE":        {"code_challenge_method", "plain"},
+		"must be code":         {"response_type", "token"},
+	} {
+		if a := c.consent(pairs...); a.status != http.StatusBadRequest || !strings.Contains(a.body, phrase) {
+			t.Errorf("%v gives %+v", pairs, a)
+		}
+	}
+	c.want(c.consent("redirect_uri", "http://127.0.0.1:2/back"), "Authorize a coding agent")
+	c.want(c.send(http.MethodPost, registerPath, `{"client_name":"`+strings.Repeat("x", maxMetadata)+`"}`), "at most 16 KiB")
+	c.exchange("at most 32 KiB", "code", strings.Repeat("x", maxForm))
+}
+
+func TestAClientCannotInjectIntoTheConsentPage(t *testing.T) {
+	c := newClient(t)
+	for _, uri := range []string{
+		"javascript:alert(1)", "http://example.org/", "http://web.acme-dev.localhost/", "https://good.example@example.org/", "https://example.org/#x",
+		`https://example.org/"><script>`, "https://example.org\\@good.example/", "https://ex\u0430mple.org/", "https://%D0%B0.org/", "https://example.org/\r\nX: y",
+	} {
+		c.want(c.register("Robot", uri), "invalid_redirect_uri")
+	}
+	const uri = "https://example.org/'onclick='x?a=1&b"
+	c.register("<img src=x>\u202e\n\"Robot\""+strings.Repeat("o", 999), "cursor://back", uri)
+	page := c.consent("redirect_uri", uri, "state", `"><img src=x>`)
+	c.want(page, "&lt;img src=x&gt; &#34;Robot&#34;")
+	if strings.Contains(page.body, "<img") || strings.Contains(page.body, "'onclick") || strings.Contains(page.body, strings.Repeat("o", maxClientName)) {
+		t.Errorf("the page is %s", page.body)
+	}
+}
+
+func FuzzARedirectURIGoesToTheHostThatIsShown(f *testing.F) {
+	for _, seed := range []string{callback, "https://a.example:8443/b?c=d", "http://[::1]:5/", "https://a@b/", "https:///a", "HTTPS://a?@b", "https://a%2f.b/"} {
+		f.Add(seed)
+	}
+	f.Fuzz(func(t *testing.T, text string) {
+		u := parseRedirectURI(text)
+		if u == nil {
+			return
+		}
+		// Find the host as browsers do.
+		_, rest, _ := strings.Cut(text, ":")
+		rest = strings.TrimLeft(rest, `/\`) + "/"
+		if authority := rest[:strings.IndexAny(rest, `/\?#`)]; authority != u.Host {
+			t.Errorf("%q goes to %q, and shows %q", text, authority, u.Host)
+		}
+	})
+}
+
+func TestAClientIsDescribedByItsMetadataDocument(t *testing.T) {
+	var requests atomic.Int32
+	documents := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		requests.Add(1)
+		m := clientMetadata{ID: "https://" + r.Host + r.URL.Path, Name: "Published", RedirectURIs: []string{callback}}
+		switch r.URL.Path {
+		case "/moved":
+			http.Redirect(w, r, "/client", http.StatusFound)
+			return
+		case "/large":
+			m.Name = strings.Repeat("x", maxMetadata)
+		case "/other":
+			m.ID += "2"
+		case "/confidential":
+			m.AuthMethod = "private_key_jwt"
+		}
+		writeJSON(w, http.StatusOK, m)
+	}))
+	defer documents.Close()
+	c := newClient(t, func(o *Options) { o.MCP.Documents = documents.Client() })
+	for path, phrase := range map[string]string{
+		"/moved": "cannot fetch", "/large": "cannot fetch", "/other": "equals its URL", "/confidential": "only public clients", "/": "needs a path",
+		"/client": "Published by " + documents.Listener.Addr().String(),
+	} {
+		c.want(c.consent("client_id", documents.URL+path), phrase)
+	}
+	c.id = documents.URL + "/client"
+	c.want(c.call("/mcp", c.authorize().AccessToken), `"Published"`)
+
+	requests.Store(0)
+	c.post(c.login + httpproto.LoginConfirmSignOutPath)
+	c.consent()
+	if _, err := DocumentClient().Get(c.id); !errors.Is(err, publicnet.ErrNotPublic) || requests.Load() > 0 { //nolint:bodyclose // There is no response.
+		t.Errorf("a signed-out browser or a private IP address caused %d requests: %v", requests.Load(), err)
+	}
+}
+
+func TestAGrantLastsWhileTheProviderAcceptsItsUser(t *testing.T) {
+	c := newClient(t)
+	c.post(c.login + httpproto.LoginConfirmSignOutPath)
+	c.want(c.submit(c.consent()), "Authorize a coding agent")
+	tokens := c.exchange("", "code", c.codeIn(c.submit(c.allow(c.consent()))))
+	if tokens.ExpiresIn > 300 {
+		t.Errorf("the token lasts %d seconds, which is longer than a session", tokens.ExpiresIn)
+	}
+	tokens = c.refresh("", tokens)
+	c.want(c.call("/mcp", tokens.AccessToken), jane)
+	delete(c.users, "jane")
+	c.refresh("invalid_grant", tokens)
+}
+
+func TestAUserWithoutAnAccountCannotAuthorizeAnAgent(t *testing.T) {
+	c := newClient(t, func(o *Options) { o.APIServer.TrustsProvider = true })
+	c.post(c.login + httpproto.LoginConfirmSignOutPath)
+	c.want(c.submit(c.consent()), "keeps no sessions for your user")
+}
+
+func TestAGrantIsListedAndRevoked(t *testing.T) {
+	c := newClient(t)
+	first, second := c.authorize(), c.authorize()
+	c.want(c.send(http.MethodGet, httpproto.LoginSessionsPath, "", "Sec-Fetch-Mode", "navigate"), "Coding agent in acme")
+	c.send(http.MethodPost, httpproto.LoginSessionsPath, "session="+c.team.Account(ada).Status.Sessions[1].ID)
+	c.wantRejected("/mcp", first.AccessToken)
+	c.want(c.call("/mcp", second.AccessToken), ada)
+	c.send(http.MethodPost, revokePath, "token="+second.RefreshToken)
+	c.wantRejected("/mcp", second.AccessToken)
+}
+
+func TestAPrintedTokenExpiresWithItsInvitationForCI(t *testing.T) {
+	c := newClient(t)
+	q := signinproto.Request{Session: c.ask(signinproto.BeginPath, signinproto.Request{Invitation: c.team.invite(ada, time.Hour, true)}, "").Session}
+	q.Agent = signinproto.AgentRequest{Client: "nightly", Limits: agentgrant.Limits{Tenant: "globex", Template: agentgrant.DefaultTemplate()}}
+	c.ask(signinproto.AgentPath, q, "lifetime is out of range")
+	q.Agent.Seconds = 86400
+	c.ask(signinproto.AgentPath, q, "no role in the tenant globex")
+	q.Agent.Limits.Tenant = "acme"
+	printed := c.ask(signinproto.AgentPath, q, "").Agent
+	if time.Until(printed.ExpiresAt) > time.Hour || printed.URL != c.login+"/mcp" {
+		t.Errorf("got %+v", printed)
+	}
+	c.want(c.call("/mcp", printed.Token), `"nightly" in acme`)
+	q.Agent.Limits.Agent = strings.Repeat("x", maxToken)
+	c.ask(signinproto.AgentPath, q, "do not fit into a token")
+}
