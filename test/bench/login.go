@@ -60,24 +60,33 @@ func signInTwice(ctx context.Context, p *platform.Platform) (token, certificate 
 	if err := errors.Join(p.StartLogin(ctx), makeTenant(ctx, admin, loginTenant)); err != nil {
 		return token, certificate, err
 	}
-	operator, err := harness.NewPluginUser(ctx, p.Plane, "operator", "steading:operators")
+	token, err = signInByInvitation(ctx, p, "--tenant", loginTenant)
 	if err != nil {
 		return token, certificate, err
 	}
-	invite := operator.Command(ctx, "invite", "ada", "--tenant", loginTenant)
+	certificate, err = harness.NewPluginUser(ctx, p.Plane, "login:ada")
+	return token, certificate, err
+}
+
+// signInByInvitation invites the user ada with the given flags, signs her in, and waits until her role is effective.
+func signInByInvitation(ctx context.Context, p *platform.Platform, flags ...string) (harness.PluginUser, error) {
+	operator, err := harness.NewPluginUser(ctx, p.Plane, "operator", "steading:operators")
+	if err != nil {
+		return harness.PluginUser{}, err
+	}
+	invite := operator.Command(ctx, append([]string{"invite", "ada"}, flags...)...)
 	invite.Stderr = os.Stderr
 	link, err := invite.Output()
 	if err != nil {
-		return token, certificate, fmt.Errorf("cannot invite: %w", err)
+		return harness.PluginUser{}, fmt.Errorf("cannot invite: %w", err)
 	}
-	token = harness.PluginUser{Program: operator.Program, Kubeconfig: operator.Kubeconfig + ".ada"}
-	if out, err := token.Command(ctx, "login", strings.TrimSpace(string(link))).CombinedOutput(); err != nil {
-		return token, certificate, fmt.Errorf("cannot sign in: %w: %s", err, out)
+	ada := harness.PluginUser{Program: operator.Program, Kubeconfig: operator.Kubeconfig + ".ada"}
+	if out, err := ada.Command(ctx, "login", strings.TrimSpace(string(link))).CombinedOutput(); err != nil {
+		return ada, fmt.Errorf("cannot sign in: %w: %s", err, out)
 	}
-	certificate, err = harness.NewPluginUser(ctx, p.Plane, "login:ada")
-	return token, certificate, errors.Join(err, eventually(ctx, "the member's rights", func(ctx context.Context) (bool, error) {
-		return token.Command(ctx, "status").Run() == nil, nil
-	}))
+	return ada, eventually(ctx, "the user's role", func(ctx context.Context) (bool, error) {
+		return ada.Command(ctx, "status").Run() == nil, nil
+	})
 }
 
 // inTurn times a command for both users, and swaps their order in each round. The first round only warms up.

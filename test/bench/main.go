@@ -27,7 +27,7 @@ import (
 )
 
 type options struct {
-	Only    string         `enum:",environments,burst,images,runners,forge,engines,backups,buckets,pauses,night,ssh,login,page,gate,stack,changes,sync,builds,usage" default:"" help:"Measure only the environments, one burst of them, images, ssh, a stack, its changes, the sync or builds on a real node, the login, the hosted page, the gate, the runners, their jobs on a real forge, the engines, the sums of usage, the backups, those of a bucket or their pauses alone, or a night of backups, and leave what was measured of the others as it is."`
+	Only    string         `enum:",environments,burst,images,runners,forge,engines,backups,buckets,pauses,night,ssh,mcp,login,page,gate,stack,changes,sync,builds,usage" default:"" help:"Measure only the environments, one burst of them, images, ssh, MCP, a stack, its changes, the sync or builds on a real node, the login, the hosted page, the gate, the runners, their jobs on a real forge, the engines, the sums of usage, the backups, those of a bucket or their pauses alone, or a night of backups, and leave what was measured of the others as it is."`
 	Rounds  int            `default:"20" help:"Rounds of each latency."`
 	Idle    []int          `default:"0,100" help:"How many idle environments there are while one at a time is measured, a step each, rising."`
 	Burst   int            `default:"100" help:"How many environments are made at once. The API server of a small machine does not answer in time beyond 100."`
@@ -35,6 +35,7 @@ type options struct {
 	Quiet   time.Duration  `default:"5m" help:"How long to leave the idle environments alone and check what changes."`
 	Images  imagesOptions  `embed:""`
 	SSH     sshOptions     `embed:""`
+	MCP     mcpOptions     `embed:""`
 	Login   loginOptions   `embed:""`
 	Page    pageOptions    `embed:""`
 	Stack   stackOptions   `embed:""`
@@ -56,6 +57,7 @@ const (
 	onlyBurst        = "burst"
 	onlyImages       = "images"
 	onlySSH          = "ssh"
+	onlyMCP          = "mcp"
 	onlyLogin        = "login"
 	onlyPage         = "page"
 	onlyStack        = "stack"
@@ -128,6 +130,11 @@ func (o *options) run(ctx context.Context) error {
 			return err
 		}
 	}
+	if o.Only == "" || o.Only == onlyMCP {
+		if err := o.measureMCP(ctx, before); err != nil {
+			return err
+		}
+	}
 	if o.Only == "" || o.Only == onlyLogin {
 		before.Login, err = o.Login.measure(ctx)
 		if err != nil {
@@ -170,13 +177,14 @@ func (o *options) run(ctx context.Context) error {
 			return err
 		}
 	}
-	if slices.Contains([]string{onlyForge, onlyGate, onlySSH, onlyLogin, onlyPage, onlyStack, onlyChanges, onlySync, onlyBuilds, onlyImages, onlyEngines, onlyBackups, onlyBuckets, onlyPauses, onlyNight, onlyUsage}, o.Only) {
+	if slices.Contains([]string{onlyForge, onlyGate, onlySSH, onlyMCP, onlyLogin, onlyPage, onlyStack, onlyChanges, onlySync, onlyBuilds, onlyImages, onlyEngines, onlyBackups, onlyBuckets, onlyPauses, onlyNight, onlyUsage}, o.Only) {
 		return before.Write(o.Out)
 	}
 	r := &figures.Run{Runners: before.Runners, Engines: before.Engines, Backups: before.Backups, Night: before.Night, Images: before.Images}
 	r.SSH, r.Gate, r.Stack, r.Usage = before.SSH, before.Gate, before.Stack, before.Usage
 	r.Sync, r.Forge = before.Sync, before.Forge
 	r.Changes = before.Changes
+	r.MCP = before.MCP
 	r.Login = before.Login
 	r.Page = before.Page
 	r.Builds = before.Builds

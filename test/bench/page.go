@@ -230,7 +230,7 @@ func (b *pageBench) watchLists(ctx context.Context, f *figures.Page) (err error)
 		return err
 	}
 	f.Pages = f.People
-	f.MiB, err = b.peak()
+	f.MiB, err = loginPeak(b.Platform)
 	return err
 }
 
@@ -250,13 +250,13 @@ func (b *pageBench) exhaust(ctx context.Context, f *figures.Page) (err error) {
 			return err
 		}
 	}
-	f.FullMiB, err = b.peak()
+	f.FullMiB, err = loginPeak(b.Platform)
 	return err
 }
 
-// peak returns the peak resident memory of the login service, in MiB.
-func (b *pageBench) peak() (float64, error) {
-	status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", b.Plane.Supervisor.Pid(platform.LoginAccount)))
+// loginPeak returns the peak resident memory of the login service, in MiB.
+func loginPeak(p *platform.Platform) (float64, error) {
+	status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", p.Plane.Supervisor.Pid(platform.LoginAccount)))
 	if err != nil {
 		return 0, err
 	}

@@ -4,13 +4,15 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"net/http"
 	"strings"
 	"testing"
 
 	"github.com/modelcontextprotocol/go-sdk/mcp"
+	"golang.org/x/oauth2"
 )
 
-// An Agent is an MCP client of kubectl steading mcp, which simulates an AI coding agent.
+// An Agent is an MCP client of kubectl steading mcp or of the login service, which simulates an AI coding agent.
 type Agent struct{ *mcp.ClientSession }
 
 // Arguments holds the arguments of an MCP tool call.
@@ -21,8 +23,18 @@ func (u PluginUser) Agent(t *testing.T, args ...string) Agent {
 	t.Helper()
 	cmd := u.Command(context.WithoutCancel(t.Context()), append([]string{"mcp"}, args...)...)
 	cmd.Stderr = t.Output()
-	client := mcp.NewClient(&mcp.Implementation{Name: "test", Version: "1"}, nil)
-	session, err := client.Connect(t.Context(), &mcp.CommandTransport{Command: cmd, TerminateDuration: Within}, nil)
+	return ConnectAgent(t, &mcp.CommandTransport{Command: cmd, TerminateDuration: Within})
+}
+
+// BearerClient returns an HTTP client that sends a bearer token with each request.
+func BearerClient(token string) *http.Client {
+	return &http.Client{Transport: &oauth2.Transport{Source: oauth2.StaticTokenSource(&oauth2.Token{AccessToken: token}), Base: &http.Transport{}}}
+}
+
+// ConnectAgent returns a client that stays connected until the test ends.
+func ConnectAgent(t *testing.T, transport mcp.Transport) Agent {
+	t.Helper()
+	session, err := mcp.NewClient(&mcp.Implementation{Name: "test", Version: "1"}, nil).Connect(t.Context(), transport, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

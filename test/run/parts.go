@@ -26,6 +26,7 @@ var parts = []part{
 	{name: "node-compose", tests: []selection{{dir: "test/node", match: "ComposeCommands"}}},
 	{name: "node-workspaces", tests: []selection{{dir: "test/node", match: "Workspaces|Addresses|Registry"}}},
 	{name: "node-company", tests: []selection{{dir: "test/node", match: "Certificates|Proxy|Stalled"}}},
+	{name: "node-agents", tests: []selection{{dir: "test/node", match: "HostedAgents"}}},
 	{name: "node-builds", tests: []selection{{dir: "test/node", match: "BuildsInTheCluster"}}},
 	{name: "node-kills", tests: []selection{{dir: "test/node", match: "Kills"}}},
 	{name: "node-forge", tests: []selection{{dir: "test/node", match: "Forge"}}},

@@ -50,6 +50,8 @@ type Run struct {
 	Changes *Changes `json:"changes,omitempty"`
 	// SSH holds the measurements of ssh and scp.
 	SSH *SSH `json:"ssh,omitempty"`
+	// MCP holds the measurements of the tools for coding agents.
+	MCP *MCP `json:"mcp,omitempty"`
 	// Login holds the measurements of commands that use the login service's tokens.
 	Login *Login `json:"login,omitempty"`
 	// Page holds the measurements of the hosted web UI.
