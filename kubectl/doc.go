@@ -5,16 +5,17 @@
 // own streams, so one operation can call another. Only flags.go and the files named *command.go import cobra, which test/imports enforces
 // with a short list of exceptions.
 //
-// The commands, the web UI (ui) and the MCP server (mcp) share a client library, which imports neither cobra nor terminal:
+// The commands, the web UI (ui) and the MCP tools (mcptools) share a client library, which imports neither cobra nor terminal:
 //
 //   - client loads the kubeconfig, finds claims by name, and implements power changes, deletion, backups and logs. It waits with Await for
 //     objects that can be watched, and with Poll otherwise.
 //   - trace reads a claim's status with its managed resources, and finds the cause of a failure.
 //   - power implements the rules for stopping and starting, and argocd detects claims that Argo CD manages.
+//   - containerexec opens exec streams and SSH connections to containers.
 //   - credential supplies the tokens of a kubeconfig context that login has created.
 //
-// The gate's binary hosts the web UI, so ui and the packages that it imports must not import a command package. For that reason the
-// commands ui and usage are in ui/uicmd and usagereport/usagecmd.
+// The gate's binary hosts the web UI and the MCP tools, so ui, mcptools and the packages that they import must not import a command
+// package. For that reason the commands ui, usage and mcp are in ui/uicmd, usagereport/usagecmd and mcp.
 //
 // The commands also share these packages:
 //
