@@ -2,7 +2,9 @@ package platform
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
+	"os"
 	"path/filepath"
 	"strconv"
 
@@ -64,17 +66,32 @@ func (p *Platform) StartLogin(ctx context.Context) error {
 	}
 	ctx, cancel := context.WithTimeout(ctx, providerReady)
 	defer cancel()
-	err = p.run(ctx, local.Component{Name: LoginAccount, Path: program, Ready: ready("http://" + health + "/readyz"), Args: []string{
+	args := []string{
 		"login", "--listen=127.0.0.1:" + strconv.Itoa(port), "--health=" + health, "--kubeconfig=" + kubeconfig, "--drain=0s",
-		"--url=" + p.Login(), "--api-server=" + server, "--mcp",
-	}})
+		"--url=" + p.Login(), "--api-server=" + server,
+	}
+	gate := runtimev1.GateSettings{LoginURL: p.Login(), MCP: p.servesMCP()}
+	if gate.MCP {
+		args = append(args, "--mcp")
+	}
+	err = p.run(ctx, local.Component{Name: LoginAccount, Path: program, Ready: ready("http://" + health + "/readyz"), Args: args})
+	if err != nil {
+		return err
+	}
+	patch, err := json.Marshal(gate)
 	if err != nil {
 		return err
 	}
 	settings := &unstructured.Unstructured{}
 	settings.SetGroupVersionKind(runtimev1.GroupVersion.WithKind(runtimev1.ClusterProviderConfigKind))
 	settings.SetName(names.DefaultProviderConfig)
-	return p.Plane.Client().Patch(ctx, settings, client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"spec": {"gate": {"loginURL": %q, "mcp": true}}}`, p.Login())))
+	return p.Plane.Client().Patch(ctx, settings, client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"spec": {"gate": %s}}`, patch)))
+}
+
+// servesMCP reports whether the source tree's login service has the flag --mcp. The trees of releases before v0.7.0 do not.
+func (p *Platform) servesMCP() bool {
+	_, err := os.Stat(filepath.Join(p.source, "kubectl", "mcphttp"))
+	return err == nil
 }
 
 func (p *Platform) reserveLoginPort() (port int, err error) {
