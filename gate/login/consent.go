@@ -14,9 +14,9 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/resource"
 
-	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/gate/agentgrant"
 	"github.com/steading-dev/steading/gate/errorpage"
+	"github.com/steading-dev/steading/internal/allowlist"
 )
 
 // Names of the fields of the consent page.
@@ -28,6 +28,7 @@ const (
 	fieldCPU     = "cpu"
 	fieldMemory  = "memory"
 	fieldStorage = "storage"
+	fieldHosts   = "hosts"
 )
 
 func defaultChoices() url.Values {
@@ -86,6 +87,7 @@ func limitFields(tenants []string, choices url.Values) []errorpage.Field {
 		{Name: fieldCPU, Label: "CPU of each", Narrow: true},
 		{Name: fieldMemory, Label: "Memory", Narrow: true},
 		{Name: fieldStorage, Label: "Storage", Narrow: true},
+		{Name: fieldHosts, Label: "Hosts that they may reach", Hint: "Such as npm, github, api.example.com, or none. Default: any public host that the tenant allows."},
 	}
 	for i := range fields {
 		fields[i].Value = choices.Get(fields[i].Name)
@@ -108,10 +110,10 @@ func applyChoices(limits agentgrant.Limits, choices url.Values) (agentgrant.Limi
 		return limits, errors.New("the number of new environments is not a number: write 0 to allow none")
 	}
 	limits.MaxEnvironments = count
-	size := &steading.Resources{}
-	limits.Template.Size = size
+	limits.Template = agentgrant.DefaultTemplate()
+	size := limits.Template.Size
 	return limits, cmp.Or(
-		limits.Check(),
+		limits.Check(), allowlist.Add(limits.Template.Network, splitList(choices.Get(fieldHosts))...),
 		parseAmount(&size.CPU, choices.Get(fieldCPU)), parseAmount(&size.Memory, choices.Get(fieldMemory)), parseAmount(&size.Storage, choices.Get(fieldStorage)),
 	)
 }

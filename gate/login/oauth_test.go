@@ -1,6 +1,7 @@
 package login
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -15,9 +16,11 @@ import (
 
 	"golang.org/x/oauth2"
 
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/gate/agentgrant"
 	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/signinproto"
+	"github.com/steading-dev/steading/internal/allowlist"
 	"github.com/steading-dev/steading/internal/publicnet"
 )
 
@@ -27,7 +30,8 @@ const callback = "http://127.0.0.1:1/back"
 func withMCP(o *Options) {
 	o.MCP = &MCP{Tools: func(w http.ResponseWriter, _ *http.Request, a Agent) {
 		l := a.Limits
-		_, _ = fmt.Fprintf(w, "%s %q in %s lent=%v max=%d memory=%s isolated=%t", a.User, a.Client, l.Tenant, l.Lent, l.MaxEnvironments, &l.Template.Size.Memory, l.Template.Network.Isolated)
+		_, _ = fmt.Fprintf(w, "%s %q in %s lent=%v max=%d memory=%s isolated=%t hosts=%v",
+			a.User, a.Client, l.Tenant, l.Lent, l.MaxEnvironments, &l.Template.Size.Memory, l.Template.Network.Isolated, allowlist.Entries(*cmp.Or(l.Template.Network.Egress, &steading.Egress{})))
 	}}
 }
 
@@ -96,7 +100,7 @@ func approvalOf(page answer, pairs ...string) string {
 }
 
 func (c *mcpClient) allow(page answer, pairs ...string) answer {
-	return c.send(http.MethodPost, authorizePath, approvalOf(page, pairs...))
+	return c.send(http.MethodPost, authorizePath, approvalOf(page, pairs...), "Sec-Fetch-Mode", "navigate")
 }
 
 func (c *mcpClient) codeIn(redirect answer) string {
@@ -147,10 +151,11 @@ func TestAGrantHasTheLimitsThatTheUserChose(t *testing.T) {
 	}
 	c.want(c.allow(page, fieldTenant, "globex"), "no role in the tenant globex")
 	c.want(c.allow(page, fieldMemory, "1e999999999"), "not a valid quantity")
+	c.want(c.allow(page, fieldHosts, "https://example.com/a"), `class="detail"`)
 	c.want(c.allow(page, fieldMax, "51"), "between 0 and 50")
 	c.want(c.allow(page, fieldLent, "globex/dev"), "not a valid name")
-	tokens := c.exchange("", "code", c.codeIn(c.allow(page, fieldLent, "dev, acme/shop", fieldMax, "2", fieldMemory, "4Gi")))
-	const want = `login:ada "Robot" in acme lent=[dev shop] max=2 memory=4Gi isolated=true`
+	tokens := c.exchange("", "code", c.codeIn(c.allow(page, fieldLent, "dev, acme/shop", fieldMax, "2", fieldMemory, "4Gi", fieldHosts, "npm, api.example.com")))
+	const want = `login:ada "Robot" in acme lent=[dev shop] max=2 memory=4Gi isolated=true hosts=[npm api.example.com]`
 	c.want(c.call("/mcp", tokens.AccessToken), want)
 	c.want(c.call("/mcp", c.refresh("", tokens).AccessToken), want)
 

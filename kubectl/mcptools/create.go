@@ -133,7 +133,15 @@ func (s *Server) clone(ctx context.Context, in cloneInput) (environment, error) 
 // keeps spec.size, because its data and components need that size.
 func confine(spec, template *steading.EnvironmentSpec) {
 	spec.State, spec.Schedule, spec.ExpireAt = steading.StateRunning, template.Schedule, nil
-	spec.Network, spec.Docker, spec.Class = template.Network, template.Docker, cmp.Or(template.Class, spec.Class)
+	spec.Docker, spec.Class = template.Docker, cmp.Or(template.Class, spec.Class)
+	// Keep the source's allowlist unless the template has one. The coding agent could otherwise reach any host by working in a copy.
+	allowlist := cmp.Or(template.Network.GetEgress(), spec.Network.GetEgress())
+	spec.Network = template.Network
+	if allowlist != nil {
+		spec.Network = cmp.Or(spec.Network, &steading.Network{})
+		spec.Network.Isolated = true
+		spec.Network.Egress = allowlist
+	}
 	source := spec.Expose
 	spec.Expose = template.Expose
 	spec.Expose.Services = source.Services

@@ -36,3 +36,16 @@ func TestACopyIsAsConfinedAsANewEnvironment(t *testing.T) {
 		t.Errorf("-want, +got:\n%s", diff)
 	}
 }
+
+func TestACopyKeepsItsSourcesAllowlistUnlessTheUserGaveAnother(t *testing.T) {
+	sources, users := &steading.Egress{Presets: []steading.EgressPreset{"go"}}, &steading.Egress{Presets: []steading.EgressPreset{"npm"}}
+	for given, want := range map[*steading.Egress]*steading.Egress{nil: sources, users: users} {
+		got, allowed := template(), template()
+		got.Network.Egress = sources
+		allowed.Network.Egress = given
+		confine(&got, &allowed)
+		if got.Network.Egress != want {
+			t.Errorf("with %v, the allowlist is %v", given, got.Network.Egress)
+		}
+	}
+}
