@@ -36,9 +36,14 @@ type Entry struct {
 	Partial bool
 	// StaysUp is true if the store's server must keep running during a restore, because it would be sealed after a restart.
 	StaysUp bool
+	// InMemory is true if the server's files may be missing its recent writes, so that they cannot replace a dump.
+	InMemory bool
 	// Inspected is true if the recipe checks a dump before a restore changes anything.
 	Inspected bool
 }
+
+// AlwaysDumped reports whether a running server must be dumped, even if a backup also copies its volumes.
+func (e Entry) AlwaysDumped() bool { return e.InMemory || e.StaysUp || e.Partial }
 
 var catalogue = []Entry{
 	{
@@ -59,11 +64,11 @@ var catalogue = []Entry{
 	},
 	{
 		Images: []string{"redis"}, Server: "redis-server", OfficialImage: "redis", Port: 6379, Share: steading.ShareMedium,
-		Recipe: "redis", Options: []string{"port", "ca"}, Suffix: ".resp.gz.age", Since: 5, Data: "/data",
+		Recipe: "redis", Options: []string{"port", "ca"}, Suffix: ".resp.gz.age", Since: 5, Data: "/data", InMemory: true,
 	},
 	{
 		Images: []string{"valkey"}, Port: 6379, Share: steading.ShareMedium,
-		Recipe: "valkey", Options: []string{"port", "ca"}, Suffix: ".resp.gz.age", Data: "/data",
+		Recipe: "valkey", Options: []string{"port", "ca"}, Suffix: ".resp.gz.age", Data: "/data", InMemory: true,
 	},
 	{Images: []string{"mongo"}, Variants: []string{"mongodb"}, Server: "mongod", OfficialImage: "mongo", Seeded: true, Port: 27017, Share: steading.ShareLarge},
 	{Images: []string{"rabbitmq"}, Server: "rabbitmq-server", Seeded: true, Port: 5672},

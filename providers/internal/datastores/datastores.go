@@ -28,6 +28,9 @@ const Check = "check"
 // FurtherReplica is the reason why a dump leaves out the volume of a replica other than the first.
 const FurtherReplica = "FurtherReplica"
 
+// SharedVolume is the reason why a backup has a database's files instead of its dump, if the database's volume also has other files.
+const SharedVolume = "SharedVolume"
+
 // Unfinished is the prefix of the value that is recorded on the home's PersistentVolumeClaim while a restore into a new environment is in
 // progress.
 const Unfinished = "unfinished:"

@@ -9,6 +9,7 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
@@ -33,6 +34,7 @@ type contents struct {
 	workloads   workloads
 	services    []corev1.Service
 	claims      []corev1.PersistentVolumeClaim
+	cronJobs    []batchv1.CronJob
 	// lost lists the names of the PersistentVolumeClaims whose data is gone. A new PersistentVolumeClaim may have the same name.
 	lost []string
 	// restores is true if the inventory is for a restore.
@@ -105,9 +107,11 @@ func (e *external) read(ctx context.Context, in *contents) (err error) {
 		return err
 	}
 	services, claims := &corev1.ServiceList{}, &corev1.PersistentVolumeClaimList{}
-	if err := e.list(ctx, services, claims); err != nil {
+	cronJobs := &batchv1.CronJobList{}
+	if err := e.list(ctx, services, claims, cronJobs); err != nil {
 		return err
 	}
+	in.cronJobs = cronJobs.Items
 	in.services, in.claims = slices.DeleteFunc(services.Items, func(s corev1.Service) bool { return gateconfig.IsBackend(s.Name) }), claims.Items
 	for _, claim := range in.unclaimed(e.want.Expected) {
 		if err := e.deployer.Create(ctx, &claim); err != nil {
@@ -247,33 +251,22 @@ func (in contents) declare(found *v1alpha1.Inventory, component string, s datast
 			declared.Replicas = in.replicaHosts(w)
 		}
 	}
-	for i := range found.Stores {
-		v := &found.Stores[i]
-		name := w.volumeOf(v.VolumeClaim)
-		if name == "" || v.Component != component || len(s.Volumes) > 0 && !slices.Contains(s.Volumes, name) {
-			continue
-		}
-		further := w.ofFurtherReplica(v.VolumeClaim)
-		switch mounted := slices.ContainsFunc(container.VolumeMounts, func(m corev1.VolumeMount) bool { return m.Name == name }); {
-		case s.Recipe == datastores.Volume:
-			v.Declaration.Options = s.Options
-		case s.Down && (further || !mounted): // The store's commands do not mount this volume, so they do not cover it.
-		case datastores.TraitsOf(s.Recipe).Partial: // A partial dump does not replace the copy of any volume.
-			declared.Capacity += v.Capacity
-		default:
-			if further && !v.Covered {
-				found.NotIncluded = append(found.NotIncluded, v1alpha1.Omission{
-					Name: "volume " + v.VolumeClaim, Reason: datastores.FurtherReplica,
-					Message: "store " + s.Name + ` is dumped from one server; if the replicas hold different data, use "recipe: volume"`,
-				})
-			}
-			v.Covered, v.CoveredBy, declared.Capacity = true, w.ref(), declared.Capacity+v.Capacity
-		}
+	if s.Recipe == datastores.Volume {
+		declareVolumes(found, declared, w)
+		return nil
 	}
-	if s.Recipe != datastores.Volume || len(s.Check) > 0 {
+	in.declareDump(found, declared, server{workload: w, container: container, store: s})
+	return nil
+}
+
+// declareVolumes applies a store with the recipe "volume".
+func declareVolumes(found *v1alpha1.Inventory, declared v1alpha1.FoundStore, w workload) {
+	for _, v := range selectedVolumes(found, declared, w) {
+		v.Declaration.Options = declared.Declaration.Options
+	}
+	if len(declared.Declaration.Check) > 0 {
 		found.Stores = append(found.Stores, declared)
 	}
-	return nil
 }
 
 func find(all []v1alpha1.FoundStore, ref v1alpha1.StoreReference) *v1alpha1.FoundStore {

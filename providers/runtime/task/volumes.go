@@ -88,7 +88,7 @@ func (in contents) omitMissing(found *v1alpha1.Inventory) {
 		deleting := slices.ContainsFunc(in.claims, func(c corev1.PersistentVolumeClaim) bool {
 			return c.Name == s.VolumeClaim && c.DeletionTimestamp != nil
 		})
-		dumped := slices.ContainsFunc(in.workloads, func(w workload) bool { return w.ref() == s.CoveredBy && w.replicas > 0 && w.ready > 0 })
+		dumped := s.Covered && slices.ContainsFunc(in.workloads, func(w workload) bool { return w.ref() == s.CoveredBy && w.replicas > 0 && w.ready > 0 })
 		switch lost := slices.Contains(in.lost, s.VolumeClaim); {
 		case lost && !in.restores, deleting && dumped:
 		case deleting:
@@ -147,6 +147,6 @@ func (e *external) fills(claim string) bool {
 	i := slices.IndexFunc(all, func(s v1alpha1.FoundStore) bool { return s.VolumeClaim == claim })
 	return i >= 0 && slices.ContainsFunc(e.want.Expected, func(ref v1alpha1.StoreReference) bool {
 		s := find(all, ref)
-		return ref == all[i].StoreReference || s != nil && all[i].Covered && s.Workload == all[i].CoveredBy && !s.Declaration.External()
+		return ref == all[i].StoreReference || s != nil && all[i].CoveredBy != "" && s.Workload == all[i].CoveredBy && !s.Declaration.External()
 	})
 }
