@@ -10,12 +10,12 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// testOnlyChangesAreStored checks that later backups store only the changes. It covers a home volume, and a component's volume that is
-// copied before the environment is paused.
+// testOnlyChangesAreStored checks that later backups store only the changes, also within a large file. It covers a home volume, and a
+// component's volume that is copied before the environment is paused.
 func testOnlyChangesAreStored(t *testing.T) {
 	w := newWorld(t, "less")
 	e := w.newEnvironment(t, func(e *steading.Environment) { e.Spec.Components[0].Stores = nil })
-	const large = 200_000
+	const large = 1_200_000
 	content := make([]byte, large)
 	_, _ = rand.Read(content)
 	for _, file := range w.files(t, e) {
@@ -32,6 +32,10 @@ func testOnlyChangesAreStored(t *testing.T) {
 		t.Errorf("want a copy ahead, a moment, and why KWOK's runtime was not frozen: %v, %+v", err, first)
 	}
 	w.write(t, e, "two")
+	content[large/2]++
+	for _, file := range w.files(t, e) {
+		must(t, os.WriteFile(file+".large", content, 0o600))
+	}
 	second := export("second")
 	if second.Stores[0].Base != first.Bundle || second.Stores[1].Base != first.Bundle || second.Size > large/10 || second.WholeSize < large {
 		t.Errorf("want two differences, have %+v", second)

@@ -126,6 +126,7 @@ func (d *Destination) DumpAfter(ctx context.Context, run Runner, o mover.Order, 
 	err = d.Bucket.Complete(ctx, o.Key, upload, report.Size)
 	v := report.Volume
 	a.Size, a.DataSize, a.SHA256, a.Amended, a.WholeDataSize = report.Size, report.DataSize, report.SHA256, v.Amended, v.WholeDataSize
+	a.PatchedSHA256 = v.PatchedSHA256
 	if v.Difference {
 		a.Base = new(last.FullCopy(last.Artifacts[0]))
 	}
@@ -149,12 +150,13 @@ func (d *Destination) begin(ctx context.Context, key string, room int64) (id str
 	return id, upload, err
 }
 
-func (d *Destination) link(ctx context.Context, b *bundle.Bundle, a bundle.Artifact) (link *mover.Download, err error) {
-	link = &mover.Download{Size: a.Size, SHA256: a.SHA256, Amended: a.Amended}
-	if link.FileKey, err = b.FileKey(ctx, a); err == nil {
-		link.URL, err = d.Bucket.PresignGet(ctx, b.KeyOf(a), time.Hour)
+func (d *Destination) link(ctx context.Context, b *bundle.Bundle, a bundle.Artifact) (*mover.Download, error) {
+	key, err := b.FileKey(ctx, a)
+	if err != nil {
+		return nil, err
 	}
-	return link, err
+	url, err := d.Bucket.PresignGet(ctx, b.KeyOf(a), time.Hour)
+	return mover.DownloadOf(a, url, key), err
 }
 
 // Signal returns the URL of a new signal for [mover.Passes], and the function that sets it.

@@ -16,6 +16,8 @@ import (
 type Program struct {
 	// Peak is the highest resident memory of any mover run, in bytes, excluding its child processes.
 	Peak int64
+	// CPU is the CPU time of all runs so far, including their child processes.
+	CPU time.Duration
 	// Env holds additional environment variables of the container.
 	Env []string
 
@@ -65,6 +67,7 @@ func (p *Program) run(ctx context.Context, o mover.Order) (mover.Report, error) 
 	for {
 		select {
 		case <-ended:
+			p.CPU += cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
 			return mover.ParseReport(out.Bytes())
 		case <-time.After(10 * time.Millisecond):
 			p.Peak = max(p.Peak, peakOf(cmd.Process.Pid))

@@ -11,6 +11,8 @@ import (
 	"strings"
 
 	"github.com/klauspost/compress/gzip"
+
+	"github.com/steading-dev/steading/providers/internal/datastores"
 )
 
 // BasePath returns the path of an artifact's base when the base is stored in the same bundle.
@@ -18,7 +20,7 @@ func BasePath(artifact string) string {
 	return strings.TrimSuffix(artifact, archiveSuffix) + "_base" + archiveSuffix
 }
 
-// IndexPath returns the path of the index of a volume's full copy.
+// IndexPath returns the path of the index of a full copy.
 func IndexPath(artifact string) string {
 	return strings.TrimSuffix(artifact, archiveSuffix) + ".index.age"
 }
@@ -59,6 +61,9 @@ func (m Manifest) WholeSize() (size int64) {
 		}
 		if a.WholeDataSize > 0 && a.WholeDataSize < data && (a.Base != nil || a.Amended) {
 			stored = int64(float64(stored) * float64(a.WholeDataSize) / float64(data))
+		}
+		if a.IsDelta() { // The size of a delta is unrelated to the size of its data, so assume the compression ratio of the base.
+			stored = max(a.Size, int64(float64(a.Base.Size)*float64(cmp.Or(a.WholeDataSize, a.DataSize))/float64(max(1, a.Base.DataSize))))
 		}
 		size += stored
 	}
@@ -105,10 +110,14 @@ func (m Manifest) detached() Manifest {
 }
 
 func (m Manifest) version() int {
-	if slices.ContainsFunc(m.Artifacts, func(a Artifact) bool { return a.Base != nil || a.Amended }) {
-		return SchemaVersion
+	switch {
+	case slices.ContainsFunc(m.Artifacts, Artifact.IsDelta):
+		return 3
+	case slices.ContainsFunc(m.Artifacts, func(a Artifact) bool { return a.Base != nil || a.Amended }):
+		return 2
+	default:
+		return 1
 	}
-	return 1
 }
 
 func (m Manifest) needs() (ids []string) {
@@ -122,8 +131,11 @@ func (m Manifest) needs() (ids []string) {
 
 func (m Manifest) validateBases() error {
 	for _, a := range m.Artifacts {
-		if a.Bundle != "" || a.Base != nil && (a.Base.Base != nil || !strings.HasSuffix(a.Path, archiveSuffix)) {
+		if a.Bundle != "" || a.Base != nil && (a.Base.Base != nil || a.Base.IsDelta() || !a.IsDelta() && a.Kind != datastores.Volume) {
 			return refuse(BundleInvalid, "%.100q is in another bundle, or its base is not a full backup", a.Path)
+		}
+		if a.IsDelta() && (a.Base == nil || !hexDigest.MatchString(a.PatchedSHA256)) {
+			return refuse(BundleInvalid, "the manifest is missing the base or the digest of the delta %.100q", a.Path)
 		}
 	}
 	for _, id := range m.needs() {
@@ -139,9 +151,17 @@ func tenantOf(id string) string {
 	return tenant
 }
 
-// Content returns a reader for one layer of an artifact, decrypted and decompressed. The reader returns io.EOF only if the whole file was
-// intact.
+// Content returns a reader for one layer of an artifact, decrypted, decompressed and patched. The reader returns io.EOF only if the whole
+// file was intact.
 func (b *Bundle) Content(ctx context.Context, layer Artifact) (io.ReadCloser, error) {
+	stored, err := b.storedContent(ctx, layer)
+	if err != nil || !layer.IsDelta() {
+		return stored, err
+	}
+	return Patch(stored, func() (io.ReadCloser, error) { return b.storedContent(ctx, *layer.Base) }, layer.Patched()), nil
+}
+
+func (b *Bundle) storedContent(ctx context.Context, layer Artifact) (io.ReadCloser, error) {
 	fileKey, err := b.FileKey(ctx, layer)
 	if err != nil {
 		return nil, err

@@ -81,6 +81,15 @@ func (l Listing) Open(id string, open Opener) (*Bundle, error) {
 	return b, nil
 }
 
+// Listed reports whether all files that a restore needs are in the bucket, and none is marked as damaged. It reads none of them.
+func (b *Bundle) Listed(ctx context.Context) bool {
+	files, err := ListFiles(ctx, b.source, tenantOf(b.ID))
+	if err == nil {
+		_, err = files.Open(b.ID, func(string) (*Bundle, error) { return b, nil })
+	}
+	return err == nil
+}
+
 func (l Listing) check(keys ...string) error {
 	for _, key := range keys {
 		switch {

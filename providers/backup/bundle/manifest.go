@@ -15,8 +15,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/datastores"
 )
 
-// SchemaVersion is the newest format version. A bundle uses it only if a reader of format 1 would restore one of its volumes incorrectly.
-const SchemaVersion = 2
+// SchemaVersion is the newest format version. Each bundle uses the lowest version whose readers restore it correctly.
+const SchemaVersion = 3
 
 // SignalFile is the name of the object that signals to a backup pod that the environment is paused. It is deleted after the pod has exited.
 const SignalFile = "pause-signal"
@@ -109,8 +109,11 @@ type Artifact struct {
 	SHA256       string `json:"sha256"`
 	HeaderSHA256 string `json:"headerSha256"`
 
-	// Base is the full copy of the volume that this incremental file applies to.
+	// Base is the full copy that this incremental file applies to.
 	Base *Artifact `json:"base,omitempty"`
+	// PatchedSHA256 is set if the file holds a delta against the content of Base. It is the digest of the data that applying the delta
+	// yields, and DataSize is the size of that data. For a volume, that data is an incremental archive. Otherwise it is the whole dump.
+	PatchedSHA256 string `json:"patchedSha256,omitempty"`
 	// Bundle is the ID of the bundle that holds this base, if that is not the manifest's own bundle. CreatedAt is when that bundle was
 	// started.
 	Bundle    string    `json:"bundle,omitempty"`

@@ -11,8 +11,8 @@ import (
 	"github.com/klauspost/compress/gzip"
 )
 
-// Verify reads every artifact back, with its base. It checks header, size and digest, decrypts and decompresses, and checks the paths
-// in archives.
+// Verify reads every artifact back, with its base. It checks header, size and digest, decrypts and decompresses, applies deltas,
+// and checks the paths in archives.
 func (b *Bundle) Verify(ctx context.Context) error {
 	check := b.verifyContent
 	if ReasonOf(b.Opens(ctx)) == WrongKey {
@@ -30,12 +30,16 @@ func (b *Bundle) Verify(ctx context.Context) error {
 }
 
 func (b *Bundle) verifyContent(ctx context.Context, a Artifact) error {
-	return b.stream(ctx, a, func(plain io.Reader) error {
+	err := b.stream(ctx, a, func(plain io.Reader) error {
 		if err := checkContent(a, plain); err != nil {
 			return refuse(BundleInvalid, "%v", err)
 		}
 		return nil
 	})
+	if err != nil || !a.IsDelta() {
+		return err
+	}
+	return b.verifyDelta(ctx, a)
 }
 
 func checkContent(a Artifact, plain io.Reader) error {
@@ -46,13 +50,21 @@ func checkContent(a Artifact, plain io.Reader) error {
 	if err != nil {
 		return err
 	}
-	if strings.HasSuffix(a.Path, archiveSuffix) {
-		if err := checkArchive(tar.NewReader(data)); err != nil {
+	if !a.IsDelta() {
+		if err := checkData(a, data); err != nil {
 			return err
 		}
 	}
 	_, err = io.Copy(io.Discard, struct{ io.Reader }{data}) // The wrapper hides WriteTo, which cannot continue after a Read.
 	return err
+}
+
+// checkData checks the uncompressed data of an artifact. It may leave some of the data unread.
+func checkData(a Artifact, data io.Reader) error {
+	if !strings.HasSuffix(a.Path, archiveSuffix) {
+		return nil
+	}
+	return checkArchive(tar.NewReader(data))
 }
 
 func checkArchive(archive *tar.Reader) error {

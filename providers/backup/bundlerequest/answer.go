@@ -17,6 +17,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/catalog"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 )
 
 // maxListing limits the size of a listing in bytes, since it must fit into etcd. perFile is the approximate size of a file entry, excluding
@@ -93,6 +94,9 @@ func (j *job) writeFile(ctx context.Context, c *catalog.Catalog) (answer.Answer,
 	for _, a := range b.Artifacts {
 		for _, layer := range a.Layers() {
 			size += layer.Size
+		}
+		if a.IsDelta() && a.Kind == datastores.Volume { // The file has the result of the delta, which may be as large as the base.
+			size += a.Base.Size
 		}
 	}
 	key, digest := c.DownloadOf(j.request), sha256.New()

@@ -59,7 +59,7 @@ func Describe(m bundle.Manifest, e *v1alpha1.EnvironmentExport) {
 		if a.Kind != SecretsKind {
 			e.Stores = append(e.Stores, v1alpha1.StoreProgress{
 				StoreReference: StoreOf(a), State: v1alpha1.StoreCopied, DataSize: a.DataSize, Size: a.Size, SHA256: a.SHA256,
-				Base: a.Layers()[0].Bundle, WholeDataSize: a.WholeDataSize,
+				Base: a.Layers()[0].Bundle, WholeDataSize: a.WholeDataSize, PatchedSHA256: a.PatchedSHA256,
 			})
 		}
 	}

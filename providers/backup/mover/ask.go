@@ -9,9 +9,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/klauspost/compress/gzip"
-
-	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/recipe"
 )
 
@@ -60,17 +57,11 @@ func (u *Mover) fit(ctx context.Context, r recipe.Recipe, b bucket) error {
 	if !ok {
 		return nil
 	}
-	d := u.Order.Download
-	file := &download{open: func(offset int64) (io.ReadCloser, error) { return b.get(ctx, d.URL, offset, d.Size) }}
-	defer file.release()
-	plain, err := bundle.Decrypt(file, d.FileKey, d.Size, d.SHA256)
+	dump, err := u.open(ctx, b, u.Order.Download)
 	if err != nil {
 		return err
 	}
-	dump, err := gzip.NewReader(plain)
-	if err != nil {
-		return err
-	}
+	defer func() { _ = dump.Close() }()
 	if err = inspector.Fits(ctx, dump); errors.Is(err, recipe.ErrUnfit) {
 		return failedError{DoesNotFit, err}
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/klauspost/compress/gzip"
 
 	"github.com/steading-dev/steading/providers/backup/bundle"
+	"github.com/steading-dev/steading/providers/backup/delta"
 	"github.com/steading-dev/steading/providers/backup/httptransport"
 	"github.com/steading-dev/steading/providers/backup/recipe"
 	"github.com/steading-dev/steading/providers/internal/datastores"
@@ -39,6 +40,9 @@ type Mover struct {
 	suffix         string
 	volume         VolumeReport
 	ownersLost     bool
+	// base is set if the dump is written as a delta. signature describes a full dump that may become a base.
+	base      *delta.Base
+	signature *delta.Signature
 }
 
 // Progress returns the current progress. It is safe to call during [Mover.Run].
@@ -52,6 +56,7 @@ func (u *Mover) Run(ctx context.Context) Report {
 	report := u.Progress()
 	if err != nil {
 		report.Reason, report.Message, report.Damaged = reasonOf(err), oneLine(err.Error()), errors.Is(err, recipe.ErrDamaged)
+		report.Incomplete = errors.Is(err, recipe.ErrIncomplete)
 		return report
 	}
 	report.Done, report.SHA256, report.Volume, report.OwnersLost = true, u.digest, u.volume, u.ownersLost
@@ -81,6 +86,9 @@ func (u *Mover) run(ctx context.Context) error {
 	if o.Action == Fit {
 		return u.fit(ctx, r, b)
 	}
+	if o.Action == Dump && o.Passes != nil && o.Store.Kind() != datastores.Volume { // Read the index before the pause.
+		u.base = u.readIndex(ctx, b).chunks
+	}
 	if o.Turn != nil { // Wait before the login, or its connection might time out.
 		if _, err := u.await(ctx, b, o.Turn.URL, Waiting, Others); err != nil {
 			return err
@@ -96,10 +104,14 @@ func (u *Mover) run(ctx context.Context) error {
 	case Empty:
 		return u.empty(ctx, r)
 	case Dump:
-		if o.Passes != nil && o.Store.Kind() == datastores.Volume {
+		switch {
+		case o.Passes == nil:
+			return u.dump(ctx, b, r.Dump)
+		case o.Store.Kind() == datastores.Volume:
 			return u.dumpVolume(ctx, b)
+		default:
+			return u.dumpServer(ctx, r, b)
 		}
-		return u.dump(ctx, b, r.Dump)
 	case Restore:
 		if o.Store.Kind() == datastores.Volume {
 			return u.restoreVolume(ctx, b)
@@ -141,7 +153,7 @@ func (u *Mover) dump(ctx context.Context, b bucket, write func(context.Context, 
 		ahead := readAhead(out)
 		defer ahead.stop(func() { cancel(); _ = out.Close() })
 		compressed := gzip.NewWriter(encrypted)
-		if _, err := io.Copy(compressed, ahead); err != nil {
+		if err := u.encode(compressed, ahead); err != nil {
 			return err
 		}
 		return compressed.Close()
@@ -179,8 +191,10 @@ func (u *Mover) restore(ctx context.Context, r recipe.Recipe, b bucket) error {
 		return err
 	}
 	u.changed.Store(true)
-	if err = r.Restore(ctx, data); err == nil {
-		_, err = io.Copy(io.Discard, data) // Read to the end, where the digest is checked.
+	err = r.Restore(ctx, data)
+	if err == nil || errors.Is(err, recipe.ErrIncomplete) {
+		_, broken := io.Copy(io.Discard, data) // Read to the end, where the digest is checked.
+		err = cmp.Or(broken, err)
 	}
 	return cmp.Or(data.Close(), err)
 }
@@ -194,7 +208,19 @@ type artifact struct {
 // Close stops the background work. If the reader has reached a download, decryption or decompression error, Close returns it.
 func (a artifact) Close() error { return a.close() }
 
+// open returns the data of one of the order's files. If the file is a delta, it is applied to the order's base.
 func (u *Mover) open(ctx context.Context, b bucket, d *Download) (io.ReadCloser, error) {
+	data, err := u.openStored(ctx, b, d)
+	if err != nil {
+		return nil, err
+	}
+	if d.Patched != nil {
+		data = bundle.Patch(data, func() (io.ReadCloser, error) { return u.openStored(ctx, b, u.Order.Base) }, *d.Patched)
+	}
+	return artifact{io.TeeReader(data, &u.dataSize), data.Close}, nil
+}
+
+func (u *Mover) openStored(ctx context.Context, b bucket, d *Download) (io.ReadCloser, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	file := &download{open: func(offset int64) (io.ReadCloser, error) { return b.get(ctx, d.URL, offset, d.Size) }}
 	plain, err := bundle.Decrypt(io.TeeReader(file, &u.size), d.FileKey, d.Size, d.SHA256)
@@ -214,7 +240,7 @@ func (u *Mover) open(ctx context.Context, b bucket, d *Download) (io.ReadCloser,
 		return nil, cmp.Or(release(), error(failedError{BundleDamaged, err}))
 	}
 	ahead := readAhead(decompressed)
-	return artifact{io.TeeReader(ahead, &u.dataSize), func() error {
+	return artifact{ahead, func() error {
 		ahead.stop(cancel)
 		if err := release(); ahead.failure() != nil {
 			return cmp.Or(err, ahead.failure())

@@ -14,6 +14,8 @@ import (
 
 	"github.com/klauspost/compress/gzip"
 
+	"github.com/steading-dev/steading/providers/backup/bundle"
+	"github.com/steading-dev/steading/providers/backup/delta"
 	"github.com/steading-dev/steading/providers/backup/httptransport"
 	"github.com/steading-dev/steading/providers/internal/datastores"
 )
@@ -57,9 +59,10 @@ type Order struct {
 	Recipients []string  `json:"recipients,omitempty"`
 	Upload     *Upload   `json:"upload,omitempty"`
 	Download   *Download `json:"download,omitempty"`
-	// Base is the full copy of the volume that the incremental Download applies to.
+	// Base is the full copy that the incremental Download applies to.
 	Base *Download `json:"base,omitempty"`
-	// Passes enables live or incremental dumps of a volume, instead of a single full copy at rest.
+	// Passes is set for a dump that may be incremental, and during which the environment may be frozen. Without it, the dump is a full copy
+	// of data at rest.
 	Passes *Passes `json:"passes,omitempty"`
 	// Turn is a signal object that contains [Others] once the dump may begin. It lets the dump's pod start before the pause.
 	Turn *Download `json:"turn,omitempty"`
@@ -75,7 +78,8 @@ type Only struct {
 	Overwrite bool `json:"overwrite,omitempty"`
 }
 
-// Passes configures the dump of a volume that may be in use, or that has an earlier copy.
+// Passes configures the dump of a store that may be in use, or that has an earlier copy. Only Since and the index apply to stores other
+// than volumes, and movers before v0.7.0 ignore them for those stores. A new field would make such a mover reject the order.
 type Passes struct {
 	// Since is the index of an earlier full copy. The artifact becomes an incremental copy against that full copy if that is worthwhile, or
 	// if Insist is set.
@@ -113,6 +117,17 @@ type Download struct {
 	// Amended marks an archive that was written in several passes. An older mover that cannot restore such an archive rejects this field as
 	// unknown before it changes anything.
 	Amended bool `json:"amended,omitempty"`
+	// Patched is set if the file is a delta against the order's base. An older mover rejects this field too.
+	Patched *delta.Result `json:"patched,omitempty"`
+}
+
+// DownloadOf returns the Download for a file of a bundle.
+func DownloadOf(a bundle.Artifact, url string, fileKey []byte) *Download {
+	d := &Download{URL: url, FileKey: fileKey, Size: a.Size, SHA256: a.SHA256, Amended: a.Amended}
+	if a.IsDelta() {
+		d.Patched = new(a.Patched())
+	}
+	return d
 }
 
 // Marshal returns the order as compressed JSON, which fits into a Secret with any number of parts.
@@ -148,7 +163,7 @@ func (o Order) validate() error {
 			return errors.New("the mover's instructions have no upload")
 		}
 	case Restore, Fit:
-		if o.Download == nil {
+		if o.Download == nil || o.Download.Patched != nil && (o.Base == nil || o.Base.Patched != nil) {
 			return errors.New("the mover's instructions have no download")
 		}
 	case Reach:

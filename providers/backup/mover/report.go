@@ -21,9 +21,10 @@ const (
 	BundleDamaged    = string(bundle.BundleDamaged)
 	InvalidOrder     = "InvalidOrder"
 	DoesNotFit       = "DoesNotFit"
+	DatabaseLocked   = "DatabaseLocked"
 )
 
-var reasons = []string{"", StoreUnreachable, StoreRefused, TooLarge, LoginFailed, CommandFailed, BundleDamaged, InvalidOrder, DoesNotFit}
+var reasons = []string{"", StoreUnreachable, StoreRefused, TooLarge, LoginFailed, CommandFailed, BundleDamaged, InvalidOrder, DoesNotFit, DatabaseLocked}
 
 // maxMessage keeps a report within the 4096 bytes of a termination message, however JSON escapes it.
 const maxMessage = 600
@@ -43,9 +44,11 @@ type Report struct {
 	Changed bool `json:"changed,omitempty"`
 	// Damaged is true if the database server's existing data caused the failure, so a retry with empty volumes may succeed.
 	Damaged bool `json:"damaged,omitempty"`
+	// Incomplete is true if a restore has loaded everything except the statements that Message lists.
+	Incomplete bool `json:"incomplete,omitempty"`
 	// Stage is the dump's progress with respect to the pause.
 	Stage Stage `json:"stage,omitempty"`
-	// Volume describes the finished dump of a volume with [Passes].
+	// Volume describes the finished dump of an order with [Passes].
 	Volume VolumeReport `json:"volume,omitzero"`
 	// OwnersLost is true if a restore could not set the ownership of files.
 	OwnersLost bool `json:"ownersLost,omitempty"`
@@ -67,12 +70,14 @@ const (
 	Fixed Stage = "Fixed"
 )
 
-// A VolumeReport describes the archive that was created from a volume.
+// A VolumeReport describes the artifact that was created from a volume or a database.
 type VolumeReport struct {
 	// Difference is true if the archive is incremental, and needs the full copy that the order named. Amended is true if the archive was
 	// written in several passes.
 	Difference bool `json:"difference,omitempty"`
 	Amended    bool `json:"amended,omitempty"`
+	// PatchedSHA256 is set if the artifact is a delta against that full copy. It is the digest of the data that the delta encodes.
+	PatchedSHA256 string `json:"patchedSha256,omitempty"`
 	// WholeDataSize is about the size of a full copy in one pass, before compression.
 	WholeDataSize int64 `json:"wholeDataSize,omitempty"`
 	// Index describes the uploaded index file. It is zero if no index was uploaded.
@@ -87,7 +92,7 @@ type File struct {
 }
 
 func (v VolumeReport) valid() bool {
-	return min(v.WholeDataSize, v.Index.DataSize, v.Index.Size) >= 0 && len(v.Index.SHA256) <= 64
+	return min(v.WholeDataSize, v.Index.DataSize, v.Index.Size) >= 0 && max(len(v.Index.SHA256), len(v.PatchedSHA256)) <= 64
 }
 
 // ParseReport parses the last line of a backup pod's output. The environment's owners can forge that output, so ParseReport enforces limits

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/volumearchive"
 )
 
@@ -60,6 +59,9 @@ func (u *Mover) dumpVolume(ctx context.Context, b bucket) error {
 	if o.Ahead && (u.volume.Difference || !tracks) {
 		return nil
 	}
+	if o.Ahead {
+		p.KeepBusyFiles()
+	}
 	err := u.dump(ctx, b, func(ctx context.Context, w io.Writer) error {
 		if err := u.passes(ctx, b, p, w, tracks); err != nil {
 			return err
@@ -73,30 +75,30 @@ func (u *Mover) dumpVolume(ctx context.Context, b bucket) error {
 	if u.volume.Difference || !tracks || o.Index == nil {
 		return nil
 	}
-	var size, dataSize counter
-	digest, err := u.upload(ctx, b, *o.Index, o.IndexKey, &size, func(w io.Writer) error { return p.Index().Write(io.MultiWriter(w, &dataSize)) })
-	u.volume.Index = File{DataSize: dataSize.Load(), Size: size.Load(), SHA256: digest}
-	return err
+	if !p.HasLargeFiles() { // Small files are always stored whole.
+		u.signature = nil
+	}
+	return u.uploadIndex(ctx, b, p.Index())
 }
 
-// chooseBase switches the archive to an incremental copy, if that is possible and worthwhile.
+// chooseBase switches the archive to an incremental copy, if that is possible and worthwhile. The archive is a delta only if a large file
+// has changed, because a delta makes a restore read the base twice.
 func (u *Mover) chooseBase(ctx context.Context, b bucket, p *volumearchive.Packer) error {
-	d := u.Order.Passes.Since
-	file := &download{open: func(offset int64) (io.ReadCloser, error) { return b.get(ctx, d.URL, offset, d.Size) }}
-	defer file.release()
-	var index *volumearchive.Index
-	plain, err := bundle.Decrypt(file, d.FileKey, d.Size, d.SHA256)
-	if err == nil {
-		index, err = volumearchive.ReadIndex(plain, d.Size)
+	earlier, insist := u.readIndex(ctx, b), u.Order.Passes.Insist
+	if earlier.files == nil {
+		return context.Cause(ctx)
 	}
-	if err != nil {
-		return context.Cause(ctx) // Fall back to a full copy if the index is unreadable.
+	var changes volumearchive.Changes
+	var err error
+	if !insist || earlier.chunks != nil {
+		changes, err = p.Compare(ctx, earlier.files)
 	}
-	if u.volume.Difference = u.Order.Passes.Insist; !u.volume.Difference {
-		u.volume.Difference, err = p.Worthwhile(ctx, index)
-	}
+	u.volume.Difference = insist || changes.Worthwhile(earlier.chunks != nil)
 	if u.volume.Difference {
-		p.Since(index)
+		p.Since(earlier.files)
+	}
+	if u.volume.Difference && changes.InLargeFiles() {
+		u.base = earlier.chunks
 	}
 	return err
 }
@@ -107,7 +109,7 @@ func (u *Mover) passes(ctx context.Context, b bucket, p *volumearchive.Packer, w
 	if tracks && (o.Ahead || o.Signal != "") {
 		began := time.Now()
 		_, err := p.Pass(ctx, w, volumearchive.Live)
-		if err == nil && time.Since(began) > catchUp {
+		if err == nil && (p.AwaitPostponed(ctx) || time.Since(began) > catchUp) {
 			_, err = p.Pass(ctx, w, volumearchive.Live)
 		}
 		if err != nil || o.Ahead {

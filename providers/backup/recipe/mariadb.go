@@ -20,7 +20,8 @@ type mariaDB struct {
 	// program is the client binary, and accounts is the table of users.
 	program, accounts string
 	// kept lists the users that the image and the chart log in with. A restore does not change their passwords.
-	kept []string
+	kept   []string
+	failed *failures
 }
 
 func newMariaDB(t Target) mariaDB {
@@ -28,7 +29,7 @@ func newMariaDB(t Target) mariaDB {
 	user := cmp.Or(t.setting("MARIADB_ROOT_USER"), "root")
 	return mariaDB{
 		target:  t.with("MYSQL_PWD=" + t.setting("MARIADB_ROOT_PASSWORD", "MYSQL_ROOT_PASSWORD", "MYSQL_PWD")),
-		program: "mariadb", accounts: "mysql.global_priv",
+		program: "mariadb", accounts: "mysql.global_priv", failed: &failures{},
 		connection: []string{
 			"--no-defaults", "--protocol=tcp", "--host=" + host, "--port=" + port, "--user=" + user,
 			"--default-character-set=utf8mb4", "--max-allowed-packet=1G",
@@ -123,25 +124,29 @@ func (m mariaDB) Restore(ctx context.Context, r io.Reader) error {
 	if err != nil {
 		return err
 	}
-	if err := dump.open("databases.sql"); err != nil {
+	databases, err := openDatabases(dump)
+	if err != nil {
 		return err
 	}
 	if err := m.empty(ctx, dropAccount); err != nil {
 		return damagedError{fmt.Errorf("cannot drop the old databases and users: %w", err)}
 	}
 	// Restore the tables, then the users and grants, then the views. Grants need their tables, and views need the grants of their definers.
-	tables := newBeforeViews(dump)
-	if err := m.load(ctx, tables); err != nil {
+	if err := m.loadTables(ctx, databases); err != nil {
 		return fmt.Errorf("the old databases were dropped, and the restored databases are incomplete: %w", err)
 	}
 	users = rootProxy.ReplaceAllString(grantedPassword.ReplaceAllString(users, "$1"), "")
-	if _, err := m.sql(ctx, tolerateStaleGrants(users)); err != nil {
+	if err := m.load(ctx, "the users", strings.NewReader(tolerateStaleGrants(users))); err != nil {
 		return fmt.Errorf("the tables are restored, but users and views are incomplete: %w", err)
 	}
-	if err := m.target.run(ctx, tables.views(), nil, m.client()...); err != nil {
-		return fmt.Errorf("tables and users are restored, but the views are incomplete: %w", err)
+	return m.loadViews(ctx, databases)
+}
+
+func openDatabases(dump *sections) (*sqlScript, error) {
+	if err := dump.open("databases.sql"); err != nil {
+		return nil, err
 	}
-	return nil
+	return openScript(dump)
 }
 
 const dropAccount = `IF(JSON_VALUE(priv, '$.is_role') IN ('1', 'true'),
@@ -169,14 +174,32 @@ func (m mariaDB) empty(ctx context.Context, drop string) error {
 	return err
 }
 
-// load runs the dump with the server's max_allowed_packet temporarily raised, because a row that fit when it was written is twice as long
-// in a dump.
-func (m mariaDB) load(ctx context.Context, dump io.Reader) error {
+// load runs a script, and records the statements that fail.
+func (m mariaDB) load(ctx context.Context, part string, script io.Reader) error {
+	failed, err := m.failed.load(ctx, m.target, part, script, append(m.client(), "--force")...)
+	if failed && exited(err) {
+		return nil
+	}
+	return err
+}
+
+// loadViews is the last step of a restore. It returns the failures of all steps.
+func (m mariaDB) loadViews(ctx context.Context, databases *sqlScript) error {
+	err := databases.eachDatabase(func(name string, statements io.Reader) error { return m.load(ctx, "the views of "+name, statements) })
+	if err != nil {
+		return fmt.Errorf("tables and users are restored, but the views are incomplete: %w", err)
+	}
+	return m.failed.err()
+}
+
+// loadTables loads the tables with the server's max_allowed_packet temporarily raised, because a row that fit when it was written is twice
+// as long in a dump.
+func (m mariaDB) loadTables(ctx context.Context, databases *sqlScript) error {
 	limit, err := m.sql(ctx, "SELECT @@global.max_allowed_packet; SET GLOBAL max_allowed_packet = 1073741824")
 	if err != nil {
 		return err
 	}
-	loaded := m.target.run(ctx, dump, nil, m.client()...)
+	loaded := databases.eachDatabase(func(name string, statements io.Reader) error { return m.load(ctx, "database "+name, statements) })
 	_, err = m.sql(context.WithoutCancel(ctx), "SET GLOBAL max_allowed_packet = "+strings.Join(limit, ""))
 	return cmp.Or(loaded, err)
 }

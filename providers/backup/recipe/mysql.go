@@ -110,7 +110,8 @@ func (m mySQL) Restore(ctx context.Context, r io.Reader) error {
 	if err != nil {
 		return err
 	}
-	if err := dump.open("databases.sql"); err != nil {
+	databases, err := openDatabases(dump)
+	if err != nil {
 		return err
 	}
 	if err := m.empty(ctx, "CONCAT('DROP USER ', "+account+")"); err != nil {
@@ -118,36 +119,40 @@ func (m mySQL) Restore(ctx context.Context, r io.Reader) error {
 	}
 	// Restore the users, then the tables, then the grants, then the views. Routines need their definers, grants need their tables, and
 	// views need the grants of their definers.
-	if _, err := m.sql(ctx, plainQuotes+users); err != nil {
+	if err := m.load(ctx, "the users", strings.NewReader(plainQuotes+users)); err != nil {
 		return fmt.Errorf("the old databases were dropped, but the users cannot be restored: %w", err)
 	}
-	tables := newBeforeViews(dump)
-	if err := m.load(ctx, tables); err != nil {
+	if err := m.loadTables(ctx, databases); err != nil {
 		return fmt.Errorf("the old databases were dropped, and the restored databases are incomplete: %w", err)
 	}
 	if err := m.grant(ctx, grants); err != nil {
 		return fmt.Errorf("the tables are restored, but grants and views are incomplete: %w", err)
 	}
-	if err := m.target.run(ctx, tables.views(), nil, m.client()...); err != nil {
-		return fmt.Errorf("tables and users are restored, but the views are incomplete: %w", err)
-	}
-	return nil
+	return m.loadViews(ctx, databases)
 }
 
 // staleGrant matches the errors for an unknown column, table or routine.
 var staleGrant = regexp.MustCompile(`ERROR (1054|1146|1305)\b`)
 
 // grant runs the GRANT statements, and skips those on objects that no longer exist. The server retains such grants after a DROP, but cannot
-// recreate them. MySQL has no error handlers outside routines, so if the script fails on such a grant, its statements are sent one by one.
+// recreate them. MySQL has no error handlers outside routines, so if the script fails, its statements are sent one by one.
 func (m mySQL) grant(ctx context.Context, grants string) error {
 	_, err := m.sql(ctx, plainQuotes+grants)
-	if err == nil || !staleGrant.MatchString(err.Error()) {
+	if !exited(err) {
 		return err
 	}
+	var failed []error
 	for _, statement := range lines(tableGrant.ReplaceAllStringFunc(grants, splitGrant)) {
-		if _, err := m.sql(ctx, plainQuotes+statement); err != nil && !staleGrant.MatchString(err.Error()) {
+		switch _, err := m.sql(ctx, plainQuotes+statement); {
+		case err == nil, staleGrant.MatchString(err.Error()):
+		case exited(err):
+			failed = append(failed, err)
+		default:
 			return err
 		}
+	}
+	if len(failed) > 0 {
+		m.failed.add(fmt.Sprintf("in the grants, %d statements failed", len(failed)), failed[0].Error())
 	}
 	return nil
 }

@@ -26,8 +26,7 @@ type postgres struct {
 	// chartUser is the role that the Helm chart configures. A restore changes neither its password nor that of the role that the recipe
 	// logs in as.
 	chartUser string
-	// skipped holds the first error of each database whose restore continued after errors.
-	skipped []string
+	failed    failures
 }
 
 // restoreOptions ensure that a dump loads on a server that could hold the original data. Parallel index builds are disabled, because they
@@ -48,6 +47,7 @@ func newPostgres(t Target) *postgres {
 	}
 	return &postgres{chartUser: chartUser, target: t.without("PGCLIENTENCODING", "PGHOSTADDR", "PGSERVICE").with(
 		"PGHOST="+host, "PGPORT="+port, "PGUSER="+user, "PGPASSWORD="+password, "PGCONNECT_TIMEOUT=20", "LC_ALL=C",
+		"PGAPPNAME="+applicationName,
 		"PGOPTIONS=-c default_transaction_read_only=off -c statement_timeout=0 -c client_min_messages=error"+restoreOptions,
 	)}
 }
@@ -166,9 +166,17 @@ func (p *postgres) Restore(ctx context.Context, r io.Reader) error {
 	if err != nil {
 		return damagedError{err}
 	}
-	if _, err := p.sql(ctx, scratchDatabase, keepingLogins(roles, kept)); err != nil {
+	script := strings.NewReader(keepingLogins(roles, kept))
+	if _, err := p.failed.load(ctx, p.in(scratchDatabase), "the roles", script, "psql", "--no-psqlrc", "--no-password", "--quiet"); err != nil {
 		return fmt.Errorf("the old databases were dropped, but the roles cannot be restored: %w", err)
 	}
+	return p.loadAll(ctx, names, dump)
+}
+
+// loadAll restores every database that can be restored, and then fails if any statement has failed. With the option errors: skip, it fails
+// only if a database could not be loaded to its end.
+func (p *postgres) loadAll(ctx context.Context, names []string, dump *sections) error {
+	var loaded []string
 	stop := p.keepLogShort(ctx)
 	defer stop()
 	for i, name := range names {
@@ -176,13 +184,28 @@ func (p *postgres) Restore(ctx context.Context, r io.Reader) error {
 		if err == nil {
 			err = p.load(ctx, name, dump)
 		}
-		if err != nil {
-			return fmt.Errorf("the old databases were dropped, %d of %d are restored, and %q failed: %w", i, len(names), name, err)
+		switch {
+		case err == nil:
+			loaded = append(loaded, name)
+		case exited(err):
+			p.failed.add(fmt.Sprintf("database %q is missing or incomplete", name), err.Error())
+		default:
+			return fmt.Errorf("the old databases were dropped, %d of %d are restored, and %q failed: %w", len(loaded), len(names), name, err)
 		}
 	}
 	stop()
-	_, err = p.sql(ctx, names[0], `DROP DATABASE :"scratch" WITH (FORCE)`)
-	return err
+	if len(loaded) == 0 {
+		return fmt.Errorf("the old databases were dropped, and none could be restored: %s", &p.failed)
+	}
+	_, err := p.sql(ctx, loaded[0], `DROP DATABASE :"scratch" WITH (FORCE)`)
+	switch failed := p.failed.err(); {
+	case failed == nil, len(loaded) == len(names) && p.target.Store.Options["errors"] == "skip":
+		return err
+	case len(loaded) == len(names):
+		return fmt.Errorf(`%w; to accept such errors, set the store's option "errors: skip"`, failed)
+	default:
+		return failed
+	}
 }
 
 // empty drops all databases except the scratch database, drops the roles that can be dropped, and returns the remaining roles.
@@ -200,22 +223,12 @@ func (p *postgres) empty(ctx context.Context) ([]string, error) {
 	return kept, nil
 }
 
-// load restores one database. With the option errors: skip, it continues after a failed statement and records the failure.
+// load restores one database. It records failed statements, and returns an error only if pg_restore did not reach the end of the dump.
 func (p *postgres) load(ctx context.Context, name string, dump io.Reader) error {
-	command := []string{"pg_restore", "--no-password", "--create", "--no-tablespaces", "--dbname=" + scratchDatabase}
-	if p.target.Store.Options["errors"] != "skip" {
-		err := p.target.run(ctx, dump, nil, append(command, "--exit-on-error")...)
-		if _, exited := errors.AsType[exitError](err); exited {
-			return fmt.Errorf(`%w; to restore everything else, set the store's option "errors: skip"`, err)
-		}
-		return err
-	}
-	err := p.target.run(ctx, dump, nil, command...)
-	if exit, ok := errors.AsType[exitError](err); ok {
-		if _, count, finished := strings.Cut(exit.last, "errors ignored on restore: "); finished {
-			p.skipped = append(p.skipped, fmt.Sprintf("in database %q, %.10s statements failed and were skipped; the first error was %v", name, count, err))
-			return nil
-		}
+	failed, err := p.failed.load(ctx, p.target, fmt.Sprintf("database %q", name), dump,
+		"pg_restore", "--no-password", "--create", "--no-tablespaces", "--dbname="+scratchDatabase)
+	if exit, ok := errors.AsType[exitError](err); ok && failed && strings.Contains(exit.last, "errors ignored on restore: ") {
+		return nil
 	}
 	return err
 }
@@ -240,7 +253,7 @@ func (p *postgres) keepLogShort(ctx context.Context) (stop func()) {
 }
 
 // Note returns a description of the statements that failed and were skipped during the restore.
-func (p *postgres) Note() string { return strings.Join(p.skipped, "; ") }
+func (p *postgres) Note() string { return p.failed.String() }
 
 // dropSubscriptions drops the subscriptions of the current database. It leaves their replication slots on the publishers, which may be
 // unreachable.

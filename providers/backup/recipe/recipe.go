@@ -26,6 +26,9 @@ var ErrDamaged = errors.New("the server's data is damaged")
 // ErrUnfit indicates that the component's version cannot restore a dump.
 var ErrUnfit = errors.New("the dump is incompatible")
 
+// ErrIncomplete indicates that a restore has loaded all of a dump, except for the statements that the error lists.
+var ErrIncomplete = errors.New("the dump was loaded with errors")
+
 // A damagedError matches [ErrDamaged], but has the message of its cause.
 type damagedError struct{ error }
 
@@ -61,6 +64,12 @@ type Inspector interface {
 	Fits(ctx context.Context, r io.Reader) error
 }
 
+// A LockWatcher is a recipe whose dump takes locks.
+type LockWatcher interface {
+	// AwaitedLock names the table whose lock Dump is waiting for, or returns "". It is called while Dump is running.
+	AwaitedLock(ctx context.Context) (string, error)
+}
+
 // A Noter is a recipe that can return a note about a successful restore.
 type Noter interface {
 	Note() string
@@ -77,6 +86,9 @@ type Target struct {
 	Env []string
 	// Fixed is called once later writes can no longer affect a dump, even though the dump is still running. Optional.
 	Fixed func()
+
+	// stderr receives a copy of each command's stderr. Optional.
+	stderr io.Writer
 }
 
 // For returns the recipe of a store.

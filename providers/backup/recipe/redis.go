@@ -269,10 +269,11 @@ func (r redis) Restore(ctx context.Context, in io.Reader) error {
 		if err := c.empty(); err != nil {
 			return fmt.Errorf("cannot delete the old keys: %w", err)
 		}
-		if err := c.load(dump); err != nil {
+		err := c.load(dump)
+		if err != nil && !errors.Is(err, ErrIncomplete) {
 			return fmt.Errorf("the old keys were deleted, and the restored keys are incomplete: %w", err)
 		}
-		return nil
+		return err
 	})
 }
 
@@ -322,11 +323,7 @@ func (c *redisConn) empty() error {
 func (c *redisConn) load(dump respReader) error {
 	end, answered := rand.Text(), make(chan error, 1)
 	go func() {
-		reply, err := c.text()
-		for err == nil && reply != end {
-			reply, err = c.text()
-		}
-		answered <- unexpected(err)
+		answered <- c.readReplies(end)
 		c.close() // After an error reply, this also stops the sender.
 	}()
 	var err error
@@ -344,4 +341,24 @@ func (c *redisConn) load(dump respReader) error {
 		return refused
 	}
 	return err
+}
+
+// readReplies reads the replies of a load, up to the given last reply. It continues after a value that the server cannot parse, such as a
+// value of a module that is not loaded.
+func (c *redisConn) readReplies(last string) error {
+	var unparsed int
+	var first error
+	for {
+		switch reply, err := c.text(); {
+		case refusedWith(err, "ERR Bad data format"):
+			unparsed++
+			first = cmp.Or(first, err)
+		case err != nil:
+			return unexpected(err)
+		case reply == last && unparsed > 0:
+			return fmt.Errorf("%w: %d keys are missing; the first error was %w", ErrIncomplete, unparsed, first)
+		case reply == last:
+			return nil
+		}
+	}
 }

@@ -23,6 +23,9 @@ func (t Target) run(ctx context.Context, in io.Reader, out io.Writer, command ..
 	cmd := exec.CommandContext(ctx, program, command[1:]...) //nolint:gosec // Runs with the declaring component's permissions.
 	said := &stderrcause.Writer{}
 	cmd.Env, cmd.Stdout, cmd.Stderr = append([]string{}, t.Env...), out, said
+	if t.stderr != nil {
+		cmd.Stderr = io.MultiWriter(said, t.stderr)
+	}
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }
 	input := &guardedInput{r: in, kill: cmd.Cancel}

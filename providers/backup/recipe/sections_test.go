@@ -32,19 +32,24 @@ func FuzzSections(f *testing.F) {
 	})
 }
 
-// FuzzBeforeViews checks that the part of a script before the views and the part with the views together contain the whole script.
-func FuzzBeforeViews(f *testing.F) {
-	const heading = "-- Current Database: `a`\n"
-	f.Add("SET x;\n" + heading + "tables\n" + heading + "views")
-	f.Add(heading + "no views")
-	f.Fuzz(func(t *testing.T, script string) {
-		v := newBeforeViews(strings.NewReader(script))
-		tables, err := io.ReadAll(iotest.OneByteReader(v))
+// FuzzSQLScript checks that the databases' parts of a script together contain the whole script.
+func FuzzSQLScript(f *testing.F) {
+	const a, b = "-- Current Database: `a`\n", "-- Current Database: `b`\n"
+	f.Add("SET x;\n" + a + "tables\n" + b + "more\n" + a + "views\n" + b)
+	f.Add(a + "no views")
+	f.Fuzz(func(t *testing.T, text string) {
+		script, err := openScript(strings.NewReader(text))
 		check(t, err)
-		views, err := io.ReadAll(v.views())
-		check(t, err)
-		if string(tables)+string(views[len(v.preamble):]) != script {
-			t.Errorf("got %q and %q", tables, views)
+		joined := string(script.preamble)
+		for script.heading != "" {
+			check(t, script.eachDatabase(func(_ string, statements io.Reader) error {
+				part, err := io.ReadAll(iotest.OneByteReader(statements))
+				joined += string(part[len(script.preamble):])
+				return err
+			}))
+		}
+		if joined != text {
+			t.Errorf("got %q", joined)
 		}
 	})
 }

@@ -2,6 +2,7 @@ package transfer
 
 import (
 	"bytes"
+	"compress/gzip"
 	"fmt"
 	"maps"
 	"math/rand/v2"
@@ -364,7 +365,9 @@ func (l *life) contents(id string) map[string]string {
 		if a.Kind != catalog.SecretsKind {
 			plain, err := b.ReadArtifact(l.Context(), a)
 			l.must(err)
-			have[a.Component] = l.unpack(bytes.NewReader(plain))
+			archive, err := gzip.NewReader(bytes.NewReader(plain))
+			l.must(err)
+			have[a.Component] = l.unpack(archive)
 		}
 	}
 	return have

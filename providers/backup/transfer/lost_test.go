@@ -2,6 +2,7 @@ package transfer
 
 import (
 	"bytes"
+	"compress/gzip"
 	"slices"
 	"strings"
 	"testing"
@@ -139,7 +140,9 @@ func (w *world) wantBundle(id, text string) {
 		if a.Kind == catalog.SecretsKind {
 			have = append(have, a.Name)
 		} else {
-			have = append(have, w.unpack(bytes.NewReader(plain)))
+			archive, err := gzip.NewReader(bytes.NewReader(plain))
+			w.must(err)
+			have = append(have, w.unpack(archive))
 		}
 	}
 	if diff := cmp.Diff([]string{text, text, "claim", "charts"}, have); diff != "" {

@@ -24,6 +24,7 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/bundle"
+	"github.com/steading-dev/steading/providers/backup/delta"
 	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/providers/internal/chartsecrets"
 	"github.com/steading-dev/steading/providers/internal/datastores"
@@ -44,6 +45,8 @@ type fakeRuntime struct {
 	// fails holds the reports of failing steps, and stalls names a step that never finishes.
 	fails  map[string]mover.Report
 	stalls string
+	// deltas is true if dumps are stored as deltas. Otherwise the mover ignores their indexes, like a mover before v0.7.0.
+	deltas bool
 
 	// further lists additional stores, and url is the environment's URL.
 	further []runtimev1.FoundStore
@@ -249,29 +252,73 @@ func (w *world) carryOut(o mover.Order, store *runtimev1.StoreReference) mover.R
 	report := mover.Report{Done: true}
 	switch o.Action {
 	case mover.Dump:
-		file := w.upload(o.Upload, o.Key, o.Recipients, backupdestination.Archive(w.T, w.runtime.data[store.Component]))
-		report.DataSize, report.Size, report.SHA256 = file.DataSize, file.Size, file.SHA256
-		report.Volume.Difference = o.Passes != nil && o.Passes.Since != nil
-		if p := o.Passes; p != nil && p.Index != nil && p.Since == nil {
-			report.Volume.Index = w.upload(p.Index, p.IndexKey, o.Recipients, backupdestination.Archive(w.T, "an index"))
-		}
+		report = w.dump(o, store)
 	case mover.Restore:
-		d := o.Download
-		plain, err := bundle.Decrypt(bytes.NewReader(w.send(http.MethodGet, d.URL, nil)), d.FileKey, d.Size, d.SHA256)
-		w.must(err)
-		w.runtime.data[store.Component] = w.unpack(plain)
+		content, err := w.download(o.Download)
+		if err != nil {
+			return mover.Report{Reason: mover.BundleDamaged, Message: err.Error()}
+		}
+		if want := o.Download.Patched; want != nil {
+			_, err := w.download(o.Base)
+			w.must(err)
+			content = delta.Patch(content, nil, *want)
+		}
+		w.runtime.data[store.Component] = w.unpack(content)
 	default:
 	}
 	return report
 }
 
-// unpack returns the name of the one file in an archive.
-func (w *world) unpack(file io.Reader) string {
+func (w *world) dump(o mover.Order, store *runtimev1.StoreReference) mover.Report {
 	w.Helper()
-	archive, err := gzip.NewReader(file)
+	report, archive := mover.Report{Done: true}, backupdestination.Archive(w.T, w.runtime.data[store.Component])
+	report.DataSize = int64(len(archive))
+	switch p, volume := o.Passes, store.Kind == datastores.Volume; {
+	case p == nil, !volume && !w.runtime.deltas:
+	case p.Since != nil && !volume:
+		archive, report = w.encodeDelta(archive)
+	case p.Since != nil:
+		report.Volume.Difference = true
+	case p.Index != nil:
+		report.Volume.Index = w.upload(p.Index, p.IndexKey, o.Recipients, backupdestination.Archive(w.T, "an index"))
+	}
+	file := w.upload(o.Upload, o.Key, o.Recipients, archive)
+	report.Size, report.SHA256 = file.Size, file.SHA256
+	return report
+}
+
+// encodeDelta returns a delta without copies. Unlike the archive, it is compressed, so that it is much smaller than its base.
+func (w *world) encodeDelta(archive []byte) ([]byte, mover.Report) {
+	w.Helper()
+	r, err := gzip.NewReader(bytes.NewReader(archive))
 	w.must(err)
+	data, err := io.ReadAll(r)
+	w.must(err)
+	var file bytes.Buffer
+	compressed := gzip.NewWriter(&file)
+	digest, err := delta.Encode(compressed, &delta.Base{}, bytes.NewReader(data))
+	w.must(cmp.Or(err, compressed.Close()))
+	return file.Bytes(), mover.Report{Done: true, DataSize: int64(len(data)), Volume: mover.VolumeReport{Difference: true, PatchedSHA256: digest}}
+}
+
+// download returns the decompressed content of a file, or an error if the file is damaged.
+func (w *world) download(d *mover.Download) (io.Reader, error) {
+	plain, err := bundle.Decrypt(bytes.NewReader(w.send(http.MethodGet, d.URL, nil)), d.FileKey, d.Size, d.SHA256)
+	if err != nil {
+		return nil, err
+	}
+	file, err := io.ReadAll(plain)
+	if err != nil {
+		return nil, err
+	}
+	return gzip.NewReader(bytes.NewReader(file))
+}
+
+// unpack returns the name of the one file in an archive.
+func (w *world) unpack(archive io.Reader) string {
+	w.Helper()
 	members := tar.NewReader(archive)
-	_, err = members.Next() // Skip the top folder.
+	_, err := members.Next() // Skip the top folder.
 	w.must(err)
 	member, err := members.Next()
 	w.must(err)

@@ -15,8 +15,14 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// largeFile is the size above which a live pass skips a file that is still being written.
-const largeFile = 1 << 20
+const (
+	// largeFile is the size above which a live pass skips a file that is still being written.
+	largeFile = 1 << 20
+	// A file larger than hugeFile, such as a database, counts as being written for busyPeriod after each change. Live passes copy it at most
+	// once, because every copy but the last is wasted.
+	hugeFile   = 16 << 20
+	busyPeriod = 5 * time.Second
+)
 
 // errReplaced indicates that an entry has been replaced since its folder was listed.
 var errReplaced = errors.New("the file was replaced")
@@ -60,9 +66,9 @@ type walk struct {
 	buffer, header []byte
 	protecting     time.Duration
 
-	marks           []mark
-	weight, changed int64
-	wrote           bool
+	marks                         []mark
+	weight, changed, changedLarge int64
+	wrote                         bool
 }
 
 func (w *walk) run() error {
@@ -86,7 +92,11 @@ func (w *walk) count(weight int64, same bool) error {
 	if w.weight += weight; same {
 		return nil
 	}
-	if w.changed += weight; w.hasty {
+	if weight > largeFile {
+		w.changedLarge += weight
+	}
+	w.changed += weight
+	if w.hasty {
 		return errChanged
 	}
 	return nil
@@ -279,13 +289,19 @@ func (w *walk) file(parent int, base, name string) error {
 	if err := unix.Fstat(fd, stat); err != nil {
 		return err
 	}
-	sure := w.settled(stat)
+	sure, postpones := w.settled(stat), w.mode == Live && (!w.keepBusy || w.passes > 0)
 	switch {
 	case kindOf(stat) != unix.S_IFREG:
 		return errReplaced
-	case !sure && w.mode == Live && stat.Size > largeFile:
+	case postpones && stat.Size > hugeFile && !w.huge[stat.Ino] && !settled(stat, busyPeriod):
+		w.postponedAt = time.Now()
 		return nil
+	case postpones && stat.Size > largeFile && (!sure || w.huge[stat.Ino]):
+		return nil
+	case stat.Size > hugeFile:
+		w.huge[stat.Ino] = true
 	}
+	w.hasLarge = w.hasLarge || weightOf(stat) > largeFile
 	sure = sure && w.protect(fd)
 	entry := member{kind: tar.TypeReg, name: "./" + name, stat: stat, size: stat.Size}
 	if err := entry.recordXattrs(fd, w.buffer); err != nil {

@@ -30,24 +30,69 @@ type Packer struct {
 	// known is the index of the passes so far, applied on top of the base. It is nil before the first pass of a full archive.
 	known *Index
 	// passes counts the passes that wrote something.
-	passes int
+	passes   int
+	hasLarge bool
+	keepBusy bool
+	// huge holds the inode numbers of the huge files that were written. postponedAt is when a huge file was last skipped.
+	huge        map[uint64]bool
+	postponedAt time.Time
 }
 
 // NewPacker returns a Packer for a full archive. An exclude pattern with a slash is matched against the path from the root, and any other
 // pattern against the base name.
 func NewPacker(dir string, exclude []string) *Packer {
-	return &Packer{dir: dir, exclude: exclude, tracks: Tracks(dir)}
+	return &Packer{dir: dir, exclude: exclude, tracks: Tracks(dir), huge: map[uint64]bool{}}
 }
 
 // Since makes the archive incremental against the archive that base describes. It must be called before the first pass.
 func (p *Packer) Since(base *Index) { p.known = base }
 
-// Worthwhile reports whether an incremental archive is the better choice: at least half of the base is unchanged, and the new data is at
-// most half the size of the base.
-func (p *Packer) Worthwhile(ctx context.Context, base *Index) (bool, error) {
+// KeepBusyFiles makes the first pass also copy the files that are being written. Those copies may be inconsistent, but a later archive that
+// replaces them can be stored as a small delta.
+func (p *Packer) KeepBusyFiles() { p.keepBusy = true }
+
+// Changes describes how a volume differs from an earlier archive. All sizes are approximate, and in bytes.
+type Changes struct {
+	// base and now are the sizes of the earlier archive, and of a new full archive.
+	base, now int64
+	// changed is the size of the new and modified entries, and large is the part of it that is in large files.
+	changed, large int64
+}
+
+// Compare scans the volume for changes since the archive that base describes.
+func (p *Packer) Compare(ctx context.Context, base *Index) (Changes, error) {
 	w := p.walk(ctx, base)
 	err := w.run()
-	return w.changed <= base.weight/2 && w.weight-w.changed >= base.weight/2, err
+	return Changes{base: base.weight, now: w.weight, changed: w.changed, large: w.changedLarge}, err
+}
+
+// InLargeFiles reports whether any large file is new or modified.
+func (c Changes) InLargeFiles() bool { return c.large > 0 }
+
+// Worthwhile reports whether an incremental archive is the better choice: at least half of the base is unchanged, and the new data is at
+// most half the size of the base. If the archive is stored as a delta, large files are assumed to be mostly unchanged.
+func (c Changes) Worthwhile(asDelta bool) bool {
+	changed := c.changed
+	if asDelta {
+		changed -= c.large
+	}
+	return changed <= c.base/2 && c.now-changed >= c.base/2 && c.now <= 2*c.base
+}
+
+// HasLargeFiles reports whether the passes so far have written a large file.
+func (p *Packer) HasLargeFiles() bool { return p.hasLarge }
+
+// AwaitPostponed waits until the huge files that a [Live] pass has skipped can be copied, unless they were modified again. It reports
+// whether there are such files.
+func (p *Packer) AwaitPostponed(ctx context.Context) bool {
+	if p.postponedAt.IsZero() {
+		return false
+	}
+	select {
+	case <-ctx.Done():
+	case <-time.After(time.Until(p.postponedAt.Add(busyPeriod + grain))):
+	}
+	return true
 }
 
 // Pass writes the changes since the last pass, and returns their approximate size in bytes. Zero means that the archive matches the volume

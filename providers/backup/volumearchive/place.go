@@ -8,6 +8,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"golang.org/x/sys/unix"
@@ -33,22 +34,47 @@ func RestorePath(ctx context.Context, dir, name string, overwrite bool, layers .
 	if err != nil {
 		return "", result, err
 	}
-	switch missing, err := firstMissing(root, name); {
-	case err != nil:
-		return "", result, err
-	case missing != "":
-		return "", result, root.Rename(path.Join(staging, missing), missing)
-	case overwrite:
-		return "", result, replace(root, name)
+	suffix, err = place(root, name, overwrite)
+	return suffix, result, err
+}
+
+// place moves a staged path to its destination, and returns the suffix that it has added to the name.
+func place(root *os.Root, name string, overwrite bool) (suffix string, _ error) {
+	missing, err := firstMissing(root, name)
+	if err != nil {
+		return "", err
 	}
-	for n := 1; ; n++ {
-		if suffix = ".restored"; n > 1 {
+	if missing != "" && missing != name {
+		return "", root.Rename(path.Join(staging, missing), missing)
+	}
+	var logs []string
+	if isSQLite(root, path.Join(staging, name)) {
+		logs = sqliteLogs
+	}
+	if overwrite {
+		if err := replace(root, name); err != nil {
+			return "", err
+		}
+		return "", moveLogs(root, name, name, logs)
+	}
+	for n := 1; exists(root, name+suffix, logs); n++ {
+		suffix = ".restored"
+		if n > 1 {
 			suffix = fmt.Sprint(suffix, "-", n)
 		}
-		if _, err := root.Lstat(name + suffix); err != nil {
-			return suffix, result, root.Rename(path.Join(staging, name), name+suffix)
-		}
 	}
+	if err := moveLogs(root, name, name+suffix, logs); err != nil {
+		return "", err
+	}
+	return suffix, root.Rename(path.Join(staging, name), name+suffix)
+}
+
+// exists reports whether a path exists, or one of its logs.
+func exists(root *os.Root, name string, logs []string) bool {
+	return slices.ContainsFunc(append([]string{""}, logs...), func(log string) bool {
+		_, err := root.Lstat(name + log)
+		return err == nil
+	})
 }
 
 // removeStaging removes the staging folder, and syncs the file system so that the renames are durable.
@@ -97,6 +123,9 @@ func replace(root *os.Root, name string) error {
 			return err
 		}
 	}
+	if err := removeNewerLogs(root, name); err != nil {
+		return err
+	}
 	return root.Rename(staged, name)
 }
 
@@ -106,6 +135,7 @@ func replaceEntries(root *os.Root, folder string) error {
 		return err
 	}
 	all, err := staged.Readdirnames(0)
+	slices.Sort(all) // A SQLite database must precede its logs.
 	for _, name := range all {
 		name = path.Join(folder, name)
 		if err == nil && name != staging { // Skip a staging folder that the backup contains from an earlier restore.

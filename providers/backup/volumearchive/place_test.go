@@ -76,3 +76,30 @@ func TestAPathComesBackAndNothingElseChanges(t *testing.T) {
 		}
 	}
 }
+
+func TestSQLiteDatabaseIsRestoredWithItsLog(t *testing.T) {
+	const db = "SQLite format 3\x00"
+	var archive bytes.Buffer
+	p := NewPacker(folderWith(t, texts{"d/a": db, "d/a-wal": "old", "d/closed": db, "text": "old", "text-wal": "old"}), nil)
+	if _, err := p.Pass(t.Context(), &archive, AtRest); errors.Join(err, p.Close(&archive)) != nil {
+		t.Fatal(err)
+	}
+	for name, c := range map[string]struct {
+		path      string
+		overwrite bool
+		now, want texts
+	}{
+		"deleted":            {path: "d/a", now: texts{"d/x": "new"}, want: texts{"d/x": "new", "d/a": db, "d/a-wal": "old"}},
+		"next to a database": {path: "d/a", now: texts{"d/a": "new"}, want: texts{"d/a": "new", "d/a.restored": db, "d/a.restored-wal": "old"}},
+		"next to a log":      {path: "d/closed", now: texts{"d/closed-wal": "new"}, want: texts{"d/closed-wal": "new", "d/closed.restored": db}},
+		"over a database":    {path: "d/a", overwrite: true, now: texts{"d/a": "new", "d/a-wal": "new", "d/a-shm": "new"}, want: texts{"d/a": db, "d/a-wal": "old"}},
+		"over a directory":   {path: "d", overwrite: true, now: texts{"d/a-wal": "new", "d/closed-wal": "new"}, want: texts{"d/a": db, "d/a-wal": "old", "d/closed": db}},
+		"not a database":     {path: "text", overwrite: true, now: texts{"text-wal": "new"}, want: texts{"text": "old", "text-wal": "new"}},
+	} {
+		dir := folderWith(t, c.now)
+		_, _, err := RestorePath(t.Context(), dir, c.path, c.overwrite, Stream(bytes.NewReader(archive.Bytes())))
+		if diff := cmp.Diff(c.want, textsIn(t, dir)); diff != "" || err != nil {
+			t.Errorf("%s: %v\n%s", name, err, diff)
+		}
+	}
+}

@@ -122,12 +122,14 @@ func MayRestore(dir string) error {
 }
 
 // Extract unpacks one file or folder into an empty folder, at the path that it has in the volume. The targets of its hard links are
-// unpacked too, which requires reading the layers again. The error is [fs.ErrNotExist] if the volume has no such path.
+// unpacked too, which requires reading the layers again. So are the logs that SQLite keeps next to a file of that name. The error is
+// [fs.ErrNotExist] if the volume has no such path.
 func Extract(ctx context.Context, dir, name string, layers ...Layer) (Result, error) {
 	name = path.Join(".", path.Clean("/"+name))
 	others := map[string]bool{}
 	wanted := func(n string) bool {
-		return name == "." || others[n] || n == name || strings.HasPrefix(n, name+"/") || strings.HasPrefix(name, n+"/")
+		rest, extends := strings.CutPrefix(n, name)
+		return name == "." || others[n] || strings.HasPrefix(name, n+"/") || extends && (rest == "" || rest[0] == '/' || slices.Contains(sqliteLogs, rest))
 	}
 	const maxReadings = 8
 	for range maxReadings {

@@ -3,6 +3,7 @@
 package servers
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"os"
@@ -11,6 +12,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 
@@ -20,6 +22,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/datastores"
 	"github.com/steading-dev/steading/test/bundles"
 	"github.com/steading-dev/steading/test/databases"
+	"github.com/steading-dev/steading/test/timeout"
 )
 
 // A component is a test fixture for a data store, with the settings that a backup pod would use for it.
@@ -114,6 +117,25 @@ func (c component) breakOff(t *testing.T, b *bundle.Bundle) {
 	defer flip()
 	if r := bundles.ReportOf(c.try(t, b)); r.Reason != mover.BundleDamaged || !r.Changed {
 		t.Errorf("a restore of a damaged artifact: %+v", r)
+	}
+}
+
+// wantLockReported runs a script that keeps a lock, and expects an incremental dump to fail with the name of the locked table. held is a
+// query that returns 1 once the script has its lock.
+func (c component) wantLockReported(t *testing.T, server *databases.Server, database, script, held, table string) {
+	t.Helper()
+	go func() { _, _ = server.Try(t.Context(), database, script) }()
+	for deadline := time.Now().Add(timeout.Start); server.SQL(t, database, held) != "1"; time.Sleep(50 * time.Millisecond) {
+		if time.Now().After(deadline) {
+			t.Fatalf("%s does not get its lock", script)
+		}
+	}
+	c.order.Passes = &mover.Passes{}
+	ctx, cancel := context.WithTimeout(t.Context(), timeout.Start)
+	defer cancel()
+	_, err := c.Dump(ctx, bundles.InProcess(c.env...), c.order)
+	if r := bundles.ReportOf(err); r.Reason != mover.DatabaseLocked || !strings.Contains(r.Message, table) {
+		t.Errorf("during %s: %+v", script, r)
 	}
 }
 

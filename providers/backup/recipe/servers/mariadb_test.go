@@ -45,6 +45,21 @@ func TestMariaDB(t *testing.T) {
 		to.restore(t, b)
 		wantSame(t, "the server's state", old.SQL(t, "shop", mariaDBState), fresh.SQL(t, "shop", mariaDBState))
 	})
+	t.Run("a dump does not wait for a lock", func(t *testing.T) {
+		const holder = "FROM information_schema.processlist WHERE state = 'User sleep'"
+		from.wantLockReported(t, old, "shop", "LOCK TABLES noise WRITE; SELECT SLEEP(600)", "SELECT count(*) "+holder, "`noise`")
+		old.SQL(t, "shop", "KILL "+old.SQL(t, "shop", "SELECT id "+holder))
+	})
+	t.Run("a failed statement costs no other table", func(t *testing.T) {
+		old.SQL(t, "mysql", `CREATE DATABASE aaa; CREATE TABLE aaa.checked (n int CHECK (n > 0)); CREATE TABLE aaa.later AS SELECT 1 AS n;
+			SET check_constraint_checks = 0; INSERT INTO aaa.checked VALUES (0)`)
+		r := bundles.ReportOf(to.try(t, from.dump(t)))
+		if !r.Incomplete || !strings.Contains(r.Message, "in database `aaa`, 1 statements failed") || !strings.Contains(r.Message, "checked") {
+			t.Errorf("got %+v", r)
+		}
+		wantSame(t, "the next table", "1", fresh.SQL(t, "aaa", "SELECT n FROM later"))
+		wantSame(t, "the server's state", old.SQL(t, "shop", mariaDBState), fresh.SQL(t, "shop", mariaDBState))
+	})
 	t.Run("a server without databases", func(t *testing.T) {
 		to.restore(t, empty)
 		wantSame(t, "databases", "information_schema\nmysql\nperformance_schema\nsys", fresh.SQL(t, "mysql", "SHOW DATABASES"))

@@ -81,7 +81,7 @@ func TestPostgres(t *testing.T) {
 			CREATE TABLE cards (number text CHECK (fits(number))); INSERT INTO cards VALUES ('private-number');
 			CREATE OR REPLACE FUNCTION fits(text) RETURNS bool RETURN $1::int > 0`)
 		r := bundles.ReportOf(to.try(t, from.dump(t)))
-		if r.Reason != mover.CommandFailed || !r.Changed || !strings.Contains(r.Message, "cards") || strings.Contains(r.Message, "private-number") {
+		if r.Reason != mover.CommandFailed || !r.Changed || !r.Incomplete || !strings.Contains(r.Message, "cards") || strings.Contains(r.Message, "private-number") {
 			t.Errorf("got %+v", r)
 		}
 	})
@@ -99,6 +99,18 @@ func TestPostgres(t *testing.T) {
 		wantSame(t, "the other rows", "2\n",
 			shell(t, fresh.ClientEnv, `PGPASSWORD=his-password psql -XAt -U Jürgen app -c 'SELECT count(*) FROM "Bestellungen 注文"'`))
 	})
+	t.Run("a failed index costs no database", func(t *testing.T) { testFailedIndex(t, from, to, old, fresh) })
+	t.Run("a dump does not wait for a lock", func(t *testing.T) {
+		old.SQL(t, "app", "CREATE TABLE prices (n int); CREATE MATERIALIZED VIEW totals AS TABLE prices")
+		const held = "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'"
+		const release = "SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity WHERE wait_event = 'PgSleep'"
+		from.wantLockReported(t, old, "app", "BEGIN; TRUNCATE prices; SELECT pg_sleep(600)", held, `prices in database "app"`)
+		old.SQL(t, "app", release)
+		from.wantLockReported(t, old, "app", "BEGIN; REFRESH MATERIALIZED VIEW totals; SELECT pg_sleep(600)", held, "totals")
+		old.SQL(t, "app", release)
+	})
+	t.Run("age and rdiff open a delta", func(t *testing.T) { testDeltaByHand(t, from, old) })
+	t.Run("a masked seed has no original value", func(t *testing.T) { testMaskedSeed(t, d, old) })
 	t.Run("an older image is refused without a server", func(t *testing.T) {
 		older := t.TempDir()
 		script := "#!/bin/sh\ntest \"$1\" != --version || { echo 'pg_restore (PostgreSQL) 14.9'; exit; }\nexec " + databases.PostgresBin + "pg_restore \"$@\"\n"
@@ -133,4 +145,19 @@ func TestPostgres(t *testing.T) {
 			t.Errorf("got %+v", r)
 		}
 	})
+}
+
+func testFailedIndex(t *testing.T, from, to component, old, fresh *databases.Server) {
+	old.SQL(t, "app", "DROP TABLE IF EXISTS cards; CREATE DATABASE agents")
+	old.SQL(t, "agents", `CREATE TABLE people AS SELECT 'Ann'::text AS name;
+		CREATE FUNCTION helper(text) RETURNS text IMMUTABLE LANGUAGE sql AS 'SELECT $1';
+		CREATE FUNCTION plain(text) RETURNS text IMMUTABLE LANGUAGE sql AS 'SELECT helper($1)'; CREATE INDEX by_name ON people (plain(name))`)
+	defer old.SQL(t, "app", "DROP DATABASE agents")
+	r := bundles.ReportOf(to.try(t, from.dump(t)))
+	if !r.Incomplete || !strings.Contains(r.Message, `"agents", 1 statements failed (CREATE INDEX by_name`) || !strings.Contains(r.Message, "errors: skip") {
+		t.Errorf("got %+v", r)
+	}
+	wantSame(t, "the table of the index", "Ann", fresh.SQL(t, "agents", "TABLE people"))
+	wantSame(t, "the next database", "2\n",
+		shell(t, fresh.ClientEnv, `PGPASSWORD=his-password psql -XAt -U Jürgen app -c 'SELECT count(*) FROM "Bestellungen 注文"'`))
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/providers/backup/transfer/decide"
 	"github.com/steading-dev/steading/providers/backup/transfer/failure"
 	"github.com/steading-dev/steading/providers/backup/transfer/loadbundle"
@@ -27,7 +28,7 @@ import (
 
 // awaitsVolumes is a status message that several steps share. Each new message changes the Environment's status, which costs Crossplane
 // three writes, so a step that takes only milliseconds has no message of its own.
-const awaitsVolumes = "the bundle is intact; waiting for the environment's volumes"
+const awaitsVolumes = "waiting for the environment's volumes"
 
 // A clone holds the state of a restore into a new environment, during one reconcile.
 type clone struct {
@@ -54,8 +55,20 @@ func (c clone) step(ctx context.Context) error {
 	case decide.MarkHome:
 		return c.markHome()
 	default:
-		return door.Step(ctx)
+		return c.recordDamage(ctx, door.Step(ctx))
 	}
+}
+
+// recordDamage delays the failure of a restore that has encountered a damaged file, until the provider has verified the bundle itself.
+// Later clones then skip the bundle. A mover's report is not sufficient for that, because the environment's owners can forge it.
+func (c clone) recordDamage(ctx context.Context, failed error) error {
+	if string(failure.Reason(failed)) != mover.BundleDamaged {
+		return failed
+	}
+	if intact, err := loadbundle.Verify(ctx, c.Run, c.Status.Bundle); !intact && err == nil {
+		return nil
+	}
+	return failed
 }
 
 // observe reads the environment, the catalog, and the Task if there is one.
@@ -84,7 +97,11 @@ func (c clone) retryRefusal(err error) error {
 }
 
 func (c clone) accept(ctx context.Context) error {
-	from, err := loadbundle.Find(ctx, c.Run, c.origin.Spec.ForProvider.From, loadbundle.Everything)
+	verification := loadbundle.WhileLoading
+	if c.Rehearsal || c.origin.Spec.ForProvider.From.RestoreExternalBuckets { // A rehearsal tests all files, and external buckets have data to lose.
+		verification = loadbundle.ReadFirst
+	}
+	from, err := loadbundle.Find(ctx, c.Run, c.origin.Spec.ForProvider.From, loadbundle.Everything, verification)
 	if from == nil {
 		return err
 	}

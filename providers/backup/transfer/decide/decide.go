@@ -39,7 +39,7 @@ const (
 
 // Steps that restore a bundle.
 const (
-	// Accept finds the backup bundle, checks that it fits the Environment, and verifies it by reading all of it.
+	// Accept finds the backup bundle, and checks that it fits the Environment. For a restore in place, it also reads all of the bundle.
 	Accept Step = "Accept"
 	// MarkHome records on the home's PersistentVolumeClaim that a restore into a new environment is in progress.
 	MarkHome Step = "MarkHome"

@@ -7,6 +7,7 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/bundle"
+	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/providers/internal/datastores"
 )
 
@@ -18,16 +19,24 @@ type Dump struct {
 }
 
 // ExportDump chooses the data stores of an export. omitted holds the omissions that are already in the export's status. A server that has
-// failed once counts as failed in all later attempts, and its volumes are copied instead of its dump.
-func ExportDump(in Inventory, omitted []runtimev1.Omission) Dump {
-	failed := slices.DeleteFunc(slices.Clone(omitted), func(o runtimev1.Omission) bool { return o.Reason != string(steading.ReasonServerBroken) })
-	var broken []string
+// failed once counts as failed in all later attempts, and its volumes are copied instead of its dump. If files is true, the volumes of all
+// servers are copied instead of their dumps, where that loses no data.
+func ExportDump(in Inventory, omitted []runtimev1.Omission, files bool) Dump {
+	failed := slices.DeleteFunc(slices.Clone(omitted), func(o runtimev1.Omission) bool {
+		return o.Reason != string(steading.ReasonServerBroken) && o.Reason != mover.DatabaseLocked
+	})
+	var broken, alwaysDumped []string
 	for _, s := range in.Stores {
 		if notDumped(failed, s) && !mustKeepRunning(s) && !s.Declaration.External() {
 			broken = append(broken, groupOf(s))
 		}
+		if !s.Declaration.External() && needsDump(in, s) {
+			alwaysDumped = append(alwaysDumped, groupOf(s))
+		}
 	}
-	served := func(s runtimev1.FoundStore) bool { return !in.Stopped || s.Declaration.External() }
+	served := func(s runtimev1.FoundStore) bool {
+		return s.Declaration.External() || !in.Stopped && (!files || slices.Contains(alwaysDumped, groupOf(s)))
+	}
 	d := planDump(in, failed, served, broken)
 	for _, s := range in.Stores {
 		if !in.Stopped && !Includes(d.Stores, s.StoreReference) && onlyAsDump(in, s) {
@@ -37,6 +46,11 @@ func ExportDump(in Inventory, omitted []runtimev1.Omission) Dump {
 		}
 	}
 	return d
+}
+
+// needsDump reports whether a copy of a running server's volumes would be missing some of its data.
+func needsDump(in Inventory, s runtimev1.FoundStore) bool {
+	return datastores.TraitsOf(s.Kind).AlwaysDumped() || WithoutVolume(s) || onlyAsDump(in, s)
 }
 
 // onlyAsDump reports whether a server has volumes that cannot be copied. The Task omits volumes that are being deleted, and relies on the
@@ -119,6 +133,18 @@ func LeaveOut(p *v1alpha1.Progress, s runtimev1.FoundStore, why string) bool {
 	}
 	p.NotIncluded = append(p.NotIncluded, runtimev1.Omission{
 		Name: dumpOf(s), Reason: string(steading.ReasonServerBroken), Message: why + "; " + instead,
+	})
+	return true
+}
+
+// LeaveOutLocked records in an export's status that a server's volumes are copied, because its dump waits for a lock. It reports whether
+// such a copy has all of the server's data.
+func LeaveOutLocked(in Inventory, p *v1alpha1.Progress, s runtimev1.FoundStore, why string) bool {
+	if needsDump(in, s) || notDumped(p.NotIncluded, s) {
+		return false
+	}
+	p.NotIncluded = append(p.NotIncluded, runtimev1.Omission{
+		Name: dumpOf(s), Reason: mover.DatabaseLocked, Message: why + "; the database is copied as files instead",
 	})
 	return true
 }

@@ -28,6 +28,20 @@ func LoadOrder(in Inventory, wanted []v1alpha1.StoreProgress) (sorted []v1alpha1
 	return slices.Concat(files, servers, last), omitted
 }
 
+// SplitApplication returns a store of the bundle that the environment does not have, although other stores of the same component would be
+// restored. It returns nil if there is none. The runtime and the services count as one component.
+func SplitApplication(in Inventory, wanted []v1alpha1.StoreProgress) *v1alpha1.StoreProgress {
+	for i, s := range wanted {
+		restored := func(other v1alpha1.StoreProgress) bool {
+			return other.Component == s.Component && in.Find(other.StoreReference) != nil
+		}
+		if in.Find(s.StoreReference) == nil && slices.ContainsFunc(wanted, restored) {
+			return &wanted[i]
+		}
+	}
+	return nil
+}
+
 // maxTogether is the number of volumes that are restored concurrently. Any others follow one at a time.
 const maxTogether = 8
 
@@ -45,13 +59,14 @@ func LoadedTogether(wanted []v1alpha1.StoreProgress) (all []*v1alpha1.StoreProgr
 	return all
 }
 
-// VolumesToEmpty returns the volumes whose data a server's dump replaces. It returns nil unless the safety copy contains all of them.
+// VolumesToEmpty returns the volumes whose data a server's dump replaces. It returns nil unless the safety copy contains all of them,
+// and they have no other files.
 func VolumesToEmpty(in Inventory, server runtimev1.FoundStore, saved []v1alpha1.StoreProgress) (volumes []runtimev1.FoundStore) {
 	for _, s := range in.Stores {
 		if server.Host == "" || s.CoveredBy != server.Workload {
 			continue
 		}
-		if !Includes(saved, s.StoreReference) {
+		if !s.Covered || !Includes(saved, s.StoreReference) {
 			return nil
 		}
 		volumes = append(volumes, s)

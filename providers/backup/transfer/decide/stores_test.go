@@ -60,7 +60,7 @@ func TestWhichServersRun(t *testing.T) {
 		},
 	} {
 		in := inventoryOf(recipes)
-		exported := ExportDump(in, nil)
+		exported := ExportDump(in, nil, false)
 		restored, _ := LoadOrder(in, exported.Stores)
 		saved := SafetyDump(in, restored)
 		have := want
@@ -89,7 +89,7 @@ func TestWhatIsSavedOfAServerThatFails(t *testing.T) {
 	} {
 		in, p := inventoryOf(recipe), &v1alpha1.Progress{}
 		LeaveOut(p, in.Stores[len(in.Stores)-1], "it fails")
-		d := ExportDump(in, p.NotIncluded)
+		d := ExportDump(in, p.NotIncluded, false)
 		if have := walkDump(in, d); have != want || len(d.NotIncluded) != 1 {
 			t.Errorf("%s: %s without %v; want %s", recipe, have, d.NotIncluded, want)
 		}
@@ -106,7 +106,7 @@ func TestWhichStoresStartBesideTheHome(t *testing.T) {
 		"postgres openfga":             "[]",
 	} {
 		in := inventoryOf(recipes)
-		further := slices.DeleteFunc(ExportDump(in, nil).Stores, func(s v1alpha1.StoreProgress) bool { return s.Component == names.RuntimeContainer })
+		further := slices.DeleteFunc(ExportDump(in, nil, false).Stores, func(s v1alpha1.StoreProgress) bool { return s.Component == names.RuntimeContainer })
 		var beside []string
 		for _, s := range BesideHome(in, further) {
 			beside = append(beside, s.Component)
@@ -148,7 +148,7 @@ func stack() Inventory {
 func TestTheVolumesOfServicesAreCopiedWithTheHome(t *testing.T) {
 	in := stack()
 	var have []string
-	for _, s := range ChooseWithHome(in, ExportDump(in, nil).Stores) {
+	for _, s := range ChooseWithHome(in, ExportDump(in, nil, false).Stores) {
 		have = append(have, fmt.Sprint(s.Name, ":", s.WithHome))
 	}
 	if want := []string{"pages:true", "home:false", "db:false", "queue:false"}; !slices.Equal(have, want) {
@@ -160,7 +160,7 @@ func TestABrokenServiceCostsOnlyItsOwnDump(t *testing.T) {
 	in, p := stack(), &v1alpha1.Progress{}
 	LeaveOut(p, in.Stores[3], "it fails")
 	const want = "devops/home[queue] devops/pages[queue] devops/db-files[queue] devops/queue[queue]"
-	if have := walkDump(in, ExportDump(in, p.NotIncluded)); have != want {
+	if have := walkDump(in, ExportDump(in, p.NotIncluded, false)); have != want {
 		t.Errorf("have %s\nwant %s", have, want)
 	}
 }
@@ -196,7 +196,7 @@ func TestAVolumeThatIsBeingDeletedNeedsItsDump(t *testing.T) {
 		if tc.fails > 0 {
 			LeaveOut(p, in.Stores[tc.fails], "it fails")
 		}
-		omitted := ExportDump(in, p.NotIncluded).NotIncluded
+		omitted := ExportDump(in, p.NotIncluded, false).NotIncluded
 		if slices.ContainsFunc(omitted, func(o runtimev1.Omission) bool { return o.Reason == "VolumeDeleting" }) != tc.missing {
 			t.Errorf("%s: it omits %+v", name, omitted)
 		}

@@ -48,7 +48,7 @@ func advance(ctx context.Context, p *reconciliation.Platform, req reconcile.Requ
 		return reconciliation.AtOnce, chooseEnvironments(ctx, p, owner)
 	}
 	x := newExport(p, owner, &all[i])
-	again := x.Advance(ctx, func(ctx context.Context) error { return x.retryWithoutFailedDump(x.step(ctx)) })
+	again := x.Advance(ctx, func(ctx context.Context) error { return x.retryAfterLock(x.retryWithoutFailedDump(x.step(ctx))) })
 	measure(owner.Namespace, all[i], x.runs(ctx))
 	return again, nil
 }

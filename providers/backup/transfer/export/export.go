@@ -171,7 +171,7 @@ func (x export) prepare(ctx context.Context) error {
 }
 
 func (x export) plan(ctx context.Context) {
-	planned := decide.ExportDump(x.Inventory(), x.Export.NotIncluded)
+	planned := decide.ExportDump(x.Inventory(), x.Export.NotIncluded, x.owner.Spec.Files)
 	if slices.ContainsFunc(planned.Stores, x.IsLiveHome) {
 		planned.Stores = decide.ChooseWithHome(x.Inventory(), planned.Stores)
 	}
@@ -185,6 +185,19 @@ func (x export) retryWithoutFailedDump(err error) error {
 	}
 	if s := *x.Task.Taken; s.Host == "" && !s.Declaration.External() || !decide.LeaveOut(x.Status.Progress, s, err.Error()) {
 		return err
+	}
+	return failure.Retry(err)
+}
+
+// retryAfterLock resumes the environment if a dump waits for a lock, because only a frozen process may be able to release it. The first
+// retry dumps the server again, and later retries copy its files. They are not counted as attempts, so they also freeze the environment.
+func (x export) retryAfterLock(err error) error {
+	if failure.Reason(err) != mover.DatabaseLocked || x.Task == nil || x.Task.Taken == nil {
+		return err
+	}
+	x.Export.LockTimeouts++
+	if x.Export.LockTimeouts == 1 || decide.LeaveOutLocked(x.Inventory(), x.Status.Progress, *x.Task.Taken, err.Error()) {
+		x.Status.Attempts--
 	}
 	return failure.Retry(err)
 }

@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/datastores"
 )
 
-// A Source is a backup bundle that has been read in full and is compatible with the Environment.
+// A Source is a backup bundle that is compatible with the Environment.
 type Source struct {
 	*bundle.Bundle
 	// Wanted are the artifacts to restore.
@@ -34,8 +34,19 @@ type Selector func(bundle.Manifest) ([]bundle.Artifact, error)
 // Everything selects all artifacts.
 func Everything(m bundle.Manifest) ([]bundle.Artifact, error) { return m.Artifacts, nil }
 
-// Find returns a backup bundle once it has been checked against the Environment and read in full. It returns nil until then.
-func Find(ctx context.Context, r *reconciliation.Run, from steading.BackupSource, selector Selector) (*Source, error) {
+// A Verification selects when a bundle's files are verified.
+type Verification int
+
+const (
+	// ReadFirst reads the whole bundle before the restore changes anything.
+	ReadFirst Verification = iota
+	// WhileLoading relies on the movers, which check the digest of each file that they load. It is for a restore that replaces no data. A
+	// bundle is still read first if one of its files is missing or was found damaged earlier.
+	WhileLoading
+)
+
+// Find returns a backup bundle once it has been checked against the Environment and verified. It returns nil until then.
+func Find(ctx context.Context, r *reconciliation.Run, from steading.BackupSource, selector Selector, v Verification) (*Source, error) {
 	from.Environment = cmp.Or(from.Environment, r.Claim.Name)
 	b, passedOver, err := r.Catalog.Choose(ctx, from)
 	if err != nil {
@@ -52,17 +63,24 @@ func Find(ctx context.Context, r *reconciliation.Run, from steading.BackupSource
 	if err != nil {
 		return nil, err
 	}
-	b, err = r.ReadBack(ctx, b.ID)
-	if err != nil || b == nil {
-		bundle.MarkDamage(ctx, r.Catalog.Buckets, err)
-		return nil, err
-	}
-	b.UnmarkDamage(ctx, r.Catalog.Buckets)
-	b, err = r.Catalog.Disclose(ctx, b, from.Requester) // Filter again: ReadBack returns the whole bundle.
-	if err != nil {
-		return nil, err
+	if v == ReadFirst || !b.Listed(ctx) {
+		if intact, err := Verify(ctx, r, b.ID); !intact {
+			return nil, err
+		}
 	}
 	return &Source{Bundle: b, Wanted: wanted, Differences: differences, asked: from, passedOver: passedOver}, nil
+}
+
+// Verify reads a whole bundle in the background, and records in the bucket whether it is damaged. It returns false and no error until the
+// read has finished.
+func Verify(ctx context.Context, r *reconciliation.Run, id string) (intact bool, _ error) {
+	b, err := r.ReadBack(ctx, id)
+	if err != nil || b == nil {
+		bundle.MarkDamage(ctx, r.Catalog.Buckets, err)
+		return false, err
+	}
+	b.UnmarkDamage(ctx, r.Catalog.Buckets)
+	return true, nil
 }
 
 // StillFits checks again that an accepted bundle is compatible with the Environment. It is used for later attempts of a restore into a new

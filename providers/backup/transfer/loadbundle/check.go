@@ -15,10 +15,27 @@ import (
 
 // Check runs the checks of the restored stores, and goes on to the hooks.
 func (l Loader) Check(ctx context.Context) error {
+	if err := l.loadErrors(); err != nil {
+		return err
+	}
 	if passed, err := l.runChecks(ctx, l.checks(), l.rehearsal()); !passed {
 		return err
 	}
 	return l.Hooks(ctx)
+}
+
+// loadErrors returns an error that lists the failed statements of all stores, or nil.
+func (l Loader) loadErrors() error {
+	var all []string
+	for _, s := range l.Status.Stores {
+		if s.Errors != "" {
+			all = append(all, s.Describe()+": "+s.Errors)
+		}
+	}
+	if len(all) == 0 {
+		return nil
+	}
+	return failure.New(mover.CommandFailed, "%s", strings.Join(all, "; "))
 }
 
 func (l Loader) checks() []decide.StoreCheck {

@@ -25,6 +25,8 @@ type Loader struct {
 	*reconciliation.Run
 	// InPlace is true if the environment has data and Secrets of its own, which are replaced.
 	InPlace bool
+	// Selected is true if the user has chosen a component or a service, and not the whole bundle.
+	Selected bool
 	// ExternalBuckets is true if the buckets outside the environment are restored too.
 	ExternalBuckets bool
 	// Saved holds the stores of the safety copy. Only volumes in Saved are ever emptied.
@@ -45,12 +47,16 @@ func (l Loader) Begin(ctx context.Context) error {
 		}
 		s.Damage = ""
 		s.Emptied = false
+		s.Errors = ""
 	}
 	return l.BeginAttempt(ctx, expected)
 }
 
 // Sort orders the stores, and omits those that the environment does not have. It must be called before each of the later steps.
 func (l Loader) Sort() error {
+	if err := l.keepsApplicationsWhole(); err != nil {
+		return err
+	}
 	sorted, omitted := decide.LoadOrder(l.Inventory(), l.Status.Stores)
 	var outside []runtimev1.Omission
 	if !l.ExternalBuckets || l.rehearsal() {
@@ -73,6 +79,17 @@ func (l Loader) Sort() error {
 	default:
 		return failure.New(failure.ClaimDiffers, "the environment has none of the bundle's stores")
 	}
+}
+
+// keepsApplicationsWhole rejects a restore that would replace only some of an application's data, such as its database but not its files.
+// A clone has no data to lose.
+func (l Loader) keepsApplicationsWhole() error {
+	s := decide.SplitApplication(l.Inventory(), l.Status.Stores)
+	if s == nil || !l.InPlace || l.Selected || decide.Touched(l.Status.Stores) {
+		return nil
+	}
+	return failure.New(failure.ClaimDiffers, "the backup has %s, but the environment does not, so the restored data would not match the rest. "+
+		"Add the volume or store to the claim again, or restore only what the environment has with --component %s (spec.component)", s.Describe(), s.Component)
 }
 
 // ownsBuckets returns an error if a copy of an environment would use the same external S3 objects as its source. For a restore in place, it
@@ -177,6 +194,10 @@ func (l Loader) restore(ctx context.Context, s *v1alpha1.StoreProgress, found *r
 		if report.OwnersLost {
 			l.Status.Note("%s does not allow changing file owners (as on EFS, or NFS with root squash), so the restored files have the owner that the volume assigned", s.Describe())
 		}
+	case err != nil && report.Incomplete: // Restore the other stores first. Check reports the errors.
+		s.State = v1alpha1.StoreCopied
+		s.Errors = report.Message
+		return nil
 	case err != nil && report.Damaged && l.startAfresh(s, strings.TrimPrefix(err.Error(), doing+": ")):
 		return nil
 	case err != nil && refused && !report.Changed && !s.Emptied && l.Status.Attempts == 1:

@@ -38,7 +38,7 @@ func loaderOf(t *testing.T, cold bool, recipes ...string) Loader {
 	task := &runtimev1.Task{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "acme-dev"}}
 	task.Status.AtProvider = runtimev1.TaskObservation{Inventory: new(decidetest.Inventory(recipes...)), RestoredFrom: r.Status.Bundle}
 	r.UseTask(task)
-	r.Status.Stores = decide.ExportDump(r.Inventory(), nil).Stores
+	r.Status.Stores = decide.ExportDump(r.Inventory(), nil, false).Stores
 	if cold {
 		r.Status.Stores = decide.SafetyDump(r.Inventory(), nil).Stores
 	}

@@ -26,6 +26,8 @@ type Restorer struct {
 	From steading.BackupSource
 	// InPlace is false for a clone.
 	InPlace bool
+	// Selected is true if the user has chosen a component or a service, and not the whole bundle.
+	Selected bool
 	// Safety is the progress of this attempt's safety copy, and SafetyExport names the export that undoes the restore. The caller stores
 	// both in its status.
 	Safety       *v1alpha1.EnvironmentExport
@@ -80,7 +82,9 @@ func (d *Restorer) Step(ctx context.Context) error {
 }
 
 func (d *Restorer) loader() loadbundle.Loader {
-	return loadbundle.Loader{Run: d.Run, InPlace: d.InPlace, ExternalBuckets: d.From.RestoreExternalBuckets, NoSafetyCopy: d.From.SkipSafetyCopy}
+	return loadbundle.Loader{
+		Run: d.Run, InPlace: d.InPlace, Selected: d.Selected, ExternalBuckets: d.From.RestoreExternalBuckets, NoSafetyCopy: d.From.SkipSafetyCopy,
+	}
 }
 
 // atRisk returns the data stores that the safety copy must contain.

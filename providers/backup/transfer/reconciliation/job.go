@@ -146,5 +146,5 @@ func (r *Run) Link(ctx context.Context, b *bundle.Bundle, a bundle.Artifact) (*m
 		return nil, err
 	}
 	url, err := store.PresignGet(ctx, b.KeyOf(a), r.Task.URLTTL())
-	return &mover.Download{URL: url, FileKey: key, Size: a.Size, SHA256: a.SHA256, Amended: a.Amended}, err
+	return mover.DownloadOf(a, url, key), err
 }

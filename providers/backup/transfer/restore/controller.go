@@ -127,7 +127,11 @@ func damage(status *v1alpha1.TenantRestoreStatus) string {
 	words := map[v1alpha1.StoreState]string{v1alpha1.StoreWaiting: "is unchanged", v1alpha1.StoreCopying: "may be incomplete"}
 	var parts []string
 	for _, s := range status.Stores {
-		parts = append(parts, s.Describe()+" "+cmp.Or(words[s.State], "is restored"))
+		restored := "is restored"
+		if s.Errors != "" {
+			restored = "is restored except for the failed statements"
+		}
+		parts = append(parts, s.Describe()+" "+cmp.Or(words[s.State], restored))
 	}
 	if status.SafetyExport == "" {
 		return strings.Join(parts, ", ") + "; there is no safety copy"

@@ -20,6 +20,7 @@ type inPlace struct {
 func (r inPlace) step(ctx context.Context) error {
 	status := &r.owner.Status
 	door := &overwrite.Restorer{Run: r.Run, From: r.owner.Spec.From, InPlace: true, Safety: status.Safety, SafetyExport: status.SafetyExport}
+	door.Selected = r.owner.Spec.Component != "" || r.owner.Spec.Service != ""
 	defer func() { status.Safety, status.SafetyExport = door.Safety, door.SafetyExport }()
 	switch decide.Restore(status.Progress, r.TaskObject()) {
 	case decide.Accept:
@@ -35,7 +36,7 @@ func (r inPlace) step(ctx context.Context) error {
 }
 
 func (r inPlace) accept(ctx context.Context) error {
-	from, err := loadbundle.Find(ctx, r.Run, r.owner.Spec.From, selector(r.owner.Spec))
+	from, err := loadbundle.Find(ctx, r.Run, r.owner.Spec.From, selector(r.owner.Spec), loadbundle.ReadFirst)
 	if from == nil {
 		return err
 	}

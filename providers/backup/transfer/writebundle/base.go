@@ -12,11 +12,11 @@ import (
 	"github.com/steading-dev/steading/providers/backup/transfer/reconciliation"
 )
 
-// chooseBases sets each volume's base to the full copy that the environment's newest good bundle contains or refers to. If there is any
-// problem with that bundle, it sets no base, because a full copy is always correct.
+// chooseBases sets each store's base to the full copy that the environment's newest good bundle contains or refers to. If there is any
+// problem with that bundle or with a newer one, it sets no base, because a full copy is always correct.
 func chooseBases(ctx context.Context, r *reconciliation.Run, e *v1alpha1.EnvironmentExport) {
-	last, err := r.Catalog.Find(ctx, steading.BackupSource{Environment: e.Name})
-	if err != nil || last.Defect() != nil || last.EnvironmentUID != string(e.UID) || !slices.Equal(last.Recipients, r.Catalog.Recipients()) {
+	last, defective, err := r.Catalog.Choose(ctx, steading.BackupSource{Environment: e.Name})
+	if err != nil || len(defective) > 0 || last.Defect() != nil || last.EnvironmentUID != string(e.UID) || !slices.Equal(last.Recipients, r.Catalog.Recipients()) {
 		return
 	}
 	// Use no base if the set of users with access has changed. A download includes the base, which may contain files that were deleted
@@ -27,7 +27,8 @@ func chooseBases(ctx context.Context, r *reconciliation.Run, e *v1alpha1.Environ
 	for _, a := range last.Artifacts {
 		full := last.FullCopy(a)
 		i := slices.IndexFunc(e.Stores, func(s v1alpha1.StoreProgress) bool { return s.StoreReference == catalog.StoreOf(a) })
-		if i >= 0 && full.Index != nil && r.Status.Now.Sub(full.CreatedAt) < r.Catalog.Config.FullEvery.Duration() {
+		outgrown := a.IsDelta() && a.Size > full.Size/2
+		if i >= 0 && full.Index != nil && !outgrown && r.Status.Now.Sub(full.CreatedAt) < r.Catalog.Config.FullEvery.Duration() {
 			e.Stores[i].Base = full.Bundle
 		}
 	}

@@ -25,6 +25,7 @@ func (w Writer) seal(ctx context.Context) error {
 			Kind: s.Kind, Component: s.Component, Name: s.Name, Path: pathOf(s),
 			Chart: found.Chart, ChartVersion: found.ChartVersion, Image: found.Image, Capacity: found.Capacity,
 			Size: s.Size, DataSize: s.DataSize, SHA256: s.SHA256, Amended: s.Amended, WholeDataSize: s.WholeDataSize,
+			PatchedSHA256: s.PatchedSHA256,
 		}
 		if err := addLayers(ctx, w.Catalog, s, &a); err != nil {
 			return w.RetryInFull(err)
@@ -75,7 +76,7 @@ func (w Writer) manifest() bundle.Manifest {
 func (w Writer) Verify(ctx context.Context) error {
 	e := w.Export
 	b, err := w.ReadBack(ctx, e.Bundle)
-	based := slices.ContainsFunc(e.Stores, func(s v1alpha1.StoreProgress) bool { return s.Base != "" })
+	based := slices.ContainsFunc(e.Stores, func(s v1alpha1.StoreProgress) bool { return s.Base != "" || s.PatchedSHA256 != "" })
 	if reason := bundle.ReasonOf(err); reason == bundle.BundleDamaged || reason == bundle.BundleInvalid || based && reason == bundle.BundleIncomplete {
 		bundle.MarkDamage(ctx, w.Catalog.Buckets, err) // The marker persists if the damaged file belongs to the base.
 		if err := bundle.Delete(ctx, w.Catalog.Bucket, e.Bundle); err != nil {

@@ -94,7 +94,7 @@ func (u upload) complete(ctx context.Context, key, id string, size int64, option
 // sign adds the presigned URLs and the recipients to the mover's order.
 func (u upload) sign(ctx context.Context, o *mover.Order, secret map[string][]byte) (err error) {
 	store := u.Catalog.Bucket
-	if u.inPasses(u.store) {
+	if u.Mode == Incremental {
 		o.Passes, err = u.passes(ctx, secret)
 		if err != nil {
 			return err
@@ -125,7 +125,7 @@ func (u upload) sign(ctx context.Context, o *mover.Order, secret map[string][]by
 	return err
 }
 
-// passes returns the mover's settings for a volume that may be in use, or that has an earlier copy.
+// passes returns the mover's settings for a store that may be in use, or that has an earlier copy.
 func (u upload) passes(ctx context.Context, secret map[string][]byte) (*mover.Passes, error) {
 	store := u.Catalog.Bucket
 	since, err := u.since(ctx)
@@ -152,7 +152,7 @@ func (u upload) passes(ctx context.Context, secret map[string][]byte) (*mover.Pa
 	return p, err
 }
 
-// since returns the index that the mover uses to detect changes in the volume, or nil.
+// since returns the index that the mover uses to detect changes in the store, or nil.
 func (u upload) since(ctx context.Context) (*mover.Download, error) {
 	switch s := u.store; {
 	case copiedAhead(s) && s.Index != nil:
@@ -169,6 +169,6 @@ func (u upload) since(ctx context.Context) (*mover.Download, error) {
 		}
 		return u.Link(ctx, b, *full.Index)
 	default:
-		return nil, nil //nolint:nilnil // nil means that the volume has no earlier index.
+		return nil, nil //nolint:nilnil // nil means that the store has no earlier index.
 	}
 }

@@ -90,7 +90,7 @@ func (w Writer) RetryInFull(err error) error {
 // Next copies the next data store, or seals the bundle once all stores are copied.
 func (w Writer) Next(ctx context.Context) error {
 	e := w.Export
-	if s := decide.NextStore(e.Stores); s != nil {
+	if s := cmp.Or(w.lockedStore(), decide.NextStore(e.Stores)); s != nil {
 		return w.copyStore(ctx, s)
 	}
 	if slices.ContainsFunc(e.Stores, w.IsLiveHome) {
@@ -108,6 +108,18 @@ func (w Writer) Next(ctx context.Context) error {
 	return err
 }
 
+// lockedStore returns a store whose dump was aborted because of a lock, or nil. Its result comes before those of earlier stores, so that the
+// environment does not stay frozen while they are copied.
+func (w Writer) lockedStore() *v1alpha1.StoreProgress {
+	for i, s := range w.Export.Stores {
+		m := w.Mover(s)
+		if report, err := mover.ParseReport([]byte(m.Report)); err == nil && m.Ordered && report.Reason == mover.DatabaseLocked {
+			return &w.Export.Stores[i]
+		}
+	}
+	return nil
+}
+
 func (w Writer) copyStore(ctx context.Context, s *v1alpha1.StoreProgress) error {
 	report, err := upload{Writer: w, store: *s}.take(ctx)
 	s.State = v1alpha1.StoreCopying
@@ -118,6 +130,7 @@ func (w Writer) copyStore(ctx context.Context, s *v1alpha1.StoreProgress) error 
 	}
 	s.State = v1alpha1.StoreCopied
 	s.SHA256 = report.SHA256
+	s.PatchedSHA256 = report.Volume.PatchedSHA256
 	s.Amended = report.Volume.Amended
 	s.WholeDataSize = report.Volume.WholeDataSize
 	if !report.Volume.Difference {

@@ -1,0 +1,73 @@
+package bundle
+
+import (
+	"bufio"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+
+	"github.com/klauspost/compress/gzip"
+
+	"github.com/steading-dev/steading/providers/backup/delta"
+)
+
+// IsDelta reports whether the artifact's file holds a delta against its base.
+func (a Artifact) IsDelta() bool { return a.PatchedSHA256 != "" }
+
+// Patched returns the size and digest of the data that the artifact's delta yields.
+func (a Artifact) Patched() delta.Result {
+	return delta.Result{Size: a.DataSize, SHA256: a.PatchedSHA256}
+}
+
+// Patch is like [delta.Patch], but reports an invalid delta as [BundleDamaged], and also closes the delta's reader.
+func Patch(stored io.ReadCloser, openBase func() (io.ReadCloser, error), want delta.Result) io.ReadCloser {
+	return patchedReader{patched: delta.Patch(stored, openBase, want), stored: stored}
+}
+
+type patchedReader struct{ patched, stored io.ReadCloser }
+
+func (p patchedReader) Read(b []byte) (int, error) {
+	n, err := p.patched.Read(b)
+	if errors.Is(err, delta.ErrInvalid) {
+		err = refuse(BundleDamaged, "%v", err)
+	}
+	return n, err
+}
+
+func (p patchedReader) Close() error { return cmp.Or(p.stored.Close(), p.patched.Close()) }
+
+// verifyDelta applies a delta whose file and base are intact, and checks the result.
+func (b *Bundle) verifyDelta(ctx context.Context, a Artifact) error {
+	content, err := b.Content(ctx, a)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = content.Close() }()
+	invalid := checkData(a, content)
+	// A wrong result or a broken connection also causes invalid content, so the read error takes precedence.
+	if _, err := io.Copy(io.Discard, content); err != nil {
+		return fmt.Errorf("%s: %w", a.name(), err)
+	}
+	if invalid != nil {
+		return refuse(BundleInvalid, "%s: %v", a.name(), invalid)
+	}
+	return nil
+}
+
+// compressPatched writes the gzip file that the artifact would have if it were not a delta. It always writes the same bytes.
+func (b *Bundle) compressPatched(ctx context.Context, a Artifact, w io.Writer) error {
+	content, err := b.Content(ctx, a)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = content.Close() }()
+	// The compressor's output may depend on the sizes of the writes, so make them independent of the network.
+	compressed := gzip.NewWriter(w)
+	buffered := bufio.NewWriterSize(struct{ io.Writer }{compressed}, 256<<10)
+	if _, err := buffered.ReadFrom(content); err != nil {
+		return fmt.Errorf("%s: %w", a.name(), err)
+	}
+	return cmp.Or(buffered.Flush(), compressed.Close())
+}
