@@ -17,7 +17,7 @@ import (
 type backup struct {
 	caller        *client.Client
 	name, keepFor string
-	wait          bool
+	wait, files   bool
 	timeout       time.Duration
 	lock          encryptionFlags
 }
@@ -33,12 +33,16 @@ func backupCommand(c *client.Client) *cobra.Command {
   # Name the backup, and keep it for two weeks
   kubectl steading backup web --name before-upgrade --keep-for 14d
 
+  # Copy databases as files, which are much faster to clone
+  kubectl steading backup shop-main --files
+
   # Encrypt with a passphrase, so that the platform cannot decrypt the backup
   kubectl steading backup web --passphrase`,
 		Args: oneName, ValidArgsFunction: cmdline.CompleteEnvironment(c), RunE: o.run,
 	}
 	cmd.Flags().StringVar(&o.name, "name", "", "Name of the backup (default: the environment's name and the time in UTC)")
 	cmd.Flags().StringVar(&o.keepFor, "keep-for", "", "Delete the backup after this long, such as 14d (default: never)")
+	cmd.Flags().BoolVar(&o.files, "files", false, "Copy the files of databases instead of dumping them; restores need the same major version and passwords")
 	cmd.Flags().BoolVar(&o.wait, "wait", true, "Print progress until the backup is complete")
 	cmd.Flags().DurationVar(&o.timeout, "timeout", 0, "How long to wait; the backup continues after a timeout (default: no limit)")
 	o.lock.flags(cmd, "passphrase-file")
@@ -54,9 +58,12 @@ func (o *backup) run(cmd *cobra.Command, args []string) error {
 	if err != nil {
 		return err
 	}
-	spec := backupv1.TenantExportSpec{KeepFor: steading.Period(o.keepFor)}
+	spec := backupv1.TenantExportSpec{KeepFor: steading.Period(o.keepFor), Files: o.files}
 	if spec.Encryption, err = o.lock.encryption(cmd); err != nil {
 		return err
+	}
+	if warning := restartWarning(e, o.files); warning != "" {
+		terminal.Say(stderr, warning)
 	}
 	ref, err := o.caller.StartBackup(ctx, e, o.name, spec)
 	if err != nil {
