@@ -168,7 +168,9 @@ func (e *external) waitFor(ctx context.Context, h *v1alpha1.Home, standing frame
 		return e.claims.WaitingFor(ctx, claimOf(h), message)
 	}
 	return e.blocked(ctx, h, steading.ReasonWaitingForDependents, message+
-		fmt.Sprintf("; the deletion policy is Retain, so delete the tenant's claims yourself: kubectl delete environments,contexts,runnerpools --all -n %s", h.Spec.ForProvider.Namespace))
+		"; the deletion policy is Retain, so delete the tenant's claims yourself. That destroys the environments' volumes, so to keep their data, "+
+		"first run kubectl steading backup and kubectl steading download for each. "+
+		"Then run: kubectl delete environments,contexts,runnerpools --all -n "+h.Spec.ForProvider.Namespace)
 }
 
 // deleteNamespace deletes the namespace and reports any blockers.

@@ -24,7 +24,7 @@ func TestRetainWaitsAndKeepsTheNamespace(t *testing.T) {
 	w.create(environment("tenant-acme", "dev"))
 	w.goes(steading.DeletionRetain).waits()
 
-	const blocked = "waiting for the deletion of Environment dev; the deletion policy is Retain, so delete the tenant's claims yourself: kubectl delete environments,contexts,runnerpools --all -n tenant-acme"
+	const blocked = "waiting for the deletion of Environment dev; the deletion policy is Retain, so delete the tenant's claims yourself. That destroys the environments' volumes, so to keep their data, first run kubectl steading backup and kubectl steading download for each. Then run: kubectl delete environments,contexts,runnerpools --all -n tenant-acme"
 	if c := w.home.GetCondition(steading.ConditionDeletionBlocked); c.Status != corev1.ConditionTrue || c.Message != blocked {
 		t.Errorf("condition %+v", c)
 	}
@@ -104,7 +104,7 @@ func TestRunnerPoolsGoFirst(t *testing.T) {
 		return &steading.RunnerPool{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "linux", Finalizers: []string{"finalizer.apiextensions.crossplane.io"}}}
 	}
 	for policy, want := range map[steading.DeletionPolicy]string{
-		steading.DeletionRetain: "waiting for the deletion of RunnerPool linux; the deletion policy is Retain, so delete the tenant's claims yourself: kubectl delete environments,contexts,runnerpools --all -n tenant-acme",
+		steading.DeletionRetain: "waiting for the deletion of RunnerPool linux; the deletion policy is Retain, so delete the tenant's claims yourself. That destroys the environments' volumes, so to keep their data, first run kubectl steading backup and kubectl steading download for each. Then run: kubectl delete environments,contexts,runnerpools --all -n tenant-acme",
 		steading.DeletionDelete: "waiting for the deletion of RunnerPool linux",
 	} {
 		t.Run(string(policy), func(t *testing.T) {
