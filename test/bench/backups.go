@@ -23,6 +23,7 @@ type backupsOptions struct {
 	Pairs   int  `name:"backup-pairs" default:"3" help:"How often that is done, by the unit and by hand."`
 	Files   int  `name:"backup-files" default:"100000" help:"Number of files in the volume that is compared with restic."`
 	Objects int  `name:"backup-objects" default:"20000" help:"Number of small objects in the bucket that is compared with rclone."`
+	HugeGiB int  `name:"backup-huge-gib" default:"10" help:"Size of the file with which the mover's memory is measured."`
 	Pause   bool `name:"backup-pause" default:"true" negatable:"" help:"Also measure the pause of an app and of a stack on the real node."`
 }
 
@@ -72,13 +73,15 @@ func backupCircumstances() (figures.Circumstances, error) {
 	return figures.Circumstances{Date: time.Now().UTC().Format(time.DateOnly), Machine: m, Versions: map[string]string{"Go": runtime.Version()}}, err
 }
 
-// measurePart measures only the bucket copy or only the pauses again, and keeps the other results in b.
+// measurePart measures only the bucket copy, the pauses or the daily backups again, and keeps the other results in b.
 func (o backupsOptions) measurePart(ctx context.Context, part string, b *figures.Backups) (err error) {
 	switch {
 	case b == nil:
 		err = fmt.Errorf("cannot add %s to backups that were never measured: run --only=backups", part)
 	case part == onlyPauses:
 		err = o.measurePauses(ctx, b)
+	case part == onlyDays:
+		b.Days, err = o.measureDays(ctx)
 	default:
 		b.Rclone, err = o.besideRclone(ctx)
 	}
@@ -109,6 +112,10 @@ func (o backupsOptions) measure(ctx context.Context) (_ *figures.Backups, err er
 		}
 	}
 	if b.Rclone, err = o.besideRclone(ctx); err != nil {
+		return nil, err
+	}
+	b.Days, err = o.measureDays(ctx)
+	if err != nil {
 		return nil, err
 	}
 	if b.Restic, err = c.besideRestic(ctx, o); err == nil && o.Pause {

@@ -27,7 +27,7 @@ import (
 )
 
 type options struct {
-	Only    string         `enum:",environments,burst,images,runners,forge,engines,backups,buckets,pauses,night,ssh,mcp,login,page,gate,stack,changes,sync,builds,usage" default:"" help:"Measure only the environments, one burst of them, images, ssh, MCP, a stack, its changes, the sync or builds on a real node, the login, the hosted page, the gate, the runners, their jobs on a real forge, the engines, the sums of usage, the backups, those of a bucket or their pauses alone, or a night of backups, and leave what was measured of the others as it is."`
+	Only    string         `enum:",environments,burst,images,runners,forge,engines,backups,buckets,pauses,days,night,ssh,mcp,login,page,gate,stack,changes,sync,builds,usage" default:"" help:"Measure only the environments, one burst of them, images, ssh, MCP, a stack, its changes, the sync or builds on a real node, the login, the hosted page, the gate, the runners, their jobs on a real forge, the engines, the sums of usage, the backups, those of a bucket or their pauses alone, or a night of backups, and leave what was measured of the others as it is."`
 	Rounds  int            `default:"20" help:"Rounds of each latency."`
 	Idle    []int          `default:"0,100" help:"How many idle environments there are while one at a time is measured, a step each, rising."`
 	Burst   int            `default:"100" help:"How many environments are made at once. The API server of a small machine does not answer in time beyond 100."`
@@ -71,6 +71,7 @@ const (
 	onlyBackups      = "backups"
 	onlyBuckets      = "buckets"
 	onlyPauses       = "pauses"
+	onlyDays         = "days"
 	onlyNight        = "night"
 	onlyUsage        = "usage"
 )
@@ -110,7 +111,7 @@ func (o *options) run(ctx context.Context) error {
 			return err
 		}
 	}
-	if o.Only == onlyBuckets || o.Only == onlyPauses {
+	if o.Only == onlyBuckets || o.Only == onlyPauses || o.Only == onlyDays {
 		if err := o.Backups.measurePart(ctx, o.Only, before.Backups); err != nil {
 			return err
 		}
@@ -177,7 +178,7 @@ func (o *options) run(ctx context.Context) error {
 			return err
 		}
 	}
-	if slices.Contains([]string{onlyForge, onlyGate, onlySSH, onlyMCP, onlyLogin, onlyPage, onlyStack, onlyChanges, onlySync, onlyBuilds, onlyImages, onlyEngines, onlyBackups, onlyBuckets, onlyPauses, onlyNight, onlyUsage}, o.Only) {
+	if slices.Contains([]string{onlyForge, onlyGate, onlySSH, onlyMCP, onlyLogin, onlyPage, onlyStack, onlyChanges, onlySync, onlyBuilds, onlyImages, onlyEngines, onlyBackups, onlyBuckets, onlyPauses, onlyDays, onlyNight, onlyUsage}, o.Only) {
 		return before.Write(o.Out)
 	}
 	r := &figures.Run{Runners: before.Runners, Engines: before.Engines, Backups: before.Backups, Night: before.Night, Images: before.Images}

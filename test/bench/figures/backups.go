@@ -21,6 +21,7 @@ type Backups struct {
 	// PeakMiB is the peak resident memory of a mover.
 	PeakMiB float64 `json:"peakMiB"`
 	Restic  *Restic `json:"restic,omitempty"`
+	Days    *Days   `json:"days,omitempty"`
 	Rclone  *Rclone `json:"rclone,omitempty"`
 	Pause   *Pause  `json:"pause,omitempty"`
 	// StackPause holds the backup pause of an environment with two services, which have a volume each and no dump.
@@ -107,6 +108,7 @@ func (b *Backups) goals(t *strings.Builder) {
 	speed("restore", b.Back)
 	row(t, "memory of the mover during that backup and restore", "< 128 MiB", fmt.Sprintf("%.0f MiB", b.PeakMiB), b.PeakMiB < goalBackupMemory)
 	b.Restic.goals(t)
+	b.Days.goals(t)
 	b.Rclone.goals(t)
 	b.Pause.goal(t, "real node: the app's pause against the first backup's time")
 	b.StackPause.goal(t, "real node: a stack's pause against the first backup's time")
@@ -125,9 +127,10 @@ func (b *Backups) details(t *strings.Builder) {
 	t.WriteString("\n## Backups\n")
 	b.circumstances(t, fmt.Sprintf("%d, each with Steading and with the baseline", b.Pairs))
 	if r := b.Restic; r != nil {
-		fmt.Fprintf(t, "\nA file that changes in place is copied in full. After a change to 1%% of a file of %d MiB, the ratio to restic is\n%s for time, and %s for bytes.\n",
+		fmt.Fprintf(t, "\nAfter a change to 1%% of a file of %d MiB, the ratio to restic is\n%s for time, and %s for bytes.\n",
 			r.LargeMiB, r.Large.times(), r.Large.sizes())
 	}
+	b.Days.details(t)
 	if b.Rclone != nil {
 		t.WriteString("\n### Bucket backups compared with rclone\n")
 		b.Rclone.circumstances(t, "1")
