@@ -144,10 +144,7 @@ func (f *File) parse(text []byte) error {
 		return errors.New("the file must contain one object in braces")
 	}
 	if err := json.Unmarshal(text, &f.config); err != nil {
-		if wrong, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
-			return fmt.Errorf("%s cannot be of the type %s: see https://containers.dev/implementors/json_reference", wrong.Field, wrong.Value)
-		}
-		return err
+		return explain(text, err)
 	}
 	switch {
 	case len(f.ComposeFiles) > 0 && f.Service == "":
