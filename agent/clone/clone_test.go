@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	_ "github.com/steading-dev/steading/test/defaultgit"
 	"github.com/steading-dev/steading/test/fakes/githost"
 )
 

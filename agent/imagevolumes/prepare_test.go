@@ -16,6 +16,8 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/steading-dev/steading/test/needs"
 )
 
 // files maps paths to content. "->x" is a link to x, and a path that ends in a slash is a folder.
@@ -240,13 +242,11 @@ func TestTheHomeBelongsToItsUserAlone(t *testing.T) {
 	if int(statOf(info).Uid) != os.Getuid() || info.Mode() != fs.ModeDir|0o755 {
 		t.Errorf("user %d has a home of user %d with %s", os.Getuid(), statOf(info).Uid, info.Mode())
 	}
-	if os.Getuid() == 0 {
-		runAsAnotherUser(t)
-	}
 }
 
-// runAsAnotherUser repeats the test as user 1000, on a home as the kubelet creates it.
-func runAsAnotherUser(t *testing.T) {
+// This test repeats the previous one as user 1000, on a home as the kubelet creates it.
+func TestAUserTakesOverAHomeThatRootOwns(t *testing.T) {
+	needs.Root(t, "act as another user")
 	volume := t.TempDir()
 	files{"image/work/a": "mine"}.write(t, volume)
 	check(t, os.Chown(volume+"/image/work", 1000, 1000))
@@ -256,7 +256,7 @@ func runAsAnotherUser(t *testing.T) {
 	program, err := os.ReadFile("/proc/self/exe")
 	check(t, err)
 	check(t, os.WriteFile(volume+"/test", program, 0o755))
-	cmd := exec.Command(volume+"/test", "-test.run=^"+t.Name()+"$")
+	cmd := exec.Command(volume+"/test", "-test.run=^TestTheHomeBelongsToItsUserAlone$")
 	cmd.Dir, cmd.Env = volume, []string{"VOLUME_OF_ROOT=" + volume}
 	cmd.SysProcAttr = &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: 1000, Gid: 1000}}
 	if out, err := cmd.CombinedOutput(); err != nil {

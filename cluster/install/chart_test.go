@@ -19,6 +19,8 @@ import (
 	"sigs.k8s.io/kustomize/api/krusty"
 	"sigs.k8s.io/kustomize/kyaml/filesys"
 	"sigs.k8s.io/yaml"
+
+	"github.com/steading-dev/steading/test/slow"
 )
 
 // template returns the objects that `helm template` renders from this chart, keyed by identity.
@@ -150,6 +152,7 @@ func TestHelmAndKustomizeMakeTheSameObjects(t *testing.T) {
 
 // Each Helm value changes the expected objects, and no others.
 func TestValuesChangeWhatTheySay(t *testing.T) {
+	slow.Test(t)
 	const (
 		function = "pkg.crossplane.io/v1beta1 DeploymentRuntimeConfig  function-steading"
 		provider = "pkg.crossplane.io/v1beta1 DeploymentRuntimeConfig  provider-runtime"

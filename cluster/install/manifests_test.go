@@ -18,6 +18,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/test/slow"
 )
 
 // files returns the files of base, in the order in which they are applied.
@@ -143,6 +144,7 @@ func TestPoliciesAreNamedAfterTheirFilesAndBound(t *testing.T) {
 // TestIdentitiesAreTheSameInEveryPolicy checks that the copies of the identity variables are identical, because policies cannot share
 // variables.
 func TestIdentitiesAreTheSameInEveryPolicy(t *testing.T) {
+	slow.Test(t)
 	first := map[string]string{} // Maps each variable to its expression.
 	for _, name := range slices.Sorted(maps.Keys(policies(t))) {
 		p := policies(t)[name]
@@ -244,6 +246,7 @@ func TestProvidersAreNarrowedWhereverTheyWrite(t *testing.T) {
 
 // TestEveryManagedResourceIsKept checks that every kind of managed resource, including a new one, is protected from manual changes.
 func TestEveryManagedResourceIsKept(t *testing.T) {
+	slow.Test(t)
 	crds, err := filepath.Glob("../../package/provider-*/crds/*.yaml")
 	if err != nil || len(crds) == 0 {
 		t.Fatalf("cannot find CRDs: %v", err)

@@ -13,6 +13,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/functions/compose"
 	"github.com/steading-dev/steading/functions/environment"
+	"github.com/steading-dev/steading/test/slow"
 )
 
 var (
@@ -232,6 +233,7 @@ func TestPlanningChangesNoComponent(t *testing.T) {
 // TestComponentsNeverShrink combines all subsets of children with all admission results and specs. Every observed child must stay
 // desired, except a component that was removed from the claim.
 func TestComponentsNeverShrink(t *testing.T) {
+	slow.Test(t)
 	answers := map[string]func(*runtimev1.Placement){
 		"Silent":  func(*runtimev1.Placement) {},
 		"Granted": grantComponents,

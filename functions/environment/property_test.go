@@ -15,11 +15,13 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/functions/compose"
 	"github.com/steading-dev/steading/functions/environment"
+	"github.com/steading-dev/steading/test/slow"
 )
 
 // TestDesiredNeverShrinks combines every subset of observed children, each ready or not, with every admission result and every spec. Every
 // observed child must stay desired, and the composite must not be ready before all stages exist.
 func TestDesiredNeverShrinks(t *testing.T) {
+	slow.Test(t)
 	answers := map[string]func(*runtimev1.Placement){
 		"Silent":  func(*runtimev1.Placement) {},
 		"Granted": grant,

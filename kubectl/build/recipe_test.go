@@ -17,6 +17,8 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/empty"
 	"github.com/google/go-containerregistry/pkg/v1/mutate"
 	"github.com/google/go-containerregistry/pkg/v1/remote"
+
+	_ "github.com/steading-dev/steading/test/defaultgit"
 )
 
 var amd64 = []string{"linux/amd64"}

@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	_ "github.com/steading-dev/steading/test/defaultgit"
 )
 
 type files map[string]string

@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/steading-dev/steading/kubectl/compose"
+	_ "github.com/steading-dev/steading/test/defaultgit"
 )
 
 const (
@@ -233,6 +234,8 @@ func TestABadFileSaysWhatIsWrong(t *testing.T) {
 		"{}":                                   "set one of the keys image",
 		`{"image": ["a"]}`:                     "image cannot be of the type array",
 		`{"image": "a", "onCreateCommand": 1}`: "onCreateCommand cannot be of the type number",
+		`{"build": {"args": {"A": []}}}`:       "build.args.A cannot be of the type array",
+		`{"image": {"name": "a"}}`:             "image cannot be of the type object",
 		`{"dockerComposeFile": "a"}`:           `set "service" to`,
 		`{"image": "a:${templateOption:b}"}`:   "the file is a template",
 		strings.Repeat("[", 20000):             "more than 10000",

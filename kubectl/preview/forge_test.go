@@ -22,6 +22,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/forge"
 	"github.com/steading-dev/steading/kubectl/project"
+	_ "github.com/steading-dev/steading/test/defaultgit"
 )
 
 const jobToken = "the-token-of-the-job"
@@ -118,7 +119,7 @@ func digestOf(content string) string { return fmt.Sprintf("%x", sha256.Sum256([]
 func (f *fakeForge) run(script string, variables ...string) string {
 	f.t.Helper()
 	cmd := exec.CommandContext(f.t.Context(), "sh", "-ec", functions+script+"\ncd $ROOT/acme/shop.git; git symbolic-ref HEAD refs/heads/main; tip shop change")
-	cmd.Env = slices.Concat(os.Environ(), noGitConfig, variables, []string{"ROOT=" + f.root, "FORGE=" + f.forge.URL, "ELSEWHERE=" + f.storage.URL})
+	cmd.Env = slices.Concat(os.Environ(), noGitConfig, variables, []string{"XDG_CONFIG_HOME=" + f.root, "ROOT=" + f.root, "FORGE=" + f.forge.URL, "ELSEWHERE=" + f.storage.URL})
 	var stderr strings.Builder
 	cmd.Stderr = &stderr
 	out, err := cmd.Output()

@@ -12,6 +12,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"github.com/steading-dev/steading/test/slow"
 )
 
 var oddNames = []string{
@@ -32,6 +34,7 @@ type day struct {
 }
 
 func TestAfterRandomEditsAndCutsTheTreesAreEqualAndNothingMadeInsideIsGone(t *testing.T) {
+	slow.Test(t)
 	for seed := range uint64(4) {
 		t.Run(strconv.FormatUint(seed, 10), func(t *testing.T) {
 			d := &day{world: newWorld(t, map[string]string{"first": "1"}), Rand: rand.New(rand.NewPCG(seed, 0)), shadowed: map[string]string{}}

@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"github.com/steading-dev/steading/agent/filesync"
+	_ "github.com/steading-dev/steading/test/defaultgit"
 )
 
 // A world is a test fixture with a local repository, and a volume that is served by the agent's real sync server.
@@ -37,7 +38,6 @@ func must(t testing.TB, err error) {
 func newWorld(t testing.TB, files map[string]string) *world {
 	t.Helper()
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
-	t.Setenv("GIT_CONFIG_GLOBAL", os.DevNull)
 	here, err := filepath.EvalSymlinks(t.TempDir())
 	must(t, err)
 	w := &world{t: t, here: here, volume: t.TempDir(), hangUp: func() {}}

@@ -20,6 +20,7 @@ import (
 	"github.com/steading-dev/steading/kubectl"
 	"github.com/steading-dev/steading/kubectl/argocd"
 	"github.com/steading-dev/steading/kubectl/composecompat"
+	"github.com/steading-dev/steading/test/slow"
 )
 
 // composeCommands contains the arguments that each command runs with, unless a trial overrides them.
@@ -177,6 +178,7 @@ func TestEachAcceptedCommandOfComposeHasItsFlagsTried(t *testing.T) {
 }
 
 func TestEachFlagHasAnEffectOrIsListedWithoutOne(t *testing.T) {
+	slow.Test(t)
 	usualBehavior := map[string]string{}
 	for _, cmd := range kubectl.Command("test").Commands() {
 		usual, isCompose := composeCommands[cmd.Name()]

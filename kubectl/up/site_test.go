@@ -36,6 +36,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
+	_ "github.com/steading-dev/steading/test/defaultgit"
 )
 
 // A site is a test fixture with a checkout in the current directory, and a fake API server that serves the checkout's environment. An exec
@@ -70,7 +71,6 @@ func newSite(t *testing.T, files map[string]string) *site {
 	s.write(s.here, files)
 	t.Chdir(s.here)
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
-	t.Setenv("GIT_CONFIG_GLOBAL", os.DevNull)
 	s.must(exec.Command("git", "init", "--quiet").Run())
 
 	server := httptest.NewUnstartedServer(http.HandlerFunc(s.serve))

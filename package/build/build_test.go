@@ -23,6 +23,8 @@ import (
 
 	"github.com/steading-dev/steading/package/charts"
 	pods "github.com/steading-dev/steading/providers/runtime/stackpods"
+	_ "github.com/steading-dev/steading/test/defaultgit"
+	"github.com/steading-dev/steading/test/slow"
 )
 
 var amd64, arm64 = v1.Platform{OS: "linux", Architecture: "amd64"}, v1.Platform{OS: "linux", Architecture: "arm64"}
@@ -36,6 +38,7 @@ func digests(a *Artifacts) map[string]string {
 }
 
 func TestSameSourcesMakeTheSameDigestsAnywhere(t *testing.T) {
+	slow.Test(t)
 	build := func(dir string) map[string]string {
 		o := options(dir)
 		o.Platforms = []string{"linux/amd64", "linux/arm64"}
@@ -65,6 +68,7 @@ func TestSameSourcesMakeTheSameDigestsAnywhere(t *testing.T) {
 }
 
 func TestOtherSourcesMakeOtherDigests(t *testing.T) {
+	slow.Test(t)
 	cases := map[string]struct {
 		reason string
 		change map[string]string
@@ -103,6 +107,7 @@ func TestOtherSourcesMakeOtherDigests(t *testing.T) {
 }
 
 func TestPushAll(t *testing.T) {
+	slow.Test(t)
 	o := options(tree(t, nil))
 	o.Registry, o.ImageTags, o.Platforms = serve(t), []string{"1.4.2", "1.4.3"}, []string{"linux/amd64", "linux/arm64"}
 	a, err := PushAll(t.Context(), o)
@@ -305,6 +310,7 @@ func TestExternalPackagesHaveNoRuntime(t *testing.T) {
 }
 
 func TestBuildRefuses(t *testing.T) {
+	slow.Test(t)
 	const configuration = "package/configuration-test/crossplane.yaml"
 	cases := map[string]struct {
 		reason  string
@@ -356,6 +362,7 @@ func TestPushSaysWhereItCouldNot(t *testing.T) {
 
 // The checked-in source tree builds, and the pulled chart renders the same objects as the checked-in chart.
 func TestOurOwnTreeBuilds(t *testing.T) {
+	slow.Test(t)
 	o := options("../..")
 	o.Registry, o.External = serve(t), true
 	a := map[string]Artifact{}

@@ -10,9 +10,12 @@ import (
 	"runtime"
 	"strings"
 	"testing"
+
+	"github.com/steading-dev/steading/test/slow"
 )
 
 func TestPluginArchiveRunsAndMatchesItsManifest(t *testing.T) {
+	slow.Test(t)
 	dir := t.TempDir()
 	p := Plugin{RepoDir: "../..", Version: "v1.2.3", URL: "https://example.com/download/", Platforms: []string{runtime.GOOS + "/" + runtime.GOARCH}}
 	if err := p.Save(t.Context(), dir); err != nil {

@@ -12,9 +12,12 @@ import (
 	"github.com/google/go-containerregistry/pkg/name"
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 	"github.com/google/go-containerregistry/pkg/v1/remote"
+
+	"github.com/steading-dev/steading/test/slow"
 )
 
 func TestProgramImageHasTheProgramAndItsFolders(t *testing.T) {
+	slow.Test(t)
 	binary := program(t)
 	folder := t.TempDir()
 	if err := os.MkdirAll(filepath.Join(folder, "deep"), 0o700); err != nil {
@@ -54,6 +57,7 @@ func TestProgramImageHasTheProgramAndItsFolders(t *testing.T) {
 }
 
 func TestProgramImageRefusesWhatCannotRunInIt(t *testing.T) {
+	slow.Test(t)
 	script := filepath.Join(t.TempDir(), "script")
 	if err := os.WriteFile(script, []byte("#!/bin/sh\nexec something else entirely\n"), 0o600); err != nil {
 		t.Fatal(err)

@@ -18,6 +18,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/test/slow"
 )
 
 // serveTwoLevels starts a registry that returns 401 for repository names with three levels, as Docker Hub does.
@@ -37,6 +38,7 @@ func serveTwoLevels(t *testing.T) string {
 }
 
 func TestFlatNamesArePushedAndInTheSettings(t *testing.T) {
+	slow.Test(t)
 	example, err := os.ReadFile(filepath.Join("../..", settingsFile))
 	if err != nil {
 		t.Fatal(err)

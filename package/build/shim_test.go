@@ -4,9 +4,12 @@ import (
 	"bytes"
 	"debug/elf"
 	"testing"
+
+	"github.com/steading-dev/steading/test/slow"
 )
 
 func TestAProviderBringsItsShimForEveryArchitecture(t *testing.T) {
+	slow.Test(t)
 	const command = "package main\n\nfunc main() {}\n"
 	o := options(tree(t, map[string]string{"providers/test/cmd/main.go": command, "providers/test/process/shim/main.go": command}))
 	o.Registry, o.Platforms = serve(t), []string{"linux/amd64", "linux/arm64"}

@@ -16,8 +16,11 @@ import (
 
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/mover"
+	"github.com/steading-dev/steading/providers/backup/volumearchive"
 	"github.com/steading-dev/steading/providers/internal/datastores"
 	"github.com/steading-dev/steading/test/bundles"
+	"github.com/steading-dev/steading/test/needs"
+	"github.com/steading-dev/steading/test/timeout"
 )
 
 func sh(t *testing.T, dir, text string) string {
@@ -44,7 +47,9 @@ func dumpLive(t *testing.T, d *bundles.Destination, dir string, last *bundle.Bun
 	check(err)
 	o := volumeOrder(dir)
 	o.Passes = &mover.Passes{Signal: url}
-	b := must(d.DumpAfter(t.Context(), func(ctx context.Context, o mover.Order) mover.Report {
+	ctx, cancel := context.WithTimeout(t.Context(), timeout.Call) // The mover waits for a signal until its context is canceled.
+	defer cancel()
+	b := must(d.DumpAfter(ctx, func(ctx context.Context, o mover.Order) mover.Report {
 		u, result := &mover.Mover{Order: o}, make(chan mover.Report, 1)
 		go func() { result <- u.Run(ctx) }()
 		for seen := mover.Stage(""); ; {
@@ -96,6 +101,7 @@ func TestADumpBesideTheHomeWaitsForItsTurn(t *testing.T) {
 }
 
 func TestABundleHoldsWhatChangedUntilThePause(t *testing.T) {
+	needs.TempDirOn(t, "ext4, XFS or btrfs", volumearchive.Tracks)
 	d, dir := bundles.New(t), t.TempDir()
 	sh(t, dir, "mkdir deep; for i in {1..20}; do head -c 100000 /dev/urandom >deep/$i; done")
 	var want string
@@ -148,6 +154,7 @@ func TestABundleHoldsWhatChangedUntilThePause(t *testing.T) {
 // A process that cannot be frozen increments a counter in file a, and then in file z. In a consistent copy, z is never ahead of a, or two
 // behind.
 func TestAWriterThatGoesOnNeverTearsABundle(t *testing.T) {
+	needs.TempDirOn(t, "ext4, XFS or btrfs", volumearchive.Tracks)
 	d, dir, spare := bundles.New(t), t.TempDir(), filepath.Join(t.TempDir(), "next")
 	sh(t, dir, "echo 0 | tee a z; touch m{1..300}")
 	ctx, stop := context.WithCancel(t.Context())

@@ -11,6 +11,7 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/test/faults/lostwrites"
+	"github.com/steading-dev/steading/test/slow"
 )
 
 type calledHook struct {
@@ -75,6 +76,7 @@ func (w *world) declareHooks() {
 }
 
 func TestAnExportEndsItsMaintenanceWhateverWriteIsLost(t *testing.T) {
+	slow.Test(t)
 	lostwrites.EachWrite(t, func(t *testing.T, line *lostwrites.Line) {
 		w := newWorld(t, line)
 		w.declareHooks()
@@ -132,6 +134,7 @@ func exportedAt(t *testing.T, url string) map[string][]byte {
 }
 
 func TestACloneRunsEachHookOnceWhateverWriteIsLost(t *testing.T) {
+	slow.Test(t)
 	first := exportedAt(t, "https://old.example.org")
 	lostwrites.EachWrite(t, func(t *testing.T, line *lostwrites.Line) {
 		w := exported(t, line, first)

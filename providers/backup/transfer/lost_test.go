@@ -17,9 +17,11 @@ import (
 	"github.com/steading-dev/steading/providers/backup/catalog"
 	"github.com/steading-dev/steading/test/fakes/apiserver"
 	"github.com/steading-dev/steading/test/faults/lostwrites"
+	"github.com/steading-dev/steading/test/slow"
 )
 
 func TestAnExportOutlivesEachLostWrite(t *testing.T) {
+	slow.Test(t)
 	lostwrites.EachWrite(t, func(t *testing.T, line *lostwrites.Line) {
 		w := newWorld(t, line)
 		export := w.export("first")
@@ -34,6 +36,7 @@ func TestAnExportOutlivesEachLostWrite(t *testing.T) {
 }
 
 func TestARestoreOutlivesEachLostWrite(t *testing.T) {
+	slow.Test(t)
 	first := firstExport(t)
 	lostwrites.EachWrite(t, func(t *testing.T, line *lostwrites.Line) {
 		w := exported(t, line, first)
@@ -50,6 +53,7 @@ func TestARestoreOutlivesEachLostWrite(t *testing.T) {
 }
 
 func TestANewEnvironmentOutlivesEachLostWrite(t *testing.T) {
+	slow.Test(t)
 	first := firstExport(t)
 	lostwrites.EachWrite(t, func(t *testing.T, line *lostwrites.Line) {
 		w := exported(t, line, first)
@@ -71,6 +75,7 @@ func TestANewEnvironmentOutlivesEachLostWrite(t *testing.T) {
 // TestADamagedBundleGoesWhateverWriteIsLost checks that a damaged bundle is deleted. While it exists, a restore of the newest bundle would
 // be rejected.
 func TestADamagedBundleGoesWhateverWriteIsLost(t *testing.T) {
+	slow.Test(t)
 	before := newWorld(t, &lostwrites.Line{})
 	sealed := before.newExport("first")
 	before.until(sealed, func() bool { return sealed.Status.Environments[0].Phase == v1alpha1.Verifying })

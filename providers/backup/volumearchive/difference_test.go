@@ -15,12 +15,15 @@ import (
 	"github.com/steading-dev/steading/test/needs"
 )
 
+// onDisk puts the test's temporary folders on a file system whose changes can be tracked.
+func onDisk(t *testing.T) {
+	t.Helper()
+	needs.TempDirOn(t, "ext4, XFS or btrfs", Tracks)
+}
+
 // full returns a full archive, and its index after a round trip through the file format.
 func full(t *testing.T, dir string, exclude ...string) (*bytes.Buffer, *Index) {
 	t.Helper()
-	if !Tracks(dir) {
-		t.Fatal("this test needs TMPDIR on ext4, XFS or btrfs")
-	}
 	p, file := NewPacker(dir, exclude), &bytes.Buffer{}
 	archive := atRest(t, p)
 	check(t, p.Index().Write(file))
@@ -50,6 +53,7 @@ chmod u+w read-only; echo new >read-only/new; chmod u-w read-only
 long=$(printf %0200d 0); echo more >"$long/$long/more"; echo end >>sparse`
 
 func TestADifferenceRestoresTheLaterState(t *testing.T) {
+	onDisk(t)
 	from, to, byTar := tempDir(t), tempDir(t), tempDir(t)
 	sh(t, from, before)
 	base, index := full(t, from)
@@ -93,6 +97,7 @@ func TestADifferenceRestoresTheLaterState(t *testing.T) {
 }
 
 func TestOtherExclusionsReachEveryFolder(t *testing.T) {
+	onDisk(t)
 	from, to := tempDir(t), tempDir(t)
 	sh(t, from, "mkdir deep; touch deep/a deep/b")
 	base, index := full(t, from, "a")
@@ -104,6 +109,7 @@ func TestOtherExclusionsReachEveryFolder(t *testing.T) {
 
 // A second write to a mapped page does not update ctime, unless the page was flushed in between.
 func TestAWriteThroughMemoryIsNoticed(t *testing.T) {
+	onDisk(t)
 	from, to := tempDir(t), tempDir(t)
 	check(t, os.WriteFile(from+"/mapped", []byte("0"), 0o600))
 	file, err := os.OpenFile(from+"/mapped", os.O_RDWR, 0)
@@ -121,6 +127,7 @@ func TestAWriteThroughMemoryIsNoticed(t *testing.T) {
 }
 
 func TestWhenADifferenceIsWorthwhile(t *testing.T) {
+	onDisk(t)
 	for change, want := range map[string]bool{"echo x >>1": true, "touch 1 2 3": false, "rm 1 2 3": false, "cat 1 2 3 >5": false} {
 		dir := t.TempDir()
 		sh(t, dir, "for name in 1 2 3 4; do head -c 100000 /dev/urandom >$name; done")
@@ -159,6 +166,7 @@ func inNamespaces(t *testing.T) bool {
 }
 
 func TestADifferenceFitsWhereItsVolumeDid(t *testing.T) {
+	onDisk(t)
 	if !inNamespaces(t) {
 		return
 	}

@@ -12,6 +12,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"golang.org/x/sys/unix"
+
+	"github.com/steading-dev/steading/test/needs"
 )
 
 func check(t testing.TB, err error) {
@@ -77,6 +79,7 @@ touch -h -d '2001-02-03 04:05:06.123456789' dangling empty nothing`
 const listing = `find . -mindepth 1 -printf '%p %y %m %U:%G %n %T@ %l\n' | sort; find . -type f -exec cksum {} + | sort`
 
 func TestAVolumeComesBackAsItWas(t *testing.T) {
+	onDisk(t)
 	from, to, byTar := tempDir(t), tempDir(t), tempDir(t)
 	sh(t, from, oddFiles)
 	noXattrs := unix.Setxattr(from+"/nothing", "user.note", []byte("a\x00b"), 0)
@@ -102,6 +105,17 @@ func TestAVolumeComesBackAsItWas(t *testing.T) {
 	note := make([]byte, 3)
 	if _, err := unix.Getxattr(to+"/nothing", "user.note", note); noXattrs == nil && string(note) != "a\x00b" {
 		t.Errorf("the attribute is %q: %v", note, err)
+	}
+}
+
+func TestOwnersAreRestored(t *testing.T) {
+	needs.Root(t, "change a file's owner")
+	from, to := tempDir(t), tempDir(t)
+	sh(t, from, oddFiles)
+	restore(t, to, atRest(t, NewPacker(from, nil)))
+	const want = "3000000:4321 4750\n3000000:4321 777\n3000000:4321 3775\n"
+	if got := sh(t, to, "stat -c '%u:%g %a' setuid dangling shared"); got != want {
+		t.Errorf("got\n%swant\n%s", got, want)
 	}
 }
 

@@ -17,11 +17,13 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/steading-dev/steading/test/fakes/kubevirt"
+	"github.com/steading-dev/steading/test/slow"
 )
 
 // TestMachinesAreKubeVirts checks that the VirtualMachines built from templates are valid according to KubeVirt's CRD, and have no unknown
 // fields except those from the template.
 func TestMachinesAreKubeVirts(t *testing.T) {
+	slow.Test(t)
 	crds, err := kubevirt.Definitions(t.Context())
 	if err != nil {
 		t.Fatal(err)

@@ -4,11 +4,14 @@ import (
 	"testing"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/steading-dev/steading/test/slow"
 )
 
 // TestDefinitionsAreKubeVirts checks that the CRDs reject unknown fields, have KubeVirt's columns, and have a status subresource only for
 // VirtualMachines.
 func TestDefinitionsAreKubeVirts(t *testing.T) {
+	slow.Test(t)
 	t.Parallel()
 	all, err := Definitions(t.Context())
 	if err != nil {
