@@ -105,6 +105,11 @@ lint: ## Run the linters of .golangci.yaml, with the build tags long and node, t
 tools: ## Download or build the control plane binaries, unless they are in the user's cache.
 	$(PREPARE) tests
 
+# The quick tests need neither Crossplane's CLI nor an S3 server.
+.PHONY: platform-tools
+platform-tools:
+	$(PREPARE) platform
+
 # Argo CD needs its own version of Kubernetes' libraries, which takes minutes to compile. For that reason, make test does not build it.
 .PHONY: argocd-tools
 argocd-tools:
@@ -112,19 +117,22 @@ argocd-tools:
 
 # Which tests to run, as a regular expression that matches the directories of packages and end-to-end tests, such as ONLY=forgejo.
 ONLY ?=
+# RECORD names a file for the results of a run. A later run with that file as AFTER repeats only the skipped tests, and summarizes both runs.
+RECORD :=
+AFTER :=
 # Runs a test group that is defined in test/run/groups.go.
-RUN_TESTS = $(GO) run ./test/run -go '$(GO)' -only '$(ONLY)'
+RUN_TESTS = $(GO) run ./test/run -go '$(GO)' -only '$(ONLY)' -record '$(RECORD)' -after '$(AFTER)'
 
 .PHONY: unit
-unit: tools ## Run the unit tests, which use golden files, fakes and single binaries.
+unit: $(if $(ONLY),tools) ## Run the quick unit tests, which use golden files and fakes. With ONLY, also the slow ones.
 	@$(RUN_TESTS) unit $(TESTFLAGS)
 
 .PHONY: suites
-suites: tools ## Run the end-to-end tests on both simulated platforms, the shared and the exclusive one.
+suites: tools ## Run the end-to-end tests on all platforms with simulated nodes.
 	@$(RUN_TESTS) suites $(TESTFLAGS)
 
 .PHONY: test
-test: tools ## Run the unit tests, and the end-to-end tests on the shared platform. ONLY selects directories. Does not need root.
+test: $(if $(ONLY),tools,platform-tools) ## Run the quick unit tests, and an end-to-end test for each claim. ONLY selects directories, with their slow tests. Does not need root.
 	@$(RUN_TESTS) test $(TESTFLAGS)
 
 .PHONY: test-node
@@ -165,7 +173,7 @@ test-upgrade: ## Upgrade from the last release on a real node, and uninstall. Ne
 	@$(RUN_TESTS) upgrade -v $(TESTFLAGS)
 
 .PHONY: test-ci
-test-ci: tools argocd-tools ## Run unit, suites, test-node, test-engine, test-recipes, test-git, test-argocd, test-page, test-upgrade and the short tests of test-forge in parallel.
+test-ci: tools argocd-tools ## Run all unit tests, suites, test-node, test-engine, test-recipes, test-git, test-argocd, test-page, test-upgrade and the short tests of test-forge in parallel.
 	@$(RUN_TESTS) ci $(TESTFLAGS)
 
 # The oldest Kubernetes that Steading supports, in a version that conda-forge provides. local/tools/kubernetes-newest pins the newest.
@@ -262,10 +270,10 @@ vulncheck: ## Look for known vulnerabilities in the code that Steading calls. Ne
 	$(GO) run ./test/vulncheck -db '$(VULNDB)'
 
 .PHONY: lint-workflows
-lint-workflows: ## Check the forge's workflows and push.sh with actionlint and shellcheck. Needs micromamba.
+lint-workflows: ## Check the forge's workflows, push.sh and the CI scripts with actionlint and shellcheck. Needs micromamba.
 	test -x $(BUILD)/actionlint/bin/shellcheck || micromamba create --yes --quiet --override-channels --channel conda-forge \
 		--prefix '$(CURDIR)/$(BUILD)/actionlint' actionlint shellcheck
-	PATH='$(CURDIR)/$(BUILD)/actionlint/bin':"$$PATH"; actionlint .github/workflows/*.yaml && shellcheck package/release/push.sh
+	PATH='$(CURDIR)/$(BUILD)/actionlint/bin':"$$PATH"; actionlint .github/workflows/*.yaml && shellcheck package/release/push.sh .ci/run .ci/as-user
 
 .PHONY: test-release
 test-release: ## Install the files of make release on a real node, and upgrade them. Needs root on Debian 12, and micromamba.

@@ -28,7 +28,7 @@ var steadingPackages = []string{
 	"./package/images/agent", "./package/images/devops", "./package/images/unit",
 }
 
-// forTests lists the tools that "make test" needs. They are prepared in advance, because a suite that compiled a tool itself would wait
+// forTests lists the tools that the slow tests need. They are prepared in advance, because a suite that compiled a tool itself would wait
 // without output, while competing with other suites for CPU.
 var forTests = slices.Concat(toolchain.AllTools, []toolchain.Tool{toolchain.Crank, toolchain.S3})
 
@@ -58,11 +58,14 @@ func run() error {
 	case "tests":
 		_, err := toolchain.Get(ctx, toolchain.Options{Progress: progress}, forTests...)
 		return err
+	case "platform":
+		_, err := toolchain.Get(ctx, toolchain.Options{Progress: progress}, toolchain.AllTools...)
+		return err
 	case "argocd":
 		_, err := toolchain.Get(ctx, toolchain.Options{Progress: progress}, toolchain.ArgoCDHealth)
 		return err
 	default:
-		return errors.New("specify what to prepare: 'tests', 'argocd' or 'up NODE'; NODE is auto, containerd or kwok")
+		return errors.New("specify what to prepare: 'tests', 'platform', 'argocd' or 'up NODE'; NODE is auto, containerd or kwok")
 	}
 }
 

@@ -4,19 +4,23 @@ import "github.com/steading-dev/steading/test/harness"
 
 var suite = harness.Current
 
+// Claims lists the end-to-end tests of make test: one each for Environment, Context and Tenant.
+var Claims = harness.Stories{
+	testLife,
+	testEnvironmentOnAContext,
+	testTenantDeleted,
+}
+
 // Shared lists the end-to-end tests that run in parallel with others, the longest first.
 var Shared = harness.Stories{
 	testIdle,
-	testLife,
 	testWorkspacesTakeTurns,
 	testWorkspaceOfTheExample,
-	testEnvironmentOnAContext,
 	testComponent,
 	testCommonChart,
 	testComponentRollbackLeavesNothing,
 	testServicesOfTheExample,
 	testDeletionSaysWhatBlocksIt,
-	testTenantDeleted,
 	testOwnersChange,
 	testQuotaRaised,
 	testQuotaExceeded,

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"runtime"
 	"slices"
 	"strconv"
@@ -65,6 +66,9 @@ func (f flags) arguments(s suite) []string {
 	if !s.cached {
 		args = append(args, "-count=1")
 	}
+	if s.short {
+		args = append(args, "-short", "-timeout=15m") // The last value counts. A quick test that hangs must not cost an hour.
+	}
 	run, skip := f.run, f.skip
 	if s.hasStories() {
 		run, skip = withStories(run), withStories(skip)
@@ -72,7 +76,7 @@ func (f flags) arguments(s suite) []string {
 	if s.skip != "" {
 		skip = strings.TrimSuffix(s.skip+"|"+skip, "|")
 	}
-	return slices.Concat(args, []string{"-run=" + run, "-skip=" + skip}, s.packages(), s.flags, f.rest)
+	return slices.Concat(args, []string{"-run=" + cmp.Or(run, s.run), "-skip=" + skip}, s.packages(), s.flags, f.rest)
 }
 
 // toolexec is a go flag that makes the compiler and the linker collect garbage less often. It does not change their output, and tests do

@@ -17,6 +17,10 @@ type suite struct {
 	tags string
 	// cached lets Go reuse a cached passing result.
 	cached bool
+	// short leaves out the slow tests.
+	short bool
+	// run is a pattern for go test -run, which applies unless the user passes one.
+	run string
 	// library, if set, is the only imported package whose end-to-end tests run.
 	library string
 	// skip is a pattern for go test -skip. Tests are selected with -skip so that -run stays available to the user.
@@ -35,9 +39,13 @@ type group struct {
 	// platform, and are not the Argo CD tests.
 	unit   bool
 	suites []suite
+	// quick leaves out the slow unit tests and the suites in slow, unless the user selects tests.
+	quick bool
+	slow  []suite
 }
 
 var (
+	claims    = folder("test/claims", "")
 	shared    = folder("test/shared", "")
 	exclusive = folder("test/exclusive", "")
 	node      = folder("test/node", "node")
@@ -50,9 +58,9 @@ var (
 
 // groups defines the groups. Each lists its longest suite first, so that the short suites keep the cores busy at the end.
 var groups = map[string]group{
-	"unit":    {unit: true},
-	"test":    {unit: true, suites: []suite{shared}},
-	"suites":  {suites: []suite{shared, exclusive}},
+	"unit":    {unit: true, quick: true},
+	"test":    {unit: true, suites: []suite{claims}, quick: true, slow: []suite{shared}},
+	"suites":  {suites: []suite{shared, exclusive, claims}},
 	"node":    {suites: []suite{node}},
 	"upgrade": {suites: []suite{upgrade}},
 	"engine":  {suites: []suite{machines}},
@@ -61,20 +69,25 @@ var groups = map[string]group{
 	"argocd":  {suites: []suite{argocd}},
 	"process": {suites: []suite{folder("test/process", "node")}},
 	"page":    {suites: []suite{{name: "test/page", dirs: exclusive.dirs, tags: "node", library: "test/page"}}},
-	"ci":      {unit: true, suites: []suite{node, folder("test/exclusive", "node"), shared, upgrade, machines, recipes, git, folder("test/forge", "node"), argocd}},
+	"ci":      {unit: true, suites: []suite{node, folder("test/exclusive", "node"), shared, upgrade, machines, recipes, claims, git, folder("test/forge", "node"), argocd}},
 }
 
 func folder(dir, tags string) suite { return suite{name: dir, dirs: []string{dir}, tags: tags} }
 
-// suites returns the suites of the named group, limited to the directories that match the given pattern.
-func (m module) suites(name string, only *regexp.Regexp) ([]suite, error) {
+// suites returns the suites of the named group, limited to the directories that match the given pattern. The argument run is the
+// user's pattern for go test -run.
+func (m module) suites(name string, only *regexp.Regexp, run string) ([]suite, error) {
 	g, ok := groups[name]
 	if !ok {
 		return nil, fmt.Errorf("there is no group %q: name long, %s", name, strings.Join(slices.Sorted(maps.Keys(groups)), ", "))
 	}
 	all := g.suites
+	short := g.quick && only.String() == "" && run == ""
+	if !short {
+		all = slices.Concat(g.slow, all)
+	}
 	if g.unit {
-		all = append(m.unitSuites(g.suites), all...)
+		all = append(m.unitSuites(g.suites, short), all...)
 	}
 	var chosen []suite
 	for _, s := range all {
@@ -86,9 +99,10 @@ func (m module) suites(name string, only *regexp.Regexp) ([]suite, error) {
 }
 
 // unitSuites returns a cached and an uncached suite, because -count=1 applies to all packages of a call.
-func (m module) unitSuites(others []suite) []suite {
-	cached, fresh := suite{name: "unit", cached: true}, suite{name: "unit with programs"}
-	others = slices.Concat(others, []suite{shared, exclusive, argocd})
+func (m module) unitSuites(others []suite, short bool) []suite {
+	cached := suite{name: "unit", cached: true, short: short}
+	fresh := suite{name: "unit with programs", short: short}
+	others = slices.Concat(others, []suite{claims, shared, exclusive, argocd})
 	for _, dir := range m {
 		p := load(dir, "")
 		switch {
@@ -132,5 +146,5 @@ func (s suite) narrow(only *regexp.Regexp) suite {
 const storiesTest = "TestStories"
 
 func (s suite) hasStories() bool {
-	return slices.Equal(s.dirs, shared.dirs) || slices.Equal(s.dirs, exclusive.dirs)
+	return slices.Equal(s.dirs, claims.dirs) || slices.Equal(s.dirs, shared.dirs) || slices.Equal(s.dirs, exclusive.dirs)
 }

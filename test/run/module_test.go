@@ -32,11 +32,15 @@ func must(t *testing.T, err error) {
 	}
 }
 
-// describe formats each suite as its name, directories, build tags and skip pattern.
+// describe formats each suite as its name, directories, build tags, skip pattern and -short.
 func describe(suites []suite) []string {
 	var all []string
 	for _, s := range suites {
-		all = append(all, strings.Join(strings.Fields(s.name+" = "+strings.Join(s.dirs, ",")+" "+s.tags+" "+s.skip), " "))
+		line := s.name + " = " + strings.Join(s.dirs, ",") + " " + s.tags + " " + s.skip
+		if s.short {
+			line += " -short"
+		}
+		all = append(all, strings.Join(strings.Fields(line), " "))
 	}
 	return all
 }
@@ -62,7 +66,8 @@ func TestWhatAGroupRuns(t *testing.T) {
 		group, only string
 		want        []string
 	}{
-		"UnitTestsFirst":   {"test", "", []string{"unit = pure", "unit with programs = agent/clone,builds", "test/shared = test/shared"}},
+		"QuickTests":       {"test", "", []string{"unit = pure -short", "unit with programs = agent/clone,builds -short", "test/claims = test/claims"}},
+		"SelectedSlowOnes": {"test", "pure|security", []string{"unit = pure", "test/shared = test/shared"}},
 		"NoPackageTwice":   {"ci", "agent/clone", []string{"git = agent/clone node"}},
 		"OneLibrary":       {"suites", "security", []string{"test/shared = test/shared", `test/exclusive = test/exclusive ^TestStories$/^(faults)\.`}},
 		"OnlyItsPlatform":  {"suites", "test/faults", []string{`test/exclusive = test/exclusive ^TestStories$/^(security)\.`}},
@@ -70,7 +75,7 @@ func TestWhatAGroupRuns(t *testing.T) {
 		"AnImportWithNone": {"suites", "harness", nil},
 		"Page":             {"page", "", []string{`test/page = test/exclusive node ^TestStories$/^(faults|security)\.`}},
 	} {
-		suites, err := m.suites(tc.group, regexp.MustCompile(tc.only))
+		suites, err := m.suites(tc.group, regexp.MustCompile(tc.only), "")
 		if got := describe(suites); err != nil || !slices.Equal(got, tc.want) {
 			t.Errorf("%s: got %q, %v; want %q", name, got, err, tc.want)
 		}

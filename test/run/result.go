@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/steading-dev/steading/test/slow"
 )
 
 // counts holds numbers of tests, including subtests. A package that fails or is skipped outside its tests counts as one test.
@@ -43,16 +45,25 @@ func (e event) isVerdict() bool {
 func (e event) endsPackage() bool   { return e.Test == "" && e.isVerdict() }
 func (e event) took() time.Duration { return time.Duration(e.Elapsed * float64(time.Second)) }
 
+// topLevel returns the name of the event's test without its subtests.
+func (e event) topLevel() string {
+	name, _, _ := strings.Cut(e.Test, "/")
+	return name
+}
+
 // A result holds the test results of one package.
 type result struct {
 	counts
 	name   string
 	took   time.Duration
 	cached bool
-	// said is the output of the package, and of the tests that did not pass.
+	// said is the output of the package, and of the tests that failed or are still running.
 	said []event
 	// verdicts holds the tests' results in order of completion, so subtests come before their parents.
 	verdicts []event
+	skips    []skip
+	// slow is the number of tests that -short left out. They do not count as skipped.
+	slow int
 }
 
 func (res *result) add(e event) {
@@ -61,8 +72,9 @@ func (res *result) add(e event) {
 		res.took = e.took()
 		if e.Action == "fail" {
 			res.failed = max(res.failed, 1)
-		} else if res.counts == (counts{}) {
+		} else if res.counts == (counts{}) && res.slow == 0 {
 			res.skipped = 1
+			res.skips = []skip{{reason: res.lastMessage("")}}
 		}
 	case e.isVerdict():
 		res.count(e)
@@ -78,12 +90,23 @@ func (res *result) count(verdict event) {
 	switch verdict.Action {
 	case "pass":
 		res.passed++
-		res.said = slices.DeleteFunc(res.said, func(e event) bool { return e.Test == verdict.Test })
 	case "fail":
 		res.failed++
+		return
 	default:
-		res.skipped++
+		res.countSkip(verdict.Test)
 	}
+	res.said = slices.DeleteFunc(res.said, func(e event) bool { return e.Test == verdict.Test })
+}
+
+func (res *result) countSkip(test string) {
+	reason := res.lastMessage(test)
+	if reason == slow.Reason {
+		res.slow++
+		return
+	}
+	res.skipped++
+	res.skips = append(res.skips, skip{test: test, reason: reason})
 }
 
 func (res *result) output() string {
@@ -94,14 +117,14 @@ func (res *result) output() string {
 	return b.String()
 }
 
-// explanation returns the output that explains why tests failed or were skipped, and their coverage if it was requested.
+// explanation returns the output that explains why tests failed, and their coverage if it was requested.
 func (res *result) explanation() string {
 	if res.failed > 0 || len(res.verdicts) == 0 {
 		return res.output()
 	}
 	var b strings.Builder
 	for _, e := range res.said {
-		if e.Test != "" || strings.HasPrefix(e.Output, "coverage:") {
+		if strings.HasPrefix(e.Output, "coverage:") {
 			b.WriteString(e.Output)
 		}
 	}

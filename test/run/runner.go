@@ -2,11 +2,13 @@ package main
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"os/exec"
 	"slices"
 	"strings"
@@ -22,6 +24,7 @@ type runner struct {
 
 	mu       sync.Mutex // guards the fields below
 	out      io.Writer
+	events   io.Writer // receives the events of go test, if it is not nil
 	outcomes []outcome
 }
 
@@ -68,9 +71,17 @@ func (r *runner) compile(ctx context.Context, suites []suite) {
 			byTags[s.tags] = append(byTags[s.tags], s.packages()...)
 		}
 	}
+	environment := os.Environ()
+	// The compiler's output takes over a gigabyte, which would occupy memory where /tmp is a tmpfs.
+	if dir, err := os.MkdirTemp(cmp.Or(os.Getenv("GOTMPDIR"), "/var/tmp"), "steading-compile-"); err == nil {
+		defer os.RemoveAll(dir) //nolint:errcheck // The directory is temporary.
+		environment = append(environment, "GOTMPDIR="+dir)
+	}
 	for tags, packages := range byTags {
 		args := slices.Concat([]string{"list", "-e", "-trimpath", "-export", "-test", "-tags=" + tags, toolexec}, packages)
-		_ = command(ctx, r.goCommand, args...).Run() // Compile errors are reported by the package's suite.
+		cmd := command(ctx, r.goCommand, args...)
+		cmd.Env = environment
+		_ = cmd.Run() // Compile errors are reported by the package's suite.
 	}
 }
 
@@ -122,6 +133,7 @@ func (r *runner) readEvents(from io.Reader, rest *result, finished func()) []*re
 		if json.Unmarshal(line, &e) != nil {
 			e = event{Output: string(line)}
 		}
+		r.record(line)
 		if r.flags.json {
 			r.printf("%s", line)
 		} else if r.flags.verbose {
@@ -145,6 +157,14 @@ func (r *runner) readEvents(from io.Reader, rest *result, finished func()) []*re
 		if err != nil {
 			return ended
 		}
+	}
+}
+
+func (r *runner) record(line []byte) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.events != nil {
+		_, _ = r.events.Write(line) // A test that is missing from the record only runs again.
 	}
 }
 

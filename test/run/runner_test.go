@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/steading-dev/steading/test/slow"
 )
 
 // wantRun runs suites, and expects the last line and phrases in the output. A phrase that begins with ! must be absent.
@@ -24,6 +26,7 @@ func wantRun(t *testing.T, args string, suites []suite, last string, phrases ...
 }
 
 func TestARunGoesOnAfterFailuresAndEndsWithTheirCauses(t *testing.T) {
+	slow.Test(t)
 	enter(t, map[string]string{
 		"broken/a_test.go": "package p\nvar _ = nothing",
 		"exits/a_test.go":  `package p; import ("os"; "testing"); func TestMain(*testing.M) { println("no platform"); os.Exit(3) }`,
@@ -40,7 +43,7 @@ func TestARunGoesOnAfterFailuresAndEndsWithTheirCauses(t *testing.T) {
 		{name: "good", target: "good", part: "workflows"},
 		{name: "bad", target: "bad", part: "mutants"},
 	}
-	out := wantRun(t, "", suites, "2 passed, 5 failed, 1 skipped", "needs root", "step 0", "!all is well", "!chatter", "FAIL  part mutants", "ok    part workflows", " cores of ")
+	out := wantRun(t, "", suites, "2 passed, 5 failed, 1 skipped", "Skipped: needs root\n    absent\n", "step 0", "!all is well", "!chatter", "FAIL  part mutants", "ok    part workflows", " cores of ")
 	_, recap, _ := strings.Cut(out, "\nWhy ")
 	for _, cause := range []string{"undefined: nothing", "no platform", "--- FAIL: TestParent/child", "the cause", "a mutant lives"} {
 		if !strings.Contains(recap, cause) || strings.Contains(recap, "step 0") {
@@ -51,6 +54,7 @@ func TestARunGoesOnAfterFailuresAndEndsWithTheirCauses(t *testing.T) {
 }
 
 func TestOnlyUnitTestsComeFromTheCache(t *testing.T) {
+	slow.Test(t)
 	enter(t, map[string]string{"a/a_test.go": `package p; import ("os"; "testing"); func TestA(t *testing.T) { t.Log("GOGC is", os.Getenv("GOGC")) }`})
 	t.Setenv("GOGC", "123")
 	const one = "1 passed, 0 failed, 0 skipped"
@@ -62,6 +66,7 @@ func TestOnlyUnitTestsComeFromTheCache(t *testing.T) {
 }
 
 func TestTheUsersPatternsComposeWithOnly(t *testing.T) {
+	slow.Test(t)
 	m := enter(t, map[string]string{
 		"test/security/a.go": "package p // harness.Stories",
 		"test/faults/a.go":   "package p // harness.Stories",
@@ -70,7 +75,7 @@ func TestTheUsersPatternsComposeWithOnly(t *testing.T) {
 				for _, name := range []string{"security.Escape", "security.Gate", "faults.Escape"} { t.Run(name, func(*testing.T) {}) }
 			}`,
 	})
-	suites, err := m.suites("test", regexp.MustCompile("security"))
+	suites, err := m.suites("test", regexp.MustCompile("security"), "")
 	must(t, err)
 	for _, args := range []string{"-run Escape", "-run=/Escape", "-skip Gate|Other"} {
 		wantRun(t, args+" -v", suites, "2 passed, 0 failed, 0 skipped", "PASS: TestStories/security.Escape")

@@ -14,7 +14,7 @@ import (
 // slowestTests is the maximum number of tests that the summary lists. It lists none that took less than a second.
 const slowestTests = 20
 
-// summary reports where the time was spent and what failed. Its last line has the counts, which scripts read.
+// summary reports where the time was spent, what was skipped and what failed. Its last line has the counts, which scripts read.
 func summary(outcomes []outcome, took time.Duration) string {
 	var b strings.Builder
 	if slow := slowest(outcomes); len(slow) > 0 {
@@ -23,6 +23,7 @@ func summary(outcomes []outcome, took time.Duration) string {
 			fmt.Fprintf(&b, "%9s  %s %s\n", rounded(e.took()), strings.TrimPrefix(e.Package, modulePath), e.Test)
 		}
 	}
+	b.WriteString(skipList(outcomes))
 	b.WriteString("Suites, with wall time and processor time outside containers:\n")
 	var failed []string
 	byPart := map[string][]outcome{}

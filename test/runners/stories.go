@@ -4,12 +4,16 @@ import "github.com/steading-dev/steading/test/harness"
 
 var suite = harness.Current
 
+// Claims lists the end-to-end test of make test for RunnerPool.
+var Claims = harness.Stories{
+	testLifeOfAPool,
+}
+
 // Shared lists the end-to-end tests that run in parallel with others.
 var Shared = harness.Stories{
 	testEveryJobGetsARunnerOfItsOwn,
 	testAJobRunsInAMachineOnce,
 	testTheTokenStaysWhereItIs,
-	testLifeOfAPool,
 	testADeletedTenantTakesItsPools,
 }
 
