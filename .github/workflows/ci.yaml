@@ -30,13 +30,37 @@ jobs:
         with:
           fetch-depth: 0 # The upgrade tests build earlier releases.
           persist-credentials: false
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: make lint-workflows
       - run: .ci/run
+
+  readme: # Runs the README's two commands as an ordinary user, without a container.
+    if: github.event_name != 'schedule'
+    strategy:
+      fail-fast: false
+      matrix:
+        # Ubuntu 24.04 restricts user namespaces, and later releases also have /tmp on a tmpfs.
+        system: [ubuntu-latest, ubuntu-24.04-arm]
+        go: [stable, oldstable]
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 90
+    env:
+      STEADING_SOURCES: release,build # With CI=true, make up would not download the releases that users get.
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v6
+        with:
+          go-version: ${{ matrix.go }}
+          cache: false # Users start with empty caches.
+      - run: make up NODE=containerd # Without a terminal, make up uses sudo only if this mode is named.
+      - run: make test
+      - run: make down
 
   plugin: # Users run the plugin on their laptops.
     if: github.event_name != 'schedule'
@@ -71,7 +95,7 @@ jobs:
 
   release:
     if: github.ref_type == 'tag'
-    needs: [test, vulnerabilities]
+    needs: [test, readme, plugin, vulnerabilities]
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     permissions:
