@@ -10,7 +10,11 @@ func Only[T any, P interface {
 	if err != nil {
 		return Output{}, nil, err
 	}
-	out := Output{}
+	reported, err := HasReported(in, name, desired)
+	if err != nil {
+		return Output{}, nil, err
+	}
+	out := Output{InProgress: observed == nil || !reported}
 	if observed != nil {
 		if out.Ready, err = Satisfied(in, name, P(observed), desired); err != nil {
 			return Output{}, nil, err

@@ -31,6 +31,9 @@ type Output struct {
 	// Events for the claim.
 	Events []Event
 	Ready  bool
+	// InProgress is true while the output is not the result of the current spec: it reports only normal progress, or may still describe an
+	// earlier spec. The status then keeps its previous observedGeneration.
+	InProgress bool
 }
 
 // Add puts a child into the output.

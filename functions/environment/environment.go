@@ -33,7 +33,10 @@ func Compose(in compose.Input) (compose.Output, error) {
 	if e.Spec.Network.GetEgress() != nil {
 		return compose.Output{}, errors.New("spec.network.egress is not enforced by this version: remove the field")
 	}
-	updates := update.Apply(e)
+	updates, err := update.Apply(e)
+	if err != nil {
+		return compose.Output{}, err
+	}
 	c := &composition{env: e, workspace: workspace.Of(e, updates.Unpinned), power: power.Wanted(e)}
 	c.exposure = edge.ExposureOf(e, c.workspace)
 	if origin.AwaitsData(e) || updates.IsRollingBack() {
@@ -50,8 +53,12 @@ func Compose(in compose.Input) (compose.Output, error) {
 		return compose.Output{}, err
 	}
 	current, err := observedCondition(e, c.out)
+	if err != nil {
+		return compose.Output{}, err
+	}
 	c.out.Conditions = append(c.out.Conditions, current...)
 	c.out.Status = &c.status
+	c.out.InProgress, err = c.inProgress()
 	return c.out, err
 }
 

@@ -50,3 +50,26 @@ func hasReconcileError(child compose.Conditioned) bool {
 	_, failed := compose.Failure(child)
 	return failed
 }
+
+// inProgress reports whether the result of the current spec is still unknown. Normal progress is not a result, because reporting the
+// generation for it would cost another change of the status.
+func (c *composition) inProgress() (bool, error) {
+	e, conditions := c.env, c.out.Conditions
+	switch {
+	case !slices.ContainsFunc(conditions, func(c xpv2.Condition) bool { return c.Type == steading.ConditionObserved }):
+		return true, nil
+	case !c.out.Ready:
+		return !slices.ContainsFunc(conditions, isUnusual) && c.status.Phase != steading.EnvironmentFailed, nil
+	case c.status.Phase == steading.EnvironmentExpired:
+		return false, nil
+	}
+	// An environment with a schedule can stay ready during a rollout.
+	reported, err := e.HaveReported(c.out, decidingChildren(e)...)
+	return !reported || mayStillFail(e), err
+}
+
+// isUnusual reports whether a condition describes a failure, or a wait that does not occur in every change.
+func isUnusual(c xpv2.Condition) bool {
+	reason := claimstatus.Of(c.Reason)
+	return c.Status != "True" && !reason.Routine && reason.Function != claimstatus.Note
+}

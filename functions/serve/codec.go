@@ -8,7 +8,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/fieldpath"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	fnv1 "github.com/crossplane/function-sdk-go/proto/v1"
 	"github.com/crossplane/function-sdk-go/response"
@@ -57,9 +56,9 @@ func fromValue(v *structpb.Value) any {
 }
 
 // encode writes a composer's output into a response.
-func encode(in compose.Input, out compose.Output, rsp *fnv1.RunFunctionResponse) error {
-	rsp.GetMeta().Ttl = durationpb.New(ttl(in.Composite, out, time.Now()))
-	if err := encodeComposite(in, out, rsp); err != nil {
+func encode(in compose.Input, out compose.Output, report generationReport, rsp *fnv1.RunFunctionResponse) error {
+	rsp.GetMeta().Ttl = durationpb.New(ttl(in.Composite, out, report.recheck, time.Now()))
+	if err := encodeComposite(in, out, report.generation, rsp); err != nil {
 		return err
 	}
 	if err := encodeChildren(out, rsp); err != nil {
@@ -88,10 +87,11 @@ func result(rsp *fnv1.RunFunctionResponse, e compose.Event) *response.ResultOpti
 	return response.Normal(rsp, e.Message)
 }
 
-// ttl returns the time until Crossplane calls the function again if nothing changes.
-func ttl(xr *unstructured.Unstructured, out compose.Output, now time.Time) time.Duration {
+// ttl returns the time until Crossplane calls the function again if nothing changes. recheck is true if the function waits for a write
+// that triggers no reconcile.
+func ttl(xr *unstructured.Unstructured, out compose.Output, recheck bool, now time.Time) time.Duration {
 	switch {
-	case compose.Unresponsive(xr):
+	case compose.Unresponsive(xr), recheck:
 		// Use a short TTL right after a change, and lengthen it over time. A user whose many consecutive changes opened the circuit breaker
 		// is probably waiting for the next change to apply.
 		return min(max(unchangedFor(xr, out, now)/10, compose.TTLChanging), compose.TTLUnresponsive)
@@ -104,10 +104,7 @@ func ttl(xr *unstructured.Unstructured, out compose.Output, now time.Time) time.
 
 // unchangedFor returns the time since a composite's spec or one of its conditions last changed.
 func unchangedFor(xr *unstructured.Unstructured, out compose.Output, now time.Time) time.Duration {
-	var status xpv2.ConditionedStatus
-	if err := fieldpath.Pave(xr.Object).GetValueInto("status", &status); err != nil {
-		return 0
-	}
+	status := conditionsOf(xr)
 	if ready := status.GetCondition(xpv2.TypeReady); ready.ObservedGeneration < xr.GetGeneration() || (ready.Status == "True") != out.Ready {
 		return 0
 	}
@@ -121,11 +118,14 @@ func unchangedFor(xr *unstructured.Unstructured, out compose.Output, now time.Ti
 }
 
 // encodeComposite writes the status and readiness of the composite.
-func encodeComposite(in compose.Input, out compose.Output, rsp *fnv1.RunFunctionResponse) error {
+func encodeComposite(in compose.Input, out compose.Output, generation *int64, rsp *fnv1.RunFunctionResponse) error {
 	xr := in.Composite
 	st, err := runtime.DefaultUnstructuredConverter.ToUnstructured(out.Status)
 	if err != nil {
 		return fmt.Errorf("cannot encode the status of %s %q: %w", xr.GetKind(), xr.GetName(), err)
+	}
+	if generation != nil {
+		st["observedGeneration"] = *generation
 	}
 	desired := map[string]any{"apiVersion": xr.GetAPIVersion(), "kind": xr.GetKind(), "status": st}
 	if v := precondition(in, out); v != "" {

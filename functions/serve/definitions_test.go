@@ -32,6 +32,8 @@ type crossplane struct {
 	clock     *clocktesting.FakeClock
 	// defined holds the CRDs on the simulated API server.
 	defined map[string]*extv1.CustomResourceDefinition
+	// claim is the composite's claim, or nil.
+	claim *fnv1.Resource
 	// watched holds the last requirements.
 	watched map[string]*fnv1.ResourceSelector
 	// calls is the number of function calls in the last reconcile.
@@ -107,6 +109,9 @@ func (c *crossplane) resources(t *testing.T, asked map[string]*fnv1.ResourceSele
 	shown := map[string]*fnv1.Resources{}
 	for name, s := range asked {
 		shown[name] = &fnv1.Resources{}
+		if name == claimKey && c.claim != nil {
+			shown[name].Items = []*fnv1.Resource{c.claim}
+		}
 		if crd := c.defined[s.GetMatchName()]; crd != nil {
 			shown[name].Items = []*fnv1.Resource{{Resource: encoded(t, crd)}}
 		}

@@ -54,7 +54,7 @@ func (f *Function) RunFunction(ctx context.Context, req *fnv1.RunFunctionRequest
 		response.SetContextKey(rsp, contextCRDsRequested, structpb.NewBoolValue(true))
 		return rsp, ctxError(ctx)
 	}
-	outcome := f.compose(composer, in, seen.Verdict, rsp)
+	outcome := f.compose(req, composer, in, seen.Verdict, rsp)
 	f.metrics.observe(xr.GetKind(), outcome, time.Since(start))
 	return rsp, ctxError(ctx)
 }
@@ -69,14 +69,18 @@ func ctxError(ctx context.Context) error {
 
 // compose runs the composer and writes its output into rsp. While the CRDs are outdated, all children stay unchanged. It returns the
 // metric's outcome: ready, progressing, held or fatal.
-func (f *Function) compose(composer compose.Composer, in compose.Input, v definitions.Verdict, rsp *fnv1.RunFunctionResponse) string {
+func (f *Function) compose(req *fnv1.RunFunctionRequest, composer compose.Composer, in compose.Input, v definitions.Verdict, rsp *fnv1.RunFunctionResponse) string {
 	if v.Holds() {
 		composer = frozen(composer, v.Message)
 	}
 	out, err := composer.Compose(in)
 	if err == nil {
 		reportDefinitions(in, v, &out)
-		err = encode(in, out, rsp)
+		var report generationReport
+		if !v.Holds() { // An outdated CRD may not have the field.
+			report = reportGeneration(req, in.Composite, out, rsp)
+		}
+		err = encode(in, out, report, rsp)
 	}
 	switch {
 	case err != nil:

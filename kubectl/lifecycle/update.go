@@ -63,6 +63,9 @@ func (o *Update) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	if e.Spec.BackupBeforeUpgrade && len(e.Status.Updates.Parts) == 0 { // The versions in the claim are running now.
+		return o.Report(e, "updated")
+	}
 	lines, verb, err := updateResult(before, e.Status.Updates)
 	for _, line := range lines {
 		terminal.Say(o.Err, line)
@@ -77,6 +80,12 @@ func canUpdate(e *steading.Environment) error {
 	switch {
 	case e.DeletionTimestamp != nil:
 		return errors.New("the environment is being deleted")
+	case e.Spec.BackupBeforeUpgrade && e.Status.GetCondition(steading.ConditionUpdated).Reason != steading.ReasonUpdateFailed:
+		return errors.New("there is no failed upgrade to retry. With spec.backupBeforeUpgrade, change the versions in the claim to upgrade")
+	case e.Spec.BackupBeforeUpgrade && e.Status.Power == steading.PowerRunning:
+		return nil
+	case e.Spec.BackupBeforeUpgrade:
+		return errors.New("the environment is stopped, so an upgrade cannot be verified; start it first")
 	case !e.Spec.Updates() && e.Spec.ServicesAlone():
 		return errors.New("the environment has no update policy. To follow a service's tag, add `update: {}` to that service in spec.services; " +
 			"to follow versions, add `update: {range: 1.x}` to a service or to a component")

@@ -86,7 +86,7 @@ func stateOf(claim client.Claim, s Summary, status xpv2.ConditionedStatus) State
 	switch {
 	case isEnvironment && isStale(e.Status), slices.ContainsFunc(status.Conditions, breaksClaim):
 		return Broken
-	case ready.Status != corev1.ConditionTrue, ready.ObservedGeneration != 0 && ready.ObservedGeneration < claim.GetGeneration(),
+	case awaitsResult(claim), ready.Status != corev1.ConditionTrue, ready.ObservedGeneration != 0 && ready.ObservedGeneration < claim.GetGeneration(),
 		s.Phase == "Pending", s.Phase == "Provisioning", s.Phase == Stopping, s.Phase == Starting:
 		return Waiting
 	case s.Phase == "Stopped", s.Phase == "Registered":

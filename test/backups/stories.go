@@ -40,6 +40,7 @@ var LongShared = harness.Stories{
 	testExpiredEnvironmentIsCloned,
 	testBackupsFollowTheirMember,
 	testInjectedSidecars,
+	testFailedUpgradeRestoresTheData,
 }
 
 // LongExclusive lists the slow, less frequently run end-to-end tests that need exclusive use of the platform.

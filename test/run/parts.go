@@ -38,6 +38,7 @@ var parts = []part{
 	{name: "make-up", tests: []selection{{dir: "local/cli"}, {dir: "local/launch", match: "Sudo"}}},
 	{name: "make-up-docker", tests: []selection{{dir: "local/launch", match: "Docker|MacOS"}}},
 	{name: "argocd", tests: []selection{{dir: "test/argocd", match: "ArgoCD"}}},
+	{name: "claim-states", tests: []selection{{dir: "test/argocd", match: "EveryStateOfAClaim"}}},
 	{name: "previews", tests: []selection{{dir: "test/argocd", match: "EachPullRequest"}}},
 	{name: "process", tests: []selection{{dir: "test/process"}}},
 	{name: "machines", tests: []selection{{dir: "test/machines"}, {dir: "kubectl/build"}}},

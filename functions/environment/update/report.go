@@ -21,6 +21,8 @@ type trial struct {
 	attempt *runtimev1.UpdateAttempt
 	version string
 	power   steading.Power
+	// whole is true if the attempt changes all parts together.
+	whole bool
 }
 
 // report returns the outcome of the attempt's current step, for the Updater. It returns nil while the outcome is unknown, and for the steps
@@ -32,7 +34,11 @@ func (t trial) report(step string, out compose.Output) (report *runtimev1.Update
 	}
 	// Wait until the children have reported on the current spec, so that a status for an earlier spec is not mistaken for this step's
 	// result.
-	answered, err := t.env.HaveReported(out, observed.ChildPlacement, observed.ChildRelease, observed.ChildWorkload, observed.ChildOf(a.Component))
+	children := []string{observed.ChildPlacement, observed.ChildRelease, observed.ChildWorkload}
+	for _, c := range t.components() {
+		children = append(children, observed.ChildOf(c.Name))
+	}
+	answered, err := t.env.HaveReported(out, children...)
 	if err != nil || !answered {
 		return report, err
 	}
@@ -57,6 +63,8 @@ func (t trial) outcome() (runtimev1.UpdateOutcome, string) {
 		return runtimev1.OutcomeStopped, ""
 	case e.OnMachine():
 		return outcomeOnMachine(e.Workload)
+	case t.whole && len(e.Spec.Components) > 0:
+		return t.outcomeOfAll()
 	}
 	outcome, message := outcomeOf(t.release())
 	if outcome != runtimev1.OutcomeServes || a.Component == "" {
@@ -71,6 +79,27 @@ func (t trial) outcome() (runtimev1.UpdateOutcome, string) {
 	return outcome, message
 }
 
+// outcomeOfAll returns the worst outcome of the runtime and the components. A refused Release counts as failed, because the other Releases
+// may already have changed the data.
+func (t trial) outcomeOfAll() (runtimev1.UpdateOutcome, string) {
+	worstFirst := []runtimev1.UpdateOutcome{runtimev1.OutcomeFailed, runtimev1.OutcomeRefused, runtimev1.OutcomeFailing, "", runtimev1.OutcomeServes}
+	worst, message := outcomeOf(t.env.Release)
+	for _, c := range t.components() {
+		if outcome, why := outcomeOf(t.env.Components[c.Name]); slices.Index(worstFirst, outcome) < slices.Index(worstFirst, worst) {
+			worst, message = outcome, why
+		}
+	}
+	if worst == runtimev1.OutcomeRefused {
+		return runtimev1.OutcomeFailed, message
+	}
+	return worst, message
+}
+
+// components returns the components of the claim that the attempt changes.
+func (t trial) components() []steading.Component {
+	return slices.DeleteFunc(slices.Clone(t.env.Spec.Components), func(c steading.Component) bool { return !t.whole && c.Name != t.attempt.Component })
+}
+
 // release returns the Release that deploys the attempt's target. It may be nil.
 func (t trial) release() *runtimev1.Release {
 	if t.attempt.Component == "" {
@@ -83,10 +112,15 @@ func (t trial) release() *runtimev1.Release {
 // component that is no longer in the claim.
 func (t trial) buildApplied() bool {
 	spec, r := t.env.Spec, t.release()
+	awaited := func(c steading.Component) bool {
+		deployed := t.env.Components[c.Name]
+		return deployed == nil || deployed.Spec.ForProvider.Chart.Version != c.Version
+	}
 	switch {
+	case slices.ContainsFunc(t.components(), awaited):
+		return false
 	case t.attempt.Component != "":
-		i := slices.IndexFunc(spec.Components, func(c steading.Component) bool { return c.Name == t.attempt.Component })
-		return i < 0 || r != nil && r.Spec.ForProvider.Chart.Version == spec.Components[i].Version
+		return true
 	case t.env.Workload != nil:
 		p, image := t.env.Workload.Spec.ForProvider, cmp.Or(spec.Runtime, &steading.Runtime{}).Image
 		return p.Environment != nil && p.Environment.Version == t.version && (image == "" || p.Image == image)

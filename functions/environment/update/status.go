@@ -13,19 +13,20 @@ import (
 )
 
 // setStatus adds status.updates, the condition Updated, and an event for each change of that condition.
-func (u *Updates) setStatus(out *compose.Output, st *steading.EnvironmentStatus) {
+func (u *Updates) setStatus(wanted steading.Power, out *compose.Output, st *steading.EnvironmentStatus) {
 	st.Updates = &steading.UpdatesStatus{Request: u.status.Request}
-	for _, t := range u.targets {
-		if part := u.status.Part(t.Name(), t.Claimed); part != nil {
-			st.Updates.Parts = append(st.Updates.Parts, withGrantedDigest(part.PartUpdate, u.env.Grant()))
-		}
+	var c xpv2.Condition
+	if u.upgrade != nil {
+		c = u.upgrade.setStatus(u.env.Planned() || wanted == steading.PowerStopped && !u.IsRollingBack(), out, st)
+	} else {
+		st.Updates.Parts = u.parts()
+		c = u.condition(st.Updates)
 	}
-	c := u.condition(st.Updates)
 	out.Conditions = append(out.Conditions, c)
 	switch {
 	case u.IsRollingBack():
 		out.Ready = false
-		st.Message = c.Message
+		st.Message = cmp.Or(c.Message, "restoring the data from before the upgrade")
 	case u.Unpinned && u.env.Refusal() == nil:
 		out.Ready = false
 		st.Message = cmp.Or(c.Message, "querying the registry for the image's digest")
@@ -33,6 +34,15 @@ func (u *Updates) setStatus(out *compose.Output, st *steading.EnvironmentStatus)
 		st.Message = cmp.Or(st.Message, c.Message)
 	}
 	out.Events = append(out.Events, events(u.env.Status, c, st.Updates.Parts)...)
+}
+
+func (u *Updates) parts() (all []steading.PartUpdate) {
+	for _, t := range u.targets {
+		if part := u.status.Part(t.Name(), t.Claimed); part != nil {
+			all = append(all, withGrantedDigest(part.PartUpdate, u.env.Grant()))
+		}
+	}
+	return all
 }
 
 // withGrantedDigest sets a component's digest to the one that admission has pinned, which is the digest that runs.

@@ -126,10 +126,22 @@ elseif synced.status ~= "True" then
   return is("Degraded", said(synced))
 end
 
--- A claim stays Ready for a moment after its spec has changed, because its composite has not received the change yet. During that time,
--- the claim's spec and status differ.
+-- Crossplane puts a claim's new generation on conditions that were computed before the change, so only status.observedGeneration shows
+-- whether they apply. A composite reports its claim's generation, which cannot be compared with its own.
+local claims = { Context = true, Environment = true, RunnerPool = true, Tenant = true }
+if claims[obj.kind] and status.observedGeneration ~= nil and status.observedGeneration < meta.generation then
+  for _, c in ipairs(status.conditions) do
+    -- While the function fails or the CRDs are outdated, no change can be applied.
+    if c.reason == "FatalError" or c.type == "DefinitionsCurrent" and c.status == "False" and not waiting[c.reason] then
+      return is("Degraded", said(c))
+    end
+  end
+  return is("Progressing", "applying the latest change", ready ~= nil and ready.status ~= "True" and status.message or "")
+end
+
+-- Before v0.7.0, a status has no observedGeneration. A change of the version can still be detected, because the spec and the status differ.
 local function outdated()
-  if spec.type ~= "runtime" or spec.state == "Planned" or status.phase == "Expired" then
+  if status.observedGeneration ~= nil or spec.type ~= "runtime" or spec.state == "Planned" or status.phase == "Expired" then
     return nil
   elseif spec.version ~= nil and status.deployedVersion ~= spec.version then
     return "version " .. spec.version .. " is requested, but the deployed version is " .. (status.deployedVersion or "none")

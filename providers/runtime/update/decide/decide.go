@@ -110,11 +110,14 @@ func (d *decision) takeOffers() {
 		offer, asked := d.Offers[t.Name()]
 		part := d.part(t)
 		attempted = attempted || part != nil && d.attempts(t)
-		if part == nil && !asked {
+		if part == nil && !asked && t.Source != v1alpha1.SourceClaim {
 			continue
 		}
 		part = cmp.Or(part, &v1alpha1.UpdatedPart{PartUpdate: steading.PartUpdate{Component: t.Component, Service: t.Service, Claimed: t.Claimed, Build: t.From}})
-		if asked {
+		switch {
+		case t.Source == v1alpha1.SourceClaim:
+			d.takeDefinition(t, part)
+		case asked:
 			d.takeOffer(t, part, offer)
 		}
 		parts = append(parts, *part)
@@ -132,7 +135,8 @@ func (d *decision) takeOffer(t v1alpha1.UpdateTarget, part *v1alpha1.UpdatedPart
 	}
 	if offer.Problem == "" {
 		part.Available = nil
-		if offer.Newest.Version != part.Version || t.Source == v1alpha1.SourceImage && offer.Newest.Digest != part.Digest {
+		followsDigest := t.Source == v1alpha1.SourceImage || t.Source == v1alpha1.SourceClaim
+		if offer.Newest.Version != part.Version || followsDigest && offer.Newest.Digest != part.Digest {
 			part.Available = &offer.Newest
 		}
 	}

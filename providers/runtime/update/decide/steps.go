@@ -41,6 +41,9 @@ func (d *decision) advance() {
 		}
 	}
 	s := step{decision: d, UpdateAttempt: a, target: t, part: part}
+	if ended := s.followClaim(); ended {
+		return
+	}
 	switch a.Step {
 	case v1alpha1.StepWaiting:
 		s.wait()
@@ -106,6 +109,7 @@ func (s step) try() {
 		s.ServesSince = cmp.Or(s.ServesSince, stamp(s.Now))
 		if s.reached(s.ServesSince.Add(s.minReadyTime())) {
 			s.part.Build = s.To
+			s.part.Definition = s.target.Definition
 			if s.part.Available != nil && *s.part.Available == s.To {
 				s.part.Available = nil
 			}
@@ -114,10 +118,10 @@ func (s step) try() {
 	case v1alpha1.OutcomeFailing:
 		s.FailingSince = cmp.Or(s.FailingSince, stamp(s.Now))
 		if s.reached(s.FailingSince.Add(s.timeout())) {
-			s.revert()
+			s.revert(s.report.Message)
 		}
 	case v1alpha1.OutcomeFailed:
-		s.revert()
+		s.revert(s.report.Message)
 	case v1alpha1.OutcomeRefused:
 		s.fail(fmt.Sprintf("%s was refused, and %s remains deployed: %s", s.To, s.part.Build, s.report.Message))
 	case v1alpha1.OutcomeStopped:
@@ -126,7 +130,7 @@ func (s step) try() {
 }
 
 func (s step) minReadyTime() time.Duration {
-	if s.target.Name() != "" && s.p.ReadyWithinSeconds > 0 {
+	if (s.target.Name() != "" || s.target.Source == v1alpha1.SourceClaim) && s.p.ReadyWithinSeconds > 0 {
 		return minReadyTimeWithCheck
 	}
 	return minReadyTime
@@ -141,9 +145,9 @@ func (s step) timeout() time.Duration {
 	return timeout
 }
 
-func (s step) revert() {
+func (s step) revert(why string) {
 	s.Step = v1alpha1.StepStopping
-	s.Why = s.report.Message
+	s.Why = why
 	if s.Export == "" {
 		s.back("but the data was not restored, because there was no backup")
 	}
