@@ -10,7 +10,7 @@
 //   - client loads the kubeconfig, finds claims by name, and implements power changes, deletion, backups and logs. It waits with Await for
 //     objects that can be watched, and with Poll otherwise.
 //   - trace reads a claim's status with its managed resources, and finds the cause of a failure.
-//   - power implements the rules for stopping and starting, and argocd detects claims that Argo CD manages.
+//   - power implements the rules for stopping and starting, and gitops those for claims that Argo CD or Flux manages.
 //   - containerexec opens exec streams and SSH connections to containers.
 //   - credential supplies the tokens of a kubeconfig context that login has created.
 //

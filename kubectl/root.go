@@ -86,7 +86,8 @@ func add(root *cobra.Command, group string, commands ...*cobra.Command) {
 
 // Run executes the root command, reports its error as kubectl does, and returns the exit code.
 func Run(ctx context.Context, root *cobra.Command) int {
-	cmd, err := root.ExecuteContextC(ctx)
+	warn := func(message string) { terminal.Say(root.ErrOrStderr(), "Warning: "+message) }
+	cmd, err := root.ExecuteContextC(client.WithWarnings(ctx, warn))
 	var exit interface{ ExitStatus() int }
 	switch {
 	case err == nil:

@@ -33,6 +33,8 @@ type Client struct {
 	// source provides the tokens of the caller's session at the login service. It is set when the kubeconfig is loaded, and is nil if the
 	// caller uses another credential.
 	source signinproto.Source
+	// overridesGit is set by [Client.OverrideGit].
+	overridesGit atomic.Bool
 }
 
 // New adds kubectl's flags to a flag set, and returns a client that is configured by them.

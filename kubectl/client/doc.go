@@ -6,6 +6,9 @@
 //   - Backups: [Client.ListBackups], [Client.StartBackup], [Client.Restore] and [Client.Clone].
 //   - Logs and pods: [Client.Logs] and [Target].
 //
+// [Client.Patch] and [Client.Delete] guard the claims that Argo CD or Flux manages, with the rules of package gitops. See [WithWarnings] and
+// [Client.OverrideGit].
+//
 // A Target uses an owner's own credential on the platform's cluster. For members, and on a Context's cluster, it uses a token from an
 // AccessRequest. If a Context's cluster is unreachable, the Target connects through provider-runtime's relay. On a machine it uses
 // provider-engine's relay.

@@ -47,6 +47,9 @@ type Ref struct {
 	UID types.UID
 	// Foreground selects foreground deletion: the object remains until its dependents are deleted.
 	Foreground bool
+
+	// fieldManager replaces the default field manager of a write.
+	fieldManager string
 }
 
 // NewRef returns the Ref of all objects of a resource.
@@ -104,15 +107,26 @@ func (c *Client) Replace(ctx context.Context, ref Ref, object any) error {
 	return c.do(ctx, http.MethodPut, ref, object, object)
 }
 
-// Patch sends a JSON merge patch.
+// Patch sends a JSON merge patch. For a claim that git manages, it applies the rules of package gitops, except in a dry run.
 func (c *Client) Patch(ctx context.Context, ref Ref, patch any) error {
+	if !ref.DryRun {
+		switch claim, err := c.managedByGit(ctx, ref); {
+		case err != nil:
+			return err
+		case claim != nil:
+			return c.patchManaged(ctx, ref, claim, patch)
+		}
+	}
 	return c.do(ctx, http.MethodPatch, ref, patch, nil)
 }
 
-// Delete deletes one object. It is not an error if the object does not exist.
+// Delete deletes one object. It is not an error if the object does not exist. It rejects a claim that git manages.
 func (c *Client) Delete(ctx context.Context, ref Ref) error {
 	if ref.Name == "" { // Without a name, the API server would delete the whole collection.
 		return fmt.Errorf("cannot delete %s without a name", ref.Resource.Resource)
+	}
+	if err := c.guardDelete(ctx, ref); err != nil {
+		return err
 	}
 	var options any
 	if ref.UID != "" || ref.Foreground {
@@ -148,6 +162,9 @@ func (c *Client) request(method string, ref Ref) (*rest.Request, error) {
 	}
 	if ref.DryRun {
 		r.Param("dryRun", metav1.DryRunAll)
+	}
+	if ref.fieldManager != "" {
+		r.Param("fieldManager", ref.fieldManager)
 	}
 	return r, nil
 }

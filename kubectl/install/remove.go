@@ -30,6 +30,7 @@ func (l terminatingObject) obstacle() error {
 
 // remove deletes all the objects, and then waits until they are gone. Objects that do not exist are ignored.
 func remove(ctx context.Context, c *client.Client, p *progress, refs ...client.Ref) error {
+	c.OverrideGit() // The operator has confirmed the removal, and git cannot recreate a claim without the platform.
 	for _, ref := range refs {
 		if err := c.Delete(ctx, ref); err != nil {
 			return fmt.Errorf("cannot delete %s/%s: %w", ref.Resource.Resource, ref.Name, err)

@@ -181,7 +181,7 @@ func (o *Invite) admit(ctx context.Context, tenant *steading.Tenant, user string
 	if has != "" {
 		return nil
 	}
-	return updateSubjects(ctx, o.Caller, o.Err, tenant, func(spec *steading.TenantSpec) { add(spec, cmp.Or(o.Role, login.Member), user) })
+	return updateSubjects(ctx, o.Caller, tenant, func(spec *steading.TenantSpec) { add(spec, cmp.Or(o.Role, login.Member), user) })
 }
 
 func (o *Invite) write(ctx context.Context, earlier *v1alpha1.Account, spec v1alpha1.AccountSpec) error {

@@ -9,8 +9,8 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/gate/credentialcheck"
-	"github.com/steading-dev/steading/kubectl/argocd"
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/gitops"
 	"github.com/steading-dev/steading/kubectl/login"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -64,18 +64,18 @@ func (o *Revoke) Run(ctx context.Context) error {
 	return failed
 }
 
-// removeRoles removes a user from every Tenant. final is false if a removal failed or Argo CD may undo it.
+// removeRoles removes a user from every Tenant. final is false if a removal failed or git may undo it.
 func (o *Revoke) removeRoles(ctx context.Context, tenants []steading.Tenant, user string) (final bool, failed error) {
 	final = true
 	for i := range tenants {
 		if login.RoleIn(&tenants[i].Spec, user, nil) == "" {
 			continue
 		}
-		err := updateSubjects(ctx, o.Caller, o.Err, &tenants[i], func(spec *steading.TenantSpec) { remove(spec, user) })
+		err := updateSubjects(ctx, o.Caller, &tenants[i], func(spec *steading.TenantSpec) { remove(spec, user) })
 		if err == nil {
 			terminal.Sayf(o.Out, "Removed %s from the Tenant %s.", user, tenants[i].Name)
 		}
-		final = final && err == nil && !argocd.Tracks(&tenants[i])
+		final = final && err == nil && gitops.ToolOf(&tenants[i]) == gitops.None
 		failed = errors.Join(failed, err)
 	}
 	return final, failed

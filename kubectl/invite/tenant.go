@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 
@@ -13,7 +12,6 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/argocd"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/login"
 	"github.com/steading-dev/steading/kubectl/terminal"
@@ -73,7 +71,7 @@ func remove(spec *steading.TenantSpec, user string) {
 
 // updateSubjects edits a Tenant's owners, members and viewers, and stores the result in tenant. After a conflict it reads the Tenant again,
 // so that it does not restore a user who was removed concurrently.
-func updateSubjects(ctx context.Context, c *client.Client, notes io.Writer, tenant *steading.Tenant, edit func(*steading.TenantSpec)) error {
+func updateSubjects(ctx context.Context, c *client.Client, tenant *steading.Tenant, edit func(*steading.TenantSpec)) error {
 	ref := client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace, Name: tenant.Name}
 	err := retry.RetryOnConflict(retry.DefaultBackoff, func() error {
 		now, err := client.Get[steading.Tenant](ctx, c, ref)
@@ -89,9 +87,6 @@ func updateSubjects(ctx context.Context, c *client.Client, notes io.Writer, tena
 	})
 	if err != nil {
 		return fmt.Errorf("cannot update the users of the Tenant %s: %w", tenant.Name, err)
-	}
-	if argocd.Tracks(tenant) {
-		terminal.Sayf(notes, "Warning: Argo CD manages the Tenant %s. Make this change in git too, or the next sync will revert it.", tenant.Name)
 	}
 	return nil
 }

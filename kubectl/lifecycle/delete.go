@@ -12,8 +12,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/applyenv"
-	"github.com/steading-dev/steading/kubectl/argocd"
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/gitops"
 	"github.com/steading-dev/steading/kubectl/terminal"
 	"github.com/steading-dev/steading/kubectl/trace"
 	"github.com/steading-dev/steading/kubectl/traceprint"
@@ -25,7 +25,7 @@ type Delete struct {
 	Names []string
 	// Yes skips the confirmation prompt on a terminal.
 	Yes bool
-	// Force also deletes an environment that Argo CD manages.
+	// Force also deletes an environment that git manages.
 	Force          bool
 	IgnoreNotFound bool
 	// SkipBackup skips the final backup, even for a deletion that is already in progress.
@@ -36,6 +36,9 @@ type Delete struct {
 func (o *Delete) Run(ctx context.Context) error {
 	if len(o.Names) == 0 {
 		return terminal.UsageError("give a name, as NAME or TENANT/NAME")
+	}
+	if o.Force {
+		o.Caller.OverrideGit()
 	}
 	all, err := o.find(ctx)
 	if err != nil || len(all) == 0 {
@@ -103,9 +106,8 @@ func (o *Delete) find(ctx context.Context) ([]*steading.Environment, error) {
 		case e.DeletionTimestamp == nil && e.Annotations[names.AnnotationProtected] == "true":
 			return nil, fmt.Errorf("cannot delete %s: it is protected. To remove the protection: kubectl annotate environment %s -n %s %s-",
 				client.NameOf(e), e.Name, e.Namespace, names.AnnotationProtected)
-		case !o.Force && e.DeletionTimestamp == nil && argocd.Tracks(e):
-			return nil, fmt.Errorf("cannot delete %s: it is managed in git, and Argo CD would recreate it without its data. "+
-				"Remove it from git, or pass --force", client.NameOf(e))
+		case !o.Force && gitops.CheckDelete(e) != nil:
+			return nil, fmt.Errorf("cannot delete %s: %w", client.NameOf(e), gitops.SuggestForce(gitops.CheckDelete(e)))
 		case !slices.ContainsFunc(all, func(other *steading.Environment) bool { return other.UID == e.UID }):
 			all = append(all, e)
 		}

@@ -12,6 +12,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/applyenv"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/containercmd"
+	"github.com/steading-dev/steading/kubectl/gitops"
 	"github.com/steading-dev/steading/kubectl/power"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
@@ -24,7 +25,7 @@ type Power struct {
 	// Args are [ENVIRONMENT] [SERVICE...].
 	Args []string
 	To   power.Change
-	// Force changes spec.state even if Argo CD sets that field from git.
+	// Force changes spec.state even if git sets that field.
 	Force bool
 	// Down is true for the commands down and rm. It suppresses the note that files outside volumes are lost, because docker compose
 	// discards the containers for these commands too.
@@ -35,6 +36,9 @@ type Power struct {
 func (o *Power) Run(ctx context.Context) error {
 	if o.To.Awake < 0 {
 		return terminal.UsageError("--for cannot be negative")
+	}
+	if o.Force {
+		o.Caller.OverrideGit()
 	}
 	s, err := o.Files.Find(ctx, o.Caller, o.Args, o.Err)
 	if err != nil {
@@ -109,14 +113,11 @@ func (o *Power) change(ctx context.Context, e *steading.Environment, services []
 }
 
 func (o *Power) check(e *steading.Environment) error {
-	switch err := o.To.Check(e); {
-	case !errors.Is(err, power.ErrGit):
-		return err
-	case o.Force, o.IsDryRun():
+	err := o.To.Check(e)
+	if gitops.IsRejected(err) && (o.Force || o.IsDryRun()) {
 		return nil
-	default:
-		return fmt.Errorf("%w. Commit this change, or pass --force:\n\n spec:\n-  state: %s\n+  state: %s", err, e.Spec.State, o.To.State)
 	}
+	return gitops.SuggestForce(err)
 }
 
 // verbs returns the verb for the change, in its present and past forms.

@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/argocd"
+	"github.com/steading-dev/steading/kubectl/gitops"
 )
 
 var environmentType = metav1.TypeMeta{APIVersion: steading.GroupVersion.String(), Kind: steading.EnvironmentKind}
@@ -34,8 +34,9 @@ type Manifest struct {
 func Of(e *steading.Environment) *Manifest {
 	e = e.DeepCopy()
 	maps.DeleteFunc(e.Annotations, func(key, _ string) bool {
-		return strings.HasPrefix(key, "kubectl.kubernetes.io/") || strings.HasPrefix(key, "crossplane.io/") || key == argocd.TrackingID
+		return strings.HasPrefix(key, "kubectl.kubernetes.io/") || strings.HasPrefix(key, "crossplane.io/") || gitops.IsMark(key)
 	})
+	maps.DeleteFunc(e.Labels, func(key, _ string) bool { return gitops.IsMark(key) })
 	m := &Manifest{TypeMeta: environmentType, Metadata: metav1.ObjectMeta{Namespace: e.Namespace, Name: e.Name, Labels: e.Labels, Annotations: e.Annotations}}
 	m.Spec.EnvironmentSpec = e.Spec
 	m.Spec.Docker = e.Spec.Docker

@@ -11,13 +11,11 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/gitops"
 )
 
 // defaultAwake is how long a start overrides the scheduled hours and the idle timeout.
 const defaultAwake = 2 * time.Hour
-
-// ErrGit means that Argo CD sets spec.state from git, and would undo a change to it.
-var ErrGit = errors.New("spec.state is managed in git, and Argo CD would undo the change")
 
 // A Change sets an environment's state.
 type Change struct {
@@ -29,7 +27,7 @@ type Change struct {
 	Awake time.Duration
 }
 
-// Check returns an error if the change should not be made. Only [ErrGit] may be overridden.
+// Check returns an error if the change should not be made. Only a [gitops.RejectedError] may be overridden.
 func (o *Change) Check(e *steading.Environment) error {
 	switch {
 	case e.DeletionTimestamp != nil:
@@ -44,10 +42,8 @@ func (o *Change) Check(e *steading.Environment) error {
 		return errors.New("the environment has nothing to run: set spec.runtime.image or spec.version")
 	case o.Restart && e.Status.Power != "" && !Observes(e):
 		return errors.New("this platform is too old for a restart: stop and start the environment")
-	case e.Spec.State != o.State && argoSetsState(e):
-		return ErrGit
 	default:
-		return nil
+		return gitops.CheckState(e, string(e.Spec.State), string(o.State))
 	}
 }
 

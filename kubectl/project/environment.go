@@ -12,8 +12,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/argocd"
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/gitops"
 )
 
 // A Target identifies the environment that a command in a project's directory acts on.
@@ -23,7 +23,7 @@ type Target struct {
 	// Name is the environment that the caller named. The default is the environment stored for the checkout, or else one named after the
 	// project. For a member of the tenant, the name that is derived from the project also includes the member's user name.
 	Name string
-	// Force uses the environment even if Argo CD manages it, or if it belongs to another project or to another user.
+	// Force uses the environment even if git manages it, or if it belongs to another project or to another user.
 	Force bool
 	// GetsSecrets is true if the command sends the project's secret values to the environment.
 	GetsSecrets bool
@@ -98,16 +98,20 @@ func (t Target) read(ctx context.Context, c *client.Client) (empty, stored *stea
 	return empty, stored, err
 }
 
-// ToChange is like [Target.Lookup], but rejects an environment that Argo CD manages, or that belongs to another project or to another user.
+// ToChange is like [Target.Lookup], but rejects an environment that git manages, or that belongs to another project or to another user.
+// With t.Force, it rejects nothing, and lets the client override git.
 func (t Target) ToChange(ctx context.Context, c *client.Client) (*steading.Environment, error) {
+	if t.Force {
+		c.OverrideGit()
+	}
 	e, err := t.Lookup(ctx, c)
 	if err != nil || e.UID == "" || t.Force {
 		return e, err
 	}
 	project := e.Annotations[names.AnnotationProject]
 	switch full, named := client.NameOf(e), t.Name != ""; {
-	case argocd.Tracks(e):
-		return nil, fmt.Errorf("%s is deployed from git, and Argo CD would undo this change: commit the change to git, use another name, or pass --force", full)
+	case gitops.ToolOf(e) != gitops.None:
+		return nil, fmt.Errorf("%s is deployed from git, and %s would undo this change: commit the change to git, use another name, or pass --force", full, gitops.ToolOf(e))
 	case project == "", project != t.Project && !named:
 		return nil, fmt.Errorf("%s exists, but does not come from this project: use another name, or pass --force", full)
 	default:
@@ -115,7 +119,7 @@ func (t Target) ToChange(ctx context.Context, c *client.Client) (*steading.Envir
 	}
 }
 
-// ForSecrets returns [Target.Empty] for a command that writes only the Secrets. It accepts a claim that Argo CD manages or that does not
+// ForSecrets returns [Target.Empty] for a command that writes only the Secrets. It accepts a claim that git manages or that does not
 // exist yet. Another user's environment must be named explicitly.
 func (t Target) ForSecrets(ctx context.Context, c *client.Client, notes io.Writer) (*steading.Environment, error) {
 	switch empty, e, err := t.read(ctx, c); {

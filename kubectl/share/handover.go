@@ -8,8 +8,8 @@ import (
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/applyenv"
-	"github.com/steading-dev/steading/kubectl/argocd"
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/gitops"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -19,7 +19,7 @@ type HandOver struct {
 	Name, To string
 	// Yes skips the confirmation prompt on a terminal.
 	Yes bool
-	// Force also changes an environment that Argo CD manages.
+	// Force also changes an environment that git manages.
 	Force bool
 }
 
@@ -32,8 +32,10 @@ func (o *HandOver) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if !o.Force && argocd.Tracks(e) {
-		return fmt.Errorf("%s is managed in git, and Argo CD would undo the transfer or fail to sync: set spec.person in git, or pass --force", client.NameOf(e))
+	if o.Force {
+		o.Caller.OverrideGit()
+	} else if err := gitops.CheckTransfer(e); err != nil {
+		return fmt.Errorf("cannot transfer %s: %w", client.NameOf(e), gitops.SuggestForce(err))
 	}
 	to := identify(ctx, &o.Writer, e, steading.MayWork, o.To)[0]
 	terminal.Sayf(o.Err, "%s will be transferred from %s to %s.", client.NameOf(e), cmp.Or(client.PersonOf(e), "the tenant's owners"), to)

@@ -110,9 +110,16 @@ func (s *server) act(w http.ResponseWriter, r *http.Request, ref client.Ref) {
 	ctx, cancel := context.WithTimeout(r.Context(), actionTimeout)
 	defer cancel()
 	a, back := actions[i], s.root+r.URL.Path
+	var warnings []string
 	e, err := client.Get[steading.Environment](ctx, s.caller, ref)
 	if err == nil {
-		err = a.do(ctx, s.caller, e)
+		err = a.do(client.WithWarnings(ctx, func(message string) { warnings = append(warnings, message) }), s.caller, e)
+	}
+	if err == nil && len(warnings) > 0 {
+		s.notify(w, http.StatusOK, notice{
+			Title: "Git will undo this change", Text: strings.Join(warnings, ". "), Link: back, Next: "Back to " + ref.Name, User: s.store.snapshot().user,
+		})
+		return
 	}
 	if err == nil {
 		if a == backUp { // The results of the other buttons are at the top of the page.

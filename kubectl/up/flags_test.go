@@ -18,8 +18,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl"
-	"github.com/steading-dev/steading/kubectl/argocd"
 	"github.com/steading-dev/steading/kubectl/composecompat"
+	"github.com/steading-dev/steading/kubectl/gitops"
 	"github.com/steading-dev/steading/test/slow"
 )
 
@@ -46,7 +46,7 @@ var ofAnotherProject = annotated(names.AnnotationProject, "other")
 // inGit returns a setup function that sets the claim's spec.state, and marks the claim as applied by Argo CD.
 func inGit(state steading.EnvironmentState) func(*cluster) {
 	return func(c *cluster) {
-		annotated(argocd.TrackingID, "shop")(c)
+		annotated(gitops.ArgoCDTrackingID, "shop")(c)
 		annotated(corev1.LastAppliedConfigAnnotation, `{"spec": {"state": "`+string(state)+`"}}`)(c)
 		c.edit(func(e *steading.Environment) {
 			e.Spec.State = state

@@ -13,7 +13,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/argocd"
+	"github.com/steading-dev/steading/kubectl/gitops"
 	"github.com/steading-dev/steading/kubectl/internal/plugintest"
 )
 
@@ -116,7 +116,7 @@ func TestAMembersPrintedManifestNamesThatMember(t *testing.T) {
 }
 
 func TestHandOverLeavesToGitWhatComesFromThere(t *testing.T) {
-	p := &team{environments: []*steading.Environment{stackOf("", "shop", func(e *steading.Environment) { e.Annotations[argocd.TrackingID] = "a" })}}
+	p := &team{environments: []*steading.Environment{stackOf("", "shop", func(e *steading.Environment) { e.Annotations[gitops.ArgoCDTrackingID] = "a" })}}
 	if out, writes := p.run(t, "hand-over shop --to cy"); !strings.Contains(out, "set spec.person in git") || writes != "" {
 		t.Errorf("it prints %s and writes %s", out, writes)
 	}

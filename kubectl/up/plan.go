@@ -1,7 +1,6 @@
 package up
 
 import (
-	"errors"
 	"fmt"
 	"io"
 
@@ -10,6 +9,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/containercmd"
+	"github.com/steading-dev/steading/kubectl/gitops"
 	"github.com/steading-dev/steading/kubectl/power"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -52,7 +52,7 @@ func (pl *planner) plan(t translation, e *steading.Environment, earlierExits []c
 // the users.
 func (p *deployPlan) start() error {
 	start := power.Change{State: steading.StateRunning}
-	if err := start.Check(p.claim); err != nil && !errors.Is(err, power.ErrGit) {
+	if err := start.Check(p.claim); err != nil && !gitops.IsRejected(err) {
 		return fmt.Errorf("cannot bring %s up: %w", p.claim.Name, err)
 	}
 	start.Edit(p.claim)
