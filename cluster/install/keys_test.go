@@ -59,7 +59,7 @@ func keyGroups() map[string]keyGroup {
 		},
 		"on a namespace for runners, by operators": {
 			keys: "runners-for",
-			on:   []string{"Namespace.v1 foreign"}, may: []user{operator}, mayNot: []user{owner},
+			on:   []string{"Namespace.v1 foreign"}, may: []user{operator, syncer}, mayNot: []user{owner, writer},
 		},
 		"on objects in the platform's namespaces and those of runners, by the platform": {
 			keys: `cache-inputs context credential-since credential-source day dns-policy gate-route next-day pool registration registration-uuid
@@ -96,7 +96,7 @@ func keyGroups() map[string]keyGroup {
 			keys: "agent compose-of compose-sources compose-volumes entrypoints project rehearsal send-ignored up-by",
 		},
 		"no label or annotation": {
-			keys: `steading.dev/ chart-secrets context-credential definitions-asked hosts machine-credential object task-order
+			keys: `steading.dev/ chart-secrets claim context-credential definitions-asked hosts machine-credential object task-order
 				runtime.steading.dev/context-credential`,
 		},
 	}

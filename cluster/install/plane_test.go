@@ -35,6 +35,11 @@ var (
 	operator     = user{name: "opal", groups: []string{"steading:operators"}}
 	pureOperator = user{name: "otto", groups: []string{"steading:operators"}}
 	owner        = user{name: "olga", groups: []string{"acme-admins"}}
+	// writer may write claims and namespaces. syncer also has the ClusterRole steading:gitops. tenantSyncer is an owner of the
+	// tenant acme, and has that role only in the tenant's namespace.
+	writer       = user{name: "writer"}
+	syncer       = user{name: "syncer"}
+	tenantSyncer = user{name: "tenant-syncer", groups: []string{"acme-admins"}}
 	// argocd has all RBAC permissions.
 	argocd     = user{name: "argocd"}
 	crossplane = account(local.CrossplaneNamespace, "crossplane")

@@ -1,7 +1,7 @@
 # Reserves Crossplane's fields of a claim for Crossplane, the garbage collector and operators. With them a tenant could bind
 # another's composite, keep a composite after deletion, choose a composition or pause reconciling. Steading's annotations
 # adopt-from, abandon and break-glass are reserved too. A claim passes its annotations to its composite, which break-glass would
-# unlock. An AccessRequest for a ticket may name only its creator.
+# unlock. The ClusterRole steading:gitops allows adopt-from on a Tenant. An AccessRequest for a ticket may name only its creator.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -56,10 +56,16 @@ spec:
     expression: "oldObject != null && has(oldObject.metadata.annotations) ? oldObject.metadata.annotations : {}"
   - name: oldLabels
     expression: "oldObject != null && has(oldObject.metadata.labels) ? oldObject.metadata.labels : {}"
+  - name: mayAdopt
+    expression: >-
+      request.resource.resource == 'tenants'
+      && authorizer.group('steading.dev').resource('tenants').subresource('adopt-from').namespace(request.namespace).name(object.metadata.name).check('update').allowed()
+      && !request.userInfo.username.startsWith('system:serviceaccount:crossplane-system:')
   - name: changed
     expression: >-
       variables.marks.filter(k, k.matches('^([-a-z0-9.]+[.])?crossplane[.]io/') || k in ['steading.dev/adopt-from', 'steading.dev/abandon', 'steading.dev/break-glass']).filter(k,
-      variables.annotations[?k] != variables.oldAnnotations[?k] || variables.labels[?k] != variables.oldLabels[?k])
+      variables.annotations[?k] != variables.oldAnnotations[?k] || variables.labels[?k] != variables.oldLabels[?k]).filter(k,
+      !(k == 'steading.dev/adopt-from' && variables.mayAdopt))
   - name: finalizers
     expression: "has(object.metadata.finalizers) ? object.metadata.finalizers : []"
   - name: oldFinalizers
@@ -101,6 +107,7 @@ spec:
     reason: Forbidden
     messageExpression: >-
       'annotation or label ' + variables.changed[0] + ' can be set, changed or removed by the platform\'s operators only; ask them, or leave it as it is'
+      + (request.resource.resource == 'tenants' && variables.changed[0] == 'steading.dev/adopt-from' ? '. An account that syncs from git needs the ClusterRole steading:gitops' : '')
   - expression: variables.system || variables.finalizers == variables.oldFinalizers
     reason: Forbidden
     message: metadata.finalizers cannot be changed, because they keep the claim until its resources are deleted; the condition DeletionBlocked reports what is blocking the deletion

@@ -1,5 +1,6 @@
-# Lets only operators set, change or remove the label steading.dev/runners-for, because provider-forgejo runs a tenant's code in
-# such a namespace. Even operators cannot label a namespace that holds tokens, claims or the platform itself.
+# Lets only operators and the holders of the ClusterRole steading:gitops set, change or remove the label steading.dev/runners-for,
+# because provider-forgejo runs a tenant's code in such a namespace. Even they cannot label a namespace that holds tokens, claims or the
+# platform itself.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -20,15 +21,21 @@ spec:
   variables:
   - name: operator
     expression: "has(request.userInfo.groups) && request.userInfo.groups.exists(g, g in ['steading:operators', 'system:masters', 'kubeadm:cluster-admins'])"
+  # Crossplane and the providers are excluded, whichever permissions Crossplane's RBAC manager has given them.
+  - name: mayAssign
+    expression: >-
+      authorizer.group('').resource('namespaces').subresource('runners-for').name(object.metadata.name).check('update').allowed()
+      && !request.userInfo.username.startsWith('system:serviceaccount:crossplane-system:')
   - name: now
     expression: "has(object.metadata.labels) ? object.metadata.labels[?'steading.dev/runners-for'] : optional.none()"
   - name: before
     expression: "oldObject != null && has(oldObject.metadata.labels) ? oldObject.metadata.labels[?'steading.dev/runners-for'] : optional.none()"
   validations:
-  - expression: variables.operator || variables.now == variables.before
+  - expression: variables.operator || variables.now == variables.before || variables.mayAssign
     reason: Forbidden
     messageExpression: >-
       'namespace ' + object.metadata.name + ': label steading.dev/runners-for can be set, changed or removed by the platform\'s operators only; ask them'
+      + '. An account that syncs from git needs the ClusterRole steading:gitops'
   - expression: >-
       !variables.now.hasValue() || variables.now == variables.before
       || !(object.metadata.name in ['default', 'steading-system', 'steading-edge', 'steading-gate', 'crossplane-system']

@@ -15,6 +15,7 @@ resources:
 - 20-clusterrole-context-credential-reader.yaml
 - 20-clusterrole-environment-deployer.yaml
 - 20-clusterrole-environment-owner.yaml
+- 20-clusterrole-gitops.yaml
 - 20-clusterrole-machine-reader.yaml
 - 20-clusterrole-operator.yaml
 - 20-clusterrole-runner-credential-reader.yaml

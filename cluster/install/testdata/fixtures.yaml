@@ -259,6 +259,34 @@ kind: UsageDay
 metadata: {name: acme-20260101, namespace: tenant-acme}
 spec: {tenant: acme, start: "2026-01-01T00:00:00Z"}
 ---
+# The accounts that sync from git.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: {name: test-writer}
+rules:
+- {apiGroups: [steading.dev], resources: [environments, tenants], verbs: ["*"]}
+- {apiGroups: [""], resources: [namespaces], verbs: ["*"]}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: {name: test-writer}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: test-writer}
+subjects:
+- {kind: User, apiGroup: rbac.authorization.k8s.io, name: writer}
+- {kind: User, apiGroup: rbac.authorization.k8s.io, name: syncer}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: {name: test-gitops}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "steading:gitops"}
+subjects: [{kind: User, apiGroup: rbac.authorization.k8s.io, name: syncer}]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: test-gitops, namespace: tenant-acme}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "steading:gitops"}
+subjects: [{kind: User, apiGroup: rbac.authorization.k8s.io, name: tenant-syncer}]
+---
 # Whoever may do everything there is and is no operator: Argo CD, for one.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

@@ -22,7 +22,7 @@ metadata:
   namespace: argocd
   annotations: {argocd.argoproj.io/sync-wave: "0"}
 spec:
-  description: Tenants and their contexts, by the platform's operators.
+  description: Tenants, their contexts and their runner pools, by the platform's operators.
   sourceRepos:
   - https://git.example.com/platform.git
   destinations:
@@ -31,3 +31,7 @@ spec:
   namespaceResourceWhitelist:
   - {group: steading.dev, kind: Tenant}
   - {group: steading.dev, kind: Context}
+  - {group: steading.dev, kind: RunnerPool}
+  # The job namespaces of runner pools.
+  clusterResourceWhitelist:
+  - {group: "", kind: Namespace}

@@ -13,3 +13,8 @@ spec:
   - {server: https://kubernetes.default.svc, namespace: tenant-globex}
   namespaceResourceWhitelist:
   - {group: steading.dev, kind: Environment}
+  # The configuration files and the secrets of compose stacks.
+  - {group: "", kind: ConfigMap}
+  - {group: "", kind: Secret}
+  # An ExternalSecret can read from every ClusterSecretStore that does not exclude this namespace in its spec.conditions.
+  - {group: external-secrets.io, kind: ExternalSecret}
