@@ -48,6 +48,12 @@ func isDatabase(entries []fs.FileInfo) bool {
 	return slices.ContainsFunc(entries, func(e fs.FileInfo) bool { return slices.Contains(databaseFiles, e.Name()) })
 }
 
+// InGitDir reports whether a local path below root is a .git directory, or is inside one. It ignores case, as some file systems do.
+func InGitDir(root, local string) bool {
+	below := strings.Split(filepath.ToSlash(strings.TrimPrefix(local, root)), "/")
+	return slices.ContainsFunc(below, func(name string) bool { return strings.EqualFold(name, ".git") })
+}
+
 // reasonFor returns the reason why a path below a source is excluded regardless of git, or "".
 func (p *Plan) reasonFor(s *Source, local, name string) Reason {
 	switch {

@@ -85,6 +85,19 @@ func TestKeysStayBehindUnlessGitTracksThem(t *testing.T) {
 	}
 }
 
+func TestAMountedGitDirectoryIsNotSent(t *testing.T) {
+	for _, name := range []string{".git", ".git/config", ".git/hooks"} {
+		w := newWorld(t, map[string]string{".git/hooks/token": "secret"})
+		local := filepath.Join(w.here, name)
+		w.Sources = []Source{{Local: local, To: "project/" + name, ReadOnly: true, Named: true}}
+		want(t, "left out", w.scan().Left[Git], []string{name})
+		w.Update(t.Context(), []string{local, filepath.Join(w.here, ".git/hooks/token")})
+		want(t, "files to send from "+name, len(w.last.files), 0)
+		files, _ := selected(t, Selection{Local: local, WithIgnored: true})
+		want(t, "files selected from "+name, len(files), 0)
+	}
+}
+
 func TestAnAgeIdentityStaysBehindAndACertificatesKeyIsNamed(t *testing.T) {
 	const private = "-----BEGIN EC PRIVATE KEY-----\n"
 	w := newWorld(t, map[string]string{

@@ -164,6 +164,9 @@ func (w walk) begin(ctx context.Context) error {
 		return fmt.Errorf("cannot read %s: %w", w.shown(at.local), err)
 	case resolved != at.local:
 		return fmt.Errorf("the path %s now contains a symbolic link, which is not followed: run \"up\" again", w.shown(at.local))
+	case InGitDir(w.Root, at.local):
+		w.leave(at, Git)
+		return nil
 	}
 	info, err := os.Lstat(at.local)
 	if err != nil {

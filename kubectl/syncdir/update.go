@@ -50,7 +50,7 @@ func (w walk) update(local string) bool {
 		return false
 	case why != "" && !known:
 		return true
-	case base == ".git", slices.Contains(databaseFiles, base), was.Kind == filesync.Folder, w.behindLink(local):
+	case InGitDir(w.Root, local), slices.Contains(databaseFiles, base), was.Kind == filesync.Folder, w.behindLink(local):
 		return false
 	case errors.Is(err, fs.ErrNotExist):
 		w.tree.files[at.name] = file{}
