@@ -33,7 +33,7 @@ func (a Result) Show(out io.Writer, format string, e *steading.Environment) (err
 			if admitted || i < len(steps)-1 {
 				step = readable(step)
 			}
-			table.Add(strconv.Itoa(i+1)+".", step)
+			table.Add(strconv.Itoa(i+1)+".", trace.InUserTerms(e, step))
 		}
 		s.Block(terminal.Wrap, table)
 		err = s.Flush()

@@ -86,7 +86,7 @@ func processesOf(e *steading.Environment, services []steading.ServiceStatus) []p
 		p := process{Name: s.Name, State: string(steading.ServicePending), Image: s.Image, Ports: s.Ports, URL: trace.AddressOf(e, s.Name), aliases: s.Aliases}
 		if i := slices.IndexFunc(services, func(seen steading.ServiceStatus) bool { return seen.Name == s.Name }); i >= 0 {
 			p.State = string(services[i].State)
-			p.Message = services[i].Message
+			p.Message = trace.InUserTerms(e, services[i].Message)
 		}
 		all = append(all, p)
 	}

@@ -23,7 +23,7 @@ func Status(s *terminal.Screen, c *trace.Chain) {
 	addHeadline(s, c)
 	addCause(s, c)
 	addFacts(s, c)
-	s.Block(terminal.Cut, tree(c.Root, "", "", c.Cause))
+	s.Block(terminal.Cut, inUserTerms(c, tree(c.Root, "", "", c.Cause)))
 	addQuota(s, c.Quota)
 	addWarnings(s, c)
 	for _, note := range c.Notes {
@@ -38,7 +38,7 @@ func Why(s *terminal.Screen, c *trace.Chain) {
 	} else {
 		root := nested(c.Cause.Path)
 		root.Reason += refusedChange(c)
-		s.Block(terminal.Cut, tree(root, "", "", c.Cause))
+		s.Block(terminal.Cut, inUserTerms(c, tree(root, "", "", c.Cause)))
 	}
 	addCause(s, c)
 }
@@ -88,7 +88,15 @@ func addCause(s *terminal.Screen, c *trace.Chain) {
 	if notKept := c.NotKept(); !strings.Contains(said, notKept) {
 		table.Add("Note", notKept)
 	}
-	s.Block(terminal.Wrap, table)
+	s.Block(terminal.Wrap, inUserTerms(c, table))
+}
+
+// inUserTerms rewords the message at the end of each row with [trace.InUserTerms].
+func inUserTerms(c *trace.Chain, table terminal.Rows) terminal.Rows {
+	for _, row := range table {
+		row[len(row)-1] = trace.InUserTerms(c.Claim, row[len(row)-1])
+	}
+	return table
 }
 
 func addFacts(s *terminal.Screen, c *trace.Chain) {
@@ -153,7 +161,7 @@ func addWarnings(s *terminal.Screen, c *trace.Chain) {
 	var table terminal.Rows
 	for _, e := range c.Events {
 		if c.Cause != nil && e.Warning && !strings.Contains(e.Message, c.Cause.Message) && len(table) < maxWarnings {
-			table.Add(s.Age(e.Time)+" ago", e.Object, e.Reason+": "+e.Message)
+			table.Add(s.Age(e.Time)+" ago", e.Object, e.Reason+": "+trace.InUserTerms(c.Claim, e.Message))
 		}
 	}
 	s.Block(terminal.Cut, table)

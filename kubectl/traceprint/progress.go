@@ -77,8 +77,8 @@ func Progress(c *trace.Chain) string {
 	case c.Phase == trace.Stopping && c.Cause.State != trace.Broken: // Omit the message, which would repeat the phase.
 		return line
 	case blamesService(c.Cause):
-		return line + ": service " + c.Cause.Service() + ": " + c.Cause.Message
+		return line + ": service " + c.Cause.Service() + ": " + trace.InUserTerms(c.Claim, c.Cause.Message)
 	default:
-		return line + ": " + c.Cause.Message
+		return line + ": " + trace.InUserTerms(c.Claim, c.Cause.Message)
 	}
 }

@@ -64,7 +64,7 @@ func (r *rollout) awaitServices(ctx context.Context) (*steading.Environment, err
 		s, table := terminal.NewScreen(r.Err), terminal.Rows{}
 		for _, service := range c.Services {
 			state, underWay := serviceMarks[service.State]
-			line := strings.TrimSuffix(fmt.Sprintf("  %s %s %s: %s", state.Mark(), service.Name, service.State, service.Message), ": ")
+			line := strings.TrimSuffix(fmt.Sprintf("  %s %s %s: %s", state.Mark(), service.Name, service.State, trace.InUserTerms(e, service.Message)), ": ")
 			isNews := shown[service.Name] != "" || ends || !isOutdated(service, stored, e)
 			if underWay && begun && isNews && shown[service.Name] != line {
 				shown[service.Name] = line
@@ -114,7 +114,7 @@ func isOutdated(now steading.ServiceStatus, stored, e *steading.Environment) boo
 }
 
 // explainFields translates the claim fields that a cause mentions to the terms of the compose file or devcontainer.json, since those are
-// the files that the user wrote.
+// the files that the user wrote. For an environment with services, [trace.InUserTerms] rewords the cause itself.
 func explainFields(e *steading.Environment, cause *trace.Cause) string {
 	if cause == nil {
 		return ""
@@ -125,7 +125,7 @@ func explainFields(e *steading.Environment, cause *trace.Cause) string {
 	}
 	hasSetup := e.Spec.Runtime != nil && len(e.Spec.Runtime.Setup) > 0
 	switch {
-	case reason == string(steading.ReasonCheckFailing):
+	case reason == string(steading.ReasonCheckFailing) && len(e.Spec.Services) == 0:
 		return "In a compose file, \"healthcheck\" sets the field \"ready\", and a longer start_period increases withinSeconds. "
 	case reason == string(steading.ReasonContainerCrashing) && hasSetup && cause.Service() == "":
 		return "The set-up steps are the commands of devcontainer.json; run \"up --skip-setup\" to connect and try them manually. "
