@@ -55,13 +55,22 @@ func Command(pluginVersion string) *cobra.Command {
 		Version:       pluginVersion,
 		SilenceErrors: true,
 		SilenceUsage:  true,
+		// Shell completion parses a command's flags only once, so it must not stop at the first argument as exec and run do.
+		PersistentPreRun: func(cmd *cobra.Command, _ []string) {
+			if cmd.Name() != cobra.ShellCompRequestCmd {
+				return
+			}
+			for _, other := range cmd.Root().Commands() {
+				other.Flags().SetInterspersed(true)
+			}
+		},
 	}
 	c := client.New(root.PersistentFlags())
 	add(root, groupSignIn, login.Commands(c)...)
 	add(root, groupInspect, status.Command(c), status.WhyCommand(c), status.PSCommand(c), composeconfig.Command(), uicmd.Command(c))
 	add(root, groupInspect, usagecmd.Command(c), dailyreport.Command(c), version.Command(c))
 	add(root, groupUse, append(containercmd.Commands(c, up.Provide, up.Define, up.RunAndFetch), mcp.Command(c))...)
-	add(root, groupManage, up.Command(c), up.SyncCommand(c), up.DownCommand(c), preview.Command(c), lifecycle.CreateCommand(c), plan.Command(c))
+	add(root, groupManage, up.Command(c), up.BuildCommand(c), up.SyncCommand(c), up.DownCommand(c), preview.Command(c), lifecycle.CreateCommand(c), plan.Command(c))
 	add(root, groupManage, lifecycle.StopCommand(c), lifecycle.StartCommand(c), lifecycle.RestartCommand(c), lifecycle.RemoveCommand(c, root.PersistentFlags()))
 	add(root, groupManage, lifecycle.UpdateCommand(c), share.Command(c), share.HandOverCommand(c), lifecycle.DeleteCommand(c))
 	add(root, groupData, append(backups.Commands(c), lifecycle.CloneCommand(c))...)

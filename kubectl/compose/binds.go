@@ -39,6 +39,10 @@ const (
 	bindClock
 	// bindRandom mounts /dev/random or /dev/urandom, which every container already has.
 	bindRandom
+	// bindShm mounts the host's /dev/shm at the same path, to get more shared memory.
+	bindShm
+	// bindGit is a .git directory or a path in one, which is never sent.
+	bindGit
 	// bindHost accesses the host's system files.
 	bindHost
 	// bindForeign is a file outside the repository.
@@ -149,6 +153,8 @@ func classifyOutside(b *bind) {
 		b.kind = bindClock
 	case source == "/dev/urandom", source == "/dev/random":
 		b.kind = bindRandom
+	case source == "/dev/shm" && b.Target == source:
+		b.kind = bindShm
 	case belowAny(source, hostFolders), slices.Contains(hostPaths, source), path.Ext(source) == ".sock":
 		b.kind = bindHost
 	case err == nil && !info.IsDir():
@@ -164,6 +170,8 @@ func (p *Project) classifyInside(ctx context.Context, s types.ServiceConfig, b *
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		b.kind, b.why = bindData, "it does not exist"
+	case syncdir.InGitDir(resolved(p.root), resolved(b.Source)):
+		b.kind = bindGit
 	case err == nil && !folder && !info.Mode().IsRegular():
 		b.kind = bindHost
 	case folder && belowAny(b.Target, databaseFolders):

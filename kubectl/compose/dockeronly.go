@@ -1,27 +1,24 @@
 package compose
 
 import (
+	"cmp"
 	"io/fs"
 	"maps"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/compose-spec/compose-go/v2/types"
 )
 
-// dockerAddresses are the IP addresses and hostnames that work only under docker, each with advice.
-var dockerAddresses = []struct {
-	pattern *regexp.Regexp
-	text    string
-}{
-	{
-		regexp.MustCompile(`\b127\.0\.0\.11\b`),
-		"docker's resolver 127.0.0.11, which does not exist in an environment: remove that line and use the service's name directly. Alternatively, use the nameserver in /etc/resolv.conf",
-	},
-	{regexp.MustCompile(`\b(host|gateway)\.docker\.internal\b`), "docker's hostname for your computer, which an environment cannot reach"},
-}
+var (
+	// dockerResolver matches the IP address of docker's DNS server.
+	dockerResolver = regexp.MustCompile(`\b127\.0\.0\.11\b`)
+	// dockerHost matches docker's hostnames for the user's computer.
+	dockerHost = regexp.MustCompile(`\b(host|gateway)\.docker\.internal\b`)
+)
 
 // labelProxies are the proxies that discover their routes through docker's socket.
 var labelProxies = []string{"traefik", "nginx-proxy", "caddy-docker-proxy"}
@@ -31,14 +28,17 @@ func (s *service) insteadOfHost(b bind) string {
 	if image, _ := nameAndTag(s.in.Image); slices.Contains(labelProxies, image) && filepath.Base(b.Source) == "docker.sock" {
 		return "this proxy has no routes without the docker socket. Disable the proxy with a profile, and use the platform's routing, such as --expose web --route web/api=api"
 	}
+	if below(filepath.ToSlash(b.Source), "/dev/shm") {
+		return "for shared memory, use shm_size or tmpfs instead"
+	}
 	return "remove the mount"
 }
 
 // maxSearched is the maximum number of files to read in a mounted directory. A larger directory is unlikely to hold configuration.
 const maxSearched = 200
 
-// dockerOnly warns about docker-specific IP addresses and hostnames in a service's configuration. It never quotes the configuration, which
-// may be secret.
+// dockerOnly searches a service's configuration for docker's resolver, which it enables, and for docker's hostnames, which it warns about.
+// It never quotes the configuration, which may be secret.
 func (s *service) dockerOnly() {
 	for _, name := range slices.Sorted(maps.Keys(s.in.Environment)) {
 		if value := s.in.Environment[name]; value != nil {
@@ -46,6 +46,8 @@ func (s *service) dockerOnly() {
 		}
 	}
 	s.search("command", "the command", strings.Join(s.in.Command, " "))
+	s.search("entrypoint", "the entrypoint", strings.Join(s.in.Entrypoint, " "))
+	s.searchBuild()
 	for _, use := range s.in.Configs {
 		config := s.project.Configs[use.Source]
 		s.search("configs", use.Source, config.Content)
@@ -63,7 +65,7 @@ func (s *service) dockerOnly() {
 
 // settingsIn returns a mounted file, or the files of a directory that is mounted at a typical configuration path.
 func settingsIn(mount types.ServiceVolumeConfig) (files []string) {
-	ofSettings := strings.Contains(mount.Target, "/etc/") || strings.Contains(mount.Target, "conf")
+	ofSettings := isSettingsPath(mount.Target)
 	_ = filepath.WalkDir(mount.Source, func(file string, entry fs.DirEntry, err error) error { // Ignore read errors: they are reported when the files are sent.
 		switch {
 		case err != nil:
@@ -89,10 +91,71 @@ func (s *service) searchFile(key, file string) {
 
 func (s *service) search(key, where, text string) {
 	for line := range strings.Lines(text) {
-		for _, address := range dockerAddresses {
-			if !strings.HasPrefix(strings.TrimSpace(line), "#") && address.pattern.MatchString(line) {
-				s.changed(key, "%s contains %s", where, address.text)
+		if strings.HasPrefix(strings.TrimSpace(line), "#") {
+			continue
+		}
+		if dockerHost.MatchString(line) {
+			s.changed(key, "%s contains docker's hostname for your computer, which an environment cannot reach", where)
+		}
+		if dockerResolver.MatchString(line) {
+			s.provideResolver(key, where)
+		}
+	}
+}
+
+func (s *service) provideResolver(key, where string) {
+	if s.in.Name == s.options.Runtime && len(s.project.running()) == 1 {
+		s.changed(key, "%s contains docker's resolver 127.0.0.11, which a dev container without other services does not have: use the nameserver in /etc/resolv.conf", where)
+		return
+	}
+	s.out.DockerResolver = true
+	s.changed(key, "%s contains docker's resolver 127.0.0.11, so a sidecar answers DNS queries at that IP address", where)
+}
+
+// searchBuild searches the service's Dockerfile, and the configuration files that the Dockerfile copies from the build context.
+func (s *service) searchBuild() {
+	builder, built := s.project.builderOf(s.in)
+	if !built || !filepath.IsAbs(builder.Build.Context) {
+		return
+	}
+	context, dockerfile := builder.Build.Context, builder.Build.Dockerfile
+	if !filepath.IsAbs(dockerfile) {
+		dockerfile = filepath.Join(context, cmp.Or(dockerfile, "Dockerfile"))
+	}
+	content, _ := readSmall(dockerfile) // Ignore the error: the build reports it.
+	text := cmp.Or(builder.Build.DockerfileInline, string(content))
+	s.search("build", "the Dockerfile", text)
+	for _, copied := range copiedSettings(context, text) {
+		if !s.project.holds(copied.Source) {
+			continue
+		}
+		for _, file := range settingsIn(copied) {
+			s.searchFile("build", file)
+		}
+	}
+}
+
+// copiedSettings returns the local paths that the COPY and ADD instructions of a Dockerfile copy to a typical configuration path, each with
+// its destination. It does not expand variables, and does not join continued lines.
+func copiedSettings(context, dockerfile string) (all []types.ServiceVolumeConfig) {
+	for line := range strings.Lines(dockerfile) {
+		words := strings.FieldsFunc(line, func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune(`[]",`, r) })
+		if len(words) < 3 || !slices.Contains([]string{"COPY", "ADD"}, strings.ToUpper(words[0])) || strings.Contains(line, "--from=") {
+			continue
+		}
+		target := words[len(words)-1]
+		for _, pattern := range words[1 : len(words)-1] {
+			sources, _ := filepath.Glob(filepath.Join(context, pattern)) // A flag or an invalid pattern matches nothing.
+			for _, source := range sources {
+				if isSettingsPath(target) || isSettingsPath(pattern) {
+					all = append(all, types.ServiceVolumeConfig{Source: source, Target: target})
+				}
 			}
 		}
 	}
+	return all
+}
+
+func isSettingsPath(name string) bool {
+	return strings.Contains(name, "/etc/") || strings.Contains(name, "conf")
 }

@@ -34,14 +34,18 @@ type Binding struct {
 	// Volumes lists the environment's existing volumes. A bind mount that an earlier deployment translated to one of these volumes keeps
 	// using that volume.
 	Volumes []string
+	// VolumeNames holds the [Stack.VolumeNames] of earlier deployments.
+	VolumeNames map[string]string
 }
 
 // A Sync describes the files to send to the synced volume, and the actions that an edit triggers.
 type Sync struct {
 	syncdir.Plan
 	// Size of the volume, if the compose file states one.
-	Size     steading.Bytes
-	Triggers []Trigger
+	Size steading.Bytes
+	// ImageCopies is the number of directories that are filled from an image, such as node_modules. They take space on the volume too.
+	ImageCopies int
+	Triggers    []Trigger
 }
 
 // Bind reclassifies the bind mounts once the environment is known. Call it at most once.
@@ -50,7 +54,7 @@ func (p *Project) Bind(to Binding) {
 	for name, binds := range p.binds {
 		for i := range binds {
 			switch b := &binds[i]; {
-			case b.kind != bindSettings && b.kind != bindData && b.kind != bindSource, !p.holds(b.Source):
+			case !slices.Contains([]bindKind{bindSettings, bindData, bindSource, bindGit}, b.kind), !p.holds(b.Source):
 			case slices.Contains(to.Volumes, names.ComposeVolume(p.displayPath(b.Source))):
 				b.kind = bindKept
 			case !to.Synced:
@@ -168,6 +172,9 @@ func (t *translation) completeFolder(services []*service) {
 func (s *service) planMount(m steading.Mount) {
 	plan := &s.Sync.Plan
 	plan.AddPlace(filesync.MountPoint{Path: m.SubPath, File: s.isFileMount(m)})
+	if m.FollowsImage {
+		s.Sync.ImageCopies++
+	}
 	var hidden []string
 	cover := func(target string, file bool) {
 		if target != m.Path && below(target, m.Path) && !withinAnother(s.out.Mounts, m, target) {

@@ -17,7 +17,7 @@ var translated = []string{
 	"build", "command", "configs", "container_name", "cpus", "depends_on", "deploy", "develop", "entrypoint", "env_file", "environment", "expose",
 	"extends", "extra_hosts", "healthcheck", "hostname", "image", "init", "links", "mem_limit", "network_mode", "networks", "ports", "profiles", "restart",
 	"pull_policy", "scale", "secrets", "shm_size", "stdin_open", "stop_grace_period", "tmpfs", "tty", "user", "volumes", "volumes_from", "working_dir",
-	"post_start", "pre_start", "pre_stop",
+	"post_start", "pre_start", "pre_stop", "ulimits",
 }
 
 // A rule defines the finding for keys that have no equivalent in a claim.
@@ -42,7 +42,7 @@ var rules = []rule{
 		"blkio_config", "cpu_count", "cpu_percent", "cpu_period", "cpu_quota", "cpu_rt_period", "cpu_rt_runtime", "cpuset", "cpu_shares",
 		"mem_reservation", "memswap_limit", "mem_swappiness", "oom_kill_disable", "oom_score_adj", "pids_limit",
 	}},
-	{Changed, "has no effect; the node's settings apply", []string{"ulimits", "sysctls"}},
+	{Changed, "has no effect; the node's settings apply", []string{"sysctls"}},
 	{Changed, "has no effect; the platform's security settings apply", []string{"cap_drop", "read_only", "security_opt"}},
 	{Changed, "has no effect; services use the cluster's DNS, which does not resolve these names", []string{"external_links"}},
 	{Changed, "has no effect; services use the cluster's DNS", []string{"dns", "dns_opt", "dns_search"}},
@@ -56,9 +56,9 @@ var rules = []rule{
 func (s *service) otherKeys() {
 	s.capabilities()
 	for key, mode := range map[string]string{"pid": s.in.Pid, "ipc": s.in.Ipc, "uts": s.in.Uts, "cgroup": s.in.Cgroup, "userns_mode": s.in.UserNSMode} {
-		switch mode {
-		case "":
-		case "host":
+		switch {
+		case mode == "", s.Report.has(s.in.Name, key):
+		case mode == "host":
 			s.refuse(key, hostAccessDenied)
 		default:
 			s.changed(key, "has no effect; each service has its own Linux namespaces")

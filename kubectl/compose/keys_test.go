@@ -17,7 +17,7 @@ func TestAKeyIsKeptOnlyIfAllBelowItHasItsEffect(t *testing.T) {
 		"build: {context: ., sbom: true}":                                "build: the key sbom has no effect",
 		"build: .":                                                       "image: the built image is pushed to the tenant's registry",
 		"healthcheck: {test: a, interval: 1s}":                           "healthcheck: the check runs every second",
-		"healthcheck: {test: a, timeout: 1s}":                            "healthcheck: the check runs every second",
+		"healthcheck: {test: a, timeout: 1s}":                            "healthcheck: the timeout is raised to ten seconds",
 		"healthcheck: {test: a, retries: 1}":                             "healthcheck: the check runs every second",
 		"healthcheck: {test: a, start_period: 1h}":                       "healthcheck: the startup timeout is limited to 25 minutes",
 		"depends_on: {b: {condition: service_started, required: false}}": "depends_on: the service waits for b",

@@ -100,7 +100,7 @@ func (s *service) volume(mount types.ServiceVolumeConfig) {
 	if len(declared.Labels)+len(options.Labels) > 0 {
 		s.changed("volumes", "the labels of %s have no effect", mount.Source)
 	}
-	name := names.ComposeVolume(mount.Source)
+	name := s.volumeName(mount.Source)
 	s.mount("volumes", steading.Mount{Path: mount.Target, Volume: name, SubPath: options.Subpath, ReadOnly: mount.ReadOnly})
 
 	var extension struct {
@@ -114,6 +114,25 @@ func (s *service) volume(mount types.ServiceVolumeConfig) {
 	default:
 		s.Report.Add(Refused, "", extensionKey, "write the size of volume "+mount.Source+" with a unit, as in {size: 10Gi}")
 	}
+}
+
+// volumeName returns the name in the claim of the volume with the given key. A volume is named after its key, so that the name is the same
+// in every checkout. If the volume's key "name" changes later, docker switches to another volume, so each further name gets its own volume.
+func (s *service) volumeName(key string) string {
+	first := names.ComposeVolume(key)
+	declared, named := s.project.Volumes[key]
+	if !named {
+		return first
+	}
+	name, binding := strings.TrimPrefix(declared.Name, s.project.Name+"_"), s.project.binding
+	further := names.ComposeVolume(key + ":" + name)
+	firstName, recorded := binding.VolumeNames[key]
+	if slices.Contains(binding.Volumes, further) || recorded && firstName != name && slices.Contains(binding.Volumes, first) {
+		s.changed("volumes", "%s has had another name, so its data under the name %s is in a separate volume, %s", key, name, further)
+		return further
+	}
+	s.VolumeNames[key] = name
+	return first
 }
 
 // builtFolders are the names of directories that hold dependencies or build output.
@@ -143,6 +162,10 @@ func (s *service) bind(b bind) {
 		s.changed("volumes", "%s is not mounted; set TZ for the time zone", source)
 	case bindRandom:
 		s.changed("volumes", "%s is not mounted; the container has its own device", source)
+	case bindShm:
+		s.replaceHostShm("volumes")
+	case bindGit:
+		s.changed("volumes", "%s is not mounted, %s", source, syncdir.Git)
 	case bindHost:
 		s.refuse("volumes", "%s belongs to the host, which environments may not access: %s", source, s.insteadOfHost(b))
 	case bindForeign:

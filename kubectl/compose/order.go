@@ -23,8 +23,11 @@ func (s *service) once() {
 		Once   *bool            `json:"once"`
 		Hooks  *steading.Hooks  `json:"hooks"`
 		Stores []steading.Store `json:"stores"`
+		// DockerResolver is for an image whose own files use docker's resolver.
+		DockerResolver bool `json:"dockerResolver"`
 	}
-	s.extension(s.in.Name, s.in.Extensions, &extension, "{once: true}, or with the fields \"hooks\" and \"stores\" as in a claim")
+	s.extension(s.in.Name, s.in.Extensions, &extension, "{once: true}, or with the fields \"hooks\", \"stores\" and \"dockerResolver\" as in a claim")
+	s.out.DockerResolver = extension.DockerResolver
 	s.backups(extension.Hooks, extension.Stores)
 	always := s.in.Restart == types.RestartPolicyAlways || s.in.Restart == types.RestartPolicyUnlessStopped
 	switch {

@@ -76,7 +76,7 @@ func TestAnImagesCheckCompletesTheFiles(t *testing.T) {
   d: {image: unasked, healthcheck: {test: [CMD, own]}}
   e: {image: unasked, depends_on: {a: {condition: service_healthy}, c: {condition: service_healthy}}}
 `}.write(t)), Options{Name: "shop", Inspect: inspect})
-	for i, want := range []string{"&{0  [of-image] 600 0}", "&{0  [of-image] 240 0}", "<nil>", "&{0  [own] 180 0}", "<nil>"} {
+	for i, want := range []string{"&{0  [of-image] 600 30}", "&{0  [of-image] 240 30}", "<nil>", "&{0  [own] 180 30}", "<nil>"} {
 		if got := fmt.Sprint(s.Spec.Services[i].Ready); got != want {
 			t.Errorf("%s has the check %s, want %s", s.Spec.Services[i].Name, got, want)
 		}
@@ -91,7 +91,7 @@ configs: {inline: {content: "nameserver docker 127.0.0.11:53"}}`,
 		"nginx/site.conf": "resolver 127.0.0.11 valid=5s;", "quiet.conf": "# resolver 127.0.0.11;\nallow 127.0.0.110;",
 	})
 	s.want(t, Changed, "./nginx/site.conf contains docker's resolver", "inline contains docker's resolver")
-	if strings.Contains(s.text(Changed), "quiet.conf contains") {
+	if !s.Spec.Services[0].DockerResolver || strings.Contains(s.text(Changed), "quiet.conf contains") {
 		t.Error(s.text(Changed))
 	}
 }

@@ -43,7 +43,7 @@ func (s *service) preStart() (tasks []steading.Service) {
 		}
 		tasks = append(tasks, task)
 	}
-	all, _ := json.Marshal(append([]steading.Service{s.out}, tasks...)) //nolint:errchkjson // An API type always encodes as JSON.
+	all, _ := json.Marshal(append([]steading.Service{digested(s.out)}, tasks...)) //nolint:errchkjson // An API type always encodes as JSON.
 	digest := steading.ServiceVariable{Name: preStartVariable, Value: fmt.Sprintf("%.8x", sha256.Sum256(all))}
 	for i, task := range tasks {
 		tasks[i].Env = append(tasks[i].Env, digest)
@@ -51,6 +51,18 @@ func (s *service) preStart() (tasks []steading.Service) {
 	}
 	s.changed(preStartKey, "each hook becomes a service, such as %s, that runs once for each change and not at each start", tasks[0].Name)
 	return tasks
+}
+
+// digested returns the part of a service that preStartVariable covers. It omits the settings that v0.6.0 did not translate, so that the
+// digest of an unchanged project is the same as with that release.
+func digested(s steading.Service) steading.Service {
+	s = *s.DeepCopy()
+	s.Ulimits = nil
+	s.DockerResolver = false
+	if s.Ready != nil {
+		s.Ready.TimeoutSeconds = 0
+	}
+	return s
 }
 
 // taskOf translates one pre_start hook into a one-off service. compose-go has already copied the service's keys into the hook, except for

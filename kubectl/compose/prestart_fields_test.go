@@ -15,11 +15,13 @@ import (
 func TestPreStartHookInheritsEachFieldOfItsService(t *testing.T) {
 	notInherited := []string{
 		// These fields are translated from the hook's keys, into which compose-go has copied the service's keys.
-		"Command", "Args", "WorkingDir", "User", "Env", "UnsetEnv", "Init", "Terminal", "StopTimeoutSeconds", "Ulimits", "DockerResolver",
+		"Command", "Args", "WorkingDir", "User", "Env", "UnsetEnv", "Init", "Terminal", "StopTimeoutSeconds",
 		// These fields are the same for every hook.
 		"Once", "Retries", "Share", "DependsOn.Restart",
 		// These fields apply only to a container that keeps running, or that others connect to.
 		"Ports", "Aliases", "Hostname", "Ready", "Restart", "PostStart", "PreStop", "Stores", "Hooks", "Update",
+		// These fields are for the service's own server, and a change of them must not run the hooks again.
+		"Ulimits", "DockerResolver",
 		// No compose key sets these fields.
 		"EnvFrom", "Setup", "ExtendedResources",
 	}

@@ -158,6 +158,9 @@ func seconds(d time.Duration, least, most int32) int32 {
 // Bounds of a ready check, in seconds.
 const (
 	leastWithin, maxWithin = 120, 1500
+	// leastTimeout is the claim's default. A shorter timeout is not passed on, because a check runs more slowly with a service's CPU limit
+	// than on a user's computer.
+	leastTimeout, maxTimeout = 10, 600
 )
 
 func (s *service) health() {
@@ -183,11 +186,25 @@ func (s *service) health() {
 	// Compute the longest time that docker would take to mark the container as unhealthy. The fallback values are docker's defaults.
 	timeout := or(h.StartPeriod, 0) + time.Duration(retries)*(or(h.Interval, 30*time.Second)+or(h.Timeout, 30*time.Second))
 	s.out.Ready = &steading.ReadyCheck{Command: command, WithinSeconds: seconds(timeout, leastWithin, maxWithin)}
-	if cmp.Or(h.Interval, h.Timeout, h.StartPeriod, h.StartInterval) != nil || h.Retries != nil {
-		s.changed("healthcheck", "the check runs every second until it passes, then every ten seconds, with a ten-second timeout; the configured durations and retries only set the startup timeout")
+	s.checkTimeout(or(h.Timeout, 30*time.Second))
+	if cmp.Or(h.Interval, h.StartPeriod, h.StartInterval) != nil || h.Retries != nil {
+		s.changed("healthcheck", "the check runs every second until it passes, then every ten seconds; the intervals, start_period and retries only set the startup timeout")
 	}
 	// Subtract the timeouts of the individual checks before comparing, because few checks run until they time out.
 	if timeout-time.Duration(retries)*or(h.Timeout, 30*time.Second) > maxWithin*time.Second {
 		s.changed("healthcheck", "the startup timeout is limited to %d minutes, which is the maximum", maxWithin/60)
+	}
+}
+
+// checkTimeout sets the timeout of one run of the service's health check.
+func (s *service) checkTimeout(timeout time.Duration) {
+	if limited := seconds(timeout, leastTimeout, maxTimeout); limited > leastTimeout {
+		s.out.Ready.TimeoutSeconds = limited
+	}
+	switch {
+	case timeout < leastTimeout*time.Second:
+		s.changed("healthcheck", "the timeout is raised to ten seconds, which is the minimum")
+	case timeout > maxTimeout*time.Second:
+		s.changed("healthcheck", "the timeout is limited to ten minutes, which is the maximum")
 	}
 }

@@ -22,6 +22,9 @@ func (s *service) resources() {
 	s.out.Share = s.product().Share
 	memory, cores := cmp.Or(limits.MemoryBytes, s.in.MemLimit), float64(cmp.Or(limits.NanoCPUs.Value(), s.in.CPUS))
 	s.out.Memory, s.out.ShmSize = mebibytes(memory), mebibytes(s.in.ShmSize)
+	if s.in.Ipc == "host" {
+		s.replaceHostShm("ipc")
+	}
 	if cores > 0 {
 		s.out.CPU = new(intstr.FromString(fmt.Sprintf("%.0fm", min(max(cores*1000, 1), 999_000))))
 	}
@@ -46,6 +49,16 @@ func (s *service) resources() {
 	if !reflect.ValueOf(deploy).IsZero() || reserved.MemoryBytes != 0 || reserved.NanoCPUs != 0 || limits.Pids != 0 {
 		s.changed("deploy", "only the cpus and memory limits and the restart condition have an effect")
 	}
+}
+
+// sharedMemory is the size of /dev/shm for a service that would use the host's. It is the size that browser images recommend.
+const sharedMemory steading.Bytes = "2Gi"
+
+// replaceHostShm gives the service a large /dev/shm of its own. Projects use the host's only because docker's default is too small for a
+// browser. key is the compose key that requests the host's.
+func (s *service) replaceHostShm(key string) {
+	s.out.ShmSize = cmp.Or(s.out.ShmSize, sharedMemory)
+	s.changed(key, "the service gets its own /dev/shm instead of the host's, as with shm_size: %s; data in it counts toward the service's memory", s.out.ShmSize)
 }
 
 // memoryKey returns the compose key that sets the service's memory limit.

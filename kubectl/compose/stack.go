@@ -26,13 +26,18 @@ type Stack struct {
 	Pulled []string
 	// Entrypoints are the services whose command is an entrypoint without arguments.
 	Entrypoints []string
+	// VolumeNames maps the key of each volume in the compose file to its name under docker, without the project's prefix. It omits the
+	// volumes whose name differs from the one in [Binding.VolumeNames].
+	VolumeNames map[string]string
 
 	environment string
 }
 
 // NewStack returns an empty stack for an environment.
 func NewStack(environment string) *Stack {
-	return &Stack{environment: environment, Secret: map[string][]byte{}, RuntimeSecret: map[string][]byte{}, Names: map[string]string{}}
+	return &Stack{
+		environment: environment, Secret: map[string][]byte{}, RuntimeSecret: map[string][]byte{}, Names: map[string]string{}, VolumeNames: map[string]string{},
+	}
 }
 
 // SetRuntimeSecret sets an environment variable of the runtime, and stores its value in RuntimeSecret instead of in the claim. Spec.Runtime

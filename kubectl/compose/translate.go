@@ -67,7 +67,7 @@ func Translate(p *Project, o Options) *Stack {
 	for _, step := range []func(*service){
 		(*service).image, (*service).build, (*service).envFiles, (*service).variables, (*service).command, (*service).process,
 		(*service).once, (*service).knownCommand,
-		(*service).ports, (*service).health, (*service).resources, (*service).secrets, (*service).mounts, (*service).develop,
+		(*service).ports, (*service).health, (*service).resources, (*service).ulimits, (*service).secrets, (*service).mounts, (*service).develop,
 		(*service).store, (*service).aliases, (*service).lifecycle,
 		(*service).restart, (*service).pullPolicy, (*service).dockerOnly,
 	} {

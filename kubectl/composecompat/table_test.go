@@ -102,7 +102,7 @@ func TestWordsThatMeanSomethingElse(t *testing.T) {
 	plugintest.InFolderWith(t, map[string]string{"compose.yaml": "services: {web: {image: web}}"})
 	for line, want := range map[string]string{
 		"create":         "For a compose file, run up",
-		"exec web ls -l": "Put -- before the command",
+		"exec dev ls -l": "put -- before the command",
 		"--dry-run up":   "Put --dry-run after up",
 		"-p shop up":     "COMPOSE_PROJECT_NAME",
 		"--ansi never --compatibility -f compose.yaml up -d -n tenant-a --dry-run": "created (dry run)",

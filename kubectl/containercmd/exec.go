@@ -44,8 +44,8 @@ func execCommand(c *client.Client, around Around) *cobra.Command {
   # Run a command in the service web
   kubectl steading exec shop web -- rake db:seed
 
-  # Do the same from the project directory, with stdin and a terminal as in docker compose
-  kubectl steading exec web -- rake db:seed
+  # Do the same from the project directory, as in docker compose: with stdin and a terminal, and without "--"
+  kubectl steading exec web rake db:seed
 
   # Run as root, in another directory
   kubectl steading exec -u root -w /etc web -- ls
@@ -58,7 +58,11 @@ func execCommand(c *client.Client, around Around) *cobra.Command {
 		ValidArgsFunction: completeService(c),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			ctx, streams := cmd.Context(), cmdline.Streams(cmd)
-			args, command := cmdline.SplitAtDash(cmd, args)
+			line, err := parseCommandLine(cmd, c, &files, args)
+			if err != nil {
+				return err
+			}
+			args, command := line.args, line.command
 			if name, ok := workloadNamed(ctx, c, args); ok {
 				return inWorkload(cmd, c, name, func(w workload) error {
 					if len(command) == 0 {
@@ -67,7 +71,7 @@ func execCommand(c *client.Client, around Around) *cobra.Command {
 					return execute(ctx, streams, w, command, stdin, tty && !noTTY)
 				})
 			}
-			s, err := subjectOf(cmd, c, &files, args)
+			s, err := line.subject(cmd, c, &files, subjectOf)
 			if err := cmp.Or(err, oneService(cmd, s)); err != nil {
 				return err
 			}
@@ -107,6 +111,7 @@ func execCommand(c *client.Client, around Around) *cobra.Command {
 	ch.addUserFlag(cmd)
 	addSettingsFlags(cmd, &settings)
 	files.AddFlags(cmd)
+	stopAtArguments(cmd)
 	return cmd
 }
 

@@ -67,19 +67,23 @@ in which the service's own command is not started. That pod is replaced afterwar
 
 In a project directory, the command gets the variables, entrypoint, user and working directory that the compose files, --env-file and the shell
 currently define. The command does not run if the image, the mounts or a dependency of the service has changed since the last "up".
-If you name the environment and no files, the command gets the settings of the last "up".
+If you name the environment and no files, the command gets the settings of the last "up". After an environment's name, put "--" before the command.
 
 The service's dependencies are started. In a project directory, a service that is missing from the environment is added first, and stays stopped.
 You can therefore use "run" before the first "up", and for a service whose profile is not enabled.`,
 		Example: `  # Run a command from the project directory
-  kubectl steading run web -- python manage.py makemigrations
+  kubectl steading run web python manage.py makemigrations
 
   # Start a shell in the image of a task, without its entrypoint
   kubectl steading run shop migrate --entrypoint= -- sh`,
 		ValidArgsFunction: completeService(c),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			args, o.command = cmdline.SplitAtDash(cmd, args)
-			s, err := subjectOfRun(cmd, c, &prepare.Files, args)
+			line, err := parseCommandLine(cmd, c, &prepare.Files, args)
+			if err != nil {
+				return err
+			}
+			o.command = line.command
+			s, err := line.subject(cmd, c, &prepare.Files, subjectOfRun)
 			if len(s.Rest) > 0 && errors.As(err, new(project.NotUpError)) {
 				err = nil
 			}
@@ -128,6 +132,7 @@ You can therefore use "run" before the first "up", and for a service whose profi
 	addBackFlag(cmd)
 	ch.addRelayFlag(cmd)
 	prepare.Files.AddFlags(cmd)
+	stopAtArguments(cmd)
 	return cmd
 }
 
@@ -170,6 +175,9 @@ func (o *oneOff) run(ctx context.Context, v *visit) error {
 	}
 	switch status := p.status(container); {
 	case p.takesCommands(container, spec, v.Env.Annotations[names.AnnotationHoldOf(spec.Name)]):
+		if p.Annotations[names.AnnotationHeld] == "" {
+			v.Sayf("Note: unlike under docker compose, the command runs in the container of %s, which keeps any files that the command changes.", spec.Name)
+		}
 		if v.Env.Status.Rollback != nil {
 			v.Sayf("The last change was rolled back, so the command runs in the previous version.")
 		}

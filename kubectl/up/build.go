@@ -28,6 +28,8 @@ type Build struct {
 	Platforms []string
 	// Afresh rebuilds images even if they are unchanged, and even in a dry run.
 	Afresh bool
+	// NoCache rebuilds images even if they are unchanged, without the build cache.
+	NoCache bool
 	// Never skips all builds, and keeps the environment's current images.
 	Never bool
 	// Builder is [InCluster] or [ByDocker]. Default: the cluster, if the Tenant allows that and no registry is named.
@@ -74,8 +76,12 @@ func (ib *imageBuilder) build(ctx context.Context, p *project.Project, e *steadi
 		}
 		builder.Cluster.Registry = b.Registry
 	}
-	setRepository := func(r *build.Recipe) error {
+	complete := func(r *build.Recipe) error {
 		r.Repository = names.BuiltImage(b.Registry, p.Name, r.Name)
+		if b.NoCache {
+			r.Always = true
+			r.Aids = append(r.Aids, "--no-cache")
+		}
 		return ib.assign(builder.Cluster, b.Registry, p.Name, r)
 	}
 	var recipes []build.Recipe
@@ -85,10 +91,10 @@ func (ib *imageBuilder) build(ctx context.Context, p *project.Project, e *steadi
 			r.DevContainer = p.DevContainer.Path
 			r.Workspace = p.DevContainer.Workspace
 		}
-		if err := setRepository(&r); err != nil {
+		if err := complete(&r); err != nil {
 			return nil, err
 		}
-		if err := r.AddBases(p.Compose, cmp.Or(one.Builder, one.Service), setRepository); err != nil {
+		if err := r.AddBases(p.Compose, cmp.Or(one.Builder, one.Service), complete); err != nil {
 			return nil, err
 		}
 		if r.DevContainer != "" && len(r.Bases) > 0 {

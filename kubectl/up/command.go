@@ -93,9 +93,7 @@ Bind mounts contain a copy of this directory. With --watch, each edit is synced 
 	cmd.MarkFlagsMutuallyExclusive("build", "no-build")
 	cmdline.ChoiceFlag(cmd, &o.Pull, "pull", "", "Run the newest image of each tag (default: each service's pull_policy)", pullPolicies...)
 	f.Lookup("pull").NoOptDefVal = PullAlways
-	cmdline.ChoiceFlag(cmd, &o.Build.Builder, "builder", "", "Where to build images (default: cluster if the Tenant allows it, otherwise docker)", InCluster, ByDocker)
-	f.StringVar(&o.Build.Registry, "registry", "", "`PREFIX` that docker pushes built images to, such as ghcr.io/acme (default: the Tenant's registry)")
-	f.StringSliceVar(&o.Build.Platforms, "platform", nil, "`PLATFORM` to build for, such as linux/arm64 (default: the nodes' platform; repeatable)")
+	o.Build.addFlags(cmd)
 	o.Files.AddDevContainerFlags(cmd)
 	o.Settings.AddEnvironmentFlags(cmd, c)
 	f.Lookup("no-expose").Usage = "Remove the environment's URLs"
@@ -126,10 +124,14 @@ func DownCommand(c *client.Client) *cobra.Command {
 		RunE: func(cmd *cobra.Command, args []string) error {
 			o.Streams = cmdline.Streams(cmd)
 			o.Arguments = args
+			if cmd.Flags().Changed("stop-timeout") {
+				terminal.Say(o.Err, "Note: a pod's grace period is set when it starts, so each service still gets its stop_grace_period to exit, instead of -t.")
+			}
 			return o.Run(cmd.Context())
 		},
 	}
 	o.Files.AddFlags(cmd)
+	cmd.Flags().IntP("stop-timeout", "t", 0, "Accepted as in docker compose, in `SECONDS`; each service still gets its stop_grace_period to exit")
 	cmd.Flags().BoolVarP(&o.Volumes, "volumes", "v", false, "Delete the environment, with its volumes and its Secret")
 	cmd.Flags().BoolVarP(&o.Yes, "yes", "y", false, "Do not ask before deleting")
 	cmd.Flags().BoolVar(&o.SkipBackup, "skip-backup", false, "With --volumes, skip the final backup")

@@ -82,7 +82,7 @@ func translateAsStored(ctx context.Context, need containercmd.Need, service stri
 	if err := enableProfiles(ctx, need.Files, flags.Services, p, e); err != nil {
 		return nil, err
 	}
-	p.Compose.Bind(compose.Binding{Synced: p.DevContainer == nil && steading.SyncedVolume(e.Spec.Volumes) != nil, Volumes: volumesOf(e)})
+	p.Compose.Bind(compose.Binding{Synced: p.DevContainer == nil && steading.SyncedVolume(e.Spec.Volumes) != nil, Volumes: volumesOf(e), VolumeNames: volumeNamesOf(e)})
 	inspect := func(image string) (compose.Image, bool) {
 		if !compose.InCloudRegistry(image) { // Skip the lookup: the platform can read this image's command itself.
 			return compose.Image{}, false

@@ -30,13 +30,13 @@ type deployment struct {
 	written bool
 }
 
-// validate checks the claim with a server-side dry run. If the platform is older than v0.6.0, it has pl adjust the plan, and checks again.
+// validate checks the claim with a server-side dry run. If the platform is too old for a correction, it has pl adjust the plan, and checks again.
 func (d *deployment) validate(ctx context.Context, pl *planner) error {
 	_, err := d.write(ctx, true)
 	if err == nil || !unknownCorrection.MatchString(err.Error()) {
 		return err
 	}
-	warnings, err := pl.fitEarlierPlatform(d.deployPlan)
+	warnings, err := pl.fitEarlierPlatform(d.deployPlan, err)
 	warnings.print(d.Err)
 	if err != nil {
 		return err

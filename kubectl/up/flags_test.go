@@ -26,7 +26,7 @@ import (
 // composeCommands contains the arguments that each command runs with, unless a trial overrides them.
 var composeCommands = map[string]string{
 	"up": "", "down": "", "stop": "db", "start": "tests", "restart": "db", "ps": "", "logs": "", "wait": "seed", "config": "",
-	"run": "web -- true", "exec": "web -- true", "attach": "web", "cp": "web.env web:/copy", "version": "", "rm": "--stop db",
+	"run": "web -- true", "exec": "web -- true", "attach": "web", "cp": "web.env web:/copy", "version": "", "rm": "--stop db", "build": "",
 }
 
 // A trial describes how to run a command with and without a flag, in order to compare the results.
@@ -76,6 +76,12 @@ var trials = map[string]trial{
 	"up no-sync":  {args: "-f mounted.yaml --dry-run=client"}, "up repository-secret": {value: "=key"},
 	"up send-ignored": {args: "-f mounted.yaml --dry-run=server --timeout 1ns"},
 
+	"build profile": {value: "=tools", args: forcedBuild + " --pull", before: withDocker}, "build no-cache": {args: forcedBuild + " --pull", before: withDocker},
+	"build pull": {args: forcedBuild + " --no-cache", before: withDocker}, "build with-dependencies": {args: forcedBuild + " --pull app", before: withDocker},
+	"build builder":  {value: "=cluster", args: forcedBuild + " --pull", before: withDocker},
+	"build registry": {value: "=localhost/other", args: "-f builds.yaml --platform linux/amd64 --pull", before: withDocker},
+	"build platform": {value: "=windows", args: forcedBuild + " --pull", before: withDocker},
+
 	"down volumes": {args: "--yes --wait=false"}, "down skip-backup": {args: "--volumes --yes --wait=false"},
 	"down yes":   {args: "--volumes --wait=false", before: atTerminal},
 	"down force": {before: ofAnotherProject}, "start for": {value: "=5h"},
@@ -111,6 +117,7 @@ services:
 	"web.env": "A=b", "extra.env": "EXTRA=1", "renamed.env": "COMPOSE_PROJECT_NAME=renamed", "Dockerfile": "FROM scratch",
 	"other/compose.yaml": "services: {web: {image: '${APP_IMAGE}'}}", "other/part.yaml": "{name: shop, services: {extra: {image: '${APP_IMAGE}'}}}",
 	"built.yaml": "{name: shop, services: {web: {build: .}}}", "mounted.yaml": "services: {web: {image: '${APP_IMAGE}', volumes: [./other:/other]}}",
+	"builds.yaml":       "{name: shop, services: {web: {build: .}, app: {image: app, depends_on: [web]}, tool: {build: ., profiles: [tools]}}}",
 	"inconsistent.yaml": "services: {web: {}}", ".devcontainer.json": `{"image": "${localEnv:APP_IMAGE}"}`,
 }
 

@@ -126,17 +126,28 @@ func (f *projectFolder) showLeftOut(s terminal.Streams) error {
 	return screen.Flush()
 }
 
-// sizeIn returns the size of the synced volume. Unless x-steading.size is set, it keeps the current size while the files use at most three
-// quarters of it, because not every StorageClass supports expansion. Otherwise it returns about twice the size of the files.
+// bytesOfImageCopy is the space to allow for a directory that is filled from an image, such as node_modules. Its real size is not known
+// before the image is unpacked.
+const bytesOfImageCopy = 512 << 20
+
+// sizeIn returns the size of the synced volume. Unless x-steading.size is set, it keeps the current size while the content uses at most
+// three quarters of it, because not every StorageClass supports expansion. Otherwise it returns about twice the size of the files, plus the
+// space for copies from images. For the same reason, those copies count only when their number has grown.
 func (f *projectFolder) sizeIn(e *steading.Environment) steading.Bytes {
 	if f.sync.Size != "" {
 		return f.sync.Size
 	}
+	var copies int64
+	if stored := slices.DeleteFunc(syncedMounts(&e.Spec), func(m *steading.Mount) bool { return !m.FollowsImage }); f.sync.ImageCopies > len(stored) {
+		copies = int64(f.sync.ImageCopies) * bytesOfImageCopy
+	}
 	had := cmp.Or(steading.SyncedVolume(e.Spec.Volumes), &steading.Volume{}).Size
-	if f.tree.Bytes <= cmp.Or(had, steading.DefaultVolumeSize).Quantity().Value()*3/4 {
+	current := cmp.Or(had, steading.DefaultVolumeSize).Quantity().Value()
+	gibibytes := (2*f.tree.Bytes+copies)>>30 + 1
+	if f.tree.Bytes+copies <= current*3/4 || gibibytes<<30 <= current {
 		return had
 	}
-	return steading.Bytes(strconv.FormatInt(2*f.tree.Bytes>>30+1, 10) + "Gi")
+	return steading.Bytes(strconv.FormatInt(gibibytes, 10) + "Gi")
 }
 
 // fit sets the size of the stack's synced volume, and copies the revisions of its mounts from the stored claim.

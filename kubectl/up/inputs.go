@@ -76,5 +76,5 @@ func (r *inputReader) bind(ctx context.Context, p *project.Project, e *steading.
 			volumes = volumesOf(source)
 		}
 	}
-	p.Compose.Bind(compose.Binding{Synced: r.syncs(p, e), Volumes: volumes})
+	p.Compose.Bind(compose.Binding{Synced: r.syncs(p, e), Volumes: volumes, VolumeNames: volumeNamesOf(e)})
 }

@@ -1,7 +1,6 @@
 package up
 
 import (
-	"maps"
 	"regexp"
 	"slices"
 
@@ -11,11 +10,11 @@ import (
 	"github.com/steading-dev/steading/kubectl/compose"
 )
 
-// A correction is a service setting that this version of the plugin derives from a compose file, but that v0.5.0 did not.
+// A correction is a service setting that this version of the plugin derives from a compose file, but that an earlier release did not.
 type correction struct {
 	// without is a format string that describes the behavior of services without the setting. Its %s is for their names.
 	without string
-	// remove takes the setting out of a service, without modifying the service's slices.
+	// remove takes the setting out of a service, without modifying anything that the service points to.
 	remove func(*steading.Service)
 }
 
@@ -31,72 +30,26 @@ var (
 			s.Restart = ""
 		}
 	}}
-	corrections = []correction{limitedRetries, unsetVariables, preStopHooks, exitWithPorts}
+
+	checkTimeouts = correction{"the health check of %s times out after ten seconds", func(s *steading.Service) {
+		if s.Ready != nil {
+			s.Ready = s.Ready.DeepCopy()
+			s.Ready.TimeoutSeconds = 0
+		}
+	}}
+	ulimits        = correction{"ulimits of %s has no effect", func(s *steading.Service) { s.Ulimits = nil }}
+	dockerResolver = correction{"%s has no DNS server at 127.0.0.11", func(s *steading.Service) { s.DockerResolver = false }}
+
+	// correctionsOf06 were added in v0.6.0, and correctionsOf07 in v0.7.0.
+	correctionsOf06 = corrections{limitedRetries, unsetVariables, preStopHooks, exitWithPorts}
+	correctionsOf07 = corrections{checkTimeouts, ulimits, dockerResolver}
+	allCorrections  = slices.Concat(correctionsOf06, correctionsOf07)
 )
 
 func (c correction) isIn(s steading.Service) bool {
 	without := s
 	c.remove(&without)
 	return !equality.Semantic.DeepEqual(s, without)
-}
-
-// uncorrected returns a service as v0.5.0 translated it.
-func uncorrected(s steading.Service) steading.Service {
-	for _, c := range corrections {
-		c.remove(&s)
-	}
-	return s
-}
-
-// lacksCorrection reports whether the translated service has a correction that is missing from the service as written to the claim.
-func lacksCorrection(written, translated steading.Service) bool {
-	return slices.ContainsFunc(corrections, func(c correction) bool { return c.isIn(translated) && !c.isIn(written) })
-}
-
-// postponeCorrections omits the corrections from containers that an earlier release deployed, until those containers restart for another
-// reason. The first up after an upgrade therefore restarts nothing.
-func (pl *planner) postponeCorrections(p *deployPlan) {
-	stored, e := p.stored, p.claim
-	if stored.Spec.State != steading.StateRunning {
-		return
-	}
-	sources := sourcesOf(stored)
-	var postponed []steading.Service
-	for i, s := range e.Spec.Services {
-		ofEarlierRelease := len(sources[s.Name].Files) == 0 || sources[s.Name].Postponed
-		if !ofEarlierRelease || slices.Contains(p.restarts.containers, s.Name) || !equality.Semantic.DeepEqual(uncorrected(s), containerOf(stored, s.Name).Service) {
-			continue
-		}
-		e.Spec.Services[i] = uncorrected(s)
-		postponed = append(postponed, s)
-		maps.DeleteFunc(p.stack.Secret, func(key string, _ []byte) bool {
-			return slices.ContainsFunc(s.Env, func(v steading.ServiceVariable) bool {
-				return compose.IsPreStopVariable(v) && v.From != nil && v.From.Key == key
-			})
-		})
-	}
-	postponed = append(postponed, p.postponeInRuntime()...)
-	for _, c := range corrections {
-		if affected := c.affected(postponed); affected != "" && !pl.mode.inWatch() {
-			p.notes.addf("Note: "+c.without+", as before the upgrade. The new behavior applies when the service next changes, or after \"up --force-recreate\".", affected)
-		}
-	}
-}
-
-// postponeInRuntime postpones the pre_stop correction of a dev container's runtime. If it does, it returns the runtime as translated. The
-// runtime has no other correction, and no source record.
-func (p *deployPlan) postponeInRuntime() []steading.Service {
-	e := p.claim
-	if e.Spec.Runtime == nil || slices.Contains(p.restarts.containers, e.Spec.Runtime.Container().Name) {
-		return nil
-	}
-	translated, without := e.Spec.Runtime.Container().Service, *e.Spec.Runtime
-	without.PreStop = nil
-	if !equality.Semantic.DeepEqual(&without, p.stored.Spec.Runtime) {
-		return nil
-	}
-	e.Spec.Runtime = &without
-	return []steading.Service{translated}
 }
 
 // affected lists the services that have the correction, or returns "".
@@ -110,21 +63,138 @@ func (c correction) affected(services []steading.Service) string {
 	return abbreviateList(all)
 }
 
-// unknownCorrection matches the error with which a platform before v0.6.0 rejects the retries and unsetEnv fields.
-var unknownCorrection = regexp.MustCompile(`unknown field \\?"spec\.services\[\d+\]\.(retries|unsetEnv)`)
+type corrections []correction
 
-// fitEarlierPlatform removes the fields from a plan that a platform before v0.6.0 does not support, and that the services can run without.
-// It returns a warning for each such field.
-func (pl *planner) fitEarlierPlatform(p *deployPlan) (warnings notes, _ error) {
-	services := p.claim.Spec.Services
-	for _, c := range []correction{limitedRetries, unsetVariables} {
-		if affected := c.affected(services); affected != "" {
-			warnings.addf("Warning: "+c.without+", since this platform is older than v0.6.0.", affected)
+// removedFrom returns a service without the corrections.
+func (all corrections) removedFrom(s steading.Service) steading.Service {
+	for _, c := range all {
+		c.remove(&s)
+	}
+	return s
+}
+
+// areMissing reports whether the translated service has one of the corrections, and the service as written to the claim does not.
+func (all corrections) areMissing(written, translated steading.Service) bool {
+	return slices.ContainsFunc(all, func(c correction) bool { return c.isIn(translated) && !c.isIn(written) })
+}
+
+// uncorrected returns a service as v0.5.0 translated it.
+func uncorrected(s steading.Service) steading.Service { return allCorrections.removedFrom(s) }
+
+// postponable returns the sets of corrections that a service with this record may be missing.
+func (s source) postponable() []corrections {
+	switch {
+	case len(s.Files) == 0, s.Postponed:
+		return []corrections{correctionsOf07, allCorrections}
+	case !s.Has07:
+		return []corrections{correctionsOf07}
+	default:
+		return nil
+	}
+}
+
+// postponeCorrections omits the corrections from containers that an earlier release deployed, until those containers restart for another
+// reason. The first up after an upgrade therefore restarts nothing.
+func (pl *planner) postponeCorrections(p *deployPlan) {
+	if p.stored.Spec.State != steading.StateRunning {
+		return
+	}
+	translated := p.claim.DeepCopy().Spec.Containers()
+	sources := sourcesOf(p.stored)
+	for i, s := range p.claim.Spec.Services {
+		p.postponeInService(&p.claim.Spec.Services[i], sources[s.Name])
+	}
+	p.postponeInRuntime()
+	for _, c := range allCorrections {
+		var postponed []steading.Service
+		for _, container := range translated {
+			if !c.isIn(containerOf(p.claim, container.Name).Service) {
+				postponed = append(postponed, container.Service)
+			}
 		}
-		for i := range services {
-			c.remove(&services[i])
+		if affected := c.affected(postponed); affected != "" && !pl.mode.inWatch() {
+			p.notes.addf("Note: "+c.without+", as before the upgrade. The new behavior applies when the service next changes, or after \"up --force-recreate\".", affected)
 		}
 	}
+}
+
+// postponeInService removes corrections from a service of the plan's claim, if they are its only difference from the stored claim.
+func (p *deployPlan) postponeInService(s *steading.Service, record source) {
+	stored := containerOf(p.stored, s.Name).Service
+	explains := func(set corrections) bool { return equality.Semantic.DeepEqual(set.removedFrom(*s), stored) }
+	if slices.Contains(p.restarts.containers, s.Name) || !slices.ContainsFunc(record.postponable(), explains) {
+		return
+	}
+	for _, v := range s.Env {
+		if v.From != nil && !slices.ContainsFunc(stored.Env, func(kept steading.ServiceVariable) bool { return kept.Name == v.Name }) {
+			delete(p.stack.Secret, v.From.Key) // The variable belongs to a postponed pre_stop hook.
+		}
+	}
+	*s = *stored.DeepCopy()
+}
+
+// postponeInRuntime is like postponeInService, for a dev container's runtime. The runtime has no source record, and pre_stop is its only
+// correction of v0.6.0.
+func (p *deployPlan) postponeInRuntime() {
+	r := p.claim.Spec.Runtime
+	if r == nil || slices.Contains(p.restarts.containers, r.Container().Name) {
+		return
+	}
+	for _, set := range []corrections{correctionsOf07, allCorrections} {
+		if without := set.removedFromRuntime(*r); equality.Semantic.DeepEqual(without, p.stored.Spec.Runtime) {
+			p.claim.Spec.Runtime = without
+			return
+		}
+	}
+}
+
+func (all corrections) removedFromRuntime(r steading.Runtime) *steading.Runtime {
+	s := all.removedFrom(r.Container().Service)
+	r.Ready = s.Ready
+	r.Links = s.Links
+	r.Common = s.Common
+	return &r
+}
+
+var (
+	// unknownCorrection matches the error with which a platform before v0.7.0 rejects the field of a correction.
+	unknownCorrection = regexp.MustCompile(`unknown field \\?"spec\.(services\[\d+\]|runtime)\.(retries|unsetEnv|ulimits|dockerResolver|ready\.timeoutSeconds)`)
+	// unknownBefore06 matches that error only for a platform before v0.6.0.
+	unknownBefore06 = regexp.MustCompile(`unknown field \\?"spec\.services\[\d+\]\.(retries|unsetEnv)`)
+)
+
+// fitEarlierPlatform removes the fields from a plan that an earlier platform does not support, and that the services can run without.
+// rejection is the platform's error. It returns a warning for each such field.
+func (pl *planner) fitEarlierPlatform(p *deployPlan, rejection error) (warnings notes, _ error) {
+	before06 := unknownBefore06.MatchString(rejection.Error())
+	if before06 {
+		warnings = p.removeUnsupported(corrections{limitedRetries, unsetVariables}, "v0.6.0")
+	}
+	warnings = append(warnings, p.removeUnsupported(correctionsOf07, "v0.7.0")...)
 	pl.recordSources(p)
-	return warnings, pl.Abort.checkEarlierPlatform(p)
+	if before06 {
+		return warnings, pl.Abort.checkEarlierPlatform(p)
+	}
+	return warnings, nil
+}
+
+// removeUnsupported removes corrections that need the given release from the plan's claim, and returns a warning for each.
+func (p *deployPlan) removeUnsupported(unsupported corrections, release string) (warnings notes) {
+	spec := &p.claim.Spec
+	var containers []steading.Service
+	for _, c := range spec.Containers() {
+		containers = append(containers, c.Service)
+	}
+	for _, c := range unsupported {
+		if affected := c.affected(containers); affected != "" {
+			warnings.addf("Warning: "+c.without+", since this platform is older than %s.", affected, release)
+		}
+	}
+	for i, s := range spec.Services {
+		spec.Services[i] = unsupported.removedFrom(s)
+	}
+	if spec.Runtime != nil {
+		spec.Runtime = unsupported.removedFromRuntime(*spec.Runtime)
+	}
+	return warnings
 }

@@ -85,7 +85,7 @@ func syncOf(p *project.Project, e *steading.Environment, notes io.Writer) (*comp
 	case e.Spec.State != steading.StateRunning:
 		return nil, fmt.Errorf("%s is stopped: run kubectl steading up, which sends the files too", name)
 	}
-	p.Compose.Bind(compose.Binding{Synced: true, Volumes: volumesOf(e)})
+	p.Compose.Bind(compose.Binding{Synced: true, Volumes: volumesOf(e), VolumeNames: volumeNamesOf(e)})
 	stack := compose.Translate(p.Compose, compose.Options{Tenant: client.TenantOf(e), Name: e.Name})
 	for _, refused := range stack.Report.With(compose.Refused) {
 		if slices.Contains([]string{"x-steading", "develop"}, refused.Key) { // Fail, so that a typo does not silently disable an ignore list.

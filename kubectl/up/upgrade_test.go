@@ -182,3 +182,26 @@ func TestTheFirstUpAfterAnUpgradePostponesEachCorrection(t *testing.T) {
 		}
 	}
 }
+
+func TestCorrectionsArePostponedOnlyForAClaimOfV06(t *testing.T) {
+	const claim = `{"apiVersion": "steading.dev/v1alpha1", "kind": "Environment",
+		"metadata": {"name": "shop", "namespace": "tenant-acme", "uid": "1", "annotations": {
+			"steading.dev/project": "shop", "steading.dev/compose-sources": "{\"web\":{\"files\":[\"compose.yaml\"]RECORD}}"}},
+		"spec": {"type": "runtime", "state": "Running", "services": [{
+			"name": "web", "image": "web", "env": [{"name": "DNS", "value": "127.0.0.11"}],
+			"ready": {"command": ["check"], "withinSeconds": 180}, "restart": "OnFailure", "retries": 0}]}}`
+	plugintest.InFolderWith(t, map[string]string{"compose.yaml": `name: shop
+services: {web: {image: web, healthcheck: {test: [CMD, check]}, ulimits: {core: 0}, environment: [DNS=127.0.0.11]}}`})
+	output, written := dryRunAgainst(t, []byte(strings.Replace(claim, "RECORD", "", 1)), "")
+	if strings.Contains(written, `"spec"`) {
+		t.Errorf("up changes the claim of v0.6.0 with %s:\n%s", written, output)
+	}
+	for _, note := range []string{"check of web times out after ten seconds", "ulimits of web has no effect", "web has no DNS server"} {
+		if !strings.Contains(output, note) {
+			t.Errorf("want %q in:\n%s", note, output)
+		}
+	}
+	if _, written = dryRunAgainst(t, []byte(strings.Replace(claim, "RECORD", `,\"has07\":true`, 1)), ""); !strings.Contains(written, `"ulimits"`) {
+		t.Errorf("up does not apply a user's new ulimits: %s", written)
+	}
+}
