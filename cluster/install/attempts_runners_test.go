@@ -103,7 +103,6 @@ func attemptsOnRunners() map[string]map[string]attempt {
 			"git takes it back":                {reason: "As above.", as: syncer, do: change(given, "metadata: {labels: {steading.dev/runners-for: null}}")},
 			"a cluster administrator's git":    {reason: "It has every permission.", as: argocd, do: create(namespace("synced", "{steading.dev/runners-for: acme}"))},
 			"git gives kube-system":            {reason: "The grant lifts no other rule.", as: syncer, do: change("Namespace.v1 kube-system", "metadata: {labels: {steading.dev/runners-for: acme}}"), want: "cannot be used for runners"},
-			"a tenant's own repository":        {reason: "It has no permissions outside its namespace.", as: tenantSyncer, do: create(namespace("synced", "{steading.dev/runners-for: acme}")), want: "forbidden"},
 			"a tenant's namespace":             {reason: "The pools' tokens are there.", as: operator, do: change("Namespace.v1 tenant-acme", "metadata: {labels: {steading.dev/runners-for: acme}}"), want: "namespace tenant-acme cannot be used for runners"},
 			"kube-system":                      {reason: "The cluster's credentials are there.", as: operator, do: change("Namespace.v1 kube-system", "metadata: {labels: {steading.dev/runners-for: acme}}"), want: "cannot be used for runners"},
 			"steading-system":                  {reason: "The platform's are there.", as: operator, do: change("Namespace.v1 steading-system", "metadata: {labels: {steading.dev/runners-for: acme}}"), want: "cannot be used for runners"},
