@@ -3,6 +3,7 @@ package trace
 import (
 	"cmp"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/steading-dev/steading/apis/names"
@@ -25,11 +26,16 @@ var composePhrases = []string{
 	"Raise the memory of service", "Raise the mem_limit of service",
 	"request less in spec.services and spec.volumes", "request less in the compose file",
 	"spec.runtime.home.size", "--home-size",
-	"spec.size.", "--",
+}
+
+// composeFields pairs the fields that messages combine with other words with their equivalents.
+var composeFields = []string{
+	"spec.size.cpu", "--cpu", "spec.size.memory", "--memory", "spec.size.storage", "--storage",
+	"spec.volumes (", "the volumes (", "spec.services needs", "the services need",
 }
 
 var (
-	composeTerms = strings.NewReplacer(append(composePhrases, "spec.volumes (", "the volumes (", "spec.services needs", "the services need")...)
+	composeTerms = strings.NewReplacer(slices.Concat(composePhrases, composeFields)...)
 	// bothForms matches the advice that is given both for a claim and for a compose file. Its groups are the parts for the compose file.
 	bothForms = regexp.MustCompile(`(set )"memory: \S+ for \S+ in spec\.services, or ("mem_limit: \S+)|spec\.size\.\w+ \(the plugin's (--\w+)\)`)
 	// volumeAdvice matches admission's advice on how to need less storage.
