@@ -68,8 +68,12 @@ func (c *composition) inProgress() (bool, error) {
 	return !reported || mayStillFail(e), err
 }
 
-// isUnusual reports whether a condition describes a failure, or a wait that does not occur in every change.
+// isUnusual reports whether a condition describes a failure, or a wait that does not occur in every change. It ignores the conditions
+// that can be false in a working environment, because they would make every change of that environment unusual.
 func isUnusual(c xpv2.Condition) bool {
+	if c.Type == steading.ConditionPaused || claimstatus.IsMinor(c.Type) {
+		return false
+	}
 	reason := claimstatus.Of(c.Reason)
 	return c.Status != "True" && !reason.Routine && reason.Function != claimstatus.Note
 }

@@ -135,3 +135,19 @@ func TestAChangeOfAServiceIsOneState(t *testing.T) {
 	edit(t, l.in, release, deployed)
 	l.run().want(steading.EnvironmentRunning, true, placement, boundary, release)
 }
+
+func TestOnlyAResultEndsTheProgressOfAChange(t *testing.T) {
+	l := runningImage(t, steading.Port{Name: "web", Port: 80})
+	l.setSpec(func(s *steading.EnvironmentSpec) { s.Runtime.Image = "node:23" })
+	if !l.run().out.InProgress || !l.admit().out.InProgress {
+		t.Errorf("a change that is not deployed has a result: %+v", l.out.Conditions)
+	}
+	edit(t, l.in, placement, func(p *runtimev1.Placement) { p.SetConditions(xpv2.Available().WithObservedGeneration(p.Generation)) })
+	if l.releaseSays(runtimev1.ReleaseFailed, steading.ReasonContainerCrashing, "exit code 1").out.InProgress {
+		t.Errorf("a failure is no result: %+v", l.out.Conditions)
+	}
+	edit(t, l.in, release, deployed)
+	if l.run().out.InProgress || !l.out.Ready {
+		t.Errorf("a success is no result: %+v", l.out.Conditions)
+	}
+}

@@ -4,6 +4,7 @@ package claimstatus
 
 import (
 	"cmp"
+	"slices"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -34,6 +35,17 @@ type Reason struct {
 
 // Of returns the classification of a reason. An unknown reason, for example from a newer platform, is a failure.
 func Of(reason xpv2.ConditionReason) Reason { return reasons[reason] }
+
+// minor lists the conditions that may be false while a claim still works.
+var minor = []xpv2.ConditionType{
+	steading.ConditionExposed, steading.ConditionCertificateReady, steading.ConditionScheduled, steading.ConditionVariablesCurrent,
+	steading.ConditionRepositoryCurrent, steading.ConditionGuarded, steading.ConditionBackedUp, steading.ConditionDataKept,
+	steading.ConditionListening, steading.ConditionDeletionSaved, steading.ConditionGateReady, steading.ConditionUpdated,
+	steading.ConditionVolumesGrown,
+}
+
+// IsMinor reports whether a condition may be false while a claim still works.
+func IsMinor(t xpv2.ConditionType) bool { return slices.Contains(minor, t) }
 
 // Phase returns the current phase of a claim of any kind, given the phase in its status. The status has no phase before the first
 // reconcile, and an outdated one until a provider reports on the claim's deletion.

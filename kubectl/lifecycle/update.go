@@ -63,7 +63,10 @@ func (o *Update) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if e.Spec.BackupBeforeUpgrade && len(e.Status.Updates.Parts) == 0 { // The versions in the claim are running now.
+	if e.Spec.BackupBeforeUpgrade {
+		if c := e.Status.GetCondition(steading.ConditionUpdated); c.Reason != steading.ReasonCurrent {
+			return errors.New(c.Message)
+		}
 		return o.Report(e, "updated")
 	}
 	lines, verb, err := updateResult(before, e.Status.Updates)

@@ -79,13 +79,13 @@ func componentFlag(path []Part) string {
 }
 
 // worstCondition returns the most urgent condition, or the zero value. Among equally urgent conditions it returns the first. The conditions
-// listed in [minor] count only if the claim is otherwise healthy.
+// for which [claimstatus.IsMinor] is true count only if the claim is otherwise healthy.
 func worstCondition(s Summary, conditions []Part) Part {
 	var worst Part
 	for _, c := range conditions {
 		switch {
 		case claimstatus.Of(xpv2.ConditionReason(c.Reason)).Secondary:
-		case slices.Contains(minor, xpv2.ConditionType(c.Name)) && s.State != Good && !slices.Contains(losses, xpv2.ConditionReason(c.Reason)):
+		case claimstatus.IsMinor(xpv2.ConditionType(c.Name)) && s.State != Good && !slices.Contains(losses, xpv2.ConditionReason(c.Reason)):
 		case c.State.Urgency() > worst.State.Urgency():
 			worst = c
 		}
@@ -112,7 +112,7 @@ func causeScore(p Part, reason string) int {
 	switch {
 	case most > 0 && reason != "" && p.Reason == reason:
 		return most + Broken.Urgency()
-	case p.Kind == "Edge", p.Kind == KindCondition && slices.Contains(minor, xpv2.ConditionType(p.Name)):
+	case p.Kind == "Edge", p.Kind == KindCondition && claimstatus.IsMinor(xpv2.ConditionType(p.Name)):
 		return 0 // An Edge or a minor condition blocks no other part.
 	case p.Kind == KindService && p.Reason == string(steading.ServiceWaiting):
 		return 0 // This service is only waiting for another service, which is the cause.

@@ -1,22 +1,12 @@
 package trace
 
 import (
-	"slices"
-
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/claimstatus"
 )
-
-// minor lists the conditions that may be false while a claim still works.
-var minor = []xpv2.ConditionType{
-	steading.ConditionExposed, steading.ConditionCertificateReady, steading.ConditionScheduled, steading.ConditionVariablesCurrent,
-	steading.ConditionRepositoryCurrent, steading.ConditionGuarded, steading.ConditionBackedUp, steading.ConditionDataKept,
-	steading.ConditionListening, steading.ConditionDeletionSaved, steading.ConditionGateReady, steading.ConditionUpdated,
-	steading.ConditionVolumesGrown,
-}
 
 // losses lists the condition reasons that mean a volume is lost. They are reported as the cause regardless of the claim's state.
 var losses = []xpv2.ConditionReason{steading.ReasonVolumeDeleting, steading.ReasonVolumeLost}
@@ -49,7 +39,7 @@ func StateOf(c xpv2.Condition) State {
 func Fails(c xpv2.Condition) bool { return c.Status == corev1.ConditionFalse && StateOf(c) == Broken }
 
 func breaksClaim(c xpv2.Condition) bool {
-	return StateOf(c) == Broken && c.Type != xpv2.TypeReady && !slices.Contains(minor, c.Type)
+	return StateOf(c) == Broken && c.Type != xpv2.TypeReady && !claimstatus.IsMinor(c.Type)
 }
 
 // conditionParts returns a Part for each condition that adds information to the phase. For a deleted claim it returns only DeletionBlocked,
