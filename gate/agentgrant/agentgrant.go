@@ -3,8 +3,10 @@
 package agentgrant
 
 import (
+	"encoding/json"
 	"errors"
 	"fmt"
+	"regexp"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/util/validation"
@@ -46,6 +48,27 @@ func DefaultTemplate() steading.EnvironmentSpec {
 		Network: &steading.Network{Isolated: true}, Expose: steading.Expose{Enabled: new(false)},
 		Schedule: steading.Schedule{StopAfterIdle: DefaultStopAfterIdle, ExpireAfter: DefaultExpireAfter},
 	}
+}
+
+// maxEncoded is the maximum size of encoded limits, in bytes. Larger limits would not fit into a token.
+const maxEncoded = 4 << 10
+
+// hugeExponent matches a number such as 1e-999999999. Decoding such a quantity takes minutes, and gigabytes of memory.
+var hugeExponent = regexp.MustCompile(`\W([-+]?[0-9.]+[eE][-+]?[0-9]{3,})\W`)
+
+// Parse decodes and checks limits that a client has sent as JSON.
+func Parse(encoded []byte) (Limits, error) {
+	var l Limits
+	if len(encoded) > maxEncoded {
+		return l, errors.New("the agent's settings do not fit into a token: move variables into a Secret, or list fewer hosts and environments")
+	}
+	if match := hugeExponent.FindSubmatch(encoded); match != nil {
+		return l, fmt.Errorf("%.30s looks like a number with a huge exponent: if it is a commit, write its full hash", match[1])
+	}
+	if err := json.Unmarshal(encoded, &l); err != nil {
+		return l, fmt.Errorf("cannot decode the agent's settings: %w", err)
+	}
+	return l, l.Check()
 }
 
 // Check returns an error if the limits are malformed. The API server validates the template when an environment is created.

@@ -33,7 +33,7 @@ const (
 	errBadToken  signinproto.RefusedError = "the token is incomplete, has expired, or was issued for another purpose: authorize the client again"
 	errNoAccount signinproto.RefusedError = "the platform keeps no sessions for your user, so it could not revoke a coding agent's access: " +
 		"run kubectl steading mcp on your computer, or ask the platform's operator for an invitation"
-	errLargeGrant signinproto.RefusedError = "the agent's settings do not fit into a token: move variables into a Secret, or list fewer hosts and environments"
+	errLargeGrant signinproto.RefusedError = "the agent's settings and your groups do not fit into a token: list fewer hosts and environments"
 )
 
 // An agentGrant is the part of a session that only a coding agent has.
@@ -123,12 +123,16 @@ func (l *Login) printableToken(ctx context.Context, q signinproto.Request, a *si
 	if err := l.check(ctx, terminal, v1alpha1.SessionTerminal); err != nil {
 		return err
 	}
-	ends, err := l.checkPrintable(terminal, q.Agent)
+	limits, err := agentgrant.Parse(q.Agent.Limits)
+	if err != nil {
+		return signinproto.RefusedError(err.Error())
+	}
+	ends, err := l.checkPrintable(terminal, limits.Tenant, q.Agent.Seconds)
 	if err != nil {
 		return err
 	}
 	s := terminal
-	s.Agent = agentGrant{Limits: q.Agent.Limits, Client: displayName(q.Agent.Client)}
+	s.Agent = agentGrant{Limits: limits, Client: displayName(q.Agent.Client)}
 	if err := l.addGrant(ctx, terminal, &s, ends); err != nil {
 		return err
 	}
@@ -143,24 +147,22 @@ func (l *Login) printableToken(ctx context.Context, q signinproto.Request, a *si
 }
 
 // checkPrintable validates a terminal's request for a token, and returns when the token expires.
-func (l *Login) checkPrintable(s session, q signinproto.AgentRequest) (time.Time, error) {
+func (l *Login) checkPrintable(s session, tenant string, seconds int64) (time.Time, error) {
 	longest := maxPrintedLife
 	if !s.invited() {
 		longest = maxProviderPrintedLife
 	}
-	switch malformed := q.Limits.Check(); {
+	switch {
 	case s.Account == "":
 		return time.Time{}, errNoAccount
 	case !s.invited() && s.left() < -tokenLife: // The identity provider's confirmation is older than any valid API token.
 		return time.Time{}, errSessionEnded
-	case malformed != nil:
-		return time.Time{}, signinproto.RefusedError(malformed.Error())
-	case q.Seconds < 60 || q.Seconds > int64(longest.Seconds()):
+	case seconds < 60 || seconds > int64(longest.Seconds()):
 		return time.Time{}, signinproto.RefusedError(fmt.Sprintf("the token's lifetime is out of range: choose between 1m and %.0fh", longest.Hours()))
 	}
-	ends := time.Now().Add(time.Duration(q.Seconds) * time.Second).Truncate(time.Second)
+	ends := time.Now().Add(time.Duration(seconds) * time.Second).Truncate(time.Second)
 	if a := l.platform.Account(s.User); a != nil && forCI(a) && ends.After(a.Spec.Invitation.ExpiresAt.Time) {
 		ends = a.Spec.Invitation.ExpiresAt.Time
 	}
-	return ends, l.checkTenant(s, q.Limits.Tenant)
+	return ends, l.checkTenant(s, tenant)
 }

@@ -17,7 +17,6 @@ import (
 	"golang.org/x/oauth2"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/gate/agentgrant"
 	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/signinproto"
 	"github.com/steading-dev/steading/internal/allowlist"
@@ -365,16 +364,21 @@ func TestAGrantIsListedAndRevoked(t *testing.T) {
 func TestAPrintedTokenExpiresWithItsInvitationForCI(t *testing.T) {
 	c := newClient(t)
 	q := signinproto.Request{Session: c.ask(signinproto.BeginPath, signinproto.Request{Invitation: c.team.invite(ada, time.Hour, true)}, "").Session}
-	q.Agent = signinproto.AgentRequest{Client: "nightly", Limits: agentgrant.Limits{Tenant: "globex", Template: agentgrant.DefaultTemplate()}}
+	limits := func(tenant, memory string) json.RawMessage {
+		return fmt.Appendf(nil, `{"tenant": %q, "template": {"runtime": {}, "network": {}, "size": {"memory": %q}}}`, tenant, memory)
+	}
+	q.Agent = signinproto.AgentRequest{Client: "nightly", Limits: limits("globex", "1Gi")}
 	c.ask(signinproto.AgentPath, q, "lifetime is out of range")
 	q.Agent.Seconds = 86400
 	c.ask(signinproto.AgentPath, q, "no role in the tenant globex")
-	q.Agent.Limits.Tenant = "acme"
+	q.Agent.Limits = limits("acme", "1Gi")
 	printed := c.ask(signinproto.AgentPath, q, "").Agent
 	if time.Until(printed.ExpiresAt) > time.Hour || printed.URL != c.login+"/mcp" {
 		t.Errorf("got %+v", printed)
 	}
 	c.want(c.call("/mcp", printed.Token), `"nightly" in acme`)
-	q.Agent.Limits.Agent = strings.Repeat("x", maxToken)
+	q.Agent.Limits = limits("acme", "1e-999")
+	c.ask(signinproto.AgentPath, q, "huge exponent")
+	q.Agent.Limits = limits("acme", strings.Repeat("1", maxToken))
 	c.ask(signinproto.AgentPath, q, "do not fit into a token")
 }

@@ -4,11 +4,10 @@
 package signinproto
 
 import (
+	"encoding/json"
 	"net/url"
 	"strconv"
 	"time"
-
-	"github.com/steading-dev/steading/gate/agentgrant"
 )
 
 // Paths of the login service for browsers.
@@ -68,7 +67,8 @@ type Request struct {
 
 // An AgentRequest requests a bearer token for a coding agent.
 type AgentRequest struct {
-	Limits agentgrant.Limits `json:"limits"`
+	// Limits are decoded with agentgrant.Parse, and only after the session is checked.
+	Limits json.RawMessage `json:"limits"`
 	// Client is the name under which the agent's session is listed.
 	Client string `json:"client"`
 	// Seconds is the token's lifetime.

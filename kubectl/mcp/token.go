@@ -2,6 +2,7 @@ package mcp
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"path/filepath"
 	"slices"
@@ -48,7 +49,11 @@ func (o Token) Run(ctx context.Context, c *client.Client) error {
 	if !platform.MCP {
 		return errors.New("the platform's login service does not serve MCP: ask the operator to run kubectl steading install --mcp, or omit --print-token")
 	}
-	request := signinproto.AgentRequest{Limits: limits, Client: filepath.Base(o.Agent), Seconds: int64(o.ValidFor.Seconds())}
+	encoded, err := json.Marshal(limits)
+	if err != nil {
+		return err
+	}
+	request := signinproto.AgentRequest{Limits: encoded, Client: filepath.Base(o.Agent), Seconds: int64(o.ValidFor.Seconds())}
 	answer, err := credential.Post(ctx, s.Login, signinproto.AgentPath, signinproto.Request{Session: s.Sealed, Agent: request})
 	if err != nil {
 		return err

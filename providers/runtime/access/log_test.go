@@ -31,6 +31,13 @@ func TestThePermissionLogsOpensOnlyLogs(t *testing.T) {
 	scheme.AddKnownTypes(steading.GroupVersion, e, home)
 	c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(e, home).Build()
 	r := &reconciler{client: c, uncached: c}
+	for _, user := range []string{"ada", "vic"} {
+		q := &v1alpha1.AccessRequest{ObjectMeta: metav1.ObjectMeta{Namespace: e.Namespace}}
+		q.Spec = v1alpha1.AccessRequestSpec{Environment: e.Name, Type: v1alpha1.AccessEvent, Requester: &steading.Requester{User: user}}
+		if err := r.answer(t.Context(), q); err == nil {
+			t.Errorf("%s has recorded an event", user)
+		}
+	}
 	cluster, machine := &v1alpha1.Grant{Context: "edge"}, &v1alpha1.Grant{Context: "forge", Image: &steading.ChosenImage{}}
 	for name, tc := range map[string]struct {
 		user    string

@@ -23,7 +23,6 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/gate/agentgrant"
 	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/login"
 	"github.com/steading-dev/steading/gate/signinproto"
@@ -158,7 +157,7 @@ func (p *platform) serveTools(w http.ResponseWriter, r *http.Request, agent logi
 }
 
 func (t *terminal) agentToken() signinproto.AgentToken {
-	limits := agentgrant.Limits{Tenant: "acme", Template: agentgrant.DefaultTemplate()}
+	limits := json.RawMessage(`{"tenant": "acme", "template": {"runtime": {}}}`)
 	return t.ask(signinproto.AgentPath, signinproto.Request{Session: t.sealed, Agent: signinproto.AgentRequest{Limits: limits, Seconds: 86400}}).Agent
 }
 
