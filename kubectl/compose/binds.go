@@ -116,6 +116,7 @@ func (p *Project) classifyBinds(ctx context.Context) {
 					b.kind, b.why = bindSource, "it is too large for the Secret, or contains symbolic links or unsupported file names"
 				}
 			}
+			p.git.completeBind(&b)
 			p.binds[name] = append(p.binds[name], b)
 		}
 	}

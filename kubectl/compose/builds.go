@@ -157,6 +157,7 @@ func (p *Project) secretFiles(folder string) []string {
 	slices.Sort(all)
 	return slices.DeleteFunc(slices.Compact(all), func(name string) bool {
 		info, err := os.Stat(name)
-		return err != nil || !info.Mode().IsRegular() || name == folder || !inside(folder, name)
+		exists := err == nil && info.Mode().IsRegular() || p.git.isAbsent(name)
+		return !exists || name == folder || !inside(folder, name)
 	})
 }

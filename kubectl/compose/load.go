@@ -38,6 +38,8 @@ type Source struct {
 	EnvFiles []string
 	// Checkout is set in a CI job. Files must then be set too.
 	Checkout *Checkout
+	// ForGit loads the project for [Project.SplitForGit]. It is the record of the last split, which is empty the first time.
+	ForGit *SecretInputs
 }
 
 // A Project is the resolved model that docker compose config prints, with the origins of its values.
@@ -65,11 +67,13 @@ type Project struct {
 	boundVolumes map[string]string
 	// system is the local operating system, as in runtime.GOOS.
 	system string
+	// git is nil unless the project was loaded with [Source.ForGit].
+	git *gitView
 }
 
 // Load reads compose files. It also reads the environment variables of the current process, and the files that the compose files refer to.
 func Load(ctx context.Context, s Source) (*Project, error) {
-	p := &Project{origins: newOrigins(), system: runtime.GOOS}
+	p := &Project{origins: newOrigins(), system: runtime.GOOS, git: newGitView(s.ForGit)}
 	var err error
 	p.Warnings = warningsOf(func() { err = p.load(ctx, s) })
 	switch {
@@ -112,7 +116,7 @@ func (p *Project) load(ctx context.Context, s Source) (err error) {
 	}()
 	s.EnvFiles = s.envFilesOrDefault()
 	refs := &references{checkout: s.Checkout, files: slices.Clone(s.Files)}
-	options, err := s.options(cli.WithLoadOptions(p.origins.watch, p.recordReferences, s.Checkout.watch(refs)))
+	options, err := s.options(cli.WithLoadOptions(p.origins.watch, p.recordReferences, s.Checkout.watch(refs)), p.git.open(ctx))
 	if err != nil {
 		return err
 	}
@@ -136,6 +140,10 @@ func (p *Project) load(ctx context.Context, s Source) (err error) {
 	}
 	p.referenced = append(p.referenced, refs.files[len(s.Files):]...)
 	p.written = written.Services
+	if p.git != nil {
+		p.Project, p.envFileErrors = p.git.resolveEnvFiles(written, p.origins)
+		return p.git.checkDefinitions(p)
+	}
 	p.Project, p.envFileErrors = resolveEnvFiles(written)
 	return nil
 }

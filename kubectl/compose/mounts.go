@@ -228,7 +228,7 @@ func (s *service) sendRepositoryFile(file localFile, target string) {
 // sendFile stores a local file in the Secret, and mounts it at target. It always uses the Secret, because any file may contain a password.
 func (s *service) sendFile(key string, file localFile, target string) {
 	source := s.project.displayFilePath(file)
-	content, err := readSmall(file.path)
+	content, err := s.project.readFile(&file)
 	if failure := new(*fs.PathError); errors.As(err, failure) {
 		err = (*failure).Err
 	}

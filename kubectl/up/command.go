@@ -48,7 +48,7 @@ Bind mounts contain a copy of this directory. With --watch, each edit is synced 
   # Run the dev container in a directory that also has a compose file
   kubectl steading up --devcontainer
 
-  # Generate a manifest to commit to git, and create the Secret that it needs
+  # Print only the claim, and create the Secret that it needs. For GitOps, see kubectl steading manifest
   kubectl steading up globex/shop --dry-run=client -o yaml > shop.yaml
   kubectl steading up globex/shop --secret-only`,
 		ValidArgsFunction: cmdline.CompleteEnvironment(c),

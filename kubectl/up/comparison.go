@@ -24,8 +24,8 @@ type comparison struct {
 	caller *client.Client
 	stored *steading.Environment
 	stack  *compose.Stack
-	// secrets caches the Secrets that the claim refers to, by name. An unreadable Secret is nil.
-	secrets map[string]*corev1.Secret
+	// objects caches the data of the Secrets and ConfigMaps that the claim refers to. The data of an unreadable object is nil.
+	objects map[steading.VariablesFrom]map[string][]byte
 	// unverified names the settings that could not be compared.
 	unverified []string
 }
@@ -124,27 +124,34 @@ func differing(same map[string]bool) []string {
 func (c *comparison) same(ctx context.Context, what, was string, wasFrom *steading.KeyReference, now string, nowFrom *steading.KeyReference) bool {
 	stored := []byte(was)
 	if wasFrom != nil {
-		secret := c.secret(ctx, wasFrom.Name)
-		if secret == nil && what != "" && !slices.Contains(c.unverified, what) {
+		data := c.data(ctx, wasFrom.VariablesFrom)
+		if data == nil && what != "" && !slices.Contains(c.unverified, what) {
 			c.unverified = append(c.unverified, what)
 		}
-		if secret == nil {
+		if data == nil {
 			return true
 		}
-		stored = secret.Data[wasFrom.Key]
+		stored = data[wasFrom.Key]
 	}
 	return bytes.Equal(stored, c.value(now, nowFrom))
 }
 
-func (c *comparison) secret(ctx context.Context, name string) *corev1.Secret {
-	if _, asked := c.secrets[name]; !asked {
-		secret, err := client.Get[corev1.Secret](ctx, c.caller, secretRef(c.stored, name))
-		if err != nil { // Ignore the error, because members may not read Secrets.
-			secret = nil
-		}
-		c.secrets[name] = secret
+func (c *comparison) data(ctx context.Context, from steading.VariablesFrom) map[string][]byte {
+	if data, asked := c.objects[from]; asked {
+		return data
 	}
-	return c.secrets[name]
+	c.objects[from] = nil // Ignore errors, because members may not read Secrets.
+	ref := secretRef(c.stored, from.Name)
+	if from.Kind == "ConfigMap" {
+		ref.Resource = corev1.SchemeGroupVersion.WithResource("configmaps")
+		if m, err := client.Get[corev1.ConfigMap](ctx, c.caller, ref); err == nil {
+			c.objects[from] = dataOf(m)
+		}
+	} else if secret, err := client.Get[corev1.Secret](ctx, c.caller, ref); err == nil {
+		c.objects[from] = map[string][]byte{}
+		maps.Copy(c.objects[from], secret.Data)
+	}
+	return c.objects[from]
 }
 
 func (c *comparison) value(plain string, from *steading.KeyReference) []byte {

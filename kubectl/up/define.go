@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"strings"
 
-	corev1 "k8s.io/api/core/v1"
-
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/applyenv"
@@ -37,7 +35,7 @@ func Define(ctx context.Context, w applyenv.Writer, need containercmd.Need, s pr
 	if err != nil {
 		return nil, err
 	}
-	c := &comparison{caller: w.Caller, stored: e, stack: stack, secrets: map[string]*corev1.Secret{}}
+	c := &comparison{caller: w.Caller, stored: e, stack: stack, objects: map[steading.VariablesFrom]map[string][]byte{}}
 	if err := c.check(ctx, need); err != nil {
 		return nil, err
 	}
@@ -90,13 +88,7 @@ func translateAsStored(ctx context.Context, need containercmd.Need, service stri
 		found, err := build.Inspect(ctx, image)
 		return found, err == nil
 	}
-	images, sources := map[string]string{}, sourcesOf(e)
-	for _, name := range p.Compose.ServiceNames() {
-		if stored, err := client.ServiceOf(e, name); err == nil && keepsImage(p, name, stored.Image, sources[stored.Name]) {
-			images[name] = stored.Image
-		}
-	}
-	t, err := (&planner{Flags: flags, project: p, stored: e, images: images, inspect: inspect}).translate()
+	t, err := (&planner{Flags: flags, project: p, stored: e, images: storedImages(p, e), inspect: inspect}).translate()
 	if err != nil {
 		return nil, err
 	}
@@ -106,6 +98,17 @@ func translateAsStored(ctx context.Context, need containercmd.Need, service stri
 		}
 	}
 	return t.stack, nil
+}
+
+// storedImages returns the images of a claim that do not come from the compose files, by service.
+func storedImages(p *project.Project, e *steading.Environment) map[string]string {
+	images, sources := map[string]string{}, sourcesOf(e)
+	for _, name := range p.Compose.ServiceNames() {
+		if stored, err := client.ServiceOf(e, name); err == nil && stored.Image != "" && keepsImage(p, name, stored.Image, sources[stored.Name]) {
+			images[name] = stored.Image
+		}
+	}
+	return images
 }
 
 // keepsImage reports whether to use the image in the stored claim instead of the image in the compose files. That is the case if up:

@@ -26,6 +26,11 @@ func (r *inputReader) read(ctx context.Context, p *project.Project) (*planner, e
 	if err != nil {
 		return nil, err
 	}
+	return r.readFor(ctx, p, stored, images)
+}
+
+// readFor is like [inputReader.read], for a caller that already has the claim to change and the images of --image.
+func (r *inputReader) readFor(ctx context.Context, p *project.Project, stored *steading.Environment, images map[string]string) (*planner, error) {
 	if err := enableProfiles(ctx, r.Files, r.Services, p, stored); err != nil {
 		return nil, err
 	}

@@ -142,3 +142,17 @@ func (pl *planner) keepBuiltImages() error {
 	}
 	return nil
 }
+
+// keepStoredImages keeps each image of the stored claim that does not come from the compose files, unless --image replaces it.
+func (pl *planner) keepStoredImages() {
+	sources := sourcesOf(pl.stored)
+	for service, image := range storedImages(pl.project, pl.stored) {
+		if pl.images[service] != "" {
+			continue
+		}
+		pl.images[service] = image
+		if stored, err := client.ServiceOf(pl.stored, service); err == nil && sources[stored.Name].ImageGiven {
+			pl.Images = append(slices.Clip(pl.Images), service+"="+image)
+		}
+	}
+}

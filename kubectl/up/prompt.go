@@ -81,20 +81,25 @@ func showDiff(to io.Writer, shown string, in *syncdir.Incoming) error {
 	case len(here)+len(inside) > maxDiffed || bytes.IndexByte(here, 0) >= 0 || bytes.IndexByte(inside, 0) >= 0:
 		terminal.Sayf(to, "%s is binary or too large for a diff: %s locally, %s in the environment", shown, terminal.Bytes(int64(len(here))), terminal.Bytes(int64(len(inside))))
 	default:
-		diff, err := difflib.GetUnifiedDiffString(difflib.UnifiedDiff{
-			A: linesOf(here), B: linesOf(inside), FromFile: terminal.Plain(shown), ToFile: "in the environment", Context: 3,
-		})
-		if err != nil {
+		if err := printDiff(to, shown, "in the environment", here, inside); err != nil {
 			return err
-		}
-		for line := range strings.Lines(diff) {
-			terminal.Say(to, strings.TrimSuffix(line, "\n"))
 		}
 	}
 	if in.Executable() {
 		terminal.Say(to, "The file is executable.")
 	}
 	return nil
+}
+
+// printDiff prints a unified diff. The two labels name the versions.
+func printDiff(to io.Writer, beforeLabel, afterLabel string, before, after []byte) error {
+	diff, err := difflib.GetUnifiedDiffString(difflib.UnifiedDiff{
+		A: linesOf(before), B: linesOf(after), FromFile: terminal.Plain(beforeLabel), ToFile: afterLabel, Context: 3,
+	})
+	for line := range strings.Lines(diff) {
+		terminal.Say(to, strings.TrimSuffix(line, "\n"))
+	}
+	return err
 }
 
 // linesOf splits text into lines that each end in a newline, including the last.

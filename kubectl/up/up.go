@@ -1,10 +1,11 @@
-// Package up implements the up, sync and down commands, which run the project in a directory as an environment, sync its files, and stop or
-// delete it.
+// Package up implements the up, sync, down and manifest commands, which run the project in a directory as an environment, sync its files,
+// stop or delete it, and write it to a manifest for git.
 //
 // The up command has three stages:
 //
 //   - [Options] and [Flags] hold what the caller has requested. An inputReader adds what the files and the cluster contain.
-//   - A planner translates the project and computes a deployPlan, without side effects. Dry runs use the same planner as a real up.
+//   - A planner translates the project and computes a deployPlan, without side effects. Dry runs and [Export] use the same
+//     planner as a real up.
 //   - A deployment writes the plan, with a sender for the files. A rollout then waits for the result.
 //
 // An operation runs these stages once, and has an imageBuilder build the images that the translation needs. A watch runs one more

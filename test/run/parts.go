@@ -39,6 +39,7 @@ var parts = []part{
 	{name: "make-up-docker", tests: []selection{{dir: "local/launch", match: "Docker|MacOS"}}},
 	{name: "argocd", tests: []selection{{dir: "test/argocd", match: "ArgoCD"}}},
 	{name: "claim-states", tests: []selection{{dir: "test/argocd", match: "EveryStateOfAClaim"}}},
+	{name: "compose-from-git", tests: []selection{{dir: "test/argocd", match: "ComposeStackFromGit"}}},
 	{name: "previews", tests: []selection{{dir: "test/argocd", match: "EachPullRequest"}}},
 	{name: "process", tests: []selection{{dir: "test/process"}}},
 	{name: "machines", tests: []selection{{dir: "test/machines"}, {dir: "kubectl/build"}}},
