@@ -135,9 +135,13 @@ OverTenantTotal:
   conditions: [Admitted]
   means: The tenant's total quota is used up.
   do: Lower the size, delete an environment, or have the operator raise `spec.quota.total`.
+OverMachineSize:
+  conditions: [Admitted]
+  means: The size is larger than the CPUs or the memory of the environment's machine.
+  do: Lower the named field of `spec.size`, or choose a Context with a larger machine.
 ContextImmutable:
   conditions: [Placed, Reachable]
-  means: An environment, or a Context with environments, cannot move to another cluster.
+  means: An environment, or a Context with environments, cannot move to another cluster or machine.
   do: Revert the change, or delete the environments first.
 TenantNotReady:
   conditions: [Admitted]
@@ -315,6 +319,10 @@ CredentialRefused:
   conditions: [DeletionBlocked, Exposed, Reachable]
   means: The credential is invalid, or does not have the required permissions.
   do: Replace the credential, or grant the permissions.
+CredentialExpiring:
+  conditions: [CredentialCurrent]
+  means: The Context's token or certificate expires within 30 days, or has expired.
+  do: Put a new credential into the source that `spec.credentials` names.
 CiphertextRefused:
   conditions: [Reachable]
   means: The ciphertext is for another platform, tenant, context, server or CA.
@@ -391,8 +399,8 @@ ChartRefused:
   do: Correct the chart or its values.
 TargetUnreachable:
   conditions: [DeletionBlocked, Exposed, Reachable]
-  means: The cluster does not respond, or its requests fail.
-  do: Repair the cluster. If it is permanently lost, have an operator abandon the claim.
+  means: The cluster or machine does not respond, or its requests fail.
+  do: Check that it is running, and that the platform can connect to it. If it is permanently lost, have an operator abandon the claim.
 ForeignNamespace:
   conditions: [BoundaryReady, CertificateReady, Exposed, HomeReady]
   means: A namespace that does not belong to this claim already has this name.
@@ -424,7 +432,7 @@ DefinitionsNotReady:
   means: A kind is not installed yet.
   do: If this persists, install the named package.
 Current:
-  conditions: [DefinitionsCurrent, DeletionSaved, Observed, RepositoryCurrent, Scheduled, Updated, VariablesCurrent, VolumesGrown]
+  conditions: [CredentialCurrent, DefinitionsCurrent, DeletionSaved, Observed, RepositoryCurrent, Scheduled, Updated, VariablesCurrent, VolumesGrown]
   class: ok
   means: The subject of the condition is up to date.
 UpdateAvailable:

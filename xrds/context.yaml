@@ -121,7 +121,7 @@ spec:
                     description: |-
                       SecretRef names a Secret in the tenant's namespace with the key token, or the keys tls.crt and tls.key. A kubeconfig is not accepted,
                       because it can run commands and read files. A changed Secret is tried immediately. For a machine, the keys are ca.crt, tls.crt and
-                      tls.key (docker), or ssh-privatekey (systemd).
+                      tls.key (tcp://), or ssh-privatekey (ssh:// and process://).
                     properties:
                       name:
                         description: Name of the Secret.
@@ -267,34 +267,35 @@ spec:
                     default: 127.0.0.1
                     description: |-
                       Address is the machine's IP address to which the exposed ports of environments are bound. Anyone who can reach this address can
-                      connect to those ports without signing in. Default 127.0.0.1. It cannot be changed.
+                      connect to those ports without signing in. Default 127.0.0.1. A change replaces the containers that have exposed ports. They keep
+                      their volumes and their port numbers.
                     maxLength: 45
                     type: string
                     x-kubernetes-validations:
                     - message: write one IP address of the machine, such as 10.0.8.7,
                         without a port; 0.0.0.0 and host names are not accepted
                       rule: isIP(self) && !ip(self).isUnspecified()
-                    - message: the address is immutable, since ports are bound to
-                        it; create another Context
-                      rule: self == oldSelf
                   endpoint:
                     description: |-
-                      Endpoint is tcp://host:port for a docker daemon that serves TLS, or process://[user@]host[:port] for systemd over SSH. Loopback and
-                      link-local IP addresses are rejected unless the operator allows them. It cannot be changed.
+                      Endpoint is ssh://[user@]host[:port][/socket] for docker over SSH, tcp://host:port for a docker daemon that serves TLS, or
+                      process://[user@]host[:port] for systemd over SSH. Loopback and link-local IP addresses are rejected unless the operator allows them.
+                      While environments are on the context, a new endpoint is used only if it leads to the same machine. An endpoint cannot be changed
+                      from docker to systemd or vice versa.
                     maxLength: 300
                     type: string
                     x-kubernetes-validations:
-                    - message: write tcp://host:2376 for docker over TLS, or process://user@host
-                        for systemd over SSH, without a trailing slash
-                      rule: self.matches('^(tcp://[^/@?#]+:[0-9]{1,5}|process://([^/@?#:]+@)?[^/@?#]+)$')
+                    - message: write tcp://host:2376 for docker over TLS, ssh://user@host
+                        for docker over SSH, or process://user@host for systemd over
+                        SSH, without a trailing slash
+                      rule: self.matches('^(tcp://[^/@?#]+:[0-9]{1,5}|process://([^/@?#:]+@)?[^/@?#]+|ssh://([^/@?#:]+@)?[^/@?#]+(/[^?#]+)?)$')
                         && isURL(self)
-                    - message: the endpoint is immutable, because existing environments
-                        would remain on the old machine; create another Context
-                      rule: self == oldSelf
+                    - message: the endpoint cannot be changed from docker to systemd
+                        or vice versa; create another Context
+                      rule: self.startsWith('process://') == oldSelf.startsWith('process://')
                   hostKeys:
                     description: |-
                       HostKeys are the public keys that the SSH server may present, each as "ssh-ed25519 AAAA...". A change applies immediately. Default:
-                      none. Without host keys, a process:// endpoint is rejected, and the message shows the key that the server presented.
+                      none. Without host keys, an ssh:// or process:// endpoint is rejected, and the message shows the key that the server presented.
                     items:
                       maxLength: 4096
                       type: string
@@ -305,9 +306,9 @@ spec:
                 - endpoint
                 type: object
                 x-kubernetes-validations:
-                - message: hostKeys are for process:// endpoints only; a docker daemon
-                    is verified with the ca.crt in the credentials
-                  rule: '!has(self.hostKeys) || self.endpoint.startsWith(''process://'')'
+                - message: hostKeys are for process:// and ssh:// endpoints only;
+                    a tcp:// endpoint is verified with the ca.crt in the credentials
+                  rule: '!has(self.hostKeys) || !self.endpoint.startsWith(''tcp://'')'
               maxEnvironments:
                 default: 20
                 description: |-
@@ -368,6 +369,11 @@ spec:
           status:
             description: ContextStatus is the observed state of a context.
             properties:
+              cpus:
+                description: CPUs is the number of CPUs of the machine. Absent for
+                  a cluster.
+                format: int64
+                type: integer
               environments:
                 description: Environments reports how many environments are on the
                   context, and how many more it accepts.
@@ -390,6 +396,13 @@ spec:
                 description: Guarded is true if the admission policies are installed
                   on the cluster. Absent for a machine.
                 type: boolean
+              memory:
+                anyOf:
+                - type: integer
+                - type: string
+                description: Memory of the machine. Absent for a cluster.
+                pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                x-kubernetes-int-or-string: true
               message:
                 description: Message describes the current problem. Absent if there
                   is none.

@@ -3757,6 +3757,11 @@ spec:
                     - Canonical
                     - Claim
                     type: string
+                  digest:
+                    description: Digest that the tag resolved to on the environment's
+                      machine. Absent on a cluster, and for an image that was built
+                      on the machine.
+                    type: string
                   message:
                     description: Message gives the reason in a sentence.
                     type: string

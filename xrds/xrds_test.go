@@ -282,7 +282,7 @@ func TestBadClaimsAreNamed(t *testing.T) {
 		"ClusterToMachine":        {"Context", machine(`"tcp://a:1"`, ""), context1("https://a", `{age: a}`, ""), "cannot be changed from a cluster to a machine"},
 		"MachineWithZone":         {"Context", machine(`"tcp://a:1"`, ", zone: a.example"), "", "'ingress' and 'zone' need a cluster"},
 		"MachineBySocket":         {"Context", machine(`"unix:///a.sock"`, ""), "", "write tcp://host:2376"},
-		"MachineMoved":            {"Context", machine(`"tcp://b:1"`, ""), machine(`"tcp://a:1"`, ""), "the endpoint is immutable"},
+		"MachineOfAnotherEngine":  {"Context", machine(`"process://a"`, ""), machine(`"tcp://a:1"`, ""), "from docker to systemd"},
 		"MachineOnAllAddresses":   {"Context", machine(`"tcp://a:1", address: 0.0.0.0`, ""), "", "write one IP address"},
 		"DockerWithHostKeys":      {"Context", machine(`"tcp://a:1", hostKeys: [k]`, ""), "", "hostKeys are for process://"},
 		"ServerWithoutPort":       {"Context", context1("https://203.0.113.7:badport", `{secretRef: {name: x}}`, ""), "", "spec.server"},

@@ -141,6 +141,8 @@ schema:
           properties:
             credential:
               type: string
+            credentialWarning:
+              type: string
             environments:
               properties:
                 free:

@@ -128,6 +128,10 @@ schema:
               type: string
             cpus:
               type: integer
+            credentialWarning:
+              type: string
+            endpoint:
+              type: string
             environments:
               properties:
                 free:
@@ -135,7 +139,18 @@ schema:
                 used:
                   type: integer
               type: object
+            machineID:
+              type: string
             memory: {}
+            pulledImages:
+              items:
+                properties:
+                  id:
+                    type: string
+                  name:
+                    type: string
+                type: object
+              type: array
             resources:
               additionalProperties:
                 type: string

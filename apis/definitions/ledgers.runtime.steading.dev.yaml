@@ -134,6 +134,8 @@ schema:
                     - Canonical
                     - Claim
                     type: string
+                  digest:
+                    type: string
                   message:
                     type: string
                   reason:

@@ -25,6 +25,10 @@ schema:
                 uid:
                   type: string
               type: object
+            kill:
+              items:
+                type: string
+              type: array
             settings:
               properties:
                 assignment:
@@ -514,6 +518,26 @@ schema:
                   reason:
                     type: string
                   time:
+                    type: string
+                type: object
+              type: array
+            runners:
+              items:
+                properties:
+                  activeTime:
+                    type: string
+                  creationTime:
+                    type: string
+                  job:
+                    type: string
+                  name:
+                    type: string
+                  state:
+                    enum:
+                    - Starting
+                    - Idle
+                    - Active
+                    - Terminating
                     type: string
                 type: object
               type: array

@@ -37,6 +37,13 @@ schema:
               items:
                 type: string
               type: array
+            dns:
+              items:
+                maxLength: 45
+                type: string
+              maxItems: 3
+              minItems: 1
+              type: array
             env:
               items:
                 properties:
@@ -270,6 +277,18 @@ schema:
               type: string
             init:
               type: boolean
+            log:
+              properties:
+                driver:
+                  maxLength: 253
+                  minLength: 1
+                  type: string
+                options:
+                  additionalProperties:
+                    type: string
+                  maxProperties: 32
+                  type: object
+              type: object
             maxTasks:
               maximum: 4194304
               minimum: 16
@@ -295,6 +314,12 @@ schema:
                 cpu: {}
                 memory: {}
               type: object
+            restartPolicy:
+              enum:
+              - Always
+              - OnFailure
+              - Never
+              type: string
             runOnce:
               type: boolean
             shmSize: {}
@@ -405,6 +430,8 @@ schema:
             startedAt:
               type: string
             state:
+              type: string
+            stoppedRun:
               type: string
             volumes:
               properties:

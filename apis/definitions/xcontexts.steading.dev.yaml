@@ -116,6 +116,8 @@ schema:
       type: object
     status:
       properties:
+        cpus:
+          type: integer
         environments:
           properties:
             free:
@@ -125,6 +127,7 @@ schema:
           type: object
         guarded:
           type: boolean
+        memory: {}
         message:
           type: string
         observedGeneration:

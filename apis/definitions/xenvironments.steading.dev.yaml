@@ -1572,6 +1572,8 @@ schema:
               - Canonical
               - Claim
               type: string
+            digest:
+              type: string
             message:
               type: string
             reason:

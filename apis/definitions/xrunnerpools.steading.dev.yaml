@@ -509,6 +509,26 @@ schema:
                 type: string
             type: object
           type: array
+        runners:
+          items:
+            properties:
+              activeTime:
+                type: string
+              creationTime:
+                type: string
+              job:
+                type: string
+              name:
+                type: string
+              state:
+                enum:
+                - Starting
+                - Idle
+                - Active
+                - Terminating
+                type: string
+            type: object
+          type: array
         unsupported:
           type: string
         waiting:

@@ -70,6 +70,8 @@ const (
 	// AnnotationAcceptLoss on an Environment lets it start with empty volumes after its cluster or machine has lost them. The claim's
 	// message names the value, which differs for each loss.
 	AnnotationAcceptLoss = "steading.dev/accept-loss"
+	// AnnotationKillRunners on a RunnerPool lists the runners to kill, separated by commas.
+	AnnotationKillRunners = "steading.dev/kill-runners"
 	// AnnotationAdoptFrom on a claim lets its composite adopt the resources that carry the UID in the annotation. Only operators may set
 	// it.
 	AnnotationAdoptFrom = "steading.dev/adopt-from"

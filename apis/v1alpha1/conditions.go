@@ -106,6 +106,8 @@ const (
 	ConditionReachable xpv2.ConditionType = "Reachable"
 	// ConditionGuarded is true when the admission policies are installed on the context's cluster.
 	ConditionGuarded xpv2.ConditionType = "Guarded"
+	// ConditionCredentialCurrent is false when the context's token or certificate expires soon. It is absent if that never happened.
+	ConditionCredentialCurrent xpv2.ConditionType = "CredentialCurrent" //nolint:gosec // A condition type, not a credential.
 )
 
 // Condition types of a RunnerPool, besides those above.
@@ -156,6 +158,7 @@ const (
 	ReasonBelowFloor          xpv2.ConditionReason = "BelowFloor"
 	ReasonOverEnvironmentCap  xpv2.ConditionReason = "OverEnvironmentCap"
 	ReasonOverTenantTotal     xpv2.ConditionReason = "OverTenantTotal"
+	ReasonOverMachineSize     xpv2.ConditionReason = "OverMachineSize"
 	ReasonContextImmutable    xpv2.ConditionReason = "ContextImmutable"
 	ReasonTenantNotReady      xpv2.ConditionReason = "TenantNotReady"
 	ReasonChartNotResolved    xpv2.ConditionReason = "ChartNotResolved"
@@ -212,6 +215,9 @@ const (
 	ReasonAddressRefused    xpv2.ConditionReason = "AddressRefused"
 	ReasonWrongAnswer       xpv2.ConditionReason = "WrongAnswer"
 )
+
+// ReasonCredentialExpiring is the reason of CredentialCurrent=False.
+const ReasonCredentialExpiring xpv2.ConditionReason = "CredentialExpiring" //nolint:gosec // A reason, not a credential.
 
 // Reasons of GateReady. For an environment that requires sign-in, Exposed is false for the same reasons.
 const (

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
@@ -113,7 +114,7 @@ func (s *ContextSpec) UnmarshalJSON(raw []byte) error {
 type ContextCredentials struct {
 	// SecretRef names a Secret in the tenant's namespace with the key token, or the keys tls.crt and tls.key. A kubeconfig is not accepted,
 	// because it can run commands and read files. A changed Secret is tried immediately. For a machine, the keys are ca.crt, tls.crt and
-	// tls.key (docker), or ssh-privatekey (systemd).
+	// tls.key (tcp://), or ssh-privatekey (ssh:// and process://).
 	// +optional
 	SecretRef *LocalSecretReference `json:"secretRef,omitempty"`
 
@@ -263,6 +264,14 @@ type ContextStatus struct {
 	// Version of the cluster's API server or the machine's engine, as last observed.
 	// +optional
 	Version string `json:"version,omitempty"`
+
+	// CPUs is the number of CPUs of the machine. Absent for a cluster.
+	// +optional
+	CPUs int64 `json:"cpus,omitempty"`
+
+	// Memory of the machine. Absent for a cluster.
+	// +optional
+	Memory *resource.Quantity `json:"memory,omitempty"`
 
 	// Environments reports how many environments are on the context, and how many more it accepts.
 	// +optional

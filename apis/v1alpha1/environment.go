@@ -672,6 +672,9 @@ const (
 type ChosenImage struct {
 	// Ref is the image with its tag.
 	Ref string `json:"ref"`
+	// Digest that the tag resolved to on the environment's machine. Absent on a cluster, and for an image that was built on the machine.
+	// +optional
+	Digest string `json:"digest,omitempty"`
 	// Choice is Tenant (the tenant's own image), Canonical (the platform's) or Claim (spec.runtime.image).
 	Choice ImageChoice `json:"choice"`
 	// Reason for the choice: Requested, Confirmed, NoRegistry, NotPublished, Inconclusive or SubstitutedForPlatformTenant.

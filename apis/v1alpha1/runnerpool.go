@@ -491,6 +491,12 @@ type RunnerPoolObservation struct {
 	// +listType=atomic
 	Reasons []string `json:"reasons,omitempty"`
 
+	// Runners lists the runners that have not finished, oldest first, at most 100. To kill a runner, put its name into the pool's
+	// annotation steading.dev/kill-runners.
+	// +optional
+	// +listType=atomic
+	Runners []LiveRunner `json:"runners,omitempty"`
+
 	// Recent lists the last finished runners, newest first, at most ten.
 	// +optional
 	// +listType=atomic
@@ -519,6 +525,34 @@ type PollOutcome string
 const (
 	PollSucceeded PollOutcome = "Succeeded"
 	PollFailed    PollOutcome = "Failed"
+)
+
+// A LiveRunner is a runner that has not finished.
+type LiveRunner struct {
+	// Name of the runner. Its Job, VirtualMachine or Workload in the job namespace, and its registration, have the same name.
+	Name string `json:"name"`
+	// State is Starting (not yet connected to the server), Idle, Active (running a job) or Terminating.
+	State LiveRunnerState `json:"state"`
+	// CreationTime is when the pool created the runner.
+	CreationTime metav1.Time `json:"creationTime"`
+	// ActiveTime is when the runner was first observed to have a job. Absent until then.
+	// +optional
+	ActiveTime *metav1.Time `json:"activeTime,omitempty"`
+	// Job is the name of the runner's job. It is known on Gitea, and on Forgejo with spec.assignment Targeted.
+	// +optional
+	Job string `json:"job,omitempty"`
+}
+
+// LiveRunnerState is the state of a runner that has not finished.
+// +kubebuilder:validation:Enum=Starting;Idle;Active;Terminating
+type LiveRunnerState string
+
+// States of a runner that has not finished.
+const (
+	LiveRunnerStarting    LiveRunnerState = "Starting"
+	LiveRunnerIdle        LiveRunnerState = "Idle"
+	LiveRunnerActive      LiveRunnerState = "Active"
+	LiveRunnerTerminating LiveRunnerState = "Terminating"
 )
 
 // An EndedRunner is a runner that has finished.

@@ -46,6 +46,9 @@ func keyGroups() map[string]keyGroup {
 			keys: "accept-loss accept-restore awake-until hold. plan-for purge-volumes restart rollback-not-before stop. update",
 			on:   claim, may: []user{owner, person, colleague}, mayNot: []user{otherMember},
 		},
+		"on a RunnerPool, by owners": {
+			keys: "kill-runners",
+		},
 		// A member sets these keys only when requesting a backup. The label final-export takes effect only together with a spec.trigger
 		// value that only provider-backup may set.
 		"on a TenantExport, by owners": {

@@ -35,6 +35,7 @@ func (c *Chain) environmentFacts(e *steading.Environment) {
 	c.fact("Namespace", s.Namespace)
 	if s.Image != nil {
 		c.fact("Image", s.Image.Ref)
+		c.fact("Digest", s.Image.Digest)
 	}
 	// Omit the version of a preview. It is a hash, which would be mistaken for the commit.
 	if preview == nil && (s.Image == nil || !strings.HasSuffix(s.Image.Ref, ":"+s.DeployedVersion)) {
@@ -120,6 +121,9 @@ func Target(x *steading.Context) string {
 func (c *Chain) contextFacts(x *steading.Context) {
 	c.fact("Target", Target(x))
 	c.fact("Version", x.Status.Version)
+	if memory := x.Status.Memory; memory != nil {
+		c.fact("Size", fmt.Sprintf("%d CPUs, %s of memory", x.Status.CPUs, memory))
+	}
 	c.fact("Zone", x.Spec.Zone)
 	if use := x.Status.Environments; use != nil {
 		c.Quota = []Use{countUse("environments", use.Used, use.Used+use.Free)}

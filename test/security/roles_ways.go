@@ -29,7 +29,7 @@ func (c *crew) ways() map[string]way {
 	var (
 		secret   = "Secret.v1 tenant-crew/" + c.secret.Name
 		readable = slices.Concat(inGroup("", "events resourcequotas"), inGroup("events.k8s.io", "events"), inGroup("runtime.steading.dev", "usagedays"))
-		machines = inGroup(names.MachineRelay, "environments/exec environments/log environments/portforward")
+		machines = inGroup(names.MachineRelay, "environments/attach environments/exec environments/log environments/portforward")
 		backups  = inGroup("backup.steading.dev", "bundlerequests tenantexports tenantrestores")
 		stored   = inGroup("", "configmaps secrets")
 		setUp    = append(inGroup("steading.dev", "contexts runnerpools"), "secretstores.external-secrets.io")

@@ -61,32 +61,34 @@ const (
 
 // EngineNodeParameters specify how to connect to a machine, and who uses it.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.context) || self.endpoint.startsWith('tcp://') || self.endpoint.startsWith('process://')",message="a Context's endpoint must be tcp://host:port or process://[user@]host[:port]"
+// +kubebuilder:validation:XValidation:rule="!has(self.context) || self.endpoint.startsWith('tcp://') || self.endpoint.startsWith('ssh://') || self.endpoint.startsWith('process://')",message="a Context's endpoint must be tcp://host:port, ssh://[user@]host[:port][/socket] or process://[user@]host[:port]"
 // +kubebuilder:validation:XValidation:rule="!has(self.context) || !(has(self.credentialsSecretRef) || has(self.groups))",message="an EngineNode that belongs to a Context must not set credentialsSecretRef or groups"
 type EngineNodeParameters struct {
-	// Endpoint chooses the engine: tcp://host:port or unix:///path for docker, process://[user@]host[:port] for systemd over SSH,
-	// virt-grpc://host:port for yavirt, mock://name for dry runs. Immutable.
+	// Endpoint chooses the engine: ssh://[user@]host[:port][/socket], tcp://host:port or unix:///path for docker,
+	// process://[user@]host[:port] for systemd over SSH, virt-grpc://host:port for yavirt, mock://name for dry runs. The endpoint of a
+	// docker or process node can be changed, but its engine cannot. While the node has workloads, a new endpoint is used only if it leads
+	// to the same machine.
 	// +kubebuilder:validation:MaxLength=300
-	// +kubebuilder:validation:XValidation:rule="self.matches('^((tcp|virt-grpc)://[^/@?#]+:[0-9]{1,5}|unix:///[^?#]+|process://([^/@?#:]+@)?[^/@?#]+|mock://[a-z0-9.-]+)$') && isURL(self)",message="endpoint must have one of these forms: tcp://host:port, unix:///path, process://[user@]host[:port], virt-grpc://host:port, mock://name"
-	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="the endpoint is immutable, because existing workloads would remain on the old machine: create another EngineNode"
+	// +kubebuilder:validation:XValidation:rule="self.matches('^((tcp|virt-grpc)://[^/@?#]+:[0-9]{1,5}|unix:///[^?#]+|process://([^/@?#:]+@)?[^/@?#]+|ssh://([^/@?#:]+@)?[^/@?#]+(/[^?#]+)?|mock://[a-z0-9.-]+)$') && isURL(self)",message="endpoint must have one of these forms: tcp://host:port, ssh://[user@]host[:port][/socket], unix:///path, process://[user@]host[:port], virt-grpc://host:port, mock://name"
+	// +kubebuilder:validation:XValidation:rule="self == oldSelf || self.matches('^(tcp|ssh|unix):') && oldSelf.matches('^(tcp|ssh|unix):') || self.startsWith('process:') && oldSelf.startsWith('process:')",message="the endpoint can be changed only from docker to docker, or from process:// to process://: create another EngineNode"
 	Endpoint string `json:"endpoint"`
 	// CredentialsSecretRef names a Secret in the same namespace. The keys depend on the endpoint: ca.crt, tls.crt and tls.key for tcp://,
-	// ssh-privatekey for process://, and ca.crt for virt-grpc://. A change applies immediately.
+	// ssh-privatekey for ssh:// and process://, and ca.crt for virt-grpc://. A change applies immediately.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="size(self.name) > 0",message="the Secret's name is required"
 	CredentialsSecretRef *xpv2.LocalSecretReference `json:"credentialsSecretRef,omitempty"`
-	// HostKeys are the SSH host keys that a node with a process:// endpoint may present, each as "type base64".
+	// HostKeys are the SSH host keys that a node with an ssh:// or process:// endpoint may present, each as "type base64".
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
 	// +kubebuilder:validation:items:MaxLength=4096
 	HostKeys []string `json:"hostKeys,omitempty"`
-	// Address is the machine's IP address that published ports are bound to. Immutable.
+	// Address is the machine's IP address that published ports are bound to. A change replaces the containers that have published ports,
+	// except those that run once.
 	// +optional
 	// +kubebuilder:default="127.0.0.1"
 	// +kubebuilder:validation:MaxLength=45
 	// +kubebuilder:validation:XValidation:rule="isIP(self) && !ip(self).isUnspecified()",message="must be one IP address of the machine"
-	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="the address is immutable, since containers are bound to it: create another EngineNode"
 	Address string `json:"address,omitempty"`
 
 	// Groups names the EngineGroups that may place workloads on this node.
@@ -133,6 +135,12 @@ type EngineNodeObservation struct {
 	// Version of the node's engine.
 	// +optional
 	Version string `json:"version,omitempty"`
+	// Endpoint that is in use. It differs from spec.forProvider.endpoint until a new endpoint has been verified.
+	// +optional
+	Endpoint string `json:"endpoint,omitempty"`
+	// MachineID identifies the machine. It is the ID of the docker daemon, or is derived from /etc/machine-id.
+	// +optional
+	MachineID string `json:"machineID,omitempty"`
 	// Architecture of the machine's processors, such as amd64, if its engine reports it.
 	// +optional
 	Architecture string `json:"architecture,omitempty"`
@@ -157,6 +165,22 @@ type EngineNodeObservation struct {
 	// Environments describes the environments that are placed on a Context's machine. Written by admission.
 	// +optional
 	Environments *steading.ContextUse `json:"environments,omitempty"`
+	// CredentialWarning reports that the credential of a Context's machine expires soon, and how to replace it.
+	// +optional
+	CredentialWarning string `json:"credentialWarning,omitempty"`
+	// PulledImages lists the images that the provider has pulled onto a Context's machine, least recently used first. The provider removes
+	// only these images.
+	// +optional
+	// +listType=atomic
+	PulledImages []PulledImage `json:"pulledImages,omitempty"`
+}
+
+// A PulledImage is an image that the provider has pulled onto a machine.
+type PulledImage struct {
+	// Name by which the image was pulled.
+	Name string `json:"name"`
+	// ID of the image on the machine.
+	ID string `json:"id"`
 }
 
 // Usage is the sum of the resources granted to workloads.

@@ -66,6 +66,8 @@ const (
 // +kubebuilder:validation:XValidation:rule="self.?runOnce.orValue(false) == oldSelf.?runOnce.orValue(false)",message="runOnce is immutable: create another Workload"
 // +kubebuilder:validation:XValidation:rule="!has(self.publish) || !self.?host.?network.orValue(false)",message="a workload that uses the host network listens directly on the host's ports: remove the field 'publish'"
 // +kubebuilder:validation:XValidation:rule="!has(self.host) || !has(self.host.memoryReservation) || !quantity(string(self.host.memoryReservation)).isGreaterThan(quantity(string(self.resources.memory)))",message="host.memoryReservation must not exceed resources.memory"
+// +kubebuilder:validation:XValidation:rule="!has(self.dns) || !self.?host.?network.orValue(false)",message="a workload that uses the host network uses the host's DNS servers: remove the field 'dns'"
+// +kubebuilder:validation:XValidation:rule="!has(self.restartPolicy) || !self.?runOnce.orValue(false)",message="a workload with runOnce is never restarted: remove the field 'restartPolicy'"
 type WorkloadParameters struct {
 	// Node names an EngineNode. Immutable.
 	// +optional
@@ -81,7 +83,7 @@ type WorkloadParameters struct {
 	// +optional
 	Environment *WorkloadEnvironment `json:"environment,omitempty"`
 
-	// Image to run. It is pulled unless it is already present on the node.
+	// Image to run. It is pulled unless it is already present on the node. An environment's tag is pulled once in any case.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
 	Image string `json:"image"`
@@ -159,6 +161,24 @@ type WorkloadParameters struct {
 	// HealthCheck must pass for the workload to be ready. A failing check does not restart the workload.
 	// +optional
 	HealthCheck *HealthCheck `json:"healthCheck,omitempty"`
+	// DNS lists the IP addresses of the container's DNS servers. Only operators may set it. Default: the node's servers, or the node
+	// itself if the provider config sets spec.docker.localDNS.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MinItems=1
+	// +kubebuilder:validation:MaxItems=3
+	// +kubebuilder:validation:items:MaxLength=45
+	// +kubebuilder:validation:items:XValidation:rule="isIP(self)",message="a DNS server must be an IP address without a port, such as 10.0.0.53"
+	DNS []string `json:"dns,omitempty"`
+	// Log selects the container's log driver on a docker node. Only operators may set it. Default: spec.docker.logDriver and
+	// spec.docker.logOptions of the provider config.
+	// +optional
+	Log *LogConfig `json:"log,omitempty"`
+	// RestartPolicy specifies when the container is restarted after it exits: Always, OnFailure (unless its exit code is 0) or Never. To
+	// run an exited container again, set state to Stopped and then to Running. Default: Always.
+	// +optional
+	// +kubebuilder:validation:Enum=Always;OnFailure;Never
+	RestartPolicy RestartPolicy `json:"restartPolicy,omitempty"`
 
 	// User to run as, in the form user or user:group. Each part is a number, or a name that the image defines. Default: the image's user.
 	// +optional
@@ -191,6 +211,28 @@ type WorkloadParameters struct {
 	// +kubebuilder:validation:Minimum=16
 	// +kubebuilder:validation:Maximum=4194304
 	MaxTasks int64 `json:"maxTasks,omitempty"`
+}
+
+// A RestartPolicy specifies when a container is restarted after it exits.
+type RestartPolicy string
+
+// Restart policies.
+const (
+	RestartAlways    RestartPolicy = "Always"
+	RestartOnFailure RestartPolicy = "OnFailure"
+	RestartNever     RestartPolicy = "Never"
+)
+
+// LogConfig selects a docker log driver.
+type LogConfig struct {
+	// Driver is the name of the log driver, such as journald or fluentd.
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=253
+	Driver string `json:"driver"`
+	// Options of the driver. If the provider config has the same driver, they are added to its options.
+	// +optional
+	// +kubebuilder:validation:MaxProperties=32
+	Options map[string]string `json:"options,omitempty"`
 }
 
 // WorkloadEnvironment holds the identity and the settings of the Environment that a workload was created for.
@@ -282,7 +324,10 @@ type WorkloadObservation struct {
 	// StartedAt is when the container last started, according to the node's clock.
 	// +optional
 	StartedAt *metav1.Time `json:"startedAt,omitempty"`
-	// ExitCode of a workload that has Exited. It is -1 if the container was lost.
+	// StoppedRun identifies the last run that the provider stopped. The restart policy does not apply to that run.
+	// +optional
+	StoppedRun string `json:"stoppedRun,omitempty"`
+	// ExitCode of a workload that has Exited, or that its restart policy does not restart. It is -1 if the container was lost.
 	// +optional
 	ExitCode *int32 `json:"exitCode,omitempty"`
 	// OutOfMemory is true if a workload in the state Exited was killed by the kernel for exceeding its memory.

@@ -47,6 +47,10 @@ type RunnerParameters struct {
 	Claim runtimev1.ClaimReference `json:"claim"`
 	// Settings of the pool.
 	Settings steading.RunnerPoolSpec `json:"settings"`
+	// Kill names the runners of the pool to delete, even if they are running a job. Other names are ignored.
+	// +optional
+	// +listType=set
+	Kill []string `json:"kill,omitempty"`
 }
 
 // RunnerStatus is the observed state of a Runner.

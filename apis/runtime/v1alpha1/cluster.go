@@ -88,6 +88,9 @@ type ClusterObservation struct {
 	// itself.
 	// +optional
 	Credential string `json:"credential,omitempty"`
+	// CredentialWarning reports that the stored credential expires soon, and how to replace it.
+	// +optional
+	CredentialWarning string `json:"credentialWarning,omitempty"`
 	// Environments that are placed on the cluster. Written by admission.
 	// +optional
 	Environments *steading.ContextUse `json:"environments,omitempty"`

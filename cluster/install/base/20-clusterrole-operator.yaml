@@ -12,7 +12,7 @@ rules:
   resources: [contexts/portforward]
   verbs: [create, get]
 - apiGroups: [relay.engine.steading.dev]
-  resources: [environments/exec, environments/portforward, workloads/exec]
+  resources: [environments/attach, environments/exec, environments/portforward, workloads/exec]
   verbs: [create, get]
 - apiGroups: [relay.engine.steading.dev]
   resources: [environments/log, workloads/log]

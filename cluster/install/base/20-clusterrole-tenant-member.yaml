@@ -24,7 +24,7 @@ rules:
   verbs: [create, get]
 # The verb create is omitted, because it gives access to every environment. Without it, the relay checks the user's access in the claim.
 - apiGroups: [relay.engine.steading.dev]
-  resources: [environments/exec, environments/log, environments/portforward]
+  resources: [environments/attach, environments/exec, environments/log, environments/portforward]
   verbs: [get]
 # provider-backup returns only the data that the requester may access. No status contains unencrypted data.
 - apiGroups: [backup.steading.dev]

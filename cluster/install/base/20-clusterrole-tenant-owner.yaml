@@ -45,5 +45,5 @@ rules:
   resources: [contexts/portforward]
   verbs: [create, get]
 - apiGroups: [relay.engine.steading.dev]
-  resources: [environments/exec, environments/log, environments/portforward]
+  resources: [environments/attach, environments/exec, environments/log, environments/portforward]
   verbs: [create, get]

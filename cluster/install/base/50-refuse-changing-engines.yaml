@@ -65,6 +65,10 @@ spec:
   - expression: "!variables.confined || !has(object.spec.forProvider.host)"
     reason: Forbidden
     message: "a tenant's Workload may not use bind mounts, privileged mode, a raw filesystem or host networks: remove spec.forProvider.host"
+  # The docker daemon itself connects to a log server, and to some DNS servers, so the host's firewall would not apply.
+  - expression: "!variables.confined || !has(object.spec.forProvider.log) && !has(object.spec.forProvider.dns)"
+    reason: Forbidden
+    message: "a tenant's Workload may not choose its log driver or DNS servers: remove spec.forProvider.log and spec.forProvider.dns"
   - expression: >-
       !variables.confined || object.spec.forProvider.?capabilities.?add.orValue([]).all(c, c in ['AUDIT_WRITE', 'CHOWN', 'DAC_OVERRIDE',
       'FOWNER', 'FSETID', 'KILL', 'MKNOD', 'NET_BIND_SERVICE', 'SETFCAP', 'SETGID', 'SETPCAP', 'SETUID', 'SYS_CHROOT'])

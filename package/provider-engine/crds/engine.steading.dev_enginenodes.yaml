@@ -78,16 +78,14 @@ spec:
                 properties:
                   address:
                     default: 127.0.0.1
-                    description: Address is the machine's IP address that published
-                      ports are bound to. Immutable.
+                    description: |-
+                      Address is the machine's IP address that published ports are bound to. A change replaces the containers that have published ports,
+                      except those that run once.
                     maxLength: 45
                     type: string
                     x-kubernetes-validations:
                     - message: must be one IP address of the machine
                       rule: isIP(self) && !ip(self).isUnspecified()
-                    - message: 'the address is immutable, since containers are bound
-                        to it: create another EngineNode'
-                      rule: self == oldSelf
                   availability:
                     default: Active
                     description: |-
@@ -168,7 +166,7 @@ spec:
                             description: |-
                               SecretRef names a Secret in the tenant's namespace with the key token, or the keys tls.crt and tls.key. A kubeconfig is not accepted,
                               because it can run commands and read files. A changed Secret is tried immediately. For a machine, the keys are ca.crt, tls.crt and
-                              tls.key (docker), or ssh-privatekey (systemd).
+                              tls.key (tcp://), or ssh-privatekey (ssh:// and process://).
                             properties:
                               name:
                                 description: Name of the Secret.
@@ -221,7 +219,7 @@ spec:
                   credentialsSecretRef:
                     description: |-
                       CredentialsSecretRef names a Secret in the same namespace. The keys depend on the endpoint: ca.crt, tls.crt and tls.key for tcp://,
-                      ssh-privatekey for process://, and ca.crt for virt-grpc://. A change applies immediately.
+                      ssh-privatekey for ssh:// and process://, and ca.crt for virt-grpc://. A change applies immediately.
                     properties:
                       name:
                         description: Name of the secret.
@@ -234,19 +232,23 @@ spec:
                       rule: size(self.name) > 0
                   endpoint:
                     description: |-
-                      Endpoint chooses the engine: tcp://host:port or unix:///path for docker, process://[user@]host[:port] for systemd over SSH,
-                      virt-grpc://host:port for yavirt, mock://name for dry runs. Immutable.
+                      Endpoint chooses the engine: ssh://[user@]host[:port][/socket], tcp://host:port or unix:///path for docker,
+                      process://[user@]host[:port] for systemd over SSH, virt-grpc://host:port for yavirt, mock://name for dry runs. The endpoint of a
+                      docker or process node can be changed, but its engine cannot. While the node has workloads, a new endpoint is used only if it leads
+                      to the same machine.
                     maxLength: 300
                     type: string
                     x-kubernetes-validations:
                     - message: 'endpoint must have one of these forms: tcp://host:port,
-                        unix:///path, process://[user@]host[:port], virt-grpc://host:port,
-                        mock://name'
-                      rule: self.matches('^((tcp|virt-grpc)://[^/@?#]+:[0-9]{1,5}|unix:///[^?#]+|process://([^/@?#:]+@)?[^/@?#]+|mock://[a-z0-9.-]+)$')
+                        ssh://[user@]host[:port][/socket], unix:///path, process://[user@]host[:port],
+                        virt-grpc://host:port, mock://name'
+                      rule: self.matches('^((tcp|virt-grpc)://[^/@?#]+:[0-9]{1,5}|unix:///[^?#]+|process://([^/@?#:]+@)?[^/@?#]+|ssh://([^/@?#:]+@)?[^/@?#]+(/[^?#]+)?|mock://[a-z0-9.-]+)$')
                         && isURL(self)
-                    - message: 'the endpoint is immutable, because existing workloads
-                        would remain on the old machine: create another EngineNode'
-                      rule: self == oldSelf
+                    - message: 'the endpoint can be changed only from docker to docker,
+                        or from process:// to process://: create another EngineNode'
+                      rule: self == oldSelf || self.matches('^(tcp|ssh|unix):') &&
+                        oldSelf.matches('^(tcp|ssh|unix):') || self.startsWith('process:')
+                        && oldSelf.startsWith('process:')
                   firewalled:
                     description: |-
                       Firewalled declares that a firewall prevents workloads from reaching the host and any metadata service. Only a firewalled node
@@ -261,8 +263,8 @@ spec:
                     type: array
                     x-kubernetes-list-type: set
                   hostKeys:
-                    description: HostKeys are the SSH host keys that a node with a
-                      process:// endpoint may present, each as "type base64".
+                    description: HostKeys are the SSH host keys that a node with an
+                      ssh:// or process:// endpoint may present, each as "type base64".
                     items:
                       maxLength: 4096
                       type: string
@@ -273,9 +275,10 @@ spec:
                 - endpoint
                 type: object
                 x-kubernetes-validations:
-                - message: a Context's endpoint must be tcp://host:port or process://[user@]host[:port]
+                - message: a Context's endpoint must be tcp://host:port, ssh://[user@]host[:port][/socket]
+                    or process://[user@]host[:port]
                   rule: '!has(self.context) || self.endpoint.startsWith(''tcp://'')
-                    || self.endpoint.startsWith(''process://'')'
+                    || self.endpoint.startsWith(''ssh://'') || self.endpoint.startsWith(''process://'')'
                 - message: an EngineNode that belongs to a Context must not set credentialsSecretRef
                     or groups
                   rule: '!has(self.context) || !(has(self.credentialsSecretRef) ||
@@ -353,6 +356,14 @@ spec:
                     description: CPUs is the number of CPUs of the machine.
                     format: int64
                     type: integer
+                  credentialWarning:
+                    description: CredentialWarning reports that the credential of
+                      a Context's machine expires soon, and how to replace it.
+                    type: string
+                  endpoint:
+                    description: Endpoint that is in use. It differs from spec.forProvider.endpoint
+                      until a new endpoint has been verified.
+                    type: string
                   environments:
                     description: Environments describes the environments that are
                       placed on a Context's machine. Written by admission.
@@ -371,6 +382,10 @@ spec:
                     - free
                     - used
                     type: object
+                  machineID:
+                    description: MachineID identifies the machine. It is the ID of
+                      the docker daemon, or is derived from /etc/machine-id.
+                    type: string
                   memory:
                     anyOf:
                     - type: integer
@@ -378,6 +393,26 @@ spec:
                     description: Memory of the machine.
                     pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                     x-kubernetes-int-or-string: true
+                  pulledImages:
+                    description: |-
+                      PulledImages lists the images that the provider has pulled onto a Context's machine, least recently used first. The provider removes
+                      only these images.
+                    items:
+                      description: A PulledImage is an image that the provider has
+                        pulled onto a machine.
+                      properties:
+                        id:
+                          description: ID of the image on the machine.
+                          type: string
+                        name:
+                          description: Name by which the image was pulled.
+                          type: string
+                      required:
+                      - id
+                      - name
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
                   resources:
                     additionalProperties:
                       type: string

@@ -115,6 +115,21 @@ spec:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
+                  dns:
+                    description: |-
+                      DNS lists the IP addresses of the container's DNS servers. Only operators may set it. Default: the node's servers, or the node
+                      itself if the provider config sets spec.docker.localDNS.
+                    items:
+                      maxLength: 45
+                      type: string
+                      x-kubernetes-validations:
+                      - message: a DNS server must be an IP address without a port,
+                          such as 10.0.0.53
+                        rule: isIP(self)
+                    maxItems: 3
+                    minItems: 1
+                    type: array
+                    x-kubernetes-list-type: atomic
                   env:
                     description: Env is added to the variables of the image and of
                       envFrom.
@@ -626,7 +641,7 @@ spec:
                     type: object
                   image:
                     description: Image to run. It is pulled unless it is already present
-                      on the node.
+                      on the node. An environment's tag is pulled once in any case.
                     maxLength: 512
                     minLength: 1
                     type: string
@@ -635,6 +650,27 @@ spec:
                       Init runs the command under an init process, as docker run --init does. Default: false. For an environment, the default is true if
                       the environment sets a command, or if its image starts only a shell, an interpreter or sleep.
                     type: boolean
+                  log:
+                    description: |-
+                      Log selects the container's log driver on a docker node. Only operators may set it. Default: spec.docker.logDriver and
+                      spec.docker.logOptions of the provider config.
+                    properties:
+                      driver:
+                        description: Driver is the name of the log driver, such as
+                          journald or fluentd.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      options:
+                        additionalProperties:
+                          type: string
+                        description: Options of the driver. If the provider config
+                          has the same driver, they are added to its options.
+                        maxProperties: 32
+                        type: object
+                    required:
+                    - driver
+                    type: object
                   maxTasks:
                     description: MaxTasks limits processes and threads. Default 4096.
                     format: int64
@@ -694,6 +730,15 @@ spec:
                     - message: memory must be from 6Mi to 1Pi
                       rule: '!quantity(string(self.memory)).isLessThan(quantity(''6Mi''))
                         && !quantity(string(self.memory)).isGreaterThan(quantity(''1Pi''))'
+                  restartPolicy:
+                    description: |-
+                      RestartPolicy specifies when the container is restarted after it exits: Always, OnFailure (unless its exit code is 0) or Never. To
+                      run an exited container again, set state to Stopped and then to Running. Default: Always.
+                    enum:
+                    - Always
+                    - OnFailure
+                    - Never
+                    type: string
                   runOnce:
                     description: 'RunOnce runs the container at most once: it is neither
                       restarted nor replaced, and ends in the state Exited. Immutable.'
@@ -786,6 +831,12 @@ spec:
                   rule: '!has(self.publish) || !self.?host.?network.orValue(false)'
                 - message: host.memoryReservation must not exceed resources.memory
                   rule: '!has(self.host) || !has(self.host.memoryReservation) || !quantity(string(self.host.memoryReservation)).isGreaterThan(quantity(string(self.resources.memory)))'
+                - message: 'a workload that uses the host network uses the host''s
+                    DNS servers: remove the field ''dns'''
+                  rule: '!has(self.dns) || !self.?host.?network.orValue(false)'
+                - message: 'a workload with runOnce is never restarted: remove the
+                    field ''restartPolicy'''
+                  rule: '!has(self.restartPolicy) || !self.?runOnce.orValue(false)'
               managementPolicies:
                 default:
                 - '*'
@@ -856,8 +907,9 @@ spec:
                       container and volumes this environment's Workload has adopted.
                     type: string
                   exitCode:
-                    description: ExitCode of a workload that has Exited. It is -1
-                      if the container was lost.
+                    description: ExitCode of a workload that has Exited, or that its
+                      restart policy does not restart. It is -1 if the container was
+                      lost.
                     format: int32
                     type: integer
                   granted:
@@ -977,6 +1029,10 @@ spec:
                   state:
                     description: State is Running, Stopped, Suspended, Restarting
                       or Exited.
+                    type: string
+                  stoppedRun:
+                    description: StoppedRun identifies the last run that the provider
+                      stopped. The restart policy does not apply to that run.
                     type: string
                   volumes:
                     description: Volumes lists the volumes that the container mounted

@@ -108,6 +108,13 @@ spec:
                     - tenant
                     - uid
                     type: object
+                  kill:
+                    description: Kill names the runners of the pool to delete, even
+                      if they are running a job. Other names are ignored.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: set
                   settings:
                     description: Settings of the pool.
                     properties:
@@ -1368,6 +1375,47 @@ spec:
                       - name
                       - reason
                       - time
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  runners:
+                    description: |-
+                      Runners lists the runners that have not finished, oldest first, at most 100. To kill a runner, put its name into the pool's
+                      annotation steading.dev/kill-runners.
+                    items:
+                      description: A LiveRunner is a runner that has not finished.
+                      properties:
+                        activeTime:
+                          description: ActiveTime is when the runner was first observed
+                            to have a job. Absent until then.
+                          format: date-time
+                          type: string
+                        creationTime:
+                          description: CreationTime is when the pool created the runner.
+                          format: date-time
+                          type: string
+                        job:
+                          description: Job is the name of the runner's job. It is
+                            known on Gitea, and on Forgejo with spec.assignment Targeted.
+                          type: string
+                        name:
+                          description: Name of the runner. Its Job, VirtualMachine
+                            or Workload in the job namespace, and its registration,
+                            have the same name.
+                          type: string
+                        state:
+                          description: State is Starting (not yet connected to the
+                            server), Idle, Active (running a job) or Terminating.
+                          enum:
+                          - Starting
+                          - Idle
+                          - Active
+                          - Terminating
+                          type: string
+                      required:
+                      - creationTime
+                      - name
+                      - state
                       type: object
                     type: array
                     x-kubernetes-list-type: atomic

@@ -139,7 +139,7 @@ spec:
                         description: |-
                           SecretRef names a Secret in the tenant's namespace with the key token, or the keys tls.crt and tls.key. A kubeconfig is not accepted,
                           because it can run commands and read files. A changed Secret is tried immediately. For a machine, the keys are ca.crt, tls.crt and
-                          tls.key (docker), or ssh-privatekey (systemd).
+                          tls.key (tcp://), or ssh-privatekey (ssh:// and process://).
                         properties:
                           name:
                             description: Name of the Secret.
@@ -360,6 +360,10 @@ spec:
                     description: |-
                       Credential identifies the source of the stored credential, and the generation of that source. It never contains the credential
                       itself.
+                    type: string
+                  credentialWarning:
+                    description: CredentialWarning reports that the stored credential
+                      expires soon, and how to replace it.
                     type: string
                   environments:
                     description: Environments that are placed on the cluster. Written

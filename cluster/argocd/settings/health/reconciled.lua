@@ -17,6 +17,7 @@ local waiting = {
 local aside = {
   BackedUp = true, Exposed = true, GateReady = true, CertificateReady = true, Guarded = true, Responsive = true,
   VariablesCurrent = true, RepositoryCurrent = true, Updated = true, Listening = true, DataKept = true, VolumesGrown = true,
+  CredentialCurrent = true,
 }
 -- These conditions are evaluated separately. A pause is not a failure.
 local apart = { Paused = true, Synced = true, Ready = true, DeletionBlocked = true }
