@@ -38,6 +38,9 @@ func Compose(in compose.Input) (compose.Output, error) {
 	// Report the Context as unready if the last reconcile failed, such as when only its previous credential works.
 	out.Ready = out.Ready && observed.GetCondition(xpv2.TypeSynced).Status != "False"
 	out.Conditions = conditions(observed)
+	if observed != nil {
+		out.Conditions = append(out.Conditions, credentialCurrent(xr, observed.Status.AtProvider.CredentialWarning)...)
+	}
 	status := statusOf(xr.Spec, observed, out.Conditions)
 	status.Message = cmp.Or(status.Message, out.Waiting())
 	out.Status = &status
@@ -98,6 +101,19 @@ func conditions(c *runtimev1.Cluster) []xpv2.Condition {
 		guarded = compose.False(steading.ConditionGuarded, steading.ReasonNotGuarded, why)
 	}
 	return []xpv2.Condition{reachable, guarded}
+}
+
+// credentialCurrent returns the condition CredentialCurrent, or nothing if the Context has never had a warning.
+func credentialCurrent(xr *steading.Context, warning string) []xpv2.Condition {
+	const t = steading.ConditionCredentialCurrent
+	switch {
+	case warning != "":
+		return []xpv2.Condition{compose.False(t, steading.ReasonCredentialExpiring, warning)}
+	case xr.Status.GetCondition(t).Reason != "":
+		return []xpv2.Condition{compose.True(t, steading.ReasonCurrent, "")}
+	default:
+		return nil
+	}
 }
 
 // tooOld returns a warning if the Kubernetes version is older than 1.30, and "" otherwise. The Context stays ready despite the warning,

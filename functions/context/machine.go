@@ -22,17 +22,19 @@ func composeMachine(in compose.Input, xr *steading.Context, desired *enginev1.En
 	}
 	status := steading.ContextStatus{Phase: steading.ContextPending}
 	reachable := compose.False(steading.ConditionReachable, steading.ReasonPendingDecision, "the connection to the machine has not been checked yet")
+	var warning string
 	if n != nil {
 		o := n.Status.AtProvider
-		status = steading.ContextStatus{Phase: phaseOf(xr.Spec, n, o.Version != ""), Version: o.Version, Environments: o.Environments}
+		status = steading.ContextStatus{Phase: phaseOf(xr.Spec, n, o.Version != ""), Version: o.Version, CPUs: o.CPUs, Memory: o.Memory, Environments: o.Environments}
+		warning = o.CredentialWarning
 		reachable = compose.NotReady(steading.ConditionReachable, n)
 		if isReachable(n) {
 			reachable = compose.True(steading.ConditionReachable, steading.ReasonReachable, reconcileError(n))
 		}
 		out.Ready = out.Ready && reconcileError(n) == ""
 	}
-	status.Message = cmp.Or(reachable.Message, out.Waiting())
-	out.Status, out.Conditions = &status, []xpv2.Condition{reachable}
+	status.Message = cmp.Or(reachable.Message, warning, out.Waiting())
+	out.Status, out.Conditions = &status, append([]xpv2.Condition{reachable}, credentialCurrent(xr, warning)...)
 	if e := transition(machine, xr.Status, status, out.Conditions); e != nil {
 		out.Events = append(out.Events, *e)
 	}

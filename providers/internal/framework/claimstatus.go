@@ -37,12 +37,12 @@ const (
 var (
 	transientFields = []string{
 		"power", "schedule", "image", "hostname", "address", "ports", "components", "environments", "usage", "guarded",
-		"waiting", "available", "active", "live", "minimum", "consecutiveFailures", "nextTryTime", "lastPoll", "reasons",
+		"waiting", "available", "active", "live", "minimum", "consecutiveFailures", "nextTryTime", "lastPoll", "reasons", "runners",
 	}
 	transientConditions = []xpv2.ConditionType{
 		steading.ConditionBoundaryReady, steading.ConditionDeployed, steading.ConditionComponentsDeployed, steading.ConditionExposed,
 		steading.ConditionCertificateReady, steading.ConditionHomeReady, steading.ConditionReachable, steading.ConditionGuarded,
-		steading.ConditionQueueWatched, steading.ConditionRunnersMade,
+		steading.ConditionQueueWatched, steading.ConditionRunnersMade, steading.ConditionCredentialCurrent,
 	}
 )
 

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
@@ -17,6 +18,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/addressfilter"
+	"github.com/steading-dev/steading/providers/internal/credential"
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
@@ -219,6 +221,7 @@ func (e *external) outcome(ctx context.Context, mg *v1alpha1.Cluster, wrong *Unr
 func (e *external) describe(mg *v1alpha1.Cluster) {
 	o := &mg.Status.AtProvider
 	o.Credential = e.stored.source
+	o.CredentialWarning = credential.ExpiryWarning(e.stored.secret.Data, time.Now())
 	if s := e.seen; s.tried {
 		o.Reachable = s.up()
 		if s.version != "" {
