@@ -148,6 +148,8 @@ type Networks interface {
 
 // A Node describes a machine, as the machine reports it.
 type Node struct {
+	// ID identifies the machine independently of its IP address. It is empty if the engine has none.
+	ID              string
 	Type, Version   string
 	CPUs            int64
 	Memory, Storage int64 // bytes; zero is unknown

@@ -26,6 +26,8 @@ type Spec struct {
 	User string
 	// Once leaves the workload stopped when it exits. Otherwise the node restarts it, whatever the exit code, until Stop.
 	Once bool
+	// UntilSuccess leaves the workload stopped when it exits with 0.
+	UntilSuccess bool `json:",omitempty"`
 	// ShmSize is the size of /dev/shm in bytes. Zero means 64 MiB.
 	ShmSize int64
 	// Stdin keeps input open for Attach, and TTY gives the process a terminal.
@@ -40,6 +42,8 @@ type Spec struct {
 	// Existing names the volumes that already hold data. If one of them is missing, Create returns [ErrNotFound] instead of recreating it.
 	Existing []string
 	DNS      []netip.Addr
+	// Log replaces the engine's default log driver.
+	Log *Log `json:",omitempty"`
 
 	// CapDrop and CapAdd modify the default capabilities, which are Docker's without NET_RAW. CapDrop is applied first. Names have no CAP_
 	// prefix, and ALL drops all capabilities.
@@ -52,6 +56,12 @@ type Spec struct {
 	Privileged, HostNetwork bool
 	// Raw runs the workload directly on the host's file system, in the directory of the unpacked image.
 	Raw bool
+}
+
+// A Log names a log driver of docker, with its options.
+type Log struct {
+	Driver  string
+	Options map[string]string
 }
 
 // A Bind mounts a path of the host.
@@ -114,7 +124,8 @@ type Workload struct {
 	// Restarts counts the restarts since the last Start.
 	Restarts int
 	// ExitCode is the exit code of the last run. It is set while the workload is Stopped or Restarting.
-	ExitCode    int
+	ExitCode int
+	// OutOfMemory is true if the kernel killed the last run for exceeding its memory. An engine may also set it after the restart.
 	OutOfMemory bool
 	// Unhealthy is true while a health check fails, or has not passed yet.
 	Unhealthy bool

@@ -14,6 +14,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 	"github.com/steading-dev/steading/providers/engine/conformance/guest"
 	"github.com/steading-dev/steading/providers/engine/process"
+	"github.com/steading-dev/steading/providers/engine/sshlogin"
 	"github.com/steading-dev/steading/test/hosts"
 )
 
@@ -44,7 +45,7 @@ func TestAFailedLoginSaysWhatToDo(t *testing.T) {
 	var err error
 	o.PrivateKey, _, err = hosts.NewSSHKey()
 	must(t, err)
-	refused(t, connect(t, o).Ping(t.Context()), process.ErrLogin, "authorized_keys of user admin")
+	refused(t, connect(t, o).Ping(t.Context()), sshlogin.ErrRejected, "authorized_keys of user admin")
 }
 
 func TestPreflightListsAllThatIsMissing(t *testing.T) {

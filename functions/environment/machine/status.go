@@ -72,7 +72,7 @@ func (c Container) SetStatus(st *steading.EnvironmentStatus) {
 	if g := c.Env.Grant(); g != nil {
 		d := c.Env.Admission().Deployed
 		st.Phase = c.Env.Workload.Phase(d != nil)
-		st.Image = g.Image
+		st.Image = c.withDigest(g.Image)
 		if d != nil {
 			st.DeployedVersion = d.Version
 			st.Power = d.Power
@@ -82,6 +82,17 @@ func (c Container) SetStatus(st *steading.EnvironmentStatus) {
 	if len(st.Ports) > 0 {
 		st.Address = st.Ports[0].Address
 	}
+}
+
+// withDigest returns a copy of the granted image, with the digest that the machine resolved it to.
+func (c Container) withDigest(granted *steading.ChosenImage) *steading.ChosenImage {
+	image := granted.DeepCopy()
+	if image != nil && c.Env.Workload != nil {
+		if digest, pinned := strings.CutPrefix(c.Env.Workload.Status.AtProvider.PinnedImage, image.Ref+"@"); pinned {
+			image.Digest = digest
+		}
+	}
+	return image
 }
 
 func (c Container) addresses() (all []steading.PortAddress) {

@@ -68,6 +68,7 @@ var cases = []struct {
 	{"Node", describesItself, ""},
 	{"Lifecycle", lifecycle, ""},
 	{"Restart", restarts, Process},
+	{"OnFailure", restartsOnFailure, Process},
 	{"ExitCode", exitCode, Process},
 	{"Logs", logs, Process},
 	{"Attach", attach, ""},

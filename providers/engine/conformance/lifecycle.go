@@ -78,6 +78,19 @@ func restarts(ctx context.Context, t *trial) {
 	t.await(ctx, "the workload is stopped", func() bool { return t.inspect(ctx, w).State == engine.Stopped })
 }
 
+func restartsOnFailure(ctx context.Context, t *trial) {
+	start := func(code string) workload {
+		spec := t.spec("exit", code)
+		spec.Once = false
+		spec.UntilSuccess = true
+		return t.start(ctx, spec)
+	}
+	succeeds, fails := start("0"), start("1")
+	t.await(ctx, "the failing workload is restarted", func() bool { return t.inspect(ctx, fails).Restarts > 0 })
+	t.await(ctx, "the successful workload is stopped", func() bool { return t.inspect(ctx, succeeds).State == engine.Stopped })
+	equal(t, "restarts after a success", t.inspect(ctx, succeeds).Restarts, 0)
+}
+
 func exitCode(ctx context.Context, t *trial) {
 	w := t.create(ctx, t.spec("exit", "7"))
 	var watching, reported atomic.Bool

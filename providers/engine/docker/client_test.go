@@ -6,16 +6,20 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 	"encoding/binary"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"net"
 	"net/http"
 	"net/http/httptest"
+	"strconv"
 	"strings"
 	"sync/atomic"
 	"syscall"
 	"testing"
+
+	"github.com/moby/moby/api/types/container"
 
 	"github.com/steading-dev/steading/providers/engine"
 )
@@ -151,6 +155,44 @@ func TestDocker29IsAskedForMoreOpenFiles(t *testing.T) {
 		server.Close()
 		if err != nil || bytes.Contains(created, []byte(`{"Name":"nofile","Hard":65535,"Soft":65535}`)) != want {
 			t.Errorf("API %s: got %v and %s", version, err, created)
+		}
+	}
+}
+
+func TestAKillForMemoryIsFoundInTheEventsAfterARestart(t *testing.T) {
+	ref := engine.Ref{Namespace: "a", Name: "b", UID: "c"}
+	restarted, err := json.Marshal(container.InspectResponse{
+		ID: "1", RestartCount: 1, Config: &container.Config{Labels: labelsOf(ref)}, HostConfig: &container.HostConfig{}, NetworkSettings: &container.NetworkSettings{},
+		State: &container.State{Status: container.StateRunning, FinishedAt: "1970-01-01T00:01:40Z", StartedAt: "1970-01-01T00:01:41Z"},
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for killedAt, want := range map[float64]bool{99: true, 60: false, 102: false} {
+		e, _ := daemon(t, func(w http.ResponseWriter, r *http.Request) {
+			since, _ := strconv.ParseFloat(r.FormValue("since"), 64)
+			until, _ := strconv.ParseFloat(r.FormValue("until"), 64)
+			if !strings.HasSuffix(r.URL.Path, "/events") {
+				_, _ = w.Write(restarted)
+			} else if since <= killedAt && killedAt <= until {
+				_, _ = io.WriteString(w, `{"Action":"oom"}`)
+			}
+		})
+		if got, err := e.Inspect(t.Context(), ref); err != nil || got.OutOfMemory != want {
+			t.Errorf("with a kill at second %v: got %+v, %v", killedAt, got, err)
+		}
+	}
+}
+
+func TestAWorkloadsLogDriverGetsOnlyMatchingOptions(t *testing.T) {
+	e := &Engine{options: Options{LogOptions: map[string]string{"max-size": "1m"}}}
+	for want, own := range map[string]*engine.Log{
+		"{local map[max-size:1m]}":                                     nil,
+		"{local map[max-file:2 max-size:1m]}":                          {Driver: "local", Options: map[string]string{"max-file": "2"}},
+		"{journald map[max-buffer-size:4m mode:non-blocking tag:web]}": {Driver: "journald", Options: map[string]string{"tag": "web"}},
+	} {
+		if got := fmt.Sprint(e.logConfig(engine.Ref{}, own)); got != want {
+			t.Errorf("got %s, want %s", got, want)
 		}
 	}
 }

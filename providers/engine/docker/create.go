@@ -29,7 +29,7 @@ func (e *Engine) Create(ctx context.Context, ref engine.Ref, spec engine.Spec, l
 		return "", err
 	}
 	host := hostConfigOf(ref, spec)
-	host.Resources, host.LogConfig, host.Mounts = resourcesOf(limits), e.logConfig(ref), append(host.Mounts, volumes...)
+	host.Resources, host.LogConfig, host.Mounts = resourcesOf(limits), e.logConfig(ref, spec.Log), append(host.Mounts, volumes...)
 	if !spec.HostNetwork {
 		if err := e.createNetwork(ctx, ref); err != nil {
 			return "", err
@@ -51,7 +51,7 @@ func (e *Engine) Check(ctx context.Context, scratch engine.Ref, spec engine.Spec
 		return err
 	}
 	host := hostConfigOf(scratch, spec)
-	host.Resources, host.LogConfig, host.NetworkMode = resourcesOf(limits), e.logConfig(scratch), network.NetworkNone
+	host.Resources, host.LogConfig, host.NetworkMode = resourcesOf(limits), e.logConfig(scratch, spec.Log), network.NetworkNone
 	for name, at := range spec.Volumes {
 		m := volumeMount(scratch, name, at)
 		m.VolumeOptions.NoCopy = true
@@ -96,7 +96,11 @@ func hostConfigOf(ref engine.Ref, spec engine.Spec) *container.HostConfig {
 	if !spec.HostNetwork {
 		h.NetworkMode, h.DNS = container.NetworkMode(names.ContainerNetwork(ref.UID)), spec.DNS
 	}
-	if !spec.Once {
+	switch {
+	case spec.Once:
+	case spec.UntilSuccess:
+		h.RestartPolicy.Name = container.RestartPolicyOnFailure
+	default:
 		h.RestartPolicy.Name = container.RestartPolicyUnlessStopped
 	}
 	if !spec.Setuid {
@@ -113,12 +117,17 @@ func hostConfigOf(ref engine.Ref, spec engine.Spec) *container.HostConfig {
 
 // logConfig returns a container's log configuration. Drivers that send to a log server are non-blocking, so that an unreachable server does
 // not block containers. Drivers that write files stay blocking, so that they lose no lines.
-func (e *Engine) logConfig(ref engine.Ref) container.LogConfig {
-	c := container.LogConfig{Type: cmp.Or(e.options.LogDriver, "local"), Config: map[string]string{}}
+func (e *Engine) logConfig(ref engine.Ref, own *engine.Log) container.LogConfig {
+	defaultDriver := cmp.Or(e.options.LogDriver, "local")
+	own = cmp.Or(own, &engine.Log{Driver: defaultDriver})
+	c := container.LogConfig{Type: own.Driver, Config: map[string]string{}}
 	if !slices.Contains([]string{"local", "json-file", "none"}, c.Type) {
 		c.Config = map[string]string{"mode": "non-blocking", "max-buffer-size": "4m", "tag": nameOf(ref)}
 	}
-	maps.Copy(c.Config, e.options.LogOptions)
+	if own.Driver == defaultDriver { // Docker rejects the options of another driver.
+		maps.Copy(c.Config, e.options.LogOptions)
+	}
+	maps.Copy(c.Config, own.Options)
 	return c
 }
 

@@ -16,14 +16,17 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/providers/engine"
+	"github.com/steading-dev/steading/providers/engine/sshlogin"
 )
 
 // Options of an [Engine].
 type Options struct {
-	// Endpoint is tcp://host:port or unix:///path.
+	// Endpoint is tcp://host:port or unix:///path. With a Tunnel it is ssh://host[:port], and appears only in messages.
 	Endpoint string
-	// Dialer opens every connection.
+	// Dialer opens every connection, unless Tunnel is set.
 	Dialer *net.Dialer
+	// Tunnel connects to the daemon's socket over SSH. The engine closes it.
+	Tunnel *sshlogin.Tunnel
 	// TLS is nil for plain HTTP.
 	TLS *tls.Config
 	// Untrusted is set for a tenant's daemon, whose responses get tighter size limits.
@@ -73,7 +76,7 @@ func (e *Engine) Node(ctx context.Context) (engine.Node, error) {
 		return engine.Node{}, fmt.Errorf("%w: docker cannot limit memory, CPU and processes on the machine: enable these cgroup controllers", engine.ErrUnsupported)
 	}
 	return engine.Node{
-		Type: "docker", Version: info.ServerVersion, CPUs: int64(info.NCPU), Memory: info.MemTotal,
+		ID: info.ID, Type: "docker", Version: info.ServerVersion, CPUs: int64(info.NCPU), Memory: info.MemTotal,
 		Architecture: architectures[info.Architecture], Rootless: slices.Contains(info.SecurityOptions, "name=rootless"),
 	}, nil
 }
@@ -109,5 +112,10 @@ func (*Engine) Raw(context.Context, string, string, []byte) ([]byte, error) {
 	return nil, fmt.Errorf("%w: docker has no raw operations", engine.ErrNotImplemented)
 }
 
-// Close closes idle connections. Calls in progress continue.
-func (e *Engine) Close() error { return e.api.Close() }
+// Close closes idle connections. Calls in progress continue, except over SSH.
+func (e *Engine) Close() error {
+	if e.options.Tunnel != nil {
+		return errors.Join(e.api.Close(), e.options.Tunnel.Close())
+	}
+	return e.api.Close()
+}

@@ -20,7 +20,11 @@ import (
 func (e *Engine) Inspect(ctx context.Context, ref engine.Ref) (engine.Workload, error) {
 	c, err := e.find(ctx, ref)
 	if err == nil {
-		return workloadOf(c), nil
+		w := workloadOf(c)
+		if w.State == engine.Running && w.Restarts > 0 {
+			w.OutOfMemory = e.lastRunRanOutOfMemory(ctx, c)
+		}
+		return w, nil
 	}
 	if !absent(err) {
 		return engine.Workload{}, err

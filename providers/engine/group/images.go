@@ -93,23 +93,7 @@ func (i *images) needed(ctx context.Context, on engine.Images, n *v1alpha1.Engin
 		}
 		named = append(named, g.Spec.ForProvider.Images...)
 	}
-	for _, key := range i.engines.Ledger.On(n.Name) {
-		w := &v1alpha1.Workload{}
-		if err := i.client.Get(ctx, key, w); client.IgnoreNotFound(err) != nil {
-			return nil, errors.Wrap(err, "cannot read the node's Workloads")
-		}
-		named = append(named, pull.ImagesOf(w)...)
-	}
-	slices.Sort(named)
-	ids := map[string]bool{}
-	for _, name := range slices.Compact(named) {
-		image, err := on.Image(ctx, name)
-		if err != nil && !errors.Is(err, engine.ErrNotFound) && !errors.Is(err, engine.ErrInvalid) {
-			return nil, err
-		}
-		ids[image.ID] = true
-	}
-	return ids, nil
+	return i.engines.NeededImages(ctx, on, n.Name, named)
 }
 
 // remove removes an image, unless another container uses it.

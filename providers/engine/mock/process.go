@@ -54,7 +54,7 @@ func (e *Engine) runProgram(ctx context.Context, w *workload) {
 		for ; ctx.Err() == nil; time.Sleep(tick) {
 			code := e.program(ctx, slices.Concat(w.spec.Command, w.spec.Args), w.spec.Env, s)
 			e.mu.Lock()
-			if ctx.Err() == nil && w.spec.Once {
+			if ctx.Err() == nil && (w.spec.Once || w.spec.UntilSuccess && code == 0) {
 				e.end(w, code)
 			} else if ctx.Err() == nil {
 				w.Restarts++

@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/apis/engine/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/engine"
-	"github.com/steading-dev/steading/providers/engine/process"
+	"github.com/steading-dev/steading/providers/engine/sshlogin"
 	"github.com/steading-dev/steading/providers/internal/addressfilter"
 	"github.com/steading-dev/steading/providers/internal/credential"
 	"github.com/steading-dev/steading/providers/internal/framework"
@@ -64,8 +64,10 @@ func explain(err error, endpoint string) (xpv2.ConditionReason, string) {
 	switch {
 	case errors.Is(err, errCredential):
 		return steading.ReasonCredentialMissing, ""
-	case errors.Is(err, process.ErrLogin):
+	case errors.Is(err, sshlogin.ErrRejected):
 		return steading.ReasonCredentialRefused, ""
+	case errors.Is(err, errOtherMachine):
+		return steading.ReasonContextImmutable, ""
 	case errors.Is(err, engine.ErrUnsupported):
 		return v1alpha1.ReasonUnsupported, ""
 	case errors.As(err, new(*addressfilter.RefusedError)):

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	corev1 "k8s.io/api/core/v1"
@@ -12,6 +13,7 @@ import (
 	"github.com/steading-dev/steading/apis/engine/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/credential"
 	"github.com/steading-dev/steading/providers/internal/ensure"
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
@@ -52,12 +54,20 @@ func (e *tenantNode) Observe(ctx context.Context, n *v1alpha1.EngineNode) (_ fra
 	if refused != nil {
 		e.RequeueAfter(pingInterval)
 	}
-	if refused != nil && e.kept == nil {
+	if e.kept != nil {
+		n.Status.AtProvider.CredentialWarning = credential.ExpiryWarning(e.kept.Data, time.Now())
+	}
+	// Do not fall back to the stored credential at a new endpoint, because it may have been sealed for the old endpoint only.
+	if refused != nil && (e.kept == nil || unverified(n)) {
 		report(n, refused)
 		return framework.Current, nil
 	}
-	if _, err := e.external.Observe(ctx, n); err != nil || refused == nil || meta.WasDeleted(n) {
+	if _, err := e.external.Observe(ctx, n); err != nil {
 		return framework.Current, err
+	}
+	e.pruneImages(ctx, n)
+	if refused == nil || meta.WasDeleted(n) {
+		return framework.Current, nil
 	}
 	_, advice := explain(refused, n.Spec.ForProvider.Endpoint)
 	return framework.Unknown, fmt.Errorf("the Context's current settings do not work, so the last good credential stays in use: %s%w", advice, refused)

@@ -2,6 +2,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 
@@ -41,6 +42,7 @@ func Setup(mgr manager.Manager, o framework.Options) (*Engines, error) {
 	// Close the connection when the EngineNode is removed, instead of in Delete, which management policies may skip.
 	forget := func(ctx context.Context, n client.Object) []reconcile.Request {
 		engines.forget(n.GetName())
+		engines.pulled.forget(n.GetName())
 		secrets.Of(ctx, n.GetName())
 		return framework.Requests(n.GetName())
 	}
@@ -87,6 +89,7 @@ func (e *external) Observe(ctx context.Context, n *v1alpha1.EngineNode) (_ frame
 			return framework.Missing, err
 		}
 	}
+	n.Status.AtProvider.Endpoint = cmp.Or(n.Status.AtProvider.Endpoint, n.Spec.ForProvider.Endpoint)
 	n.Status.AtProvider.Usage = e.engines.Ledger.Usage(n.Name)
 	if n.Spec.ForProvider.Availability == v1alpha1.NodeGone {
 		e.engines.forget(n.Name)
@@ -96,7 +99,8 @@ func (e *external) Observe(ctx context.Context, n *v1alpha1.EngineNode) (_ frame
 	c, err := e.engines.refresh(ctx, n)
 	switch {
 	case err == nil:
-		if err = describe(ctx, c, n); err != nil {
+		err = e.describe(ctx, c, n)
+		if err != nil {
 			e.RequeueAfter(pingInterval)
 		}
 	case errors.Is(err, errCredential), errors.Is(err, engine.ErrUnsupported):
@@ -116,7 +120,7 @@ func (e *external) Delete(_ context.Context, n *v1alpha1.EngineNode) error {
 	return nil
 }
 
-func describe(ctx context.Context, c *connection, n *v1alpha1.EngineNode) error {
+func (e *external) describe(ctx context.Context, c *connection, n *v1alpha1.EngineNode) error {
 	on, err := c.get()
 	if err != nil {
 		return err
@@ -125,6 +129,9 @@ func describe(ctx context.Context, c *connection, n *v1alpha1.EngineNode) error 
 	defer cancel()
 	seen, err := on.Node(ctx)
 	if err != nil {
+		return err
+	}
+	if err := acceptEndpoint(n, seen, len(e.engines.Ledger.On(n.Name))); err != nil {
 		return err
 	}
 	if seen.Rootless && n.Spec.ForProvider.Firewalled {
@@ -138,6 +145,9 @@ func describe(ctx context.Context, c *connection, n *v1alpha1.EngineNode) error 
 		o.Resources = nil
 	}
 	o.Memory, o.Storage = resource.NewQuantity(seen.Memory, resource.BinarySI), nil
+	if n.Spec.ForProvider.Context != nil { // Round down to whole Mi, because users read the amount in the Context and in refusals.
+		o.Memory = resource.NewQuantity(seen.Memory>>20<<20, resource.BinarySI)
+	}
 	if seen.Storage > 0 {
 		o.Storage = resource.NewQuantity(seen.Storage, resource.BinarySI)
 	}

@@ -74,7 +74,7 @@ func (e *tenantNode) renew(ctx context.Context, n *v1alpha1.EngineNode) error {
 	if refused == nil && (e.kept == nil || !maps.EqualFunc(of.Data, e.kept.Data, bytes.Equal)) {
 		refused = e.testCredential(ctx, n, of)
 		if refused == nil {
-			return e.keeper.Keep(ctx, c, e.kept, of)
+			return e.keep(ctx, n, of)
 		}
 	}
 	// Rewrite the stored credential Secret in two cases: if it was adopted and does not have this Context's identity yet, and if it was
@@ -83,6 +83,15 @@ func (e *tenantNode) renew(ctx context.Context, n *v1alpha1.EngineNode) error {
 		return cmp.Or(e.keeper.Keep(ctx, c, e.kept, credential.Offer{Data: e.kept.Data, Version: e.kept.Annotations[credential.AnnotationSource]}), refused)
 	}
 	return refused
+}
+
+// keep stores a credential that works, and updates e.kept.
+func (e *tenantNode) keep(ctx context.Context, n *v1alpha1.EngineNode, of credential.Offer) (err error) {
+	if err := e.keeper.Keep(ctx, contextOf(n), e.kept, of); err != nil {
+		return err
+	}
+	e.kept, err = e.keeper.Read(ctx, contextOf(n))
+	return err
 }
 
 // readCredential reads the Context's credential, and watches its source for changes. The result has only the keys that the endpoint needs.

@@ -39,6 +39,7 @@ type Engines struct {
 	controlPlane string
 	recounts     sync.Map // names of nodes
 	recountsDue  atomic.Int64
+	pulled       pulledImages
 
 	mu   sync.Mutex
 	open map[string]*connection // by the node's name
@@ -46,6 +47,9 @@ type Engines struct {
 
 // Of returns a node's engine, or the error that makes the node unreachable.
 func (e *Engines) Of(ctx context.Context, n *v1alpha1.EngineNode) (_ engine.Engine, err error) {
+	if unverified(n) {
+		return nil, errUnverified
+	}
 	e.mu.Lock()
 	c, ok := e.open[n.Name]
 	e.mu.Unlock()
@@ -137,6 +141,9 @@ func NameOf(w *v1alpha1.Workload) string {
 
 // Open opens a new engine for a node, which the caller must close. Unlike [Engines.Of], it works on every replica of the provider.
 func (e *Engines) Open(ctx context.Context, n *v1alpha1.EngineNode) (engine.Engine, error) {
+	if unverified(n) {
+		return nil, errUnverified
+	}
 	a, err := e.accessTo(ctx, n)
 	if err != nil {
 		return nil, err

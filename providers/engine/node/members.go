@@ -17,9 +17,9 @@ import (
 	"github.com/steading-dev/steading/providers/engine/ledger"
 )
 
-// Reachable reports whether a node responded to the last check.
+// Reachable reports whether a node responded to the last check, at its current endpoint.
 func Reachable(n *v1alpha1.EngineNode) bool {
-	return n.GetCondition(steading.ConditionReachable).Status == corev1.ConditionTrue && n.Spec.ForProvider.Availability != v1alpha1.NodeGone
+	return n.GetCondition(steading.ConditionReachable).Status == corev1.ConditionTrue && n.Spec.ForProvider.Availability != v1alpha1.NodeGone && !unverified(n)
 }
 
 // Active returns the nodes of a group that accept workloads, by name. They are the cache's own objects, and must not be modified.

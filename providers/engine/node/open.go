@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"crypto/tls"
 	"crypto/x509"
 	"errors"
@@ -17,17 +18,23 @@ import (
 	"github.com/steading-dev/steading/providers/engine/docker"
 	"github.com/steading-dev/steading/providers/engine/mock"
 	"github.com/steading-dev/steading/providers/engine/process"
+	"github.com/steading-dev/steading/providers/engine/sshlogin"
 	"github.com/steading-dev/steading/providers/engine/virt"
 	"github.com/steading-dev/steading/providers/internal/addressfilter"
 )
 
-const dialTimeout = 10 * time.Second
+const (
+	dialTimeout         = 10 * time.Second
+	defaultDockerSocket = "/var/run/docker.sock"
+)
 
 // open returns the engine of the endpoint. It does not connect yet.
 func (a access) open() (engine.Engine, error) {
 	switch a.endpoint.Scheme {
 	case "tcp", "unix":
 		return a.openDocker()
+	case "ssh":
+		return a.openDockerOverSSH()
 	case "process":
 		return a.openProcess()
 	case "virt-grpc":
@@ -40,7 +47,7 @@ func (a access) open() (engine.Engine, error) {
 }
 
 func (a access) openDocker() (_ engine.Engine, err error) {
-	o := docker.Options{Endpoint: a.endpoint.String(), LogDriver: a.config.Docker.LogDriver, LogOptions: a.config.Docker.LogOptions, Untrusted: a.ofTenant}
+	o := a.dockerOptions(a.endpoint.String())
 	switch {
 	case a.endpoint.Scheme == "unix":
 		o.Dialer = &net.Dialer{Timeout: dialTimeout}
@@ -56,6 +63,22 @@ func (a access) openDocker() (_ engine.Engine, err error) {
 	return docker.New(o)
 }
 
+func (a access) openDockerOverSSH() (engine.Engine, error) {
+	login, err := sshlogin.New(sshlogin.Options{
+		Endpoint: a.endpoint, PrivateKey: a.secret[corev1.SSHAuthPrivateKey], HostKeys: a.hostKeys, Dial: a.policy.Dialer(dialTimeout).DialContext,
+	})
+	if err != nil {
+		return nil, markKeyError(err)
+	}
+	o := a.dockerOptions("ssh://" + a.endpoint.Host)
+	o.Tunnel = login.Tunnel(cmp.Or(a.endpoint.Path, defaultDockerSocket))
+	return docker.New(o)
+}
+
+func (a access) dockerOptions(endpoint string) docker.Options {
+	return docker.Options{Endpoint: endpoint, LogDriver: a.config.Docker.LogDriver, LogOptions: a.config.Docker.LogOptions, Untrusted: a.ofTenant}
+}
+
 func (a access) openProcess() (engine.Engine, error) {
 	c := a.config.Process
 	e, err := process.New(process.Options{
@@ -63,14 +86,18 @@ func (a access) openProcess() (engine.Engine, error) {
 		Dial: a.policy.Dialer(dialTimeout).DialContext, DialRegistry: a.registryDialer().DialContext,
 		Root: c.Root, PlainHTTPRegistries: c.PlainHTTPRegistries,
 	})
-	switch {
-	case errors.Is(err, process.ErrPrivateKey):
-		return nil, fmt.Errorf("%w: %w", errCredential, err)
-	case err != nil:
-		return nil, err
-	default:
-		return e, nil
+	if err != nil {
+		return nil, markKeyError(err)
 	}
+	return e, nil
+}
+
+// markKeyError wraps an error about the SSH private key with errCredential, and returns other errors unchanged.
+func markKeyError(err error) error {
+	if errors.Is(err, sshlogin.ErrPrivateKey) {
+		return fmt.Errorf("%w: %w", errCredential, err)
+	}
+	return err
 }
 
 func (a access) openVirt() (_ engine.Engine, err error) {

@@ -1,24 +1,16 @@
 package process
 
 import (
-	"cmp"
 	"context"
-	"fmt"
 	"net"
 	"net/http"
-	"strings"
 	"time"
-
-	"golang.org/x/crypto/ssh"
 
 	"github.com/steading-dev/steading/providers/engine/process/internal/wire"
 )
 
-const (
-	loginTimeout = time.Minute
-	// connectTimeout includes the upload of the shim.
-	connectTimeout = 5 * time.Minute
-)
+// shimTimeout limits the upload and the start of the shim.
+const shimTimeout = 5 * time.Minute
 
 // An attempt holds one connection attempt and its result. All calls to the node share it, and it continues if one of them is canceled.
 // shim, architecture and err are set once done is closed.
@@ -82,33 +74,20 @@ func (e *Engine) currentAttempt(ctx context.Context) (*attempt, error) {
 
 // connect logs in and starts the shim. The connection closes with the context.
 func (e *Engine) connect(ctx context.Context, a *attempt) error {
-	address := net.JoinHostPort(e.options.Endpoint.Hostname(), cmp.Or(e.options.Endpoint.Port(), "22"))
-	dialing, cancel := context.WithTimeout(ctx, loginTimeout)
-	defer cancel()
-	tcp, err := e.options.Dial(dialing, "tcp", address)
+	client, err := e.login.Connect(ctx)
 	if err != nil {
 		return err
 	}
-	context.AfterFunc(ctx, func() { _ = tcp.Close() })
-	_ = tcp.SetDeadline(time.Now().Add(loginTimeout))
-	c, channels, requests, err := ssh.NewClientConn(tcp, address, e.login)
-	if err != nil && strings.Contains(err.Error(), "unable to authenticate") { // x/crypto/ssh has no error type for this.
-		return fmt.Errorf("%w: add the public key to the authorized_keys of user %s", ErrLogin, e.login.User)
-	}
-	if err != nil {
-		return err
-	}
-	_ = tcp.SetDeadline(time.Now().Add(connectTimeout))
+	defer time.AfterFunc(shimTimeout, a.hangUp).Stop()
 	var session net.Conn
-	if session, a.architecture, err = e.startShim(ssh.NewClient(c, channels, requests)); err != nil {
+	session, a.architecture, err = e.startShim(client)
+	if err != nil {
 		return err
 	}
 	transport := &http.Transport{DisableCompression: true, DialContext: func(context.Context, string, string) (net.Conn, error) { return session, nil }}
 	transport.Protocols, transport.HTTP2 = wire.HTTP2()
-	if a.shim, err = transport.NewClientConn(ctx, "http", "shim:80"); err != nil {
-		return err
-	}
-	return tcp.SetDeadline(time.Time{})
+	a.shim, err = transport.NewClientConn(ctx, "http", "shim:80")
+	return err
 }
 
 // Close closes the connection and cancels all calls. Workloads keep running.

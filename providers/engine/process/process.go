@@ -7,7 +7,6 @@ package process
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"net"
@@ -17,11 +16,10 @@ import (
 	"regexp"
 	"sync"
 
-	"golang.org/x/crypto/ssh"
-
 	"github.com/steading-dev/steading/providers/engine"
 	"github.com/steading-dev/steading/providers/engine/process/internal/store"
 	"github.com/steading-dev/steading/providers/engine/process/internal/wire"
+	"github.com/steading-dev/steading/providers/engine/sshlogin"
 )
 
 // A Dialer opens connections.
@@ -53,7 +51,7 @@ type Options struct {
 // An Engine runs workloads on one machine. It connects on demand, and never retries a call.
 type Engine struct {
 	options    Options
-	login      *ssh.ClientConfig
+	login      *sshlogin.Login
 	registries *http.Transport
 
 	mu      sync.Mutex
@@ -67,12 +65,6 @@ var (
 	_ engine.Restarter = (*Engine)(nil)
 	_ engine.Meter     = (*Engine)(nil)
 )
-
-// ErrPrivateKey means that the private key is missing or unusable.
-var ErrPrivateKey = errors.New("ssh-privatekey must be a private key without a passphrase")
-
-// ErrLogin means that the machine does not accept the private key.
-var ErrLogin = errors.New("the node rejected the SSH login")
 
 // plainPath matches paths that need no escaping for systemd or overlayfs.
 var plainPath = regexp.MustCompile(`^(/\w[\w.-]*)+$`)
@@ -89,7 +81,7 @@ func New(o Options) (*Engine, error) {
 	if o.Root = cmp.Or(o.Root, defaultRoot); !plainPath.MatchString(o.Root) {
 		return nil, fmt.Errorf("%w: the root directory %q must be an absolute path of letters, digits, dots and dashes", engine.ErrInvalid, o.Root)
 	}
-	login, err := newLogin(o)
+	login, err := sshlogin.New(sshlogin.Options{Endpoint: o.Endpoint, User: o.User, PrivateKey: o.PrivateKey, HostKeys: o.HostKeys, Dial: o.Dial})
 	if err != nil {
 		return nil, err
 	}

@@ -34,7 +34,7 @@ var architectures = map[string]string{"Linux x86_64": "amd64", "Linux aarch64": 
 func (e *Engine) startShim(client *ssh.Client) (conn net.Conn, architecture string, err error) {
 	answer, err := run(client, nil, "sh", "-c", probeScript)
 	if err != nil {
-		return nil, "", unsupportedIfExited(err, "a POSIX shell for user "+e.login.User)
+		return nil, "", unsupportedIfExited(err, "a POSIX shell for user "+e.login.User())
 	}
 	system := strings.TrimSpace(strings.TrimRight(answer, "0123456789"))
 	var sudo []string

@@ -10,6 +10,7 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/steading-dev/steading/apis/engine/v1alpha1"
 	"github.com/steading-dev/steading/providers/engine"
 	"github.com/steading-dev/steading/providers/engine/mock"
 )
@@ -73,4 +74,52 @@ func TestPullsOfOneNodeTakeTurns(t *testing.T) {
 			t.Errorf("it took %s, want %s", got, 3*takes)
 		}
 	})
+}
+
+// movingTag is a node whose only image gets the ID in registry when it is pulled. The pull fails if registry is empty.
+type movingTag struct {
+	engine.Images
+	have     engine.Image
+	registry string
+	pulls    int
+}
+
+func (m *movingTag) Image(context.Context, string) (engine.Image, error) { return m.have, nil }
+
+func (m *movingTag) Pull(context.Context, string, engine.Logins) error {
+	m.pulls++
+	if m.registry == "" {
+		return errRefused
+	}
+	m.have.ID = m.registry
+	return nil
+}
+
+func TestARefreshPullsATagThatTheNodeHasOnce(t *testing.T) {
+	pulled := engine.Image{ID: "old", Digests: []string{"sha256:1"}}
+	for name, tc := range map[string]struct {
+		on                movingTag
+		refresh, recorded string
+		pulls             int
+	}{
+		"Moved":        {movingTag{have: pulled, registry: "new"}, "1", "new", 1},
+		"Unchanged":    {movingTag{have: pulled, registry: "old"}, "1", "", 1},
+		"RegistryDown": {movingTag{have: pulled}, "1", "", 1},
+		"BuiltOnNode":  {movingTag{have: engine.Image{ID: "old"}, registry: "new"}, "1", "", 0},
+		"NoRefresh":    {movingTag{have: pulled, registry: "new"}, "", "", 0},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			p, recorded := New(func(client.ObjectKey) {}), ""
+			p.Pulled = func(_ string, image v1alpha1.PulledImage) { recorded = image.ID }
+			var err error
+			for range 3 {
+				err = p.Ensure(t.Context(), &tc.on, Request{Image: "web", Refresh: tc.refresh}, func() (engine.Logins, error) { return engine.Logins{}, nil })
+				synctest.Wait()
+			}
+			if err != nil || tc.on.pulls != tc.pulls || recorded != tc.recorded {
+				t.Errorf("%s: got %v after %d pulls, and recorded %q", name, err, tc.on.pulls, recorded)
+			}
+			time.Sleep(2 * retryDelay)
+		})
+	}
 }

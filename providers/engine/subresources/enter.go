@@ -27,6 +27,7 @@ func API(c client.Reader, engines *node.Engines) relay.API {
 	s := &server{client: c, engines: engines}
 	return relay.API{Group: names.MachineRelay, Subresources: map[string]relay.Subresource{
 		"environments/log":         {Verb: "get", Serve: s.inContainer(s.ofEnvironment, serveLog)},
+		"environments/attach":      {Verb: "create", Serve: s.inContainer(s.ofEnvironment, serveAttach)},
 		"environments/exec":        {Verb: "create", Serve: s.inContainer(s.ofEnvironment, s.serveExec)},
 		"environments/portforward": {Verb: "create", Serve: s.inContainer(s.ofEnvironment, s.servePort)},
 		"workloads/log":            {Verb: "get", OfOperators: true, Serve: s.inContainer(s.ofOperators, serveLog)},

@@ -4,7 +4,10 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"net/url"
+	"path"
 	"slices"
+	"strings"
 
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
@@ -13,13 +16,12 @@ import (
 	"github.com/steading-dev/steading/providers/internal/relay"
 )
 
-// serveExec serves an exec request. The parameters command, stdin and tty mean the same as for pods. The agent is installed in the
-// container when SSH is requested.
+// serveExec serves an exec request. The agent is installed in the container when SSH is requested.
 func (s *server) serveExec(w http.ResponseWriter, r *http.Request, c container) error {
 	query := r.URL.Query()
-	command := engine.Command{Args: query["command"], TTY: query.Get("tty") == "true"}
-	if len(command.Args) == 0 {
-		return kerrors.NewBadRequest("the command parameter is missing")
+	command, err := commandOf(query)
+	if err != nil {
+		return err
 	}
 	if err := c.running(); err != nil {
 		return err
@@ -33,17 +35,54 @@ func (s *server) serveExec(w http.ResponseWriter, r *http.Request, c container) 
 		}
 	}
 	relay.Stream(w, r, func(ctx context.Context, to relay.Streams) error {
-		streams := engine.Streams{Stdout: to.Stdout, Stderr: to.Stderr, Resize: sizes(ctx, to.Resize)}
-		if query.Get("stdin") == "true" {
-			streams.Stdin = to.Stdin
-		}
-		code, err := c.engine.Exec(ctx, c.ID, command, streams)
+		code, err := c.engine.Exec(ctx, c.ID, command, streamsOf(ctx, query, to))
 		if err != nil {
 			return err
 		}
 		return relay.Exited(code)
 	})
 	return nil
+}
+
+// commandOf reads the parameters command and tty, which mean the same as for pods, and user, workingDir and env (as NAME=VALUE).
+func commandOf(query url.Values) (engine.Command, error) {
+	c := engine.Command{
+		Args: query["command"], TTY: query.Get("tty") == "true", User: query.Get("user"), WorkingDir: query.Get("workingDir"), Env: map[string]string{},
+	}
+	switch {
+	case len(c.Args) == 0:
+		return c, kerrors.NewBadRequest("the command parameter is missing")
+	case c.WorkingDir != "" && !path.IsAbs(c.WorkingDir):
+		return c, kerrors.NewBadRequest("on a machine, the working directory must be an absolute path")
+	}
+	for _, variable := range query["env"] {
+		name, value, found := strings.Cut(variable, "=")
+		if name == "" || !found {
+			return c, kerrors.NewBadRequest("an environment variable must have the form NAME=VALUE")
+		}
+		c.Env[name] = value
+	}
+	return c, nil
+}
+
+// serveAttach connects the caller to the container's main process, until that process exits or the caller disconnects.
+func serveAttach(w http.ResponseWriter, r *http.Request, c container) error {
+	if err := c.running(); err != nil {
+		return err
+	}
+	relay.Stream(w, r, func(ctx context.Context, to relay.Streams) error {
+		return c.engine.Attach(ctx, c.ID, streamsOf(ctx, r.URL.Query(), to))
+	})
+	return nil
+}
+
+// streamsOf converts the caller's streams. The process gets input only with the parameter stdin=true.
+func streamsOf(ctx context.Context, query url.Values, to relay.Streams) engine.Streams {
+	streams := engine.Streams{Stdout: to.Stdout, Stderr: to.Stderr, Resize: sizes(ctx, to.Resize)}
+	if query.Get("stdin") == "true" {
+		streams.Stdin = to.Stdin
+	}
+	return streams
 }
 
 func sizes(ctx context.Context, from <-chan relay.Size) <-chan engine.Size {

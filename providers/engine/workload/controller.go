@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"net/netip"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
@@ -29,6 +30,7 @@ import (
 // Setup adds the controller to the manager.
 func Setup(mgr manager.Manager, o framework.Options, engines *node.Engines) error {
 	c, pulls := mgr.GetClient(), pull.New(engines.Workloads.EnqueueKey)
+	pulls.Pulled = engines.RecordPull
 	steps, stops, visits := newStepBackoff(), &singleflight.Group{}, cache.NewExpiring()
 	return framework.Managed[*v1alpha1.Workload]{
 		Connect: func(ctx context.Context, w *v1alpha1.Workload) (framework.External[*v1alpha1.Workload], error) {
@@ -183,7 +185,9 @@ func (e *external) inspect(ctx context.Context, w *v1alpha1.Workload) (_ framewo
 		return framework.Unknown, waiting(v1alpha1.ReasonUpdating, "adopting the container")
 	}
 	e.want = wantedBy(w)
+	e.want.address, _ = netip.ParseAddr(e.node.Spec.ForProvider.Address) // The step that creates the container reports an invalid address.
 	record(w, e.want, e.have)
+	e.want.finished = applyRestartPolicy(w, e.have)
 	w.Status.AtProvider.Lost = e.loss(w)
 	if e.want.once && e.observeOnce(ctx, w, recorded) {
 		return framework.Current, nil

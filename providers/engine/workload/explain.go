@@ -70,7 +70,7 @@ func (s messageTerms) onSteps() []advice {
 		},
 		{
 			[]string{"cannot assign requested address"},
-			"the machine does not have " + s.address + ": assign that IP address to the machine, or register the machine with one of its own IP addresses",
+			"the machine does not have " + s.address + ": change that field to one of the machine's IP addresses",
 		},
 		{
 			[]string{"port is already allocated", "address already in use"},

@@ -14,6 +14,11 @@ import (
 // maxDigests limits how many of an image's digests pin tries, and thereby how many calls a tenant's machine can cause.
 const maxDigests = 16
 
+// resolvesTag reports whether an image is an environment's tag that is not pinned yet. The node's copy of such a tag may be outdated.
+func resolvesTag(w *v1alpha1.Workload, image string) bool {
+	return w.Spec.ForProvider.Environment != nil && !strings.Contains(image, "@")
+}
+
 // pin records the digest of an environment's image in the status, so that a moved tag does not change the running image. The digest comes
 // from the node, because the control plane may have no route to the registry. An image that was built on the node has no digest, and is not
 // pinned.

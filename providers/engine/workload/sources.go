@@ -2,6 +2,7 @@ package workload
 
 import (
 	"context"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -43,6 +44,9 @@ func (e *external) prepare(ctx context.Context, w *v1alpha1.Workload) (err error
 	}
 	for _, image := range pull.ImagesOf(w) {
 		r := pull.Request{For: client.ObjectKeyFromObject(w), Node: e.node.Name, Image: image}
+		if e.want.next(e.have) == create && resolvesTag(w, image) {
+			r.Refresh = fmt.Sprint(w.UID, "/", w.Generation)
+		}
 		if err := e.pulls.Ensure(ctx, e.engine, r, func() (engine.Logins, error) { return e.logins(ctx, w) }); errors.Is(err, pull.ErrInProgress) {
 			return waiting(v1alpha1.ReasonPulling, "%s", err)
 		} else if err != nil {

@@ -34,10 +34,14 @@ func report(w *v1alpha1.Workload, want wanted, have engine.Workload, now time.Ti
 		framework.MarkNotReady(w, v1alpha1.ReasonUpdating, synced.Message)
 	case next != nothing:
 		framework.MarkNotReady(w, v1alpha1.ReasonUpdating, "waiting for the container to be "+string(next))
+	case want.finished:
+		framework.MarkNotReady(w, v1alpha1.ReasonExited, finishedMessage(w.Spec.ForProvider, have))
 	case have.State == engine.Restarting:
 		framework.MarkNotReady(w, steading.ReasonContainerCrashing, exitMessage(have)+": "+termsFor(w).afterExit(have))
 	case have.State == engine.Running && have.Restarts > 0 && ran.Abs() < steadyAfter: // Abs, because the node's clock may be ahead.
-		if w.GetCondition(xpv2.TypeReady).Reason != steading.ReasonContainerCrashing {
+		if have.OutOfMemory {
+			framework.MarkNotReady(w, steading.ReasonContainerCrashing, exitMessage(have)+": "+termsFor(w).afterExit(have))
+		} else if w.GetCondition(xpv2.TypeReady).Reason != steading.ReasonContainerCrashing {
 			framework.MarkNotReady(w, steading.ReasonContainerCrashing, "the container was restarted: "+termsFor(w).log)
 		}
 		return steadyAfter - ran

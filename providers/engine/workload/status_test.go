@@ -1,6 +1,7 @@
 package workload
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -32,5 +33,14 @@ func TestReadiness(t *testing.T) {
 		if got := w.GetCondition(xpv2.TypeReady).Reason; got != tc.reason || again != tc.again {
 			t.Errorf("%s: got %s, again in %s; want %s, again in %s", name, got, again, tc.reason, tc.again)
 		}
+	}
+}
+
+func TestAKillForMemoryIsReportedAfterTheRestart(t *testing.T) {
+	w, now := &v1alpha1.Workload{}, time.Now()
+	framework.MarkNotReady(w, steading.ReasonContainerCrashing, "the container exited with code 137")
+	report(w, wanted{}, engine.Workload{State: engine.Running, Restarts: 1, StartedAt: now, OutOfMemory: true}, now)
+	if got := w.GetCondition(xpv2.TypeReady).Message; !strings.Contains(got, "ran out of memory: raise") {
+		t.Errorf("got %q", got)
 	}
 }

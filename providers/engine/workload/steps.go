@@ -36,7 +36,7 @@ func (e *external) create(ctx context.Context, w *v1alpha1.Workload) error {
 	if spec.Publish, err = e.allot(ctx, w, at); err != nil {
 		return err
 	}
-	if e.config.Docker.LocalDNS && e.node.Status.AtProvider.Type == "docker" && !at.IsLoopback() {
+	if len(spec.DNS) == 0 && e.config.Docker.LocalDNS && e.node.Status.AtProvider.Type == "docker" && !at.IsLoopback() {
 		spec.DNS = []netip.Addr{at}
 	}
 	if err := e.checkReplacement(ctx, w, spec); err != nil {
@@ -44,6 +44,9 @@ func (e *external) create(ctx context.Context, w *v1alpha1.Workload) error {
 	}
 	if err := e.remove(ctx, w, engine.RemoveOptions{KeepVolumes: true}); err != nil {
 		return err
+	}
+	if e.have.ID != "" && e.node.Spec.ForProvider.Context != nil {
+		e.engines.ContainerReplaced(e.node.Name)
 	}
 	_, err = e.engine.Create(ctx, refOf(w), spec, e.want.limits)
 	return err
@@ -71,12 +74,20 @@ func specOf(p v1alpha1.WorkloadParameters, want wanted) engine.Spec {
 	host, capabilities := ptr.Deref(p.Host, v1alpha1.HostAccess{}), ptr.Deref(p.Capabilities, v1alpha1.Capabilities{})
 	spec := engine.Spec{
 		Revision: want.revision(), Group: p.Group, Command: p.Command, Args: p.Args, Env: want.sources.env,
-		WorkingDir: p.WorkingDir, User: p.User, Once: p.RunOnce, Stdin: p.TTY, TTY: p.TTY, Volumes: map[string]string{},
+		WorkingDir: p.WorkingDir, User: p.User, Stdin: p.TTY, TTY: p.TTY, Volumes: map[string]string{},
+		Once: p.RunOnce || p.RestartPolicy == v1alpha1.RestartNever, UntilSuccess: p.RestartPolicy == v1alpha1.RestartOnFailure,
 		CapDrop: capabilities.Drop, CapAdd: capabilities.Add, Setuid: p.AllowPrivilegeEscalation,
 		Privileged: host.Privileged, HostNetwork: host.Network, Raw: host.Raw,
 	}
 	if p.ShmSize != nil {
 		spec.ShmSize = p.ShmSize.Value()
+	}
+	if p.Log != nil {
+		spec.Log = &engine.Log{Driver: p.Log.Driver, Options: p.Log.Options}
+	}
+	for _, server := range p.DNS {
+		address, _ := netip.ParseAddr(server) // The CRD accepts only IP addresses.
+		spec.DNS = append(spec.DNS, address)
 	}
 	for _, v := range p.Volumes {
 		spec.Volumes[v.Name] = v.Path
@@ -104,7 +115,7 @@ func (e *external) start(ctx context.Context, w *v1alpha1.Workload) error {
 			return err
 		}
 	}
-	if on, ok := e.engine.(engine.Restarter); ok && !fresh && !e.want.once { // The last stop may have turned restarts off.
+	if on, ok := e.engine.(engine.Restarter); ok && !fresh && alwaysRestarts(w.Spec.ForProvider) { // The last stop may have turned restarts off.
 		if err := on.SetRestart(ctx, e.have.ID, true); err != nil {
 			return err
 		}

@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
+	"net/netip"
 	"slices"
 	"strings"
 
@@ -25,6 +26,10 @@ type wanted struct {
 	limits   engine.Limits
 	networks []string
 	moveTo   string
+	// address is the node's IP address for published ports. It is not part of settings, whose digest must not change in an upgrade.
+	address netip.Addr
+	// finished is true if the container has exited, and the restart policy leaves it stopped.
+	finished bool
 	// sources is nil unless the next step creates or starts the container.
 	sources *sources
 }
@@ -50,6 +55,9 @@ func settingsOf(p v1alpha1.WorkloadParameters) string {
 	host.CPUWeight, host.MemoryReservation, host.IO = 0, nil, nil
 	p.Host, p.Environment, p.PullSecrets, p.State, p.Resources, p.MaxTasks = &host, nil, nil, "", v1alpha1.Resources{}, 0
 	p.StopTimeoutSeconds, p.AcceptLoss = 0, ""
+	if p.RestartPolicy == v1alpha1.RestartAlways {
+		p.RestartPolicy = ""
+	}
 	text, _ := json.Marshal(p) //nolint:errchkjson // The parameters were decoded from JSON, so they can be encoded again.
 	return digest(append(text, plan...))
 }
@@ -96,7 +104,7 @@ func (w wanted) next(have engine.Workload) step {
 		return stop
 	case w.state != v1alpha1.WorkloadSuspended && have.State == engine.Suspended:
 		return resume
-	case !w.once && !strings.HasPrefix(have.Revision, w.revision()):
+	case !w.once && (!strings.HasPrefix(have.Revision, w.revision()) || w.boundElsewhere(have)):
 		return create
 	case !have.Limits.Equal(w.limits) && !w.once && have.State == engine.Stopped && have.StartedAt.IsZero():
 		return create // Recreate it: yavirtd cannot resize a guest that never ran, and no data is lost.
@@ -104,11 +112,21 @@ func (w wanted) next(have engine.Workload) step {
 		return resize
 	case !slices.Equal(w.networks, slices.Sorted(maps.Keys(have.Networks))):
 		return rewire
-	case w.state != v1alpha1.WorkloadStopped && have.State == engine.Stopped:
+	case w.state != v1alpha1.WorkloadStopped && have.State == engine.Stopped && !w.finished:
 		return start
 	case w.state == v1alpha1.WorkloadSuspended && have.State == engine.Running:
 		return suspend
 	default:
 		return nothing
 	}
+}
+
+// boundElsewhere reports whether the container's ports are published on a previous IP address of the node.
+func (w wanted) boundElsewhere(have engine.Workload) bool {
+	for _, at := range have.Ports {
+		if w.address.IsValid() && at.Addr() != w.address {
+			return true
+		}
+	}
+	return false
 }

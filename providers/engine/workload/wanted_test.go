@@ -1,6 +1,7 @@
 package workload
 
 import (
+	"net/netip"
 	"testing"
 	"time"
 
@@ -40,6 +41,23 @@ func TestASingleRunStartsOnlyOnceItIsRecorded(t *testing.T) {
 		record(w, wanted{}, tc.have)
 		if ends := e.observeOnce(t.Context(), w, tc.recorded); ends != tc.ends || (w.Status.AtProvider.ExitCode != nil) != tc.exited {
 			t.Errorf("%s: the reconcile ends: %t, with %+v", name, ends, w.Status.AtProvider)
+		}
+	}
+}
+
+func TestOnlyAnotherAddressReplacesAContainerWithPorts(t *testing.T) {
+	ports := map[uint16]netip.AddrPort{80: netip.MustParseAddrPort("192.0.2.1:20000")}
+	for name, tc := range map[string]struct {
+		address string
+		ports   map[uint16]netip.AddrPort
+		want    step
+	}{
+		"Unchanged": {"192.0.2.1", ports, nothing},
+		"Changed":   {"192.0.2.2", ports, create},
+		"NoPorts":   {"192.0.2.2", nil, nothing},
+	} {
+		if got := (wanted{address: netip.MustParseAddr(tc.address)}).next(engine.Workload{State: engine.Running, Ports: tc.ports}); got != tc.want {
+			t.Errorf("%s: got %q, want %q", name, got, tc.want)
 		}
 	}
 }

@@ -26,7 +26,8 @@ func watches(mgr manager.Manager, engines *node.Engines) []source.Source {
 		return all
 	}
 	turned := framework.Changed(func(before, now *v1alpha1.EngineNode) bool {
-		return !before.GetCondition(steading.ConditionReachable).Equal(now.GetCondition(steading.ConditionReachable))
+		return !before.GetCondition(steading.ConditionReachable).Equal(now.GetCondition(steading.ConditionReachable)) ||
+			node.Reachable(before) != node.Reachable(now)
 	})
 	// wantsRoom selects the Workloads to reconcile when a group changes: those that are waiting to be placed in it. A group's status
 	// changes whenever the usage of its nodes does, so this also covers freed capacity.

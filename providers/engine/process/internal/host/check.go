@@ -63,6 +63,8 @@ func checkSpec(w *store.Workload) error {
 		return invalid(`a workload that is raw or uses the host network listens directly on the host's ports: remove the field "publish"`)
 	case spec.Raw && spec.ShmSize != 0:
 		return invalid("a raw workload uses the host's /dev/shm: remove shmSize")
+	case spec.Log != nil:
+		return fmt.Errorf(`%w: log drivers need a docker node: remove the field "log"`, engine.ErrNotImplemented)
 	case spec.Raw && len(spec.DNS) > 0:
 		return invalid(`a raw workload uses the host's resolvers: remove the field "dns"`)
 	}

@@ -2,6 +2,7 @@ package host
 
 import (
 	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"os"
@@ -33,9 +34,18 @@ func describe(ctx context.Context, root store.Root) (engine.Node, error) {
 	memory, disk := unix.Sysinfo_t{}, unix.Statfs_t{}
 	err := errors.Join(unix.Sysinfo(&memory), unix.Statfs(string(root), &disk))
 	return engine.Node{
-		Type: "process", Version: strconv.Itoa(version), CPUs: int64(runtime.NumCPU()), Architecture: runtime.GOARCH,
+		ID: machineID(), Type: "process", Version: strconv.Itoa(version), CPUs: int64(runtime.NumCPU()), Architecture: runtime.GOARCH,
 		Memory: int64(memory.Totalram) * int64(memory.Unit), Storage: int64(disk.Blocks) * int64(disk.Bsize), //nolint:gosec,unconvert // The types vary by architecture.
 	}, err
+}
+
+// machineID returns a hash of /etc/machine-id, or "" if the machine has none. machine-id(5) asks applications not to reveal the ID itself.
+func machineID() string {
+	id, _ := os.ReadFile("/etc/machine-id") // An unreadable ID counts as missing.
+	if len(id) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%.16x", sha256.Sum256(append([]byte("steading "), id...)))
 }
 
 func preflight(ctx context.Context, root store.Root, systemd int) (missing []string) {

@@ -84,7 +84,7 @@ func Run(ctx context.Context, w *store.Workload) error {
 		Phase: store.Restarting, Runs: before.Runs + 1, ExitCode: code, Failure: wire.NewError(failure),
 		OutOfMemory: code != 0 && w.Event("memory.events", "oom_kill") != kills, Backoff: backoff(before.Backoff, time.Since(begun)),
 	}
-	if stopped || w.Spec.Once || store.Exists(w.LastRunMark()) {
+	if stopped || w.Spec.Once || w.Spec.UntilSuccess && code == 0 || store.Exists(w.LastRunMark()) {
 		end.Phase = store.Ended
 	}
 	s.report(func(status *store.Status) {

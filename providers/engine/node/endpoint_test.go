@@ -1,0 +1,42 @@
+package node
+
+import (
+	"errors"
+	"testing"
+
+	"github.com/steading-dev/steading/apis/engine/v1alpha1"
+	"github.com/steading-dev/steading/providers/engine"
+)
+
+func TestANewEndpointMustLeadToTheSameMachine(t *testing.T) {
+	const before, after = "tcp://192.0.2.1:2376", "ssh://192.0.2.2"
+	for name, tc := range map[string]struct {
+		endpoint, storedID, seenID string
+		workloads                  int
+		want                       error
+	}{
+		"SameMachine":     {after, "a", "a", 1, nil},
+		"OtherMachine":    {after, "a", "b", 1, errOtherMachine},
+		"NoWorkloads":     {after, "a", "b", 0, nil},
+		"NeverIdentified": {after, "", "b", 1, nil},
+		"Reinstalled":     {before, "a", "b", 1, nil},
+	} {
+		n := &v1alpha1.EngineNode{}
+		n.Spec.ForProvider.Endpoint = tc.endpoint
+		n.Status.AtProvider = v1alpha1.EngineNodeObservation{Endpoint: before, MachineID: tc.storedID}
+		report(n, nil)
+		if Reachable(n) != (tc.endpoint == before) {
+			t.Errorf("%s: before the check, Reachable returns %t", name, Reachable(n))
+		}
+		err := acceptEndpoint(n, engine.Node{ID: tc.seenID}, tc.workloads)
+		if !errors.Is(err, tc.want) || Reachable(n) != (tc.want == nil) || (n.Status.AtProvider.MachineID == tc.seenID) != (tc.want == nil) {
+			t.Errorf("%s: got %v and %+v", name, err, n.Status.AtProvider)
+		}
+		if tc.want == nil {
+			continue
+		}
+		if _, err := (&Engines{}).Open(t.Context(), n); !errors.Is(err, errUnverified) {
+			t.Errorf("%s: the relay gets %v", name, err)
+		}
+	}
+}
