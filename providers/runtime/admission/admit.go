@@ -56,7 +56,7 @@ func (d *decider) docker(a Applicant, v *evaluation) *v1alpha1.Refusal {
 // resources checks the requested size against the minimum, the per-environment cap and the tenant's total.
 func (d *decider) resources(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	want := d.size(a)
-	for _, rule := range []func(Applicant, steading.Resources) *v1alpha1.Refusal{d.floor, d.environmentCap, d.personTotal} {
+	for _, rule := range []func(Applicant, steading.Resources) *v1alpha1.Refusal{d.floor, d.environmentCap, d.machineSize, d.personTotal} {
 		if r := rule(a, want); r != nil {
 			return r
 		}

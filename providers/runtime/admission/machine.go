@@ -17,6 +17,42 @@ func (s *State) OnMachine(a Applicant) bool {
 	return slices.ContainsFunc(s.Machines, func(c Context) bool { return c.Name == a.Request.Context })
 }
 
+// machineOf returns the machine that the applicant is placed on or requests, or the zero Context.
+func (s *State) machineOf(a Applicant) Context {
+	name := a.Request.Context
+	if a.Placed() {
+		name = a.Granted.Grant.Context
+	}
+	if i := slices.IndexFunc(s.Machines, func(c Context) bool { return c.Name == name }); i >= 0 {
+		return s.Machines[i]
+	}
+	return Context{}
+}
+
+// withinMachine limits the CPU and memory of a size to those of the applicant's machine, if it has one. An environment may keep its current
+// size, so that a smaller machine does not block its upgrades.
+func (s *State) withinMachine(a Applicant, size steading.Resources) steading.Resources {
+	machine := s.machineOf(a).Size
+	if machine == nil {
+		return size
+	}
+	most := machine.Max(capsOf(a))
+	most.Storage = size.Storage
+	return size.Min(most)
+}
+
+// machineSize rejects a size that is larger than the applicant's machine. The sum of several environments may exceed the machine.
+func (d *decider) machineSize(a Applicant, want steading.Resources) *v1alpha1.Refusal {
+	machine, fits := d.machineOf(a), d.withinMachine(a, want)
+	for _, w := range want.Amounts() {
+		if w.Quantity.Cmp(amountOf(fits, w.Name)) > 0 {
+			return refuse(steading.ReasonOverMachineSize, "%s %s exceeds the %s that the machine of context %q has: lower spec.size.%[1]s, or choose a larger machine",
+				w.Name, formatQuantity(w.Quantity), formatQuantity(amountOf(*machine.Size, w.Name)), machine.Name)
+		}
+	}
+	return nil
+}
+
 // needsCluster rejects the settings that a machine does not support, and lists all of them.
 func needsCluster(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	var fields []string

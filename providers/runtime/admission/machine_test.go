@@ -41,3 +41,23 @@ func TestDecideWithAMachine(t *testing.T) {
 		})
 	}
 }
+
+func TestASizeMustFitTheMachine(t *testing.T) {
+	decide := func(a Applicant) Decision {
+		a.Image = &steading.ChosenImage{Ref: "devops:1"}
+		s := tenant(with(a))
+		s.Machines = []Context{{Name: "forge", Max: full(1), Size: sizeOf("1", "900Mi", "0")}}
+		return Decide(s)[0]
+	}
+	large := asks("a", in("forge"), sized(sizeOf("1", "1Gi", "1Gi")))
+	if r := decide(large).Refusal; r == nil || r.Reason != string(steading.ReasonOverMachineSize) || !strings.Contains(r.Message, "memory 1Gi exceeds the 900Mi") {
+		t.Errorf("more memory than the machine has: got %+v", r)
+	}
+	if d := decide(asks("a", in("forge"), sized(nil))); d.Granted == nil || d.Granted.Grant.Caps.Memory.String() != "900Mi" || d.Granted.Grant.Caps.Storage.IsZero() {
+		t.Errorf("the default size: got %+v, %+v", d.Granted, d.Refusal)
+	}
+	large.Granted = &Allocation{Grant: v1alpha1.Grant{Context: "forge", Caps: large.Request.Size, Image: &steading.ChosenImage{}}}
+	if d := decide(large); d.Refusal != nil || d.Granted.Grant.Version != large.Request.Version {
+		t.Errorf("an update of an environment that already has its size: got %+v, %+v", d.Granted, d.Refusal)
+	}
+}

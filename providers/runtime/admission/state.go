@@ -67,6 +67,8 @@ type Context struct {
 	Exposure *v1alpha1.Exposure
 	// Max is the maximum number of environments on the context. If it is nil, only the tenant's limit applies.
 	Max *int32
+	// Size has the CPUs and the memory of a machine. It is nil for a cluster, and until the machine has responded.
+	Size *steading.Resources
 }
 
 func (c Context) platform() bool { return c.Name == steading.PlatformContext }
@@ -234,16 +236,18 @@ func sameComponents(asked []v1alpha1.ComponentRequest, have []v1alpha1.GrantedCo
 // Placed reports whether the environment already has a context.
 func (a Applicant) Placed() bool { return a.Granted != nil && a.Granted.Grant.Context != "" }
 
-// size returns the requested size. Without spec.size, it returns the per-environment cap, limited to the per-user total. That limit never
-// lowers the granted size, so an environment does not shrink when it is transferred to a user with a lower total.
+// size returns the requested size. Without spec.size, it returns the per-environment cap, limited to the per-user total and to the size of
+// the machine. These limits never lower the granted size, so an environment does not shrink when it is transferred to a user with a lower
+// total.
 func (s *State) size(a Applicant) steading.Resources {
 	if a.Request.Size != nil {
 		return *a.Request.Size
 	}
+	size := *s.Quota.PerEnvironment
 	if total := s.quotaOfPerson(a).Total; total != nil {
-		return s.Quota.PerEnvironment.Min(total.Max(capsOf(a)))
+		size = size.Min(total.Max(capsOf(a)))
 	}
-	return *s.Quota.PerEnvironment
+	return s.withinMachine(a, size)
 }
 
 func sameSize(a, b *steading.Resources) bool {

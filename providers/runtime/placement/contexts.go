@@ -50,7 +50,12 @@ func contextOf(c *v1alpha1.Cluster) admission.Context {
 
 func machineOf(n *enginev1.EngineNode) admission.Context {
 	c := n.Spec.ForProvider.Context
-	return admission.Context{Name: c.Claim.Name, Drain: c.Drain, Max: &c.MaxEnvironments, Problem: problemOf(n)}
+	at := admission.Context{Name: c.Claim.Name, Drain: c.Drain, Max: &c.MaxEnvironments, Problem: problemOf(n)}
+	if seen := n.Status.AtProvider; seen.CPUs > 0 && seen.Memory != nil && seen.Memory.Sign() > 0 {
+		at.Size = &steading.Resources{Memory: *seen.Memory}
+		at.Size.CPU.Set(seen.CPUs)
+	}
+	return at
 }
 
 // problemOf returns the reason why a context is not running, or "".
