@@ -22,6 +22,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/mcp"
 	"github.com/steading-dev/steading/kubectl/plan"
 	"github.com/steading-dev/steading/kubectl/preview"
+	"github.com/steading-dev/steading/kubectl/runners"
 	"github.com/steading-dev/steading/kubectl/sealing"
 	"github.com/steading-dev/steading/kubectl/share"
 	"github.com/steading-dev/steading/kubectl/status"
@@ -68,7 +69,7 @@ func Command(pluginVersion string) *cobra.Command {
 	c := client.New(root.PersistentFlags())
 	add(root, groupSignIn, login.Commands(c)...)
 	add(root, groupInspect, status.Command(c), status.WhyCommand(c), status.PSCommand(c), composeconfig.Command(), uicmd.Command(c))
-	add(root, groupInspect, usagecmd.Command(c), dailyreport.Command(c), version.Command(c))
+	add(root, groupInspect, runners.Command(c), usagecmd.Command(c), dailyreport.Command(c), version.Command(c))
 	add(root, groupUse, append(containercmd.Commands(c, up.Provide, up.Define, up.RunAndFetch), mcp.Command(c))...)
 	add(root, groupManage, up.Command(c), up.BuildCommand(c), up.SyncCommand(c), up.DownCommand(c), up.ManifestCommand(c))
 	add(root, groupManage, preview.Command(c), lifecycle.CreateCommand(c), plan.Command(c))

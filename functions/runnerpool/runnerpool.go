@@ -6,6 +6,7 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"unicode"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -34,7 +35,9 @@ func Compose(in compose.Input) (compose.Output, error) {
 	if xr.Spec.Network != nil {
 		return compose.Output{}, errors.New("spec.network is not enforced by this version: remove the field")
 	}
-	out, observed, err := compose.Only(in, runner, desiredRunner(m, tenant, xr.Spec))
+	desired := desiredRunner(m, tenant, xr.Spec)
+	desired.Spec.ForProvider.Kill = runnersToKill(xr.Annotations[names.AnnotationKillRunners])
+	out, observed, err := compose.Only(in, runner, desired)
 	if err != nil {
 		return compose.Output{}, err
 	}
@@ -59,6 +62,13 @@ func desiredRunner(m compose.Machinery, tenant string, spec steading.RunnerPoolS
 			Settings: spec,
 		}},
 	}
+}
+
+// runnersToKill returns the names in a pool's annotation, sorted and without duplicates.
+func runnersToKill(annotation string) []string {
+	all := strings.FieldsFunc(annotation, func(r rune) bool { return r == ',' || unicode.IsSpace(r) })
+	slices.Sort(all)
+	return slices.Compact(all)
 }
 
 // conditions returns the Runner's conditions QueueWatched and RunnersMade. If the pool was resumed but the Runner still reports the reason

@@ -94,7 +94,7 @@ func (p *reconciliation) drain(ctx context.Context) error {
 	return errors.Join(errs...)
 }
 
-// prune deletes excess history and orphaned runners.
+// prune deletes excess history, orphaned runners, and the runners to kill.
 func (p *reconciliation) prune(ctx context.Context) error {
 	var errs []error
 	for _, i := range p.named(p.decision.Delete) {

@@ -40,6 +40,8 @@ type State struct {
 	Withheld map[jobKey]hold
 	// Instances are the pool's RunnerInstances.
 	Instances []forgejov1.RunnerInstance
+	// Kill names the runners that the pool's owners want to be killed.
+	Kill []string
 	// Plan is the part of the last decision's plan that has not been carried out yet.
 	Plan Plan
 }
@@ -57,7 +59,7 @@ type Decision struct {
 	Spawn []Want
 	// Drain names the instances to drain.
 	Drain []string
-	// Delete names the instances that are excess history or orphaned.
+	// Delete names the instances that are excess history, orphaned, or to be killed.
 	Delete []string
 	// Plan is the part of the plan that remains after Spawn.
 	Plan Plan
@@ -74,7 +76,7 @@ type Decision struct {
 // Decide computes the actions for a pool.
 func Decide(s State) Decision {
 	snap := snapshotOf(s)
-	d := Decision{Plan: s.Plan, Drain: drained(s), Delete: append(excessHistory(s), orphaned(s)...)}
+	d := Decision{Plan: s.Plan, Drain: drained(s), Delete: slices.Concat(excessHistory(s), orphaned(s), killed(s))}
 	d.count(s, snap)
 	d.Waiting = max(0, len(s.Jobs)-takenSince(s, snap))
 	if s.Listing == nil {

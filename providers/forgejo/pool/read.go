@@ -91,6 +91,7 @@ func (p *reconciliation) readState(ctx context.Context) error {
 	listing, id := p.listing()
 	p.state = State{
 		Now: p.now, Settings: settings, Generation: p.pool.Generation, Listing: listing, Session: id.Session, Instances: p.instances, Plan: p.memory.plan,
+		Kill: p.pool.Spec.ForProvider.Kill,
 	}
 	p.namespace = p.readNamespace(ctx)
 	config, err := p.readConfig(ctx)

@@ -103,6 +103,7 @@ func (p *reconciliation) observe(s *forgejov1.RunnerStatus) {
 	if p.backoff.Next.After(p.now) {
 		o.NextTryTime = &metav1.Time{Time: p.backoff.Next}
 	}
+	o.Runners = listRunners(p.state)
 	o.Recent = slices.Clone(p.memory.recent)
 	s.Namespaces = p.namespaces()
 	if p.state.Listing != nil {

@@ -1,0 +1,44 @@
+package pool
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	forgejov1 "github.com/steading-dev/steading/apis/forgejo/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/forgejo/api"
+)
+
+func TestUnfinishedRunnersAreListedOldestFirst(t *testing.T) {
+	connected := func(i *forgejov1.RunnerInstance) { i.Status.AtProvider.OnlineTime = &i.CreationTimestamp }
+	older := func(i *forgejov1.RunnerInstance) { i.CreationTimestamp = metav1.NewTime(epoch.Add(-time.Hour)) }
+	targeted := func(i *forgejov1.RunnerInstance) { i.Spec.ForProvider.Config.Assignment = steading.AssignTargeted }
+	lint := madeFor(job(1, func(j *api.Job) { j.Name = "lint" }))
+	s := State{Now: epoch, Settings: settings(), Listing: listing(map[int64]api.RunnerStatus{1: api.RunnerIdle, 2: api.RunnerActive})}
+	s.Listing.Jobs = []api.Job{job(1), {ID: 2, Name: "build", Status: api.JobRunning, RunnerID: 2}}
+	s.Instances = []forgejov1.RunnerInstance{
+		instance("a", lint), instance("b", lint, targeted), instance("c", registered(1), connected), instance("d", deleted),
+		instance("e", ended(forgejov1.RunnerConsumed, 0)), instance("f", registered(2), connected, older),
+	}
+	var got []string
+	for _, r := range listRunners(s) {
+		got = append(got, fmt.Sprintf("%s %s %s", r.Name, r.State, r.Job))
+	}
+	if want := []string{"f Active build", "a Starting ", "b Starting lint", "c Idle ", "d Terminating "}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestOnlyThePoolsOwnUnfinishedRunnersAreKilled(t *testing.T) {
+	s := State{Now: epoch, Settings: settings(), Kill: []string{"stuck", "finished", "terminating", "of-another-pool"}}
+	s.Instances = []forgejov1.RunnerInstance{
+		instance("stuck", registered(1)), instance("other"), instance("finished", ended(forgejov1.RunnerConsumed, 0)), instance("terminating", deleted),
+	}
+	if got := Decide(s).Delete; !slices.Equal(got, []string{"stuck"}) {
+		t.Errorf("got %q", got)
+	}
+}
