@@ -260,3 +260,8 @@ func FuzzAFileIsTranslatedOrRefused(f *testing.F) {
 		}
 	})
 }
+
+func TestAMachineNeedsACopyInsteadOfAClone(t *testing.T) {
+	_, stack := translate(t, repository(t, "https://git.example.com/acme/shop.git", fileName, `{"image": "a"}`), func(p *Plan) { p.OnMachine = true })
+	wantIn(t, fmt.Sprint(stack.Report.With(compose.Refused)), "pass --copy")
+}

@@ -37,7 +37,7 @@ type Plan struct {
 	// Folder is the path of the workspace directory in the container.
 	Folder string
 	// Inspect and OnMachine may be set before calling [Plan.Apply]. Inspect fetches the image's configuration, whose label names the users.
-	// OnMachine is true if the environment runs on a machine, where only the image's user is available.
+	// OnMachine is true if the environment runs on a machine, where only the image's user is available, and nothing is cloned.
 	Inspect   compose.Inspect
 	OnMachine bool
 

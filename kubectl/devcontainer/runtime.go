@@ -62,10 +62,20 @@ func (t *translation) source() {
 	if t.root != t.wanted {
 		t.addFinding(compose.Changed, key, "the repository is at %s, not at %s", t.root, t.wanted)
 	}
-	if t.copies() {
-		t.addFinding(compose.Changed, key, "the dev container gets a copy of this directory, without .git, .env and git-ignored files. The next \"up\" applies your local edits, except to files that were also edited in the environment")
-		return
+	const copied = "the dev container gets a copy of this directory, without .git, .env and git-ignored files. "
+	switch {
+	case t.copies() && t.OnMachine:
+		t.addFinding(compose.Changed, key, copied+`On a machine, the copy is never updated, so a later "up" does not deliver your edits`)
+	case t.copies():
+		t.addFinding(compose.Changed, key, copied+`The next "up" applies your local edits, except to files that were also edited in the environment`)
+	case t.OnMachine:
+		t.addFinding(compose.Refused, key, "an environment on a machine cannot clone the repository: pass --copy to send this directory once, or choose a cluster with --on")
+	default:
+		t.clone(key)
 	}
+}
+
+func (t *translation) clone(key string) {
 	repository := &steading.Repository{URL: t.origin.url, Ref: t.origin.ref}
 	t.stack.Spec.Repository = repository
 	if t.options.Secret != "" {

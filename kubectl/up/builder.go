@@ -46,7 +46,7 @@ func (ib *imageBuilder) cluster(ctx context.Context, e *steading.Environment) (*
 	if n := e.Spec.Network; n != nil && n.Isolated {
 		c.Network = n
 	}
-	if e.Spec.ContextRef != nil && !onMachine(ctx, ib.Caller, e, ib.Settings.Context) {
+	if e.Spec.ContextRef != nil && machineOf(ctx, ib.Caller, e, ib.Settings.Context) == nil {
 		c.Context = e.Spec.ContextRef
 	}
 	c.Scope = build.ScopeFor(ib.Build.Scope, c.Context, c.Network)

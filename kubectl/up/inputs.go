@@ -34,18 +34,22 @@ func (r *inputReader) readFor(ctx context.Context, p *project.Project, stored *s
 	if err := enableProfiles(ctx, r.Files, r.Services, p, stored); err != nil {
 		return nil, err
 	}
+	machine := machineOf(ctx, r.Caller, stored, r.Settings.Context)
+	if err := r.checkMachine(machine, p); err != nil {
+		return nil, err
+	}
 	bystanders, err := r.findUnchangedServices(ctx, p, stored)
 	if err != nil {
 		return nil, err
 	}
-	largest := r.readLargestSize(ctx, stored)
+	largest := withinMachine(r.readLargestSize(ctx, stored), machine)
 	if err := r.copyData(ctx, stored); err != nil {
 		return nil, err
 	}
 	inspect := r.inspector(ctx)
 	if p.DevContainer != nil {
 		p.DevContainer.Inspect = inspect
-		p.DevContainer.OnMachine = onMachine(ctx, r.Caller, stored, r.Settings.Context)
+		p.DevContainer.OnMachine = machine != nil
 	}
 	r.bind(ctx, p, stored)
 	return &planner{

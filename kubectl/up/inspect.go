@@ -3,9 +3,7 @@ package up
 import (
 	"context"
 
-	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/build"
-	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -32,15 +30,4 @@ func (r *inputReader) inspector(ctx context.Context) compose.Inspect {
 		}
 		return a.Image, a.err == nil
 	}
-}
-
-// onMachine reports whether the environment's Context is a machine. It returns false if the Context cannot be read, in which case admission
-// reports the settings that a machine does not support.
-func onMachine(ctx context.Context, caller *client.Client, e *steading.Environment, contextFlag string) bool {
-	name := contextOf(e, contextFlag)
-	if name == "" || name == steading.PlatformContext {
-		return false
-	}
-	on, err := client.Get[steading.Context](ctx, caller, client.Ref{Resource: client.Contexts, Namespace: e.Namespace, Name: name})
-	return err == nil && on.Spec.Machine != nil
 }

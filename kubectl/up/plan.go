@@ -39,6 +39,7 @@ func (pl *planner) plan(t translation, e *steading.Environment, earlierExits []c
 	pl.requestRestarts(p)
 	pl.postponeCorrections(p)
 	pl.recordSources(p)
+	pl.noteUndeliveredEdits(p)
 	p.switches = pl.switches(t.selection, e)
 	if !pl.mode.inWatch() {
 		p.stopRolledBack()
