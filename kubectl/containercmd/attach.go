@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"io"
+	"net/url"
 	"runtime"
 	"slices"
 
@@ -43,6 +43,7 @@ func attachCommand(c *client.Client) *cobra.Command {
 		Long: `Attach to the input and output of a service's main process, as docker compose attach does.
 
 The service accepts input if it has stdin_open or tty in its compose file, or the field "terminal" in the claim.
+On a machine, an environment accepts input if it sets spec.runtime.image.
 Press Ctrl-P and then Ctrl-Q to detach and leave the process running. Ctrl-C is sent to the process.`,
 		Example: `  # Attach to a debugger that is waiting in the service web
   kubectl steading attach web`,
@@ -65,11 +66,7 @@ Press Ctrl-P and then Ctrl-Q to detach and leave the process running. Ctrl-C is 
 			if err != nil {
 				return err
 			}
-			n, ok := p.(*namespace)
-			if !ok {
-				return fmt.Errorf("environment %s is on a machine, where attach is not supported: use the logs and exec commands", s.Environment.Name)
-			}
-			return containerexec.WhileAllowed(cmd.Context(), &n.Target, func(ctx context.Context) error { return a.run(ctx, n, keys) })
+			return p.attach(cmd.Context(), a, keys)
 		},
 	}
 	ch.addContainerFlags(cmd)
@@ -79,58 +76,85 @@ Press Ctrl-P and then Ctrl-Q to detach and leave the process running. Ctrl-C is 
 	return cmd
 }
 
-func (a attachment) run(ctx context.Context, n *namespace, keys []byte) error {
+// A mainProcess is the main process of a running container.
+type mainProcess struct {
+	name       string
+	stdin, tty bool
+	// enableInput tells the user how to get a process that accepts input.
+	enableInput string
+	connect     func(context.Context, url.Values, remotecommand.StreamOptions) error
+}
+
+func (n *namespace) attach(ctx context.Context, a attachment, keys []byte) error {
+	return containerexec.WhileAllowed(ctx, &n.Target, func(ctx context.Context) error {
+		process, err := n.mainProcess(ctx)
+		if err != nil {
+			return err
+		}
+		return a.run(ctx, process, keys)
+	})
+}
+
+func (n *namespace) mainProcess(ctx context.Context) (mainProcess, error) {
 	p, err := n.chosenPod(ctx)
 	if err != nil {
-		return err
+		return mainProcess{}, err
 	}
 	all, name := slices.Concat(p.Spec.InitContainers, p.Spec.Containers), n.containerOf(p)
 	i := slices.IndexFunc(all, func(c corev1.Container) bool { return c.Name == name })
 	shown := cmp.Or(n.Container, n.Service, name)
 	if i < 0 || !p.runs(name) {
-		return n.Missing("running container " + shown)
+		return mainProcess{}, n.Missing("running container " + shown)
 	}
+	return mainProcess{
+		name: shown, stdin: all[i].Stdin, tty: all[i].TTY, enableInput: `set "stdin_open: true" and "tty: true" for the service, and run "up"`,
+		connect: func(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error {
+			query.Set("container", name)
+			return p.remote().Stream(ctx, "attach", query, s)
+		},
+	}, nil
+}
+
+func (a attachment) run(ctx context.Context, p mainProcess, keys []byte) error {
 	attached, detach := context.WithCancelCause(ctx)
 	defer detach(nil)
 	s := remotecommand.StreamOptions{Stdout: a.Out, Stderr: a.Err}
 	switch {
 	case a.noStdin:
-	case !all[i].Stdin:
-		n.Sayf("%s does not accept input, so only its output is shown. To enable input, set \"stdin_open: true\" and \"tty: true\" for the service, and run \"up\".", shown)
+	case !p.stdin:
+		terminal.Sayf(a.Err, "%s does not accept input, so only its output is shown. To enable input, %s.", p.name, p.enableInput)
 	default:
-		n.Sayf("Attached to %s. If you see no prompt, press Enter. To detach, press %s.", shown, a.detachKeys)
+		terminal.Sayf(a.Err, "Attached to %s. If you see no prompt, press Enter. To detach, press %s.", p.name, a.detachKeys)
 		in := a.In
-		if all[i].TTY && terminal.Is(in) {
+		if p.tty && terminal.Is(in) {
 			in = terminal.Keyboard(in, runtime.GOOS)
 		}
 		s.Stdin = untilDetachReader{from: term.NewEscapeProxy(in, keys), done: attached.Done(), detach: detach}
 	}
-	err = a.stream(attached, p, all[i], s)
+	err := a.stream(attached, p, s)
 	switch {
 	case errors.Is(context.Cause(attached), errDetached):
 		return nil
 	case err == nil:
-		n.Sayf("The command of %s has exited, or the connection was closed.", shown)
+		terminal.Sayf(a.Err, "The command of %s has exited, or the connection was closed.", p.name)
 	}
 	return unlessDone(ctx, err)
 }
 
-// stream attaches to the container. It puts the caller's terminal into raw mode for the duration, if the container has a TTY and receives
+// stream attaches to the process. It puts the caller's terminal into raw mode for the duration, if the process has a TTY and receives
 // input.
-func (a attachment) stream(ctx context.Context, p pod, c corev1.Container, s remotecommand.StreamOptions) error {
-	if c.TTY {
+func (a attachment) stream(ctx context.Context, p mainProcess, s remotecommand.StreamOptions) error {
+	if p.tty {
 		s.Tty, s.Stderr = true, nil
 	}
-	if c.TTY && s.Stdin != nil && terminal.Is(a.In) {
+	if p.tty && s.Stdin != nil && terminal.Is(a.In) {
 		restore, err := makeRaw(ctx, a.Streams, &s)
 		if err != nil {
 			return err
 		}
 		defer restore()
 	}
-	query := queryOf(s)
-	query.Set("container", c.Name)
-	return p.remote().Stream(ctx, "attach", query, s)
+	return p.connect(ctx, queryOf(s), s)
 }
 
 // untilDetachReader is a reader that does not return EOF until the caller detaches, because a container runtime closes the output when the input is

@@ -34,6 +34,8 @@ func Commands(c *client.Client, provide Provide, define Define, around Around) [
 // pod's subresource, such as exec.
 type place interface {
 	exec(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error
+	// attach connects to the container's main process, until that process exits or the user presses the keys.
+	attach(ctx context.Context, a attachment, keys []byte) error
 	// port returns a carrier to a service's port, or to a port of the selected container if service is empty.
 	port(ctx context.Context, service, port string) (localport.Carrier, error)
 	sshEndpoint(ctx context.Context) (containerexec.Endpoint, error)
@@ -131,10 +133,8 @@ func (v *visit) place(ctx context.Context) (place, error) {
 		return nil, err
 	case relay == nil:
 		return &namespace{v}, nil
-	case v.needsAgent:
-		return nil, errNoSettings
 	default:
-		return machine{relay, v}, nil
+		return machine{Relay: relay, visit: v}, nil
 	}
 }
 

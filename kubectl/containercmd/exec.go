@@ -93,7 +93,10 @@ func execCommand(c *client.Client, around Around) *cobra.Command {
 			if isShell {
 				command, stdin, tty = shell, true, true
 			}
-			if hasSettings {
+			if m, onMachine := p.(machine); onMachine { // The machine's engine applies the settings, so no agent is needed.
+				m.settings = settings
+				p = m
+			} else if hasSettings {
 				command = withSettings(settings, command)
 			}
 			err = around.call(cmd, c, files, s, func(streams terminal.Streams) error { return execute(ctx, streams, p, command, stdin, tty && !noTTY) })

@@ -70,10 +70,11 @@ func (r Request) plaintext(in io.Reader) (seal.Plaintext, error) {
 // target returns the plaintext to encrypt, with only the fields that bind it to the Context. The caller adds the secret.
 func (r Request) target() (seal.Plaintext, error) {
 	machine := seal.Plaintext{Binding: seal.ForMachine(r.Tenant, r.Context, r.Server, r.HostKey)}
-	ssh, docker := strings.HasPrefix(r.Server, "process://"), strings.HasPrefix(r.Server, "tcp://")
+	ssh := strings.HasPrefix(r.Server, "process://") || strings.HasPrefix(r.Server, "ssh://")
+	docker := strings.HasPrefix(r.Server, "tcp://")
 	switch {
 	case ssh != (len(r.HostKey) > 0):
-		return seal.Plaintext{}, errors.New("a process:// endpoint needs --host-key, and other endpoints do not accept that flag")
+		return seal.Plaintext{}, errors.New("an ssh:// or process:// endpoint needs --host-key, and other endpoints do not accept that flag")
 	case ssh:
 		return machine, nil
 	case r.CA == "":
