@@ -59,6 +59,8 @@ var Long = harness.Stories{
 	testAContainerGetsItsNetworkBack,
 	testATenantsWorkloadRunsOnce,
 	testEveryVolumeOfAnImageIsKept,
+	testAWorkloadSetsItsDNSAndLogDriver,
+	testAnExitedWorkloadStaysStopped,
 }
 
 // LongExclusive lists the additional crash tests, and the test that opens the firewall.

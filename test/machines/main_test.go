@@ -5,6 +5,7 @@ package machines
 import (
 	"context"
 	"errors"
+	"flag"
 	"fmt"
 	"os"
 	"testing"
@@ -23,6 +24,10 @@ var (
 	host  *hosts.Docker
 	// daemon is a direct client of the host's docker daemon, like that of a local user.
 	daemon *moby.Client
+	// overSSH is the second way to reach the same daemon.
+	overSSH hosts.DockerSSH
+
+	docker26 = flag.Bool("docker26", false, "run docker 26 of Debian 13 instead of this machine's docker")
 )
 
 func TestMain(m *testing.M) {
@@ -35,10 +40,20 @@ func TestMain(m *testing.M) {
 }
 
 func run(ctx context.Context, m *testing.M) (_ int, err error) {
-	if host, err = hosts.StartDocker(ctx, func(line string) { fmt.Println(line) }); err != nil {
+	flag.Parse()
+	start, progress := hosts.StartDocker, func(line string) { fmt.Println(line) }
+	if *docker26 {
+		start = hosts.StartDocker26
+	}
+	host, err = start(ctx, progress)
+	if err != nil {
 		return 0, err
 	}
 	defer func() { err = errors.Join(err, host.Stop()) }()
+	overSSH, err = host.StartSSH(ctx, progress)
+	if err != nil {
+		return 0, err
+	}
 	if daemon, err = moby.New(moby.WithHost(host.Socket)); err != nil {
 		return 0, err
 	}

@@ -68,7 +68,9 @@ func newPool(t *testing.T) *pool {
 			},
 		},
 	}
-	suite.NewTenant(t, poolTenant, steading.TenantSpec{})
+	suite.NewTenant(t, poolTenant, steading.TenantSpec{
+		Owners: []steading.Subject{{Kind: "User", Name: "otto"}}, Members: []steading.Subject{{Kind: "User", Name: "mark"}},
+	})
 	// Create the node's Secret without a cleanup, because the deletions after the test need it.
 	must(t, suite.Admin.Create(t.Context(), (&corev1.Secret{ObjectMeta: name, Data: host.Credentials}).DeepCopy()))
 	suite.Create(t, p.node, p.group,

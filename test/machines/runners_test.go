@@ -102,6 +102,7 @@ func runnerIsRefusedItsHost(t *testing.T, runner *enginev1.Workload) {
 	for want, edit := range map[string]func(*enginev1.WorkloadParameters){
 		"privileged mode":      func(p *enginev1.WorkloadParameters) { p.Host = &enginev1.HostAccess{Privileged: true} },
 		"host networks":        func(p *enginev1.WorkloadParameters) { p.Host = &enginev1.HostAccess{Network: true} },
+		"its log driver":       func(p *enginev1.WorkloadParameters) { p.Log = &enginev1.LogConfig{Driver: "none"} },
 		"must specify a group": func(p *enginev1.WorkloadParameters) { p.Group, p.Node = "", "builders" },
 	} {
 		w := &enginev1.Workload{ObjectMeta: metav1.ObjectMeta{Namespace: poolNamespace, Name: "more"}, Spec: runner.Spec}
@@ -116,11 +117,27 @@ func runnerIsRefusedItsHost(t *testing.T, runner *enginev1.Workload) {
 func (p *pool) stopsASpare(t *testing.T) {
 	t.Helper()
 	harness.Change(t, suite, p.claim, func(c *steading.RunnerPool) { c.Spec.MinRunners = 1 })
-	p.wait(t, "has a spare online", func(steading.RunnerPoolStatus) bool {
-		return slices.ContainsFunc(p.forgejo.Registrations(), func(r forgejo.Registration) bool { return r.Deleted.IsZero() && len(r.Labels) > 0 })
-	})
+	p.ownerKillsTheSpare(t)
 	harness.Change(t, suite, p.claim, func(c *steading.RunnerPool) { c.Spec.Suspend = true })
 	runnerIsConfined(t, p.ended(t, forgejov1.Drained))
+}
+
+// ownerKillsTheSpare lists and kills the pool's only runner, and waits for its replacement.
+func (p *pool) ownerKillsTheSpare(t *testing.T) {
+	t.Helper()
+	awaitSpare := func(other string) string {
+		p.wait(t, "has a spare online", func(s steading.RunnerPoolStatus) bool {
+			return len(s.Runners) == 1 && s.Runners[0].State == steading.LiveRunnerIdle && s.Runners[0].Name != other
+		})
+		return p.claim.Status.Runners[0].Name
+	}
+	spare, owner := awaitSpare(""), suite.PluginUser(t, "otto")
+	owner.Want(t, "runners heavy", 0, spare+" Idle")
+	owner.Want(t, "runners heavy --kill absent", 1, "has no unfinished runner absent")
+	suite.PluginUser(t, "mark").Want(t, "runners heavy --kill "+spare, 1, "ask one of the tenant's owners")
+	owner.Want(t, "runners heavy --kill "+spare, 0, "runner "+spare+" killed")
+	suite.WantGone(t, &enginev1.Workload{ObjectMeta: metav1.ObjectMeta{Namespace: poolNamespace, Name: spare}})
+	awaitSpare(spare)
 }
 
 func (p *pool) leavesNothing(t *testing.T) {

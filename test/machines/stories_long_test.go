@@ -13,7 +13,9 @@ import (
 func TestLongStories(t *testing.T) {
 	allowImages(t)
 	harness.InTurn(t, engine.LongExclusive, harness.Stories{testProvidersRestartDuringAnOutage, testPruned})
-	harness.Together(t, harness.Stories{testMistakes, testCommands, testHours, testOrphans, testResize}, engine.Long)
+	harness.Together(t, harness.Stories{
+		testMistakes, testCommands, testHours, testOrphans, testResize, testNewAddress, testTagsAndOldImages, testLargerThanTheMachine, testOutOfMemory,
+	}, engine.Long)
 }
 
 func testProvidersRestartDuringAnOutage(t *testing.T) {

@@ -56,6 +56,13 @@ func newWorld(t *testing.T, tenant string, spec steading.TenantSpec) world {
 	return w
 }
 
+// useSSH changes the Context and its Secret to reach the daemon over SSH. It does not write them.
+func (w world) useSSH(hostKeys ...string) {
+	w.secret.Data = map[string][]byte{corev1.SSHAuthPrivateKey: overSSH.PrivateKey}
+	w.forge.Spec.Machine.Endpoint = overSSH.Endpoint
+	w.forge.Spec.Machine.HostKeys = hostKeys
+}
+
 func (w world) named(name string) metav1.ObjectMeta {
 	return metav1.ObjectMeta{Namespace: names.TenantNamespace(w.tenant.Name), Name: name}
 }
