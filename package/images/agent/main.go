@@ -28,6 +28,7 @@
 //	agent unset COMMAND          execs the command without the variables in the service's unsetEnv
 //	agent ulimit COMMAND         execs the command with the container's ulimits
 //	agent rest                   idles until it is stopped
+//	agent network-check ADDRESS  waits for the egress proxy, and fails unless the pod's network policy is enforced
 //	agent sync [SESSION]         receives a project's files on standard input, for kubectl steading up and sync
 //	agent builder BYTES HOST...  runs BuildKit in a builder, and limits its cache to the volume's size
 //	agent build STEP IMAGE       receives contexts, builds, or exports the image, on standard input and output
@@ -60,6 +61,7 @@ import (
 	"github.com/steading-dev/steading/agent/filesync"
 	"github.com/steading-dev/steading/agent/freeze"
 	"github.com/steading-dev/steading/agent/message"
+	"github.com/steading-dev/steading/agent/networkcheck"
 	"github.com/steading-dev/steading/agent/probe"
 	"github.com/steading-dev/steading/agent/process"
 	"github.com/steading-dev/steading/agent/service"
@@ -91,7 +93,7 @@ func main() {
 // isContainersCommand reports whether the agent is its container's main process, so that the container exits with it. Checking for PID 1 is
 // not enough: in a pod with a shared PID namespace, an init container's command has another PID.
 func isContainersCommand(args []string) bool {
-	return os.Getpid() == 1 || len(args) > 0 && slices.Contains([]string{"install", "clone", "prepare", service.PrepareCommand, service.StartCommand}, args[0])
+	return os.Getpid() == 1 || len(args) > 0 && slices.Contains([]string{"install", "clone", "prepare", service.PrepareCommand, service.StartCommand, networkcheck.Command}, args[0])
 }
 
 // usersCommands are the subcommands that switch to the container's user if the container starts as root to look that user up. hang-up is
@@ -166,6 +168,8 @@ func run(ctx context.Context, args []string) error {
 		return runBuilder(ctx, args[1], args[2:])
 	case len(args) == 3 && args[0] == builder.Command:
 		return builder.DefaultPod().Serve(ctx, builder.Step(args[1]), args[2], os.Stdin, os.Stdout)
+	case len(args) == 2 && args[0] == networkcheck.Command:
+		return networkcheck.Run(ctx, args[1])
 	case len(args) == 1 && args[0] == service.RestCommand:
 		return idle(ctx)
 	case len(args) == 1 && args[0] == agent.SessionsSupported:

@@ -1,4 +1,4 @@
-// Command gate runs the auth proxy in front of exposed services, or the login service that signs users in to them.
+// Command gate runs the auth proxy in front of exposed services, the login service that signs users in to them, or an egress proxy.
 package main
 
 import (
@@ -26,6 +26,8 @@ import (
 	"k8s.io/klog/v2"
 
 	"github.com/steading-dev/steading/gate"
+	"github.com/steading-dev/steading/gate/egress"
+	"github.com/steading-dev/steading/gate/egressproto"
 	"github.com/steading-dev/steading/gate/login"
 	"github.com/steading-dev/steading/gate/proxy"
 	"github.com/steading-dev/steading/gate/route"
@@ -43,8 +45,9 @@ type command struct {
 	// Drain defaults to less than a pod's default termination grace period.
 	Drain time.Duration `default:"25s" help:"How long in-flight requests may run after a termination signal."`
 
-	Proxy proxyCommand `cmd:"" help:"Serve the routes of this cluster."`
-	Login loginCommand `cmd:"" help:"Run the login service, which signs users in through an OIDC provider or by invitation."`
+	Proxy  proxyCommand `cmd:"" help:"Serve the routes of this cluster."`
+	Login  loginCommand `cmd:"" help:"Run the login service, which signs users in through an OIDC provider or by invitation."`
+	Egress struct{}     `cmd:"" help:"Run the egress proxy of one environment or runner pool."`
 }
 
 type proxyCommand struct {
@@ -91,6 +94,13 @@ func main() {
 }
 
 func (c *command) run(ctx context.Context, name string) error {
+	if name == "egress" {
+		network, err := egress.PodNetwork(ctx)
+		if err != nil {
+			return err
+		}
+		return egress.Run(ctx, network, egressproto.ConfigFile, os.Stdout)
+	}
 	config, err := c.config()
 	if err != nil {
 		return err
