@@ -89,8 +89,8 @@ EgressProxyDown:
   do: Have the operator check the Deployment that the message names.
 DestinationDenied:
   conditions: [EgressReady, RunnersMade]
-  means: An entry of `spec.network` exceeds the Tenant's limit, or is a wildcard for a public suffix. The entry has no effect.
-  do: Remove the entry, or have the operator add it to `spec.network.limit` of the Tenant.
+  means: An entry of `spec.network` exceeds the Tenant's limit, or is a wildcard for a public suffix, and has no effect. Or the allowlist does not have the host of `spec.repository`.
+  do: Add the repository's host, remove the entry, or have the operator add it to `spec.network.limit` of the Tenant.
 HostSecretUnusable:
   conditions: [EgressReady]
   means: The Secret with a host's credential is missing or invalid. Requests to the host are sent without the credential.

@@ -26,6 +26,8 @@ var references = map[string]string{
 	"services/envFrom":      "services: [{name: a, image: a}, {name: b, image: b, envFrom: [{kind: Secret, name: %s}]}]",
 	"services/env/from":     "services: [{name: a, image: a, env: [{name: B, from: {kind: Secret, name: %s, key: k}}]}]",
 	"services/files/from":   "services: [{name: a, image: a, files: [{path: /a, from: {kind: Secret, name: %s, key: k}}]}]",
+
+	"network/egress/hosts/credential/secretKeyRef": "network: {isolated: true, egress: {hosts: [{name: api.models.test, credential: {secretKeyRef: {name: %s, key: k}}}]}}",
 }
 
 // The test compares against the list of reference fields in kustomize/names.yaml. Another test checks that this list is complete.

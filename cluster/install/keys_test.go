@@ -83,7 +83,7 @@ func keyGroups() map[string]keyGroup {
 				variables volume release.steading.dev/class release.steading.dev/closed release.steading.dev/failed-request
 				release.steading.dev/hooks release.steading.dev/image-choice release.steading.dev/image-reason release.steading.dev/left-out
 				release.steading.dev/partly-checked release.steading.dev/power release.steading.dev/request release.steading.dev/settings
-				release.steading.dev/workloads`,
+				release.steading.dev/workloads release.steading.dev/egress`,
 			on: []string{"Secret.v1 acme-dev/another"}, may: []user{deployer}, mayNot: []user{owner, person},
 		},
 		// This key can only cause an Account to reject more credentials.

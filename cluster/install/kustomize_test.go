@@ -17,12 +17,14 @@ import (
 // count.
 func referring(t reflect.Type, kind string, count *int) any {
 	switch t {
-	case reflect.TypeFor[steading.LocalSecretReference](), reflect.TypeFor[steading.TokenSecretReference]():
+	case reflect.TypeFor[steading.LocalSecretReference](), reflect.TypeFor[steading.TokenSecretReference](), reflect.TypeFor[steading.SecretKeyReference]():
 		*count++
 		return map[string]any{"name": "generated-secret"}
 	case reflect.TypeFor[steading.ValuesFrom](), reflect.TypeFor[steading.VariablesFrom](), reflect.TypeFor[steading.KeyReference]():
 		*count++
 		return map[string]any{"kind": kind, "name": "generated-" + strings.ToLower(kind)}
+	case reflect.TypeFor[steading.NetworkLimit](): // Validation rejects credentials in a limit.
+		return nil
 	case reflect.TypeFor[steading.RunnerEngine](): // Its pull Secret is in the job namespace, which kustomize does not manage.
 		return nil
 	}
@@ -36,7 +38,9 @@ func referring(t reflect.Type, kind string, count *int) any {
 	case reflect.Struct:
 		fields := map[string]any{}
 		for _, f := range reflect.VisibleFields(t) {
-			if name, _, _ := strings.Cut(f.Tag.Get("json"), ","); name != "" {
+			name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
+			rejected := t == reflect.TypeFor[steading.RunnerPoolSpec]() && name == "network" // Validation rejects a pool's credentials.
+			if name != "" && !rejected {
 				if value := referring(f.Type, kind, count); value != nil {
 					fields[name] = value
 				}

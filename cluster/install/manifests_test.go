@@ -100,7 +100,7 @@ func TestObjectsAreUnique(t *testing.T) {
 			if got := o.GetLabels()["app.kubernetes.io/part-of"]; got != "steading" {
 				t.Errorf("%s: %s: label app.kubernetes.io/part-of: got %q, want steading", f, id, got)
 			}
-			if ns := o.GetNamespace(); !slices.Contains([]string{"", names.SystemNamespace, names.EdgeNamespace, names.GateNamespace}, ns) {
+			if ns := o.GetNamespace(); !slices.Contains([]string{"", names.SystemNamespace, names.EdgeNamespace, names.GateNamespace, names.EgressNamespace}, ns) {
 				t.Errorf("%s: %s is in namespace %s, want one of the chart's or none", f, id, ns)
 			}
 		}

@@ -12,6 +12,8 @@ nameReference:
   - {group: steading.dev, kind: Environment, path: spec/runtime/files/from/name}
   - {group: steading.dev, kind: Environment, path: spec/from/keySecretRef/name}
   - {group: steading.dev, kind: Environment, path: spec/repository/secretRef/name}
+  - {group: steading.dev, kind: Environment, path: spec/network/egress/hosts/credential/secretKeyRef/name}
+  - {group: steading.dev, kind: Tenant, path: spec/network/default/egress/hosts/credential/secretKeyRef/name}
   - {group: steading.dev, kind: Context, path: spec/credentials/secretRef/name}
   - {group: steading.dev, kind: RunnerPool, path: spec/forgejo/tokenSecretRef/name}
   - {group: steading.dev, kind: RunnerPool, path: spec/gitea/tokenSecretRef/name}

@@ -2,7 +2,6 @@ package environment
 
 import (
 	"cmp"
-	"errors"
 	"slices"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
@@ -11,6 +10,7 @@ import (
 	"github.com/steading-dev/steading/functions/compose"
 	"github.com/steading-dev/steading/functions/environment/boundary"
 	"github.com/steading-dev/steading/functions/environment/edge"
+	"github.com/steading-dev/steading/functions/environment/egress"
 	"github.com/steading-dev/steading/functions/environment/finalexport"
 	"github.com/steading-dev/steading/functions/environment/machine"
 	"github.com/steading-dev/steading/functions/environment/observed"
@@ -30,16 +30,13 @@ func Compose(in compose.Input) (compose.Output, error) {
 	if err != nil {
 		return compose.Output{}, err
 	}
-	if e.Spec.Network.GetEgress() != nil {
-		return compose.Output{}, errors.New("spec.network.egress is not enforced by this version: remove the field")
-	}
 	updates, err := update.Apply(e)
 	if err != nil {
 		return compose.Output{}, err
 	}
-	c := &composition{env: e, workspace: workspace.Of(e, updates.Unpinned), power: power.Wanted(e)}
+	c := &composition{env: e, workspace: workspace.Of(e, updates.Unpinned), power: power.Wanted(e), egress: egress.Of(e)}
 	c.exposure = edge.ExposureOf(e, c.workspace)
-	if origin.AwaitsData(e) || updates.IsRollingBack() {
+	if origin.AwaitsData(e) || updates.IsRollingBack() || c.egress.Stops() {
 		c.power = steading.PowerStopped
 	}
 	if err := c.compose(); err != nil {
@@ -67,6 +64,7 @@ type composition struct {
 	env       *observed.Environment
 	workspace workspace.Workspace
 	exposure  edge.Exposure
+	egress    *egress.Restriction
 	power     steading.Power
 	export    finalexport.Export
 
@@ -137,7 +135,7 @@ func (c *composition) expired() {
 
 func (c *composition) onCluster() error {
 	e, releases := c.env, c.releases()
-	if err := boundary.Emit(e, c.exposure.BehindLogin(), &c.out); err != nil {
+	if err := boundary.Emit(e, c.boundary(), &c.out); err != nil {
 		return err
 	}
 	if err := releases.Emit(&c.out); err != nil {
@@ -146,7 +144,8 @@ func (c *composition) onCluster() error {
 	if err := edge.Emit(e, c.exposure, &c.out); err != nil {
 		return err
 	}
-	staysReady := schedule.StaysReady(e) && c.out.Children[observed.ChildBoundary].Ready && release.IsHealthy(e)
+	confined := c.out.Children[observed.ChildBoundary].Ready && c.egress.Ready(c.out) || c.egress.FollowsPower(c.out)
+	staysReady := schedule.StaysReady(e) && confined && release.IsHealthy(e)
 	c.out.Ready = !origin.AwaitsData(e) && !releases.Blocked() && (c.complete() || staysReady)
 	c.out.Conditions = withoutRoutineDecision(e, volumeloss.Conditions(e, c.conditionsOnCluster()))
 	c.buildStatus()
@@ -155,8 +154,12 @@ func (c *composition) onCluster() error {
 	return nil
 }
 
+func (c *composition) boundary() boundary.Parts {
+	return boundary.Parts{BehindLogin: c.exposure.BehindLogin(), Network: c.egress.Network(), Proxy: c.egress.Proxy(c.power)}
+}
+
 func (c *composition) releases() release.Releases {
-	return release.Releases{Env: c.env, Workspace: c.workspace, Exposure: c.exposure, Power: c.power}
+	return release.Releases{Env: c.env, Workspace: c.workspace, Exposure: c.exposure, Egress: c.egress, Power: c.power}
 }
 
 // complete reports whether all required children are ready. The Edge is not required: an unexposed environment still runs, and its
@@ -169,7 +172,7 @@ func (c *composition) complete() bool {
 			required = append(required, observed.ChildOf(component.Name))
 		}
 	}
-	return !slices.ContainsFunc(required, func(name string) bool { return !c.out.Children[name].Ready })
+	return c.egress.Ready(c.out) && !slices.ContainsFunc(required, func(name string) bool { return !c.out.Children[name].Ready })
 }
 
 func (c *composition) conditionsOnCluster() []xpv2.Condition {
@@ -178,7 +181,9 @@ func (c *composition) conditionsOnCluster() []xpv2.Condition {
 		return append([]xpv2.Condition{placement.Admitted(e)}, withdrawn(e, steading.ReasonRecord)...)
 	}
 	return slices.Concat(
-		[]xpv2.Condition{placement.Admitted(e), placement.Placed(e), boundary.Condition(e, c.out), c.releases().Deployed(c.out)},
+		[]xpv2.Condition{placement.Admitted(e), placement.Placed(e), boundary.Condition(e, c.out)},
+		c.egress.Conditions(c.out),
+		[]xpv2.Condition{c.releases().Deployed(c.out)},
 		c.releases().ComponentsDeployed(c.out),
 		origin.Conditions(e),
 		release.Paused(e),

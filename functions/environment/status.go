@@ -30,6 +30,7 @@ func (c *composition) buildStatus() {
 	st.Stages = stagesOf(e)
 	placement.SetStatus(e, st)
 	boundary.SetStatus(e, c.out, st)
+	c.egress.SetStatus(st)
 	release.SetStatus(e, c.out, st)
 	edge.SetStatus(e, st)
 	edge.SetPlanStatus(e, c.exposure, st)
@@ -88,7 +89,7 @@ func withdrawn(e *observed.Environment, reason xpv2.ConditionReason) []xpv2.Cond
 	var cs []xpv2.Condition
 	for _, t := range []xpv2.ConditionType{
 		steading.ConditionPlaced, steading.ConditionBoundaryReady, steading.ConditionDeployed, steading.ConditionComponentsDeployed,
-		steading.ConditionExposed, steading.ConditionCertificateReady,
+		steading.ConditionExposed, steading.ConditionCertificateReady, steading.ConditionEgressReady,
 	} {
 		if e.Had(t) {
 			cs = append(cs, compose.False(t, reason, ""))

@@ -3,7 +3,6 @@ package runnerpool
 
 import (
 	"cmp"
-	"errors"
 	"slices"
 	"strings"
 	"unicode"
@@ -31,9 +30,6 @@ func Compose(in compose.Input) (compose.Output, error) {
 	xr, err := compose.DecodeComposite[steading.RunnerPool](in)
 	if err != nil {
 		return compose.Output{}, err
-	}
-	if xr.Spec.Network != nil {
-		return compose.Output{}, errors.New("spec.network is not enforced by this version: remove the field")
 	}
 	desired := desiredRunner(m, tenant, xr.Spec)
 	desired.Spec.ForProvider.Kill = runnersToKill(xr.Annotations[names.AnnotationKillRunners])

@@ -3,7 +3,6 @@ package tenant
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -31,9 +30,6 @@ func Compose(in compose.Input) (compose.Output, error) {
 	xr, err := compose.DecodeComposite[steading.Tenant](in)
 	if err != nil {
 		return compose.Output{}, err
-	}
-	if xr.Spec.Network != nil {
-		return compose.Output{}, errors.New("spec.network is not enforced by this version: remove the field")
 	}
 	out, observed, err := compose.Only(in, home, desiredHome(m, xr.Spec))
 	if err != nil {

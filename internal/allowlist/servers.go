@@ -32,25 +32,35 @@ func ParseServer(text string) *url.URL {
 func HostOf(server *url.URL, n *steading.Network) (steading.AllowedHost, bool) {
 	name := strings.TrimSuffix(strings.ToLower(server.Hostname()), ".")
 	labels := strings.Split(name, ".")
-	isService := len(labels) > 2 && labels[2] == "svc" ||
+	isService := namespaceOf(server) != "" ||
 		len(labels) == 2 && slices.ContainsFunc(n.Allow, func(d steading.Destination) bool { return d.Namespace == labels[1] })
 	port := portOf(server)
 	return steading.AllowedHost{Name: name, Ports: []int32{port}}, hostname.MatchString(name) && !isService && port != 0
 }
 
-// AllowTrusted allows a server of the platform, such as a tenant's registry, wherever it is. It returns the hosts to add to the allowlist,
-// and adds a server that has an IP address as its name to n.Allow.
+// AllowTrusted allows a server of the platform, such as a tenant's registry, wherever it is. It returns the hosts to add to the allowlist.
+// If the server has an IP address as its name, or is a Service of the cluster, AllowTrusted adds it to n.Allow instead.
 func AllowTrusted(server *url.URL, n *steading.Network) []steading.AllowedHost {
 	if h, proxied := HostOf(server, n); proxied {
 		h.At = []string{"0.0.0.0/0", "::/0"}
 		return []steading.AllowedHost{h}
 	}
-	address, err := netip.ParseAddr(server.Hostname())
-	to := steading.Destination{CIDR: netip.PrefixFrom(address, address.BitLen()).String(), Port: portOf(server)}
-	if err == nil && to.Port != 0 && !slices.Contains(n.Allow, to) && len(n.Allow) < maxAllowed {
+	to := steading.Destination{Namespace: namespaceOf(server)} // The port of the Service's pods is unknown.
+	if address, err := netip.ParseAddr(server.Hostname()); err == nil && portOf(server) != 0 {
+		to = steading.Destination{CIDR: netip.PrefixFrom(address, address.BitLen()).String(), Port: portOf(server)}
+	}
+	if to != (steading.Destination{}) && !slices.Contains(n.Allow, to) && len(n.Allow) < maxAllowed {
 		n.Allow = append(n.Allow, to)
 	}
 	return nil
+}
+
+// namespaceOf returns the namespace in a server name of the form SERVICE.NAMESPACE.svc, with or without the cluster's domain, or else "".
+func namespaceOf(server *url.URL) string {
+	if labels := strings.Split(strings.ToLower(server.Hostname()), "."); len(labels) > 2 && labels[2] == "svc" {
+		return labels[1]
+	}
+	return ""
 }
 
 // portOf returns a server's port, or 0 if it is invalid.

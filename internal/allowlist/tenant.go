@@ -37,13 +37,13 @@ func Apply(claimed *steading.Network, tenant *steading.TenantNetwork) Rules {
 	n.Allow = slices.DeleteFunc(n.Allow, func(d steading.Destination) bool { return r.deny(describe(d), r.allowsDestination(d)) })
 	if e := n.Egress; e != nil {
 		e.Presets = slices.DeleteFunc(e.Presets, func(p steading.EgressPreset) bool { return r.deny("preset "+string(p), r.allows(hostsOf(p)...)) })
-		e.Hosts = slices.DeleteFunc(e.Hosts, func(h steading.AllowedHost) bool { return !r.Admit(h) })
+		e.Hosts = slices.DeleteFunc(e.Hosts, func(h steading.AllowedHost) bool { return !r.admit(h) })
 	}
 	return r
 }
 
-// Admit reports whether a host may be allowed. If not, it adds the host to r.Denied.
-func (r *Rules) Admit(h steading.AllowedHost) bool {
+// admit reports whether a host may be allowed. If not, it adds the host to r.Denied.
+func (r *Rules) admit(h steading.AllowedHost) bool {
 	if coversPublicSuffix(h.Name) {
 		r.Denied = append(r.Denied, "host "+h.Name+" (anyone can register a name below this domain)")
 		return false

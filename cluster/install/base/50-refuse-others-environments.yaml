@@ -58,7 +58,8 @@ spec:
       ['steading.dev/protected', 'steading.dev/skip-final-export'].filter(k,
       request.operation == 'UPDATE' && dyn(object.metadata).?annotations[?k] != dyn(oldObject.metadata).?annotations[?k])
   # KIND/NAME of every object that the new and the old spec refer to. Joining and splitting flattens the lists. A backup's key has a
-  # separate KIND, so that a member cannot move a key that an owner has provided into a container.
+  # separate KIND, so that a member cannot move a key that an owner has provided into a container. For the same reason, the KIND of a host's
+  # credential includes the host.
   - name: named
     expression: >-
       [variables.spec, variables.oldSpec].map(s, (
@@ -67,6 +68,8 @@ spec:
       + s.?components.orValue([]).map(c, c.?valuesFrom.orValue([]))
       ).map(references, references.map(r, r.kind + '/' + r.name).join(' ')).join(' ').split(' ')
       + (s.?repository.?secretRef.hasValue() ? ['Secret/' + s.repository.secretRef.name] : [])
+      + s.?network.?egress.?hosts.orValue([]).filter(h, has(h.credential))
+      .map(h, 'The credential for ' + h.name + ' in key ' + h.credential.secretKeyRef.key + ' of Secret/' + h.credential.secretKeyRef.name)
       + (s.?from.?keySecretRef.hasValue() ? ['Key/' + s.from.keySecretRef.name] : []))
   - name: closed
     expression: >-

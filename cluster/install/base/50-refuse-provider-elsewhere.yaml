@@ -7,6 +7,7 @@
 #   - In steading-edge it deletes the certificates of deleted environments.
 #   - It grants itself access to Secrets only in tenants' own namespaces.
 #   - In steading-gate it manages the auth proxy (gate). It writes ConfigMaps in no other namespace.
+#   - In steading-egress it manages the egress proxies, with their Secrets and network policies.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -40,6 +41,8 @@ spec:
     expression: "!(request.resource.resource == 'leases' && request.namespace == 'steading-system')"
   - name: outsideTheGate
     expression: request.namespace != 'steading-gate'
+  - name: notAnEgressProxy
+    expression: "!(request.namespace == 'steading-egress' && request.resource.resource in ['networkpolicies', 'secrets'])"
   variables:
   - name: labels
     expression: "has(namespaceObject.metadata.labels) ? namespaceObject.metadata.labels : {}"

@@ -1,7 +1,9 @@
 # Limits provider-forgejo's writes:
 #   - In a job namespace it writes one ServiceAccount, quota and binding, two network policies, and the runners' Jobs, virtual
-#     machines, Workloads and credentials, and the pools' caches. All must be labelled with the namespace's tenant.
-#   - Of a runner's pod it changes only the two annotations that node autoscalers read.
+#     machines, Workloads and credentials, and the pools' caches, egress proxies and network policies. All must be labelled with
+#     the namespace's tenant.
+#   - Of a runner's pod it changes only the two annotations that node autoscalers read. Of an egress proxy's pod it changes only
+#     the annotation that reloads its configuration.
 #   - After an operator takes a namespace back, it may still stop and delete its objects there.
 #   - In a tenant's own namespace it only binds itself to read pools' tokens.
 #   - It lets provider-engine read runners' credentials, and grants permissions to nobody else.
@@ -78,16 +80,22 @@ spec:
     expression: >-
       variables.before[?'app.kubernetes.io/managed-by'].orValue('') == 'steading'
       && ('steading.dev/runner' in variables.before || 'steading.dev/runner-cache' in variables.before
+      || 'steading.dev/egress-proxy' in variables.before
       || request.name in ['steading-runner', 'steading-runners', 'steading-runners-egress', 'steading-runners-engine'])
   - name: cache
     expression: >-
       'steading.dev/runner-cache' in variables.labels && variables.what in ['deployments', 'persistentvolumeclaims', 'secrets', 'services']
+  - name: proxy
+    expression: >-
+      'steading.dev/egress-proxy' in variables.labels && request.name.startsWith(variables.labels['steading.dev/egress-proxy'])
+      && variables.what in ['deployments', 'networkpolicies', 'secrets', 'services']
   - name: protects
     expression: >-
       variables.what == 'pods' && request.operation == 'UPDATE'
       && variables.written.spec == variables.there.spec && variables.labels == variables.before
       && variables.written.metadata.?annotations.orValue({}).all(k,
       k in ['karpenter.sh/do-not-disrupt', 'cluster-autoscaler.kubernetes.io/safe-to-evict']
+      || k == 'steading.dev/reload' && 'steading.dev/egress-proxy' in variables.labels
       || has(variables.there.metadata.annotations) && k in variables.there.metadata.annotations
       && variables.there.metadata.annotations[k] == variables.written.metadata.annotations[k])
   - name: forEngine
@@ -112,7 +120,7 @@ spec:
     messageExpression: >-
       request.kind.kind + ' ' + request.name + ' in namespace ' + request.namespace + ' was not created by the provider, which may not modify it'
   - expression: >-
-      request.operation == 'DELETE' || variables.cache || variables.protects
+      request.operation == 'DELETE' || variables.cache || variables.proxy || variables.protects
       || (variables.what in ['jobs', 'virtualmachines', 'workloads', 'secrets'] ? 'steading.dev/runner' in variables.labels
       : variables.what == 'serviceaccounts' ? !has(request.subResource) || request.subResource == '' : variables.what in ['resourcequotas', 'networkpolicies', 'rolebindings'])
     reason: Forbidden
@@ -120,7 +128,7 @@ spec:
       request.kind.kind + ' ' + request.name + ': the provider may write Jobs, virtual machines, Workloads and Secrets that have the label steading.dev/runner,'
       + ' as well as caches, a ServiceAccount, a ResourceQuota, NetworkPolicies and RoleBindings; it may not write tokens, Roles or pods'
   - expression: >-
-      request.operation == 'DELETE' || !(variables.what in ['networkpolicies', 'resourcequotas', 'serviceaccounts'])
+      request.operation == 'DELETE' || variables.proxy || !(variables.what in ['networkpolicies', 'resourcequotas', 'serviceaccounts'])
       || request.name == (variables.what == 'serviceaccounts' ? 'steading-runner' : 'steading-runners')
       || (variables.what == 'networkpolicies' && request.name == 'steading-runners-egress')
     reason: Forbidden
@@ -135,7 +143,7 @@ spec:
       'Service ' + request.name + ': the provider may write Services of type ClusterIP only, without externalIPs'
   - expression: >-
       request.operation == 'DELETE' || variables.what != 'secrets'
-      || (variables.written.type == 'Opaque' && request.name.endsWith('-credentials'))
+      || (variables.written.type == 'Opaque' && (request.name.endsWith('-credentials') || variables.proxy))
     reason: Forbidden
     messageExpression: >-
       'Secret ' + request.name + ': the provider may write Secrets called <runner>-credentials of type Opaque only'

@@ -38,7 +38,7 @@ spec:
       + '. An account that syncs from git needs the ClusterRole steading:gitops'
   - expression: >-
       !variables.now.hasValue() || variables.now == variables.before
-      || !(object.metadata.name in ['default', 'steading-system', 'steading-edge', 'steading-gate', 'crossplane-system']
+      || !(object.metadata.name in ['default', 'steading-system', 'steading-edge', 'steading-egress', 'steading-gate', 'crossplane-system']
       || object.metadata.name.startsWith('kube-') || object.metadata.name.startsWith('tenant-'))
     reason: Invalid
     messageExpression: >-

@@ -3,6 +3,7 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
 - 00-namespace-steading-edge.yaml
+- 00-namespace-steading-egress.yaml
 - 00-namespace-steading-gate.yaml
 - 00-namespace-steading-system.yaml
 - 10-serviceaccount-function-steading.yaml
@@ -27,6 +28,7 @@ resources:
 - 30-rbac-provider-runtime.yaml
 - 31-rbac-blockers.yaml
 - 32-rbac-edges.yaml
+- 32-rbac-egress.yaml
 - 32-rbac-gate.yaml
 - 33-rbac-provider-forgejo.yaml
 - 34-rbac-provider-backup.yaml

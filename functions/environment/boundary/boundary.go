@@ -14,8 +14,15 @@ import (
 // may have less CPU than entitles the namespace to a pod, so the quota that follows from the size can be too low for the granted services.
 const sparePods = 5
 
+// Parts are the parts of the Boundary that other packages compute.
+type Parts struct {
+	BehindLogin bool
+	Network     *steading.Network
+	Proxy       *runtimev1.ProxyParameters
+}
+
 // Emit adds the Boundary once a context is granted, and keeps an existing one.
-func Emit(e *observed.Environment, behindLogin bool, out *compose.Output) error {
+func Emit(e *observed.Environment, parts Parts, out *compose.Output) error {
 	g := e.Grant()
 	if !e.IsPlaced() || g.Caps == nil {
 		return e.Keep(out, observed.ChildBoundary, e.Boundary)
@@ -33,9 +40,10 @@ func Emit(e *observed.Environment, behindLogin bool, out *compose.Output) error 
 		Docker:      g.Docker,
 		Builder:     g.Builder != nil,
 		Class:       g.Class,
-		Network:     network(e),
+		Network:     parts.Network,
+		Proxy:       parts.Proxy,
 		Purge:       purge(e),
-		BehindLogin: behindLogin,
+		BehindLogin: parts.BehindLogin,
 		Owners:      t.Owners,
 	}
 	if pods := int64(len(g.Workspace.GetServices())) + sparePods; pods > runtimev1.MostPods(p.Caps) {
@@ -57,18 +65,6 @@ func Emit(e *observed.Environment, behindLogin bool, out *compose.Output) error 
 		Spec:       runtimev1.BoundarySpec{ForProvider: p},
 	}
 	return e.Add(out, observed.ChildBoundary, desired, e.Boundary, true)
-}
-
-// network returns the Boundary's network settings, or nil if the environment is not isolated. Isolation needs no grant, so it applies even
-// while admission rejects the claim. If spec.state is Planned, network returns the Boundary's current settings.
-func network(e *observed.Environment) *steading.Network {
-	if e.Planned() && e.Boundary != nil {
-		return e.Boundary.Spec.ForProvider.Network
-	}
-	if n := e.Spec.Network; n != nil && n.Isolated {
-		return n
-	}
-	return nil
 }
 
 // Condition returns the condition BoundaryReady.

@@ -46,7 +46,7 @@ func (r Releases) emitComponents(out *compose.Output) error {
 func (r Releases) emitComponent(out *compose.Output, c steading.Component) error {
 	e, child := r.Env, observed.ChildOf(c.Name)
 	existing, granted := e.Components[c.Name], e.Grant().Component(c.Name)
-	if granted == nil || !requestOf(c).GrantedBy(*granted) || !e.IsPlaced() || e.Grant().Caps == nil {
+	if granted == nil || !requestOf(c).GrantedBy(*granted) || !e.IsPlaced() || e.Grant().Caps == nil || r.awaitsProxy(existing) {
 		// Keep the existing Release: a change that was not admitted must not affect the running component.
 		return r.keep(out, child, existing)
 	}
@@ -57,6 +57,7 @@ func (r Releases) emitComponent(out *compose.Output, c steading.Component) error
 	p.Component = &runtimev1.ReleaseComponent{Name: c.Name, ValuesFrom: c.ValuesFrom, DefaultMemory: granted.DefaultMemory, KeepVolumes: c.KeepVolumes}
 	p.Values = c.Values
 	r.withVolumes(&p, existing)
+	r.Egress.ApplyTo(&p)
 	meta := compose.ObjectMeta(names.Component(e.ID.Tenant, e.ID.Environment, c.Name), e.ID)
 	return e.Add(out, child, object(meta, p), existing, serves(existing, p.Chart.Version, p.Power))
 }

@@ -11,6 +11,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/functions/compose"
 	"github.com/steading-dev/steading/functions/environment/edge"
+	"github.com/steading-dev/steading/functions/environment/egress"
 	"github.com/steading-dev/steading/functions/environment/observed"
 	"github.com/steading-dev/steading/functions/environment/volumeloss"
 	"github.com/steading-dev/steading/functions/environment/workspace"
@@ -21,6 +22,7 @@ type Releases struct {
 	Env       *observed.Environment
 	Workspace workspace.Workspace
 	Exposure  edge.Exposure
+	Egress    *egress.Restriction
 	Power     steading.Power
 }
 
@@ -58,6 +60,11 @@ func (r Releases) withVolumes(p *runtimev1.ReleaseParameters, existing *runtimev
 	p.AcceptLoss = volumeloss.Accepted(r.Env, existing)
 }
 
+// awaitsProxy reports whether a Release has to stay as it is until the egress proxy has an address. A stop does not wait.
+func (r Releases) awaitsProxy(existing *runtimev1.Release) bool {
+	return r.Egress.AwaitsProxy() && (existing == nil || r.Power != steading.PowerStopped)
+}
+
 func object(meta metav1.ObjectMeta, p runtimev1.ReleaseParameters) *runtimev1.Release {
 	return &runtimev1.Release{
 		TypeMeta:   observed.TypeMeta(runtimev1.GroupVersion, runtimev1.ReleaseKind),
@@ -66,12 +73,13 @@ func object(meta metav1.ObjectMeta, p runtimev1.ReleaseParameters) *runtimev1.Re
 	}
 }
 
-// keep emits an existing Release, and updates only its BehindLogin setting. If the Release has lost a volume, it also updates the power
-// state and the accepted loss.
+// keep emits an existing Release, and updates only its BehindLogin and Egress settings. If the Release has lost a volume, it also updates
+// the power state and the accepted loss.
 func (r Releases) keep(out *compose.Output, child string, existing *runtimev1.Release) error {
 	kept := existing.DeepCopy()
 	if kept != nil {
 		kept.Spec.ForProvider.BehindLogin = r.Exposure.BehindLogin()
+		r.Egress.ApplyTo(&kept.Spec.ForProvider)
 		if kept.Status.AtProvider.Volumes.GetLoss() != "" {
 			r.withVolumes(&kept.Spec.ForProvider, existing)
 		}

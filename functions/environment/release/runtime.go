@@ -17,7 +17,7 @@ import (
 
 func (r Releases) emitRuntime(out *compose.Output) error {
 	e, g := r.Env, r.Env.Grant()
-	if !e.IsPlaced() || g.Caps == nil || g.Version == "" || g.Chart == nil {
+	if !e.IsPlaced() || g.Caps == nil || g.Version == "" || g.Chart == nil || r.awaitsProxy(e.Release) {
 		return r.keep(out, observed.ChildRelease, e.Release)
 	}
 	granted, known := r.Workspace.Granted()
@@ -45,6 +45,7 @@ func (r Releases) emitRuntime(out *compose.Output) error {
 		p.BehindLogin = r.Exposure.BehindLogin()
 	}
 	r.withVolumes(&p, e.Release)
+	r.Egress.ApplyTo(&p)
 	p.Addresses = edge.Variables(e, r.Exposure, p.Chart)
 	if p.Workspace != nil {
 		p.Workspace.Exposed = r.Exposure.Ports

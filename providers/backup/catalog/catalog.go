@@ -189,15 +189,30 @@ func (c *Catalog) Check(ctx context.Context) error {
 	return c.Bucket.Check(ctx)
 }
 
+// Host returns the hostname or IP address that backup pods use to connect to the bucket.
+func (c *Catalog) Host() string { return hostOf(c.Config.Destination) }
+
 // Port returns the port that backup pods use to connect to the bucket.
 func (c *Catalog) Port() int32 { return portOf(c.Config.Destination) }
 
 // EarlierStores returns the ports and networks that backup pods use to connect to the buckets with earlier backups.
 func (c *Catalog) EarlierStores() (all []runtimev1.StoreAddress) {
 	for _, d := range c.earlier {
-		all = append(all, runtimev1.StoreAddress{Port: portOf(d), Networks: d.UnitNetworks})
+		all = append(all, runtimev1.StoreAddress{Host: hostOf(d), Port: portOf(d), Networks: d.UnitNetworks})
 	}
 	return all
+}
+
+func hostOf(d v1alpha1.Destination) string {
+	u, err := url.Parse(strings.ToLower(cmp.Or(d.UnitEndpoint, d.Endpoint)))
+	switch {
+	case err != nil:
+		return ""
+	case d.VirtualHosted:
+		return d.Bucket + "." + u.Hostname()
+	default:
+		return u.Hostname()
+	}
 }
 
 func portOf(d v1alpha1.Destination) int32 {

@@ -53,7 +53,12 @@ func (c Cache) Ensure(ctx context.Context, config v1alpha1.RunnerConfig) (ready 
 	if _, err := c.put(ctx, c.service()); err != nil {
 		return false, err
 	}
-	server, err := c.put(ctx, c.deployment(pod), pod, secret.GetUID(), volume.GetUID())
+	deployment, inputs := c.deployment(pod), []any{pod, secret.GetUID(), volume.GetUID()}
+	if config.Restriction != nil { // The pool chooses the server's image, which could otherwise forward the traffic of jobs.
+		deployment.Spec.Template.Labels[names.LabelRestricted] = c.Pool.Name
+		inputs = append(inputs, names.LabelRestricted)
+	}
+	server, err := c.put(ctx, deployment, inputs...)
 	d, ok := server.(*appsv1.Deployment)
 	return ok && d.Status.AvailableReplicas > 0, err
 }

@@ -76,21 +76,25 @@ func quota(ns string, most int64) client.Object {
 	}
 }
 
-// egress returns the NetworkPolicy that blocks access to cloud metadata services. It selects all pods, because CDI's importer pods fetch
-// URLs from the template and carry no Steading label.
+// egress returns the NetworkPolicy that blocks access to cloud metadata services. It selects pods without labels too, because CDI's importer
+// pods fetch URLs from the template. It excludes the pods that have a stricter policy, because policies add up.
 func egress(ns string, apiServerPorts []uint16) client.Object {
 	return policy(ns, names.RunnerEgress, networkingv1.NetworkPolicySpec{
+		PodSelector: metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{
+			{Key: names.LabelRestricted, Operator: metav1.LabelSelectorOpDoesNotExist},
+			{Key: names.LabelEgressProxy, Operator: metav1.LabelSelectorOpDoesNotExist},
+		}},
 		PolicyTypes: []networkingv1.PolicyType{networkingv1.PolicyTypeEgress},
 		Egress:      addressfilter.Egress(apiServerPorts...),
 	})
 }
 
 // ingress returns the NetworkPolicy that blocks all traffic to runners. Other pods in the namespace, such as an operator's cache, stay
-// reachable.
+// reachable. It also blocks all traffic from runners that no other policy allows, in case the policy of a restricted pool is missing.
 func ingress(ns string) client.Object {
 	return policy(ns, names.RunnerGuard, networkingv1.NetworkPolicySpec{
 		PodSelector: metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{{Key: names.LabelRunner, Operator: metav1.LabelSelectorOpExists}}},
-		PolicyTypes: []networkingv1.PolicyType{networkingv1.PolicyTypeIngress},
+		PolicyTypes: []networkingv1.PolicyType{networkingv1.PolicyTypeIngress, networkingv1.PolicyTypeEgress},
 	})
 }
 

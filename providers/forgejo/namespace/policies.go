@@ -195,7 +195,7 @@ func ofTheCluster(name string) bool {
 type users struct {
 	runners   map[string]*v1alpha1.Runner
 	instances []v1alpha1.RunnerInstance
-	// most is the sum of the pools' maxRunners and caches, by namespace.
+	// most is the sum of the pools' maxRunners, caches and egress proxies, by namespace.
 	most map[string]int64
 }
 
@@ -248,6 +248,9 @@ func (u *users) count() {
 		u.most[s.JobNamespace] += int64(s.MaxRunners)
 		if s.Pod != nil && s.Pod.Cache != nil {
 			u.most[s.JobNamespace]++
+		}
+		if s.Network.GetEgress() != nil || r.Status.AtProvider.Egress != nil {
+			u.most[s.JobNamespace] += 2 // An egress proxy has two pods while it is replaced.
 		}
 		for _, former := range r.JobNamespaces() {
 			u.most[former] += 0 // Add the key, so that the namespace counts as used until it is swept.

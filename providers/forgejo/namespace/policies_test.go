@@ -185,7 +185,11 @@ func TestEveryPodIsHeldIn(t *testing.T) {
 		labels labels.Set
 		want   []networkingv1.PolicyType
 	}{
-		"Runner":   {"nobody reaches it", labels.Set{names.LabelRunner: "acme-linux-4kx9vb2m"}, []networkingv1.PolicyType{networkingv1.PolicyTypeEgress, networkingv1.PolicyTypeIngress}},
+		"Runner": {"nobody reaches it", labels.Set{names.LabelRunner: "acme-linux-4kx9vb2m"}, []networkingv1.PolicyType{networkingv1.PolicyTypeEgress, networkingv1.PolicyTypeIngress, networkingv1.PolicyTypeEgress}},
+		"Restricted": {
+			"only the policy without rules selects it", labels.Set{names.LabelRunner: "acme-linux-4kx9vb2m", names.LabelRestricted: "acme-linux"},
+			[]networkingv1.PolicyType{networkingv1.PolicyTypeIngress, networkingv1.PolicyTypeEgress},
+		},
 		"Importer": {"it could put the credentials of its node onto the disk", labels.Set{"app": "containerized-data-importer"}, []networkingv1.PolicyType{networkingv1.PolicyTypeEgress}},
 	}
 	for name, tc := range cases {

@@ -37,7 +37,7 @@ func (p *reconciliation) leave(ctx context.Context) (reconcile.Result, error) {
 		return reconcile.Result{RequeueAfter: p.poll.After(false)}, p.reportRemaining(ctx, standing)
 	}
 	p.sweepLast(ctx)
-	if err := p.sweepCaches(ctx); err != nil {
+	if err := errors.Join(p.sweepCaches(ctx), p.sweepRestrictions(ctx)); err != nil {
 		return reconcile.Result{}, errors.Join(err, p.blocked(ctx, steading.ReasonGuardRailsNotWritten, err.Error()))
 	}
 	if err := p.policies.Release(ctx, p.pool); err != nil {

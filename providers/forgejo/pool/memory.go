@@ -55,7 +55,10 @@ type memory struct {
 	swept  sweeps
 	cache  cacheCheck
 	// cached holds the namespaces in which the pool may have a cache server.
-	cached map[string]bool
+	cached      map[string]bool
+	restriction restrictionCheck
+	// restricted and proxied hold the namespaces in which the pool may have a network policy, and an egress proxy.
+	restricted, proxied map[string]bool
 	// namespaces holds the namespaces in which runners were created. It is nil until it is read.
 	namespaces map[string]bool
 	status     written
@@ -104,7 +107,7 @@ func (m *memories) of(key client.ObjectKey) *memory {
 	if have == nil {
 		have = &memory{
 			asked: map[int64]bool{}, made: map[string]madeRunner{}, starting: map[string]time.Time{}, waiting: map[jobKey]time.Time{},
-			cached: map[string]bool{},
+			cached: map[string]bool{}, restricted: map[string]bool{}, proxied: map[string]bool{},
 		}
 		have.token.Store(true)
 		m.all[key] = have

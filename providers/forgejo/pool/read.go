@@ -98,12 +98,19 @@ func (p *reconciliation) readState(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	p.restriction, err = p.readRestriction(ctx, config)
+	if err != nil {
+		return err
+	}
 	if p.namespace.err == nil { // If the class is unknown, leave Config nil, so that no runner is drained.
 		p.state.Config = config
 	}
 	p.liftByConfig(p.state.Config)
 	p.state.Minimum, p.state.BadWindows = minimumAt(settings, p.now)
 	p.state.Gate = p.gate(ctx, config, id)
+	if p.restriction != nil {
+		p.state.Gate = p.restriction.enforce(ctx, config, p.state.Gate)
+	}
 	p.readUnlisted(ctx, id)
 	p.noteOffline(listing)
 	p.bidForJobs(listing)

@@ -7,6 +7,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/logging"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
@@ -57,6 +58,7 @@ type Reconciler struct {
 	kinds       Kinds
 	assignments *Assignments
 	memories    *memories
+	proxyLog    func(context.Context, *corev1.Pod) ([]byte, error)
 }
 
 // Reconcile subscribes a pool to its server's queue, and creates, drains and deletes its runners.
@@ -118,6 +120,8 @@ type reconciliation struct {
 	state      State
 	decision   Decision
 	unserved   map[string]int
+	// restriction is nil if the pool's network is not restricted, or has not been read.
+	restriction *restriction
 	// bid means that the pool has bid for jobs in this reconcile.
 	bid bool
 	// cleanupErr has the errors of draining, pruning and sweeping, which do not stop new runners.

@@ -105,6 +105,9 @@ func (p *reconciliation) observe(s *forgejov1.RunnerStatus) {
 	}
 	o.Runners = listRunners(p.state)
 	o.Recent = slices.Clone(p.memory.recent)
+	if p.restriction == nil || !p.memory.restriction.next.IsZero() {
+		o.Egress = p.memory.restriction.status
+	}
 	s.Namespaces = p.namespaces()
 	if p.state.Listing != nil {
 		o.Waiting, o.Reasons = int32s(p.decision.Waiting), reasons(p.state, p.decision, p.unserved)

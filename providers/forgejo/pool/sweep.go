@@ -49,7 +49,7 @@ func (p *reconciliation) sweep(ctx context.Context) error {
 		}
 		errs = append(errs, err)
 	}
-	return errors.Join(append(errs, p.sweepCaches(ctx))...)
+	return errors.Join(append(errs, p.sweepCaches(ctx), p.sweepRestrictions(ctx))...)
 }
 
 // sweepNamespaces sweeps the pool's namespaces, and forgets those that are empty and unused.
@@ -139,6 +139,7 @@ func (p *reconciliation) sweepNamespace(ctx context.Context, namespace string) (
 			if l.Items[n].Labels[names.LabelComposite] == string(p.pool.Spec.ForProvider.Identity.UID) {
 				found++
 				p.noteCache(&l.Items[n])
+				p.noteProxy(&l.Items[n])
 			}
 			errs = append(errs, p.sweepObject(ctx, kind, &l.Items[n]))
 		}

@@ -15,6 +15,7 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/util/managedfields"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/client-go/tools/record"
 	clocktesting "k8s.io/utils/clock/testing"
@@ -116,7 +117,7 @@ func newWorld(t *testing.T, edit ...func(*steading.RunnerPoolSpec)) *world {
 	for _, add := range []func(*runtime.Scheme) error{clientgoscheme.AddToScheme, forgejov1.AddToScheme, steading.AddToScheme, enginev1.AddToScheme, runtimev1.AddToScheme} {
 		w.must(add(s))
 	}
-	w.kube = fake.NewClientBuilder().WithScheme(s).
+	w.kube = fake.NewClientBuilder().WithScheme(s).WithTypeConverters(managedfields.NewDeducedTypeConverter()).
 		WithStatusSubresource(&forgejov1.Runner{}, &forgejov1.RunnerInstance{}, &steading.RunnerPool{}).
 		WithObjects(
 			&forgejov1.ClusterProviderConfig{ObjectMeta: metav1.ObjectMeta{Name: names.DefaultProviderConfig}, Spec: forgejov1.ProviderConfigSpec{AllowedServers: []string{"127.0.0.0/8"}}},

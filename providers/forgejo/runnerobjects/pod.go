@@ -52,6 +52,9 @@ func job(mg *v1alpha1.RunnerInstance, uuid string) (*batchv1.Job, error) {
 		return nil, err
 	}
 	merge(t, mg, uuid)
+	if err := restrict(t, mg); err != nil {
+		return nil, err
+	}
 	return &batchv1.Job{
 		TypeMeta:   metav1.TypeMeta{APIVersion: Job.GroupVersion().String(), Kind: Job.Kind},
 		ObjectMeta: metadata(mg, Key(mg)),

@@ -34,6 +34,11 @@ func IsolatedEgress(allow []steading.Destination) []networkingv1.NetworkPolicyEg
 		{To: slices.Concat(pods, blocks(publicNetworks()))},
 		{Ports: []networkingv1.NetworkPolicyPort{port(corev1.ProtocolUDP, 53), port(corev1.ProtocolTCP, 53)}},
 	}
+	return append(rules, AllowedEgress(allow)...)
+}
+
+// AllowedEgress lets pods reach the allowed destinations, except metadata services.
+func AllowedEgress(allow []steading.Destination) (rules []networkingv1.NetworkPolicyEgressRule) {
 	for _, d := range allow {
 		rule := networkingv1.NetworkPolicyEgressRule{To: peersOf(d)}
 		if len(rule.To) == 0 {

@@ -20,6 +20,8 @@ const (
 
 	volume = "steading-trust"
 	folder = "/.steading/trust"
+
+	placeholder = "added-by-the-egress-proxy"
 )
 
 // trusting lists the environment variables that name a file of trusted certificates: for OpenSSL and Go, curl, git, Python's requests and
@@ -55,6 +57,8 @@ type Settings struct {
 	Source corev1.VolumeSource
 	// Direct lists the hostnames of the pod's neighbors, which bypass the proxy.
 	Direct []string
+	// Placeholders lists the names of variables that get a placeholder instead of the credential that an egress proxy adds.
+	Placeholders []string
 }
 
 // AddTo applies the settings to a container of the pod. It does not set a variable that the container already has, or whose name is listed
@@ -87,6 +91,7 @@ func (s Settings) variables() (all []corev1.EnvVar) {
 	if s.CABundle != "" {
 		add(folder+"/"+Key, trusting...)
 	}
+	add(placeholder, s.Placeholders...)
 	if s.Proxy != "" {
 		add(s.Proxy, "HTTP_PROXY", "HTTPS_PROXY", "http_proxy", "https_proxy")
 		add(strings.Join(slices.Concat(alwaysDirect, s.Direct, s.NoProxy), ","), "NO_PROXY", "no_proxy")

@@ -88,7 +88,7 @@ func (s *State) NextClass(a Applicant) (next *v1alpha1.Class, changes bool) {
 
 // needsDecision reports whether the applicant's request has changed, or the environment has stopped and has a class change pending.
 func (s *State) needsDecision(a Applicant) bool {
-	if a.pending() || a.Request.DryRun {
+	if a.pending() || a.Request.DryRun || s.evadesRestriction(a) && !a.Leaving {
 		return true
 	}
 	_, changes := s.NextClass(a)

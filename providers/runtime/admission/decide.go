@@ -239,6 +239,7 @@ func (d *decider) evaluate(a Applicant) evaluation {
 	if IsRecord(a.Request) {
 		return d.evaluateRecord(a, v)
 	}
+	v.applyRules(a, d.restriction)
 	if d.OnMachine(a) {
 		v.applyRules(a, d.place, d.limit, needsCluster, d.allowImage, d.resources, container)
 		return v

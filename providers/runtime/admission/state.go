@@ -24,6 +24,8 @@ type State struct {
 	Quota steading.Quota
 	// Docker is the tenant's policy for the docker sidecar.
 	Docker steading.DockerPolicy
+	// Restricted is true if the tenant requires a restricted network.
+	Restricted bool
 	// Builds is nil unless the tenant may have builders. Builder is the configuration that the builders run with.
 	Builds  *steading.Builds
 	Builder v1alpha1.GrantedBuilder

@@ -22,6 +22,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/egressproxy"
 	"github.com/steading-dev/steading/providers/internal/ensure"
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
@@ -48,6 +49,11 @@ type external struct {
 	// sidecars is the additional quota per pod for injected containers. pods is the number of pods that get this additional quota.
 	sidecars steading.Resources
 	pods     int64
+	// stores are the S3 servers of the Task.
+	stores []v1alpha1.StoreAddress
+	// configs reads the provider config.
+	configs     client.Client
+	credentials hostCredentials
 
 	// Clients of the environment's cluster.
 	client   client.Client
@@ -55,6 +61,7 @@ type external struct {
 	metadata metadata.Interface
 	mapper   deletionblockers.ResourceMapper
 	deployer func(ctx context.Context, namespace string) (*rest.Config, error)
+	proxyLog func(context.Context, *corev1.Pod) ([]byte, error)
 
 	// Observe sets the following fields for Apply and Delete.
 	namespace *corev1.Namespace
@@ -62,6 +69,9 @@ type external struct {
 	todo      []ensure.Change
 	waiting   bool
 	purging   bool
+	// proxy is nil until the egress proxy has been observed. unusable describes a Secret whose credential the proxy does not get.
+	proxy    *egressproxy.State
+	unusable string
 }
 
 // Observe compares the namespace and its contents with the desired state. It returns Differs for a missing namespace, because returning
@@ -104,7 +114,7 @@ const newNamespacePeriod = 2 * time.Minute
 func (e *external) newAndUpToDate(ctx context.Context, mg *v1alpha1.Boundary) bool {
 	p, q := mg.Spec.ForProvider, mg.Status.AtProvider.Quota
 	young := mg.Generation == 1 && !crossplane.WasDeleted(mg) && e.o.Clock.Since(mg.CreationTimestamp.Time) < newNamespacePeriod
-	if !young || e.hasTask || mg.Status.Sidecars != nil || p.PullSecretRef != nil || !framework.IsReady(mg) || q == nil || q.InUse != nil {
+	if !young || e.hasTask || hasProxy(mg) || mg.Status.Sidecars != nil || p.PullSecretRef != nil || !framework.IsReady(mg) || q == nil || q.InUse != nil {
 		return false
 	}
 	ns, found, _ := ensure.Find(ctx, e.cache, namespace(p))
@@ -181,7 +191,11 @@ func (e *external) observeContents(ctx context.Context, mg *v1alpha1.Boundary) (
 		// Bypass the cache: if spec.forProvider.caps changed and changed back, a stale cached quota would look current.
 		from = e.client
 	}
-	return framework.Current, e.markReady(ctx, mg, from)
+	current, err := e.observeProxy(ctx, mg)
+	if err != nil {
+		return framework.Unknown, err
+	}
+	return framework.CurrentIf(current), e.markReady(ctx, mg, from)
 }
 
 // markReady sets Ready once the quota controller has filled in the quota's status. Until then the quota rejects every object that it
@@ -299,9 +313,16 @@ func (e *external) surplus(ctx context.Context, p v1alpha1.BoundaryParameters) (
 // Apply creates the namespace and its contents, or repairs the drift that Observe found.
 func (e *external) Apply(ctx context.Context, mg *v1alpha1.Boundary) error {
 	if e.namespace != nil {
-		return errors.Join(ensure.Force(ctx, e.client, fieldManager, e.todo...), e.purge(ctx, mg))
+		err := ensure.Force(ctx, e.client, fieldManager, e.todo...)
+		if err == nil {
+			err = e.applyProxy(ctx, mg)
+		}
+		return errors.Join(err, e.purge(ctx, mg))
 	}
 	if err := e.create(ctx, mg.Spec.ForProvider); err != nil {
+		return err
+	}
+	if err := e.applyProxy(ctx, mg); err != nil {
 		return err
 	}
 	// The quota controller has usually set the status by now. Read the quota uncached, because the cache lags.

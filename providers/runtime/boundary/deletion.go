@@ -23,6 +23,11 @@ import (
 func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Boundary, ns *corev1.Namespace, err error) (framework.State, error) {
 	p := mg.Spec.ForProvider
 	claim := framework.EnvironmentClaim(p.Claim)
+	if hasProxy(mg) {
+		if err := e.credentials.release(ctx, mg); err != nil {
+			return framework.Unknown, err
+		}
+	}
 	if err != nil {
 		return e.unreachable(ctx, mg, err)
 	}

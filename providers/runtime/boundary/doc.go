@@ -4,6 +4,10 @@
 // the environment's identity. On deletion it waits for the environment's Releases, deletes the namespace, and reports blockers until the
 // namespace is confirmed gone.
 //
+// An environment with an allowlist of hosts also gets an egress proxy in the namespace steading-egress (proxy.go), with the credentials from
+// the tenant's Secrets (credentials.go). The Boundary's condition Ready does not depend on the proxy, so that the proxy and the
+// environment's pods start concurrently.
+//
 // # Network policies
 //
 // The egress rules have to work with every common network plugin, which explains their form:

@@ -27,6 +27,7 @@ func (e *external) readTask(ctx context.Context, cache client.Reader, mg *v1alph
 	e.hasTask = err == nil && t.Status.AtProvider.Ended == nil
 	if e.hasTask {
 		e.unitImage, e.beside = t.Spec.ForProvider.UnitImage, len(t.Spec.ForProvider.Beside)
+		e.stores = task.Stores(t.Spec.ForProvider)
 		e.taskMessage = t.GetCondition(xpv2.TypeReady).Message
 	}
 	return errors.Wrap(client.IgnoreNotFound(err), "cannot read the environment's Task")

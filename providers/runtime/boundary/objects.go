@@ -148,10 +148,14 @@ func ingress(p v1alpha1.BoundaryParameters) *networkingv1.NetworkPolicy {
 }
 
 // egress returns the NetworkPolicy that allows all destinations except cloud metadata IP addresses. For an isolated environment, the policy
-// has an allow list instead.
+// lists the destinations instead. With an allowlist of hosts, those include neither DNS nor public IP addresses.
 func egress(p v1alpha1.BoundaryParameters, ports addressfilter.APIServerPorts) *networkingv1.NetworkPolicy {
 	rules := addressfilter.Egress(ports...)
-	if p.Network != nil && p.Network.Isolated {
+	switch {
+	case p.Network.GetEgress() != nil:
+		own := networkingv1.NetworkPolicyEgressRule{To: []networkingv1.NetworkPolicyPeer{{PodSelector: &metav1.LabelSelector{}}}}
+		rules = append(proxyOf(p).ClientRules(), own)
+	case p.Network != nil && p.Network.Isolated:
 		rules = addressfilter.IsolatedEgress(p.Network.Allow)
 	}
 	return &networkingv1.NetworkPolicy{

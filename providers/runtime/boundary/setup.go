@@ -11,6 +11,7 @@ import (
 	networkingv1 "k8s.io/api/networking/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/client-go/metadata"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -18,13 +19,27 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/egressproxy"
 	"github.com/steading-dev/steading/providers/internal/framework"
+	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
 // Setup adds the controller of Boundaries. The caller adds clusterSet to the manager.
 func Setup(mgr ctrl.Manager, o framework.Options, clusterSet *clusterclient.Set) error {
+	watcher, err := metadata.NewForConfig(mgr.GetConfig())
+	if err != nil {
+		return errors.Wrap(err, "cannot create a client that watches credentials")
+	}
+	trigger := &framework.Trigger{}
+	secrets := tenantrefs.NewWatches(watcher, trigger.Enqueue)
+	if err := mgr.Add(secrets); err != nil {
+		return errors.Wrap(err, "cannot add the watches for the credentials of hosts")
+	}
 	c := &connector{
+		credentials: hostCredentials{watches: secrets, permissions: tenantrefs.Permissions{
+			Provider: names.ProviderRuntime, Client: mgr.GetClient(), Reader: mgr.GetClient(), Uncached: mgr.GetAPIReader(), Claims: o.Claims,
+		}},
 		o:          o,
 		system:     mgr.GetAPIReader(),
 		cache:      mgr.GetClient(),
@@ -39,6 +54,7 @@ func Setup(mgr ctrl.Manager, o framework.Options, clusterSet *clusterclient.Set)
 	}
 	watches = append(watches, clusterSet.Subscribe(&corev1.PersistentVolumeClaim{}, keptBy))
 	watches = append(watches, clusterSet.Subscribe(&corev1.Pod{}, showsSidecars), clusterSet.Subscribe(&appsv1.ReplicaSet{}, showsSidecars))
+	watches = append(watches, trigger, clusterSet.Subscribe(&corev1.Pod{}, proxied), clusterSet.Subscribe(&appsv1.Deployment{}, proxied))
 	return framework.Managed[*v1alpha1.Boundary]{
 		Claim: claimOf, Connect: c.Connect, Watches: watches, Share: clusterclient.ByTenant(clusterOf), Spared: c.spared,
 	}.Setup(mgr, o)
@@ -57,16 +73,17 @@ func boundaryOf(_ string, obj client.Object) []reconcile.Request {
 }
 
 type connector struct {
-	o          framework.Options
-	system     client.Reader
-	cache      client.Reader
-	clusterSet *clusterclient.Set
+	o           framework.Options
+	system      client.Reader
+	cache       client.Client
+	clusterSet  *clusterclient.Set
+	credentials hostCredentials
 }
 
 // Connect returns a client for the Boundary's cluster. During deletion it leaves connection errors to Observe, which reports them as
 // blockers.
 func (c *connector) Connect(ctx context.Context, mg *v1alpha1.Boundary) (framework.External[*v1alpha1.Boundary], error) {
-	e := &external{o: c.o, system: c.system, dependents: framework.Dependents{
+	e := &external{o: c.o, system: c.system, configs: c.cache, credentials: c.credentials, dependents: framework.Dependents{
 		Reader: c.system,
 		Kinds:  []schema.GroupVersionKind{v1alpha1.GroupVersion.WithKind(v1alpha1.ReleaseKind)},
 	}}
@@ -78,6 +95,7 @@ func (c *connector) Connect(ctx context.Context, mg *v1alpha1.Boundary) (framewo
 		return nil, err
 	}
 	e.client, e.cache, e.metadata, e.mapper, e.deployer = t.Client, t.Cache, t.Metadata, t.Mapper, t.Deployer
+	e.proxyLog = egressproxy.LogOf(t.Pods)
 	return e, e.readTask(ctx, c.cache, mg)
 }
 

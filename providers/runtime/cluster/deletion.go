@@ -14,6 +14,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/egressproxy"
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 	"github.com/steading-dev/steading/providers/runtime/gateconfig"
@@ -137,9 +138,11 @@ func (e *external) removeGuard(ctx context.Context, mg *v1alpha1.Cluster) error 
 	}
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
-	// Ignore Forbidden: a credential that may not read the gate's objects cannot have installed the gate.
-	if err := gateconfig.Uninstall(ctx, g.client); err != nil && !kerrors.IsForbidden(err) {
-		return err
+	for _, uninstall := range []func(context.Context, client.Client) error{gateconfig.Uninstall, egressproxy.RemoveNamespace} {
+		// Ignore Forbidden: a credential that may not read these objects cannot have created them.
+		if err := uninstall(ctx, g.client); err != nil && !kerrors.IsForbidden(err) {
+			return err
+		}
 	}
 	return g.remove(ctx)
 }

@@ -16,6 +16,7 @@ import (
 	"k8s.io/client-go/discovery"
 	"k8s.io/client-go/discovery/cached/memory"
 	"k8s.io/client-go/kubernetes/scheme"
+	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	"k8s.io/client-go/metadata"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/transport"
@@ -54,6 +55,8 @@ type Cluster struct {
 	Cache client.Reader
 	// Metadata reads the metadata of any kind, uncached.
 	Metadata metadata.Interface
+	// Pods reads the logs of pods with the provider's credential.
+	Pods corev1client.PodsGetter
 	// Discovery is cached. It is refreshed every few minutes while charts are deployed, and when a kind is unknown.
 	Discovery discovery.CachedDiscoveryInterface
 	Mapper    *Mapper
@@ -111,6 +114,9 @@ func newCluster(name string, kind Kind, cfg *rest.Config, h *tenantMemory, dispa
 		return nil, err
 	}
 	if c.Metadata, err = metadata.NewForConfig(cfg); err != nil {
+		return nil, err
+	}
+	if c.Pods, err = corev1client.NewForConfig(cfg); err != nil {
 		return nil, err
 	}
 	// The cache uses the mapper that does not refresh, so that a cluster without the HTTPRoute kind causes no repeated discovery. The

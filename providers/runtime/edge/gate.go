@@ -1,7 +1,6 @@
 package edge
 
 import (
-	"cmp"
 	"context"
 	stderrors "errors"
 	"time"
@@ -63,13 +62,9 @@ func (e *external) observeGate(ctx context.Context, mg *v1alpha1.Edge, pl *targe
 			"the auth proxy (gate) is disabled, so a URL cannot require sign-in or wake the environment: ask the operator to set spec.gate of %s %s", kind, key.Name)
 		return g, nil
 	}
-	image := gateconfig.Image{Name: cmp.Or(config.Gate.Image, names.GateImage(config.RuntimeChart.Repository, config.RuntimeChart.Version))}
-	// Use the pull Secret only on the platform's cluster. The administrator of a tenant's cluster could read the platform's credential.
-	if ref := config.PullSecretRef; ref != nil && p.Context == steading.PlatformContext {
-		image, err = image.WithCredential(ctx, e.system, ref.Name)
-		if err != nil {
-			return nil, err
-		}
+	image, err := gateconfig.ImageFor(ctx, e.system, config, p.Context)
+	if err != nil {
+		return nil, err
 	}
 	gate, err := gateconfig.Inspect(ctx, pl.provider, image, e.o.APIServerPorts)
 	if err == nil && !gate.Ready && len(gate.Changes) > 0 {

@@ -1,6 +1,7 @@
 package gateconfig
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -10,6 +11,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/pullsecret"
 	"github.com/steading-dev/steading/providers/internal/ensure"
 )
@@ -20,6 +23,20 @@ type Image struct {
 	// credential is a .dockerconfigjson, or nil.
 	credential []byte
 }
+
+// ImageFor returns the gate's image for the cluster of a context. It uses the platform's pull Secret only on the platform's cluster, because
+// the administrator of a tenant's cluster could read it.
+func ImageFor(ctx context.Context, platform client.Reader, config v1alpha1.ProviderConfigSpec, on string) (Image, error) {
+	settings := cmp.Or(config.Gate, &v1alpha1.GateSettings{})
+	image := Image{Name: cmp.Or(settings.Image, names.GateImage(config.RuntimeChart.Repository, config.RuntimeChart.Version))}
+	if ref := config.PullSecretRef; ref != nil && on == steading.PlatformContext {
+		return image.WithCredential(ctx, platform, ref.Name)
+	}
+	return image, nil
+}
+
+// Credential returns the .dockerconfigjson that pulls the image, or nil.
+func (i Image) Credential() []byte { return i.credential }
 
 // WithCredential returns the image with the credentials for its registry from a pull Secret in steading-system. Like the kubelet, it
 // ignores a Secret that is missing or malformed.

@@ -1,6 +1,7 @@
 package home
 
 import (
+	"encoding/json"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
@@ -166,10 +167,19 @@ var podSecurity = map[string]string{"pod-security.kubernetes.io/enforce": "restr
 func namespaceOf(h *v1alpha1.Home, u unadmitted) *corev1.Namespace {
 	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{
 		Name: h.Spec.ForProvider.Namespace, Labels: podSecurity,
-		Annotations: map[string]string{names.AnnotationInUse: "true", names.AnnotationOverdrawn: u.overdrawn()},
+		Annotations: map[string]string{names.AnnotationInUse: "true", names.AnnotationOverdrawn: u.overdrawn(), names.AnnotationNetwork: networkOf(h)},
 	}}
 	framework.Stamp(ns, h.Spec.ForProvider.Identity)
 	return ns
+}
+
+// networkOf returns the tenant's network rules for provider-forgejo, which reads namespaces but not Homes. It returns "" if there are none.
+func networkOf(h *v1alpha1.Home) string {
+	if h.Spec.ForProvider.Settings.Network == nil {
+		return ""
+	}
+	raw, _ := json.Marshal(h.Spec.ForProvider.Settings.Network) //nolint:errchkjson // It was decoded from JSON.
+	return string(raw)
 }
 
 func typeMeta(apiVersion, kind string) metav1.TypeMeta {

@@ -17,6 +17,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/allowlist"
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/admission"
 	"github.com/steading-dev/steading/providers/runtime/charts"
@@ -57,6 +58,7 @@ func (p *reconciliation) settings() {
 	}
 	p.state.Quota = settings.Quota.WithDefaults()
 	p.state.Docker = settings.Docker
+	p.state.Restricted = allowlist.Required(settings.Network)
 	p.state.Builds = settings.Builds
 	p.state.Policy = *cmp.Or(settings.Environments, &steading.EnvironmentPolicy{})
 	p.state.TenantClasses = *cmp.Or(settings.Classes, &steading.TenantClasses{})

@@ -99,6 +99,7 @@ func (p *reconciliation) mark(pl *v1alpha1.Placement, d admission.Decision) {
 		o.Tenant.WhileStopped = p.state.PolicyFor(pl.Spec.ForProvider.Request).WhileStopped
 		o.Tenant.Expose, o.Tenant.Reserved = p.state.Policy.Expose, class.Reserved(p.state.Classes)
 		o.Tenant.Team = s.Team()
+		o.Tenant.Network = s.Network
 		if s.Backup != nil && !pl.Spec.ForProvider.Request.Builder {
 			o.Tenant.KeepDeleted = s.Backup.KeepDeleted
 		}

@@ -80,6 +80,7 @@ func (e *external) deploy(ctx context.Context, p v1alpha1.ReleaseParameters, ima
 	if err != nil {
 		return image, err
 	}
+	h.UseProxy(e.site.Egress)
 	l := helm.IdentityLabels(p.Identity)
 	l[helm.LabelRequest], l[helm.LabelFailed], l[helm.LabelPower] = digest(p, e.settings.version.from()...), helm.Unset, string(p.Power)
 	e.forWorkspace(h, p, l, e.settings.version)

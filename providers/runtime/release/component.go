@@ -38,11 +38,13 @@ type componentRequest struct {
 	Memory    int64           `json:"memory,omitempty"`
 	Login     bool            `json:"login,omitempty"`
 	Class     string          `json:"class,omitempty"`
+	Egress    string          `json:"egress,omitempty"`
 }
 
 func componentRequestOf(p v1alpha1.ReleaseParameters, from []string) componentRequest {
 	r := componentRequest{UID: string(p.Identity.UID), Component: p.Component.Name, Chart: p.Chart.Digest, Power: p.Power, From: from}
 	r.Login, r.Class = p.BehindLogin, class.Digest(p.Class)
+	r.Egress = helm.EgressDigest(p.Egress)
 	if p.Values != nil {
 		r.Values = p.Values.Raw
 	}
@@ -70,6 +72,7 @@ func (e *external) deployComponent(ctx context.Context, p v1alpha1.ReleaseParame
 		return err
 	}
 	h.UseLevel(e.site.Level)
+	h.UseProxy(e.site.Egress)
 	l := helm.IdentityLabels(p.Identity)
 	l[helm.LabelRequest], l[helm.LabelFailed], l[helm.LabelPower] = want, helm.Unset, string(p.Power)
 	return secret.redact(h.Deploy(ctx, helm.Deployment{

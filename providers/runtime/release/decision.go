@@ -181,10 +181,12 @@ func (s observation) rollbackTarget() *helm.Record {
 	if before != nil && before.Power == steading.PowerStopped || s.volumes.GetLoss() != "" {
 		return nil
 	}
-	if good := s.history.Good(before); good != nil && good.Class == class.Digest(s.parameters.Class) {
-		return good
+	// The cluster would reject the pods of a revision with another class, and the pods of another egress proxy could not resolve names.
+	good := s.history.Good(before)
+	if good == nil || good.Class != class.Digest(s.parameters.Class) || good.Egress != helm.EgressDigest(s.parameters.Egress) {
+		return nil
 	}
-	return nil // No usable revision: the cluster would reject the pods of a revision with another class.
+	return good
 }
 
 // askedAgain reports whether a rolled-back request was made again after a different request. The repeated request gets another attempt,

@@ -13,6 +13,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/class"
+	"github.com/steading-dev/steading/providers/runtime/release/helm"
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
@@ -40,6 +41,7 @@ func digest(p v1alpha1.ReleaseParameters, from ...string) string {
 		Class      string              `json:"class,omitempty"`
 		Extended   map[string]int64    `json:"extended,omitempty"`
 		Addresses  *map[string]string  `json:"addresses,omitempty"`
+		Egress     string              `json:"egress,omitempty"`
 	}
 	r := request{
 		UID:       string(p.Identity.UID),
@@ -54,6 +56,7 @@ func digest(p v1alpha1.ReleaseParameters, from ...string) string {
 		From:      from,
 		Login:     p.BehindLogin,
 		Addresses: p.Addresses,
+		Egress:    helm.EgressDigest(p.Egress),
 	}
 	if p.Class != nil {
 		r.Class, r.Extended = class.Digest(p.Class), p.Class.RuntimeResources
@@ -119,12 +122,12 @@ func values(p v1alpha1.ReleaseParameters, image string) (map[string]any, error) 
 	return chartutil.CoalesceTables(given, derived), nil
 }
 
-// contentOf returns a request's digest without the power state, the sign-in setting, the class and the default memory, which are not inputs
-// of the chart. Hooks run once per content digest.
+// contentOf returns a request's digest without the power state, the sign-in setting, the class, the egress proxy and the default memory,
+// which are not inputs of the chart. Hooks run once per content digest.
 func contentOf(p v1alpha1.ReleaseParameters, from []string) string {
 	p = *p.DeepCopy()
 	p.Power, p.BehindLogin, p.Class = "", false, nil
-	p.Restarts = nil
+	p.Restarts, p.Egress = nil, nil
 	if p.Component != nil {
 		p.Component.DefaultMemory = nil
 	}

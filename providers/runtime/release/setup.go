@@ -21,6 +21,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/egresspod"
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
@@ -207,7 +208,13 @@ func (c *connector) configure(ctx context.Context, e *external, mg *v1alpha1.Rel
 	e.source = registries{secrets: c.system, config: config, charts: c.o.Charts, tags: c.tags, images: c.o.Images}
 	e.agentImage = config.AgentImage
 	e.site.Requests = config.Requests
-	e.site.Outbound = trustbundle.For(config, mg.Spec.ForProvider.Identity.Tenant, mg.Spec.ForProvider.Context)
+	p := mg.Spec.ForProvider
+	e.site.Outbound = trustbundle.Restricted(trustbundle.For(config, p.Identity.Tenant, p.Context), p.Egress)
+	if p.Egress != nil {
+		// Use the configured agent, because a component has no agent, and the agent of an older runtime chart does not have the check.
+		image := names.AgentImage(config.AgentImage, config.RuntimeChart.Repository, config.RuntimeChart.Version)
+		e.site.Egress = egresspod.Settings{Nameserver: p.Egress.Nameserver, Namespace: p.Namespace, CheckImage: image}
+	}
 	e.patience, e.hookTimeout = config.SchedulingPatience.Duration(), config.HookTimeout.Duration()
 	return nil
 }

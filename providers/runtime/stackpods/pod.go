@@ -69,6 +69,8 @@ func (b builder) pod(c steading.Container) (*pod, error) {
 		b.Convert(&d)
 		p.spec, p.leaders = d.Spec, d.Leaders
 	}
+	// Package helm does this for every pod. It is done here too, so that it changes the revision, and so that skipinit.Undo restores it.
+	b.Site.Egress.AddTo(&p.spec)
 	p.revision = Digest(p.spec, p.settings.Version, p.Files)
 	return p, nil
 }

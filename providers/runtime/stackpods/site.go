@@ -8,6 +8,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/egresspod"
 	"github.com/steading-dev/steading/providers/internal/proxyenv"
 )
 
@@ -18,6 +19,8 @@ type Site struct {
 	Level    string
 	Requests v1alpha1.RequestSettings
 	Outbound proxyenv.Settings
+	// Egress is the zero value unless the environment has an allowlist of hosts. A change to it does trigger a deployment.
+	Egress egresspod.Settings
 	// RuntimeVariables lists the names of the environment variables that the runtime takes from envFrom.
 	RuntimeVariables []string
 }

@@ -12,18 +12,17 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
-	networkingv1 "k8s.io/api/networking/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/duration"
-	"k8s.io/apimachinery/pkg/util/intstr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/podstate"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/addressfilter"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/class"
+	"github.com/steading-dev/steading/providers/internal/egresspod"
 	"github.com/steading-dev/steading/providers/internal/ensure"
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/podsecurity"
@@ -113,7 +112,7 @@ func (e stepJob) run(ctx context.Context, all workloads) (string, error) {
 		return "", err
 	}
 	if !found {
-		return starting, e.startStep(ctx, all)
+		return e.start(ctx, all)
 	}
 	if err := e.reviseOrder(ctx); err != nil {
 		return "", err
@@ -180,9 +179,30 @@ func (e stepJob) stepMeta() metav1.ObjectMeta {
 	return metav1.ObjectMeta{Namespace: e.boundary.Namespace, Name: names.Step(e.want.Identity.Tenant, e.state.ID), Labels: l}
 }
 
+// start starts the step once it can reach the stores.
+func (e stepJob) start(ctx context.Context, all workloads) (string, error) {
+	var access storeAccess
+	var err error
+	if e.boundary.Network != nil && e.boundary.Network.Isolated {
+		access, err = e.accessToStores()
+	}
+	switch {
+	case err != nil:
+		return "", errors.Wrap(err, "cannot start the step")
+	case access.pending && e.proxy.Reason == string(steading.ReasonEgressProxyDown):
+		e.end(v1alpha1.ReasonCannotRun, e.proxy.Message)
+		return "", nil
+	case access.pending:
+		e.RequeueAfter(time.Second)
+		return "waiting for the egress proxy", nil
+	default:
+		return starting, e.startStep(ctx, all, access)
+	}
+}
+
 // startStep copies the step's order, which is the Secret with the instructions for the unit binary, into the environment's namespace. It
 // then creates the step's Job.
-func (e stepJob) startStep(ctx context.Context, all workloads) error {
+func (e stepJob) startStep(ctx context.Context, all workloads, access storeAccess) error {
 	order := &corev1.Secret{}
 	if err := e.system.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: names.Order(e.task.Name, e.step.ID)}, order); err != nil {
 		return errors.Wrap(err, "cannot read the Secret with the step's instructions")
@@ -200,6 +220,16 @@ func (e stepJob) startStep(ctx context.Context, all workloads) error {
 		return errors.Wrap(err, "cannot start the step")
 	}
 	outside, pod := trustbundle.For(config, e.want.Identity.Tenant, e.want.Context), &job.Spec.Template.Spec
+	if e.boundary.Network.GetEgress() != nil {
+		// Keep the proxy's CA in the bundle, which the step shares with the environment's pods.
+		outside.Proxy = ""
+		if outside.CABundle != "" {
+			outside = trustbundle.Restricted(outside, &v1alpha1.PodEgress{CA: e.proxy.CA})
+		}
+		pod.HostAliases = access.aliases
+		image := names.AgentImage(config.AgentImage, config.RuntimeChart.Repository, config.RuntimeChart.Version)
+		egresspod.Settings{Nameserver: e.proxy.Address, Namespace: e.boundary.Namespace, CheckImage: image}.AddTo(pod)
+	}
 	outside.AddTo(pod, &pod.Containers[0])
 	if err := trustbundle.Provide(ctx, e.deployer, e.boundary.Namespace, outside); err != nil {
 		return err
@@ -208,8 +238,8 @@ func (e stepJob) startStep(ctx context.Context, all workloads) error {
 	if err = e.deployer.Create(ctx, copied); kerrors.IsAlreadyExists(err) {
 		err = e.deployer.Get(ctx, client.ObjectKeyFromObject(copied), copied)
 	}
-	if err == nil && e.boundary.Network != nil && e.boundary.Network.Isolated {
-		err = e.openEgress(ctx, copied)
+	if err == nil && len(access.rules) > 0 {
+		err = client.IgnoreAlreadyExists(e.provider.Create(ctx, access.policy(e.step.ID, copied)))
 	}
 	if err == nil {
 		err = e.deployer.Create(ctx, job)
@@ -235,30 +265,6 @@ func (e stepJob) reviseOrder(ctx context.Context) error {
 		e.state.Revision = step.Revision
 	}
 	return errors.Wrap(err, "cannot update the step's URLs")
-}
-
-// openEgress creates a NetworkPolicy that lets a step's pod reach the object storage for backups. The policy is garbage-collected with the
-// step's order Secret.
-func (e stepJob) openEgress(ctx context.Context, order *corev1.Secret) error {
-	var rules []networkingv1.NetworkPolicyEgressRule
-	for _, store := range append([]v1alpha1.StoreAddress{{Port: e.want.StorePort, Networks: e.want.StoreNetworks}}, e.want.EarlierStores...) {
-		peers, err := addressfilter.Within(store.Networks)
-		if err != nil {
-			return errors.Wrap(err, "an operator has to correct the destination's unitNetworks")
-		}
-		rules = append(rules, networkingv1.NetworkPolicyEgressRule{To: peers, Ports: []networkingv1.NetworkPolicyPort{{Port: new(intstr.FromInt32(store.Port))}}})
-	}
-	return client.IgnoreAlreadyExists(e.provider.Create(ctx, &networkingv1.NetworkPolicy{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: order.Namespace, Name: names.StepEgress(e.step.ID),
-			OwnerReferences: []metav1.OwnerReference{{APIVersion: "v1", Kind: "Secret", Name: order.Name, UID: order.UID}},
-		},
-		Spec: networkingv1.NetworkPolicySpec{
-			PodSelector: metav1.LabelSelector{MatchLabels: map[string]string{names.LabelStep: e.step.ID}},
-			PolicyTypes: []networkingv1.PolicyType{networkingv1.PolicyTypeEgress},
-			Egress:      rules,
-		},
-	}))
 }
 
 // follow records the latest report of a step's pod that has started. The step counts as finished when its own container exits, not when the

@@ -47,6 +47,8 @@ type external struct {
 	want     v1alpha1.TaskParameters
 	seen     *v1alpha1.TaskObservation
 	boundary v1alpha1.BoundaryParameters
+	// proxy is the state of the environment's egress proxy, or the zero value.
+	proxy v1alpha1.ProxyObservation
 	// needed are the dependencies of the workloads that the hold keeps running.
 	needed []string
 
@@ -68,6 +70,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Task) (framework.St
 		return framework.Unknown, err
 	}
 	e.boundary = b.Spec.ForProvider
+	e.proxy = *cmp.Or(b.Status.AtProvider.Proxy, &v1alpha1.ProxyObservation{})
 	leaves, err := e.isBeingDeleted(ctx, b)
 	if err != nil {
 		return framework.Unknown, err

@@ -3,6 +3,7 @@ package trustbundle
 
 import (
 	"context"
+	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	corev1 "k8s.io/api/core/v1"
@@ -24,6 +25,17 @@ func For(config v1alpha1.ProviderConfigSpec, tenant, context string) proxyenv.Se
 	if context != steading.PlatformContext {
 		s.Proxy = ""
 	}
+	return s
+}
+
+// Restricted returns the settings for pods that connect through an egress proxy, or s if egress is nil. Such pods get no proxy variables,
+// because the egress proxy uses the operator's proxy for them.
+func Restricted(s proxyenv.Settings, egress *v1alpha1.PodEgress) proxyenv.Settings {
+	if egress == nil {
+		return s
+	}
+	s.Proxy, s.Placeholders = "", egress.Placeholders
+	s.CABundle = strings.TrimSpace(s.CABundle + "\n" + egress.CA)
 	return s
 }
 

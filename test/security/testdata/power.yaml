@@ -1458,6 +1458,16 @@
   group: ""
   in: namespaces for runners, while pools name them
   rare:
+  - reason: only pools with an allowlist of hosts need it
+    tests: test/node
+    verbs:
+    - get
+  resource: pods/log
+  role: ClusterRole steading:runner-spawner
+- account: provider-forgejo
+  group: ""
+  in: namespaces for runners, while pools name them
+  rare:
   - reason: only a spare that is seen with a job needs it
     tests: providers/forgejo/instance
     verbs:
@@ -1491,6 +1501,10 @@
     - delete
     - get
     - list
+  - reason: only pools with an allowlist of hosts need it
+    tests: test/node
+    verbs:
+    - patch
   resource: secrets
   role: ClusterRole steading:runner-spawner
 - account: provider-forgejo
@@ -1519,6 +1533,11 @@
     - create
     - delete
     - get
+  - reason: only pools with an allowlist of hosts need it
+    tests: test/node
+    verbs:
+    - list
+    - patch
   resource: services
   role: ClusterRole steading:runner-spawner
 - account: provider-forgejo
@@ -1531,6 +1550,10 @@
     - create
     - delete
     - get
+  - reason: only pools with an allowlist of hosts need it
+    tests: test/node
+    verbs:
+    - patch
   resource: deployments
   role: ClusterRole steading:runner-spawner
 - account: provider-forgejo
@@ -2719,6 +2742,75 @@
   - list
   - update
   - watch
+- account: provider-runtime
+  group: ""
+  in: namespace steading-egress
+  rare:
+  - reason: only an environment with an allowlist of hosts needs an egress proxy
+    tests: test/node
+    verbs:
+    - get
+  resource: pods/log
+  role: Role steading-egress/provider-runtime-egress
+- account: provider-runtime
+  group: ""
+  in: namespace steading-egress
+  rare:
+  - reason: only an environment with an allowlist of hosts needs an egress proxy
+    tests: test/node
+    verbs:
+    - patch
+  resource: pods
+  role: Role steading-egress/provider-runtime-egress
+- account: provider-runtime
+  group: ""
+  in: namespace steading-egress
+  rare:
+  - reason: only an environment with an allowlist of hosts needs an egress proxy
+    tests: test/node
+    verbs:
+    - create
+    - delete
+    - get
+    - patch
+  resource: secrets
+  role: Role steading-egress/provider-runtime-egress
+- account: provider-runtime
+  group: ""
+  in: namespace steading-egress
+  rare:
+  - reason: only an environment with an allowlist of hosts needs an egress proxy
+    tests: test/node
+    verbs:
+    - create
+    - delete
+    - list
+    - patch
+  resource: services
+  role: Role steading-egress/provider-runtime-egress
+- account: provider-runtime
+  group: apps
+  in: namespace steading-egress
+  rare:
+  - reason: only an environment with an allowlist of hosts needs an egress proxy
+    tests: test/node
+    verbs:
+    - create
+    - delete
+    - get
+    - patch
+  resource: deployments
+  role: Role steading-egress/provider-runtime-egress
+- account: provider-runtime
+  group: networking.k8s.io
+  in: namespace steading-egress
+  rare:
+  - reason: only an environment with an allowlist of hosts needs an egress proxy
+    tests: test/node
+    verbs:
+    - delete
+  resource: networkpolicies
+  role: Role steading-egress/provider-runtime-egress
 - account: provider-runtime
   group: ""
   in: namespace steading-gate

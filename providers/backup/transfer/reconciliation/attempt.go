@@ -92,7 +92,7 @@ func (r *Run) newTask(expected []runtimev1.StoreReference) *runtimev1.Task {
 		Spec: runtimev1.TaskSpec{ForProvider: runtimev1.TaskParameters{
 			Identity: of.Identity, Claim: of.Claim, Context: of.Context,
 			Holder: r.Owner.GetUID(), Purpose: r.holder().String(), RenewedUntil: metav1.NewTime(r.Status.Now.Add(lease)),
-			UnitImage: config.UnitImage, StorePort: r.Catalog.Port(), StoreNetworks: config.Destination.UnitNetworks,
+			UnitImage: config.UnitImage, StoreHost: r.Catalog.Host(), StorePort: r.Catalog.Port(), StoreNetworks: config.Destination.UnitNetworks,
 			EarlierStores: earlier, Declared: declaredStores(r.Claim, of), DeclaredHooks: declaredHooks(r.Claim, of), Expected: expected,
 		}},
 	}

@@ -44,6 +44,11 @@ func named(claim *steading.Environment) (all []*saved) {
 	if r := claim.Spec.Repository; r != nil && r.SecretRef != nil {
 		add("Secret", r.SecretRef.Name)
 	}
+	for _, h := range cmp.Or(claim.Spec.Network.GetEgress(), &steading.Egress{}).Hosts {
+		if h.Credential != nil {
+			add("Secret", h.Credential.SecretKeyRef.Name)
+		}
+	}
 	for _, c := range claim.Spec.Components {
 		for _, from := range c.ValuesFrom {
 			add(from.Kind, from.Name)

@@ -48,6 +48,7 @@ func (c *Client) prepare(ctx context.Context, d Deployment, from origin) (prepar
 	l[labelLeftOut] = cmp.Or(strings.Join(passed.leftOut, "."), Unset)
 	l[labelClosed] = cmp.Or(strings.Join(passed.closed, "."), Unset)
 	l[labelClass] = cmp.Or(class.Digest(c.class), Unset)
+	l[labelEgress] = cmp.Or(c.egress, Unset)
 	l[labelPartlyChecked] = Unset
 	if r.PartlyChecked {
 		l[labelPartlyChecked] = "true"

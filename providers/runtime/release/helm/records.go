@@ -42,6 +42,9 @@ const (
 	// labelClass is the digest of the class that the revision was deployed in.
 	labelClass = "release.steading.dev/class"
 
+	// labelEgress is the [EgressDigest] that the revision was deployed with.
+	labelEgress = "release.steading.dev/egress"
+
 	// labelHooks is the value of Circumstances.Content for which hooks last ran.
 	labelHooks = "release.steading.dev/hooks"
 
@@ -72,6 +75,8 @@ type Record struct {
 	Settings string
 	// Class is the digest of the class that the revision was deployed in, or empty.
 	Class string
+	// Egress is the [EgressDigest] that the revision was deployed with.
+	Egress string
 	// LeftOut lists the kinds that the chart rendered but that were not created.
 	LeftOut []string
 	// Closed lists the types of sign-in bypass that were removed from the chart's objects.
@@ -200,6 +205,7 @@ func RecordOf(l map[string]string, created time.Time) Record {
 		Reason:   l[LabelReason],
 		Settings: l[LabelSettings],
 		Class:    l[labelClass],
+		Egress:   l[labelEgress],
 		Closed:   strings.FieldsFunc(l[labelClosed], func(r rune) bool { return r == '.' }),
 		LeftOut:  strings.FieldsFunc(l[labelLeftOut], func(r rune) bool { return r == '.' }),
 		Power:    steading.Power(l[LabelPower]),

@@ -40,7 +40,7 @@ func (c *Client) Rollback(to int64, labels map[string]string, description string
 		chart: recorded(old.Chart.Metadata.Name, old.Chart.Metadata.Version, old.Chart.Metadata.AppVersion), manifest: m,
 		values: old.Config, labels: maps.Clone(labels), description: description,
 	}
-	for _, label := range []string{labelHooks, labelLeftOut, labelPartlyChecked, labelClass} {
+	for _, label := range []string{labelHooks, labelLeftOut, labelPartlyChecked, labelClass, labelEgress} {
 		p.labels[label] = cmp.Or(old.Labels[label], Unset)
 	}
 	closed = append(closed, strings.FieldsFunc(old.Labels[labelClosed], func(r rune) bool { return r == '.' })...)

@@ -14,6 +14,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/egresspod"
 	"github.com/steading-dev/steading/providers/internal/podsecurity"
 	"github.com/steading-dev/steading/providers/internal/quantitycheck"
 	"github.com/steading-dev/steading/providers/runtime/gateconfig"
@@ -43,11 +44,15 @@ type stamp struct {
 	class *v1alpha1.GrantedClass
 	// level is set by [Client.UseLevel].
 	level string
+	// egress is the [EgressDigest] of the Release. proxy is set by [Client.UseProxy].
+	egress string
+	proxy  egresspod.Settings
 }
 
 // stampOf returns a release's stamp. It sets stopped only for components, because the runtime chart is stopped through its own Helm value.
 func stampOf(p v1alpha1.ReleaseParameters, m meta.RESTMapper) stamp {
 	s := stamp{identity: p.Identity, namespace: p.Namespace, mapper: m, privileged: p.Docker, behindLogin: p.BehindLogin, class: p.Class}
+	s.egress = EgressDigest(p.Egress)
 	if p.Component != nil {
 		s.component, s.stopped, s.memory = p.Component.Name, p.Power == steading.PowerStopped, p.Component.DefaultMemory
 		s.keepVolumes = p.Component.KeepVolumes
@@ -126,7 +131,10 @@ func (s stamp) object(obj *unstructured.Unstructured) error {
 	if !isLongRunning(obj) {
 		s.memory = nil
 	}
-	return s.mark(obj.Object)
+	if err := s.mark(obj.Object); err != nil {
+		return err
+	}
+	return s.connectToProxy(obj) // This comes last, because it copies the limits that mark has added.
 }
 
 // isLongRunning reports whether an object is a long-running workload: a Deployment or a StatefulSet.

@@ -1,0 +1,43 @@
+package helm
+
+import (
+	"testing"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/yaml"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/providers/internal/egresspod"
+	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
+	"github.com/steading-dev/steading/providers/runtime/render"
+)
+
+func TestAChartCannotReplaceTheNameServerOrTheNetworkCheck(t *testing.T) {
+	objs, err := render.Objects([]byte(`
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: d}
+spec:
+  template:
+    spec:
+      dnsPolicy: Default
+      dnsConfig: {nameservers: [192.0.2.53]}
+      initContainers: [{name: first, image: i}, {name: steading-network-check, image: i}]
+      containers: [{name: c, image: i, resources: {limits: {memory: 1Gi}}}]
+`))
+	must(t, err)
+	proxy := egresspod.Settings{Nameserver: "10.96.0.9", Namespace: "acme-dev", CheckImage: "agent"}
+	m, err := stamp{identity: id, namespace: "acme-dev", mapper: fixture.Mapper(), proxy: proxy}.all(objs)
+	must(t, err)
+	d := appsv1.Deployment{}
+	must(t, yaml.Unmarshal([]byte(m), &d))
+	pod := d.Spec.Template.Spec
+	if servers := pod.DNSConfig.Nameservers; pod.DNSPolicy != corev1.DNSNone || len(servers) != 1 || servers[0] != proxy.Nameserver {
+		t.Errorf("the DNS settings are %s, %+v", pod.DNSPolicy, pod.DNSConfig)
+	}
+	check := pod.InitContainers[0]
+	if len(pod.InitContainers) != 2 || check.Name != names.NetworkCheckContainer || check.Image != "agent" || check.Resources.Limits.Memory().String() != "1Gi" {
+		t.Errorf("the init containers are %+v", pod.InitContainers)
+	}
+}
