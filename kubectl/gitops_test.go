@@ -52,6 +52,8 @@ var claimWrites = map[string]outcome{
 	"delete shop --wait=false --force":       written,
 	"purge shop old":                         written,
 	"invite ben --revoke":                    warned,
+
+	"network shop --allow-host api.models.test --wait=false": written,
 }
 
 // otherCommands lists the remaining commands, by the reason why claimWrites has no line for them.

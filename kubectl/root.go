@@ -20,6 +20,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/lifecycle"
 	"github.com/steading-dev/steading/kubectl/login"
 	"github.com/steading-dev/steading/kubectl/mcp"
+	"github.com/steading-dev/steading/kubectl/network"
 	"github.com/steading-dev/steading/kubectl/plan"
 	"github.com/steading-dev/steading/kubectl/preview"
 	"github.com/steading-dev/steading/kubectl/runners"
@@ -74,7 +75,7 @@ func Command(pluginVersion string) *cobra.Command {
 	add(root, groupManage, up.Command(c), up.BuildCommand(c), up.SyncCommand(c), up.DownCommand(c), up.ManifestCommand(c))
 	add(root, groupManage, preview.Command(c), lifecycle.CreateCommand(c), plan.Command(c))
 	add(root, groupManage, lifecycle.StopCommand(c), lifecycle.StartCommand(c), lifecycle.RestartCommand(c), lifecycle.RemoveCommand(c, root.PersistentFlags()))
-	add(root, groupManage, lifecycle.UpdateCommand(c), share.Command(c), share.HandOverCommand(c), lifecycle.DeleteCommand(c))
+	add(root, groupManage, lifecycle.UpdateCommand(c), network.Command(c), share.Command(c), share.HandOverCommand(c), lifecycle.DeleteCommand(c))
 	add(root, groupData, append(backups.Commands(c), lifecycle.CloneCommand(c))...)
 	add(root, groupSetUp, install.Command(c), install.UninstallCommand(c))
 	add(root, groupSetUp, doctor.Command(c), invite.Command(c), sealing.Command(), bundles.Command(c.Config))

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -121,7 +122,12 @@ func nextExpiry() *metav1.Time { return &metav1.Time{Time: time.Now().Add(keepUn
 func ScopeFor(scope string, on *steading.ContextReference, network *steading.Network) string {
 	isolation := ""
 	if network != nil && network.Isolated {
-		isolation = fmt.Sprintf("isolated%.3x", sha256.Sum256(fmt.Append(nil, network.Allow)))
+		rules := fmt.Append(nil, network.Allow)
+		if network.Egress != nil {
+			hosts, _ := json.Marshal(network.Egress) //nolint:errchkjson // It was decoded from JSON.
+			rules = append(rules, hosts...)
+		}
+		isolation = fmt.Sprintf("isolated%.3x", sha256.Sum256(rules))
 	}
 	if on == nil && isolation == "" {
 		return scope

@@ -25,9 +25,23 @@ type resolver interface {
 	LookupNetIP(ctx context.Context, network, host string) ([]netip.Addr, error)
 }
 
-// allowRegistry lets an isolated builder pull base images from the tenant's registry. The caller holds c.mu, and c.claim is set.
+// NetworkFor returns the network of an environment's builder, or nil if the environment is not isolated. It omits the credentials of
+// hosts, which a build must not use.
+func NetworkFor(environment *steading.Network) *steading.Network {
+	if environment == nil || !environment.Isolated {
+		return nil
+	}
+	n := environment.DeepCopy()
+	for i := range cmp.Or(n.Egress, &steading.Egress{}).Hosts {
+		n.Egress.Hosts[i].Credential = nil
+	}
+	return n
+}
+
+// allowRegistry lets an isolated builder pull base images from the tenant's registry. With an allowlist of hosts, the platform
+// allows the registry itself. The caller holds c.mu, and c.claim is set.
 func (c *Cluster) allowRegistry(ctx context.Context) error {
-	if c.Network == nil || c.Registry == "" {
+	if c.Network == nil || c.Network.Egress != nil || c.Registry == "" {
 		return nil
 	}
 	network, resolved := withRegistry(ctx, net.DefaultResolver, *c.Network, c.Registry)

@@ -75,6 +75,7 @@ type result struct {
 	Output   string `json:"output" jsonschema:"Standard output and standard error. Long output is truncated in the middle."`
 	ExitCode *int   `json:"exit_code,omitempty" jsonschema:"Absent while the command runs."`
 	Handle   string `json:"handle,omitempty" jsonschema:"Present while the command runs, for read_output and stop_command."`
+	Refused  string `json:"refused,omitempty" jsonschema:"Present if the environment's allowlist of hosts has recently refused connections."`
 }
 
 func resultOf(ref commandRef, r background.Result, err error) (result, error) {
@@ -107,7 +108,11 @@ func (s *Server) run(ctx context.Context, in runInput) (result, error) {
 		//nolint:errcheck // The client has canceled the call, so it neither has the command's handle nor reads an error.
 		go conn.do(context.WithoutCancel(ctx), s.owner, background.Request{Operation: background.Stop, ID: ref.id})
 	}
-	return resultOf(ref, r, err)
+	out, err := resultOf(ref, r, err)
+	if err == nil {
+		out.Refused = conn.newRefusals(ctx, e)
+	}
+	return out, err
 }
 
 // shuttingDown reports whether the login service is shutting down, which cancels calls but must not stop their commands.
@@ -163,7 +168,11 @@ func (s *Server) follow(ctx context.Context, in handle, q background.Request) (r
 	}
 	q.ID = ref.id
 	r, err := conn.do(ctx, s.owner, q)
-	return resultOf(ref, r, err)
+	out, err := resultOf(ref, r, err)
+	if err == nil {
+		out.Refused = conn.newRefusals(ctx, e)
+	}
+	return out, err
 }
 
 // hangUp sends SIGHUP to the running commands. It ignores errors, because the client has disconnected.

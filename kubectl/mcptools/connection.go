@@ -56,6 +56,8 @@ type connection struct {
 	// bound is true if the container's agent is too old to keep commands. It is also true on a machine, where a revocation only closes
 	// connections, and so would not terminate a command that outlives its connection.
 	bound atomic.Bool
+	// refusals are the refusals that results on this connection have contained.
+	refusals refusalLog
 }
 
 func (c *connection) resolve(name string) string {

@@ -39,9 +39,7 @@ func (s *Server) createDescription() string {
 	if t.Size != nil {
 		text += " Each environment has " + size(t.Size) + "."
 	}
-	if t.Network != nil && t.Network.Isolated {
-		text += " An environment can reach the internet, but not other environments or private networks."
-	}
+	text += describeNetwork(t.Network)
 	if t.Runtime.Image != "" {
 		text += " The default image is " + t.Runtime.Image + "."
 	}

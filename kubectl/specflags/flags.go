@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/allowlist"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 )
@@ -35,6 +36,15 @@ func (s *Settings) addRuntimeFlags(cmd *cobra.Command) {
 	f.BoolVar(&s.Docker, "docker", false, "Run a docker daemon alongside the runtime")
 }
 
+// AddHostFlags adds the flags for the allowlist of hosts.
+func AddHostFlags(cmd *cobra.Command, hosts *[]string, mode *string) {
+	cmd.Flags().StringSliceVar(hosts, "allow-host", nil,
+		"Reach only the listed hosts: add a `HOST[:PORT]`, a wildcard such as '*.example.com', a preset such as npm, or 'none' (repeatable)")
+	cmdline.CompleteFlag(cmd, "allow-host", func(*cobra.Command) []string { return allowlist.Presets() })
+	cmdline.ChoiceFlag(cmd, mode, "egress-mode", "", "Whether unlisted hosts are refused, or are allowed and recorded",
+		string(steading.EgressEnforce), string(steading.EgressAudit))
+}
+
 // AddEnvironmentFlags adds the flags that apply regardless of what runs: size, placement, schedule, network and access.
 func (s *Settings) AddEnvironmentFlags(cmd *cobra.Command, c *client.Client) {
 	f := cmd.Flags()
@@ -50,6 +60,7 @@ func (s *Settings) AddEnvironmentFlags(cmd *cobra.Command, c *client.Client) {
 	f.StringVar(&s.ExpireAfter, "expire-after", s.ExpireAfter, "Time to live (TTL): delete the environment's data after this `PERIOD`, such as 14d")
 	f.BoolVar(&s.Isolated, "isolated", s.Isolated, "Isolate the environment's network")
 	f.StringSliceVar(&s.Allowed, "allow", nil, "Network that an isolated environment may still reach, as `CIDR[:PORT]`, such as 10.0.8.7/32:443 (repeatable)")
+	AddHostFlags(cmd, &s.Hosts, &s.EgressMode)
 	f.BoolVar(&s.Unexposed, "no-expose", false, "Do not expose the environment's first port at a URL")
 	cmdline.ChoiceFlag(cmd, &s.Access, "access", "", "Who may open the environment's URL; every value except Public requires single sign-on",
 		string(steading.AccessOwners), string(steading.AccessTeam), string(steading.AccessSignedIn), string(steading.AccessPublic))

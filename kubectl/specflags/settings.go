@@ -16,6 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/allowlist"
 )
 
 // Settings holds the values of the flags that describe an environment. An empty field changes nothing. The API server validates the
@@ -31,6 +32,9 @@ type Settings struct {
 	VariableFiles, Hours, Allowed     []string
 	Command                           []string
 	Docker, Isolated, Unexposed       bool
+	// Hosts are the entries to add to the allowlist, and EgressMode is its mode.
+	Hosts      []string
+	EgressMode string
 	// Public and Routes are nil if their flags are not given. An empty list removes the routes that the same flag set in earlier commands.
 	Public, Routes []string
 	PublicWake     bool
@@ -92,6 +96,9 @@ func (s *Settings) applyNetwork(spec *steading.EnvironmentSpec) error {
 	if s.Isolated {
 		ensure(&spec.Network).Isolated = true
 	}
+	if err := s.applyHosts(spec); err != nil {
+		return err
+	}
 	for _, text := range s.Allowed {
 		address, rest, _ := strings.Cut(text, "/")
 		bits, number, hasPort := strings.Cut(rest, ":")
@@ -107,6 +114,23 @@ func (s *Settings) applyNetwork(spec *steading.EnvironmentSpec) error {
 		spec.Network.Allow = put(spec.Network.Allow, to, func(d steading.Destination) bool { return d == to })
 	}
 	return nil
+}
+
+// applyHosts adds to the allowlist. If the flags also name a repository, it adds the repository's host.
+func (s *Settings) applyHosts(spec *steading.EnvironmentSpec) error {
+	if len(s.Hosts) == 0 && s.EgressMode == "" {
+		return nil
+	}
+	n := ensure(&spec.Network)
+	if err := allowlist.Add(n, append([]string{allowlist.None}, s.Hosts...)...); err != nil {
+		return fmt.Errorf("--allow-host: %w", err)
+	}
+	n.Egress.Mode = cmp.Or(steading.EgressMode(s.EgressMode), n.Egress.Mode)
+	git, proxied := allowlist.HostOf(allowlist.ParseServer(s.Repository), n)
+	if !proxied || allowlist.Lists(allowlist.Hosts(*n.Egress), git.Name, git.Ports[0]) {
+		return nil
+	}
+	return allowlist.Add(n, fmt.Sprint(git.Name, ":", git.Ports[0]))
 }
 
 func (s *Settings) applyHours(spec *steading.EnvironmentSpec) error {

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/allowlist"
 	"github.com/steading-dev/steading/kubectl/manifest"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -72,4 +73,27 @@ func FuzzSettingsGiveAManifestThatReadsBack(f *testing.F) {
 			t.Errorf("%v:\n%s", err, out)
 		}
 	})
+}
+
+func TestHostFlagsBuildAnAllowlist(t *testing.T) {
+	for want, s := range map[string]Settings{
+		"[none] ":                           {Hosts: []string{"none"}},
+		"[none] Audit":                      {EgressMode: "Audit"},
+		"[npm api.models.test] ":            {Hosts: []string{"API.models.test", "npm"}},
+		"[npm git.forge.test:443] ":         {Hosts: []string{"npm"}, Repository: "https://git.forge.test/shop"},
+		"[*.forge.test git.forge.test:22] ": {Hosts: []string{"*.forge.test"}, Repository: "git@git.forge.test:shop"},
+		"[*.forge.test] ":                   {Hosts: []string{"*.forge.test"}, Repository: "https://git.forge.test/shop"},
+	} {
+		spec := &steading.EnvironmentSpec{}
+		if err := s.applyNetwork(spec); err != nil || !spec.Network.Isolated {
+			t.Fatalf("%s: got %+v: %v", want, spec.Network, err)
+		}
+		if got := fmt.Sprint(allowlist.Entries(*spec.Network.Egress), " ", spec.Network.Egress.Mode); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+	spec := &steading.EnvironmentSpec{}
+	if err := (&Settings{Repository: "https://git.forge.test/shop"}).applyNetwork(spec); err != nil || spec.Network != nil {
+		t.Errorf("without the flags, got %+v: %v", spec.Network, err)
+	}
 }

@@ -102,6 +102,9 @@ func (c *Chain) Failed() bool {
 	}
 	// Require a failed condition as well as the phase. Crossplane writes the conditions after the phase, and the failure report needs both.
 	broken := func(t xpv2.ConditionType) bool { return Fails(e.Status.GetCondition(t)) }
+	if broken(steading.ConditionEgressReady) {
+		return true
+	}
 	switch e.Status.Phase {
 	case steading.EnvironmentPending:
 		return broken(steading.ConditionAdmitted) || broken(steading.ConditionPlaced)

@@ -53,6 +53,7 @@ func (c *Chain) environmentFacts(e *steading.Environment) {
 	if r := e.Spec.Repository; r != nil {
 		c.fact("Repository", strings.TrimSpace(r.URL+" "+r.Ref))
 	}
+	c.egressFacts(s.Egress, "kubectl steading network "+c.Tenant+"/"+e.Name+" --allow-host ")
 	c.fact("Host", s.Hostname)
 	for _, a := range Addresses(e) {
 		c.fact("Address", a.URL+" ("+Audience(e.Spec.People, a)+")")
@@ -98,6 +99,7 @@ func (c *Chain) poolFacts(p *steading.RunnerPool) {
 	c.fact("Labels", p.Spec.Labels...)
 	c.fact("Namespace", p.Spec.JobNamespace)
 	c.fact("Limits", s.Unsupported)
+	c.egressFacts(s.Egress, "add to spec.network.egress: ")
 	c.fact("Queue", fmt.Sprintf("%d waiting", s.Waiting))
 	c.fact("Runners", fmt.Sprintf("%d active, %d available, at least %d", s.Active, s.Available, s.Minimum))
 	c.fact("Next try", date(s.NextTryTime))

@@ -43,9 +43,7 @@ func (ib *imageBuilder) cluster(ctx context.Context, e *steading.Environment) (*
 		}
 		return nil, errors.New("the API server does not report your user name, and each builder belongs to one user: " + remedy)
 	}
-	if n := e.Spec.Network; n != nil && n.Isolated {
-		c.Network = n
-	}
+	c.Network = build.NetworkFor(e.Spec.Network)
 	if e.Spec.ContextRef != nil && machineOf(ctx, ib.Caller, e, ib.Settings.Context) == nil {
 		c.Context = e.Spec.ContextRef
 	}
