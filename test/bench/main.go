@@ -27,7 +27,7 @@ import (
 )
 
 type options struct {
-	Only    string         `enum:",environments,burst,images,runners,forge,engines,backups,buckets,pauses,days,night,ssh,mcp,login,page,gate,stack,changes,sync,builds,usage" default:"" help:"Measure only the environments, one burst of them, images, ssh, MCP, a stack, its changes, the sync or builds on a real node, the login, the hosted page, the gate, the runners, their jobs on a real forge, the engines, the sums of usage, the backups, those of a bucket or their pauses alone, or a night of backups, and leave what was measured of the others as it is."`
+	Only    string         `enum:",environments,burst,images,runners,forge,engines,backups,buckets,pauses,days,night,ssh,mcp,login,page,gate,egress,stack,changes,sync,builds,usage" default:"" help:"Measure only the environments, one burst of them, images, ssh, MCP, a stack, its changes, the sync or builds on a real node, the login, the hosted page, the gate, the egress proxy, the runners, their jobs on a real forge, the engines, the sums of usage, the backups, those of a bucket or their pauses alone, or a night of backups, and leave what was measured of the others as it is."`
 	Rounds  int            `default:"20" help:"Rounds of each latency."`
 	Idle    []int          `default:"0,100" help:"How many idle environments there are while one at a time is measured, a step each, rising."`
 	Burst   int            `default:"100" help:"How many environments are made at once. The API server of a small machine does not answer in time beyond 100."`
@@ -43,6 +43,7 @@ type options struct {
 	Sync    syncOptions    `embed:""`
 	Builds  buildsOptions  `embed:""`
 	Gate    gateOptions    `embed:""`
+	Egress  egressOptions  `embed:""`
 	Runners runnersOptions `embed:""`
 	Forge   forgeOptions   `embed:""`
 	Engines enginesOptions `embed:""`
@@ -66,6 +67,7 @@ const (
 	onlyBuilds       = "builds"
 	onlyForge        = "forge"
 	onlyGate         = "gate"
+	onlyEgress       = "egress"
 	onlyRunners      = "runners"
 	onlyEngines      = "engines"
 	onlyBackups      = "backups"
@@ -178,7 +180,12 @@ func (o *options) run(ctx context.Context) error {
 			return err
 		}
 	}
-	if slices.Contains([]string{onlyForge, onlyGate, onlySSH, onlyMCP, onlyLogin, onlyPage, onlyStack, onlyChanges, onlySync, onlyBuilds, onlyImages, onlyEngines, onlyBackups, onlyBuckets, onlyPauses, onlyDays, onlyNight, onlyUsage}, o.Only) {
+	if o.Only == "" || o.Only == onlyEgress {
+		if before.Egress, err = o.Egress.measure(ctx); err != nil {
+			return err
+		}
+	}
+	if slices.Contains([]string{onlyForge, onlyGate, onlyEgress, onlySSH, onlyMCP, onlyLogin, onlyPage, onlyStack, onlyChanges, onlySync, onlyBuilds, onlyImages, onlyEngines, onlyBackups, onlyBuckets, onlyPauses, onlyDays, onlyNight, onlyUsage}, o.Only) {
 		return before.Write(o.Out)
 	}
 	r := &figures.Run{Runners: before.Runners, Engines: before.Engines, Backups: before.Backups, Night: before.Night, Images: before.Images}
@@ -188,6 +195,7 @@ func (o *options) run(ctx context.Context) error {
 	r.MCP = before.MCP
 	r.Login = before.Login
 	r.Page = before.Page
+	r.Egress = before.Egress
 	r.Builds = before.Builds
 	if o.Only == onlyRunners || o.Only == onlyBurst {
 		r = before

@@ -22,11 +22,16 @@ func in(environment string, arguments harness.Arguments) harness.Arguments {
 	return arguments
 }
 
+// requestFromProxy is a Perl script that sends an HTTP request to the pod's name server, which is its egress proxy. The request names the
+// proxy's own loopback address, so that it stays on the node even if the proxy fails to refuse it.
+const requestFromProxy = `open(F, "/etc/resolv.conf"); @ip = map { /^nameserver (\d+).(\d+).(\d+).(\d+)/ } <F>;
+socket(S, 2, 1, 0); connect(S, pack("SnC4x8", 2, 80, @ip)) or die $!; syswrite(S, "GET / HTTP/1.0\r\nHost: 127.0.0.1\r\n\r\n"); print <S>`
+
 // testCodingAgent simulates an AI coding agent that works in an ordinary image through kubectl steading mcp.
 func testCodingAgent(t *testing.T) {
 	suite.NewTenant(t, "robot", steading.TenantSpec{Owners: []steading.Subject{{Kind: "User", Name: "rob"}}})
 	owner, e := suite.PluginUser(t, "rob"), harness.Environment("robot", "box")
-	agent := owner.Agent(t, "--cpu", "300m", "--memory", "256Mi", "--stop-after-idle", "10m")
+	agent := owner.Agent(t, "--cpu", "300m", "--memory", "256Mi", "--stop-after-idle", "10m", "--allow-host", "none")
 	run := func(command string, phrases ...string) {
 		t.Helper()
 		agent.Want(t, "run_command", in("box", harness.Arguments{"command": command, "wait_seconds": 600}), phrases...)
@@ -42,6 +47,8 @@ func testCodingAgent(t *testing.T) {
 	run("echo $GREETING $PWD; echo wrong >&2; echo again; exit 3", `"output":"hi /home/steading\nwrong\nagain\n"`, `"exit_code":3`)
 	run(`perl -e 'print "first", "x" x 5e6, "last"'`, `"firstx`, "4967241 bytes cut", `xlast"`, `"exit_code":0`)
 	agent.Want(t, "read_logs", in("box", harness.Arguments{}), `"up`)
+
+	run("perl -e '"+requestFromProxy+"'", "403 Forbidden", `"refused":"The environment's allowlist refused 127.0.0.1:80`)
 
 	const odd = "it's a $folder"
 	agent.Want(t, "write_file", in("box", harness.Arguments{"path": odd + "/serve", "content": "#!/usr/bin/perl\n", "executable": true}))

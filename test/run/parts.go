@@ -29,6 +29,7 @@ var parts = []part{
 	{name: "node-company", tests: []selection{{dir: "test/node", match: "Certificates|Proxy|Stalled"}}},
 	{name: "node-agents", tests: []selection{{dir: "test/node", match: "HostedAgents"}}},
 	{name: "node-builds", tests: []selection{{dir: "test/node", match: "BuildsInTheCluster"}}},
+	{name: "node-allowlists", tests: []selection{{dir: "test/node", match: "Allowlists"}}},
 	{name: "node-kills", tests: []selection{{dir: "test/node", match: "Kills"}}},
 	{name: "node-forge", tests: []selection{{dir: "test/node", match: "Forge"}}},
 	{name: "node-previews", tests: []selection{{dir: "test/node", match: "PullRequest"}}},

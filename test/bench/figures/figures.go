@@ -58,6 +58,8 @@ type Run struct {
 	Page *Page `json:"page,omitempty"`
 	// Gate holds the measurements of the auth proxy.
 	Gate *Gate `json:"gate,omitempty"`
+	// Egress holds the measurements of the egress proxy.
+	Egress *Egress `json:"egress,omitempty"`
 	// Usage holds the measurements of usage aggregation.
 	Usage *Usage `json:"usage,omitempty"`
 	// Night holds the measurements of scheduled backups.
