@@ -43,8 +43,8 @@ var claimWrites = map[string]outcome{
 	"up shop --wait=false --force":           warned,
 	"update shop --wait=false":               written,
 	"share shop --with ben --end":            warned,
-	"share shop --with ben --copy":       warned,
-	"share stateless --with cy":   written,
+	"share shop --with ben --copy":           warned,
+	"share stateless --with cy":              written,
 	"hand-over shop --to cy":                 rejected,
 	"hand-over shop --to cy --force":         written,
 	"delete shop --wait=false":               rejected,
@@ -59,9 +59,10 @@ var claimWrites = map[string]outcome{
 // otherCommands lists the remaining commands, by the reason why claimWrites has no line for them.
 var otherCommands = map[string]string{
 	"write no existing claim": `backup backups bundles clone completion config config-ssh create credential doctor download login logout logs options
-		manifest plan ps report restore runners seal status token usage version whoami why`,
+		manifest plan ps report restore seal status token usage version whoami why`,
 	// These commands need a running container or a forge before they write. Their writes pass through the same guard.
 	"wake an environment with an annotation":           "attach code connect cp exec open run ssh",
+	"kill a runner with an annotation":                 "runners",
 	"write with the code of stop, up or delete":        "build mcp preview sync ui wait",
 	"reject a platform that was not installed by them": "install uninstall",
 }

@@ -13,7 +13,6 @@ import (
 
 	"github.com/steading-dev/steading/providers/engine"
 	"github.com/steading-dev/steading/providers/engine/conformance/guest"
-	"github.com/steading-dev/steading/providers/engine/process"
 	"github.com/steading-dev/steading/providers/engine/sshlogin"
 	"github.com/steading-dev/steading/test/hosts"
 )

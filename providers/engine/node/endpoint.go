@@ -32,6 +32,9 @@ func acceptEndpoint(n *v1alpha1.EngineNode, seen engine.Node, workloads int) err
 		return fmt.Errorf("%w than %s, where the containers and their volumes are stored: correct the endpoint, or register the other machine under another name",
 			errOtherMachine, o.Endpoint)
 	}
+	if id != o.MachineID {
+		o.PulledImages = nil // On another machine, the same images may belong to its owner.
+	}
 	o.Endpoint = n.Spec.ForProvider.Endpoint
 	o.MachineID = id
 	return nil

@@ -35,6 +35,7 @@ func (e *Engines) RecordPull(node string, image v1alpha1.PulledImage) {
 	if len(image.ID) > maxID {
 		return
 	}
+	defer e.recountLater(node) // Write the status soon, so that a restart of the provider does not lose the record.
 	p := &e.pulled
 	p.mu.Lock()
 	defer p.mu.Unlock()
