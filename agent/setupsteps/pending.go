@@ -16,7 +16,7 @@ import (
 func Pending(proc string) bool {
 	first := argsOf(filepath.Join(proc, "1"))
 	// Also match "runc init", which is PID 1 until it execs the agent.
-	if runs(first, "agent", Command, service.StartCommand, service.AsCommand, service.HoldCommand) || runs(first, "runc", "init") {
+	if runs(first, "agent", Command, service.StartCommand, service.AsCommand, service.HoldCommand, service.UnsetCommand, service.UlimitCommand) || runs(first, "runc", "init") {
 		return true
 	}
 	if filepath.Base(first[0]) != "pause" {
