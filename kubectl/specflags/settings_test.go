@@ -13,8 +13,8 @@ import (
 
 func FuzzReady(f *testing.F) {
 	wants := map[string]string{
-		"8080": "{8080  [] 0}", "/healthz": "{0 /healthz [] 0}", "81/a?b=c": "{81 /a?b=c [] 0}", "pg_isready -q": "{0  [pg_isready -q] 0}",
-		"exec /bin/check": "{0  [/bin/check] 0}", "test -e $HOME/up": "{0  [sh -c test -e $HOME/up] 0}", "0": "not a port", "70000": "not a port",
+		"8080": "{8080  [] 0 0}", "/healthz": "{0 /healthz [] 0 0}", "81/a?b=c": "{81 /a?b=c [] 0 0}", "pg_isready -q": "{0  [pg_isready -q] 0 0}",
+		"exec /bin/check": "{0  [/bin/check] 0 0}", "test -e $HOME/up": "{0  [sh -c test -e $HOME/up] 0 0}", "0": "not a port", "70000": "not a port",
 		"http://localhost/": "is a URL",
 	}
 	for text := range wants {

@@ -201,7 +201,8 @@ services: {web: {image: web, healthcheck: {test: [CMD, check]}, ulimits: {core: 
 			t.Errorf("want %q in:\n%s", note, output)
 		}
 	}
-	if _, written = dryRunAgainst(t, []byte(strings.Replace(claim, "RECORD", `,\"has07\":true`, 1)), ""); !strings.Contains(written, `"ulimits"`) {
+	_, written = dryRunAgainst(t, []byte(strings.Replace(claim, "RECORD", `,\"has07\":true`, 1)), "")
+	if !strings.Contains(written, `"ulimits"`) {
 		t.Errorf("up does not apply a user's new ulimits: %s", written)
 	}
 }
