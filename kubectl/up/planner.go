@@ -33,7 +33,7 @@ type planner struct {
 	inspect compose.Inspect
 	// amend is [Options.Amend].
 	amend func(*steading.Environment)
-	// recordsSources is false for a manifest for git and for a preview, since no command changes them from a checkout. It is also false
+	// recordsSources is false for a client dry run and for a preview, since no command changes them from a checkout. It is also false
 	// for a rebuild, which keeps the existing records.
 	recordsSources bool
 }
