@@ -47,7 +47,8 @@ func (o egressOptions) measure(ctx context.Context) (*figures.Egress, error) {
 	e := &figures.Egress{Starts: o.Starts}
 	e.Date, e.Versions = time.Now().UTC().Format(time.DateOnly), map[string]string{"Go": runtime.Version()}
 	var err error
-	if e.Machine, err = machine(); err == nil {
+	e.Machine, err = machine()
+	if err == nil {
 		err = measureForwarding(ctx, e)
 	}
 	if err == nil && o.Starts > 0 {
@@ -91,7 +92,8 @@ func measureForwarding(ctx context.Context, e *figures.Egress) error {
 			return err
 		}
 	}
-	if e.Download, err = inTurns(ctx, egressDownloads, get(proxy+"/large"), get(direct+"/large")); err == nil {
+	e.Download, err = inTurns(ctx, egressDownloads, get(proxy+"/large"), get(direct+"/large"))
+	if err == nil {
 		e.Connection, err = inTurns(ctx, egressConnections, get(proxy), get(direct))
 	}
 	return err
@@ -151,7 +153,8 @@ func measureRestrictedStarts(ctx context.Context, e *figures.Egress) error {
 	}
 	defer p.Stop() //nolint:errcheck // Anything still running exits with this process.
 	n := &realNode{}
-	if n.admin, err = harness.Client(p.Plane.Config()); err != nil {
+	n.admin, err = harness.Client(p.Plane.Config())
+	if err != nil {
 		return err
 	}
 	if err := errors.Join(n.push(ctx, p.Registry), makeTenant(ctx, n.admin, imagesTenant)); err != nil {

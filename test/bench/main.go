@@ -181,7 +181,8 @@ func (o *options) run(ctx context.Context) error {
 		}
 	}
 	if o.Only == "" || o.Only == onlyEgress {
-		if before.Egress, err = o.Egress.measure(ctx); err != nil {
+		before.Egress, err = o.Egress.measure(ctx)
+		if err != nil {
 			return err
 		}
 	}

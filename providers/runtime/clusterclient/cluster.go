@@ -116,7 +116,8 @@ func newCluster(name string, kind Kind, cfg *rest.Config, h *tenantMemory, dispa
 	if c.Metadata, err = metadata.NewForConfig(cfg); err != nil {
 		return nil, err
 	}
-	if c.Pods, err = corev1client.NewForConfig(cfg); err != nil {
+	c.Pods, err = corev1client.NewForConfig(cfg)
+	if err != nil {
 		return nil, err
 	}
 	// The cache uses the mapper that does not refresh, so that a cluster without the HTTPRoute kind causes no repeated discovery. The
