@@ -38,10 +38,11 @@ func wrongKey(path []string, value json.RawMessage, err error) ([]string, error)
 // decode decodes a file that has only the given value, at path.
 func decode(path []string, value json.RawMessage) error {
 	for _, key := range slices.Backward(path) {
-		var err error
-		if value, err = json.Marshal(map[string]json.RawMessage{key: value}); err != nil {
+		outer, err := json.Marshal(map[string]json.RawMessage{key: value})
+		if err != nil {
 			return err
 		}
+		value = outer
 	}
 	return json.Unmarshal(value, &config{})
 }
