@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/steading-dev/steading/test/slow"
 	"github.com/steading-dev/steading/test/timeout"
 )
 
@@ -136,6 +137,7 @@ func TestStartReportsWhatTheLogSays(t *testing.T) {
 }
 
 func TestCloseEndsWhatIgnoresSIGTERM(t *testing.T) {
+	slow.Test(t)
 	s := newTestSupervisor(t)
 	ready := filepath.Join(t.TempDir(), "ready")
 	start(t, s, Component{Name: "a", Path: "/bin/sh", Args: []string{"-c", "trap '' TERM; touch " + ready + "; while :; do sleep 600 & wait; done"},

@@ -146,7 +146,18 @@ type checker struct {
 	expression *cel.Validator
 }
 
+// compiled caches the result of checkers, because compiling the CEL rules takes seconds.
+var compiled map[string]checker
+
 func checkers(t *testing.T) map[string]checker {
+	t.Helper()
+	if compiled == nil {
+		compiled = compileCheckers(t)
+	}
+	return compiled
+}
+
+func compileCheckers(t *testing.T) map[string]checker {
 	t.Helper()
 	cs := map[string]checker{}
 	for kind, crd := range definitions(t) {

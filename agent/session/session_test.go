@@ -21,6 +21,7 @@ import (
 	"time"
 
 	"github.com/steading-dev/steading/agent/background"
+	"github.com/steading-dev/steading/test/slow"
 )
 
 // beatVariable is the environment variable that makes the test binary act as an agent. Its value is the heartbeat interval. If the binary
@@ -265,6 +266,7 @@ func TestACutUploadIsNoEndOfInput(t *testing.T) {
 }
 
 func TestASilentCallerIsHungUpOn(t *testing.T) {
+	slow.Test(t)
 	a := startAgent(t, 500*time.Millisecond) // The client's heartbeat is far slower.
 	done := a.begin(t.Context(), script(`trap 'echo hang-up >got' HUP; sleep 600 & wait`))
 	a.file(t, "got")

@@ -16,6 +16,8 @@ import (
 
 	"golang.org/x/crypto/ssh"
 	"golang.org/x/sys/unix"
+
+	"github.com/steading-dev/steading/test/slow"
 )
 
 // startSSHD starts an agent whose home is dir, and whose working directory is the folder work in it.
@@ -91,6 +93,7 @@ func TestALoginShellOnATerminal(t *testing.T) {
 }
 
 func TestAConnectionIsUseOnlyWhileItCarriesSomething(t *testing.T) {
+	slow.Test(t)
 	// The delay before the agent renames itself is longer than the connection's idle timeout. If the connection is still open after the
 	// rename, the agent's keep-alives have kept it open.
 	a, client := startSSHD(t, 500*time.Millisecond)

@@ -12,6 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/steading-dev/steading/kubectl/forge"
+	"github.com/steading-dev/steading/test/slow"
 )
 
 // history is a script that creates a repository with a malicious pull request. The pull request tries to read the CI job's variable
@@ -105,6 +106,7 @@ commit
 `
 
 func TestSubmodulesComeFromTheURLsOfTheTrustedBranch(t *testing.T) {
+	slow.Test(t)
 	for name, ownCompose := range map[string]bool{"trusted compose file": false, "own compose file": true} {
 		t.Run(name, func(t *testing.T) {
 			f := newFakeForge(t)

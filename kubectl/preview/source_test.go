@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/steading-dev/steading/kubectl/forge"
+	"github.com/steading-dev/steading/test/slow"
 )
 
 // changingCompose is a script that creates a pull request which replaces the compose file with $COMPOSE, and adds sub/more.yaml with the
@@ -69,6 +70,7 @@ secrets: {token: {environment: GITEA_TOKEN}}`)
 }
 
 func TestAPullRequestsComposeFileReadsNoFileOfTheJob(t *testing.T) {
+	slow.Test(t)
 	const outside = "is outside the repository"
 	private := jobFile(t, "private.yaml", "services: {web: {image: private}}")
 	expand := strings.NewReplacer("FILE", private, "UPWARD", strings.Repeat("../", 20)+private[1:], "FOLDER", filepath.Dir(private))

@@ -14,6 +14,7 @@ import (
 	"github.com/moby/patternmatcher"
 
 	"github.com/steading-dev/steading/agent/filesync"
+	"github.com/steading-dev/steading/test/slow"
 )
 
 // update sends the changes at the given paths, which must not require a full scan.
@@ -57,6 +58,7 @@ func TestAnEditComparesAllFilesAfterSomebodyElseHasSent(t *testing.T) {
 }
 
 func TestAnUpdateFindsWhatAScanFinds(t *testing.T) {
+	slow.Test(t)
 	names := []string{"a", "src/b", "src/c.log", "src/.npmrc", "src/listed", "src/hidden", "src/.gitignore", "src/new/d", "src/PG_VERSION", "src", "link"}
 	contents := []string{"1", "22", "#!", "b", "-> a"}
 	w, random := newWorld(t, map[string]string{".gitignore": "*.log", "src/b": ""}), rand.New(rand.NewPCG(1, 1))

@@ -15,6 +15,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/internal/plugintest"
+	"github.com/steading-dev/steading/test/slow"
 )
 
 const jobsFile = `name: shop
@@ -120,6 +121,7 @@ func TestWaitEndsWhenItsServiceIsStopped(t *testing.T) {
 }
 
 func TestLogsFollowsAServiceAcrossItsRestartUntilAllHaveStopped(t *testing.T) {
+	slow.Test(t)
 	for line, want := range map[string][]string{
 		"logs -f":       {"tests | output of tests ", "tests | output of tests-restarted", "db | output of db"},
 		"logs -f tests": {"output of tests output of tests-restarted"},

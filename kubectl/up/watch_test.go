@@ -24,6 +24,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/build"
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/test/slow"
 )
 
 const mountingFile = `services: {web: {image: x, volumes: [".:/app"]}}`
@@ -52,6 +53,7 @@ func (s *site) startWatch(change func(*watch)) {
 }
 
 func TestAWatchNoticesADeadConnectionAndConnectsAgain(t *testing.T) {
+	slow.Test(t)
 	s := newSite(t, map[string]string{"compose.yaml": mountingFile, "page": "one"})
 	s.log("before")
 	s.startWatch(func(w *watch) { w.link.limit(2 * time.Second) })

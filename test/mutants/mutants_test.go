@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/steading-dev/steading/test/slow"
 )
 
 // Only `make mutants` checks that the patches still apply, so that a refactoring does not fail the ordinary tests.
@@ -38,6 +40,7 @@ func TestReadRefuses(t *testing.T) {
 
 // TestHunt uses a small module to check that surviving, killed and non-compiling mutants are each classified correctly.
 func TestHunt(t *testing.T) {
+	slow.Test(t)
 	dir, patches := t.TempDir(), t.TempDir()
 	write := func(path, content string) {
 		t.Helper()

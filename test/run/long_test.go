@@ -4,10 +4,13 @@ import (
 	"regexp"
 	"slices"
 	"testing"
+
+	"github.com/steading-dev/steading/test/slow"
 )
 
 // A test that is neither in CI nor in a part would never run.
 func TestEveryLongTestIsInOnePart(t *testing.T) {
+	slow.Test(t)
 	t.Chdir("../..")
 	m, err := readModule(t.Context(), "go")
 	must(t, err)

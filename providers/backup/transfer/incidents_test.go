@@ -24,6 +24,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/test/fakes/volumeclaims"
 	"github.com/steading-dev/steading/test/faults/lostwrites"
+	"github.com/steading-dev/steading/test/slow"
 )
 
 // empty is the content of a new volume.
@@ -80,6 +81,7 @@ var incidents = []struct {
 // TestNoIncidentLosesDataInSilence checks after each step that the last write can be read, or that the claim reports the loss. Data that a
 // restore or a deletion removes must be in a good backup, and exactly the fully restorable backups must be offered as good.
 func TestNoIncidentLosesDataInSilence(t *testing.T) {
+	slow.Test(t)
 	for seed := range uint64(4) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			l := &life{world: newWorld(t, &lostwrites.Line{}), random: rand.New(rand.NewPCG(seed, 0))}

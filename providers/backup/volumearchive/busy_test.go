@@ -12,6 +12,8 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/steading-dev/steading/test/slow"
 )
 
 // A busyArchive is a writer for an archive that modifies the volume between any two writes, including in the middle of files and folders.
@@ -75,6 +77,7 @@ const linkedListing = `find . -mindepth 1 -printf '%p %y %m %T@ %l\n' | sort; fi
 find . -type f -printf '%p %i\n' | sort | awk '{ if (!($2 in n)) n[$2] = NR; print $1, n[$2] }'`
 
 func TestEveryRestoreIsTheStateAtThePause(t *testing.T) { //nolint:tparallel // onDisk sets an environment variable.
+	slow.Test(t)
 	onDisk(t)
 	for seed := range uint64(6) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {

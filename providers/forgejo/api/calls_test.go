@@ -16,6 +16,7 @@ import (
 
 	"github.com/steading-dev/steading/providers/forgejo/api"
 	"github.com/steading-dev/steading/test/fakes/forgejo"
+	"github.com/steading-dev/steading/test/slow"
 )
 
 func TestEachScopeRegistersItsOwn(t *testing.T) {
@@ -245,6 +246,7 @@ func TestOthersStopNoList(t *testing.T) {
 
 // TestOthersStopNoQueue checks that other users of a shared server cannot break the job list with their jobs.
 func TestOthersStopNoQueue(t *testing.T) {
+	slow.Test(t)
 	cases := map[string]struct {
 		reason string
 		theirs string

@@ -20,6 +20,7 @@ import (
 
 	"github.com/steading-dev/steading/providers/forgejo/api"
 	"github.com/steading-dev/steading/test/fakes/forgejo"
+	"github.com/steading-dev/steading/test/slow"
 )
 
 func TestConfigIsChecked(t *testing.T) {
@@ -192,6 +193,7 @@ func TestLabelsAreBounded(t *testing.T) {
 // TestListsShareABudget checks that several servers, each within its own limits, cannot exhaust memory together. It also checks that four
 // servers with the longest possible lists can all still be polled.
 func TestListsShareABudget(t *testing.T) {
+	slow.Test(t)
 	labels := make([]string, 33)
 	for n := range labels {
 		labels[n] = strconv.Itoa(n)

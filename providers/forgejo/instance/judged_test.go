@@ -17,10 +17,12 @@ import (
 
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	"github.com/steading-dev/steading/test/fakes/forgejo"
+	"github.com/steading-dev/steading/test/slow"
 )
 
 // TestVerdictsOnRunners checks the result that each sequence of events leads to.
 func TestVerdictsOnRunners(t *testing.T) {
+	slow.Test(t)
 	cases := map[string]struct {
 		reason  string
 		story   func(*world)
@@ -453,6 +455,7 @@ func TestAJobThatIsOverIsWaitedFor(t *testing.T) {
 // known to have no job. A runner whose target job is not listed does not wait for that job. An online runner, however, may have a job that
 // is not listed.
 func TestAQueueThatIsTooLong(t *testing.T) {
+	slow.Test(t)
 	cases := map[string]struct {
 		before, then func(*world)
 		want         v1alpha1.RunnerReason
@@ -504,6 +507,7 @@ func (w *world) killPods() {
 // TestNoAnswerIsNoVerdict checks that no result is recorded until the server responds, whatever the fault and the other evidence
 // (actions-runner-controller#3953, garm#834).
 func TestNoAnswerIsNoVerdict(t *testing.T) {
+	slow.Test(t)
 	faults := map[string]forgejo.Fault{
 		"Unavailable":  {Kind: forgejo.FaultUnavailable},
 		"TooMany":      {Kind: forgejo.FaultUnavailable, Status: 429},

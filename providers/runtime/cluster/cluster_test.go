@@ -22,6 +22,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
+	"github.com/steading-dev/steading/test/slow"
 )
 
 func synced(err error) xpv2.Condition {
@@ -173,6 +174,7 @@ func TestAContextThatMovesTakesItsGuardAlong(t *testing.T) {
 
 // A different cluster at the same URL must not be used, or the environments would look deleted.
 func TestAnotherClusterBehindTheURL(t *testing.T) {
+	slow.Test(t)
 	for name, renewed := range map[string]bool{"NewCredential": true, "SameCredential": false} {
 		t.Run(name, func(t *testing.T) {
 			boundary := on("edge")[1]
@@ -262,6 +264,7 @@ func TestAKeptCredentialIsAdoptedAfterARestore(t *testing.T) {
 }
 
 func TestAClusterGoesAndComesBack(t *testing.T) {
+	slow.Test(t)
 	w := newWorld(t, tokenIn("edge-admin", goodToken))
 	w.until("ready", ready)
 	w.server.answerWith(overloaded)

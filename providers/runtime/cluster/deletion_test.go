@@ -18,6 +18,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
+	"github.com/steading-dev/steading/test/slow"
 )
 
 func overloaded(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusServiceUnavailable) }
@@ -51,6 +52,7 @@ func on(context string) []client.Object {
 }
 
 func TestDeletionWaitsForWhateverNamesTheContext(t *testing.T) {
+	slow.Test(t)
 	for _, o := range on("edge") {
 		_, kind := contextOf(o)
 		t.Run(kind, func(t *testing.T) {

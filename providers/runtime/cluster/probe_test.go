@@ -14,6 +14,7 @@ import (
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/addressfilter"
+	"github.com/steading-dev/steading/test/slow"
 )
 
 func TestProbe(t *testing.T) {
@@ -163,6 +164,7 @@ func TestProbe(t *testing.T) {
 }
 
 func TestProbeOfAServerThatHangs(t *testing.T) {
+	slow.Test(t)
 	t.Parallel()
 	s := newAPIServer(t, nil)
 	done := make(chan struct{})

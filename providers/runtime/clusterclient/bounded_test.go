@@ -22,6 +22,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/test/slow"
 	"github.com/steading-dev/steading/test/timeout"
 )
 
@@ -177,6 +178,7 @@ func growth(t *testing.T) func() uint64 {
 // A tenant's API server must not exhaust the memory of the shared provider. The watches on that cluster stop with an explanatory error, and
 // restart after a pause.
 func TestATenantsServerExhaustsNothing(t *testing.T) {
+	slow.Test(t)
 	for name, tc := range hostile {
 		t.Run(name, func(t *testing.T) {
 			mended := &atomic.Bool{}

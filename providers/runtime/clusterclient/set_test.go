@@ -16,6 +16,7 @@ import (
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/addressfilter"
+	"github.com/steading-dev/steading/test/slow"
 )
 
 // Get returns ErrNotYet for an unregistered cluster during the grace period after the provider starts.
@@ -43,6 +44,7 @@ func TestUnknownContexts(t *testing.T) {
 
 // A large cluster may sync slowly, so it is not reported as unreachable for the first 30 seconds.
 func TestASlowStartSaysNothing(t *testing.T) {
+	slow.Test(t)
 	s := httptest.NewTLSServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() }))
 	t.Cleanup(s.Close)
 	ctx, cancel := context.WithCancel(t.Context())
@@ -95,6 +97,7 @@ func TestWhatMayNotBeWatchedIsSaid(t *testing.T) {
 
 // If the address policy rejects the cluster's IP address, that rejection must be reported instead of an outage.
 func TestWhyAClusterIsNotReached(t *testing.T) {
+	slow.Test(t)
 	allowed := []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}
 	for name, tc := range map[string]struct {
 		policy addressfilter.Policy
@@ -168,6 +171,7 @@ func (f found) ConditionReason() xpv2.ConditionReason { return xpv2.ConditionRea
 // A cause set by Explain replaces the errors that callers would get from their own requests. Otherwise a CA mismatch, for example, would
 // look like an outage to the callers.
 func TestWhatIsKnownOfAContextIsSaid(t *testing.T) {
+	slow.Test(t)
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	clusterSet := New()

@@ -13,11 +13,13 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/test/slow"
 )
 
 // Two reconcilers with stale views, as after a lost lease, must never exceed the quota. Before any API call, one of these may happen at
 // random: the other reconciler runs, environments change, or the call fails. The Ledger is checked at every call.
 func TestTwoWritersNeverGrantMoreThanThereIs(t *testing.T) {
+	slow.Test(t)
 	playStories(t, 0, storiesOfCI)
 }
 

@@ -18,6 +18,8 @@ import (
 	"helm.sh/helm/v3/pkg/chart"
 	"helm.sh/helm/v3/pkg/chartutil"
 	"k8s.io/client-go/rest"
+
+	"github.com/steading-dev/steading/test/slow"
 )
 
 // archive returns the archive of a chart with one template.
@@ -94,6 +96,7 @@ const unhurried = 2 * time.Minute
 
 // A hostile chart kills only its child process, and the error names the exceeded limit.
 func TestHostileCharts(t *testing.T) {
+	slow.Test(t)
 	const outOfTime = "the chart takes more than 2s of CPU time to render"
 	brief, patient := New(Limits{CPU: 2 * time.Second, Wall: unhurried}), New(Limits{CPU: time.Minute, Wall: unhurried})
 	if _, err := brief.Render(t.Context(), "acme", jobOf(t, configMap), nil); err != nil {

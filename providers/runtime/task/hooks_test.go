@@ -19,6 +19,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 	"github.com/steading-dev/steading/test/faults/lostwrites"
+	"github.com/steading-dev/steading/test/slow"
 )
 
 // An app is the simulated state of the runtime that the hooks act on. Its maintenance mode is stored on a volume, so it outlives a pod.
@@ -100,6 +101,7 @@ func (w *world) wantOutOfMaintenance() {
 // Maintenance mode must end no matter which write is lost. This test covers a frozen and a stopped runtime, and both a lifted hold and a
 // deleted Task.
 func TestNoLostWriteLeavesAnAppInMaintenance(t *testing.T) {
+	slow.Test(t)
 	for _, freeze := range []v1alpha1.Freeze{v1alpha1.FreezeAll, ""} {
 		lostwrites.EachWrite(t, func(t *testing.T, line *lostwrites.Line) {
 			w := withHooks(t, line, 0)

@@ -19,12 +19,14 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/chartsecrets"
 	"github.com/steading-dev/steading/test/faults/lostwrites"
+	"github.com/steading-dev/steading/test/slow"
 )
 
 const database = "StatefulSet/acme-db"
 
 // This test uses an isolated environment whose database has no volume yet.
 func TestARestoreOutlivesEachLostWrite(t *testing.T) {
+	slow.Test(t)
 	lostwrites.EachWrite(t, func(t *testing.T, line *lostwrites.Line) {
 		w := newWorld(t, line)
 		w.boundary.Spec.ForProvider.Network = &steading.Network{Isolated: true}
@@ -56,6 +58,7 @@ func TestARestoreOutlivesEachLostWrite(t *testing.T) {
 
 // The steps of a live export begin before the pause and end after it.
 func TestALiveExportOutlivesEachLostWrite(t *testing.T) {
+	slow.Test(t)
 	lostwrites.EachWrite(t, func(t *testing.T, line *lostwrites.Line) {
 		w := newWorld(t, line)
 		w.ask(func(p *v1alpha1.TaskParameters) {

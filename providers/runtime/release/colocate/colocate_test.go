@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/test/slow"
 )
 
 func (w *world) want(after time.Duration, placed string, moves int, problem string) {
@@ -151,6 +152,7 @@ func TestRoomIsCountedAsTheSchedulerDoes(t *testing.T) {
 }
 
 func TestEveryStackWithRoomGetsReadyAndTheOthersSayWhy(t *testing.T) {
+	slow.Test(t)
 	var ready, waiting int
 	for seed := range uint64(40) {
 		w, random := newWorld(t), rand.New(rand.NewPCG(seed, 0))

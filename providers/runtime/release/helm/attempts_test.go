@@ -9,6 +9,7 @@ import (
 	helmrelease "helm.sh/helm/v3/pkg/release"
 
 	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
+	"github.com/steading-dev/steading/test/slow"
 )
 
 const extra = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: extra}\n"
@@ -22,6 +23,7 @@ func (c *Client) manifestOf(t *testing.T, revision int) string {
 
 // The next Helm operation removes the objects of failed revisions, and leaves the record of the rollback target unchanged.
 func TestNothingIsLeftOfWhatFailed(t *testing.T) {
+	slow.Test(t)
 	back := func(e *Client) error {
 		return e.Rollback(1, map[string]string{LabelRequest: "r:1", LabelFailed: "r:2"}, "r:2 failed")
 	}

@@ -11,6 +11,7 @@ import (
 	helmrelease "helm.sh/helm/v3/pkg/release"
 
 	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
+	"github.com/steading-dev/steading/test/slow"
 )
 
 func newClient() (*Client, *kubefake.FailingKubeClient) {
@@ -167,6 +168,7 @@ func TestUninstall(t *testing.T) {
 
 // Forbidden charts are refused before anything is recorded or applied.
 func TestRefuses(t *testing.T) {
+	slow.Test(t)
 	cases := map[string]struct {
 		reason   string
 		template string
