@@ -122,7 +122,7 @@ func (p *patcher) end() error {
 	switch _, err := p.delta.ReadByte(); {
 	case err == nil:
 		return invalid("it continues after its last command")
-	case err != io.EOF: //nolint:errorlint // A wrapped io.EOF is a broken connection.
+	case err != io.EOF: // A wrapped io.EOF is a broken connection.
 		return err
 	case p.announced != p.want.Size || hex.EncodeToString(p.hash.Sum(nil)) != p.want.SHA256:
 		return invalid("the result has another size or digest than the original")
@@ -175,7 +175,7 @@ func (r *baseReader) read(b []byte, s span) (int, error) {
 		n, err := r.stream.Read(r.recent[start:min(history, start+s.end()-r.furthest)])
 		r.furthest += int64(n)
 		switch {
-		case err != nil && err != io.EOF: //nolint:errorlint // A wrapped io.EOF is a broken connection.
+		case err != nil && err != io.EOF: // A wrapped io.EOF is a broken connection.
 			return 0, err
 		case err != nil && r.furthest < s.end():
 			return 0, invalid("it refers to data beyond the end of its base")
