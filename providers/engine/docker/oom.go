@@ -32,7 +32,7 @@ func (e *Engine) lastRunRanOutOfMemory(ctx context.Context, c container.InspectR
 	select {
 	case <-stream.Messages:
 		return true
-	case <-stream.Err:
+	case <-stream.Err: //nolint:errcheck // The stream ends with io.EOF, and any other error only costs a detail of a message.
 		return false
 	}
 }
