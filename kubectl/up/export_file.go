@@ -31,7 +31,7 @@ import (
 )
 
 // annotationSecretInputs on a claim in git holds the [compose.SecretInputs] of its project, as JSON.
-const annotationSecretInputs = "steading.dev/secret-inputs"
+const annotationSecretInputs = "steading.dev/secret-inputs" //nolint:gosec // Not a secret.
 
 // pruneLast makes Argo CD keep a replaced ConfigMap until the claim that refers to its successor is healthy.
 const pruneLast = "PruneLast=true"
