@@ -22,13 +22,13 @@ const claimKey = "steading.dev/claim"
 
 // A claimSnapshot describes a claim in relation to its composite. It is the zero value if the claim does not exist.
 type claimSnapshot struct {
-	Generation int64
+	Generation int64 `json:"generation"`
 	// SameSpec is true if the composite has the claim's spec.
-	SameSpec bool
+	SameSpec bool `json:"sameSpec"`
 	// AwaitsRevision is true if Crossplane has yet to copy the composite's composition revision to the claim's spec. That write increments
 	// the claim's generation, and causes no event on the composite.
-	AwaitsRevision bool
-	Conditions     []xpv2.Condition
+	AwaitsRevision bool             `json:"awaitsRevision"`
+	Conditions     []xpv2.Condition `json:"conditions"`
 }
 
 // readClaim returns a snapshot of the composite's claim. If Crossplane has not sent the claim yet, readClaim requests it and returns false.

@@ -44,7 +44,7 @@ func Undone(claim metav1.Object, before, after map[string]any) []Change {
 	}
 	for _, entry := range claim.GetManagedFields() {
 		if managers[entry.Manager] == tool && entry.Operation == metav1.ManagedFieldsOperationApply && entry.FieldsV1 != nil {
-			return undoneByServerSideApply("", decode(entry.FieldsV1.Raw), before, after)
+			return undoneByServerSideApply("", decode(entry.FieldsV1.GetRawBytes()), before, after)
 		}
 	}
 	// With client-side apply, managedFields also attributes the defaulted fields to Argo CD. Only the last-applied annotation shows which
