@@ -31,3 +31,12 @@ func TestTheCAIsProvidedEverywhereAndTheProxyOnThePlatform(t *testing.T) {
 		}
 	}
 }
+
+func TestRestrictedPodsGetNoProxyVariables(t *testing.T) {
+	config := v1alpha1.ProviderConfigSpec{Outbound: steading.Outbound{Proxy: "http://10.0.8.7:3128"}}
+	pod := corev1.PodSpec{Containers: make([]corev1.Container, 1)}
+	Restricted(For(config, "acme", steading.PlatformContext), &v1alpha1.PodEgress{}).AddTo(&pod, &pod.Containers[0])
+	if env := pod.Containers[0].Env; len(env) > 0 {
+		t.Errorf("the variables are %v", env)
+	}
+}
