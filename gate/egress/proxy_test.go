@@ -89,7 +89,10 @@ func TestEachRequestOfAConnectionIsChecked(t *testing.T) {
 		responses := bufio.NewReader(conn)
 		send := func(head string) string {
 			_, _ = io.WriteString(conn, strings.ReplaceAll(head+"\n\n", "\n", "\r\n"))
-			response := must(http.ReadResponse(responses, nil))
+			response, err := http.ReadResponse(responses, nil)
+			if err != nil {
+				return err.Error()
+			}
 			defer response.Body.Close() //nolint:errcheck // The body has been read.
 			return fmt.Sprint(response.StatusCode, " ", string(must(io.ReadAll(response.Body))))
 		}
@@ -271,7 +274,10 @@ func TestAChangedListClosesOnlyTheConnectionsThatItNoLongerAllows(t *testing.T) 
 		conns = append(conns, w.connect(int32(20000+i)))
 		must(bufio.NewReader(conns[i]).ReadString('\n'))
 	}
-	stream := must(w.client().Get("https://stream.example"))
+	stream, err := w.client().Get("https://stream.example")
+	if err != nil {
+		t.Fatal(err)
+	}
 	defer stream.Body.Close() //nolint:errcheck // The test is over.
 
 	hosts[2].Inspect = true

@@ -9,7 +9,7 @@ import (
 func TestARequiredRestrictionRejectsDockerDespiteAGrant(t *testing.T) {
 	required := func(s *State) { s.Restricted = true }
 	for _, a := range []Applicant{asks("dev", docker), asks("dev", docker).holds(steading.PlatformContext)} {
-		if r := Decide(tenant(required, with(a)))[0].Refusal; r == nil || string(r.Reason) != string(steading.ReasonCannotRestrict) {
+		if r := Decide(tenant(required, with(a)))[0].Refusal; r == nil || r.Reason != string(steading.ReasonCannotRestrict) {
 			t.Errorf("got the refusal %+v", r)
 		}
 	}

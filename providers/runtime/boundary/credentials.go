@@ -41,12 +41,11 @@ func (c hostCredentials) read(ctx context.Context, mg *v1alpha1.Boundary) (_ map
 	}
 	all := map[string]egressproxy.Credential{}
 	add := func(host string, from steading.HostCredential) {
-		credential, problem := all[host], ""
-		credential.Header, credential.Value, problem = header(from, secrets[from.SecretKeyRef.Name])
+		name, value, problem := header(from, secrets[from.SecretKeyRef.Name])
 		if problem != "" && unusable == "" {
 			unusable = fmt.Sprintf("the credential for %s is not sent, because Secret %s in namespace %s %s", host, from.SecretKeyRef.Name, p.Claim.Namespace, problem)
 		}
-		all[host] = credential
+		all[host] = egressproxy.Credential{Header: name, Value: value, Roots: all[host].Roots}
 	}
 	if r := repositoryOf(p); r != nil {
 		data := cmp.Or(secrets[r.Secret], &corev1.Secret{}).Data

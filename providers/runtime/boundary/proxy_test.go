@@ -124,11 +124,11 @@ func TestAnAllowlistOpensOnlyTheProxysPortsForItsHosts(t *testing.T) {
 	must(t, w.Get(t.Context(), client.ObjectKey{Namespace: "acme-dev", Name: egressPolicy}, policy))
 	var rules []string
 	for _, rule := range policy.Spec.Egress {
-		text := metav1.FormatLabelSelector(rule.To[0].NamespaceSelector)
+		parts := []string{metav1.FormatLabelSelector(rule.To[0].NamespaceSelector)}
 		for _, port := range rule.Ports {
-			text += fmt.Sprint(" ", *port.Protocol, "/", port.Port)
+			parts = append(parts, fmt.Sprint(*port.Protocol, "/", port.Port))
 		}
-		rules = append(rules, text)
+		rules = append(rules, strings.Join(parts, " "))
 	}
 	want := []string{fmt.Sprintf("kubernetes.io/metadata.name=steading-egress TCP/8053 TCP/8080 TCP/8443 TCP/%d UDP/8053", config.Hosts[0].Ports[22]), "<none>"}
 	if diff := cmp.Diff(want, rules); diff != "" {
