@@ -83,7 +83,7 @@ func limitFields(tenants []string, choices url.Values) []errorpage.Field {
 	fields := []errorpage.Field{
 		{Name: fieldTenant, Label: "Tenant", Options: tenants},
 		{Name: fieldLent, Label: "Existing environments that it may use", Hint: "Names, separated by commas. Default: only those that this client creates."},
-		{Name: fieldMax, Label: "New environments that it may have", Hint: "They are isolated, have no URL, and expire after " + agentgrant.DefaultExpireAfter + "."},
+		{Name: fieldMax, Label: "New environments that it may have", Hint: "They are isolated, have no URL, and expire after " + agentgrant.DefaultExpireAfter + ". A clone keeps the size of its source."},
 		{Name: fieldCPU, Label: "CPU of each", Narrow: true},
 		{Name: fieldMemory, Label: "Memory", Narrow: true},
 		{Name: fieldStorage, Label: "Storage", Narrow: true},

@@ -10,6 +10,7 @@ import (
 	"crypto/rand"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -168,13 +169,33 @@ func add[In, Out any](to *sdk.Server, name string, hints sdk.ToolAnnotations, do
 		if token := call.Params.GetProgressToken(); token != nil {
 			go reportProgress(ctx, call.Session, token)
 		}
-		out, err := do(ctx, in)
+		var warned warnings
+		out, err := do(client.WithWarnings(ctx, warned.add), in)
 		if err != nil {
 			return nil, out, err
 		}
 		result, err := asText(out)
+		result.Content = append(result.Content, warned.content()...)
 		return result, out, err
 	})
+}
+
+// warnings collects the client library's warnings during one tool call, such as that git will undo a change.
+type warnings struct {
+	mu  sync.Mutex
+	all []sdk.Content
+}
+
+func (w *warnings) add(message string) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.all = append(w.all, &sdk.TextContent{Text: "Warning: " + message})
+}
+
+func (w *warnings) content() []sdk.Content {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return slices.Clone(w.all)
 }
 
 // asText encodes a result as JSON text for the model. The SDK's own encoding would escape every <, > and & in source code.

@@ -1,6 +1,7 @@
 package access
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"strings"
@@ -9,6 +10,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
@@ -17,7 +19,7 @@ import (
 func (r *reconciler) recordChange(ctx context.Context, q *v1alpha1.AccessRequest) error {
 	tenant, _ := names.TenantOf(q.Namespace)
 	id := v1alpha1.Identity{Tenant: tenant, Environment: q.Spec.Environment}
-	if err := r.checkChanger(ctx, id, q.Spec); err != nil {
+	if err := r.checkChanger(ctx, id, q.Spec.Requester); err != nil {
 		return err
 	}
 	c := q.Spec.Change
@@ -29,11 +31,14 @@ func (r *reconciler) recordChange(ctx context.Context, q *v1alpha1.AccessRequest
 }
 
 // checkChanger rejects a member or viewer who may not work in the environment.
-func (r *reconciler) checkChanger(ctx context.Context, id v1alpha1.Identity, q v1alpha1.AccessRequestSpec) error {
-	if q.Requester == nil {
+func (r *reconciler) checkChanger(ctx context.Context, id v1alpha1.Identity, who *steading.Requester) error {
+	if who == nil {
 		return nil
 	}
-	p := &v1alpha1.Placement{}
-	p.Spec.ForProvider.Identity = id
-	return r.checkRequester(ctx, p, q)
+	tenant, err := r.tenant(ctx, id)
+	if err != nil {
+		return err
+	}
+	people, err := r.people(ctx, id)
+	return cmp.Or(err, checkMember(tenant, id.Tenant, who), people.CheckWork(id.Environment, who))
 }
