@@ -36,7 +36,8 @@ func FuzzOutputArrivesWholeHoweverItIsRead(f *testing.F) {
 			_, _ = o.Write([]byte(rest[:n]))
 			got, rest = got+o.Take(true), rest[n:]
 		}
-		if got += o.Take(false); !utf8.ValidString(got) || utf8.ValidString(text) && got != text {
+		got += o.Take(false)
+		if !utf8.ValidString(got) || utf8.ValidString(text) && got != text {
 			t.Errorf("got %q of %q", got, text)
 		}
 	})

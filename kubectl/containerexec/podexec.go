@@ -16,7 +16,8 @@ func (p Pod) executors(subresource string, query url.Values) (webSocket, bySPDY 
 	if err != nil {
 		return nil, nil, err
 	}
-	if webSocket, err = remotecommand.NewWebSocketExecutor(cfg, http.MethodGet, at.String()); err != nil {
+	webSocket, err = remotecommand.NewWebSocketExecutor(cfg, http.MethodGet, at.String())
+	if err != nil {
 		return nil, nil, err
 	}
 	bySPDY, err = remotecommand.NewSPDYExecutor(cfg, http.MethodPost, at)
