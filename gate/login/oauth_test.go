@@ -12,13 +12,20 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"golang.org/x/oauth2"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/gate/agentgrant"
+	"github.com/steading-dev/steading/gate/credentialcheck"
 	"github.com/steading-dev/steading/gate/httpproto"
+	"github.com/steading-dev/steading/gate/route"
 	"github.com/steading-dev/steading/gate/signinproto"
+	"github.com/steading-dev/steading/gate/ticket"
 	"github.com/steading-dev/steading/internal/allowlist"
 	"github.com/steading-dev/steading/internal/publicnet"
 )
@@ -342,6 +349,36 @@ func TestAGrantLastsWhileTheProviderAcceptsItsUser(t *testing.T) {
 	c.want(c.call("/mcp", tokens.AccessToken), jane)
 	delete(c.users, "jane")
 	c.refresh("invalid_grant", tokens)
+}
+
+// The tools keep the Agent of a session's first request, and use it after the client has refreshed its token.
+func TestAnAgentsSourceOutlivesItsTokenButNotItsGrant(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		account := &v1alpha1.Account{ObjectMeta: metav1.ObjectMeta{UID: "uid"}, Spec: v1alpha1.AccountSpec{User: jane}}
+		account.Status.Sessions = []v1alpha1.AccountSession{{ID: "grant", Type: v1alpha1.SessionAgent}}
+		p := oneHost{&team{people: route.Subjects{Users: []string{jane}}, accounts: map[string]*v1alpha1.Account{jane: account}}}
+		l := &Login{platform: p, sealer: &sealer{platform: p}}
+		s := session{
+			Visitor: ticket.Visitor{User: jane}, ID: "grant", Account: "uid", Subject: "jane", Refresh: "a", Until: time.Now().Add(5 * time.Minute).Unix(),
+			Agent: agentGrant{Limits: agentgrant.Limits{Tenant: "acme"}},
+		}
+		tokens, _, errSeal := l.sealTokens(t.Context(), s)
+		agent, err := l.agentOf(t.Context(), tokens.AccessToken, "/mcp")
+		if err := errors.Join(errSeal, err); err != nil {
+			t.Fatal(err)
+		}
+		time.Sleep(2 * time.Hour)
+		if _, err := l.agentOf(t.Context(), tokens.AccessToken, "/mcp"); !refused(err) {
+			t.Errorf("the expired token gives %v", err)
+		}
+		if _, err := agent.Source(t.Context(), ""); err != nil || agent.Revoked(t.Context()) {
+			t.Errorf("the session has ended with its first token: %v", err)
+		}
+		credentialcheck.Revoke(&account.Status, "grant", time.Now())
+		if _, err := agent.Source(t.Context(), ""); !refused(err) || !agent.Revoked(t.Context()) {
+			t.Errorf("the revoked session gives %v", err)
+		}
+	})
 }
 
 func TestAUserWithoutAnAccountCannotAuthorizeAnAgent(t *testing.T) {
