@@ -59,7 +59,9 @@ func TestADisconnectedClientLeavesTheOutputForTheNext(t *testing.T) {
 	table := fakeTable()
 	near, far := net.Pipe()
 	go func() {
-		_ = json.NewEncoder(near).Encode(Request{Operation: Run, ID: "a", Script: Script{Text: "out"}, Wait: time.Hour})
+		if err := json.NewEncoder(near).Encode(Request{Operation: Run, ID: "a", Script: Script{Text: "out"}, Wait: time.Hour}); err != nil {
+			t.Error(err)
+		}
 		_ = near.Close()
 	}()
 	table.answer(t.Context(), far)

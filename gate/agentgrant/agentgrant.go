@@ -17,9 +17,12 @@ import (
 
 // Defaults of the limits.
 const (
-	DefaultCPU, DefaultMemory, DefaultStorage = "1", "1Gi", "5Gi"
-	DefaultStopAfterIdle, DefaultExpireAfter  = "30m", "7d"
-	DefaultMaxEnvironments                    = 5
+	DefaultCPU             = "1"
+	DefaultMemory          = "1Gi"
+	DefaultStorage         = "5Gi"
+	DefaultStopAfterIdle   = "30m"
+	DefaultExpireAfter     = "7d"
+	DefaultMaxEnvironments = 5
 )
 
 // MaxEnvironments is the upper bound of both the number of lent environments and [Limits.MaxEnvironments]. Each tool call reads all of them.

@@ -133,9 +133,9 @@ func (c *mcpClient) refresh(phrase string, tokens tokenResponse) tokenResponse {
 	return c.exchange(phrase, "grant_type", grantByRefresh, "refresh_token", tokens.RefreshToken)
 }
 
-func (c *mcpClient) authorize(pairs ...string) tokenResponse {
+func (c *mcpClient) authorize() tokenResponse {
 	c.Helper()
-	return c.exchange("", "code", c.codeIn(c.allow(c.consent(pairs...))))
+	return c.exchange("", "code", c.codeIn(c.allow(c.consent())))
 }
 
 func (c *mcpClient) call(path, token string) answer {
@@ -239,8 +239,8 @@ func TestTheConsentPageCannotBeSkippedOrFramed(t *testing.T) {
 	if a := c.send(http.MethodPost, authorizePath, approvalOf(page), "Sec-Fetch-Site", "same-site"); a.status != http.StatusForbidden {
 		t.Errorf("an environment's page gets %+v", a)
 	}
-	response, err := c.client.Get(page.at.String())
-	if c.read(response, err); response.Header.Get("X-Frame-Options") != "DENY" { //nolint:bodyclose // c.read closes the body.
+	response, err := c.client.Get(page.at.String()) //nolint:bodyclose // c.read closes the body.
+	if c.read(response, err); response.Header.Get("X-Frame-Options") != "DENY" {
 		t.Errorf("the headers are %v", response.Header)
 	}
 	c.inviteBrowser()

@@ -18,7 +18,7 @@ type Settings struct {
 }
 
 // Serve serves one client on standard input and output.
-func (o Settings) Serve(ctx context.Context, c *client.Client) error {
+func (o *Settings) Serve(ctx context.Context, c *client.Client) error {
 	if err := o.resolve(ctx, c); err != nil {
 		return err
 	}
