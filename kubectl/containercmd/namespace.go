@@ -9,10 +9,10 @@ import (
 	"net/url"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/util/httpstream"
 	"k8s.io/client-go/tools/portforward"
 	"k8s.io/client-go/tools/remotecommand"
 	"k8s.io/client-go/transport/spdy"
+	"k8s.io/streaming/pkg/httpstream"
 
 	"github.com/steading-dev/steading/kubectl/containerexec"
 	"github.com/steading-dev/steading/kubectl/internal/localport"
@@ -78,7 +78,7 @@ func (p pod) dial() (httpstream.Connection, error) {
 	if err != nil {
 		return nil, err
 	}
-	first, err := portforward.NewSPDYOverWebsocketDialer(at, cfg)
+	first, err := portforward.NewSPDYOverWebsocketDialerForStreaming(at, cfg)
 	if err != nil {
 		return nil, err
 	}
@@ -86,8 +86,8 @@ func (p pod) dial() (httpstream.Connection, error) {
 	if err != nil {
 		return nil, err
 	}
-	second := spdy.NewDialer(upgrader, &http.Client{Transport: transport}, http.MethodPost, at)
-	remote, _, err := portforward.NewFallbackDialer(first, second, containerexec.NeedsSPDY).Dial(portforward.PortForwardProtocolV1Name)
+	second := spdy.NewDialerForStreaming(upgrader, &http.Client{Transport: transport}, http.MethodPost, at)
+	remote, _, err := portforward.NewFallbackDialerForStreaming(first, second, containerexec.NeedsSPDY).Dial(portforward.PortForwardProtocolV1Name)
 	return remote, err
 }
 

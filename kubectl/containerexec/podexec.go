@@ -7,8 +7,8 @@ import (
 	"net/url"
 	"sync/atomic"
 
-	"k8s.io/apimachinery/pkg/util/httpstream"
 	"k8s.io/client-go/tools/remotecommand"
+	"k8s.io/streaming/pkg/httpstream"
 )
 
 func (p Pod) executors(subresource string, query url.Values) (webSocket, bySPDY remotecommand.Executor, _ error) {
