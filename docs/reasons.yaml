@@ -14,6 +14,7 @@
 Creating: {external: true, class: wait, routine: true}
 Waiting: {external: true, class: wait}
 Pulling: {external: true, class: wait}
+FatalError: {external: true, class: wait} # Crossplane sets it, with the status Unknown, until the function responds again.
 Deleting:
   external: true
   class: wait

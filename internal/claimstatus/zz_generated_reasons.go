@@ -15,6 +15,7 @@ var reasons = map[xpv2.ConditionReason]Reason{
 	"Expired":              {Function: Note, Plugin: Note, Routine: false, Secondary: false},
 	"Exporting":            {Function: Wait, Plugin: Wait, Routine: false, Secondary: false},
 	"Exposing":             {Function: Wait, Plugin: Wait, Routine: true, Secondary: false},
+	"FatalError":           {Function: Wait, Plugin: Wait, Routine: false, Secondary: false},
 	"Held":                 {Function: Wait, Plugin: Wait, Routine: false, Secondary: false},
 	"InUse":                {Function: Wait, Plugin: Wait, Routine: false, Secondary: false},
 	"Issuing":              {Function: Wait, Plugin: Wait, Routine: true, Secondary: false},
