@@ -89,6 +89,10 @@ linters:
       # Generated deep copies have pointer receivers, even if the type's other methods have value receivers.
       - path: ^apis/
         linters: [recvcheck]
+      # The type of each API group's SchemeBuilder is part of the released Go API.
+      - path: ^apis/.*group\.go
+        linters: [staticcheck]
+        text: scheme\.Builder is deprecated
 formatters:
   enable: [gofmt]
 issues:

@@ -39,14 +39,14 @@ func proxyExports(registry string) []string {
 	if !usesProxy() {
 		return nil
 	}
-	direct := "localhost," + localDomain
+	direct := []string{"localhost", localDomain}
 	if at, err := netip.ParseAddrPort(registry); err == nil {
-		direct += "," + at.Addr().String() // For programs that do not support networks in NO_PROXY.
+		direct = append(direct, at.Addr().String()) // For programs that do not support networks in NO_PROXY.
 		for _, network := range subnet.Possible() {
 			if network.Contains(at.Addr()) {
-				direct += "," + network.String()
+				direct = append(direct, network.String())
 			}
 		}
 	}
-	return []string{`export NO_PROXY="` + direct + `,${NO_PROXY:-${no_proxy:-}}"`, `export no_proxy="$NO_PROXY"`}
+	return []string{`export NO_PROXY="` + strings.Join(direct, ",") + `,${NO_PROXY:-${no_proxy:-}}"`, `export no_proxy="$NO_PROXY"`}
 }

@@ -19,6 +19,7 @@ func TestProbeNamesTheObstacle(t *testing.T) {
 		fmt.Println("result:", Probe(t.Context()))
 		return
 	}
+	t.Parallel()
 	slow.Test(t)
 	needs.Root(t, "create a node's namespaces")
 	needs.Program(t, "ip")

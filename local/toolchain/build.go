@@ -63,10 +63,10 @@ func (c *Cache) copyAssets(ctx context.Context, r recipe, to string) error {
 		return nil
 	}
 	// Download the module first: for a prebuilt binary, no build has downloaded it.
-	if _, err := runGo(ctx, c.moduleDir(r), nil, "mod", "download", r.source); err != nil {
+	if _, err := runGo(ctx, c.moduleDir(r), "mod", "download", r.source); err != nil {
 		return err
 	}
-	from, err := runGo(ctx, c.moduleDir(r), nil, "list", "-m", "-f", "{{.Dir}}", r.source)
+	from, err := runGo(ctx, c.moduleDir(r), "list", "-m", "-f", "{{.Dir}}", r.source)
 	if err != nil {
 		return err
 	}

@@ -22,8 +22,8 @@ func goCommand(ctx context.Context, dir string, defaults []string, args ...strin
 }
 
 // runGo runs the go command and returns its stdout.
-func runGo(ctx context.Context, dir string, defaults []string, args ...string) (string, error) {
-	out, err := output(goCommand(ctx, dir, defaults, args...))
+func runGo(ctx context.Context, dir string, args ...string) (string, error) {
+	out, err := output(goCommand(ctx, dir, nil, args...))
 	if err != nil {
 		return "", fmt.Errorf("go %s: %w", args[0], err)
 	}

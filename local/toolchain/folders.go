@@ -14,7 +14,7 @@ import (
 
 // ModuleDir returns the root directory of Steading's module, from which tools, manifests and Steading's own binaries are built.
 func ModuleDir(ctx context.Context) (string, error) {
-	out, err := runGo(ctx, "", nil, "list", "-m", "-f", "{{.Dir}}", modulePath)
+	out, err := runGo(ctx, "", "list", "-m", "-f", "{{.Dir}}", modulePath)
 	if err != nil {
 		return "", fmt.Errorf("cannot find the source of %s: run this command inside a clone of the repository: %w", modulePath, err)
 	}

@@ -63,7 +63,7 @@ func TestReleasesAndModulesHaveTheSameVersion(t *testing.T) {
 
 // requirements returns the versions in a folder's go.mod, by module.
 func requirements(ctx context.Context, dir string) (map[string]string, error) {
-	out, err := runGo(ctx, dir, nil, "mod", "edit", "-json")
+	out, err := runGo(ctx, dir, "mod", "edit", "-json")
 	if err != nil {
 		return nil, err
 	}

@@ -50,7 +50,7 @@ func foreignFieldsPatch(have, wanted *unstructured.Unstructured, owner string) (
 			continue
 		}
 		fields := map[string]json.RawMessage{}
-		if err := json.Unmarshal(m.FieldsV1.Raw, &fields); err != nil {
+		if err := json.Unmarshal(m.FieldsV1.GetRawBytes(), &fields); err != nil {
 			return nil, err
 		}
 		for f := range fields {
