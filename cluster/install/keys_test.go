@@ -62,7 +62,7 @@ func keyGroups() map[string]keyGroup {
 		},
 		"on a namespace for runners, by operators": {
 			keys: "runners-for",
-			on:   []string{"Namespace.v1 foreign"}, may: []user{operator, syncer}, mayNot: []user{owner, writer},
+			on:   []string{"Namespace.v1 foreign"}, may: []user{operator}, mayNot: []user{owner},
 		},
 		"on objects in the platform's namespaces and those of runners, by the platform": {
 			keys: `cache-inputs context credential-since credential-source day dns-policy gate-route next-day pool registration registration-uuid

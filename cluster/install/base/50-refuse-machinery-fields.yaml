@@ -56,16 +56,18 @@ spec:
     expression: "oldObject != null && has(oldObject.metadata.annotations) ? oldObject.metadata.annotations : {}"
   - name: oldLabels
     expression: "oldObject != null && has(oldObject.metadata.labels) ? oldObject.metadata.labels : {}"
+  # A messageExpression must not depend on this variable, because it cannot use the authorizer.
   - name: mayAdopt
     expression: >-
-      request.resource.resource == 'tenants'
-      && authorizer.group('steading.dev').resource('tenants').subresource('adopt-from').namespace(request.namespace).name(object.metadata.name).check('update').allowed()
+      authorizer.group('steading.dev').resource('tenants').subresource('adopt-from').namespace(request.namespace).name(object.metadata.name).check('update').allowed()
       && !request.userInfo.username.startsWith('system:serviceaccount:crossplane-system:')
-  - name: changed
+  - name: reserved
     expression: >-
       variables.marks.filter(k, k.matches('^([-a-z0-9.]+[.])?crossplane[.]io/') || k in ['steading.dev/adopt-from', 'steading.dev/abandon', 'steading.dev/break-glass']).filter(k,
-      variables.annotations[?k] != variables.oldAnnotations[?k] || variables.labels[?k] != variables.oldLabels[?k]).filter(k,
-      !(k == 'steading.dev/adopt-from' && variables.mayAdopt))
+      variables.annotations[?k] != variables.oldAnnotations[?k] || variables.labels[?k] != variables.oldLabels[?k])
+  # A Tenant's adopt-from has its own rule.
+  - name: changed
+    expression: "variables.reserved.filter(k, !(k == 'steading.dev/adopt-from' && request.resource.resource == 'tenants'))"
   - name: finalizers
     expression: "has(object.metadata.finalizers) ? object.metadata.finalizers : []"
   - name: oldFinalizers
@@ -107,7 +109,11 @@ spec:
     reason: Forbidden
     messageExpression: >-
       'annotation or label ' + variables.changed[0] + ' can be set, changed or removed by the platform\'s operators only; ask them, or leave it as it is'
-      + (request.resource.resource == 'tenants' && variables.changed[0] == 'steading.dev/adopt-from' ? '. An account that syncs from git needs the ClusterRole steading:gitops' : '')
+  - expression: variables.system || size(variables.reserved) == size(variables.changed) || variables.mayAdopt
+    reason: Forbidden
+    message: >-
+      annotation or label steading.dev/adopt-from can be set, changed or removed by the platform's operators only; ask them, or leave it as it is.
+      An account that syncs from git needs the ClusterRole steading:gitops
   - expression: variables.system || variables.finalizers == variables.oldFinalizers
     reason: Forbidden
     message: metadata.finalizers cannot be changed, because they keep the claim until its resources are deleted; the condition DeletionBlocked reports what is blocking the deletion
