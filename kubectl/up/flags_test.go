@@ -64,6 +64,7 @@ var trials = map[string]trial{
 	"up cpu": {value: "=3"}, "up memory": {value: "=3Gi"}, "up storage": {value: "=30Gi"}, "up home-size": {value: "=3Gi"}, "up class": {value: "=gpu"},
 	"up on": {value: "=edge"}, "up hours": {value: "=8:00-20:00"}, "up stop-after-idle": {value: "=2h"}, "up expire-after": {value: "=14d"},
 	"up allow": {value: "=10.0.0.0/8", args: "--isolated"}, "up access": {value: "=Owners"}, "up route": {value: "=db/api=db:80", args: "--expose db:80"},
+	"up allow-host": {value: "=npm"}, "up egress-mode": {value: "=Audit"},
 	"up public": {value: "=db/hooks", args: "--expose db:80 --access Owners"}, "up no-expose": {args: "--expose db:80"},
 	"up exit-code-from": {value: "=seed"}, "up no-deps": {args: "tests", before: annotated(names.AnnotationStopOf("web"), "true")},
 	"up always-recreate-deps": {args: "tests"},
