@@ -34,7 +34,7 @@ rules:
 - apiGroups: [""]
   resources: [persistentvolumeclaims, services]
   verbs: [create, delete, get]
-# The egress proxies of pools. They are updated with server-side apply, and print their refusals to their logs.
+# The egress proxies of pools. They are updated with server-side apply.
 - apiGroups: [apps]
   resources: [deployments]
   verbs: [patch]
@@ -44,9 +44,6 @@ rules:
 - apiGroups: [""]
   resources: [services]
   verbs: [list, patch]
-- apiGroups: [""]
-  resources: [pods/log]
-  verbs: [get]
 # Only an event reports why a Job cannot create its pod, for example an exhausted quota.
 - apiGroups: [""]
   resources: [events]

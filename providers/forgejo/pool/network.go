@@ -104,6 +104,9 @@ func (p *reconciliation) proxyIn(namespace string) egressproxy.Proxy {
 	return egressproxy.Proxy{
 		Name: names.EgressProxy(p.key.Name, string(id.UID)), Namespace: namespace, Identity: id, Labels: map[string]string{names.LabelPool: p.key.Name},
 		Clients: networkingv1.NetworkPolicyPeer{PodSelector: labelled(names.LabelRestricted, p.key.Name)}, ClientNamespace: namespace,
+		Observer: &networkingv1.NetworkPolicyPeer{
+			NamespaceSelector: labelled(corev1.LabelMetadataName, names.CrossplaneNamespace), PodSelector: labelled("app.kubernetes.io/name", names.ProviderForgejo),
+		},
 	}
 }
 
@@ -111,8 +114,9 @@ func labelled(key, value string) *metav1.LabelSelector {
 	return &metav1.LabelSelector{MatchLabels: map[string]string{key: value}}
 }
 
+// proxyCluster requests the reports over HTTP, because a permission to read logs would include the logs of jobs.
 func (p *reconciliation) proxyCluster() egressproxy.Cluster {
-	return egressproxy.Cluster{Client: p.client, Reader: p.uncached, Log: p.proxyLog, FieldOwner: names.ProviderForgejo, Now: p.now}
+	return egressproxy.Cluster{Client: p.client, Reader: p.uncached, Report: egressproxy.RequestReport, FieldOwner: names.ProviderForgejo, Now: p.now}
 }
 
 // enforce creates or updates the restriction's objects, and completes the config. It returns the pool's gate, given the gate that results

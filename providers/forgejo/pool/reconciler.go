@@ -7,7 +7,6 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/logging"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
@@ -58,7 +57,6 @@ type Reconciler struct {
 	kinds       Kinds
 	assignments *Assignments
 	memories    *memories
-	proxyLog    func(context.Context, *corev1.Pod) ([]byte, error)
 }
 
 // Reconcile subscribes a pool to its server's queue, and creates, drains and deletes its runners.

@@ -6,7 +6,6 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
-	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	"k8s.io/client-go/metadata"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
@@ -20,7 +19,6 @@ import (
 	forgejov1 "github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/providers/forgejo/serverpoll"
-	"github.com/steading-dev/steading/providers/internal/egressproxy"
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 )
@@ -47,10 +45,6 @@ func Setup(mgr manager.Manager, o Options) error {
 	if err := metrics.Registry.Register(o.Servers); err != nil {
 		return errors.Wrap(err, "cannot register the metric of the last poll")
 	}
-	pods, err := corev1client.NewForConfig(mgr.GetConfig())
-	if err != nil {
-		return errors.Wrap(err, "cannot create a client that reads the logs of egress proxies")
-	}
 	trigger := &framework.Trigger{}
 	pools := newReconciler(mgr.GetClient(), mgr.GetAPIReader(), o)
 	tokens := tenantrefs.NewWatches(watcher, func(runner string) {
@@ -59,7 +53,6 @@ func Setup(mgr manager.Manager, o Options) error {
 		trigger.Enqueue(runner)
 	})
 	pools.watches = tokens
-	pools.proxyLog = egressproxy.LogOf(pods)
 	if err := mgr.Add(tokens); err != nil {
 		return errors.Wrap(err, "cannot add the watches of token Secrets to the manager")
 	}

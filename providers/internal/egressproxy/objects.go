@@ -46,15 +46,19 @@ func (p Proxy) policy() *networkingv1.NetworkPolicy {
 		port, _ := strconv.ParseUint(cmp.Or(parent.Port(), map[string]string{"http": "80", "https": "443"}[parent.Scheme]), 10, 16)
 		rules = append(rules, networkingv1.NetworkPolicyEgressRule{To: within(nil), Ports: tcp(int32(port))})
 	}
+	// Admit the clients on all ports. Only their own policy may block the check port.
+	ingress := []networkingv1.NetworkPolicyIngressRule{{From: []networkingv1.NetworkPolicyPeer{p.Clients}}}
+	if p.Observer != nil {
+		ingress = append(ingress, networkingv1.NetworkPolicyIngressRule{From: []networkingv1.NetworkPolicyPeer{*p.Observer}, Ports: tcp(egressproto.HTTPPort)})
+	}
 	return &networkingv1.NetworkPolicy{
 		TypeMeta:   metav1.TypeMeta{APIVersion: networkingv1.SchemeGroupVersion.String(), Kind: "NetworkPolicy"},
 		ObjectMeta: p.meta(p.Name),
 		Spec: networkingv1.NetworkPolicySpec{
 			PodSelector: metav1.LabelSelector{MatchLabels: p.selector()},
 			PolicyTypes: []networkingv1.PolicyType{networkingv1.PolicyTypeIngress, networkingv1.PolicyTypeEgress},
-			// Admit the clients on all ports. Only their own policy may block the check port.
-			Ingress: []networkingv1.NetworkPolicyIngressRule{{From: []networkingv1.NetworkPolicyPeer{p.Clients}}},
-			Egress:  rules,
+			Ingress:     ingress,
+			Egress:      rules,
 		},
 	}
 }

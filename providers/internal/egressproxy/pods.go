@@ -25,12 +25,12 @@ import (
 )
 
 const (
-	// reportEvery is the interval at which a running proxy's log is read, and the minimum interval between two additions of refusals to a
+	// reportEvery is the interval at which a running proxy's report is read, and the minimum interval between two additions of refusals to a
 	// status. Each status write causes a reconcile of the composite.
 	reportEvery = time.Minute
 	// startingEvery is the interval at which a proxy without a running pod is observed.
 	startingEvery = 5 * time.Second
-	// silentStart is how long a new pod may take to print its first report. After that, its log is considered unavailable.
+	// silentStart is how long a new pod may take to print its first report. After that, its report is considered unavailable.
 	silentStart = 10 * time.Second
 )
 
@@ -83,11 +83,11 @@ func (s *State) observePods(ctx context.Context, d *appsv1.Deployment, version s
 	return nil
 }
 
-// read returns a pod's last report, and whether the pod has loaded a version of the configuration. A pod whose log is unavailable counts as
+// read returns a pod's last report, and whether the pod has loaded a version of the configuration. A pod whose report is unavailable counts as
 // up to date, because it loads the Secret by itself within about a minute.
 func (s *State) read(ctx context.Context, pod *corev1.Pod, version string) (egressproto.Report, bool) {
-	log, _ := s.cluster.Log(ctx, pod)
-	report, found := egressproto.LastReport(log)
+	text, _ := s.cluster.Report(ctx, pod)
+	report, found := egressproto.LastReport(text)
 	if !found {
 		return report, s.cluster.Now.Sub(pod.CreationTimestamp.Time) > silentStart
 	}

@@ -1,5 +1,5 @@
 // Package egressproxy runs the egress proxy of an environment or a runner pool, which package gate/egress implements. It builds the proxy's
-// objects and configuration, and reads the proxy's state from its log.
+// objects and configuration, and reads the proxy's reports.
 //
 // A proxy consists of a NetworkPolicy, a Secret, a Deployment and a Service. A host with ports other than 80 and 443 gets another Service,
 // because only the IP address can identify the host in a protocol without hostnames. The Secret contains the Services' addresses, so a new
@@ -38,6 +38,8 @@ type Proxy struct {
 	// Clients selects the pods that may connect. ClientNamespace is their namespace.
 	Clients         networkingv1.NetworkPolicyPeer
 	ClientNamespace string
+	// Observer selects the pods that call [RequestReport], or is nil.
+	Observer *networkingv1.NetworkPolicyPeer
 	// Network must have an allowlist. Hosts are allowed in addition to it.
 	Network steading.Network
 	Hosts   []steading.AllowedHost

@@ -14,7 +14,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/names"
@@ -27,19 +26,11 @@ type Cluster struct {
 	// Client writes the proxy's objects, and Reader reads them without a cache.
 	Client client.Client
 	Reader client.Reader
-	// Log returns the end of a pod's log. [LogOf] returns such a function.
-	Log func(ctx context.Context, pod *corev1.Pod) ([]byte, error)
+	// Report returns text that ends with a pod's last report. It is [RequestReport], or a result of [LogOf].
+	Report func(ctx context.Context, pod *corev1.Pod) ([]byte, error)
 	// FieldOwner is the provider's name for server-side apply.
 	FieldOwner string
 	Now        time.Time
-}
-
-// LogOf returns a function that reads the last report of a proxy's pod.
-func LogOf(c corev1client.PodsGetter) func(context.Context, *corev1.Pod) ([]byte, error) {
-	return func(ctx context.Context, pod *corev1.Pod) ([]byte, error) {
-		last := &corev1.PodLogOptions{Container: container, TailLines: new(int64(3)), LimitBytes: new(int64(64 << 10))}
-		return c.Pods(pod.Namespace).GetLogs(pod.Name, last).DoRaw(ctx)
-	}
 }
 
 // A State is the result of comparing a proxy with its objects.

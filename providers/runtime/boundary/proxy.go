@@ -100,7 +100,7 @@ func (e *external) compareProxy(ctx context.Context, mg *v1alpha1.Boundary) erro
 }
 
 func (e *external) proxyCluster() egressproxy.Cluster {
-	return egressproxy.Cluster{Client: e.client, Reader: e.client, Log: e.proxyLog, FieldOwner: fieldManager, Now: e.o.Clock.Now()}
+	return egressproxy.Cluster{Client: e.client, Reader: e.client, Report: e.proxyLog, FieldOwner: fieldManager, Now: e.o.Clock.Now()}
 }
 
 func (e *external) wantedProxy(ctx context.Context, mg *v1alpha1.Boundary) (egressproxy.Proxy, error) {

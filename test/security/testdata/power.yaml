@@ -1458,16 +1458,6 @@
   group: ""
   in: namespaces for runners, while pools name them
   rare:
-  - reason: only pools with an allowlist of hosts need it
-    tests: test/node
-    verbs:
-    - get
-  resource: pods/log
-  role: ClusterRole steading:runner-spawner
-- account: provider-forgejo
-  group: ""
-  in: namespaces for runners, while pools name them
-  rare:
   - reason: only a spare that is seen with a job needs it
     tests: providers/forgejo/instance
     verbs:
