@@ -24,8 +24,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// TestEveryKindIsCarried checks that every kind among the Go types has an embedded definition.
-func TestEveryKindIsCarried(t *testing.T) {
+// TestEveryKindHasAnEmbeddedDefinition checks that every kind among the Go types has an embedded definition.
+func TestEveryKindHasAnEmbeddedDefinition(t *testing.T) {
 	s := runtime.NewScheme()
 	for _, add := range []func(*runtime.Scheme) error{steading.AddToScheme, runtimev1.AddToScheme, forgejov1.AddToScheme, enginev1.AddToScheme, backupv1.AddToScheme} {
 		if err := add(s); err != nil {
@@ -51,9 +51,9 @@ func TestEveryKindIsCarried(t *testing.T) {
 	}
 }
 
-// TestTheSameBuildIsCurrent checks that the embedded definitions match the CRDs and XRDs in this source tree, and that each field removed
+// TestEmbeddedDefinitionsMatchTheSourceTree checks that the embedded definitions match the CRDs and XRDs in this source tree, and that each field removed
 // from a served schema is reported as missing.
-func TestTheSameBuildIsCurrent(t *testing.T) {
+func TestEmbeddedDefinitionsMatchTheSourceTree(t *testing.T) {
 	served := fromTree(t)
 	for _, k := range All() {
 		crd, ok := served[k.Definition]

@@ -97,8 +97,8 @@ func TestOpen(t *testing.T) {
 	}
 }
 
-// TestOpenWhatOthersSealed tests Open with encrypted plaintext that Seal would not produce.
-func TestOpenWhatOthersSealed(t *testing.T) {
+// TestOpenValidatesPlaintextThatSealDidNotProduce tests Open with encrypted plaintext that Seal would not produce.
+func TestOpenValidatesPlaintextThatSealDidNotProduce(t *testing.T) {
 	id := identity(t)
 	cases := map[string]struct{ plaintext, want string }{
 		"NotJSON":  {planted, "not a JSON object"},

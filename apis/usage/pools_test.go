@@ -40,7 +40,7 @@ func TestRunnersCountInTheMonthInWhichTheyRan(t *testing.T) {
 	}
 }
 
-func TestADayRemembersARunnerOnlyWhileItsSampleExists(t *testing.T) {
+func TestUsageDayListsARunnerOnlyWhileItsSampleExists(t *testing.T) {
 	a, b := runner("a", "linux", at(t, "11-05 01:00:00"), time.Minute), runner("b", "linux", at(t, "11-05 01:14:00"), 2*time.Minute)
 	days := countRunners(countRunners(countRunners(nil, a), b, a), b)
 	want := []v1alpha1.PoolDay{{Name: "linux", UID: "linux", Seconds: []int64{120, 60}, Counted: []string{"b"}}}

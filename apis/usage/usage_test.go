@@ -68,7 +68,7 @@ func selected(t *testing.T, days []v1alpha1.UsageDay, selector string) []v1alpha
 }
 
 // Daylight saving time in Berlin ended on 25 October 2026, so the month has 745 hours. The expected figures were calculated by hand.
-func TestAMonthWithRestartsResizesDeletionsAndTheEndOfSummerTime(t *testing.T) {
+func TestMonthlyUsageWithRestartsResizesDeletionsAndADSTChange(t *testing.T) {
 	kept := func(e v1alpha1.UsageEvent) v1alpha1.UsageEvent { e.Spec.WhileStopped = steading.StoppedKeep; return e }
 	gpu := event("gpu", provisioned, at(t, "10-31 22:00:00"), large)
 	gpu.Spec.ExtendedResources = &map[string]int64{"nvidia.com/gpu": 2}
@@ -135,7 +135,7 @@ func (l *life) step(r *rand.Rand) v1alpha1.Transition {
 }
 
 // Each event is counted twice when it arrives, and is then pruned. The sum must equal a second-by-second count.
-func TestDaysThatAreKeptAsEventsComeEqualACountOfSeconds(t *testing.T) {
+func TestIncrementalDailyUsageEqualsAPerSecondCount(t *testing.T) {
 	begin, from, to := at(t, "02-20 00:00:00"), at(t, "03-01 00:00:00"), at(t, "04-01 00:00:00")
 	for seed := range uint64(5) {
 		r := rand.New(rand.NewPCG(seed, 0))
@@ -174,7 +174,7 @@ func TestDaysThatAreKeptAsEventsComeEqualACountOfSeconds(t *testing.T) {
 	}
 }
 
-func TestALaterTenantOfTheNameInheritsNothing(t *testing.T) {
+func TestRecreatedTenantInheritsNoUsage(t *testing.T) {
 	// Events that released versions wrote contain neither the tenant's UID nor its policy for stopped environments.
 	released := func(name string, transition v1alpha1.Transition, when string) v1alpha1.UsageEvent {
 		e := event(name, transition, at(t, when), small)
@@ -205,7 +205,7 @@ func TestALaterTenantOfTheNameInheritsNothing(t *testing.T) {
 	}
 }
 
-func TestAnEnvironmentThatVanishedEndsAndALateEventCorrectsThat(t *testing.T) {
+func TestLateEventCorrectsTheEndTimeOfAMissingEnvironment(t *testing.T) {
 	h := NewHistory("acme", nil, time.Time{}, daysOf(nil, event("dev", provisioned, at(t, "05-01 00:00:00"), small)))
 	h.End(at(t, "05-04 00:00:00"), func(types.UID) bool { return false })
 	running := func() float64 { return Sum(h.Days(), at(t, "05-01 00:00:00"), at(t, "06-01 00:00:00"))[0].Running }
@@ -219,7 +219,7 @@ func TestAnEnvironmentThatVanishedEndsAndALateEventCorrectsThat(t *testing.T) {
 	}
 }
 
-func TestMissingSamplesAreAGapAndLowerNothing(t *testing.T) {
+func TestMissingSamplesCountAsUnmeasuredTime(t *testing.T) {
 	h := NewHistory("acme", nil, time.Time{}, daysOf(nil,
 		event("dev", provisioned, at(t, "05-01 07:55:00"), small), event("dev", stopped, at(t, "05-01 09:55:00"), small),
 		event("dark", provisioned, at(t, "05-01 08:01:00"), small), event("dark", deleted, at(t, "05-01 08:07:00"), small),

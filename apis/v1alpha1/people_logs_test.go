@@ -23,7 +23,7 @@ func TestLogsGrantNothingElse(t *testing.T) {
 	}
 }
 
-func TestOnlyLogsAndWorkOpenTheLogs(t *testing.T) {
+func TestOnlyLogsAndWorkPermissionsAllowReadingLogs(t *testing.T) {
 	for may, want := range map[Permission]bool{"": false, MayOpen: false, MayCopy: false, MayWork: true, MayLogs: true} {
 		p := People{SharedWith: []Colleague{{Kind: "User", Name: "ada", May: may}}}
 		if p.LetsReadLogs("ada", nil) != want || p.LetsReadLogs("ben", nil) {

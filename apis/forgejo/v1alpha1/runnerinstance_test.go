@@ -12,9 +12,9 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// TestARunnerIsPendingUntilItIsJudged checks that the phase defaults to Pending, also for a runner that the server has not registered and
+// TestRunnerPhaseDefaultsToPending checks that the phase defaults to Pending, also for a runner that the server has not registered and
 // that has no observation.
-func TestARunnerIsPendingUntilItIsJudged(t *testing.T) {
+func TestRunnerPhaseDefaultsToPending(t *testing.T) {
 	raw, err := os.ReadFile("../../../package/provider-forgejo/crds/forgejo.steading.dev_runnerinstances.yaml")
 	if err != nil {
 		t.Fatal(err)
