@@ -31,7 +31,7 @@ var references = map[string]string{
 }
 
 // The test compares against the list of reference fields in kustomize/names.yaml. Another test checks that this list is complete.
-func TestMembersTryEveryReference(t *testing.T) {
+func TestMemberPolicyTestsCoverEveryReferenceField(t *testing.T) {
 	list, err := os.ReadFile("../kustomize/names.yaml")
 	fields := regexp.MustCompile(`kind: Environment, path: spec/(.*)/name`).FindAllStringSubmatch(string(list), -1)
 	if len(fields) == 0 {
@@ -44,7 +44,7 @@ func TestMembersTryEveryReference(t *testing.T) {
 	}
 }
 
-func TestThePoliciesKnowWhichNamesAreNotOnePerson(t *testing.T) {
+func TestPoliciesContainTheNotOnePersonExpression(t *testing.T) {
 	for _, policy := range []string{"tenant-names", "others-environments"} {
 		if text, err := os.ReadFile("base/50-refuse-" + policy + ".yaml"); !bytes.Contains(text, []byte(names.NotOnePerson)) {
 			t.Errorf("refuse-%s lacks the expression names.NotOnePerson: %v", policy, err)

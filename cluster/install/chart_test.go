@@ -125,7 +125,7 @@ func TestNotesNameThePackages(t *testing.T) {
 const about = "v1 ConfigMap steading-system steading-about"
 
 // Helm and kustomize install the same objects, except that only the chart includes its version.
-func TestHelmAndKustomizeMakeTheSameObjects(t *testing.T) {
+func TestHelmAndKustomizeRenderTheSameObjects(t *testing.T) {
 	platform := build(t, ".")
 	if object, ok := platform[about].(map[string]any); ok {
 		object["data"] = map[string]any{"version": loadChart(t).Metadata.AppVersion, "releaseFeed": ""}
@@ -151,7 +151,7 @@ func TestHelmAndKustomizeMakeTheSameObjects(t *testing.T) {
 }
 
 // Each Helm value changes the expected objects, and no others.
-func TestValuesChangeWhatTheySay(t *testing.T) {
+func TestEachValueChangesOnlyTheExpectedObjects(t *testing.T) {
 	slow.Test(t)
 	const (
 		function = "pkg.crossplane.io/v1beta1 DeploymentRuntimeConfig  function-steading"

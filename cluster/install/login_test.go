@@ -7,7 +7,7 @@ import (
 	"helm.sh/helm/v3/pkg/chartutil"
 )
 
-func TestTheLoginIsInstalledOnRequest(t *testing.T) {
+func TestLoginServiceIsInstalledOnlyIfConfigured(t *testing.T) {
 	const (
 		file   = "steading/templates/login.yaml"
 		least  = "url: 'https://login.example.com:8443', issuer: 'https://id.example.com', clientID: steading, clientSecretName: oidc"

@@ -178,9 +178,9 @@ func TestIdentitiesAreTheSameInEveryPolicy(t *testing.T) {
 	}
 }
 
-// TestProvidersAreNarrowedWhereverTheyWrite checks that a provider's own policies restrict every resource that its ClusterRoles let it
+// TestPoliciesRestrictEveryResourceThatAProviderCanWrite checks that a provider's own policies restrict every resource that its ClusterRoles let it
 // write, either in all namespaces or in those where it grants itself permissions.
-func TestProvidersAreNarrowedWhereverTheyWrite(t *testing.T) {
+func TestPoliciesRestrictEveryResourceThatAProviderCanWrite(t *testing.T) {
 	cases := map[string]struct {
 		roles, policies, exempt []string
 		writes                  int
@@ -244,8 +244,8 @@ func TestProvidersAreNarrowedWhereverTheyWrite(t *testing.T) {
 	}
 }
 
-// TestEveryManagedResourceIsKept checks that every kind of managed resource, including a new one, is protected from manual changes.
-func TestEveryManagedResourceIsKept(t *testing.T) {
+// TestEveryManagedResourceIsProtectedFromManualChanges checks that every kind of managed resource, including a new one, is protected from manual changes.
+func TestEveryManagedResourceIsProtectedFromManualChanges(t *testing.T) {
 	slow.Test(t)
 	crds, err := filepath.Glob("../../package/provider-*/crds/*.yaml")
 	if err != nil || len(crds) == 0 {
@@ -276,9 +276,9 @@ func TestEveryManagedResourceIsKept(t *testing.T) {
 	}
 }
 
-// TestDeployerMayGiveWhatOwnersHave checks that the deployer has all of the owners' permissions. The runtime's chart grants those
+// TestDeployerHasAllPermissionsOfOwners checks that the deployer has all of the owners' permissions. The runtime's chart grants those
 // permissions to the runtime, and RBAC lets a subject grant only the permissions that it has.
-func TestDeployerMayGiveWhatOwnersHave(t *testing.T) {
+func TestDeployerHasAllPermissionsOfOwners(t *testing.T) {
 	deployer := clusterRole(t, "steading:environment-deployer").Rules
 	for id, verbs := range grants(clusterRole(t, "steading:environment-owner").Rules) {
 		for _, verb := range verbs {
@@ -289,7 +289,7 @@ func TestDeployerMayGiveWhatOwnersHave(t *testing.T) {
 	}
 }
 
-func TestNoRoleGivesMoreThanItHas(t *testing.T) {
+func TestNoRoleAllowsPrivilegeEscalation(t *testing.T) {
 	for _, f := range files(t) {
 		for _, kind := range []string{"ClusterRole", "Role"} {
 			for _, role := range objectsOf[rbacv1.ClusterRole](t, f, kind) {

@@ -98,8 +98,8 @@ func served(t *testing.T) map[string]metric {
 	return all
 }
 
-// TestExpressionsAskForWhatIsServed checks that every alert and panel is valid PromQL, and uses only metrics and labels that exist.
-func TestExpressionsAskForWhatIsServed(t *testing.T) {
+// TestExpressionsUseOnlyExistingMetricsAndLabels checks that every alert and panel is valid PromQL, and uses only metrics and labels that exist.
+func TestExpressionsUseOnlyExistingMetricsAndLabels(t *testing.T) {
 	ours := served(t)
 	expressions := map[string]string{}
 	for _, a := range alerts(t) {
@@ -177,9 +177,9 @@ func registered(name string) bool {
 	return false
 }
 
-// TestWhatIsRegisteredIsTold checks that the helper function registered returns false for an unknown metric.
-// TestExpressionsAskForWhatIsServed relies on that.
-func TestWhatIsRegisteredIsTold(t *testing.T) {
+// TestRegisteredReturnsFalseForAnUnknownMetric checks that the helper function registered returns false for an unknown metric.
+// TestExpressionsUseOnlyExistingMetricsAndLabels relies on that.
+func TestRegisteredReturnsFalseForAnUnknownMetric(t *testing.T) {
 	for name, want := range map[string]bool{"workqueue_depth": true, "process_cpu_seconds_total": true, "workqueue_length": false} {
 		if got := registered(name); got != want {
 			t.Errorf("%s: got %t, want %t", name, got, want)
@@ -187,7 +187,7 @@ func TestWhatIsRegisteredIsTold(t *testing.T) {
 	}
 }
 
-func TestAlertsSayWhatTheyAreAbout(t *testing.T) {
+func TestAlertsHaveAnnotationsSeverityAndDocumentation(t *testing.T) {
 	page, err := os.ReadFile("../../docs/reference/metrics.md")
 	if err != nil {
 		t.Fatal(err)
@@ -208,8 +208,8 @@ func TestAlertsSayWhatTheyAreAbout(t *testing.T) {
 	}
 }
 
-// TestPodsAreFound checks that the PodMonitors select the pods, at the port that Crossplane gives every process.
-func TestPodsAreFound(t *testing.T) {
+// TestPodMonitorsSelectEveryProcess checks that the PodMonitors select the pods, at the port that Crossplane gives every process.
+func TestPodMonitorsSelectEveryProcess(t *testing.T) {
 	found := map[string]bool{}
 	namespaces := map[string]string{"steading-gate": "steading-gate", "steading-login": "steading-system"}
 	for _, m := range read(t, "monitoring/10-podmonitors.yaml") {

@@ -16,7 +16,7 @@ import (
 // string if the chart did not escape them.
 const moreOperators = `operators: {groups: ['Jane''s "admins" \'], users: [argocd]}`
 
-func TestMoreOperatorsReachEveryPolicyAndBinding(t *testing.T) {
+func TestExtraOperatorGroupsAppearInEveryPolicyAndBinding(t *testing.T) {
 	for id, object := range template(t, moreOperators) {
 		text := fmt.Sprint(object)
 		names := strings.Contains(text, "'steading:operators'") || strings.Contains(text, "kind:Group name:steading:operators")

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-func TestOneValueGivesTheCAAndTheProxyToAll(t *testing.T) {
+func TestOutboundValuesConfigureTheCAAndProxyOfEveryProcess(t *testing.T) {
 	const values = `
 packages: {install: true}
 outbound: {caBundle: "-----BEGIN CERTIFICATE-----\nAAAA", proxy: "http://proxy:3128", noProxy: [.corp]}

@@ -47,8 +47,8 @@ func runtimeConfig(t *testing.T, process string) pkgv1beta1.DeploymentRuntimeCon
 	return configs[0]
 }
 
-// TestEveryPackageRunsAsItsConfigSays checks that every package, including a new one, has a runtime config that is selected by its image.
-func TestEveryPackageRunsAsItsConfigSays(t *testing.T) {
+// TestEveryPackageHasARuntimeConfig checks that every package, including a new one, has a runtime config that is selected by its image.
+func TestEveryPackageHasARuntimeConfig(t *testing.T) {
 	images := map[string]string{}
 	for _, i := range objectsOf[pkgv1beta1.ImageConfig](t, "runtimes/20-images.yaml", "ImageConfig") {
 		for _, m := range i.Spec.MatchImages {
@@ -64,7 +64,7 @@ func TestEveryPackageRunsAsItsConfigSays(t *testing.T) {
 	}
 }
 
-func TestProcessesHaveNoPowerOverTheirNode(t *testing.T) {
+func TestProcessesRunUnprivileged(t *testing.T) {
 	for _, p := range processes(t) {
 		t.Run(p, func(t *testing.T) {
 			pod := runtimeConfig(t, p).Spec.DeploymentTemplate.Spec.Template.Spec
@@ -102,9 +102,9 @@ func TestProcessesHaveNoPowerOverTheirNode(t *testing.T) {
 	}
 }
 
-// TestPackagedProvidersHaveTheirPower checks that every role that is bound to a provider's ServiceAccount is also bound to its packaged
+// TestPackagedServiceAccountsHaveTheProvidersRoles checks that every role that is bound to a provider's ServiceAccount is also bound to its packaged
 // ServiceAccount. Crossplane runs packages in its own namespace, under the ServiceAccount that the config names.
-func TestPackagedProvidersHaveTheirPower(t *testing.T) {
+func TestPackagedServiceAccountsHaveTheProvidersRoles(t *testing.T) {
 	for provider, least := range map[string]int{names.ProviderRuntime: 5, names.ProviderForgejo: 2, names.ProviderEngine: 2, names.ProviderBackup: 2} {
 		t.Run(provider, func(t *testing.T) { wantBoundTwice(t, provider, least) })
 	}

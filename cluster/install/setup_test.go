@@ -66,7 +66,7 @@ func TestDefaultImagesHaveAFullVersion(t *testing.T) {
 	}
 }
 
-func TestThePlanNamesWhatTheBuilderPublishes(t *testing.T) {
+func TestSetupPlanNamesThePublishedPackages(t *testing.T) {
 	for _, registry := range []string{public, "10.0.0.7:5000/a.b/c_d/e", "steading.internal", "docker.io/acme", "r.io/" + strings.Repeat("long/", 9) + "x"} {
 		o, c := options(registry, "v0.3.0"), loadChart(t)
 		c.Metadata.Annotations = map[string]string{"steading.dev/built-for": registry, "steading.dev/flat": strconv.FormatBool(o.Registry == "docker.io")}
@@ -94,7 +94,7 @@ func TestThePlanNamesWhatTheBuilderPublishes(t *testing.T) {
 	}
 }
 
-func TestThePackagesComeOnRequest(t *testing.T) {
+func TestPackagesAreInstalledOnlyIfEnabled(t *testing.T) {
 	c := loadChart(t)
 	// With helm --reuse-values, values that an earlier chart did not have are null, so also test null values.
 	for _, values := range []string{"", "{packages: null, settings: null}"} {

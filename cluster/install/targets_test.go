@@ -7,9 +7,9 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// TestTargetsNeedNothingElse checks that the clusters of contexts get the roles that are bound there, and the policies that protect
+// TestTargetClustersGetTheRequiredRolesAndPolicies checks that the clusters of contexts get the roles that are bound there, and the policies that protect
 // namespaces, hosts, Services and pods, each with its binding.
-func TestTargetsNeedNothingElse(t *testing.T) {
+func TestTargetClustersGetTheRequiredRolesAndPolicies(t *testing.T) {
 	targets, err := Targets()
 	if err != nil {
 		t.Fatal(err)

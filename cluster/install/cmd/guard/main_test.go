@@ -7,8 +7,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// TestProviderHasTheGuard checks that the provider's embedded copy matches the manifests.
-func TestProviderHasTheGuard(t *testing.T) {
+// TestEmbeddedGuardMatchesTheManifests checks that the provider's embedded copy matches the manifests.
+func TestEmbeddedGuardMatchesTheManifests(t *testing.T) {
 	want, err := generate()
 	if err != nil {
 		t.Fatal(err)
