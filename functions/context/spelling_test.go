@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/functions/compose/composetest"
 )
 
-func TestSpellingsGiveTheSameCluster(t *testing.T) {
+func TestEquivalentCAAndZoneFormatsProduceTheSameCluster(t *testing.T) {
 	const pem = "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n"
 	b := base64.StdEncoding.EncodeToString([]byte(pem))
 	for _, ca := range []string{pem, b, b[:9] + "\r\n" + b[9:] + "\n", b[:9] + " " + b[9:], strings.TrimRight(b, "=")} {

@@ -101,7 +101,7 @@ func (l *life) wantStates(states ...string) *life {
 }
 
 // A component's Release must record whether privileged pods are allowed, because its chart may then mount node volumes.
-func TestComponentsKnowWhetherPodsMayBePrivileged(t *testing.T) {
+func TestComponentReleaseRecordsWhetherPodsMayBePrivileged(t *testing.T) {
 	l := provisionedWith(t, db)
 	for _, docker := range []bool{false, true} {
 		edit(t, l.in, placement, func(p *runtimev1.Placement) { p.Status.AtProvider.Grant.Docker = docker })
@@ -132,7 +132,7 @@ func TestComponentsComeUpBesideTheRuntime(t *testing.T) {
 	}
 }
 
-func TestEnvironmentWithoutComponentsHasNoSuchCondition(t *testing.T) {
+func TestComponentsDeployedIsAbsentWithoutComponents(t *testing.T) {
 	l := provisioned(t)
 	if c := condition(l.out, steading.ConditionComponentsDeployed); c.Type != "" {
 		t.Errorf("ComponentsDeployed: %+v", c)
@@ -151,7 +151,7 @@ func TestEnvironmentWithoutComponentsHasNoSuchCondition(t *testing.T) {
 	}
 }
 
-func TestFailedComponentHoldsBackReadinessAndLetsTheRuntimeServe(t *testing.T) {
+func TestFailedComponentBlocksReadinessButNotTheRuntime(t *testing.T) {
 	l := provisionedWith(t, db)
 	fail := func(state runtimev1.ReleaseState) {
 		edit(t, l.in, childOf("db"), func(r *runtimev1.Release) {
@@ -170,7 +170,7 @@ func TestFailedComponentHoldsBackReadinessAndLetsTheRuntimeServe(t *testing.T) {
 	l.wantStates("db 1.0.0 RolledBack").wantEvent("ComponentRolledBack")
 }
 
-func TestRefusedComponentKeepsWhatRuns(t *testing.T) {
+func TestRefusedComponentChangeKeepsTheDeployedValues(t *testing.T) {
 	l := provisionedWith(t, db)
 	l.setSpec(func(s *steading.EnvironmentSpec) { s.Components = []steading.Component{larger(db), cache} }).run()
 	edit(t, l.in, placement, func(p *runtimev1.Placement) {
@@ -230,9 +230,9 @@ func TestPlanningChangesNoComponent(t *testing.T) {
 	}
 }
 
-// TestComponentsNeverShrink combines all subsets of children with all admission results and specs. Every observed child must stay
+// TestObservedComponentsStayDesiredUnlessRemoved combines all subsets of children with all admission results and specs. Every observed child must stay
 // desired, except a component that was removed from the claim.
-func TestComponentsNeverShrink(t *testing.T) {
+func TestObservedComponentsStayDesiredUnlessRemoved(t *testing.T) {
 	slow.Test(t)
 	answers := map[string]func(*runtimev1.Placement){
 		"Silent":  func(*runtimev1.Placement) {},

@@ -68,7 +68,7 @@ func TestARemovedComponentStaysUntilItIsExported(t *testing.T) {
 	}
 }
 
-func TestAnExportCoversNoLaterRemoval(t *testing.T) {
+func TestLaterComponentRemovalNeedsANewExport(t *testing.T) {
 	l := removing(t).exported().setSpec(func(s *steading.EnvironmentSpec) { s.Components = nil }).run()
 	if l.out.Children[childOf("cache")].Object == nil || l.awaitsOnlyTheClaim() {
 		t.Errorf("cache is removed after an export that began before its last writes: %+v", l.out.Children)
@@ -96,7 +96,7 @@ func TestAnExpiredEnvironmentIsStoppedUntilItIsExported(t *testing.T) {
 	l.run().want(steading.EnvironmentExpired, true, placement)
 }
 
-func TestNoExportIsAskedOfANamespaceThatIsBeingDeleted(t *testing.T) {
+func TestNoExportIsRequestedForATerminatingNamespace(t *testing.T) {
 	l := provisioned(t)
 	edit(t, l.in, placement, func(p *runtimev1.Placement) {
 		p.Status.AtProvider.Tenant.KeepDeleted, p.Status.AtProvider.Schedule = "30d", &steading.ScheduleStatus{State: steading.ScheduleExpired}

@@ -10,7 +10,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-func TestTheGateFollowsClaimAndTenant(t *testing.T) {
+func TestGateSettingsCombineTheClaimAndTheTenantPolicy(t *testing.T) {
 	const owners, signedIn, public = steading.AccessOwners, steading.AccessSignedIn, steading.AccessPublic
 	type (
 		policy = steading.ExposePolicy

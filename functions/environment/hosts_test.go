@@ -7,7 +7,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-func TestHostsKeepTheirFormWithinAZone(t *testing.T) {
+func TestHostnameFormatChangesOnlyWithTheZone(t *testing.T) {
 	l := provisioned(t)
 	for _, step := range []struct {
 		zone        string

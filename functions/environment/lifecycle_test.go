@@ -106,7 +106,7 @@ func TestEnvironmentComesUpStageByStage(t *testing.T) {
 	}
 }
 
-func TestAStopIsNotCalledAnInstallation(t *testing.T) {
+func TestPendingStopIsReportedAsStopping(t *testing.T) {
 	l := provisioned(t)
 	l.setSpec(func(s *steading.EnvironmentSpec) { s.State = steading.StateStopped }).run()
 	if c := condition(l.run().out, steading.ConditionDeployed); c.Message != "stopping" {
@@ -115,7 +115,7 @@ func TestAStopIsNotCalledAnInstallation(t *testing.T) {
 }
 
 // A namespace that Steading does not own requires an operator's action, so the claim gets a warning event as well as a condition.
-func TestAForeignNamespaceIsToldOnce(t *testing.T) {
+func TestForeignNamespaceEmitsOneWarningEvent(t *testing.T) {
 	l := begin(t, running()).want(steading.EnvironmentPending, false, placement)
 	edit(t, l.in, placement, grant)
 	l.run()
@@ -128,7 +128,7 @@ func TestAForeignNamespaceIsToldOnce(t *testing.T) {
 	}
 }
 
-func TestRefusedSizeKeepsWhatRuns(t *testing.T) {
+func TestRefusedSizeKeepsTheCurrentBoundary(t *testing.T) {
 	l := provisioned(t)
 	big := steading.MustResources("64", "20Gi", "40Gi")
 	l.setSpec(func(s *steading.EnvironmentSpec) { s.Size = big }).run()
@@ -162,7 +162,7 @@ func TestNewVersionIsNotReadyUntilItIsDeployed(t *testing.T) {
 	}
 }
 
-func TestRolledBackUpgradeServesAndSaysSo(t *testing.T) {
+func TestRolledBackUpgradeKeepsRunningAndReportsTheRollback(t *testing.T) {
 	l := provisioned(t)
 	l.setSpec(func(s *steading.EnvironmentSpec) { s.Version = "1.4.3" }).run()
 	edit(t, l.in, placement, grant)
@@ -178,7 +178,7 @@ func TestRolledBackUpgradeServesAndSaysSo(t *testing.T) {
 	}
 }
 
-func TestStopIsNotATransitionOfPhase(t *testing.T) {
+func TestStopChangesThePowerButNotThePhase(t *testing.T) {
 	l := provisioned(t)
 	l.setSpec(func(s *steading.EnvironmentSpec) { s.State = steading.StateStopped }).run()
 	if p := l.out.Children[release].Object.(*runtimev1.Release).Spec.ForProvider.Power; p != steading.PowerStopped { //nolint:forcetypeassert // A test.
@@ -214,7 +214,7 @@ func TestPlanningAStoppedEnvironmentCountsItAsStopped(t *testing.T) {
 }
 
 // A rejected environment must not report that it is waiting for a decision or for DNS.
-func TestRefusedSaysNothingElse(t *testing.T) {
+func TestRefusedEnvironmentReportsNoWaitingConditions(t *testing.T) {
 	spec := running()
 	spec.Expose = mcp()
 	l := begin(t, spec)
@@ -237,7 +237,7 @@ func TestRefusedSaysNothingElse(t *testing.T) {
 }
 
 // Planned and recorded environments must have no condition that suggests progress.
-func TestWhatIsNotDeployedWaitsForNothing(t *testing.T) {
+func TestUndeployedEnvironmentReportsNoProgress(t *testing.T) {
 	type reasons map[xpv2.ConditionType]xpv2.ConditionReason
 	refused := steading.EnvironmentStatus{}
 	refused.SetConditions(
@@ -300,7 +300,7 @@ func TestWhatIsNotDeployedWaitsForNothing(t *testing.T) {
 	}
 }
 
-func TestRecordsStayRegistered(t *testing.T) {
+func TestEnvironmentsWithNothingToDeployStayRegistered(t *testing.T) {
 	for name, spec := range map[string]steading.EnvironmentSpec{
 		"RemoteAgent": {Type: steading.TypeRemoteAgent, Version: "1.4.2"},
 		"LocalAgent":  {Type: steading.TypeLocalAgent},
@@ -334,7 +334,7 @@ func TestPodsOwnReasonReachesTheClaim(t *testing.T) {
 }
 
 // The cluster may become unreachable in the middle of a rollout.
-func TestARolloutThatNobodySeesIsNotSaidToGoOn(t *testing.T) {
+func TestRolloutOnAnUnreachableClusterIsNotReportedAsProgressing(t *testing.T) {
 	const lost = "context edge: the API server does not answer within 10s"
 	cases := map[string]struct {
 		reason string
@@ -364,7 +364,7 @@ func TestARolloutThatNobodySeesIsNotSaidToGoOn(t *testing.T) {
 }
 
 // An environment on an unreachable cluster may still be running, so it keeps its last status, with a message that the status is stale.
-func TestWhatIsNotSeenAnyMoreSaysSo(t *testing.T) {
+func TestStatusOnAnUnreachableClusterIsMarkedStale(t *testing.T) {
 	l := begin(t, running())
 	edit(t, l.in, placement, grant)
 	l.run()
@@ -407,7 +407,7 @@ func exposing(t *testing.T) *life {
 	return l.run().want(steading.EnvironmentRunning, true, placement, boundary, release, edge)
 }
 
-func TestPlanningExposesAsBefore(t *testing.T) {
+func TestPlanningDoesNotChangeTheExposure(t *testing.T) {
 	for name, planned := range map[string]steading.Expose{"Nothing": {Enabled: new(bool)}, "Another": {Services: []string{"web"}}} {
 		l := exposing(t)
 		edit(t, l.in, edge, func(e *runtimev1.Edge) {
@@ -470,7 +470,7 @@ func TestExposure(t *testing.T) {
 }
 
 // The message must be the refusal, not "admission has not decided yet".
-func TestRefusedPlaceIsTheMessage(t *testing.T) {
+func TestPlacementRefusalIsTheStatusMessage(t *testing.T) {
 	l := begin(t, running())
 	edit(t, l.in, placement, func(p *runtimev1.Placement) {
 		p.Status.AtProvider.DecidedGeneration = p.Generation

@@ -12,9 +12,9 @@ import (
 	"github.com/steading-dev/steading/functions/environment"
 )
 
-// TestAWorkloadOutlivesTrouble checks that the Workload is always emitted, because Crossplane would delete an omitted Workload together
+// TestWorkloadStaysDesiredAfterFailures checks that the Workload is always emitted, because Crossplane would delete an omitted Workload together
 // with its home.
-func TestAWorkloadOutlivesTrouble(t *testing.T) {
+func TestWorkloadStaysDesiredAfterFailures(t *testing.T) {
 	run := func(in compose.Input) compose.Input {
 		out, err := environment.Compose(in)
 		if err != nil {

@@ -9,7 +9,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-func TestIsolationFollowsTheClaimButNoPlan(t *testing.T) {
+func TestIsolationFollowsTheClaimExceptWhilePlanned(t *testing.T) {
 	isolated := &steading.Network{Isolated: true, Allow: []steading.Destination{{Namespace: "git"}}}
 	l := provisioned(t)
 	for i, step := range []struct {

@@ -10,7 +10,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-func TestAnEarlierRefusalIsNotSaidOfANewSpec(t *testing.T) {
+func TestEarlierRefusalIsNotReportedForANewSpec(t *testing.T) {
 	l := begin(t, steading.EnvironmentSpec{Type: steading.TypeRuntime, Version: "1", State: steading.StateRunning})
 	refuse := func(p *runtimev1.Placement) {
 		p.Status.AtProvider.Refusal = &runtimev1.Refusal{Reason: "QuotaExceeded", Message: "too much"}
@@ -33,7 +33,7 @@ func TestAnEarlierRefusalIsNotSaidOfANewSpec(t *testing.T) {
 
 // After a correction of the spec, the earlier version could crash again before the provider sees the correction. The status must not report
 // that crash as a failure of the correction.
-func TestACorrectionBetweenTwoCrashesWaitsForItsAnswer(t *testing.T) {
+func TestCrashOfThePreviousSpecIsNotReportedForTheCorrectedSpec(t *testing.T) {
 	l := provisioned(t)
 	rollOut := func(r *runtimev1.Release) {
 		r.Status.AtProvider.State, r.Status.AtProvider.Reason = runtimev1.ReleaseRollingOut, string(steading.ReasonRollingOut)

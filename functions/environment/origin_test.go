@@ -118,7 +118,7 @@ func (c *failedCopy) revision() string {
 	return o.Spec.ForProvider.Revision
 }
 
-func TestRemovingFromOpensNoFailedCopy(t *testing.T) {
+func TestRemovingSpecFromDoesNotStartAFailedClone(t *testing.T) {
 	c := newFailedCopy(t)
 	unstructured.RemoveNestedField(c.in.Composite.Object, "spec", "from")
 	c.want(steading.PowerStopped, steading.ReasonRestoreFailed)
@@ -132,7 +132,7 @@ func TestRemovingFromOpensNoFailedCopy(t *testing.T) {
 	c.want(steading.PowerStopped, steading.ReasonRestoreFailed)
 }
 
-func TestAFailedCopyOpensByTheCommandInItsMessage(t *testing.T) {
+func TestFailedCloneStartsAfterTheCommandInItsMessage(t *testing.T) {
 	c := newFailedCopy(t)
 	c.in.Composite.SetAnnotations(map[string]string{names.AnnotationAcceptRestore: "true"})
 	c.want(steading.PowerStopped, steading.ReasonRestoreFailed)

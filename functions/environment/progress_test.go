@@ -46,7 +46,7 @@ func placed(t *testing.T) *life {
 	return l
 }
 
-func TestTheWayToReadyIsOneState(t *testing.T) {
+func TestProvisioningReportsASingleProgressState(t *testing.T) {
 	l := placed(t)
 	edit(t, l.in, boundary, func(b *runtimev1.Boundary) { ready(b) })
 	if l.keepingConditions() {
@@ -73,7 +73,7 @@ func TestTheWayToReadyIsOneState(t *testing.T) {
 	}
 }
 
-func TestWhatIsNotProgressIsWrittenAtOnce(t *testing.T) {
+func TestFailuresDuringProvisioningAreReportedImmediately(t *testing.T) {
 	for name, happen := range map[string]func(*life){
 		"a refusal": func(l *life) {
 			edit(t, l.in, placement, func(p *runtimev1.Placement) {
@@ -104,7 +104,7 @@ func TestWhatIsNotProgressIsWrittenAtOnce(t *testing.T) {
 	}
 }
 
-func TestAChangeOfAServiceIsOneState(t *testing.T) {
+func TestServiceChangeReportsASingleProgressState(t *testing.T) {
 	l := begin(t, steading.EnvironmentSpec{Type: steading.TypeRuntime, State: steading.StateRunning, Services: []steading.Service{{Name: "web", Image: "nginx"}}})
 	admit := func(p *runtimev1.Placement) {
 		grant(p)
@@ -136,7 +136,7 @@ func TestAChangeOfAServiceIsOneState(t *testing.T) {
 	l.run().want(steading.EnvironmentRunning, true, placement, boundary, release)
 }
 
-func TestOnlyAResultEndsTheProgressOfAChange(t *testing.T) {
+func TestChangeIsInProgressUntilItSucceedsOrFails(t *testing.T) {
 	l := runningImage(t, steading.Port{Name: "web", Port: 80})
 	l.setSpec(func(s *steading.EnvironmentSpec) { s.Runtime.Image = "node:23" })
 	if !l.run().out.InProgress || !l.admit().out.InProgress {

@@ -65,7 +65,7 @@ func TestARestartStopsNeitherANewNorAPlannedEnvironment(t *testing.T) {
 	l.askRestart("later").wantRestart(steading.PowerRunning, "")
 }
 
-func TestARestartOutlastsAnEarlierFailureAndEndsWithItsOwn(t *testing.T) {
+func TestRestartIgnoresAnEarlierFailureButEndsOnANewOne(t *testing.T) {
 	l := provisioned(t)
 	edit(t, l.in, release, func(r *runtimev1.Release) { r.Status.AtProvider.State, r.Generation = runtimev1.ReleaseFailed, 2 })
 	l.askRestart("one").wantRestart(steading.PowerStopped, "")

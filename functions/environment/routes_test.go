@@ -55,7 +55,7 @@ func TestRoutesFollowClaimAndTenant(t *testing.T) {
 	}
 }
 
-func TestTheReleaseHasTheAddressesUnlessItsChartIsEarlier(t *testing.T) {
+func TestReleaseGetsTheURLVariablesUnlessItsChartIsTooOld(t *testing.T) {
 	for chart, want := range map[string]*map[string]string{"0.3.0": nil, "0.4.0": {
 		"STEADING_URL": "https://mcp.acme-dev.example.com:8443", "STEADING_URL_MCP": "https://mcp.acme-dev.example.com:8443",
 		"STEADING_HOSTNAME": "mcp.acme-dev.example.com", "STEADING_HOSTNAME_MCP": "mcp.acme-dev.example.com",

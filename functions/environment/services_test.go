@@ -10,7 +10,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-func TestServicesAloneRunExposeNothingAndKeepTheirVolumes(t *testing.T) {
+func TestServicesWithoutARuntimeRunUnexposedAndKeepTheirVolumes(t *testing.T) {
 	spec := steading.EnvironmentSpec{
 		Type: steading.TypeRuntime, State: steading.StateRunning, Expose: mcp(),
 		Services: []steading.Service{{Name: "web", Image: "nginx", Ports: []int32{80}}}, Volumes: []steading.Volume{{Name: "data"}},

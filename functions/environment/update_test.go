@@ -122,7 +122,7 @@ func TestAFailedUpdateIsStoppedAtItsOldImageUntilItsDataIsBack(t *testing.T) {
 	l.updaterSays(nil).wantImage("node:22@sha256:aaa", steading.PowerRunning)
 }
 
-func TestAComponentsUpdateIsJudgedByTheRuntimeToo(t *testing.T) {
+func TestComponentUpdateResultAlsoDependsOnTheRuntime(t *testing.T) {
 	c := steading.Component{Name: "db", Chart: "postgres", Version: "22", Update: &steading.UpdatePolicy{Range: "*"}}
 	l := pinned(t, c).updaterSays(&runtimev1.UpdateAttempt{Component: "db", To: newBuild, Step: runtimev1.StepTrying})
 	edit(t, l.in, placement, func(p *runtimev1.Placement) { p.Status.AtProvider.Refusal = &runtimev1.Refusal{Message: "too large"} })
@@ -134,7 +134,7 @@ func TestAComponentsUpdateIsJudgedByTheRuntimeToo(t *testing.T) {
 	l.releaseSays(runtimev1.ReleaseFailed, steading.ReasonCheckFailing, "no answer").wantReport(runtimev1.OutcomeFailing, "no answer")
 }
 
-func TestAnUpdateOnAMachineIsJudgedByItsWorkload(t *testing.T) {
+func TestUpdateResultOnAMachineComesFromTheWorkload(t *testing.T) {
 	spec := ofImage("node:22")
 	spec.Update = &steading.UpdatePolicy{Range: "*"}
 	admit := func(l *life) *life {
@@ -157,7 +157,7 @@ func TestAnUpdateOnAMachineIsJudgedByItsWorkload(t *testing.T) {
 	}
 }
 
-func TestAddingAPolicyPinsWhatRunsAndRemovingItDeploysTheClaim(t *testing.T) {
+func TestAddingAPolicyPinsTheRunningImageAndRemovingItDeploysTheSpec(t *testing.T) {
 	l := runningImage(t).admit()
 	edit(t, l.in, release, func(r *runtimev1.Release) {
 		r.Status.AtProvider.Digests = &map[string]string{"docker.io/library/node:22": "sha256:first", "now:docker.io/library/node:22": "sha256:aaa"}
@@ -173,14 +173,14 @@ func TestAddingAPolicyPinsWhatRunsAndRemovingItDeploysTheClaim(t *testing.T) {
 	}
 }
 
-func TestNoRegistryIsAskedThatTheOperatorHasNotAllowed(t *testing.T) {
+func TestUpdaterDoesNotQueryADisallowedRegistry(t *testing.T) {
 	l := pinned(t).setSpec(func(s *steading.EnvironmentSpec) { s.Runtime.Image = "registry.example.com/node:22" }).run()
 	if target := l.updaterParameters().Targets[0]; target.Repository != "" {
 		t.Errorf("the target is %+v", target)
 	}
 }
 
-func TestAnotherPolicyIsNoReasonToTryAFailedBuildAgain(t *testing.T) {
+func TestChangingThePolicyDoesNotRetryAFailedUpdate(t *testing.T) {
 	settings := func(when steading.UpdateTime, command string) (component, runtime string) {
 		policy, spec := &steading.UpdatePolicy{Range: "*", When: when}, ofImage("node:22")
 		spec.Runtime.Command = []string{command}

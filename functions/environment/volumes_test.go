@@ -68,7 +68,7 @@ func TestALostVolumeIsNamedAndKeepsTheEnvironmentStopped(t *testing.T) {
 	l.report(release, home, "", "").wantRelease(release, steading.PowerRunning, "")
 }
 
-func TestAComponentsLossStopsAllButThePodsThatHoldADeletedVolume(t *testing.T) {
+func TestComponentVolumeLossStopsAllPodsExceptThoseUsingADeletedVolume(t *testing.T) {
 	component := childOf(db.Name)
 	l := provisionedWith(t, db).report(component, "data-db-0", runtimev1.VolumeReplaced, "lost-2")
 	l.wantRelease(component, steading.PowerStopped, "").wantRelease(release, steading.PowerStopped, "")

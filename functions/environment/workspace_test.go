@@ -57,7 +57,7 @@ func TestAnImageNeedsNoVersion(t *testing.T) {
 	runningImage(t).want(steading.EnvironmentRunning, true, placement, boundary, release)
 }
 
-func TestARuntimeWithNothingToRunSaysSo(t *testing.T) {
+func TestRuntimeWithoutAnImageReportsNothingToRun(t *testing.T) {
 	for image, says := range map[string]bool{"": true, "node:22": false} {
 		l := begin(t, ofImage(image))
 		edit(t, l.in, placement, func(p *runtimev1.Placement) {
@@ -70,7 +70,7 @@ func TestARuntimeWithNothingToRunSaysSo(t *testing.T) {
 	}
 }
 
-func TestWhatIsNotGrantedChangesOnlyThePower(t *testing.T) {
+func TestUngrantedChangeAppliesOnlyThePowerState(t *testing.T) {
 	l := runningImage(t, steading.Port{Name: "web", Port: 3000}, steading.Port{Name: "debug", Port: 9229})
 	other := ofImage("other:1")
 	other.State = steading.StateStopped
@@ -81,7 +81,7 @@ func TestWhatIsNotGrantedChangesOnlyThePower(t *testing.T) {
 	}
 }
 
-func TestHoursLeaveItReadyUnlessSomethingFailsOrChanges(t *testing.T) {
+func TestScheduledStopKeepsTheClaimReadyUnlessItFailsOrChanges(t *testing.T) {
 	for name, tc := range map[string]struct {
 		generation int64
 		state      runtimev1.ReleaseState
@@ -112,7 +112,7 @@ func TestExpiryIsAnnouncedTwiceAndKeepsTheClaim(t *testing.T) {
 	l.scheduled(steading.ScheduleStatus{State: steading.ScheduleExpired}).want(steading.EnvironmentExpired, true, placement)
 }
 
-func TestAnUnlistedImageIsNamedBeforeItRuns(t *testing.T) {
+func TestUnlistedImageIsReportedBeforeItRuns(t *testing.T) {
 	l := begin(t, ofImage("ghcr.io/acme/shop:1")).admit().run()
 	if have := l.status().UnlistedImages; l.out.Ready || !slices.Equal(have, []string{"ghcr.io/acme/shop"}) {
 		t.Errorf("ready is %t, and unlisted are %q", l.out.Ready, have)

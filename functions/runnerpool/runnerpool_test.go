@@ -225,7 +225,7 @@ func TestPhaseAndMessage(t *testing.T) {
 }
 
 // The Runner gets the claim's settings verbatim, including unknown fields in templates.
-func TestRunnerIsTheClaims(t *testing.T) {
+func TestRunnerGetsTheClaimsSettingsVerbatim(t *testing.T) {
 	out, err := Compose(compose.Input{Composite: composite(t, settings(), "")})
 	if err != nil {
 		t.Fatal(err)

@@ -7,7 +7,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-func TestAPoolSaysWhichWorkflowsItCannotRun(t *testing.T) {
+func TestPoolReportsUnsupportedWorkflows(t *testing.T) {
 	docker := &steading.RunnerPod{Docker: &steading.RunnerDocker{}}
 	images := []steading.LabelImage{{Label: "a", Image: "node"}}
 	for want, spec := range map[string]steading.RunnerPoolSpec{

@@ -154,7 +154,7 @@ func condition(rsp *fnv1.RunFunctionResponse) string {
 }
 
 // Fetching CRDs is expensive, so it happens only on the first call and every five minutes.
-func TestDefinitionsAreAskedForNowAndThen(t *testing.T) {
+func TestDefinitionsAreRequestedEveryFiveMinutes(t *testing.T) {
 	c := newCrossplane()
 	steps := []struct {
 		reason string
@@ -177,7 +177,7 @@ func TestDefinitionsAreAskedForNowAndThen(t *testing.T) {
 }
 
 // A composite stays unchanged while a CRD is outdated, and resumes once it is updated.
-func TestHeldStaysAsItIs(t *testing.T) {
+func TestCompositeIsUnchangedWhileACRDIsOutdated(t *testing.T) {
 	cases := map[string]struct{ reason, definition, field, says string }{
 		"Claim":    {"What a person writes would be lost.", "environments.steading.dev", "components", "Environment is older than function-steading and would lose spec.components: update package configuration-steading"},
 		"Composed": {"What is composed would be.", "releases.runtime.steading.dev", "forProvider", "Release is older than function-steading and would lose spec.forProvider: update package provider-runtime"},
@@ -237,7 +237,7 @@ func message(rsp *fnv1.RunFunctionResponse) string {
 
 // While a CRD is outdated, a changed spec is not composed. Readiness must therefore come from the children, not from Crossplane's Ready
 // condition.
-func TestHeldIsReadyForWhatIsThere(t *testing.T) {
+func TestReadinessComesFromTheChildrenWhileACRDIsOutdated(t *testing.T) {
 	c := newCrossplane()
 	record := func(version string) *fnv1.RunFunctionRequest {
 		req := request(strings.Replace(xenvironment, `"runtime", "version": "1.4.2"`, `"remote-agent", "version": "`+version+`"`, 1))
@@ -302,7 +302,7 @@ func TestDefinitions(t *testing.T) {
 }
 
 // Crossplane calls replicas in turn, and fails the composite if their requirements never stabilize.
-func TestReplicasOfDifferentMemoryAgree(t *testing.T) {
+func TestReplicasWithDifferentCachesReturnStableRequirements(t *testing.T) {
 	for _, first := range []int{0, 1} {
 		c := newCrossplane()
 		c.compose(t, request(xenvironment))
@@ -319,7 +319,7 @@ func TestReplicasOfDifferentMemoryAgree(t *testing.T) {
 }
 
 // A replica rechecks early when a composite reports outdated CRDs.
-func TestAnotherReplicaLooksAgain(t *testing.T) {
+func TestReplicaRechecksWhenACompositeReportsOutdatedCRDs(t *testing.T) {
 	c := newCrossplane()
 	for range 2 {
 		c.compose(t, running(t)) // The replica finds all CRDs current, and stops requesting them.
@@ -335,7 +335,7 @@ func TestAnotherReplicaLooksAgain(t *testing.T) {
 }
 
 // A provider's CRD mismatch appears on the claim, but does not stop composition.
-func TestWhatHoldsTheProviderIsSaidOnTheClaim(t *testing.T) {
+func TestProviderCRDMismatchIsReportedOnTheClaim(t *testing.T) {
 	c := newCrossplane()
 	req := running(t)
 	req.Observed.Resources["placement"].Resource.Fields["status"] = structpb.NewStructValue(resource.MustStructJSON(
@@ -350,7 +350,7 @@ func TestWhatHoldsTheProviderIsSaidOnTheClaim(t *testing.T) {
 }
 
 // An older Crossplane does not support required resources, so none are requested.
-func TestCrossplaneThatShowsNothing(t *testing.T) {
+func TestOlderCrossplaneGetsNoResourceRequirements(t *testing.T) {
 	rsp, err := function().RunFunction(t.Context(), request(xenvironment))
 	if err != nil || rsp.GetRequirements() != nil || rsp.GetDesired().GetResources()["placement"] == nil {
 		t.Errorf("error %v, requirements %v", err, rsp.GetRequirements())

@@ -83,8 +83,8 @@ func TestRunFunctionComposesAPlacement(t *testing.T) {
 	}
 }
 
-// TestOpenBreakerIsCalledAgainSoon is a regression test for crossplane#7703, in which events that the circuit breaker dropped are lost.
-func TestOpenBreakerIsCalledAgainSoon(t *testing.T) {
+// TestOpenCircuitBreakerShortensTheTTL is a regression test for crossplane#7703, in which events that the circuit breaker dropped are lost.
+func TestOpenCircuitBreakerShortensTheTTL(t *testing.T) {
 	for name, tc := range map[string]struct {
 		responsive, ready string
 		unchanged, want   time.Duration
@@ -130,7 +130,7 @@ func TestSameRequestSameBytes(t *testing.T) {
 	}
 }
 
-func TestUnknownKindIsFatalAndSaysWhatIsKnown(t *testing.T) {
+func TestUnknownKindIsFatalAndListsTheKnownKinds(t *testing.T) {
 	rsp, err := function().RunFunction(context.Background(), request(`{"apiVersion": "example.org/v1", "kind": "XThing", "metadata": {"name": "x"}}`))
 	if err != nil {
 		t.Fatal(err)
@@ -163,7 +163,7 @@ func TestUndecodableChildIsFatal(t *testing.T) {
 	wantFatal(t, rsp, `cannot read composed Placement ""`)
 }
 
-func TestNumbersKeepTheirKind(t *testing.T) {
+func TestNumbersKeepTheirIntegerOrFloatType(t *testing.T) {
 	got := fromStruct(resource.MustStructJSON(`{"whole": 3, "part": 1.5, "list": [1, "a", true, null]}`))
 	want := map[string]any{"whole": int64(3), "part": 1.5, "list": []any{int64(1), "a", true, nil}}
 	if diff := cmp.Diff(want, got); diff != "" {
@@ -239,7 +239,7 @@ func serving(t *testing.T, f fnv1.FunctionRunnerServiceServer) (call func(req *f
 	}
 }
 
-func TestServeWantsAClientCertificate(t *testing.T) {
+func TestServeRequiresAClientCertificate(t *testing.T) {
 	call := serving(t, function())
 	if _, err := call(request(xenvironment), true); err != nil {
 		t.Errorf("with a certificate: %v", err)

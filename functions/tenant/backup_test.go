@@ -69,7 +69,7 @@ func TestBackupsAreReportedAndLeaveTheTenantReady(t *testing.T) {
 	}
 }
 
-func TestOnlyATenantThatHadBackupsIsToldThatTheyAreOff(t *testing.T) {
+func TestBackedUpIsSuspendedOnlyIfTheTenantHadBackups(t *testing.T) {
 	claim := &steading.Tenant{}
 	if out, _ := composed(t, compose.Input{Composite: compositeOf(t, claim)}); len(out.Conditions) != 1 {
 		t.Errorf("have %+v, want only HomeReady", out.Conditions)
