@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-func TestRemoveCgroupTakesThoseBelowIt(t *testing.T) {
+func TestRemoveCgroupRemovesItsChildren(t *testing.T) {
 	top := filepath.Join(t.TempDir(), "steading-x")
 	if err := os.MkdirAll(filepath.Join(top, "kubepods", "burstable", "pod1"), 0o700); err != nil {
 		t.Fatal(err)
@@ -22,7 +22,7 @@ func TestRemoveCgroupTakesThoseBelowIt(t *testing.T) {
 }
 
 // A cgroup that cannot be removed simulates a process that has not exited yet.
-func TestRemoveCgroupSaysWhatIsInUse(t *testing.T) {
+func TestRemoveCgroupFailsForACgroupInUse(t *testing.T) {
 	top := filepath.Join(t.TempDir(), "steading-x")
 	if err := os.MkdirAll(top, 0o700); err != nil {
 		t.Fatal(err)

@@ -115,7 +115,7 @@ func TestStoppedComponentStaysStoppedUntilResumed(t *testing.T) {
 	}
 }
 
-func TestChildrenWakeSeldom(t *testing.T) {
+func TestChildrenInheritTheTimerSlack(t *testing.T) {
 	s := newTestSupervisor(t)
 	start(t, s, Component{Name: "a", Path: "/bin/sh", Args: []string{"-c", "cat /proc/self/timerslack_ns; exec sleep 600"}})
 	eventually(t, 5*time.Second, "it has the supervisor's slack", func() bool {
@@ -124,7 +124,7 @@ func TestChildrenWakeSeldom(t *testing.T) {
 	})
 }
 
-func TestStartReportsWhatTheLogSays(t *testing.T) {
+func TestStartErrorIncludesTheLog(t *testing.T) {
 	s := newTestSupervisor(t)
 	err := s.Start(t.Context(), Component{Name: "a", Path: "/bin/sh", Args: []string{"-c", "echo bind: address already in use; exit 3"},
 		Ready: func(context.Context) error { return errors.New("not yet") }})
@@ -136,7 +136,7 @@ func TestStartReportsWhatTheLogSays(t *testing.T) {
 	}
 }
 
-func TestCloseEndsWhatIgnoresSIGTERM(t *testing.T) {
+func TestCloseKillsAProcessThatIgnoresSIGTERM(t *testing.T) {
 	slow.Test(t)
 	s := newTestSupervisor(t)
 	ready := filepath.Join(t.TempDir(), "ready")

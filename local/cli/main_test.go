@@ -27,7 +27,7 @@ func TestMain(m *testing.M) {
 	m.Run()
 }
 
-func TestWhatACrashLeavesIsInNobodysWay(t *testing.T) {
+func TestStateLeftByACrashBlocksNothing(t *testing.T) {
 	c := newCommand(t)
 	s := &state{name: "steading", dir: c.state}
 	start := func() {
@@ -58,7 +58,7 @@ func TestWhatACrashLeavesIsInNobodysWay(t *testing.T) {
 	wantGone(t, s.dir)
 }
 
-func TestAPlatformThatCannotStartSaysWhyAndEndsItsSupervisor(t *testing.T) {
+func TestFailedStartReportsTheCauseAndStopsTheSupervisor(t *testing.T) {
 	c, ended := newCommand(t), make(chan error, 1)
 	go func() {
 		ended <- Supervise(t.Context(), "steading", c.state, func(_ context.Context, o platform.Options) (*platform.Platform, error) {

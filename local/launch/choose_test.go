@@ -109,7 +109,7 @@ func TestTheReasonOfThePrivilegedProcessReachesItsParent(t *testing.T) {
 	}
 }
 
-func TestOnlyYesOrEnterAgrees(t *testing.T) {
+func TestPromptAcceptsOnlyYesOrEnter(t *testing.T) {
 	for answer, want := range map[string]bool{"\n": true, "y\n": true, " YES\n": true, "n\n": false, "yes, but\n": false} {
 		if isYes(answer) != want {
 			t.Errorf("%q: want %t", answer, want)
@@ -125,7 +125,7 @@ func TestSudoKeepsSettingsAndShowsNoProxy(t *testing.T) {
 	}
 }
 
-func TestItNeedsNoOtherModule(t *testing.T) {
+func TestLauncherImportsNoOtherModule(t *testing.T) {
 	out, err := exec.Command("go", "list", "-deps", "-f", "{{with .Module}}{{if not .Main}}{{.Path}}{{end}}{{end}}", "../cmd/launch").CombinedOutput()
 	if err != nil || strings.TrimSpace(string(out)) != "" {
 		t.Errorf("got error %v and the modules:\n%s", err, out)

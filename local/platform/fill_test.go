@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-func TestReplaced(t *testing.T) {
+func TestReplacedSubstitutesNestedStrings(t *testing.T) {
 	o := map[string]any{"a": "https://${EDGE_ADDRESS}", "b": []any{"x", map[string]any{"c": "${EDGE_CA}"}}, "n": int64(1)}
 	replaced(o, func(s string) string {
 		return placeholder.ReplaceAllStringFunc(s, func(n string) string { return strings.ToLower(n[2 : len(n)-1]) })
@@ -18,7 +18,7 @@ func TestReplaced(t *testing.T) {
 	}
 }
 
-func TestExamplesThatAskForAnEdgeNeedOne(t *testing.T) {
+func TestExamplesWithEdgePlaceholdersRequireAnEdge(t *testing.T) {
 	plain := &unstructured.Unstructured{Object: map[string]any{"kind": "Environment", "metadata": map[string]any{"name": "web"}}}
 	if err := (&Platform{}).fill(t.Context(), []*unstructured.Unstructured{plain}); err != nil {
 		t.Errorf("it asks for nothing: %v", err)

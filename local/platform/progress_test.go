@@ -41,7 +41,7 @@ func TestTimeCountsFromTheLastInstall(t *testing.T) {
 	}
 }
 
-func TestWhatIsNotAppliedYetIsSaidOnce(t *testing.T) {
+func TestUnappliedClaimIsReportedOnce(t *testing.T) {
 	p, said := listening(t)
 	tenant := Claim{GVK: schema.GroupVersionKind{Kind: "Tenant"}, Name: "acme", Reason: "Creating"}
 	waits := Claim{GVK: schema.GroupVersionKind{Kind: "Environment"}, Namespace: "tenant-acme", Name: "dev", Reason: reasonNotApplied}

@@ -10,7 +10,7 @@ import (
 	"testing"
 )
 
-func TestItReportsBeforeGoHasAnyModule(t *testing.T) {
+func TestPrepareReportsAFailureWithAnEmptyModuleCache(t *testing.T) {
 	mirror := httptest.NewServer(http.NotFoundHandler())
 	defer mirror.Close()
 	builds, err := exec.Command("go", "env", "GOCACHE").Output()
@@ -28,7 +28,7 @@ func TestItReportsBeforeGoHasAnyModule(t *testing.T) {
 	}
 }
 
-func TestOursArePrograms(t *testing.T) {
+func TestSteadingPackagesAreMainPackages(t *testing.T) {
 	cmd := exec.Command("go", append([]string{"list", "-C", "../..", "-find", "-f", "{{.Name}}"}, steadingPackages...)...)
 	out, err := cmd.CombinedOutput()
 	if err != nil || strings.ReplaceAll(string(out), "main\n", "") != "" {

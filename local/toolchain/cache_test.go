@@ -56,7 +56,7 @@ func TestABadReleaseIsBuiltInstead(t *testing.T) {
 	}
 }
 
-func TestSilentSitesCostOneTimeoutTogether(t *testing.T) {
+func TestUnresponsiveSitesShareOneTimeout(t *testing.T) {
 	m := newMachine(t, "release")
 	m.serve = func(_ http.ResponseWriter, r *http.Request, _ []byte) { <-r.Context().Done() }
 	m.timeout = time.Second
@@ -106,7 +106,7 @@ func TestADownloadFollowsRedirectsAndKeepsItsBytes(t *testing.T) {
 	m.wantFrom(t, Release, Etcd)
 }
 
-func TestAFileWithoutAPinIsNotAskedFor(t *testing.T) {
+func TestFileWithoutAChecksumIsNotDownloaded(t *testing.T) {
 	m := newMachine(t, "release,build")
 	clear(m.pins)
 	m.wantFrom(t, Build, KWOK)
@@ -144,7 +144,7 @@ func TestACachedProgramOfAnExcludedSourceIsNotUsed(t *testing.T) {
 	m.wantFrom(t, Build, Etcd)
 }
 
-func TestTestsUseCachedReleasesButAskForNone(t *testing.T) {
+func TestTestsUseCachedReleasesButDownloadNone(t *testing.T) {
 	m := newMachine(t, "release,build")
 	m.wantFrom(t, Release, Etcd)
 	m.asked = []Source{Build}
@@ -153,13 +153,13 @@ func TestTestsUseCachedReleasesButAskForNone(t *testing.T) {
 	m.wantRequests(t, 1)
 }
 
-func TestWhatAKilledProcessLeftIsReplaced(t *testing.T) {
+func TestPartialDownloadIsReplaced(t *testing.T) {
 	m := newMachine(t, "release")
 	write(t, m.offers(projectOf(Etcd))[0].dir+".partial/etcd", "half")
 	m.wantFrom(t, Release, Etcd)
 }
 
-func TestPlatformsSideBySideGetABuiltCrossplane(t *testing.T) {
+func TestCrossplaneIsBuiltUnlessPortsAreFixed(t *testing.T) {
 	m := newMachine(t, "release,build")
 	m.wantFrom(t, Release, Crossplane)
 	m.options.FixedPorts = false
@@ -230,7 +230,7 @@ func TestFetchAndCachedCompileNothing(t *testing.T) {
 	}
 }
 
-func TestItSaysWhichProgramsAreLeft(t *testing.T) {
+func TestProgressListsTheRemainingTools(t *testing.T) {
 	m := newMachine(t, "release")
 	m.wantFrom(t, Release, KWOK)
 	m.wantFrom(t, Release, KWOK, Etcd, Kubectl)

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-func TestWhichSourcesAreAsked(t *testing.T) {
+func TestSourcesAreSelectedByTheSettings(t *testing.T) {
 	for name, tc := range map[string]struct {
 		releases                       bool
 		ci, sources, mirror, want, err string
