@@ -351,7 +351,7 @@ func TestBuildRefuses(t *testing.T) {
 	}
 }
 
-func TestPushSaysWhereItCouldNot(t *testing.T) {
+func TestPushErrorNamesTheImage(t *testing.T) {
 	o := options(tree(t, nil))
 	o.Registry = "127.0.0.1:1"
 	_, err := PushAll(t.Context(), o)

@@ -37,7 +37,7 @@ func serveTwoLevels(t *testing.T) string {
 	return strings.TrimPrefix(s.URL, "http://")
 }
 
-func TestFlatNamesArePushedAndInTheSettings(t *testing.T) {
+func TestSettingsReferToThePushedFlatNames(t *testing.T) {
 	slow.Test(t)
 	example, err := os.ReadFile(filepath.Join("../..", settingsFile))
 	if err != nil {
@@ -77,7 +77,7 @@ func TestFlatNamesArePushedAndInTheSettings(t *testing.T) {
 	}
 }
 
-func TestDockerHubIsFlat(t *testing.T) {
+func TestDockerHubUsesFlatRepositoryNames(t *testing.T) {
 	if have := (Options{Registry: "docker.io", Repository: "acme"}).repositoryOf(SteadingChart); have != "docker.io/acme/steading-chart" {
 		t.Errorf("the chart is %s", have)
 	}

@@ -64,7 +64,7 @@ func TestPackagesAreStampedForTheirRegistry(t *testing.T) {
 }
 
 // The cases are those of crossplane-runtime's own test of ToDNSLabel, plus more edge cases with ToDNSLabel's results.
-func TestDNSLabelIsCrossplanes(t *testing.T) {
+func TestDNSLabelMatchesCrossplane(t *testing.T) {
 	cases := map[string]struct{ reason, repository, want string }{
 		"ReplaceAll":          {"All valid symbols are replaced with a dash.", "-hi/my.name/is-", "hi-my-name-is"},
 		"TrimTo63":            {"What is longer is cut off.", "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa", "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"},
@@ -112,7 +112,7 @@ func TestOurCompositionsCallOurFunction(t *testing.T) {
 }
 
 // Users copy the example, so the API server must accept it.
-func TestExampleOfTheProvidersConfigIsOne(t *testing.T) {
+func TestExampleProviderConfigIsValid(t *testing.T) {
 	m, err := readMetadata("../provider-runtime/" + metadataFile)
 	if err != nil {
 		t.Fatal(err)

@@ -8,8 +8,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// TestValuesStayValues checks that no value that a tenant writes can inject an object into the rendered chart.
-func TestValuesStayValues(t *testing.T) {
+// TestValuesCannotInjectObjects checks that no value that a tenant writes can inject an object into the rendered chart.
+func TestValuesCannotInjectObjects(t *testing.T) {
 	runtime, err := Runtime()
 	if err != nil {
 		t.Fatal(err)

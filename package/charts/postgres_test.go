@@ -60,7 +60,7 @@ func TestPostgresKeepsItsPassword(t *testing.T) {
 	}
 }
 
-func TestPostgresWantsAPassword(t *testing.T) {
+func TestPostgresRequiresAPassword(t *testing.T) {
 	for name, v := range map[string]map[string]any{"None": {}, "Short": {"password": "short"}, "Unknown": {"password": "long-enough", "paswordd": "x"}} {
 		if _, err := Render(postgres(t), "acme-db", "acme-dev", v); err == nil {
 			t.Errorf("%s: %v is taken", name, v)

@@ -207,7 +207,7 @@ func TestRuntimeHasNoUnknownFields(t *testing.T) {
 	}
 }
 
-func TestRuntimeNamesAreTheAPIs(t *testing.T) {
+func TestRuntimeObjectNamesMatchPackageNames(t *testing.T) {
 	objects, err := render(t, values(set("docker", map[string]any{"enabled": true})))
 	if err != nil {
 		t.Fatal(err)
@@ -236,7 +236,7 @@ func TestRuntimeNamesAreTheAPIs(t *testing.T) {
 
 // The runtime's Role must not exceed the permissions of an environment's owner. The deployer ServiceAccount creates the Role, and cannot
 // grant permissions that it does not have itself.
-func TestRuntimeMayWhatItsOwnersMay(t *testing.T) {
+func TestRuntimeRoleDoesNotExceedOwnerPermissions(t *testing.T) {
 	b, err := os.ReadFile("../../cluster/install/base/20-clusterrole-environment-owner.yaml")
 	if err != nil {
 		t.Fatal(err)
@@ -260,7 +260,7 @@ func TestRuntimeMayWhatItsOwnersMay(t *testing.T) {
 	}
 }
 
-func TestRuntimeMayOnlyReadLookAndForward(t *testing.T) {
+func TestRuntimeMayOnlyReadExecAndPortForward(t *testing.T) {
 	objects, err := render(t, values())
 	if err != nil {
 		t.Fatal(err)
@@ -288,7 +288,7 @@ func TestRuntimeMayOnlyReadLookAndForward(t *testing.T) {
 }
 
 // The devops container satisfies the restricted Pod Security level in every rendering. Other containers exist only if docker is granted.
-func TestRuntimeContainersAreHeldIn(t *testing.T) {
+func TestRuntimeContainerMeetsRestrictedPodSecurity(t *testing.T) {
 	for _, docker := range []bool{false, true} {
 		objects, err := render(t, values(set("docker", map[string]any{"enabled": docker})))
 		if err != nil {

@@ -18,7 +18,7 @@ import (
 
 // The tests in test/release run "make release", and install the resulting files.
 
-func TestNotesAreTheVersionsSection(t *testing.T) {
+func TestReleaseNotesComeFromTheChangelogSection(t *testing.T) {
 	source := fstest.MapFS{"CHANGELOG.md": {Data: []byte("# Changes\n\n## v0.10.0\n\nNew.\n\n### To do\n\n## v0.1.0 (2026-01-01)\n\nOld.\n")}}
 	for version, want := range map[string]string{"v0.10.0": "New.\n\n### To do\n", "v0.10.0-rc.1": "New.\n\n### To do\n", "v0.1.0": "Old.\n", "v0.1": ""} {
 		if got, err := Notes(source, version); got != want || (err != nil) != (want == "") {
@@ -55,7 +55,7 @@ func TestEverythingNamesOneVersion(t *testing.T) {
 	}
 }
 
-func TestTheBillListsWhatIsLinked(t *testing.T) {
+func TestSBOMListsTheLinkedModules(t *testing.T) {
 	self, err := os.Executable()
 	if err != nil {
 		t.Fatal(err)

@@ -22,7 +22,7 @@ func TestRegistryIsHostAndPath(t *testing.T) {
 	}
 }
 
-func TestWhatWasBuiltIsShown(t *testing.T) {
+func TestBuiltArtifactsArePrinted(t *testing.T) {
 	a := &build.Artifacts{
 		Image:    build.Artifact{Repository: "r.io/s/devops", Tags: []string{"1.4.2", "1.4.3"}, Digest: "sha256:aa", Size: 3 << 19},
 		Packages: map[string]build.Artifact{"function-x": {Repository: "r.io/s/function-x", Tags: []string{"v1.0.0"}, Digest: "sha256:bb", Size: 40 << 20}},

@@ -167,8 +167,8 @@ func TestTheGuestWaitsForItsJobAndLiftsTheTimeLimit(t *testing.T) {
 	}
 }
 
-// TestTheGuestSaysWhatIsWrong checks that the guest reports an invalid CD-ROM and a failed runner.
-func TestTheGuestSaysWhatIsWrong(t *testing.T) {
+// TestGuestReportsAnInvalidCDROMAndAFailedRunner checks that the guest reports an invalid CD-ROM and a failed runner.
+func TestGuestReportsAnInvalidCDROMAndAFailedRunner(t *testing.T) {
 	t.Parallel()
 	for _, name := range []string{"url", "uuid", "token", "label"} {
 		for what, spoil := range map[string]func(string) error{"Lacks": os.Remove, "Empty": func(p string) error { return os.Truncate(p, 0) }} {
@@ -201,8 +201,8 @@ func installed(t *testing.T) string {
 	return root
 }
 
-// TestWhatIsInstalledStartsAtBoot checks that the installed unit starts at boot, and powers the guest off regardless of the result.
-func TestWhatIsInstalledStartsAtBoot(t *testing.T) {
+// TestInstalledUnitStartsAtBoot checks that the installed unit starts at boot, and powers the guest off regardless of the result.
+func TestInstalledUnitStartsAtBoot(t *testing.T) {
 	t.Parallel()
 	root := installed(t)
 	unit, err := os.ReadFile(filepath.Join(root, "etc/systemd/system/multi-user.target.wants/steading-runner.service"))
@@ -228,8 +228,8 @@ func TestWhatIsInstalledStartsAtBoot(t *testing.T) {
 	}
 }
 
-// TestSystemdTakesTheUnit checks that systemd accepts the unit, and that the files are installed at the paths that the unit names.
-func TestSystemdTakesTheUnit(t *testing.T) {
+// TestSystemdAcceptsTheUnit checks that systemd accepts the unit, and that the files are installed at the paths that the unit names.
+func TestSystemdAcceptsTheUnit(t *testing.T) {
 	t.Parallel()
 	needs.Program(t, "systemd-analyze")
 	root := installed(t)
@@ -259,8 +259,8 @@ func TestSystemdTakesTheUnit(t *testing.T) {
 	}
 }
 
-// TestADiskIsALayer checks that a disk becomes an image layer that KubeVirt's launcher can read.
-func TestADiskIsALayer(t *testing.T) {
+// TestDiskBecomesAnImageLayer checks that a disk becomes an image layer that KubeVirt's launcher can read.
+func TestDiskBecomesAnImageLayer(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	disk, layer := filepath.Join(dir, "debian.qcow2"), filepath.Join(dir, "layer.tar")
