@@ -20,9 +20,9 @@ const (
 	exampleURL    = "https://git.example.com/platform.git"
 )
 
-// TestExampleHoldsTogether checks that every Application points to a directory that builds, and that its project allows the resulting
+// TestExampleApplicationsBuildAndFitTheirProjects checks that every Application points to a directory that builds, and that its project allows the resulting
 // objects.
-func TestExampleHoldsTogether(t *testing.T) {
+func TestExampleApplicationsBuildAndFitTheirProjects(t *testing.T) {
 	apps, projects := exampleApplications(t)
 	if len(apps) != 10 {
 		t.Errorf("there are %d Applications in waves, %v", len(apps), keys(apps))
@@ -59,8 +59,8 @@ func TestExampleAsksBeforeItDeletesAllButPreviews(t *testing.T) {
 	}
 }
 
-// TestExampleIsInWaves checks that dependencies are in earlier sync waves than their dependents.
-func TestExampleIsInWaves(t *testing.T) {
+// TestExampleSyncWavesOrderTheDependencies checks that dependencies are in earlier sync waves than their dependents.
+func TestExampleSyncWavesOrderTheDependencies(t *testing.T) {
 	apps, _ := exampleApplications(t)
 	wave := func(o *unstructured.Unstructured) int {
 		text, ok := o.GetAnnotations()["argocd.argoproj.io/sync-wave"]

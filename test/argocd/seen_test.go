@@ -19,8 +19,8 @@ const (
 	noAnswer = "the API server does not answer: dial tcp 127.0.0.1:1: connect: connection refused"
 )
 
-// TestHealthOfWhatWasSeen checks the health of objects that were recorded from a running platform.
-func TestHealthOfWhatWasSeen(t *testing.T) {
+// TestHealthOfRecordedObjects checks the health of objects that were recorded from a running platform.
+func TestHealthOfRecordedObjects(t *testing.T) {
 	wants := map[string]health{
 		"context-draining":           {healthy, "Draining"},
 		"context-unreachable":        {degraded, noAnswer},

@@ -18,9 +18,9 @@ func evenly(s *story, n int) counts {
 	return all
 }
 
-// TestSeedsFillTheTable checks that, with n targets, n consecutive seeds cover every combination of target and operation. It also checks
+// TestConsecutiveSeedsCoverEveryTargetAndOperation checks that, with n targets, n consecutive seeds cover every combination of target and operation. It also checks
 // that k never exceeds the number of requests, however small that is.
-func TestSeedsFillTheTable(t *testing.T) {
+func TestConsecutiveSeedsCoverEveryTargetAndOperation(t *testing.T) {
 	for _, s := range []*story{&atHome, &onAContext} {
 		for first := range allSeeds {
 			filled := map[string]bool{}
@@ -41,8 +41,8 @@ func TestSeedsFillTheTable(t *testing.T) {
 	}
 }
 
-// TestMissedIsStruckEarlier checks that only the missed kills are repeated, each time at an earlier request.
-func TestMissedIsStruckEarlier(t *testing.T) {
+// TestMissedKillIsRepeatedAtAnEarlierRequest checks that only the missed kills are repeated, each time at an earlier request.
+func TestMissedKillIsRepeatedAtAnEarlierRequest(t *testing.T) {
 	s := &atHome
 	l := &life{story: s, counted: evenly(s, 20), missed: map[operation]kill{stop: {target: crossplane, k: 33, before: true}}}
 	for lives, most := range map[int]int{1: 20, 2: 10, 3: 5, 4: 2, 6: 1} {
@@ -59,8 +59,8 @@ func TestMissedIsStruckEarlier(t *testing.T) {
 	}
 }
 
-// TestLifeIsRepeated checks that the logged FAULT_SEEDS value reproduces all randomly drawn values of a lifecycle.
-func TestLifeIsRepeated(t *testing.T) {
+// TestLoggedSeedsReproduceALifecycle checks that the logged FAULT_SEEDS value reproduces all randomly drawn values of a lifecycle.
+func TestLoggedSeedsReproduceALifecycle(t *testing.T) {
 	s := &atHome
 	drawn := s.killsOf(choice{seed: 7}, evenly(s, 40))
 	delete(drawn, upgrade)

@@ -11,7 +11,7 @@ import (
 // withCobraThroughout lists the plugin's packages whose files mix cobra commands and operations.
 var withCobraThroughout = []string{"backups", "containercmd"}
 
-func TestThePluginsOperationsKnowNoCobra(t *testing.T) {
+func TestPluginOperationsDoNotImportCobra(t *testing.T) {
 	files, err := filepath.Glob(top + "/kubectl/*/*.go")
 	if err != nil || len(files) == 0 {
 		t.Fatalf("found %d files: %v", len(files), err)

@@ -164,8 +164,8 @@ func packages(t *testing.T) []listed {
 	}
 }
 
-// TestImportsGoDown checks the imports against CONTRIBUTING.md.
-func TestImportsGoDown(t *testing.T) {
+// TestImportsFollowTheLayoutTable checks the imports against CONTRIBUTING.md.
+func TestImportsFollowTheLayoutTable(t *testing.T) {
 	page, err := os.ReadFile(top + "/CONTRIBUTING.md")
 	if err != nil {
 		t.Fatal(err)

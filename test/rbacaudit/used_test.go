@@ -29,7 +29,7 @@ var secrets = []Row{
 	{Account: names.Deployer, Role: "ClusterRole deployer", In: "namespaces of environments", Resource: "secrets", Verbs: []string{"get"}},
 }
 
-func TestARequestHasToBeWithinARow(t *testing.T) {
+func TestRequestMustMatchAPermissionRow(t *testing.T) {
 	for name, tc := range map[string]struct {
 		request Request
 		within  bool
@@ -59,7 +59,7 @@ func TestOnlyDiscoveryMayBeRefusedWithoutARow(t *testing.T) {
 	}
 }
 
-func TestAVerbIsOwedUntilItIsUsed(t *testing.T) {
+func TestVerbIsReportedAsUnusedUntilItIsUsed(t *testing.T) {
 	u, owed, apply := Used{}, OwedBy(secrets, "test/some"), request("provider", "patch", "home", "own")
 	u.within(secrets, apply)
 	if got, want := u.Unused(owed), []string{secrets[0].ID() + ": create"}; !slices.Equal(got, want) {

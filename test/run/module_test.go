@@ -45,7 +45,7 @@ func describe(suites []suite) []string {
 	return all
 }
 
-func TestWhatAGroupRuns(t *testing.T) {
+func TestGroupsSelectTheirPackages(t *testing.T) {
 	const library, onNode = "package p\nvar All harness.Stories", "//go:build node\n\n"
 	m := enter(t, map[string]string{
 		"pure/a_test.go":           `package p; import _ "OURS/agent/git"`,

@@ -37,7 +37,7 @@ const tableHead = `# What every ServiceAccount of Steading may do, derived from 
 
 var update = flag.Bool("update", false, "rewrite the table of rights")
 
-func TestTheTableSaysWhatIsInstalled(t *testing.T) {
+func TestPermissionsTableMatchesTheInstalledRoles(t *testing.T) {
 	in := readInstalled(t)
 	if *update {
 		updateTable(t, in.rows())

@@ -43,7 +43,7 @@ func TestPercentileIsTheNearestRank(t *testing.T) {
 	}
 }
 
-func TestRunIsReadAsItWasWritten(t *testing.T) {
+func TestRunSurvivesARoundTrip(t *testing.T) {
 	want := &Run{Circumstances: Circumstances{Date: "2026-01-02", Versions: map[string]string{"go": "1.26"}}, Runners: &Runners{Circumstances: Circumstances{Date: "2026-01-03"}, Queue: &Queue{Jobs: 5}}, Ready: []Latency{{Idle: 100, Added: Percentiles{P95: 2.5}}}, Function: &Function{Children: 20, P99Milliseconds: 1}}
 	path := filepath.Join(t.TempDir(), "none", "run.json")
 	if err := want.Write(path); err != nil {
@@ -59,7 +59,7 @@ func TestRunIsReadAsItWasWritten(t *testing.T) {
 }
 
 // A figure that misses its goal is marked as such.
-func TestMissedGoalsAreSaid(t *testing.T) {
+func TestMissedGoalsAreMarked(t *testing.T) {
 	out := &strings.Builder{}
 	r := &Run{Ready: []Latency{{Platform: Percentiles{P95: 4}, Added: Percentiles{P95: 2.5}}}, Gone: []Latency{{Platform: Percentiles{P95: 4}, Added: Percentiles{P95: 2.5}}}}
 	if err := r.Markdown(out); err != nil {
@@ -72,7 +72,7 @@ func TestMissedGoalsAreSaid(t *testing.T) {
 	}
 }
 
-func TestABurstIsHeldAgainstTheFloorAndTheBareLoop(t *testing.T) {
+func TestBurstIsComparedWithBothBaselines(t *testing.T) {
 	for want, b := range map[string]Burst{
 		"| 1.50 (30.00 s against 12.00 s and 8.00 s; 0 breakers opened) | met |":        {Platform: 30, Floor: 12, Outside: 8},
 		"| 1.55 (31.00 s against 12.00 s and 8.00 s; 0 breakers opened) | **missed** |": {Platform: 31, Floor: 12, Outside: 8},
@@ -133,8 +133,8 @@ func TestCallsAreShownByRoute(t *testing.T) {
 	}
 }
 
-// TestRunnersAloneHaveNoOtherCircumstances covers a run in which only the runners were measured.
-func TestRunnersAloneHaveNoOtherCircumstances(t *testing.T) {
+// TestRunOfOnlyRunnersPrintsOneDate covers a run in which only the runners were measured.
+func TestRunOfOnlyRunnersPrintsOneDate(t *testing.T) {
 	out := &strings.Builder{}
 	if err := (&Run{Runners: &Runners{Circumstances: Circumstances{Date: "2026-01-02"}}}).Markdown(out); err != nil {
 		t.Fatal(err)

@@ -7,7 +7,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-func TestAKindIsDescribedAsPeopleWriteIt(t *testing.T) {
+func TestKindReferenceDescribesTheClaimsFields(t *testing.T) {
 	have, err := describeKind([]byte(`
 spec:
   group: example.com

@@ -49,7 +49,7 @@ func TestEveryConditionIsExplained(t *testing.T) {
 	}
 }
 
-func TestReasonsAgree(t *testing.T) {
+func TestReasonConstantsMustMatchTheirDocumentation(t *testing.T) {
 	consts, conditions := []constant{{"ReasonA", "A"}}, []constant{{"ConditionPlaced", "Placed"}}
 	explained := reason{Conditions: []string{"Placed"}, Means: "it is so"}
 	cases := map[string]struct {
@@ -150,7 +150,7 @@ func TestLabelsAreBounded(t *testing.T) {
 	}
 }
 
-func TestReplaceWantsItsMarks(t *testing.T) {
+func TestReplaceRequiresItsMarkers(t *testing.T) {
 	have, err := replace("a\n"+begin+"old\n"+end+"\nb\n", begin, "\nnew\n", end)
 	if err != nil {
 		t.Fatal(err)
@@ -163,9 +163,9 @@ func TestReplaceWantsItsMarks(t *testing.T) {
 	}
 }
 
-// TestEveryVerdictIsExplained checks that docs/reference/runners.md has a row for each reason for which a runner can end, and no other
+// TestEveryRunnerEndReasonIsDocumented checks that docs/reference/runners.md has a row for each reason for which a runner can end, and no other
 // rows.
-func TestEveryVerdictIsExplained(t *testing.T) {
+func TestEveryRunnerEndReasonIsDocumented(t *testing.T) {
 	crd := extv1.CustomResourceDefinition{}
 	raw, err := os.ReadFile(filepath.Join(top, "package/provider-forgejo/crds/forgejo.steading.dev_runnerinstances.yaml"))
 	if err != nil {

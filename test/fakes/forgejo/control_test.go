@@ -9,8 +9,8 @@ import (
 	"github.com/steading-dev/steading/test/fakes/forgejo/internal/wire"
 )
 
-// TestEverythingIsDoneFromAfar uses the control endpoints, as a test in another process does.
-func TestEverythingIsDoneFromAfar(t *testing.T) {
+// TestControlEndpointsManageTheServer uses the control endpoints, as a test in another process does.
+func TestControlEndpointsManageTheServer(t *testing.T) {
 	w := newWorld(t)
 	var jobs []int64
 	var token struct {
@@ -86,7 +86,7 @@ func TestEverythingIsDoneFromAfar(t *testing.T) {
 	}
 }
 
-func TestWhatCannotBeDoneIsSaid(t *testing.T) {
+func TestInvalidControlRequestsAreRejected(t *testing.T) {
 	w := newWorld(t)
 	id := itoa(w.queue("a", "docker"))
 	for request, body := range map[string]string{

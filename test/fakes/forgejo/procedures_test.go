@@ -14,8 +14,8 @@ import (
 	"github.com/steading-dev/steading/test/fakes/forgejo/internal/wire"
 )
 
-// TestStatusIsWhatWasHeardLast checks that a runner's status depends on its last contact, with windows of 60 and 10 seconds.
-func TestStatusIsWhatWasHeardLast(t *testing.T) {
+// TestRunnerStatusDependsOnItsLastContact checks that a runner's status depends on its last contact, with windows of 60 and 10 seconds.
+func TestRunnerStatusDependsOnItsLastContact(t *testing.T) {
 	w := newWorld(t)
 	id := w.queue("a", "docker")
 	r := w.register(instance)
@@ -49,7 +49,7 @@ func TestStatusIsWhatWasHeardLast(t *testing.T) {
 	}
 }
 
-func TestJobsGoToThoseWhoFitInTheOrderOfWaiting(t *testing.T) {
+func TestJobsGoToMatchingRunnersOldestFirst(t *testing.T) {
 	w := newWorld(t)
 	w.queue("windows", "windows")
 	w.queue("both", "docker", "arm")
@@ -89,7 +89,7 @@ func TestJobsGoToThoseWhoFitInTheOrderOfWaiting(t *testing.T) {
 	}
 }
 
-func TestRerunWaitsAnew(t *testing.T) {
+func TestRerunJoinsTheEndOfTheQueue(t *testing.T) {
 	w := newWorld(t)
 	old := w.queue("old", "docker")
 	must(t, w.Cancel(old))
@@ -102,7 +102,7 @@ func TestRerunWaitsAnew(t *testing.T) {
 	}
 }
 
-func TestHandleIsOneAttempt(t *testing.T) {
+func TestHandleIdentifiesOneAttempt(t *testing.T) {
 	w := newWorld(t)
 	w.queue("first", "docker")
 	id := w.queue("second", "docker")
@@ -165,8 +165,8 @@ func TestRunnerThatIsNotEphemeralTakesMany(t *testing.T) {
 	}
 }
 
-// TestTasksThatAreStoppedTakeTheirRunnerAlong checks that every way of stopping a task deletes its runner.
-func TestTasksThatAreStoppedTakeTheirRunnerAlong(t *testing.T) {
+// TestStoppingATaskDeletesItsRunner checks that every way of stopping a task deletes its runner.
+func TestStoppingATaskDeletesItsRunner(t *testing.T) {
 	cases := map[string]struct {
 		reason string
 		stop   func(*world, *runner, *wire.Task, int64)
@@ -296,7 +296,7 @@ func TestProceduresAreRefused(t *testing.T) {
 	}
 }
 
-func TestSearchIsNotMadeForTheSameVersion(t *testing.T) {
+func TestFetchSkipsAnUnchangedQueue(t *testing.T) {
 	w := newWorld(t)
 	r := w.register(instance, "docker")
 	var res wire.FetchTaskResponse
@@ -333,8 +333,8 @@ func TestLostFetchIsRecovered(t *testing.T) {
 	}
 }
 
-// TestManyAtOnce checks that each runner gets exactly one job when there are as many runners as jobs.
-func TestManyAtOnce(t *testing.T) {
+// TestConcurrentRunnersEachGetOneJob checks that each runner gets exactly one job when there are as many runners as jobs.
+func TestConcurrentRunnersEachGetOneJob(t *testing.T) {
 	const many = 60
 	w := newWorld(t)
 	for range many {

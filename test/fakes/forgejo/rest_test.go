@@ -17,7 +17,7 @@ import (
 
 func itoa(n int64) string { return strconv.FormatInt(n, 10) }
 
-func TestTokensAreJudgedByScopeAndUser(t *testing.T) {
+func TestTokensAreAuthorizedByScopeAndUser(t *testing.T) {
 	w := newWorld(t)
 	must(t, w.AddUser("bob", false))
 	const org, user, repo = "/api/v1/orgs/acme/actions/runners", "/api/v1/user/actions/runners", "/api/v1/repos/acme/web/actions/runners"
@@ -66,7 +66,7 @@ func TestTokensAreJudgedByScopeAndUser(t *testing.T) {
 	}
 }
 
-func TestAbsenceIsSaidByTheAPIOrByTheRouter(t *testing.T) {
+func TestNotFoundDiffersBetweenTheAPIAndTheRouter(t *testing.T) {
 	w := newWorld(t)
 	said := w.ask(w.token, "GET", instance+"/99", "")
 	var have struct {
@@ -82,7 +82,7 @@ func TestAbsenceIsSaidByTheAPIOrByTheRouter(t *testing.T) {
 	}
 }
 
-func TestVersionsHaveWhatTheyHad(t *testing.T) {
+func TestEndpointsDependOnTheServerVersion(t *testing.T) {
 	cases := map[string]struct {
 		reason  string
 		version string
@@ -189,7 +189,7 @@ func TestRunnersAreInTheOrderOfLastSeen(t *testing.T) {
 	}
 }
 
-func TestScopesSeeTheirOwnAndWhatServesThem(t *testing.T) {
+func TestScopesListTheirOwnAndInheritedRunners(t *testing.T) {
 	w := newWorld(t)
 	const org, repo = "/api/v1/orgs/acme/actions/runners", "/api/v1/repos/acme/web/actions/runners"
 	all, ours, its := w.register(instance), w.register(org), w.register(repo)
@@ -227,7 +227,7 @@ func TestScopesSeeTheirOwnAndWhatServesThem(t *testing.T) {
 	}
 }
 
-func TestRegistrationHasWhatForgejoGives(t *testing.T) {
+func TestRegistrationResponseMatchesForgejo(t *testing.T) {
 	w := newWorld(t)
 	name := strings.Repeat("a", 254) + "äb"
 	answer := w.ask(w.token, "POST", instance, fmt.Sprintf(`{"name":%q,"description":"of pool 7","ephemeral":true}`, name))
@@ -262,7 +262,7 @@ func TestDeletedRunnersKeepTheirRowAndLoseTheirName(t *testing.T) {
 	}
 }
 
-func TestPeakIsTheMostAtOnce(t *testing.T) {
+func TestPeakCountsConcurrentRegistrations(t *testing.T) {
 	w := newWorld(t)
 	first := w.register(instance)
 	w.register(instance)
@@ -315,7 +315,7 @@ func TestFaults(t *testing.T) {
 	}
 }
 
-func TestFaultsOfListsChangeThem(t *testing.T) {
+func TestListFaultsOmitOrDuplicateEntries(t *testing.T) {
 	w := newWorld(t)
 	first, second := w.register(instance), w.register(instance)
 	cases := map[string]struct {
@@ -345,7 +345,7 @@ func TestFaultsOfListsChangeThem(t *testing.T) {
 	}
 }
 
-func TestTruncatedAnswersAreHalf(t *testing.T) {
+func TestTruncatedFaultReturnsHalfOfTheBody(t *testing.T) {
 	w := newWorld(t)
 	w.register(instance)
 	whole := w.ask(w.token, "GET", instance, "").body
@@ -355,8 +355,8 @@ func TestTruncatedAnswersAreHalf(t *testing.T) {
 	}
 }
 
-// TestLostAnswersAreDone checks that a request takes effect on the server even if its response is lost.
-func TestLostAnswersAreDone(t *testing.T) {
+// TestRequestTakesEffectIfItsResponseIsLost checks that a request takes effect on the server even if its response is lost.
+func TestRequestTakesEffectIfItsResponseIsLost(t *testing.T) {
 	w := newWorld(t)
 	must(t, w.SetFault(forgejo.Fault{Route: forgejo.RouteRegister, Kind: forgejo.FaultLost, Times: 1}))
 	if have, err := w.try(w.token, "POST", instance, `{"name":"one"}`); err == nil {

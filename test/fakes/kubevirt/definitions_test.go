@@ -8,9 +8,9 @@ import (
 	"github.com/steading-dev/steading/test/slow"
 )
 
-// TestDefinitionsAreKubeVirts checks that the CRDs reject unknown fields, have KubeVirt's columns, and have a status subresource only for
+// TestDefinitionsMatchKubeVirt checks that the CRDs reject unknown fields, have KubeVirt's columns, and have a status subresource only for
 // VirtualMachines.
-func TestDefinitionsAreKubeVirts(t *testing.T) {
+func TestDefinitionsMatchKubeVirt(t *testing.T) {
 	slow.Test(t)
 	t.Parallel()
 	all, err := Definitions(t.Context())

@@ -382,8 +382,8 @@ func (w *world) fault(kind FaultKind, runner string) {
 	w.node.SetFault(Fault{Kind: kind, Pods: labels.SelectorFromSet(labels.Set{names.LabelRunner: runner}), Times: 1})
 }
 
-// TestFaultsHappenAsOftenAsTheySay checks that a fault occurs the configured number of times, and only for the selected pods.
-func TestFaultsHappenAsOftenAsTheySay(t *testing.T) {
+// TestFaultsOccurTheConfiguredNumberOfTimes checks that a fault occurs the configured number of times, and only for the selected pods.
+func TestFaultsOccurTheConfiguredNumberOfTimes(t *testing.T) {
 	pod := func(pool string) *corev1.Pod {
 		return &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Labels: map[string]string{names.LabelPool: pool}}}
 	}

@@ -99,7 +99,7 @@ func must(t *testing.T, err error) {
 	}
 }
 
-func TestPayloadIsObeyed(t *testing.T) {
+func TestPayloadDeterminesTheJobResult(t *testing.T) {
 	cases := map[string]struct {
 		reason  string
 		payload string
@@ -134,7 +134,7 @@ func TestPayloadIsObeyed(t *testing.T) {
 	}
 }
 
-func TestWithoutWaitingItAsksOnce(t *testing.T) {
+func TestRunnerPollsOnceWithoutWait(t *testing.T) {
 	w := newWorld(t)
 	if err := onejob.Run(t.Context(), w.register()); !errors.Is(err, onejob.ErrNoTask) {
 		t.Errorf("ended with %v", err)
@@ -148,7 +148,7 @@ func TestWithoutWaitingItAsksOnce(t *testing.T) {
 	}
 }
 
-func TestWaitingItTakesWhatComes(t *testing.T) {
+func TestWaitingRunnerTakesALaterJob(t *testing.T) {
 	w := newWorld(t)
 	o := w.register()
 	o.Wait = true
@@ -160,7 +160,7 @@ func TestWaitingItTakesWhatComes(t *testing.T) {
 	}
 }
 
-func TestHandleIsTaken(t *testing.T) {
+func TestHandleSelectsTheJob(t *testing.T) {
 	w := newWorld(t)
 	first, second := w.queue(""), w.queue("")
 	o := w.register()
@@ -184,8 +184,8 @@ func TestRunnerWithAJobLooksIdleUntilItReports(t *testing.T) {
 	}
 }
 
-// TestRunnerOfACancelledJobIsNotTold checks that the runner is not notified of its deletion, and keeps retrying.
-func TestRunnerOfACancelledJobIsNotTold(t *testing.T) {
+// TestRunnerOfACancelledJobIsNotNotified checks that the runner is not notified of its deletion, and keeps retrying.
+func TestRunnerOfACancelledJobIsNotNotified(t *testing.T) {
 	w := newWorld(t)
 	id := w.queue("result: hang")
 	ctx, kill := context.WithCancel(t.Context())
@@ -220,8 +220,8 @@ func TestRunnerOfACancelledJobRunsItsLaterSteps(t *testing.T) {
 	must(t, err)
 }
 
-// TestRunnerThatIsKeptIsTold checks that a runner is notified if it is not ephemeral, and so is not deleted.
-func TestRunnerThatIsKeptIsTold(t *testing.T) {
+// TestPersistentRunnerIsNotifiedOfACancellation checks that a runner is notified if it is not ephemeral, and so is not deleted.
+func TestPersistentRunnerIsNotifiedOfACancellation(t *testing.T) {
 	w := newWorld(t)
 	must(t, w.SetFault(forgejo.Fault{Route: forgejo.RouteRegister, Kind: forgejo.FaultIgnoreEphemeral}))
 	id := w.queue("result: hang")
@@ -269,7 +269,7 @@ func TestSilentRunnersDoNotReport(t *testing.T) {
 	}
 }
 
-func TestStopEndsPollingWellAndTasksAsFailed(t *testing.T) {
+func TestStopEndsPollingCleanlyAndFailsRunningTasks(t *testing.T) {
 	w := newWorld(t)
 	stop := make(chan struct{})
 	o := w.register()
@@ -290,7 +290,7 @@ func TestStopEndsPollingWellAndTasksAsFailed(t *testing.T) {
 	}
 }
 
-func TestLastReportIsMadeAgain(t *testing.T) {
+func TestFinalReportIsRetried(t *testing.T) {
 	w := newWorld(t)
 	id := w.queue("")
 	must(t, w.SetFault(forgejo.Fault{Route: forgejo.RouteUpdateTask, Kind: forgejo.FaultUnavailable, Times: 9}))

@@ -7,8 +7,8 @@ import (
 	"testing"
 )
 
-// TestWorldIsServed checks that the data from the command line is served until the server is stopped.
-func TestWorldIsServed(t *testing.T) {
+// TestDataFromTheCommandLineIsServed checks that the data from the command line is served until the server is stopped.
+func TestDataFromTheCommandLineIsServed(t *testing.T) {
 	s, err := world(options{Admin: "root", Token: "secret", Organizations: []string{"acme"}, Repositories: []string{"acme/web", "root/dots"}})
 	if err != nil {
 		t.Fatal(err)
@@ -41,7 +41,7 @@ func TestWorldIsServed(t *testing.T) {
 	}
 }
 
-func TestWorldThatCannotBeIsSaid(t *testing.T) {
+func TestRepositoryWithAnUnknownOwnerIsRejected(t *testing.T) {
 	if _, err := world(options{Admin: "root", Repositories: []string{"nobody/web"}}); err == nil {
 		t.Error("a repository of nobody is there")
 	}
