@@ -7,7 +7,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-func TestABuilderIsOnePersonsAndRunsNothingElse(t *testing.T) {
+func TestBuilderRequiresAUserAndAllowsNoOtherWorkload(t *testing.T) {
 	const builder, shared = "type: runtime, person: ada, builder: {}", "registry: {prefix: r.example, pullSecretRef: {name: a}}"
 	all := checkers(t)
 	claim := func(spec string) (object map[string]any) {

@@ -7,7 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/yaml"
 )
 
-func TestPoolsTakeUsualSpellingsOrSayWhatToWrite(t *testing.T) {
+func TestPoolsAcceptCommonFormatsOrReportTheExpectedOne(t *testing.T) {
 	c := checkers(t)["RunnerPool"]
 	good := pool("", `engine: {group: builders, image: node, resources: {cpu: "2", memory: 4Gi}}, schedule: [{start: "0 8 * * *", durationSeconds: 60, minRunners: 1}]`)
 	for _, tc := range []struct{ old, typed, want string }{

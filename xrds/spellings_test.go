@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-func TestRefusalsSayWhatToWrite(t *testing.T) {
+func TestValidationErrorsNameTheExpectedFormat(t *testing.T) {
 	cs := checkers(t)
 	for _, tc := range []struct{ kind, spec, want string }{
 		{"Environment", `{type: runtime, size: {cpu: 8.5, memory: 20Gi, storage: 40Gi}}`, "a fraction in quotes"},

@@ -82,7 +82,7 @@ func ofProviders(t *testing.T) map[string]*extv1.CustomResourceDefinition {
 	return crds
 }
 
-func TestTheAPIServerTakesEveryDefinition(t *testing.T) {
+func TestAPIServerAcceptsEveryDefinition(t *testing.T) {
 	all := definitions(t)
 	maps.Copy(all, ofProviders(t))
 	for kind, crd := range all {
@@ -230,8 +230,8 @@ func TestExamplesAreValid(t *testing.T) {
 	}
 }
 
-// TestBadClaimsAreNamed checks, for each rule of a schema, a claim that violates it and the message that the user sees.
-func TestBadClaimsAreNamed(t *testing.T) {
+// TestInvalidClaimsGetTheExpectedMessage checks, for each rule of a schema, a claim that violates it and the message that the user sees.
+func TestInvalidClaimsGetTheExpectedMessage(t *testing.T) {
 	cs := checkers(t)
 	cases := map[string]struct{ kind, spec, old, want string }{
 		"UnknownType":             {"Environment", `{type: cloud}`, "", `supported values: "runtime", "remote-agent", "local-agent"`},
@@ -347,7 +347,7 @@ func TestBadClaimsAreNamed(t *testing.T) {
 	}
 }
 
-func TestContextsTakeUsualSpellings(t *testing.T) {
+func TestContextsAcceptCommonFormats(t *testing.T) {
 	c := checkers(t)["Context"]
 	for _, spec := range []string{
 		context1("HTTPS://Edge.Example:443/", `{age: a}`, ", zone: Services.Example.COM."),
@@ -375,8 +375,8 @@ func pool(scope, more string) string {
 	return `{forgejo: {url: "https://git.example.com", scope: ` + scope + `, tokenSecretRef: {name: forgejo-pat}}, jobNamespace: acme-ci, ` + strings.TrimPrefix(more, ", ") + `}`
 }
 
-// TestAmountsAreTakenAsTheyAreWritten checks that amounts are accepted both as written and as clients serialize them again.
-func TestAmountsAreTakenAsTheyAreWritten(t *testing.T) {
+// TestAmountsAreAcceptedAsWrittenAndReserialized checks that amounts are accepted both as written and as clients serialize them again.
+func TestAmountsAreAcceptedAsWrittenAndReserialized(t *testing.T) {
 	cs := checkers(t)
 	for _, amount := range []string{"8", "500m", "1.5", "20Gi", "1.5Ti", "0.000000001", "999999999999999999", "999.999999999P", "1.000000001Pi", "36864Mi", "100u"} {
 		anew := resource.MustParse(amount)
@@ -396,7 +396,7 @@ func TestValuesMayBeEmptied(t *testing.T) {
 	}
 }
 
-func TestAPoolIsTakenWithItsDefaults(t *testing.T) {
+func TestPoolIsAcceptedWithItsDefaults(t *testing.T) {
 	o := object(t, pool("", podKind))
 	if err := checkers(t)["RunnerPool"].check(o, nil); err != nil {
 		t.Fatal(err)
