@@ -29,7 +29,7 @@ func send(method, url, body string) int {
 	return response.StatusCode
 }
 
-func TestCheckSaysWhatToDo(t *testing.T) {
+func TestCheckErrorsNameTheRemedy(t *testing.T) {
 	d := bundles.New(t)
 	if err := d.Bucket.Check(t.Context()); err != nil {
 		t.Fatal(err)

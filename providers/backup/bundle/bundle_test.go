@@ -204,7 +204,7 @@ func (b breaking) Get(ctx context.Context, key string) (io.ReadCloser, error) {
 	return io.NopCloser(io.MultiReader(bytes.NewReader(b.memory[key][:100_000]), iotest.ErrReader(io.ErrUnexpectedEOF))), nil
 }
 
-func TestABrokenConnectionIsNoDamage(t *testing.T) {
+func TestABrokenConnectionIsNotReportedAsDamage(t *testing.T) {
 	f := newFixture()
 	if err := must(Open(t.Context(), breaking{f.files}, f.keys, id)).Verify(t.Context()); err == nil || ReasonOf(err) != "" {
 		t.Errorf("got %s: %v", ReasonOf(err), err)

@@ -135,7 +135,7 @@ func TestAFailureIsTheAnswer(t *testing.T) {
 	}
 }
 
-func TestADownloadOpensWithTheOwnersKeyAndGoesAfterAnHour(t *testing.T) {
+func TestADownloadOpensWithTheOwnersKeyAndExpiresAfterAnHour(t *testing.T) {
 	w := newWorld(t)
 	q := w.ask("download", w.download())
 	d, file := w.answerOf(q).Download, w.fileOf(q)

@@ -35,7 +35,7 @@ func run(ctx context.Context, out io.Writer, args ...string) error {
 	return root.ExecuteContext(ctx)
 }
 
-func TestMistakesAreNoSuccess(t *testing.T) {
+func TestInvalidCommandLinesFail(t *testing.T) {
 	for line, want := range map[string]string{
 		"": "name a command", "verfy": "unknown command", "export one": "export BUNDLE FILE", "list a b": "usage: ", "kit file": "recipient",
 	} {

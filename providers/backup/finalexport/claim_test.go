@@ -62,7 +62,7 @@ func (w *world) wantHeld(held bool, phase steading.EnvironmentPhase, message str
 	}
 }
 
-func TestADeletedClaimWaitsForItsLastBackupWhateverWriteIsLost(t *testing.T) {
+func TestADeletedClaimWaitsForItsLastBackupDespiteLostWrites(t *testing.T) {
 	lostwrites.EachWrite(t, func(t *testing.T, line *lostwrites.Line) {
 		w := idleWorld(t, line)
 		w.deleteClaim()
@@ -84,7 +84,7 @@ func TestADeletedClaimWaitsForItsLastBackupWhateverWriteIsLost(t *testing.T) {
 	})
 }
 
-func TestAFailingLastBackupCanBeGivenUp(t *testing.T) {
+func TestAnAnnotationSkipsAFailingLastBackup(t *testing.T) {
 	for _, tc := range []struct {
 		key, value string
 		held       bool
@@ -116,7 +116,7 @@ func TestAnExportBeforeTheDeletionIsNotTheLastBackup(t *testing.T) {
 	w.wantHeld(true, steading.EnvironmentDeleting, "dev-final-20270101-000001 is in progress")
 }
 
-func TestAFinalExportThatIsNoLongerWantedMakesNoBackup(t *testing.T) {
+func TestADeletedFinalExportCreatesNoBackup(t *testing.T) {
 	w := idleWorld(t, &lostwrites.Line{})
 	w.must(w.api.Delete(t.Context(), w.mg))
 	w.wantHeld(false, "", "")

@@ -98,7 +98,7 @@ func (w *world) wantCreated(n int) {
 	}
 }
 
-func TestWhenADeletionMayGoOn(t *testing.T) {
+func TestDeletionWaitsForASuccessfulFinalExport(t *testing.T) {
 	for want, p := range map[string]v1alpha1.Progress{
 		"False Exporting: TenantExport dev-final-20270101-000000 is in progress": {Phase: v1alpha1.Running, Message: "12 MiB"},
 		"False ExportFailed: no bucket":                                          {Phase: v1alpha1.Pending, Reason: steading.ReasonNoDestination, Message: "no bucket"},
@@ -115,7 +115,7 @@ func TestWhenADeletionMayGoOn(t *testing.T) {
 	}
 }
 
-func TestAFailedExportIsRepeatedOnceWhateverWriteIsLost(t *testing.T) {
+func TestAFailedExportIsRetriedOnceDespiteLostWrites(t *testing.T) {
 	lostwrites.EachWrite(t, func(t *testing.T, line *lostwrites.Line) {
 		w := newWorld(t, line)
 		w.report(v1alpha1.Progress{Phase: v1alpha1.Failed})
@@ -132,7 +132,7 @@ func TestAFailedExportIsRepeatedOnceWhateverWriteIsLost(t *testing.T) {
 	})
 }
 
-func TestRetriesComeEverMoreRarely(t *testing.T) {
+func TestRetriesBackOffExponentially(t *testing.T) {
 	w := newWorld(t, &lostwrites.Line{})
 	for i, minutes := range []int{1, 1, 2, 4, 8, 16, 32, 64, 120, 120} {
 		w.report(v1alpha1.Progress{Phase: v1alpha1.Failed})

@@ -11,7 +11,7 @@ import (
 	"time"
 )
 
-func TestAFullBucketIsCalledFull(t *testing.T) {
+func TestAFullBucketIsReportedAsFull(t *testing.T) {
 	for code, status := range map[string]int{
 		"QuotaExceeded":                  http.StatusForbidden,
 		"XMinioAdminBucketQuotaExceeded": http.StatusBadRequest,

@@ -77,7 +77,7 @@ func withParts(size int64, run bundles.Runner) bundles.Runner {
 	}, run)
 }
 
-func TestTheProgramStaysBelow128MiB(t *testing.T) {
+func TestTheMoverUsesLessThan128MiB(t *testing.T) {
 	d, dir := bundles.New(t), t.TempDir()
 	program := must(bundles.BuildProgram(t.Context(), dir))
 	newFileStore(t, 0).roundTrip(t, d, program.Run)
@@ -108,7 +108,7 @@ func (c *cutOff) Write(b []byte) (int, error) {
 	return c.ResponseWriter.Write(b)
 }
 
-func TestAShakyStoreWithItsOwnCA(t *testing.T) {
+func TestDumpWorksWithAnUnreliableStoreAndAPrivateCA(t *testing.T) {
 	d, s := bundles.New(t), newFileStore(t, 9<<20)
 	proxy := httputil.NewSingleHostReverseProxy(must(url.Parse(d.Server.Endpoint)))
 	var requests atomic.Int32
@@ -140,7 +140,7 @@ func TestAShakyStoreWithItsOwnCA(t *testing.T) {
 	}
 }
 
-func TestFailedDumpsSayWhy(t *testing.T) {
+func TestFailedDumpsReportTheCause(t *testing.T) {
 	d, s := bundles.New(t), newFileStore(t, 1<<20)
 	for says, tc := range map[string]struct {
 		change func(*mover.Order)

@@ -75,7 +75,7 @@ func restored(t *testing.T, d *bundles.Destination, b *bundle.Bundle) string {
 	return dir
 }
 
-func TestADumpBesideTheHomeWaitsForItsTurn(t *testing.T) {
+func TestAConcurrentDumpWaitsForItsSignal(t *testing.T) {
 	d, dir := bundles.New(t), t.TempDir()
 	url, say, err := d.Signal(t.Context())
 	check(err)
@@ -100,7 +100,7 @@ func TestADumpBesideTheHomeWaitsForItsTurn(t *testing.T) {
 	}
 }
 
-func TestABundleHoldsWhatChangedUntilThePause(t *testing.T) {
+func TestALiveBundleContainsAllChangesUntilThePause(t *testing.T) {
 	needs.TempDirOn(t, "ext4, XFS or btrfs", volumearchive.Tracks)
 	d, dir := bundles.New(t), t.TempDir()
 	sh(t, dir, "mkdir deep; for i in {1..20}; do head -c 100000 /dev/urandom >deep/$i; done")
@@ -153,7 +153,7 @@ func TestABundleHoldsWhatChangedUntilThePause(t *testing.T) {
 
 // A process that cannot be frozen increments a counter in file a, and then in file z. In a consistent copy, z is never ahead of a, or two
 // behind.
-func TestAWriterThatGoesOnNeverTearsABundle(t *testing.T) {
+func TestAnUnfrozenWriterCannotMakeABundleInconsistent(t *testing.T) {
 	needs.TempDirOn(t, "ext4, XFS or btrfs", volumearchive.Tracks)
 	d, dir, spare := bundles.New(t), t.TempDir(), filepath.Join(t.TempDir(), "next")
 	sh(t, dir, "echo 0 | tee a z; touch m{1..300}")

@@ -86,7 +86,7 @@ func (i Import) wantStored(t *testing.T, parts ...string) {
 	}
 }
 
-func TestALostTenantComesBackFromItsBackups(t *testing.T) {
+func TestALostTenantIsRestoredFromItsBackups(t *testing.T) {
 	d := newDestination(t)
 	seal(t, d, "ancient", time.January, ofTenant("earlier"))
 	seal(t, d, "dev", time.February)

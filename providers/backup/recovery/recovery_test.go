@@ -80,7 +80,7 @@ func cluster(text string) Cluster {
 	return Cluster{fake.NewSimpleDynamicClientWithCustomListKinds(runtime.NewScheme(), lists, objects...)}
 }
 
-func TestEachKindIsAskedForByItsDefinitionsPlural(t *testing.T) {
+func TestEachKindIsRequestedByThePluralOfItsDefinition(t *testing.T) {
 	var definitions []byte
 	for _, file := range slices.Concat(must(filepath.Glob("../../../package/*/crds/*.yaml")), must(filepath.Glob("../../../xrds/*.yaml"))) {
 		definitions = append(definitions, must(os.ReadFile(file))...)
@@ -159,7 +159,7 @@ func TestRecovery(t *testing.T) {
 	}
 }
 
-func TestOtherFilesAreNoKits(t *testing.T) {
+func TestInvalidKitFilesAreRejected(t *testing.T) {
 	for name, k := range map[string]*Kit{"newer": {Version: 2}, "other kinds": {Version: 1, Items: parse(rebuilt)}, "null": {Version: 1, Items: parse("[null]")}} {
 		if _, err := throughAFile(k); err == nil {
 			t.Errorf("%s is taken", name)

@@ -8,7 +8,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-func TestAKitHasTheVersionsThatUpdatesHaveLedTo(t *testing.T) {
+func TestAKitRecordsTheUpdatedVersions(t *testing.T) {
 	read := func(text string) *unstructured.Unstructured {
 		o := &unstructured.Unstructured{}
 		if err := yaml.Unmarshal([]byte(text), &o.Object); err != nil {

@@ -177,7 +177,7 @@ func TestANewRecipientOrALostKitIsNotWaitedFor(t *testing.T) {
 	w.want(0, 2*time.Minute)
 }
 
-func TestARebuiltPlatformLeavesTheKitsOfTheLostOneAlone(t *testing.T) {
+func TestARebuiltPlatformKeepsTheKitsOfTheLostPlatform(t *testing.T) {
 	w := newWorld(t)
 	lost := []time.Duration{-100 * time.Hour, -99 * time.Hour, -98 * time.Hour}
 	for _, d := range lost {
@@ -189,7 +189,7 @@ func TestARebuiltPlatformLeavesTheKitsOfTheLostOneAlone(t *testing.T) {
 	w.want(-98*time.Hour, 6*time.Hour)
 }
 
-func TestSettingsThatGiveNoUsableKitAreReported(t *testing.T) {
+func TestInvalidKitSettingsAreReported(t *testing.T) {
 	w := newWorld(t)
 	keys := &corev1.Secret{}
 	must(0, w.api.Get(t.Context(), client.ObjectKey{Namespace: names.SystemNamespace, Name: "keys"}, keys))

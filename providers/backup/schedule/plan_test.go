@@ -66,7 +66,7 @@ func since(base string) func(*v1alpha1.EnvironmentExport) {
 	}
 }
 
-func TestWhatIsDue(t *testing.T) {
+func TestScheduleStartsExportsWhenTheyAreDue(t *testing.T) {
 	for name, tc := range map[string]struct {
 		own, namespace string
 		exports        exports
@@ -102,7 +102,7 @@ func TestWhatIsDue(t *testing.T) {
 	}
 }
 
-func TestNothingIsGreenWithoutCover(t *testing.T) {
+func TestIncompleteCoverageIsNotReportedAsHealthy(t *testing.T) {
 	dev := steading.Environment{ObjectMeta: metav1.ObjectMeta{Name: "dev", UID: "uid"}, Status: steading.EnvironmentStatus{Power: steading.PowerRunning}}
 	own := dev
 	own.Spec.Backup = &steading.EnvironmentBackup{Schedule: "0 2 * * *"}
@@ -131,7 +131,7 @@ func TestNothingIsGreenWithoutCover(t *testing.T) {
 	}
 }
 
-func TestWhatExpires(t *testing.T) {
+func TestRetentionSelectsTheExportsThatExpire(t *testing.T) {
 	partial, lost := rejected("VolumeLost"), rejected("BundleNotFound")
 	accepted := nightly(2, small)
 	accepted.Annotations = map[string]string{names.AnnotationSizeAccepted: "true"}

@@ -13,7 +13,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-func TestEnvironmentsTakeTurnsAtRehearsals(t *testing.T) {
+func TestRehearsalsRotateThroughTheEnvironments(t *testing.T) {
 	seen := &v1alpha1.BackupScheduleObservation{}
 	rehearse := func(now time.Time, claims ...steading.Environment) xpv2.ConditionReason {
 		p := plan{since: at(1, 6), now: now, settings: steading.TenantBackup{Rehearse: "0 5 * * *", Window: "4h"}}

@@ -45,7 +45,7 @@ func TestAnEnvironmentOnAMachineIsSkipped(t *testing.T) {
 	w.want(w.export("first").Progress, v1alpha1.Skipped, string(failure.NotOnKubernetes))
 }
 
-func TestHalfARestoreIsNotAdopted(t *testing.T) {
+func TestAPartialRestoreIsNotAdopted(t *testing.T) {
 	first := firstExport(t)
 	for mark, want := range map[string]xpv2.ConditionReason{
 		"":                  steading.ReasonDataKept,

@@ -73,7 +73,7 @@ func TestAStoppedEnvironmentHasItsBucketSaved(t *testing.T) {
 	w.wantOnce("Reach", "Ask s3 app/uploads", "Dump volume devops/home", "Dump volume db/data", "Dump s3 app/uploads")
 }
 
-func TestACopyNeverWorksOnTheBucketOfItsSource(t *testing.T) {
+func TestACloneNeverUsesTheBucketOfItsSource(t *testing.T) {
 	first := exportedWithBucket(t)
 	for name, tc := range map[string]struct {
 		name, prefix string

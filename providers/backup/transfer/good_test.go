@@ -60,7 +60,7 @@ func (w *world) mend() {
 }
 
 // Regression test for velero-io/velero#4421.
-func TestABackupWhoseFilesHaveLeftIsNotComplete(t *testing.T) {
+func TestABackupWithMissingFilesIsNotComplete(t *testing.T) {
 	for name, tc := range map[string]struct {
 		suffix, reason string
 		later          v1alpha1.Phase
@@ -149,7 +149,7 @@ func TestWhichOmissionsAreDefects(t *testing.T) {
 	}
 }
 
-func TestEveryRestoreTakesTheNewestGoodBackup(t *testing.T) {
+func TestEveryRestoreUsesTheNewestGoodBackup(t *testing.T) {
 	before := newWorld(t, &lostwrites.Line{})
 	before.exportLater("good")
 	before.lose(before.exportLater("lost").Bundle, "db_rows.tar.gz.age")
@@ -171,7 +171,7 @@ func TestEveryRestoreTakesTheNewestGoodBackup(t *testing.T) {
 	}
 }
 
-func TestWithoutAGoodBackupOnlyOneWithAllDataIsTaken(t *testing.T) {
+func TestWithoutAGoodBackupOnlyABackupWithAllDataIsRestored(t *testing.T) {
 	w := newWorld(t, &lostwrites.Line{})
 	w.loseVolume()
 	w.exportLater("partial")
@@ -182,7 +182,7 @@ func TestWithoutAGoodBackupOnlyOneWithAllDataIsTaken(t *testing.T) {
 	w.want(w.restore("some", "").Progress, v1alpha1.Complete, "in backup broken", "the server was broken at the time of the backup")
 }
 
-func TestOnlyTheSchedulesScratchEnvironmentIsLeftOut(t *testing.T) {
+func TestOnlyTheSchedulesScratchEnvironmentIsExcluded(t *testing.T) {
 	w := newWorld(t, &lostwrites.Line{})
 	change(w, w.claim, func(e *steading.Environment) { e.Labels = map[string]string{names.LabelRehearsal: "dev"} })
 	w.addEnvironment("scratch")

@@ -75,7 +75,7 @@ func (w *world) declareHooks() {
 	})
 }
 
-func TestAnExportEndsItsMaintenanceWhateverWriteIsLost(t *testing.T) {
+func TestAnExportEndsMaintenanceModeDespiteLostWrites(t *testing.T) {
 	slow.Test(t)
 	lostwrites.EachWrite(t, func(t *testing.T, line *lostwrites.Line) {
 		w := newWorld(t, line)
@@ -106,7 +106,7 @@ func TestAnExportNamesItsHooksThatFail(t *testing.T) {
 	}
 }
 
-func TestARestoreSaysThatItsBackupsHookFailed(t *testing.T) {
+func TestARestoreReportsThatAHookOfItsBackupFailed(t *testing.T) {
 	w := newWorld(t, &lostwrites.Line{})
 	w.declareHooks()
 	w.runtime.hookFails = "hook beforeBackup of devops"
@@ -133,7 +133,7 @@ func exportedAt(t *testing.T, url string) map[string][]byte {
 	return w.bucket.Objects()
 }
 
-func TestACloneRunsEachHookOnceWhateverWriteIsLost(t *testing.T) {
+func TestACloneRunsEachHookOnceDespiteLostWrites(t *testing.T) {
 	slow.Test(t)
 	first := exportedAt(t, "https://old.example.org")
 	lostwrites.EachWrite(t, func(t *testing.T, line *lostwrites.Line) {

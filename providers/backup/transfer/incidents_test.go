@@ -78,9 +78,9 @@ var incidents = []struct {
 	{"accept-loss", 1, (*life).acceptLoss},
 }
 
-// TestNoIncidentLosesDataInSilence checks after each step that the last write can be read, or that the claim reports the loss. Data that a
+// TestNoIncidentLosesDataSilently checks after each step that the last write can be read, or that the claim reports the loss. Data that a
 // restore or a deletion removes must be in a good backup, and exactly the fully restorable backups must be offered as good.
-func TestNoIncidentLosesDataInSilence(t *testing.T) {
+func TestNoIncidentLosesDataSilently(t *testing.T) {
 	slow.Test(t)
 	for seed := range uint64(4) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {

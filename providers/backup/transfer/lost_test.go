@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/test/slow"
 )
 
-func TestAnExportOutlivesEachLostWrite(t *testing.T) {
+func TestAnExportSurvivesEachLostWrite(t *testing.T) {
 	slow.Test(t)
 	lostwrites.EachWrite(t, func(t *testing.T, line *lostwrites.Line) {
 		w := newWorld(t, line)
@@ -35,7 +35,7 @@ func TestAnExportOutlivesEachLostWrite(t *testing.T) {
 	})
 }
 
-func TestARestoreOutlivesEachLostWrite(t *testing.T) {
+func TestARestoreSurvivesEachLostWrite(t *testing.T) {
 	slow.Test(t)
 	first := firstExport(t)
 	lostwrites.EachWrite(t, func(t *testing.T, line *lostwrites.Line) {
@@ -52,7 +52,7 @@ func TestARestoreOutlivesEachLostWrite(t *testing.T) {
 	})
 }
 
-func TestANewEnvironmentOutlivesEachLostWrite(t *testing.T) {
+func TestANewEnvironmentSurvivesEachLostWrite(t *testing.T) {
 	slow.Test(t)
 	first := firstExport(t)
 	lostwrites.EachWrite(t, func(t *testing.T, line *lostwrites.Line) {
@@ -72,9 +72,9 @@ func TestANewEnvironmentOutlivesEachLostWrite(t *testing.T) {
 	})
 }
 
-// TestADamagedBundleGoesWhateverWriteIsLost checks that a damaged bundle is deleted. While it exists, a restore of the newest bundle would
-// be rejected.
-func TestADamagedBundleGoesWhateverWriteIsLost(t *testing.T) {
+// TestADamagedBundleIsDeletedDespiteLostWrites checks that a damaged bundle is deleted. While it exists, a restore of the newest bundle
+// would be rejected.
+func TestADamagedBundleIsDeletedDespiteLostWrites(t *testing.T) {
 	slow.Test(t)
 	before := newWorld(t, &lostwrites.Line{})
 	sealed := before.newExport("first")

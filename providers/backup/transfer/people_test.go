@@ -62,7 +62,7 @@ func (w *world) restoreAs(who *steading.Requester, name string) v1alpha1.Progres
 	return restore.Status.Progress
 }
 
-func TestABundleFollowsItsPerson(t *testing.T) {
+func TestABundleBelongsToTheUserOfItsEnvironment(t *testing.T) {
 	w := newWorld(t, &lostwrites.Line{})
 	w.export("nobodys")
 	w.giveTo("ada", pair, steading.Colleague{Kind: "User", Name: "dan", May: steading.MayOpen})
@@ -102,7 +102,7 @@ func TestAMemberPausesNoColleaguesEnvironment(t *testing.T) {
 	}
 }
 
-func TestANameThatIsTakenAgainGetsNoData(t *testing.T) {
+func TestAnotherUserWhoReusesANameGetsNoData(t *testing.T) {
 	w := newWorld(t, &lostwrites.Line{})
 	w.giveTo("ada")
 	w.export("first")
@@ -121,7 +121,7 @@ func TestANameThatIsTakenAgainGetsNoData(t *testing.T) {
 	}
 }
 
-func TestADeletedPersonalSecretComesBackOnlyForItsPersonOrOnRequest(t *testing.T) {
+func TestADeletedPersonalSecretIsRestoredOnlyForItsUserOrOnRequest(t *testing.T) {
 	name := names.PersonalPrefix("ada") + "token"
 	naming := func(w *world) {
 		change(w, w.claim, func(e *steading.Environment) { e.Spec.Components[0].ValuesFrom[0].Name = name })

@@ -67,7 +67,7 @@ func TestAnUpgradeStartsNoFailedCloneAgain(t *testing.T) {
 	w.want(origin.Status.AtProvider, v1alpha1.Failed)
 }
 
-func TestACloneDoesNotStartAgainUnderAnOlderProgram(t *testing.T) {
+func TestACloneIsNotRetriedWithAnOlderVersion(t *testing.T) {
 	w := exported(t, &lostwrites.Line{}, exportedAt(t, ""))
 	w.deploy("1.0.0")
 	origin := w.failedClone("a")

@@ -20,7 +20,7 @@ func (w *world) cloneFrom(from steading.BackupSource) v1alpha1.OriginStatus {
 	return origin.Status
 }
 
-func TestTheObjectsThatACloneReplacesComeBack(t *testing.T) {
+func TestObjectsThatACloneReplacesCanBeRestored(t *testing.T) {
 	w := exported(t, &lostwrites.Line{}, exportedWithBucket(t))
 	w.useBucket("dev", "late")
 	clone := w.cloneFrom(steading.BackupSource{RestoreExternalBuckets: true})

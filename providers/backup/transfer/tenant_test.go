@@ -106,7 +106,7 @@ func exportedThree(t *testing.T) map[string][]byte {
 	return w.bucket.Objects()
 }
 
-func TestARestoreOfAllNamesWhatItLeavesOut(t *testing.T) {
+func TestARestoreOfAllEnvironmentsListsTheSkippedOnes(t *testing.T) {
 	w := exported(t, &lostwrites.Line{}, exportedThree(t))
 	w.addEnvironment("fresh")
 	now := w.api.Clock.Now()
@@ -140,7 +140,7 @@ func TestEachEnvironmentOfAllGetsItsSafetyCopy(t *testing.T) {
 	}
 }
 
-func TestARestoreOfAllGoesOnAfterAFailure(t *testing.T) {
+func TestARestoreOfAllEnvironmentsContinuesAfterAFailure(t *testing.T) {
 	w := exported(t, &lostwrites.Line{}, exportedThree(t))
 	w.addEnvironment("web")
 	w.declareHooks()

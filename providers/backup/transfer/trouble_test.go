@@ -98,7 +98,7 @@ func TestBadBundlesChangeNothing(t *testing.T) {
 	}
 }
 
-func TestAnOperatorGivesBundlesToANamesake(t *testing.T) {
+func TestAnOperatorCanAssignBundlesToARecreatedTenant(t *testing.T) {
 	w := exported(t, &lostwrites.Line{}, firstExport(t))
 	change(w, &runtimev1.Home{ObjectMeta: inSystem("acme")}, func(h *runtimev1.Home) { h.Spec.ForProvider.Identity.UID = "namesake" })
 	w.want(w.restore("before", "first").Progress, v1alpha1.Failed, names.AnnotationAdoptFrom+": tenant")
@@ -139,7 +139,7 @@ func TestAnExportWaitsForADestination(t *testing.T) {
 	w.want(export.Status.Environments[0].Progress, v1alpha1.Complete)
 }
 
-func TestAnExportWaitsForItsTurn(t *testing.T) {
+func TestAnExportWaitsForAFreeSlot(t *testing.T) {
 	w := newWorld(t, &lostwrites.Line{})
 	change(w, w.config(), func(c *v1alpha1.ClusterProviderConfig) { c.Spec.MaxConcurrent = 1 })
 	other := &runtimev1.Task{ObjectMeta: inSystem("other-dev")}
@@ -181,7 +181,7 @@ func TestATaskIsRenewedWhileItsExportRuns(t *testing.T) {
 	}
 }
 
-func TestWhatFollowsATaskThatEnds(t *testing.T) {
+func TestAnEndedTaskIsRetriedDependingOnItsReason(t *testing.T) {
 	for reason, want := range map[xpv2.ConditionReason]struct {
 		phase    v1alpha1.Phase
 		attempts int32
@@ -222,7 +222,7 @@ func TestAnInterruptedRestoreSavesAgain(t *testing.T) {
 	}
 }
 
-func TestAFailedRestoreSaysWhatIsOld(t *testing.T) {
+func TestAFailedRestoreReportsTheStateOfEachStore(t *testing.T) {
 	w := exported(t, &lostwrites.Line{}, firstExport(t))
 	w.runtime.fails["Restore postgres db/rows"] = mover.Report{Reason: mover.CommandFailed, Message: "no space left", Changed: true}
 	failed := w.restore("undo", "first")
@@ -241,7 +241,7 @@ func TestANewEnvironmentFailsWithItsCheck(t *testing.T) {
 	}
 }
 
-func TestVolumesAreCopiedWhereNoDumpCanBeHad(t *testing.T) {
+func TestVolumesAreCopiedIfNoDumpIsPossible(t *testing.T) {
 	for name, cause := range map[string]func(*world){
 		"it is stopped":  (*world).stop,
 		"the dump fails": func(w *world) { w.runtime.fails["Dump postgres db/rows"] = mover.Report{Reason: mover.CommandFailed} },

@@ -60,7 +60,7 @@ func TestOlderDataNeedsNoCondition(t *testing.T) {
 	}
 }
 
-func TestARefusedCloneGoesOnOnceItsClaimIsRaised(t *testing.T) {
+func TestARejectedCloneContinuesAfterItsClaimIsUpgraded(t *testing.T) {
 	w := exported(t, &lostwrites.Line{}, exportedAt(t, ""))
 	w.deploy("0.9.0")
 	origin := w.newOrigin()

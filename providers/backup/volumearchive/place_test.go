@@ -44,7 +44,7 @@ func textsIn(t *testing.T, dir string) texts {
 	return all
 }
 
-func TestAPathComesBackAndNothingElseChanges(t *testing.T) {
+func TestRestoringAPathChangesNothingElse(t *testing.T) {
 	var archive bytes.Buffer
 	p := NewPacker(folderWith(t, texts{"a/b/c": "old", "a/b/d": "old", "e": "old"}), nil)
 	if _, err := p.Pass(t.Context(), &archive, AtRest); errors.Join(err, p.Close(&archive)) != nil {

@@ -78,7 +78,7 @@ touch -h -d '2001-02-03 04:05:06.123456789' dangling empty nothing`
 
 const listing = `find . -mindepth 1 -printf '%p %y %m %U:%G %n %T@ %l\n' | sort; find . -type f -exec cksum {} + | sort`
 
-func TestAVolumeComesBackAsItWas(t *testing.T) {
+func TestAVolumeIsRestoredUnchanged(t *testing.T) {
 	onDisk(t)
 	from, to, byTar := tempDir(t), tempDir(t), tempDir(t)
 	sh(t, from, oddFiles)

@@ -74,7 +74,7 @@ func TestAPullFailsWithinItsStream(t *testing.T) {
 	}
 }
 
-func TestAWaitThatTheDaemonGivesUpIsNoExit(t *testing.T) {
+func TestAWaitThatTheDaemonCancelsReturnsAnError(t *testing.T) {
 	e, _ := daemon(t, func(w http.ResponseWriter, _ *http.Request) {
 		_, _ = io.WriteString(w, `{"StatusCode":-1,"Error":{"Message":"context canceled"}}`)
 	})
@@ -140,7 +140,7 @@ func TestPodmanAndRootlessDockerAreRecognized(t *testing.T) {
 	}
 }
 
-func TestDocker29IsAskedForMoreOpenFiles(t *testing.T) {
+func TestTheOpenFilesLimitIsRaisedOnDocker29(t *testing.T) {
 	for version, want := range map[string]bool{"1.51": false, "1.52": true} {
 		var created []byte
 		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

@@ -8,7 +8,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-func TestANewEndpointMustLeadToTheSameMachine(t *testing.T) {
+func TestANewEndpointMustBelongToTheSameMachine(t *testing.T) {
 	const before, after = "tcp://192.0.2.1:2376", "ssh://192.0.2.2"
 	for name, tc := range map[string]struct {
 		endpoint, storedID, seenID string

@@ -2,7 +2,7 @@ package node
 
 import "testing"
 
-func TestCPUTimeDoesNotFallWhenAWorkloadGoes(t *testing.T) {
+func TestCPUTimeDoesNotDecreaseWhenAWorkloadIsDeleted(t *testing.T) {
 	use := &nodeUse{}
 	for _, scrape := range []map[string]float64{{"a": 10, "b": 100}, {"a": 12, "b": 105}, {"a": 13}, {"a": 1}} {
 		use.next()

@@ -64,7 +64,7 @@ func TestCallsToASilentNodeShareOneHandshakeAndCanBeCancelled(t *testing.T) {
 	}
 }
 
-func TestWhatANodePrintsIsBounded(t *testing.T) {
+func TestTheOutputOfANodeIsBounded(t *testing.T) {
 	var l lastLine
 	_, _ = io.WriteString(&l, strings.Repeat("welcome\n", 1000)+"Linux x86_64 0\n")
 	if l.String() != "Linux x86_64 0" || len(l.text) > 512 {

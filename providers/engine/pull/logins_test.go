@@ -26,7 +26,7 @@ func (r *refusing) Pull(_ context.Context, name string, logins engine.Logins) er
 	return nil
 }
 
-func TestALoginGoesOnlyToItsRegistry(t *testing.T) {
+func TestALoginIsSentOnlyToItsRegistry(t *testing.T) {
 	logins := engine.Logins{
 		"index.docker.io": {Password: "hub"}, "*.example.com": {Password: "wild"},
 		"example.com:5000": {Password: "right"}, "example.com:5000/team": {Password: "expired"}, "example.com:5000/other": {Password: "other"},

@@ -56,7 +56,7 @@ func TestAPullOutlastsItsReconcileAndIsRepeatedLater(t *testing.T) {
 	})
 }
 
-func TestPullsOfOneNodeTakeTurns(t *testing.T) {
+func TestConcurrentPullsOnANodeAreLimited(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const images = 2*maxPulls + 1
 		queue, on, began := make(chan client.ObjectKey, 100), slow{mock.New(nil)}, time.Now()

@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-func TestExecTakesAUserADirectoryAndVariables(t *testing.T) {
+func TestExecAcceptsAUserADirectoryAndVariables(t *testing.T) {
 	got, err := commandOf(url.Values{"command": {"id"}, "user": {"dev:staff"}, "workingDir": {"/a b"}, "env": {"A=1", "B=", "A=x=$y"}})
 	want := engine.Command{Args: []string{"id"}, User: "dev:staff", WorkingDir: "/a b", Env: map[string]string{"A": "x=$y", "B": ""}}
 	if err != nil || !reflect.DeepEqual(got, want) {

@@ -29,7 +29,7 @@ func TestRefusalsNameTheirCause(t *testing.T) {
 	}
 }
 
-func TestAnAddressFromTheBrowserSaysAllThatIsToChange(t *testing.T) {
+func TestAWebUIURLIsRejectedWithTheSettingsToChange(t *testing.T) {
 	w := newWorld(t)
 	token, err := w.AddToken("ann", "all")
 	must(t, err)

@@ -19,7 +19,7 @@ import (
 	"github.com/steading-dev/steading/test/slow"
 )
 
-func TestEachScopeRegistersItsOwn(t *testing.T) {
+func TestRunnersAreRegisteredInEachScope(t *testing.T) {
 	w := newWorld(t)
 	cases := map[string]struct {
 		reason string
@@ -59,8 +59,8 @@ func TestEachScopeRegistersItsOwn(t *testing.T) {
 	}
 }
 
-// TestTheUserIsTold checks that the user's ID is returned in the user scope, for a token that may read it.
-func TestTheUserIsTold(t *testing.T) {
+// TestTheUserIDIsReturnedInTheUserScope checks that the user's ID is returned in the user scope, for a token that may read it.
+func TestTheUserIDIsReturnedInTheUserScope(t *testing.T) {
 	w := newWorld(t)
 	bob := w.client(t, api.User(), "bob", "write:user")
 	r, err := bob.Register(t.Context(), "one", "")
@@ -203,8 +203,8 @@ func TestRunnersAreAllListed(t *testing.T) {
 	}
 }
 
-// TestOthersStopNoList checks that other users of a shared server cannot break the runner list with their registrations.
-func TestOthersStopNoList(t *testing.T) {
+// TestOtherUsersCannotBreakTheRunnerList checks that other users of a shared server cannot break the runner list with their registrations.
+func TestOtherUsersCannotBreakTheRunnerList(t *testing.T) {
 	cases := map[string]struct {
 		reason      string
 		runners     int
@@ -244,8 +244,8 @@ func TestOthersStopNoList(t *testing.T) {
 	}
 }
 
-// TestOthersStopNoQueue checks that other users of a shared server cannot break the job list with their jobs.
-func TestOthersStopNoQueue(t *testing.T) {
+// TestOtherUsersCannotBreakTheJobList checks that other users of a shared server cannot break the job list with their jobs.
+func TestOtherUsersCannotBreakTheJobList(t *testing.T) {
 	slow.Test(t)
 	cases := map[string]struct {
 		reason string
@@ -292,8 +292,8 @@ func TestPagesThatRepeatAreAnError(t *testing.T) {
 	}
 }
 
-// TestGoneIsOnlyWhatTheAPISays checks that ErrGone is returned only if the API itself reports that the runner does not exist.
-func TestGoneIsOnlyWhatTheAPISays(t *testing.T) {
+// TestErrGoneIsReturnedOnlyIfTheAPIReportsIt checks that ErrGone is returned only if the API itself reports that the runner does not exist.
+func TestErrGoneIsReturnedOnlyIfTheAPIReportsIt(t *testing.T) {
 	route := func(kind forgejo.FaultKind, status int, routes ...forgejo.Route) func(world) error {
 		return func(w world) error {
 			var errs []error
@@ -365,8 +365,8 @@ func TestRepositoryIsNotItsRunner(t *testing.T) {
 	}
 }
 
-// TestErrorsSayWhatTheyAre checks that every call's errors state the cause and the remedy.
-func TestErrorsSayWhatTheyAre(t *testing.T) {
+// TestErrorsStateTheCauseAndTheRemedy checks that every call's errors state the cause and the remedy.
+func TestErrorsStateTheCauseAndTheRemedy(t *testing.T) {
 	w := newWorld(t)
 	known := w.client(t, api.Organization("acme"), "ann", "write:organization")
 	fault := func(f forgejo.Fault) func(*testing.T) *api.Client {
@@ -435,8 +435,8 @@ func TestPermissionIsTheCalls(t *testing.T) {
 	}
 }
 
-// TestListsThatAreCutAreNoLists checks that a truncated list is rejected, however little is missing.
-func TestListsThatAreCutAreNoLists(t *testing.T) {
+// TestTruncatedListsAreRejected checks that a truncated list is rejected, however little is missing.
+func TestTruncatedListsAreRejected(t *testing.T) {
 	w := newWorld(t)
 	c := w.admin(t)
 	for n := range 4 {
@@ -486,7 +486,7 @@ func TestNameIsRefused(t *testing.T) {
 	}
 }
 
-func TestDeregisterSaysWhenItDidNot(t *testing.T) {
+func TestDeregisterReportsFailures(t *testing.T) {
 	w := newWorld(t)
 	c := w.admin(t)
 	r, err := c.Register(t.Context(), "one", "")
@@ -507,7 +507,7 @@ func TestDeregisterSaysWhenItDidNot(t *testing.T) {
 	}
 }
 
-func TestCallerGivesUp(t *testing.T) {
+func TestACallEndsWhenItsContextIsCanceled(t *testing.T) {
 	w := newWorld(t)
 	token, err := w.AddToken("root", "all")
 	must(t, err)

@@ -85,8 +85,8 @@ func TestCertificateIsVerified(t *testing.T) {
 	}
 }
 
-// TestAddressesAreJudgedByTheDialer checks that the dialer sees the server's address, and that no proxy hides it.
-func TestAddressesAreJudgedByTheDialer(t *testing.T) {
+// TestTheDialerSeesTheServersAddress checks that the dialer sees the server's address, and that no proxy hides it.
+func TestTheDialerSeesTheServersAddress(t *testing.T) {
 	t.Setenv("HTTP_PROXY", "http://127.0.0.1:1")
 	w := newWorld(t)
 	token, err := w.AddToken("root", "all")
@@ -234,8 +234,8 @@ func TestListsShareABudget(t *testing.T) {
 	}
 }
 
-// TestNoThingsTakeNoMemory checks that a list of empty items does not allocate a struct for each.
-func TestNoThingsTakeNoMemory(t *testing.T) {
+// TestEmptyListItemsAllocateLittleMemory checks that a list of empty items does not allocate a struct for each.
+func TestEmptyListItemsAllocateLittleMemory(t *testing.T) {
 	srv, _ := answer(t, httptest.NewServer, func(w http.ResponseWriter, _ *http.Request) {
 		_, _ = w.Write([]byte("[{}" + strings.Repeat(",{}", 2<<20) + "]"))
 	})
@@ -251,8 +251,8 @@ func TestNoThingsTakeNoMemory(t *testing.T) {
 	}
 }
 
-// TestWhatIsNotTheAPI checks that a response that is not from the API is rejected, even if it is JSON.
-func TestWhatIsNotTheAPI(t *testing.T) {
+// TestResponsesThatAreNotFromTheAPIAreRejected checks that a response that is not from the API is rejected, even if it is JSON.
+func TestResponsesThatAreNotFromTheAPIAreRejected(t *testing.T) {
 	runners := func(c *api.Client) error { _, err := c.Runners(t.Context(), account()); return err }
 	runner := func(c *api.Client) error { _, err := c.Runner(t.Context(), 7); return err }
 	register := func(c *api.Client) error { _, err := c.Register(t.Context(), "one", ""); return err }
@@ -293,8 +293,8 @@ func TestWhatIsNotTheAPI(t *testing.T) {
 	}
 }
 
-// TestTokensAreNotTold checks that tokens appear neither in errors, even if the server echoes them, nor in a printed registration.
-func TestTokensAreNotTold(t *testing.T) {
+// TestTokensAreRedacted checks that tokens appear neither in errors, even if the server echoes them, nor in a printed registration.
+func TestTokensAreRedacted(t *testing.T) {
 	const token = "0123456789abcdef0123456789abcdef01234567"
 	for _, status := range []int{200, 201, 400, 401, 403, 404, 422, 500} {
 		for _, kind := range []string{"application/json", "text/html"} {
@@ -322,7 +322,7 @@ func TestTokensAreNotTold(t *testing.T) {
 	}
 }
 
-func TestTimeoutIsUnavailability(t *testing.T) {
+func TestATimeoutCountsAsUnavailable(t *testing.T) {
 	w := newWorld(t)
 	token, err := w.AddToken("root", "all")
 	must(t, err)
@@ -333,7 +333,7 @@ func TestTimeoutIsUnavailability(t *testing.T) {
 	}
 }
 
-func TestRefusedConnectionIsUnavailability(t *testing.T) {
+func TestARefusedConnectionCountsAsUnavailable(t *testing.T) {
 	srv := httptest.NewServer(http.NotFoundHandler())
 	srv.Close()
 	c := newClient(t, api.Config{URL: srv.URL, Token: "secret", Scope: api.Instance()})
@@ -343,8 +343,9 @@ func TestRefusedConnectionIsUnavailability(t *testing.T) {
 	}
 }
 
-// TestPlainServerIsNoForgejo checks that an https URL for a server without TLS is reported as a mistake for the user to correct.
-func TestPlainServerIsNoForgejo(t *testing.T) {
+// TestAnHTTPSURLForAServerWithoutTLSIsReported checks that an https URL for a server without TLS is reported as a mistake for the user to
+// correct.
+func TestAnHTTPSURLForAServerWithoutTLSIsReported(t *testing.T) {
 	srv := httptest.NewServer(http.NotFoundHandler())
 	t.Cleanup(srv.Close)
 	c := newClient(t, api.Config{URL: strings.Replace(srv.URL, "http:", "https:", 1), Token: "secret", Scope: api.Instance()})
@@ -353,7 +354,7 @@ func TestPlainServerIsNoForgejo(t *testing.T) {
 	}
 }
 
-func TestObserverIsTold(t *testing.T) {
+func TestTheObserverIsCalledForEachRequest(t *testing.T) {
 	w := newWorld(t)
 	token, err := w.AddToken("root", "all")
 	must(t, err)

@@ -30,7 +30,7 @@ func TestGiteasClientNamesAnotherOrAnOlderServer(t *testing.T) {
 	}
 }
 
-func TestGiteasQueueIsReadAsFarAsItGoes(t *testing.T) {
+func TestGiteasQueueIsReadPageByPage(t *testing.T) {
 	job := func(id int) string { return fmt.Sprintf(`{"id": %d, "status": "queued", "labels": ["a"]}`, id) }
 	for name, tc := range map[string]struct {
 		pages map[string]string

@@ -62,7 +62,7 @@ func TestOnlyANewSizeEmptiesTheCache(t *testing.T) {
 	}
 }
 
-func TestAStrangersVolumeIsNeitherUsedNorDeleted(t *testing.T) {
+func TestAForeignVolumeIsNeitherUsedNorDeleted(t *testing.T) {
 	ctx, c := t.Context(), newCache()
 	theirs := &corev1.PersistentVolumeClaim{ObjectMeta: c.meta()}
 	must(t, c.Client.Create(ctx, theirs))

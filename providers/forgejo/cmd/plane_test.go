@@ -51,8 +51,9 @@ type bench struct {
 	url     string
 }
 
-// TestOnAPlane runs a pool's lifecycle end to end, with the provider's own permissions and the policies that restrict it.
-func TestOnAPlane(t *testing.T) {
+// TestPoolLifecycleOnAControlPlane runs a pool's lifecycle end to end, with the provider's own permissions and the policies that restrict
+// it.
+func TestPoolLifecycleOnAControlPlane(t *testing.T) {
 	b := newBench(t)
 	if !t.Run("every job is run once", b.testJobsAreRun) {
 		return

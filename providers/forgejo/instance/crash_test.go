@@ -42,9 +42,9 @@ func dies(t *testing.T, begin, tell, end func(*world)) {
 	}
 }
 
-// TestACrashWhileItIsMadeLeaksNothing checks that after a crash at any call there is exactly one runner with a working credential, and that
-// nothing is left after its deletion.
-func TestACrashWhileItIsMadeLeaksNothing(t *testing.T) {
+// TestACrashDuringCreationLeaksNothing checks that after a crash at any call there is exactly one runner with a working credential, and
+// that nothing is left after its deletion.
+func TestACrashDuringCreationLeaksNothing(t *testing.T) {
 	dies(t, func(w *world) { w.runner() }, func(*world) {}, func(w *world) {
 		w.wantOneRunner()
 		w.delete()
@@ -53,8 +53,8 @@ func TestACrashWhileItIsMadeLeaksNothing(t *testing.T) {
 	})
 }
 
-// TestACrashWhileItIsMadeAndDeletedLeaksNothing deletes the RunnerInstance before the process restarts.
-func TestACrashWhileItIsMadeAndDeletedLeaksNothing(t *testing.T) {
+// TestACrashDuringCreationFollowedByDeletionLeaksNothing deletes the RunnerInstance before the process restarts.
+func TestACrashDuringCreationFollowedByDeletionLeaksNothing(t *testing.T) {
 	dies(t, func(w *world) { w.runner() }, func(w *world) {
 		died := w.died
 		w.restart()
@@ -63,9 +63,9 @@ func TestACrashWhileItIsMadeAndDeletedLeaksNothing(t *testing.T) {
 	}, func(w *world) { w.wantNothing(false) })
 }
 
-// TestACrashWhileItIsReleasedLeaksNothing checks that after a crash at any call the result is recorded exactly once, and only history is
+// TestACrashDuringReleaseLeaksNothing checks that after a crash at any call the result is recorded exactly once, and only history is
 // left.
-func TestACrashWhileItIsReleasedLeaksNothing(t *testing.T) {
+func TestACrashDuringReleaseLeaksNothing(t *testing.T) {
 	dies(t, func(w *world) {
 		w.ready()
 		w.podEnds(1)
@@ -83,8 +83,8 @@ func TestACrashWhileItIsReleasedLeaksNothing(t *testing.T) {
 	})
 }
 
-// TestACrashWhileItIsDeletedLeaksNothing checks a crash at every call of a deletion.
-func TestACrashWhileItIsDeletedLeaksNothing(t *testing.T) {
+// TestACrashDuringDeletionLeaksNothing checks a crash at every call of a deletion.
+func TestACrashDuringDeletionLeaksNothing(t *testing.T) {
 	dies(t, func(w *world) {
 		w.ready()
 		w.delete()

@@ -79,7 +79,7 @@ func TestARunnerIsNotWatchedBeforeItRuns(t *testing.T) {
 	}
 }
 
-func TestABusyRunnerThatIsEndedGetsToReportItsJob(t *testing.T) {
+func TestAStoppedBusyRunnerGetsTimeToReportItsJob(t *testing.T) {
 	for name, end := range map[string]func(*world){
 		"Deleted":    func(w *world) { w.delete(); w.converge() },
 		"JobTimeout": func(w *world) { w.later(time.Minute) },
@@ -114,7 +114,7 @@ func TestABusyRunnerThatIsEndedGetsToReportItsJob(t *testing.T) {
 }
 
 // On SIGTERM, Forgejo's runner reports its job and exits with 0. Gitea's runner is killed.
-func TestARunnerWhosePodIsTakenIsEvicted(t *testing.T) {
+func TestARunnerWhosePodIsRemovedCountsAsEvicted(t *testing.T) {
 	deleted := func(w *world) {
 		w.killPods()
 		j := w.job()

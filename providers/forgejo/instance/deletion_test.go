@@ -49,8 +49,8 @@ func TestDeletingHistory(t *testing.T) {
 	w.wantNothing(false)
 }
 
-// TestOthersThingsOfItsNameAreLeft checks that a deletion does not remove foreign objects with the runner's name.
-func TestOthersThingsOfItsNameAreLeft(t *testing.T) {
+// TestDeletionKeepsForeignObjectsOfTheSameName checks that a deletion does not remove foreign objects with the runner's name.
+func TestDeletionKeepsForeignObjectsOfTheSameName(t *testing.T) {
 	w := newWorld(t)
 	theirs := &corev1.Secret{}
 	theirs.Namespace, theirs.Name = "acme-ci", name+"-credentials"
@@ -64,9 +64,9 @@ func TestOthersThingsOfItsNameAreLeft(t *testing.T) {
 	}
 }
 
-// TestDeletionDoesNotWaitForEver covers a server or token that no longer exists (actions-runner-controller#4655). Everything that could run
-// a job is deleted immediately, and after two minutes an event on the claim lists the possible leftovers.
-func TestDeletionDoesNotWaitForEver(t *testing.T) {
+// TestDeletionFinishesWithoutTheServerOrTheToken covers a server or token that no longer exists (actions-runner-controller#4655).
+// Everything that could run a job is deleted immediately, and after two minutes an event on the claim lists the possible leftovers.
+func TestDeletionFinishesWithoutTheServerOrTheToken(t *testing.T) {
 	cases := map[string]struct {
 		reason string
 		breaks func(*world)
@@ -146,9 +146,9 @@ func (w *world) wantLetGo(want bool, what string) {
 	}
 }
 
-// TestTheJobNamespaceGoes deletes the job namespace while it has runners, which removes its objects and all permissions in it
-// (actions-runner-controller#4484).
-func TestTheJobNamespaceGoes(t *testing.T) {
+// TestARunnerIsCleanedUpAfterItsJobNamespaceIsDeleted deletes the job namespace while it has runners, which removes its objects and all
+// permissions in it (actions-runner-controller#4484).
+func TestARunnerIsCleanedUpAfterItsJobNamespaceIsDeleted(t *testing.T) {
 	for _, judged := range []bool{false, true} {
 		w := newWorld(t)
 		w.ready()
@@ -188,9 +188,9 @@ func TestTheJobNamespaceGoes(t *testing.T) {
 	}
 }
 
-// TestTheJobNamespaceGoesUnderAPool deletes the job namespace of a pool that still exists. The provider loses read access, and the runners
-// in that namespace must count as ended.
-func TestTheJobNamespaceGoesUnderAPool(t *testing.T) {
+// TestRunnersEndWhenThePoolsJobNamespaceIsDeleted deletes the job namespace of a pool that still exists. The provider loses read access,
+// and the runners in that namespace must count as ended.
+func TestRunnersEndWhenThePoolsJobNamespaceIsDeleted(t *testing.T) {
 	cases := map[string]struct {
 		reason string
 		change []func(*v1alpha1.RunnerInstance)
@@ -249,8 +249,9 @@ func (w *world) closeNamespace() {
 	w.refuse = func(_ string, o client.Object) error { return w.hide(client.ObjectKeyFromObject(o)) }
 }
 
-// TestAChildThatDoesNotGo checks that a child that is stuck terminating blocks the deletion for a limited time, since it may still run.
-func TestAChildThatDoesNotGo(t *testing.T) {
+// TestAStuckChildBlocksDeletionForALimitedTime checks that a child that is stuck terminating blocks the deletion for a limited time, since
+// it may still run.
+func TestAStuckChildBlocksDeletionForALimitedTime(t *testing.T) {
 	w := newWorld(t)
 	w.ready()
 	j := w.job()

@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 )
 
-func TestMakesARunner(t *testing.T) {
+func TestReconcileCreatesARunner(t *testing.T) {
 	w := newWorld(t)
 	w.runner()
 	w.converge()

@@ -20,8 +20,8 @@ import (
 	"github.com/steading-dev/steading/test/slow"
 )
 
-// TestVerdictsOnRunners checks the result that each sequence of events leads to.
-func TestVerdictsOnRunners(t *testing.T) {
+// TestRunnerResultsForEachSequenceOfEvents checks the result that each sequence of events leads to.
+func TestRunnerResultsForEachSequenceOfEvents(t *testing.T) {
 	slow.Test(t)
 	cases := map[string]struct {
 		reason  string
@@ -436,10 +436,10 @@ func TestALogIsKept(t *testing.T) {
 	}
 }
 
-// TestAJobThatIsOverIsWaitedFor covers a Job whose pods have terminated while the Job controller is down, so the Job's status is stale. The
-// runner must wait for the status. Stopping the Job would only suspend it, which would free the runner's slot while the Job still appears
-// to run.
-func TestAJobThatIsOverIsWaitedFor(t *testing.T) {
+// TestARunnerWaitsForTheStatusOfItsFinishedJob covers a Job whose pods have terminated while the Job controller is down, so the Job's
+// status is stale. The runner must wait for the status. Stopping the Job would only suspend it, which would free the runner's slot while
+// the Job still appears to run.
+func TestARunnerWaitsForTheStatusOfItsFinishedJob(t *testing.T) {
 	w := newWorld(t)
 	w.ready()
 	w.pod(corev1.PodFailed, corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{ExitCode: 1, StartedAt: metav1.NewTime(w.clock.Now())}})
@@ -451,10 +451,10 @@ func TestAJobThatIsOverIsWaitedFor(t *testing.T) {
 	}
 }
 
-// TestAQueueThatIsTooLong checks that a queue that is too long to read does not block a runner's slot. A runner that was never online is
-// known to have no job. A runner whose target job is not listed does not wait for that job. An online runner, however, may have a job that
-// is not listed.
-func TestAQueueThatIsTooLong(t *testing.T) {
+// TestAnOversizedQueueDoesNotBlockARunnersSlot checks that a queue that is too long to read does not block a runner's slot. A runner that
+// was never online is known to have no job. A runner whose target job is not listed does not wait for that job. An online runner, however,
+// may have a job that is not listed.
+func TestAnOversizedQueueDoesNotBlockARunnersSlot(t *testing.T) {
 	slow.Test(t)
 	cases := map[string]struct {
 		before, then func(*world)
@@ -504,9 +504,9 @@ func (w *world) killPods() {
 	}
 }
 
-// TestNoAnswerIsNoVerdict checks that no result is recorded until the server responds, whatever the fault and the other evidence
-// (actions-runner-controller#3953, garm#834).
-func TestNoAnswerIsNoVerdict(t *testing.T) {
+// TestNoResultIsRecordedUntilTheServerResponds checks that no result is recorded until the server responds, whatever the fault and the
+// other evidence (actions-runner-controller#3953, garm#834).
+func TestNoResultIsRecordedUntilTheServerResponds(t *testing.T) {
 	slow.Test(t)
 	faults := map[string]forgejo.Fault{
 		"Unavailable":  {Kind: forgejo.FaultUnavailable},
@@ -558,8 +558,9 @@ func TestNoAnswerIsNoVerdict(t *testing.T) {
 	}
 }
 
-// TestAListLeavesOut checks that a runner that is missing from a list is read individually, and keeps running (garm#834).
-func TestAListLeavesOut(t *testing.T) {
+// TestARunnerMissingFromAListIsReadIndividually checks that a runner that is missing from a list is read individually, and keeps running
+// (garm#834).
+func TestARunnerMissingFromAListIsReadIndividually(t *testing.T) {
 	for name, f := range map[string]forgejo.Fault{"One": {Kind: forgejo.FaultOmit}, "All": {Kind: forgejo.FaultEmpty}} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
@@ -578,8 +579,8 @@ func TestAListLeavesOut(t *testing.T) {
 	}
 }
 
-// TestNoCallsWithoutNews checks that a runner causes no requests while polls show no change.
-func TestNoCallsWithoutNews(t *testing.T) {
+// TestUnchangedPollsCauseNoRequests checks that a runner causes no requests while polls show no change.
+func TestUnchangedPollsCauseNoRequests(t *testing.T) {
 	w := newWorld(t)
 	w.ready()
 	asked := w.forgejo.Calls()[forgejo.RouteRunner]
@@ -677,8 +678,8 @@ func TestCreateFails(t *testing.T) {
 	}
 }
 
-// TestARightThatIsNewTakesAMoment checks that a forbidden request is retried for a while.
-func TestARightThatIsNewTakesAMoment(t *testing.T) {
+// TestAForbiddenRequestIsRetriedForAWhile checks that a forbidden request is retried for a while.
+func TestAForbiddenRequestIsRetriedForAWhile(t *testing.T) {
 	w := newWorld(t)
 	refused := 0
 	w.refuse = func(_ string, o client.Object) error {

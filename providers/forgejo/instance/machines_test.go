@@ -128,9 +128,9 @@ func TestAGuestThatCrashesReportedNothing(t *testing.T) {
 	}
 }
 
-// TestAMachineThatIsStartedAgainIsNotTheRunner checks that a restarted machine does not count as the runner, regardless of its node's
+// TestARestartedMachineDoesNotCountAsTheRunner checks that a restarted machine does not count as the runner, regardless of its node's
 // clock, because the credential has already been used.
-func TestAMachineThatIsStartedAgainIsNotTheRunner(t *testing.T) {
+func TestARestartedMachineDoesNotCountAsTheRunner(t *testing.T) {
 	for name, ahead := range map[string]time.Duration{"ClockBehind": -5 * time.Minute, "ClockAhead": 5 * time.Minute} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)

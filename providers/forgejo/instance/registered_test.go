@@ -9,8 +9,8 @@ import (
 	"github.com/steading-dev/steading/test/fakes/forgejo"
 )
 
-// TestARegistrationThatIsRefused uses a read-only token, with which polls succeed but no runner can be registered.
-func TestARegistrationThatIsRefused(t *testing.T) {
+// TestARejectedRegistrationIsReported uses a read-only token, with which polls succeed but no runner can be registered.
+func TestARejectedRegistrationIsReported(t *testing.T) {
 	w := newWorld(t)
 	must(t, w.forgejo.SetFault(forgejo.Fault{Route: forgejo.RouteRegister, Kind: forgejo.FaultForbidden}))
 	w.runner()
@@ -24,9 +24,9 @@ func TestARegistrationThatIsRefused(t *testing.T) {
 	}
 }
 
-// TestARunnerThatIsNeverRegistered checks that a runner does not hold its slot forever if the server lists its queue but fails every
-// registration.
-func TestARunnerThatIsNeverRegistered(t *testing.T) {
+// TestARunnerThatIsNeverRegisteredTimesOut checks that a runner does not hold its slot forever if the server lists its queue but fails
+// every registration.
+func TestARunnerThatIsNeverRegisteredTimesOut(t *testing.T) {
 	w := newWorld(t)
 	must(t, w.forgejo.SetFault(forgejo.Fault{Route: forgejo.RouteRegister, Kind: forgejo.FaultUnavailable}))
 	w.runner()
@@ -55,9 +55,9 @@ func TestARunnerThatIsNeverRegistered(t *testing.T) {
 	}
 }
 
-// TestANumberThatIsAnotherOnes covers a server that reuses IDs after its database was restored. The registration that now has the runner's
-// ID must be left alone, both when the runner is evaluated and when it is deleted.
-func TestANumberThatIsAnotherOnes(t *testing.T) {
+// TestARegistrationWithAReusedIDIsNotTouched covers a server that reuses IDs after its database was restored. The registration that now has
+// the runner's ID must be left alone, both when the runner is evaluated and when it is deleted.
+func TestARegistrationWithAReusedIDIsNotTouched(t *testing.T) {
 	cases := map[string]struct {
 		reason string
 		end    func(*world)
@@ -87,9 +87,9 @@ func TestANumberThatIsAnotherOnes(t *testing.T) {
 	}
 }
 
-// TestAServerThatWasAway checks that a runner that started during a server outage does not time out, but gets as much extra time to connect
-// as the outage lasted. The same holds for a runner that could not be registered.
-func TestAServerThatWasAway(t *testing.T) {
+// TestAServerOutageExtendsTheStartupTimeout checks that a runner that started during a server outage does not time out, but gets as much
+// extra time to connect as the outage lasted. The same holds for a runner that could not be registered.
+func TestAServerOutageExtendsTheStartupTimeout(t *testing.T) {
 	for name, registered := range map[string]bool{"Registered": true, "Unregistered": false} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)

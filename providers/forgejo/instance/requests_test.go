@@ -13,9 +13,9 @@ import (
 // pagesOfALook is the number of requests with which a poll reads the registrations. The last page is empty.
 const pagesOfALook = 2
 
-// TestRequestsOfARunnersLife counts the requests for a runner that is created, waits through some polls, and completes a job. It counts
-// uncached requests to the API server, and requests to Forgejo other than the polls, which all runners share.
-func TestRequestsOfARunnersLife(t *testing.T) {
+// TestRequestCountsOfARunnersLifecycle counts the requests for a runner that is created, waits through some polls, and completes a job. It
+// counts uncached requests to the API server, and requests to Forgejo other than the polls, which all runners share.
+func TestRequestCountsOfARunnersLifecycle(t *testing.T) {
 	w := newWorld(t)
 	w.runner()
 	w.requests = nil

@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/runnerobjects"
 )
 
-func TestVerdicts(t *testing.T) {
+func TestRunnerResults(t *testing.T) {
 	starting := runnerobjects.State{Phase: runnerobjects.Starting}
 	running := runnerobjects.State{Phase: runnerobjects.Running}
 	exited := runnerobjects.State{Phase: runnerobjects.Ended, ExitedZero: true, Quiet: true}

@@ -47,7 +47,7 @@ func TestARunnersTimeIsRecordedHoweverItEnds(t *testing.T) {
 	}
 }
 
-func TestHistoryThatIsDeletedDoesNotCountAgain(t *testing.T) {
+func TestDeletedHistoryIsNotCountedAgain(t *testing.T) {
 	w := newWorld(t)
 	w.ready()
 	w.podEnds(1)
@@ -60,7 +60,7 @@ func TestHistoryThatIsDeletedDoesNotCountAgain(t *testing.T) {
 	}
 }
 
-func TestASampleThatIsRefusedHoldsNoSlot(t *testing.T) {
+func TestARejectedUsageSampleDoesNotBlockTheSlot(t *testing.T) {
 	w := newWorld(t)
 	w.ready()
 	w.refuse = func(_ string, o client.Object) error {

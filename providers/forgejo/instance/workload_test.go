@@ -22,7 +22,7 @@ func (w *world) container(state enginev1.WorkloadState, code int32, message stri
 	w.later(time.Second)
 }
 
-func TestVerdictsOnWorkloads(t *testing.T) {
+func TestRunnerResultsOfWorkloads(t *testing.T) {
 	for message, tc := range map[string]struct {
 		want  v1alpha1.RunnerReason
 		story func(*world)

@@ -144,7 +144,7 @@ func (w *world) pods() int64 {
 	return q.Spec.Hard.Pods().Value()
 }
 
-func TestGuardRailsAreMadeAndLeftAlone(t *testing.T) {
+func TestPolicyObjectsAreCreatedOnce(t *testing.T) {
 	w := newWorld(t, ci("acme-ci"), pool("linux", "acme-ci", 20))
 	w.forbidden = 3
 	must(t, w.g.Ensure(t.Context(), pool("linux", "acme-ci", 20)))
@@ -175,9 +175,9 @@ func TestGuardRailsAreMadeAndLeftAlone(t *testing.T) {
 	}
 }
 
-// TestEveryPodIsHeldIn checks that the policy also covers pods that are not runners, such as the importer of a machine's disk, which
-// fetches URLs from the template.
-func TestEveryPodIsHeldIn(t *testing.T) {
+// TestTheNetworkPolicyCoversEveryPod checks that the policy also covers pods that are not runners, such as the importer of a machine's
+// disk, which fetches URLs from the template.
+func TestTheNetworkPolicyCoversEveryPod(t *testing.T) {
 	w := newWorld(t, ci("acme-ci"))
 	must(t, w.g.Ensure(t.Context(), pool("linux", "acme-ci", 20)))
 	cases := map[string]struct {
@@ -274,9 +274,9 @@ func TestNamespacesAreRefused(t *testing.T) {
 	}
 }
 
-// TestNobodyIsAskedForTheClustersNamespaces checks that no message suggests labeling a system namespace, which would expose the cluster's
-// own workloads to a tenant's jobs.
-func TestNobodyIsAskedForTheClustersNamespaces(t *testing.T) {
+// TestNoMessageSuggestsLabelingASystemNamespace checks that no message suggests labeling a system namespace, which would expose the
+// cluster's own workloads to a tenant's jobs.
+func TestNoMessageSuggestsLabelingASystemNamespace(t *testing.T) {
 	for _, name := range []string{"kube-system", "kube-public", "default", "crossplane-system"} {
 		w := newWorld(t, ci(name, func(ns *corev1.Namespace) { ns.Labels = nil }))
 		want := "namespace " + name + " of spec.jobNamespace is a Kubernetes system namespace: ask an operator to create a namespace for runners, with the label steading.dev/runners-for: acme"
@@ -286,8 +286,8 @@ func TestNobodyIsAskedForTheClustersNamespaces(t *testing.T) {
 	}
 }
 
-// TestOthersObjectsAreRefused checks that foreign objects cause an error, and are neither adopted nor deleted.
-func TestOthersObjectsAreRefused(t *testing.T) {
+// TestForeignObjectsAreNeitherAdoptedNorDeleted checks that foreign objects cause an error, and are neither adopted nor deleted.
+func TestForeignObjectsAreNeitherAdoptedNorDeleted(t *testing.T) {
 	for i, kind := range []string{"RoleBinding", "ServiceAccount", "ResourceQuota", "NetworkPolicy"} {
 		for of, tenant := range map[string]string{"Nobody": "", "AnotherTenant": "globex"} {
 			t.Run(kind+"/"+of, func(t *testing.T) {
@@ -373,9 +373,9 @@ func TestGuardRailsAreRepaired(t *testing.T) {
 	}
 }
 
-// TestWhatStandsIsLookedAtSeldom checks that a poll of the queue causes no request for the policy objects, unless something suggests a
-// change.
-func TestWhatStandsIsLookedAtSeldom(t *testing.T) {
+// TestPollsDoNotReadUnchangedPolicyObjects checks that a poll of the queue causes no request for the policy objects, unless something
+// suggests a change.
+func TestPollsDoNotReadUnchangedPolicyObjects(t *testing.T) {
 	w := newWorld(t, ci("acme-ci"), ci("acme-unused"))
 	r := pool("linux", "acme-ci", 20)
 	must(t, w.g.Ensure(t.Context(), r))
@@ -407,8 +407,9 @@ func TestWhatStandsIsLookedAtSeldom(t *testing.T) {
 	}
 }
 
-// TestAFormerNamespaceStandsUntilItIsSwept checks that the policy objects remain, because the provider needs them to delete leftovers.
-func TestAFormerNamespaceStandsUntilItIsSwept(t *testing.T) {
+// TestPolicyObjectsOfAFormerNamespaceRemainUntilItIsSwept checks that the policy objects remain, because the provider needs them to delete
+// leftovers.
+func TestPolicyObjectsOfAFormerNamespaceRemainUntilItIsSwept(t *testing.T) {
 	w := newWorld(t, ci("acme-ci"), ci("acme-new"))
 	must(t, w.g.Ensure(t.Context(), pool("linux", "acme-ci", 20)))
 	r := pool("linux", "acme-new", 20)
@@ -431,9 +432,9 @@ func TestAFormerNamespaceStandsUntilItIsSwept(t *testing.T) {
 	}
 }
 
-// TestANamespaceThatIsLeftIsTidied checks that when a pool moves to another namespace, the old policy objects remain until its last runner
-// there is gone.
-func TestANamespaceThatIsLeftIsTidied(t *testing.T) {
+// TestAFormerNamespaceIsCleanedUpAfterItsLastRunner checks that when a pool moves to another namespace, the old policy objects remain until
+// its last runner there is gone.
+func TestAFormerNamespaceIsCleanedUpAfterItsLastRunner(t *testing.T) {
 	w := newWorld(t, ci("acme-ci"), ci("acme-new"), runner())
 	must(t, w.g.Ensure(t.Context(), pool("linux", "acme-ci", 20)))
 	must(t, w.g.Ensure(t.Context(), pool("linux", "acme-new", 20)))
@@ -447,8 +448,8 @@ func TestANamespaceThatIsLeftIsTidied(t *testing.T) {
 	}
 }
 
-// TestANamespaceThatIsTakenBack checks that an unassigned namespace is cleaned up once it has no runners.
-func TestANamespaceThatIsTakenBack(t *testing.T) {
+// TestAnUnassignedNamespaceIsCleanedUp checks that an unassigned namespace is cleaned up once it has no runners.
+func TestAnUnassignedNamespaceIsCleanedUp(t *testing.T) {
 	w := newWorld(t, ci("acme-ci"), runner())
 	r := pool("linux", "acme-ci", 20)
 	must(t, w.g.Ensure(t.Context(), r))
@@ -465,9 +466,9 @@ func TestANamespaceThatIsTakenBack(t *testing.T) {
 	}
 }
 
-// TestReleaseOfANamespaceThatIsGone checks that a release is not blocked by a deleted namespace, or one in which the provider has lost its
-// permissions (actions-runner-controller#4484).
-func TestReleaseOfANamespaceThatIsGone(t *testing.T) {
+// TestReleaseIsNotBlockedByADeletedNamespace checks that a release is not blocked by a deleted namespace, or one in which the provider has
+// lost its permissions (actions-runner-controller#4484).
+func TestReleaseIsNotBlockedByADeletedNamespace(t *testing.T) {
 	w := newWorld(t)
 	must(t, w.g.Release(t.Context(), pool("linux", "acme-ci", 20)))
 

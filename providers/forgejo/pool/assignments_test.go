@@ -71,7 +71,7 @@ func TestAJobIsAssignedToOnePool(t *testing.T) {
 	}
 }
 
-func TestJobsOfAPoolThatLeavesAreFree(t *testing.T) {
+func TestJobsOfARemovedPoolAreReassigned(t *testing.T) {
 	c := NewAssignments()
 	waiting := func(b *Bidder) { b.Waiting = jobs(2) }
 	c.Bid("https://git.example.com", bidder("a-old", 0, waiting))
@@ -88,7 +88,7 @@ func TestJobsOfAPoolThatLeavesAreFree(t *testing.T) {
 	}
 }
 
-func TestLabelsThatNobodyServes(t *testing.T) {
+func TestLabelsThatNoPoolServesAreReported(t *testing.T) {
 	c := NewAssignments()
 	runsOn := func(l ...string) func(*api.Job) { return func(j *api.Job) { j.RunsOn = l } }
 	c.Bid("s", bidder("a-old", 0, func(b *Bidder) { b.Labels = []string{"docker", "arm"} }))

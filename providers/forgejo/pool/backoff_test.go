@@ -27,7 +27,7 @@ func TestBackoffDoublesToSixteenMinutes(t *testing.T) {
 	}
 }
 
-func TestVerdictsThatCount(t *testing.T) {
+func TestOnlyFailedRunnersIncreaseTheBackoff(t *testing.T) {
 	cases := map[string]struct {
 		reason string
 		of     forgejov1.RunnerReason

@@ -11,7 +11,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-func TestACacheLastsAsLongAsItIsAskedFor(t *testing.T) {
+func TestACacheExistsOnlyWhileItIsConfigured(t *testing.T) {
 	for name, end := range map[string]func(*world){
 		"LeftOut": func(w *world) { w.edit(func(s *steading.RunnerPoolSpec) { s.Pod.Cache = nil }) },
 		"Deleted": func(w *world) { w.must(w.kube.Delete(w.t.Context(), w.get())) },

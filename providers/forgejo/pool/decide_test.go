@@ -122,9 +122,9 @@ func onlineSince(after time.Duration) func(*forgejov1.RunnerInstance) {
 	}
 }
 
-// TestLostRunnersGiveWay checks that at maxRunners, lost runners are drained to make room for wanted ones, but not if no room is needed or
-// they have a job.
-func TestLostRunnersGiveWay(t *testing.T) {
+// TestLostRunnersAreDrainedToFreeSlots checks that at maxRunners, lost runners are drained to make room for wanted ones, but not if no room
+// is needed or they have a job.
+func TestLostRunnersAreDrainedToFreeSlots(t *testing.T) {
 	const a, b = "acme-linux-00000001", "acme-linux-00000002"
 	online := onlineSince(-time.Hour)
 	drains := func(i *forgejov1.RunnerInstance) { i.Spec.ForProvider.Drain = true }
@@ -158,17 +158,17 @@ func TestLostRunnersGiveWay(t *testing.T) {
 	}
 }
 
-// TestNothingIsDecidedByAnOldLook checks that no runner is created while polls fail.
-func TestNothingIsDecidedByAnOldLook(t *testing.T) {
+// TestNoRunnerIsCreatedWhilePollsFail checks that no runner is created while polls fail.
+func TestNoRunnerIsCreatedWhilePollsFail(t *testing.T) {
 	s := State{Now: epoch, Settings: settings(), Jobs: jobs(3), Plan: Plan{Wants: make([]Want, 3)}}
 	if d := Decide(s); len(d.Spawn) > 0 || len(d.Plan.Wants) != 3 {
 		t.Errorf("it makes %d runners and leaves %d", len(d.Spawn), len(d.Plan.Wants))
 	}
 }
 
-// TestAFreedSlotTakesWhatIsLeftOfTheLook checks that each poll is planned once, so a runner that takes its job in the meantime does not
+// TestAFreedSlotIsUsedForTheRemainingPlan checks that each poll is planned once, so a runner that takes its job in the meantime does not
 // cause another runner.
-func TestAFreedSlotTakesWhatIsLeftOfTheLook(t *testing.T) {
+func TestAFreedSlotIsUsedForTheRemainingPlan(t *testing.T) {
 	two := settings(func(s *steading.RunnerPoolSpec) { s.MaxRunners = 2 })
 	s := State{Now: epoch, Settings: two, Listing: listing(nil), Jobs: jobs(3)}
 	first := Decide(s)
@@ -191,8 +191,8 @@ func TestAFreedSlotTakesWhatIsLeftOfTheLook(t *testing.T) {
 	}
 }
 
-// TestWhatIsLeftOfALookIsBySettingsOfThen checks that a change of settings discards the remaining plan, and requests one new poll.
-func TestWhatIsLeftOfALookIsBySettingsOfThen(t *testing.T) {
+// TestChangedSettingsDiscardTheRemainingPlan checks that a change of settings discards the remaining plan, and requests one new poll.
+func TestChangedSettingsDiscardTheRemainingPlan(t *testing.T) {
 	s := State{
 		Now: epoch, Generation: 1, Settings: settings(func(s *steading.RunnerPoolSpec) { s.MaxRunners = 2 }), Listing: listing(nil), Jobs: jobs(5),
 		Instances: group(2, activeSince(-time.Minute)),
@@ -216,7 +216,7 @@ func TestWhatIsLeftOfALookIsBySettingsOfThen(t *testing.T) {
 	}
 }
 
-func TestAGateHoldsRunnersBackAndLetsThemGo(t *testing.T) {
+func TestAGateDelaysRunnersUntilItOpens(t *testing.T) {
 	s := State{Now: epoch, Settings: settings(), Listing: listing(nil), Jobs: jobs(2), Gate: &Gate{Reason: steading.ReasonBackingOff, Message: "backing off"}}
 	held := Decide(s)
 	if len(held.Spawn) != 0 || held.Unserved != 2 {
@@ -228,8 +228,9 @@ func TestAGateHoldsRunnersBackAndLetsThemGo(t *testing.T) {
 	}
 }
 
-// TestWhatWaitsIsLessWhatWasTakenSince checks that the waiting count excludes jobs taken since the poll, which is at most one interval old.
-func TestWhatWaitsIsLessWhatWasTakenSince(t *testing.T) {
+// TestTheWaitingCountExcludesJobsTakenSinceThePoll checks that the waiting count excludes jobs taken since the poll, which is at most one
+// interval old.
+func TestTheWaitingCountExcludesJobsTakenSinceThePoll(t *testing.T) {
 	cases := map[string]struct {
 		reason    string
 		instances []forgejov1.RunnerInstance
@@ -385,7 +386,7 @@ func idsOf(wants []Want) []int64 {
 	return ids
 }
 
-func TestOwnersShareWhatThereIs(t *testing.T) {
+func TestSlotsAreSharedFairlyBetweenOwners(t *testing.T) {
 	owner := func(o int64) func(*api.Job) { return func(j *api.Job) { j.OwnerID = o } }
 	queue := []api.Job{job(1, owner(1)), job(2, owner(1)), job(3, owner(1)), job(4, owner(2)), job(5, owner(3))}
 	s := State{
@@ -499,9 +500,9 @@ func TestReasons(t *testing.T) {
 	}
 }
 
-// TestARunnerThatDoesNotStartIsTold checks that a runner that does not start is reported before it times out, which takes ten minutes by
-// default. Until then it counts as available.
-func TestARunnerThatDoesNotStartIsTold(t *testing.T) {
+// TestARunnerThatDoesNotStartIsReportedBeforeItTimesOut checks that a runner that does not start is reported before it times out, which
+// takes ten minutes by default. Until then it counts as available.
+func TestARunnerThatDoesNotStartIsReportedBeforeItTimesOut(t *testing.T) {
 	const image = "container job: cannot pull image node:2x"
 	unpulled := func(i *forgejov1.RunnerInstance) { i.Status.AtProvider.Message = image }
 	unwanted := func(i *forgejov1.RunnerInstance) { i.Spec.ForProvider.Drain = true }

@@ -12,9 +12,9 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// TestWithoutTheKindsOfMachinesNoneIsMade checks that the pool creates no machine and reports why. Once the CRDs exist, it polls until they
-// are served, and it stops again when they are removed.
-func TestWithoutTheKindsOfMachinesNoneIsMade(t *testing.T) {
+// TestNoMachineIsCreatedWithoutKubeVirtsCRDs checks that the pool creates no machine and reports why. Once the CRDs exist, it polls until
+// they are served, and it stops again when they are removed.
+func TestNoMachineIsCreatedWithoutKubeVirtsCRDs(t *testing.T) {
 	w := newWorld(t, func(s *steading.RunnerPoolSpec) {
 		s.Pod, s.VM = nil, &steading.RunnerVM{CredentialsDisk: "forgejo-runner"}
 	})

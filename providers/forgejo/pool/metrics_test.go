@@ -46,8 +46,8 @@ func gathered(t *testing.T) map[string]float64 {
 	return all
 }
 
-// TestTheQueueIsNotToldOfWhileItIsNotSeen checks that the queue's metrics are removed while polls fail, because the last values are stale.
-func TestTheQueueIsNotToldOfWhileItIsNotSeen(t *testing.T) {
+// TestQueueMetricsAreRemovedWhilePollsFail checks that the queue's metrics are removed while polls fail, because the last values are stale.
+func TestQueueMetricsAreRemovedWhilePollsFail(t *testing.T) {
 	w := newWorld(t)
 	forgetMetrics(linux)
 	exported := func(when string, want bool) {
@@ -82,9 +82,9 @@ func TestTheQueueIsNotToldOfWhileItIsNotSeen(t *testing.T) {
 	exported("the pool is paused", false)
 }
 
-// TestMetricsTellOfAPool checks a pool's metrics: queue depth, oldest wait, runner counts, startup and run times, and results. They must
+// TestPoolMetrics checks a pool's metrics: queue depth, oldest wait, runner counts, startup and run times, and results. They must
 // disappear when the pool is deleted.
-func TestMetricsTellOfAPool(t *testing.T) {
+func TestPoolMetrics(t *testing.T) {
 	w := newWorld(t)
 	forgetMetrics(linux)
 	before := gathered(t)

@@ -15,8 +15,9 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/serverpoll"
 )
 
-// TestRunnersOfAServerThatWasLeft checks that a pool that was pointed to another server is not blocked when the old server is gone.
-func TestRunnersOfAServerThatWasLeft(t *testing.T) {
+// TestRunnersOfAFormerServerDoNotBlockThePool checks that a pool that was pointed to another server is not blocked when the old server is
+// gone.
+func TestRunnersOfAFormerServerDoNotBlockThePool(t *testing.T) {
 	moved := func(s *steading.RunnerPoolSpec) { s.Forgejo.URL = "https://new.example.com" }
 	renamed := func(s *steading.RunnerPoolSpec) { s.Forgejo.Scope = steading.ForgejoScope{Organization: "acme-inc"} }
 	unheard := func(since time.Duration) func(*forgejov1.RunnerInstance) {
@@ -85,9 +86,9 @@ func TestRunnersOfAServerThatWasLeft(t *testing.T) {
 	}
 }
 
-// TestRunnersElsewhereTakeNoJobs checks that runners of the old server do not count for the new server's jobs, and that their IDs are not
-// queried there.
-func TestRunnersElsewhereTakeNoJobs(t *testing.T) {
+// TestRunnersOfAFormerServerDoNotCountForNewJobs checks that runners of the old server do not count for the new server's jobs, and that
+// their IDs are not queried there.
+func TestRunnersOfAFormerServerDoNotCountForNewJobs(t *testing.T) {
 	moved := settings(func(s *steading.RunnerPoolSpec) { s.Forgejo.URL = "https://new.example.com" })
 	config := configOf(moved, "")
 	s := State{Now: epoch, Settings: moved, Config: &config, Listing: listing(map[int64]api.RunnerStatus{1: api.RunnerIdle}), Jobs: jobs(2), Instances: group(2)}

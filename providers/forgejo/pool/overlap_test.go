@@ -58,9 +58,9 @@ func (w *world) madeBy() map[string]int {
 	return made
 }
 
-// TestPoolsThatOverlapMakeOneRunnerForAJob checks that the older pool takes the jobs that it has room for, and the other pool the rest, in
-// either reconcile order. Neither creates more runners after later polls.
-func TestPoolsThatOverlapMakeOneRunnerForAJob(t *testing.T) {
+// TestOverlappingPoolsCreateOneRunnerForEachJob checks that the older pool takes the jobs that it has room for, and the other pool the
+// rest, in either reconcile order. Neither creates more runners after later polls.
+func TestOverlappingPoolsCreateOneRunnerForEachJob(t *testing.T) {
 	for name, pools := range map[string][]client.ObjectKey{"OlderFirst": {linux, more}, "YoungerFirst": {more, linux}} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, func(s *steading.RunnerPoolSpec) { s.MaxRunners = 2 })
@@ -93,9 +93,9 @@ func TestPoolsThatOverlapMakeOneRunnerForAJob(t *testing.T) {
 	}
 }
 
-// TestAPoolThatCannotActLeavesJobsToOthers checks that a pool that cannot create runners releases the jobs that it only had room for, but
-// keeps the jobs that it has already created runners for.
-func TestAPoolThatCannotActLeavesJobsToOthers(t *testing.T) {
+// TestABlockedPoolReleasesItsJobsToOtherPools checks that a pool that cannot create runners releases the jobs that it only had room for,
+// but keeps the jobs that it has already created runners for.
+func TestABlockedPoolReleasesItsJobsToOtherPools(t *testing.T) {
 	cases := map[string]func(w *world){
 		"Paused": func(w *world) {
 			r := w.get()

@@ -98,7 +98,7 @@ func TestACreateWhoseAnswerIsLost(t *testing.T) {
 	w.have(2)
 }
 
-func TestARestartMakesNoSecondRunner(t *testing.T) {
+func TestARestartCreatesNoSecondRunner(t *testing.T) {
 	w := newWorld(t)
 	w.queue(3)
 	w.poll()
@@ -113,8 +113,8 @@ func TestARestartMakesNoSecondRunner(t *testing.T) {
 	w.have(3)
 }
 
-// TestAServerThatFailsMakesNoRunner checks that a failed poll, whatever the response, creates no runner and sweeps no registration.
-func TestAServerThatFailsMakesNoRunner(t *testing.T) {
+// TestAFailedPollCreatesNoRunner checks that a failed poll, whatever the response, creates no runner and sweeps no registration.
+func TestAFailedPollCreatesNoRunner(t *testing.T) {
 	for _, f := range []forgejo.Fault{
 		{Route: forgejo.RouteJobs, Kind: forgejo.FaultUnavailable},
 		{Route: forgejo.RouteJobs, Kind: forgejo.FaultHTML},
@@ -148,8 +148,8 @@ func TestAServerThatFailsMakesNoRunner(t *testing.T) {
 	}
 }
 
-// TestAListThatLeavesARunnerOut checks that an incomplete list creates no second runner, and sweeps nothing (garm#834).
-func TestAListThatLeavesARunnerOut(t *testing.T) {
+// TestAnIncompleteListCreatesNoSecondRunner checks that an incomplete list creates no second runner, and sweeps nothing (garm#834).
+func TestAnIncompleteListCreatesNoSecondRunner(t *testing.T) {
 	w := newWorld(t)
 	w.queue(1)
 	w.poll()
@@ -185,9 +185,9 @@ func TestUnlistedRunnersAreReadOncePerPoll(t *testing.T) {
 	}
 }
 
-// TestARunnerThatIsLostGivesWay checks that a runner is replaced after it has been offline for a long time, unless the server itself was
+// TestALostRunnerIsReplaced checks that a runner is replaced after it has been offline for a long time, unless the server itself was
 // down.
-func TestARunnerThatIsLostGivesWay(t *testing.T) {
+func TestALostRunnerIsReplaced(t *testing.T) {
 	w := newWorld(t, func(s *steading.RunnerPoolSpec) { s.MaxRunners = 1 })
 	w.queue(1)
 	w.poll()
@@ -217,7 +217,7 @@ func TestARunnerThatIsLostGivesWay(t *testing.T) {
 	}
 }
 
-func TestARunnerThatIsGoneIsMadeUpFor(t *testing.T) {
+func TestADeregisteredRunnerIsReplaced(t *testing.T) {
 	w := newWorld(t)
 	w.queue(1)
 	w.poll()
@@ -229,7 +229,7 @@ func TestARunnerThatIsGoneIsMadeUpFor(t *testing.T) {
 	w.have(2)
 }
 
-func TestSixFruitlessRunnersBackOff(t *testing.T) {
+func TestSixFailedRunnersCauseABackoff(t *testing.T) {
 	w := newWorld(t, func(s *steading.RunnerPoolSpec) { s.FailedJobsHistoryLimit = 0 })
 	w.queue(1)
 	var waits []time.Duration
@@ -319,8 +319,9 @@ func TestABurstThatFailsWaitsOnce(t *testing.T) {
 	}
 }
 
-// TestTheNextTryNeedsNoLook checks that missing runners are created as soon as the backoff expires, without a new poll.
-func TestTheNextTryNeedsNoLook(t *testing.T) {
+// TestRunnersAreCreatedAfterTheBackoffWithoutANewPoll checks that missing runners are created as soon as the backoff expires, without a new
+// poll.
+func TestRunnersAreCreatedAfterTheBackoffWithoutANewPoll(t *testing.T) {
 	w := newWorld(t)
 	w.queue(1)
 	w.poll()
@@ -336,8 +337,9 @@ func TestTheNextTryNeedsNoLook(t *testing.T) {
 	w.have(2)
 }
 
-// TestTheLastRunnersAreTold checks that a reconcile with a stale cached pool does not drop runners that finished in the previous reconcile.
-func TestTheLastRunnersAreTold(t *testing.T) {
+// TestAStaleCacheDoesNotDropFinishedRunners checks that a reconcile with a stale cached pool does not drop runners that finished in the
+// previous reconcile.
+func TestAStaleCacheDoesNotDropFinishedRunners(t *testing.T) {
 	w := newWorld(t)
 	w.queue(3)
 	stale := w.get()
@@ -358,8 +360,8 @@ func TestTheLastRunnersAreTold(t *testing.T) {
 	}
 }
 
-// TestAVerdictIsCountedOnce checks that a result is counted once, at whichever point the provider crashes.
-func TestAVerdictIsCountedOnce(t *testing.T) {
+// TestAResultIsCountedOnceDespiteCrashes checks that a result is counted once, at whichever point the provider crashes.
+func TestAResultIsCountedOnceDespiteCrashes(t *testing.T) {
 	cases := map[string]struct {
 		reason string
 		broken func(w *world) interceptor.Funcs
@@ -407,7 +409,7 @@ func TestAVerdictIsCountedOnce(t *testing.T) {
 	}
 }
 
-func TestWhatKeepsRunnersFromBeingMadeIsSaid(t *testing.T) {
+func TestTheCauseThatPreventsNewRunnersIsReported(t *testing.T) {
 	cases := map[string]struct {
 		edit   func(*steading.RunnerPoolSpec)
 		spoil  func(*world)
@@ -449,9 +451,9 @@ func TestWhatKeepsRunnersFromBeingMadeIsSaid(t *testing.T) {
 	}
 }
 
-// TestAllThatIsWrongIsSaidAtOnce checks that all problems are reported together, so that a user does not discover them one by one. While
-// they persist, nothing is written.
-func TestAllThatIsWrongIsSaidAtOnce(t *testing.T) {
+// TestAllProblemsAreReportedTogether checks that all problems are reported together, so that a user does not discover them one by one.
+// While they persist, nothing is written.
+func TestAllProblemsAreReportedTogether(t *testing.T) {
 	refuseTemplate := func(w *world) {
 		w.r.check = func(forgejov1.RunnerConfig, map[string]string) error { return refusedTemplateError{} }
 	}
@@ -534,8 +536,8 @@ func TestAllThatIsWrongIsSaidAtOnce(t *testing.T) {
 	}
 }
 
-// TestAFaultThatComesWhileTheServerIsAwayIsSaid checks that a new problem is reported during a server outage, and not only after it.
-func TestAFaultThatComesWhileTheServerIsAwayIsSaid(t *testing.T) {
+// TestANewProblemIsReportedDuringAServerOutage checks that a new problem is reported during a server outage, and not only after it.
+func TestANewProblemIsReportedDuringAServerOutage(t *testing.T) {
 	w := newWorld(t)
 	w.poll()
 	w.must(w.forgejo.SetFault(forgejo.Fault{Kind: forgejo.FaultUnavailable}))
@@ -554,9 +556,9 @@ func outcomeOf(r xpv2.ConditionReason) steading.PollOutcome {
 	return steading.PollFailed
 }
 
-// TestATemplateIsHeldToNoNamespaceThatIsNotThePools checks that a template is not validated against a namespace that the pool may not use,
-// since the namespace that it eventually gets may allow more.
-func TestATemplateIsHeldToNoNamespaceThatIsNotThePools(t *testing.T) {
+// TestATemplateIsNotValidatedAgainstAForbiddenNamespace checks that a template is not validated against a namespace that the pool may not
+// use, since the namespace that it eventually gets may allow more.
+func TestATemplateIsNotValidatedAgainstAForbiddenNamespace(t *testing.T) {
 	w := newWorld(t)
 	w.policies.err = refusedNamespaceError{}
 	var labels map[string]string
@@ -575,9 +577,9 @@ func TestATemplateIsHeldToNoNamespaceThatIsNotThePools(t *testing.T) {
 	}
 }
 
-// TestWhyTheQueueIsNotLookedAtIsSaid checks that the cause is reported when a control plane error prevents the provider from polling the
-// server.
-func TestWhyTheQueueIsNotLookedAtIsSaid(t *testing.T) {
+// TestAControlPlaneErrorThatPreventsPollingIsReported checks that the cause is reported when a control plane error prevents the provider
+// from polling the server.
+func TestAControlPlaneErrorThatPreventsPollingIsReported(t *testing.T) {
 	w := newWorld(t)
 	w.through(interceptor.Funcs{Apply: func(context.Context, client.WithWatch, runtime.ApplyConfiguration, ...client.ApplyOption) error {
 		return errBroken
@@ -602,9 +604,9 @@ type refusedTemplateError struct{}
 func (refusedTemplateError) Error() string                { return "spec.vm.template: unknown field" }
 func (refusedTemplateError) Reason() xpv2.ConditionReason { return steading.ReasonTemplateRefused }
 
-// TestATemplateIsTriedBeforeRunnersAreMade checks that a template is dry-run until the API server accepts it, and not again until the
+// TestATemplateIsDryRunBeforeRunnersAreCreated checks that a template is dry-run until the API server accepts it, and not again until the
 // settings change. A forbidden dry run is retried soon, since the permission may just have been granted.
-func TestATemplateIsTriedBeforeRunnersAreMade(t *testing.T) {
+func TestATemplateIsDryRunBeforeRunnersAreCreated(t *testing.T) {
 	w := newWorld(t)
 	w.queue(1)
 	for _, tc := range []struct {
@@ -644,9 +646,9 @@ func TestATemplateIsTriedBeforeRunnersAreMade(t *testing.T) {
 	}
 }
 
-// TestTheOperatorsImageIsTaken checks that the operator's image is used as soon as it is set. The child is dry-run first, which was
-// impossible without an image.
-func TestTheOperatorsImageIsTaken(t *testing.T) {
+// TestTheOperatorsImageIsUsedOnceItIsSet checks that the operator's image is used as soon as it is set. The child is dry-run first, which
+// was impossible without an image.
+func TestTheOperatorsImageIsUsedOnceItIsSet(t *testing.T) {
 	w := newWorld(t, func(s *steading.RunnerPoolSpec) { s.Pod.RunnerImage = "" })
 	w.queue(1)
 	w.poll()
@@ -664,7 +666,7 @@ func TestTheOperatorsImageIsTaken(t *testing.T) {
 	}
 }
 
-func TestAnEditDrainsWhatItMust(t *testing.T) {
+func TestAnEditDrainsOnlyOutdatedRunners(t *testing.T) {
 	w := newWorld(t)
 	w.queue(1)
 	w.poll()
@@ -682,8 +684,8 @@ func TestAnEditDrainsWhatItMust(t *testing.T) {
 	w.have(2)
 }
 
-// TestAnEditAsksForALook checks that an edit triggers a poll, instead of waiting for the interval.
-func TestAnEditAsksForALook(t *testing.T) {
+// TestAnEditTriggersAPoll checks that an edit triggers a poll, instead of waiting for the interval.
+func TestAnEditTriggersAPoll(t *testing.T) {
 	w := newWorld(t, func(s *steading.RunnerPoolSpec) { s.PollIntervalSeconds = 3600 })
 	w.poll()
 	w.edit(func(s *steading.RunnerPoolSpec) { s.MinRunners = 2 })
@@ -770,9 +772,9 @@ func TestSweep(t *testing.T) {
 	}
 }
 
-// TestWhatCannotBeSweptKeepsNothingElse checks that one failed sweep does not block the sweep of other registrations or of the job
+// TestAFailedSweepBlocksNothingElse checks that one failed sweep does not block the sweep of other registrations or of the job
 // namespace, or the creation of runners.
-func TestWhatCannotBeSweptKeepsNothingElse(t *testing.T) {
+func TestAFailedSweepBlocksNothingElse(t *testing.T) {
 	w := newWorld(t)
 	w.poll()
 	for _, name := range []string{"acme-linux-00000001", "acme-linux-00000002"} {
@@ -861,7 +863,7 @@ func TestAFormerNamespaceIsSwept(t *testing.T) {
 	}
 }
 
-func TestATokenThatIsGoneStopsNewRunnersOnly(t *testing.T) {
+func TestADeletedTokenStopsOnlyNewRunners(t *testing.T) {
 	w := newWorld(t)
 	w.queue(1)
 	w.poll()
@@ -881,9 +883,9 @@ func TestATokenThatIsGoneStopsNewRunnersOnly(t *testing.T) {
 	}
 }
 
-// TestATokenThatIsReplacedIsTriedAtOnce checks that a new token cancels the backoff if runners could not be created, since the old token
+// TestANewTokenCancelsTheBackoff checks that a new token cancels the backoff if runners could not be created, since the old token
 // may have been the cause. The backoff continues for failures that a token cannot fix, and if the Secret still has the same token.
-func TestATokenThatIsReplacedIsTriedAtOnce(t *testing.T) {
+func TestANewTokenCancelsTheBackoff(t *testing.T) {
 	cases := map[string]struct {
 		reason forgejov1.RunnerReason
 		same   bool
@@ -936,9 +938,9 @@ func (w *world) backOff(reason forgejov1.RunnerReason) *forgejov1.Runner {
 	return waits
 }
 
-// TestAConfigThatIsChangedIsTriedAtOnce checks that a user who corrects an image does not have to wait up to sixteen minutes for the
+// TestAChangedRunnerConfigCancelsTheBackoff checks that a user who corrects an image does not have to wait up to sixteen minutes for the
 // result. Settings that do not affect runners do not cancel the backoff.
-func TestAConfigThatIsChangedIsTriedAtOnce(t *testing.T) {
+func TestAChangedRunnerConfigCancelsTheBackoff(t *testing.T) {
 	cases := map[string]struct {
 		edit func(*steading.RunnerPoolSpec)
 		want bool
@@ -967,7 +969,7 @@ func TestAConfigThatIsChangedIsTriedAtOnce(t *testing.T) {
 	}
 }
 
-func TestAPoolGoesAfterItsRunners(t *testing.T) {
+func TestAPoolIsDeletedAfterItsRunners(t *testing.T) {
 	w := newWorld(t)
 	w.queue(2)
 	w.poll()
@@ -997,8 +999,9 @@ func TestAPoolGoesAfterItsRunners(t *testing.T) {
 	}
 }
 
-// TestAPoolGoesWithoutItsServer checks that a pool can be deleted without its server, its token or its job namespace (ARC#4655, #4484).
-func TestAPoolGoesWithoutItsServer(t *testing.T) {
+// TestAPoolCanBeDeletedWithoutItsServer checks that a pool can be deleted without its server, its token or its job namespace (ARC#4655,
+// #4484).
+func TestAPoolCanBeDeletedWithoutItsServer(t *testing.T) {
 	w := newWorld(t)
 	w.poll()
 	w.must(w.forgejo.SetFault(forgejo.Fault{Kind: forgejo.FaultUnavailable}))
@@ -1012,7 +1015,7 @@ func TestAPoolGoesWithoutItsServer(t *testing.T) {
 	}
 }
 
-func TestAPoolThatTakesLongToGoSaysWhatItWaitsFor(t *testing.T) {
+func TestASlowPoolDeletionReportsItsBlocker(t *testing.T) {
 	w := newWorld(t)
 	w.queue(1)
 	w.poll()
@@ -1039,7 +1042,7 @@ func TestAPoolThatTakesLongToGoSaysWhatItWaitsFor(t *testing.T) {
 	}
 }
 
-func TestStatusIsWrittenSeldom(t *testing.T) {
+func TestAnUnchangedStatusIsRarelyWritten(t *testing.T) {
 	w := newWorld(t)
 	writes := 0
 	w.through(interceptor.Funcs{SubResourceUpdate: func(ctx context.Context, c client.Client, sub string, o client.Object, opts ...client.SubResourceUpdateOption) error {
@@ -1091,7 +1094,7 @@ func TestAChangeUnderneathLosesNoStatus(t *testing.T) {
 	}
 }
 
-func TestAFailedCreateIsMadeUpForByAnotherLook(t *testing.T) {
+func TestAFailedCreateIsRetriedAfterTheNextPoll(t *testing.T) {
 	w := newWorld(t)
 	broken := true
 	w.through(interceptor.Funcs{Create: func(ctx context.Context, c client.WithWatch, o client.Object, opts ...client.CreateOption) error {

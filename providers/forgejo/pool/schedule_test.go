@@ -45,7 +45,7 @@ func TestMinimumByTheSchedule(t *testing.T) {
 	}
 }
 
-func TestScheduleIsRefusedByWhatIsWrong(t *testing.T) {
+func TestInvalidSchedulesAreRejectedWithTheCause(t *testing.T) {
 	for text, want := range map[string]string{
 		"0 8 * *":          "5 fields, found 4",
 		"60 8 * * *":       "above maximum",

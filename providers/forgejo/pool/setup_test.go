@@ -70,8 +70,9 @@ func TestSetup(t *testing.T) {
 	}
 }
 
-// TestWhatWakesAPool checks that only events that change a pool's numbers enqueue it, and not its own changes or unrelated ones.
-func TestWhatWakesAPool(t *testing.T) {
+// TestOnlyRelevantEventsEnqueueAPool checks that only events that change a pool's numbers enqueue it, and not its own changes or unrelated
+// ones.
+func TestOnlyRelevantEventsEnqueueAPool(t *testing.T) {
 	cases := map[string]struct {
 		reason string
 		change func(*forgejov1.RunnerInstance)
@@ -110,8 +111,8 @@ func TestWhatWakesAPool(t *testing.T) {
 	}
 }
 
-// TestWhichPoolsAreWoken checks that a namespace enqueues the pools that name it.
-func TestWhichPoolsAreWoken(t *testing.T) {
+// TestANamespaceEnqueuesThePoolsThatUseIt checks that a namespace enqueues the pools that name it.
+func TestANamespaceEnqueuesThePoolsThatUseIt(t *testing.T) {
 	w := newWorld(t)
 	other := w.runner(func(s *steading.RunnerPoolSpec) { s.JobNamespace = "acme-other" })
 	other.Name = "acme-other"

@@ -311,9 +311,10 @@ func (w *walk) settle() {
 	}
 }
 
-// TestNeverTooManyAndAlwaysEnough checks, for any order of events, that there are never more runners than the maximum, that a job that was
-// polled twice never gets a second runner, that all jobs are eventually served, and that the spares exist (ARC#4138, ARC#4374, ARC#3200).
-func TestNeverTooManyAndAlwaysEnough(t *testing.T) {
+// TestAPoolHasEnoughRunnersAndNeverExceedsItsMaximum checks, for any order of events, that there are never more runners than the maximum,
+// that a job that was polled twice never gets a second runner, that all jobs are eventually served, and that the spares exist (ARC#4138,
+// ARC#4374, ARC#3200).
+func TestAPoolHasEnoughRunnersAndNeverExceedsItsMaximum(t *testing.T) {
 	lost, renewed := 0, 0
 	for seed := range uint64(200) {
 		w := newWalk(t, seed)

@@ -78,7 +78,7 @@ func TestJobsBehindAConcurrencyGroupShareOneSpare(t *testing.T) {
 	}
 }
 
-func TestAMatrixThatIsReleasedGetsAllItsRunnersAtOnce(t *testing.T) {
+func TestAReleasedMatrixGetsAllItsRunnersAtOnce(t *testing.T) {
 	for _, version := range []string{forgejo.DefaultVersion, "16.0.0+gitea-1.22.0"} {
 		t.Run(version, func(t *testing.T) {
 			w := newWorld(t, func(s *steading.RunnerPoolSpec) { s.MaxRunners, s.IdleTimeoutSeconds = 8, 30 })
@@ -144,7 +144,7 @@ func TestARunnerWhoseJobWasCancelledIsDrained(t *testing.T) {
 	}
 }
 
-func TestWhatTheServerDidToAHealthyRunnerLeavesTheBackoff(t *testing.T) {
+func TestAHealthyRunnerThatTheServerEndsDoesNotChangeTheBackoff(t *testing.T) {
 	for _, reason := range []forgejov1.RunnerReason{forgejov1.RegistrationLost, forgejov1.RunnerExited} {
 		i := instance("guest", madeFor(job(1)), ended(reason, 0))
 		c := &i.Spec.ForProvider.Config

@@ -167,8 +167,8 @@ func start(t *testing.T, j *batchv1.Job, s *corev1.Secret) (string, error) {
 	return said.String(), err
 }
 
-// TestWhatATemplateSaysOfCertificatesStays checks that the certificate settings of a template are preserved.
-func TestWhatATemplateSaysOfCertificatesStays(t *testing.T) {
+// TestCertificateSettingsOfATemplateArePreserved checks that the certificate settings of a template are preserved.
+func TestCertificateSettingsOfATemplateArePreserved(t *testing.T) {
 	const template = `spec: {containers: [{name: job, image: node:22, env: [
 		{name: SSL_CERT_DIR, value: /mine}, {name: NODE_EXTRA_CA_CERTS, value: /mine/ca.pem}, {name: GIT_CONFIG_COUNT, value: "2"}]}]}`
 	j := jobFor(t, instance(t, pod(t, strings.ReplaceAll(template, "\t", " ")), withCA), sample.UUID)

@@ -38,7 +38,7 @@ func TestTheRunnerAndTheCacheGetTheClass(t *testing.T) {
 	}
 }
 
-func TestATemplateCannotLeaveTheClass(t *testing.T) {
+func TestATemplateCannotOverrideTheClass(t *testing.T) {
 	for setting, want := range map[string]string{
 		"runtimeClassName: runc":            "runtimeClassName runc",
 		"nodeSelector: {pool: system}":      "nodeSelector pool=system",

@@ -20,9 +20,9 @@ import (
 	"github.com/steading-dev/steading/test/slow"
 )
 
-// TestMachinesAreKubeVirts checks that the VirtualMachines built from templates are valid according to KubeVirt's CRD, and have no unknown
-// fields except those from the template.
-func TestMachinesAreKubeVirts(t *testing.T) {
+// TestMachinesAreValidForKubeVirtsCRD checks that the VirtualMachines built from templates are valid according to KubeVirt's CRD, and have
+// no unknown fields except those from the template.
+func TestMachinesAreValidForKubeVirtsCRD(t *testing.T) {
 	slow.Test(t)
 	crds, err := kubevirt.Definitions(t.Context())
 	if err != nil {

@@ -73,7 +73,7 @@ func TestATargetedRunnerFinishesItsJob(t *testing.T) {
 	}
 }
 
-func TestAJobThatPassesDuringFiveMinutesWithoutTheServerIsGreen(t *testing.T) {
+func TestAJobSucceedsDespiteAFiveMinuteServerOutage(t *testing.T) {
 	for configured, want := range map[bool]string{true: forgejo.StatusSuccess, false: forgejo.StatusRunning} {
 		synctest.Test(t, func(t *testing.T) {
 			server := forgejo.New(forgejo.Options{})
@@ -140,7 +140,7 @@ func TestTheCDROMHasABusThatTheArchitectureHas(t *testing.T) {
 	}
 }
 
-func TestATemplateWithoutSpecSaysWhatToWrite(t *testing.T) {
+func TestATemplateWithoutSpecIsRejectedWithAnExample(t *testing.T) {
 	_, err := Of(instance(t, pod(t, "containers: [{name: job, image: node}]")), sample.UUID)
 	if err == nil || !strings.Contains(err.Error(), "write the template as {spec: {containers:") {
 		t.Error(err)

@@ -116,7 +116,7 @@ const plainPod = "spec: {containers: [{name: job, image: node:22}]}"
 
 const plainVM = "spec: {template: {spec: {domain: {devices: {}}, volumes: [{name: root, containerDisk: {image: quay.io/acme/openbsd}}]}}}"
 
-func TestChildrenAreAsBefore(t *testing.T) {
+func TestChildrenMatchTheGoldenFiles(t *testing.T) {
 	cases := map[string]struct {
 		reason string
 		of     *v1alpha1.RunnerInstance
@@ -440,9 +440,9 @@ func TestTemplatesAreRefusedByField(t *testing.T) {
 	}
 }
 
-// TestWhatIsAddedIsRestricted checks that a template that meets the restricted Pod Security Standard still meets it after the runner is
-// added.
-func TestWhatIsAddedIsRestricted(t *testing.T) {
+// TestTheAddedRunnerMeetsTheRestrictedStandard checks that a template that meets the restricted Pod Security Standard still meets it after
+// the runner is added.
+func TestTheAddedRunnerMeetsTheRestrictedStandard(t *testing.T) {
 	strict := instance(t, pod(t, `
 spec:
   securityContext: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}

@@ -15,8 +15,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 )
 
-// TestATemplateIsTried checks that a template is validated by a dry run, which creates nothing.
-func TestATemplateIsTried(t *testing.T) {
+// TestATemplateIsDryRun checks that a template is validated by a dry run, which creates nothing.
+func TestATemplateIsDryRun(t *testing.T) {
 	machines := schema.GroupResource{Group: VirtualMachine.Group, Resource: "virtualmachines"}
 	cases := map[string]struct {
 		reason  string
@@ -72,8 +72,8 @@ func TestATemplateIsTried(t *testing.T) {
 	}
 }
 
-// TestTemplatesOfPodsAreNotTried checks that pod templates need no dry run.
-func TestTemplatesOfPodsAreNotTried(t *testing.T) {
+// TestPodTemplatesAreNotDryRun checks that pod templates need no dry run.
+func TestPodTemplatesAreNotDryRun(t *testing.T) {
 	taken, err := Trial{}.Try(t.Context(), instance(t))
 	if !taken || err != nil {
 		t.Errorf("taken is %t: %v", taken, err)

@@ -21,7 +21,7 @@ import (
 	"github.com/steading-dev/steading/test/fakes/forgejo"
 )
 
-func TestPoolsOfOneServerShareALook(t *testing.T) {
+func TestPoolsOfOneServerShareAPoll(t *testing.T) {
 	w := newWorld(t, loopback)
 	_, err := w.forgejo.Queue(forgejo.NewJob{Repository: "acme/web", Labels: []string{"docker"}})
 	must(t, err)
@@ -57,7 +57,7 @@ func TestPoolsOfOneServerShareALook(t *testing.T) {
 	}
 }
 
-func TestRegistrationsAreLookedAtBeforeJobs(t *testing.T) {
+func TestRegistrationsAreListedBeforeJobs(t *testing.T) {
 	w := newWorld(t, loopback)
 	must(t, w.forgejo.SetFault(forgejo.Fault{Route: forgejo.RouteRunners, Kind: forgejo.FaultUnavailable}))
 	s := w.session()
@@ -68,9 +68,9 @@ func TestRegistrationsAreLookedAtBeforeJobs(t *testing.T) {
 	}
 }
 
-// TestAFailedLookJudgesNothing checks that after a failed poll, whatever the response, the last listing is no longer returned and no runner
-// is enqueued.
-func TestAFailedLookJudgesNothing(t *testing.T) {
+// TestAFailedPollEnqueuesNoRunner checks that after a failed poll, whatever the response, the last listing is no longer returned and no
+// runner is enqueued.
+func TestAFailedPollEnqueuesNoRunner(t *testing.T) {
 	cases := map[string]struct {
 		fault  forgejo.Fault
 		reason string
@@ -202,8 +202,8 @@ func TestAnOutageIsMeasured(t *testing.T) {
 	}
 }
 
-// TestAScopeThatIsNotThereIsSaid checks that a missing scope is reported as such, and not as a rejected token.
-func TestAScopeThatIsNotThereIsSaid(t *testing.T) {
+// TestAMissingScopeIsReported checks that a missing scope is reported as such, and not as a rejected token.
+func TestAMissingScopeIsReported(t *testing.T) {
 	w := newWorld(t, loopback)
 	s := w.session()
 	s.Subscribe(linux, 30*time.Second)
@@ -216,8 +216,8 @@ func TestAScopeThatIsNotThereIsSaid(t *testing.T) {
 	}
 }
 
-// TestAJobIsAskedForUnlessALookIsYoungEnough checks that a job is queried unless the last poll is recent enough.
-func TestAJobIsAskedForUnlessALookIsYoungEnough(t *testing.T) {
+// TestAJobIsQueriedUnlessTheLastPollIsRecent checks that a job is queried unless the last poll is recent enough.
+func TestAJobIsQueriedUnlessTheLastPollIsRecent(t *testing.T) {
 	w := newWorld(t, loopback)
 	id, err := w.forgejo.Queue(forgejo.NewJob{Repository: "acme/web", Labels: []string{"docker"}})
 	must(t, err)
@@ -249,7 +249,7 @@ func TestAJobIsAskedForUnlessALookIsYoungEnough(t *testing.T) {
 	}
 }
 
-func TestARunnerIsWokenWhenItsStateChanges(t *testing.T) {
+func TestARunnerIsEnqueuedWhenItsStateChanges(t *testing.T) {
 	w := newWorld(t, loopback)
 	s := w.session()
 	instance := client.ObjectKey{Namespace: names.SystemNamespace, Name: "acme-linux-00000001"}
@@ -279,7 +279,7 @@ func TestARunnerIsWokenWhenItsStateChanges(t *testing.T) {
 	}
 }
 
-func TestAGoneRunnerIsAskedForOnce(t *testing.T) {
+func TestADeletedRunnerIsQueriedOnce(t *testing.T) {
 	w := newWorld(t, loopback)
 	s := w.session()
 	reg, err := s.Client().Register(t.Context(), "acme-linux-00000001", "")
@@ -295,9 +295,9 @@ func TestAGoneRunnerIsAskedForOnce(t *testing.T) {
 	}
 }
 
-// TestTheUserIsAskedForOnce checks that the user is queried once in the user scope. The ID is zero if the server does not reveal it, but an
+// TestTheUserIsQueriedOnce checks that the user is queried once in the user scope. The ID is zero if the server does not reveal it, but an
 // unavailable server is an error.
-func TestTheUserIsAskedForOnce(t *testing.T) {
+func TestTheUserIsQueriedOnce(t *testing.T) {
 	w := newWorld(t, loopback)
 	session := func(scope string) *Session {
 		t.Helper()
@@ -335,8 +335,9 @@ func TestTheUserIsAskedForOnce(t *testing.T) {
 	}
 }
 
-// TestATokenThatIsDeletedFirst checks that runners can still be deregistered after the token's Secret is deleted (ARC#4655).
-func TestATokenThatIsDeletedFirst(t *testing.T) {
+// TestRunnersAreDeregisteredAfterTheTokenIsDeleted checks that runners can still be deregistered after the token's Secret is deleted
+// (ARC#4655).
+func TestRunnersAreDeregisteredAfterTheTokenIsDeleted(t *testing.T) {
 	w := newWorld(t, loopback)
 	s := w.session()
 	s.Subscribe(linux, 30*time.Second)
@@ -349,7 +350,7 @@ func TestATokenThatIsDeletedFirst(t *testing.T) {
 	must(t, w.session().Client().Deregister(t.Context(), reg.ID))
 }
 
-func TestANewTokenMakesANewSession(t *testing.T) {
+func TestANewTokenCreatesANewSession(t *testing.T) {
 	w := newWorld(t, loopback)
 	old := w.session()
 	other, err := w.forgejo.AddToken("ann", "write:organization")
@@ -373,7 +374,7 @@ func TestANewTokenMakesANewSession(t *testing.T) {
 	}
 }
 
-func TestWhatATokenSecretLacksIsSaid(t *testing.T) {
+func TestAMissingKeyOfTheTokenSecretIsReported(t *testing.T) {
 	w := newWorld(t, loopback)
 	secret := w.secret()
 	secret.Data = map[string][]byte{"password": []byte("hunter2")}
@@ -384,8 +385,8 @@ func TestWhatATokenSecretLacksIsSaid(t *testing.T) {
 	}
 }
 
-// TestATokenThatIsNoneIsRefused checks that a malformed token is rejected before any request, so that the server is not blamed.
-func TestATokenThatIsNoneIsRefused(t *testing.T) {
+// TestAMalformedTokenIsRejected checks that a malformed token is rejected before any request, so that the server is not blamed.
+func TestAMalformedTokenIsRejected(t *testing.T) {
 	w := newWorld(t)
 	s := w.secret()
 	s.Data["token"] = []byte("hunter2\nhunter3")
@@ -396,9 +397,9 @@ func TestATokenThatIsNoneIsRefused(t *testing.T) {
 	}
 }
 
-// TestAQueueThatIsTooLong checks that a queue that is too long to read is filtered by the pools' labels, and that the listing is not taken
-// as proof that a job is not waiting.
-func TestAQueueThatIsTooLong(t *testing.T) {
+// TestAnOversizedQueueIsFilteredByLabels checks that a queue that is too long to read is filtered by the pools' labels, and that the
+// listing is not taken as proof that a job is not waiting.
+func TestAnOversizedQueueIsFilteredByLabels(t *testing.T) {
 	w := newWorld(t, loopback)
 	for range 10_000 {
 		_, err := w.forgejo.Queue(forgejo.NewJob{Repository: "acme/web", Labels: []string{"other"}})
@@ -420,9 +421,9 @@ func TestAQueueThatIsTooLong(t *testing.T) {
 	}
 }
 
-// TestRunnersReadTheQueueInTurn checks that reads of the queue are serialized. Many runners that drain at once would otherwise fill memory
-// with copies of the job list.
-func TestRunnersReadTheQueueInTurn(t *testing.T) {
+// TestReadsOfTheQueueAreSerialized checks that reads of the queue are serialized. Many runners that drain at once would otherwise fill
+// memory with copies of the job list.
+func TestReadsOfTheQueueAreSerialized(t *testing.T) {
 	w := newWorld(t, loopback)
 	s := w.session()
 	must(t, w.forgejo.SetFault(forgejo.Fault{Route: forgejo.RouteJobs, Kind: forgejo.FaultHang}))
@@ -442,8 +443,8 @@ func TestRunnersReadTheQueueInTurn(t *testing.T) {
 	must(t, errors.Join(<-read, <-read))
 }
 
-// TestAFailedLookKeepsNoLists checks that a failed poll frees its lists, leaving the memory for servers that work.
-func TestAFailedLookKeepsNoLists(t *testing.T) {
+// TestAFailedPollFreesItsLists checks that a failed poll frees its lists, leaving the memory for servers that work.
+func TestAFailedPollFreesItsLists(t *testing.T) {
 	w := newWorld(t, loopback)
 	_, err := w.forgejo.Queue(forgejo.NewJob{Repository: "acme/web", Labels: []string{"docker"}})
 	must(t, err)
@@ -543,7 +544,7 @@ func TestAServerIsOneHoweverItIsWritten(t *testing.T) {
 	}
 }
 
-func TestASessionThatNobodyUsesEnds(t *testing.T) {
+func TestAnUnusedSessionExpires(t *testing.T) {
 	w := newWorld(t, loopback)
 	s := w.session()
 	s.Subscribe(linux, 30*time.Second)
@@ -564,8 +565,8 @@ func TestASessionThatNobodyUsesEnds(t *testing.T) {
 	}
 }
 
-// TestASessionThatIsTakenUpAgainLooksAnew checks that a reused session polls immediately, since its last poll may be old.
-func TestASessionThatIsTakenUpAgainLooksAnew(t *testing.T) {
+// TestAReusedSessionPollsImmediately checks that a reused session polls immediately, since its last poll may be old.
+func TestAReusedSessionPollsImmediately(t *testing.T) {
 	w := newWorld(t, loopback)
 	s := w.session()
 	s.Subscribe(linux, time.Hour)
@@ -586,7 +587,7 @@ func TestASessionThatIsTakenUpAgainLooksAnew(t *testing.T) {
 	w.looked(s, l.Number)
 }
 
-func TestALookOutOfTurn(t *testing.T) {
+func TestAgainPollsBeforeTheInterval(t *testing.T) {
 	w := newWorld(t, loopback)
 	s := w.session()
 	s.Subscribe(linux, time.Hour)

@@ -50,7 +50,7 @@ func TestAWatchedRegistrationIsSeenToBeGoneBetweenPolls(t *testing.T) {
 	}
 }
 
-func TestWhatARoundOfTheWatchCosts(t *testing.T) {
+func TestRequestCountsOfAWatchRound(t *testing.T) {
 	for watched, want := range map[int]map[forgejo.Route]int{
 		0:  {},
 		1:  {forgejo.RouteRunner: 1},
@@ -74,7 +74,7 @@ func TestWhatARoundOfTheWatchCosts(t *testing.T) {
 	}
 }
 
-func TestTheWatchLeavesAServerAloneWhilePollsFail(t *testing.T) {
+func TestTheWatchSendsNoRequestsWhilePollsFail(t *testing.T) {
 	w := newWorld(t, loopback)
 	must(t, w.forgejo.SetFault(forgejo.Fault{Kind: forgejo.FaultUnauthorized}))
 	s := w.session()

@@ -38,8 +38,9 @@ func TestPodsDoNotReachMetadataServices(t *testing.T) {
 	}
 }
 
-// TestPodsReachWhatClaimsMayName checks that the addresses that claims may name and the addresses that pods can reach follow the same list.
-func TestPodsReachWhatClaimsMayName(t *testing.T) {
+// TestPodsReachTheAddressesThatClaimsMayName checks that the addresses that claims may name and the addresses that pods can reach follow
+// the same list.
+func TestPodsReachTheAddressesThatClaimsMayName(t *testing.T) {
 	for _, a := range publicnet.MetadataServices {
 		if reached(Egress(), a) {
 			t.Errorf("pods reach %s, which no claim may name", a)
@@ -52,8 +53,8 @@ func TestPodsReachWhatClaimsMayName(t *testing.T) {
 	}
 }
 
-// TestOnlyClosedAddressesAreLeftOut tries an address in each network that borders on a closed one.
-func TestOnlyClosedAddressesAreLeftOut(t *testing.T) {
+// TestOnlyBlockedAddressesAreExcluded tries an address in each network that borders on a closed one.
+func TestOnlyBlockedAddressesAreExcluded(t *testing.T) {
 	rules := Egress()
 	for _, closed := range append([]netip.Addr{linkLocal[0].Addr(), linkLocal[1].Addr()}, publicnet.MetadataServices...) {
 		for bit := range closed.BitLen() {

@@ -107,8 +107,8 @@ func (f flow) at(p networkingv1.NetworkPolicyPort) bool {
 	return f.udp == (*p.Protocol == corev1.ProtocolUDP) && p.Port.IntValue() == int(netip.MustParseAddrPort(f.to).Port())
 }
 
-// TestPoliciesHoldOnEveryEngine covers all our policies that allow any egress.
-func TestPoliciesHoldOnEveryEngine(t *testing.T) {
+// TestPoliciesAreEnforcedByEveryEngine covers all our policies that allow any egress.
+func TestPoliciesAreEnforcedByEveryEngine(t *testing.T) {
 	policies := map[string][]rule{"environments and runners": Egress(), "with another port": Egress(16443)}
 	for _, file := range providerPolicies(t) {
 		policies[file] = egressIn(t, file)

@@ -9,7 +9,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-func TestIsolationHoldsOnEveryEngine(t *testing.T) {
+func TestIsolationIsEnforcedByEveryEngine(t *testing.T) {
 	rules := IsolatedEgress([]steading.Destination{{CIDR: "10.0.8.7/24", Port: 443}, {CIDR: "2001:db8:1::/48"}})
 	for name, f := range map[string]flow{
 		"cluster DNS":            flows["cluster DNS"],

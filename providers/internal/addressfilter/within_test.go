@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-func TestWithinLeavesOutMetadataServices(t *testing.T) {
+func TestWithinExcludesMetadataServices(t *testing.T) {
 	for networks, want := range map[string]string{
 		"192.0.2.7/32 2001:db8::/32": "192.0.2.7/32 2001:db8::/32",
 		"192.0.2.7/24":               "192.0.2.0/24",

@@ -103,7 +103,7 @@ func checkedOnce(m *Monitor) bool {
 	}
 }
 
-func TestHowOftenDefinitionsAreLookedAt(t *testing.T) {
+func TestTheCheckIntervalDependsOnTheLastResult(t *testing.T) {
 	forbidden := kerrors.NewForbidden(schema.GroupResource{}, boundaries, errors.New("no role"))
 	cases := map[string]struct {
 		reason string
@@ -143,8 +143,8 @@ func (w *served) remove(t *testing.T, name string) {
 	}
 }
 
-// TestDefinitionsGoByTheClockAndByChanges checks that CRDs are checked periodically, and on watch events.
-func TestDefinitionsGoByTheClockAndByChanges(t *testing.T) {
+// TestDefinitionsAreCheckedPeriodicallyAndOnChanges checks that CRDs are checked periodically, and on watch events.
+func TestDefinitionsAreCheckedPeriodicallyAndOnChanges(t *testing.T) {
 	w := serve(t)
 	d := w.monitor()
 	ctx, cancel := context.WithCancel(t.Context())
@@ -180,8 +180,8 @@ func TestDefinitionsGoByTheClockAndByChanges(t *testing.T) {
 	}
 }
 
-// TestVerdicts checks the result for each controller, depending on the kinds that it writes.
-func TestVerdicts(t *testing.T) {
+// TestEachControllersResultDependsOnTheKindsThatItWrites checks the result for each controller, depending on the kinds that it writes.
+func TestEachControllersResultDependsOnTheKindsThatItWrites(t *testing.T) {
 	cases := map[string]struct {
 		reason string
 		broken func(*testing.T, *served)

@@ -33,7 +33,7 @@ func TestATenantsOldestCredentialCountsUntilItIsForgotten(t *testing.T) {
 	}
 }
 
-func TestOnlyNewContentMakesACredentialYoung(t *testing.T) {
+func TestOnlyNewContentResetsACredentialsAge(t *testing.T) {
 	before := keptFor(contextOf("edge"), 50*time.Hour)
 	if got := since(before, Offer{Data: before.Data, Version: "written again"}); !got.Equal(before.CreationTimestamp.Time) {
 		t.Errorf("the same content counts since %s", got)

@@ -15,8 +15,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 )
 
-// TestApplyTakesOutWhatOthersAdded covers an egress rule added to a policy without one, and an extra quota limit.
-func TestApplyTakesOutWhatOthersAdded(t *testing.T) {
+// TestApplyRemovesForeignAdditions covers an egress rule added to a policy without one, and an extra quota limit.
+func TestApplyRemovesForeignAdditions(t *testing.T) {
 	at := metav1.ObjectMeta{Namespace: "acme-dev", Name: "rail", Labels: map[string]string{"a": "b"}}
 	policy := &networkingv1.NetworkPolicy{
 		TypeMeta: metav1.TypeMeta{APIVersion: "networking.k8s.io/v1", Kind: "NetworkPolicy"}, ObjectMeta: at,

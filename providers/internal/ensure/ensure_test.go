@@ -21,7 +21,7 @@ func binding(edit func(*rbacv1.RoleBinding)) *rbacv1.RoleBinding {
 	return b
 }
 
-func TestWhatDiffersIsRepaired(t *testing.T) {
+func TestDifferingFieldsAreRepaired(t *testing.T) {
 	for name, tc := range map[string]struct {
 		edit    func(*rbacv1.RoleBinding)
 		changes int
@@ -52,7 +52,7 @@ func TestWhatDiffersIsRepaired(t *testing.T) {
 	}
 }
 
-func TestWriteTakesNothingOver(t *testing.T) {
+func TestWriteDoesNotOverwriteConcurrentChanges(t *testing.T) {
 	c := fake.NewClientBuilder().WithObjects(binding(nil)).Build()
 	if err := (Change{Want: binding(nil)}).Write(t.Context(), c); !kerrors.IsAlreadyExists(err) {
 		t.Errorf("made by somebody else meanwhile: %v", err)

@@ -57,7 +57,7 @@ func read(t *testing.T, c client.Client) *steading.Environment {
 	return e
 }
 
-func TestBlockedIsSaidOnAClaimThatIsBeingDeleted(t *testing.T) {
+func TestABlockerIsReportedOnADeletedClaim(t *testing.T) {
 	r, c, events := reporter(t, interceptor.Funcs{}, leaving())
 	ctx := context.Background()
 	for range 3 {
@@ -98,8 +98,9 @@ func TestBlockedIsSaidOnAClaimThatIsBeingDeleted(t *testing.T) {
 	}
 }
 
-// TestWhatRanIsNotSaidOfWhatIsDeleted checks that runtime status is removed from a deleted claim, since nothing updates it any more.
-func TestWhatRanIsNotSaidOfWhatIsDeleted(t *testing.T) {
+// TestRuntimeStatusIsRemovedFromADeletedClaim checks that runtime status is removed from a deleted claim, since nothing updates it any
+// more.
+func TestRuntimeStatusIsRemovedFromADeletedClaim(t *testing.T) {
 	blocked := func(r *ClaimReporter, c Claim) error {
 		return r.Blocked(t.Context(), c, steading.ReasonTargetUnreachable, "no answer")
 	}
@@ -200,8 +201,9 @@ func TestWhatRanIsNotSaidOfWhatIsDeleted(t *testing.T) {
 	}
 }
 
-// TestWhatIsBlockedStaysSo checks that a claim stays blocked when the deletion of another of its resources begins.
-func TestWhatIsBlockedStaysSo(t *testing.T) {
+// TestAClaimStaysBlockedWhenAnotherResourceIsDeleted checks that a claim stays blocked when the deletion of another of its resources
+// begins.
+func TestAClaimStaysBlockedWhenAnotherResourceIsDeleted(t *testing.T) {
 	r, c, _ := reporter(t, interceptor.Funcs{}, leaving())
 	if err := r.Blocked(t.Context(), dev, steading.ReasonTargetUnreachable, "no answer"); err != nil {
 		t.Fatal(err)
@@ -231,7 +233,7 @@ func TestAClaimThatLivesKeepsItsStatus(t *testing.T) {
 	}
 }
 
-func TestAClaimThatIsGoneIsNoError(t *testing.T) {
+func TestReportingToAMissingClaimSucceeds(t *testing.T) {
 	r, _, events := reporter(t, interceptor.Funcs{})
 	ctx := context.Background()
 	if err := r.Blocked(ctx, dev, steading.ReasonNamespaceBlocked, "held"); err != nil {

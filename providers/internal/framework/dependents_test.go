@@ -37,7 +37,7 @@ var noEdge = interceptor.Funcs{List: func(ctx context.Context, c client.WithWatc
 	return c.List(ctx, l, opts...)
 }}
 
-func TestStanding(t *testing.T) {
+func TestStandingListsTheRemainingDependents(t *testing.T) {
 	elsewhere := labelled(&v1alpha1.Release{}, "elsewhere", "dev")
 	elsewhere.SetNamespace("default")
 	d := Dependents{Kinds: kinds, Reader: kube(t, noEdge, elsewhere,
@@ -74,8 +74,9 @@ func TestStanding(t *testing.T) {
 	}
 }
 
-// TestStandingBefore checks that a resource that is deleted on its own does not wait for dependents that its composite has recreated since.
-func TestStandingBefore(t *testing.T) {
+// TestStandingBeforeIgnoresRecreatedDependents checks that a resource that is deleted on its own does not wait for dependents that its
+// composite has recreated since.
+func TestStandingBeforeIgnoresRecreatedDependents(t *testing.T) {
 	at := func(second int) metav1.Time { return metav1.Unix(int64(second), 0) }
 	made := func(name string, second int) client.Object {
 		o := labelled(&v1alpha1.Release{}, name, "dev")
@@ -103,7 +104,7 @@ func TestStandingBefore(t *testing.T) {
 	}
 }
 
-func TestStandingNamesThree(t *testing.T) {
+func TestStandingPrintsAtMostThreeNames(t *testing.T) {
 	if have := (Standing{"A a", "B b"}).String(); have != "A a, B b" {
 		t.Error(have)
 	}

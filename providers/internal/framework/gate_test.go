@@ -74,9 +74,9 @@ func gated(c client.Client, o Options, r reconcile.Reconciler) reconcile.Reconci
 	return gate[*v1alpha1.Boundary]{Controller[*v1alpha1.Boundary]{Claim: claim, Reconciler: r}, o, c, kindOf(c, &v1alpha1.Boundary{})}
 }
 
-// TestHeldIsNotReconciled checks that an object is not reconciled while its CRD is outdated, that this is reported once, and that
-// reconciles resume automatically.
-func TestHeldIsNotReconciled(t *testing.T) {
+// TestAnObjectWithAnOutdatedCRDIsNotReconciled checks that an object is not reconciled while its CRD is outdated, that this is reported
+// once, and that reconciles resume automatically.
+func TestAnObjectWithAnOutdatedCRDIsNotReconciled(t *testing.T) {
 	w, o := serve()
 	events := &recorded{}
 	o.Record = events
@@ -134,8 +134,8 @@ func TestHeldIsNotReconciled(t *testing.T) {
 	}
 }
 
-// TestNothingIsSaidWhereNothingWasWrong checks that no condition is set if the CRDs have always been current.
-func TestNothingIsSaidWhereNothingWasWrong(t *testing.T) {
+// TestNoConditionIsSetWhileTheCRDsAreCurrent checks that no condition is set if the CRDs have always been current.
+func TestNoConditionIsSetWhileTheCRDsAreCurrent(t *testing.T) {
 	_, o := serve()
 	o.definitions.Check(t.Context())
 	b := &v1alpha1.Boundary{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "acme-dev"}}
@@ -151,8 +151,8 @@ func TestNothingIsSaidWhereNothingWasWrong(t *testing.T) {
 	}
 }
 
-// TestNobodyGoesBeforeTheFirstLook checks that nothing is reconciled before the first check of the CRDs.
-func TestNobodyGoesBeforeTheFirstLook(t *testing.T) {
+// TestNothingIsReconciledBeforeTheFirstCheck checks that nothing is reconciled before the first check of the CRDs.
+func TestNothingIsReconciledBeforeTheFirstCheck(t *testing.T) {
 	_, o := serve()
 	c := kube(t, interceptor.Funcs{})
 	r := gated(c, o, reconcile.Func(func(context.Context, reconcile.Request) (reconcile.Result, error) {
@@ -166,8 +166,9 @@ func TestNobodyGoesBeforeTheFirstLook(t *testing.T) {
 	}
 }
 
-// TestClaimThatGoesSaysWhatHoldsIt checks that a deleted claim reports that its deletion is paused, since no function runs for it.
-func TestClaimThatGoesSaysWhatHoldsIt(t *testing.T) {
+// TestADeletedClaimReportsThatItsDeletionIsPaused checks that a deleted claim reports that its deletion is paused, since no function runs
+// for it.
+func TestADeletedClaimReportsThatItsDeletionIsPaused(t *testing.T) {
 	w, o := serve()
 	mend := w.age(boundaries, "forProvider")
 	o.definitions.Check(t.Context())
@@ -217,8 +218,8 @@ func TestClaimThatGoesSaysWhatHoldsIt(t *testing.T) {
 	}
 }
 
-// TestWhatBlocksIsLeft checks that outdated CRDs do not overwrite another blocker.
-func TestWhatBlocksIsLeft(t *testing.T) {
+// TestOutdatedCRDsDoNotOverwriteAnotherBlocker checks that outdated CRDs do not overwrite another blocker.
+func TestOutdatedCRDsDoNotOverwriteAnotherBlocker(t *testing.T) {
 	r, c, _ := reporter(t, interceptor.Funcs{}, leaving())
 	if err := r.Blocked(t.Context(), dev, steading.ReasonNamespaceBlocked, "held"); err != nil {
 		t.Fatal(err)
@@ -237,8 +238,8 @@ func TestWhatBlocksIsLeft(t *testing.T) {
 	}
 }
 
-// TestConfigsAreHeld checks that reconciles of provider configs are paused like all others of their provider.
-func TestConfigsAreHeld(t *testing.T) {
+// TestOutdatedCRDsPauseProviderConfigs checks that reconciles of provider configs are paused like all others of their provider.
+func TestOutdatedCRDsPauseProviderConfigs(t *testing.T) {
 	w, o := serve()
 	mend := w.age("clusterproviderconfigs.runtime.steading.dev", "allowedTargets")
 	o.definitions.Check(t.Context())

@@ -97,9 +97,9 @@ func TestAConfigStaysUntilItsUsersAreGone(t *testing.T) {
 	}
 }
 
-// TestAConfigOfANamespaceStaysForItsOwn checks that a namespaced config is retained only for its own users, and not for those of another
-// namespace's config or of the cluster's.
-func TestAConfigOfANamespaceStaysForItsOwn(t *testing.T) {
+// TestANamespacedConfigIsRetainedOnlyForItsOwnUsers checks that a namespaced config is retained only for its own users, and not for those
+// of another namespace's config or of the cluster's.
+func TestANamespacedConfigIsRetainedOnlyForItsOwnUsers(t *testing.T) {
 	own := using(&v1alpha1.Edge{}, "own", &xpv2.ProviderConfigReference{Name: names.DefaultProviderConfig})
 	c := kube(t, interceptor.Funcs{}, own, using(&v1alpha1.Edge{}, "cluster", byDefault()))
 	k := configs{kind: v1alpha1.GroupVersion.WithKind(v1alpha1.ProviderConfigKind), client: c}

@@ -136,9 +136,9 @@ func TestSilenceHidesNoFailureAndNoRecovery(t *testing.T) {
 	}
 }
 
-// TestFinalizerAndUsageComeFirst checks that no external resource is created before the finalizer is set, so that a deletion cannot miss
-// it.
-func TestFinalizerAndUsageComeFirst(t *testing.T) {
+// TestFinalizerAndUsageAreWrittenBeforeCreation checks that no external resource is created before the finalizer is set, so that a deletion
+// cannot miss it.
+func TestFinalizerAndUsageAreWrittenBeforeCreation(t *testing.T) {
 	b := managedBoundary("acme-dev", func(b *v1alpha1.Boundary) { b.Finalizers = nil })
 	c, usages := kube(t, interceptor.Funcs{}, b), &v1alpha1.ProviderConfigUsageList{}
 	s := &scripted{during: func() { b, _ = boundaryNow(t, c, b), c.List(t.Context(), usages) }}
@@ -216,7 +216,7 @@ func TestPoll(t *testing.T) {
 	}
 }
 
-func TestReadinessSaysOfWhichGeneration(t *testing.T) {
+func TestReadinessRecordsTheObservedGeneration(t *testing.T) {
 	h := &v1alpha1.Home{ObjectMeta: metav1.ObjectMeta{Generation: 3}}
 	MarkReady(h)
 	if c := h.GetCondition(xpv2.TypeReady); c.ObservedGeneration != 3 || !IsReady(h) {

@@ -19,7 +19,7 @@ import (
 	"github.com/steading-dev/steading/test/fakes/apiserver"
 )
 
-func TestOnlyWhatGoesWithItsClaimAwaitsTheLastBackup(t *testing.T) {
+func TestOnlyResourcesDeletedWithTheirClaimWaitForTheLastBackup(t *testing.T) {
 	id, deletedAt := v1alpha1.Identity{Tenant: "acme", Environment: "dev", UID: "composite"}, leaving().DeletionTimestamp
 	export := func(composite string) client.Object {
 		return &backupv1.FinalExport{ObjectMeta: metav1.ObjectMeta{
@@ -45,7 +45,7 @@ func TestOnlyWhatGoesWithItsClaimAwaitsTheLastBackup(t *testing.T) {
 	}
 }
 
-func TestASparedObjectLivesOnAndIsDeletedAfterwards(t *testing.T) {
+func TestAnObjectIsReconciledUntilTheLastBackupAndThenDeleted(t *testing.T) {
 	clock := clocktesting.NewFakeClock(time.Now())
 	b := managedBoundary("acme-dev", func(b *v1alpha1.Boundary) { b.DeletionTimestamp = Now(clock) })
 	c, outside, spared := kube(t, interceptor.Funcs{}, b), &scripted{state: Differs}, true

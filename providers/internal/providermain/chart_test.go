@@ -12,7 +12,7 @@ import (
 	"k8s.io/client-go/rest"
 )
 
-func TestAPackageWithoutTheChartSaysSo(t *testing.T) {
+func TestAPackageInstalledWithoutTheChartReportsIt(t *testing.T) {
 	const review = "selfsubjectaccessreviews"
 	for name, tc := range map[string]struct {
 		env      map[string]string

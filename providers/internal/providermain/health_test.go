@@ -17,8 +17,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// TestHealthyWhileTheAPIServerIsAway checks that a provider that waits for the API server is live but not ready.
-func TestHealthyWhileTheAPIServerIsAway(t *testing.T) {
+// TestLiveButNotReadyWhileTheAPIServerIsUnavailable checks that a provider that waits for the API server is live but not ready.
+func TestLiveButNotReadyWhileTheAPIServerIsUnavailable(t *testing.T) {
 	away, health := freeAddress(t), freeAddress(t)
 	config := filepath.Join(t.TempDir(), "kubeconfig")
 	err := clientcmd.WriteToFile(api.Config{

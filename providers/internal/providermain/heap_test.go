@@ -5,8 +5,8 @@ import (
 	"testing"
 )
 
-// TestHeapGrowsAsOperatorsSay checks that GOGC is respected if set, and is 50 otherwise.
-func TestHeapGrowsAsOperatorsSay(t *testing.T) {
+// TestGOGCOverridesTheDefaultHeapGrowth checks that GOGC is respected if set, and is 50 otherwise.
+func TestGOGCOverridesTheDefaultHeapGrowth(t *testing.T) {
 	for env, want := range map[string]int{"": heapGrowth, "300": 100} {
 		t.Setenv("GOGC", env)
 		before := debug.SetGCPercent(100)

@@ -11,8 +11,9 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// TestWhatIsCached checks that foreign objects are not cached, and that for OfTenants the objects of environments are not cached either.
-func TestWhatIsCached(t *testing.T) {
+// TestForeignObjectsAreNotCached checks that foreign objects are not cached, and that for OfTenants the objects of environments are not
+// cached either.
+func TestForeignObjectsAreNotCached(t *testing.T) {
 	bindings, namespaces := client.Object(&rbacv1.RoleBinding{}), client.Object(&corev1.Namespace{})
 	o := Provider{Outside: []client.Object{bindings}, OfTenants: []client.Object{namespaces}}.cacheOptions()
 	tenants := labels.Set{names.LabelManagedBy: names.ManagedBy, names.LabelTenant: "acme"}

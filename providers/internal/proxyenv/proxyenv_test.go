@@ -30,7 +30,7 @@ func TestTheBundleKeepsThePublicRootsAndDropsDamage(t *testing.T) {
 	}
 }
 
-func TestAContainersOwnVariablesStay(t *testing.T) {
+func TestAContainersOwnVariablesArePreserved(t *testing.T) {
 	pod := &corev1.PodSpec{Containers: []corev1.Container{{Env: []corev1.EnvVar{{Name: "no_proxy", Value: "*"}}}}}
 	c, s := &pod.Containers[0], Settings{Outbound: steading.Outbound{CABundle: "a", Proxy: "http://proxy"}}
 	s.AddTo(pod, c, "SSL_CERT_FILE")

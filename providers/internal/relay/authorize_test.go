@@ -91,7 +91,7 @@ func (s *reviewer) stream(t *testing.T, verb string, during func(context.Context
 
 const ofOwner, ofMember = "get create", "get use patch"
 
-func TestWhoGetsAStream(t *testing.T) {
+func TestStreamsAreAuthorizedByRoleAndPermission(t *testing.T) {
 	for name, tc := range map[string]struct {
 		verbs, person string
 		may           steading.Permission
@@ -139,7 +139,7 @@ func TestAStreamEndsWithItsUsersAccess(t *testing.T) {
 	}
 }
 
-func TestAnOperatorsSubresourceIsServedInTheirNamespaceAlone(t *testing.T) {
+func TestAnOperatorsSubresourceIsServedOnlyInTheirNamespace(t *testing.T) {
 	s := reviewerOf(standing{verbs: ofOwner})
 	ada := authenticator.RequestFunc(func(*http.Request) (*authenticator.Response, bool, error) {
 		return &authenticator.Response{User: &user.DefaultInfo{Name: "ada"}}, true, nil

@@ -22,7 +22,7 @@ func call(ctx context.Context, t *testing.T, handle http.HandlerFunc) error {
 	return e.StreamWithContext(ctx, remotecommand.StreamOptions{Stdout: io.Discard})
 }
 
-func TestAStreamEndsWhenTheCallerLeaves(t *testing.T) {
+func TestAStreamEndsWhenTheCallerDisconnects(t *testing.T) {
 	ctx, leave := context.WithCancel(t.Context())
 	defer leave()
 	ended := make(chan error, 1)
@@ -40,7 +40,7 @@ func TestAStreamEndsWhenTheCallerLeaves(t *testing.T) {
 	}
 }
 
-func TestAnInterruptedStreamIsNoSuccess(t *testing.T) {
+func TestAnInterruptedStreamReturnsAnError(t *testing.T) {
 	err := call(t.Context(), t, func(w http.ResponseWriter, r *http.Request) {
 		ctx, stop := context.WithCancel(r.Context())
 		defer stop()

@@ -135,7 +135,7 @@ func right() *rbacv1.RoleBinding {
 	return Binding("provider-runtime", "tenant-acme", "steading-values-dev.db", "steading:component-values-reader", id)
 }
 
-func TestRightIsGivenOnceAndTakenBack(t *testing.T) {
+func TestPermissionIsGrantedOnceAndRevoked(t *testing.T) {
 	applied, forbidden := 0, 2
 	r := newRights(t, interceptor.Funcs{
 		Apply: func(ctx context.Context, c client.WithWatch, obj runtime.ApplyConfiguration, opts ...client.ApplyOption) error {
@@ -169,7 +169,7 @@ func TestRightIsGivenOnceAndTakenBack(t *testing.T) {
 	}
 }
 
-func TestAnothersRightIsLeftAlone(t *testing.T) {
+func TestAForeignBindingIsNotChanged(t *testing.T) {
 	theirs := right()
 	theirs.Labels, theirs.Annotations = nil, nil
 	r := newRights(t, interceptor.Funcs{}, theirs)

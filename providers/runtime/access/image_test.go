@@ -21,7 +21,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
-func TestABuildersImagesAreOnlyItsPersons(t *testing.T) {
+func TestABuilderBuildsImagesOnlyForItsUser(t *testing.T) {
 	registry := httptest.NewServer(http.NotFoundHandler())
 	defer registry.Close()
 	host := registry.Listener.Addr().String()
@@ -64,7 +64,7 @@ func TestABuildersImagesAreOnlyItsPersons(t *testing.T) {
 	}
 }
 
-func TestAPullSecretThatCanPushGivesAWarning(t *testing.T) {
+func TestAPullSecretThatCanPushCausesAWarning(t *testing.T) {
 	scheme := runtime.NewScheme()
 	if err := errors.Join(v1alpha1.AddToScheme(scheme), steading.AddToScheme(scheme), corev1.AddToScheme(scheme)); err != nil {
 		t.Fatal(err)

@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/test/testca"
 )
 
-func TestTheTunnelLeadsOnlyToTheRegisteredCluster(t *testing.T) {
+func TestTheTunnelConnectsOnlyToTheRegisteredCluster(t *testing.T) {
 	other := httptest.NewTLSServer(http.NotFoundHandler())
 	defer other.Close()
 	ca, err := testca.New("registered")

@@ -99,7 +99,7 @@ func (w world) wantServiceAccounts(n int) {
 	w.wantEach(n, &corev1.ServiceAccountList{}, &rbacv1.ClusterRoleList{}, &rbacv1.ClusterRoleBindingList{})
 }
 
-func TestATokenMayActAsThePersonAndTheGroupsThatTenantsName(t *testing.T) {
+func TestATokenMayImpersonateTheUserAndTheGroupsThatTenantsName(t *testing.T) {
 	for name, tc := range map[string]struct {
 		who  v1alpha1.SignInSpec
 		want [][]string
@@ -124,7 +124,7 @@ func TestATokenMayActAsThePersonAndTheGroupsThatTenantsName(t *testing.T) {
 	}
 }
 
-func TestWhoGetsNoToken(t *testing.T) {
+func TestUnauthorizedUsersGetNoToken(t *testing.T) {
 	w := newWorld(t)
 	w.signIn(from("1", "login:dev"))
 	subject := from("2").Provider
@@ -147,7 +147,7 @@ func TestWhoGetsNoToken(t *testing.T) {
 	w.wantEach(2, &v1alpha1.AccountList{})
 }
 
-func TestWhatIsNoLongerUsedGoesAndTheNameStaysTaken(t *testing.T) {
+func TestUnusedAccountObjectsAreDeletedAndTheNameStaysReserved(t *testing.T) {
 	w := newWorld(t)
 	sweep := func() time.Duration {
 		result, err := w.sweep(t.Context(), reconcile.Request{NamespacedName: client.ObjectKey{Name: names.Account(ada)}})

@@ -28,7 +28,7 @@ func decideOn(s State, a Applicant) Decision {
 	return Decide(s)[0]
 }
 
-func TestABuilderGetsWhatTheOperatorHasSet(t *testing.T) {
+func TestABuilderGetsTheOperatorsSettings(t *testing.T) {
 	a := builderOf("ada")
 	a.Granted = decideOn(tenant(building), a).Granted
 	if g := a.Granted.Grant; g.Builder.Image != "buildkit:1" || !g.Workspace.Share.Equal(*sizeOf("2", "4Gi", "20Gi")) {
@@ -46,7 +46,7 @@ func TestABuilderGetsWhatTheOperatorHasSet(t *testing.T) {
 	}
 }
 
-func TestWhichLimitsHoldForABuilder(t *testing.T) {
+func TestQuotaLimitsThatApplyToABuilder(t *testing.T) {
 	own := asks("shop", func(r *v1alpha1.Request) { r.Person = "ada" }).holds(steading.PlatformContext)
 	another := builderOf("bob")
 	another.Granted = decideOn(tenant(building), another).Granted

@@ -121,7 +121,7 @@ func TestAnEditedClassWaitsForAStopAndKeepsTheStorage(t *testing.T) {
 	}
 }
 
-func TestAContextThatLacksTheClassIsPassedOver(t *testing.T) {
+func TestAContextThatDoesNotSupportTheClassIsSkipped(t *testing.T) {
 	decide := func(offers map[string]Offer) Decision {
 		a := asks("dev", ofClass("sandbox"))
 		a.Offers = offers
@@ -178,7 +178,7 @@ func TestOverheadAndGPUsCountInTheSize(t *testing.T) {
 	}
 }
 
-func TestGPUsAreGivenBack(t *testing.T) {
+func TestStoppingAnEnvironmentFreesItsGPUs(t *testing.T) {
 	giveBack := func(s *State) { s.Policy.WhileStopped = steading.StoppedGiveBack }
 	s := tenant(classes, giveBack, with(
 		asks("first", ofClass("gpu")).has("gpu").rests(), asks("plain").holds(steading.PlatformContext).rests(),

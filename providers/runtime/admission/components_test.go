@@ -92,7 +92,7 @@ func TestComponentsAreAdmittedWithTheirEnvironment(t *testing.T) {
 
 // An undecided request may still be refused, in which case the old grant stays. The resources of the old grant must therefore remain
 // allocated.
-func TestWhatIsUndecidedKeepsWhatItHolds(t *testing.T) {
+func TestAnUndecidedRequestKeepsItsOldGrant(t *testing.T) {
 	db := componentAsked("db")
 	budget := func(cpu string) func(*State) { return func(s *State) { s.Quota.Total = sizeOf(cpu, "1Ti", "1Ti") } }
 	cpu := func(cpu string) func(*v1alpha1.Request) { return sized(sizeOf(cpu, "16Gi", "2Gi")) }
@@ -140,7 +140,7 @@ func holding(r v1alpha1.ComponentRequest, size *steading.Resources) Applicant {
 	return a
 }
 
-func TestPlanTellsOfComponents(t *testing.T) {
+func TestAPlanListsComponents(t *testing.T) {
 	db, more, old := componentAsked("db"), componentAsked("more"), componentAsked("old")
 	more.MoreValues = true
 	a := holding(old, sizeOf("6", "18Gi", "4Gi")).now(components(db, more), dryRun).finds(needing(db, "1", "1Gi"), needing(more, "1", "1Gi"))

@@ -384,7 +384,7 @@ func TestDecideOnOne(t *testing.T) {
 	}
 }
 
-func TestDecideGrantsAllThatWasAskedFor(t *testing.T) {
+func TestDecideGrantsTheWholeRequest(t *testing.T) {
 	s := tenant(with(asks("dev", docker, noSize)), func(s *State) { s.Docker = steading.DockerAllowed })
 	want := v1alpha1.Grant{
 		Context: "platform", Reason: steading.PlacementPlatformFallback, Version: "1.4.2", Docker: true,

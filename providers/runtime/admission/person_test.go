@@ -8,7 +8,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-func TestEachPersonHasALimit(t *testing.T) {
+func TestEachUserHasALimit(t *testing.T) {
 	ada := func(r *v1alpha1.Request) { r.Person = "ada" }
 	ben := func(r *v1alpha1.Request) { r.Person = "ben" }
 	forA := func(r *v1alpha1.Request) { r.PlanFor = "a" }
@@ -50,7 +50,7 @@ func TestEachPersonHasALimit(t *testing.T) {
 	}
 }
 
-func TestTheDefaultSizeFitsThePersonsTotal(t *testing.T) {
+func TestTheDefaultSizeFitsTheUsersTotal(t *testing.T) {
 	unsized := func(person string) func(*v1alpha1.Request) {
 		return func(r *v1alpha1.Request) {
 			r.Person = person

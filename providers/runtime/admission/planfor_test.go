@@ -9,7 +9,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-func TestAPlanForAnotherEnvironmentIsThatOnesOwnAndGrantsNothing(t *testing.T) {
+func TestAPlanForAnotherEnvironmentMatchesItsOwnPlanAndGrantsNothing(t *testing.T) {
 	dev, larger := asks("dev").holds(steading.PlatformContext), sized(sizeOf("8", "20Gi", "4Gi"))
 	forDev := func(r *v1alpha1.Request) { r.PlanFor = "dev" }
 	own := Decide(tenant(limit(1), with(dev.now(larger, dryRun))))[0]

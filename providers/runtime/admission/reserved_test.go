@@ -17,7 +17,7 @@ func (a Applicant) reserves(r *steading.Resources) Applicant {
 }
 
 // Lowering a namespace's quota evicts no pods, so the old size of a shrunk environment stays reserved.
-func TestWhatIsMadeSmallerIsNotFreeAtOnce(t *testing.T) {
+func TestTheOldSizeOfAShrunkEnvironmentStaysReserved(t *testing.T) {
 	budget := func(s *State) { s.Quota.Total = sizeOf("160", "1Ti", "72Gi") }
 	b := asks("b", sized(storage("68Gi"))).at(time.Second)
 	const refusal = "the total storage of tenant acme would be 140Gi (68Gi for this environment and 72Gi for 1 other, counting 68Gi that is still in use after a size was lowered), which exceeds the quota of 72Gi by 68Gi"

@@ -56,7 +56,7 @@ func TestIdleUntilTheNextHoursOrAChange(t *testing.T) {
 	}
 }
 
-func TestExpiryComesADayAfterItsAnnouncementAtTheSoonest(t *testing.T) {
+func TestExpiryIsAnnouncedAtLeastADayAhead(t *testing.T) {
 	tt := timetableOf(steading.Schedule{ExpireAfter: "14d"})
 	wantState(t, tt, "01-01 00:00", steading.ScheduleAwake, "01-14 00:00")
 	wantState(t, tt, "01-14 00:00", steading.ScheduleAwake, "01-15 00:00")
@@ -85,7 +85,7 @@ func FuzzSchedule(f *testing.F) {
 	})
 }
 
-func TestStartsQueueInTheOrderOfAsking(t *testing.T) {
+func TestStartsAreQueuedInRequestOrder(t *testing.T) {
 	of := func(name, cpu string, asked int64) Applicant {
 		a := asks(name, sized(sizeOf(cpu, "16Gi", "2Gi"))).holds("platform")
 		a.Granted.Grant.GivenBack, a.Queued = asked > 0, metav1.Unix(asked, 0)

@@ -21,7 +21,7 @@ func linkedServices(n int) (all []v1alpha1.ServiceRequest) {
 	return all
 }
 
-func TestASidecarTakesATenthOfItsPodsCPU(t *testing.T) {
+func TestASidecarGetsATenthOfItsPodsCPU(t *testing.T) {
 	limited := linkedServices(1)
 	limited[0].CPU = new(resource.MustParse("500m"))
 	for name, tc := range map[string]struct {

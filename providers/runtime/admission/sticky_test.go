@@ -10,7 +10,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-func TestWhatIsHeldStays(t *testing.T) {
+func TestExistingGrantsAreKept(t *testing.T) {
 	held := asks("dev").holds("platform")
 	cases := map[string]struct {
 		reason string
@@ -172,7 +172,7 @@ func TestAChangeIsAdmittedAgain(t *testing.T) {
 	}
 }
 
-func TestTheOldestClaimComesFirst(t *testing.T) {
+func TestTheOldestClaimIsAdmittedFirst(t *testing.T) {
 	cases := map[string]struct {
 		reason     string
 		applicants []Applicant
@@ -198,7 +198,7 @@ func TestTheOldestClaimComesFirst(t *testing.T) {
 	}
 }
 
-func TestAPlanIsWhatWouldBeDone(t *testing.T) {
+func TestAPlanMatchesTheRealDecision(t *testing.T) {
 	cases := map[string]struct {
 		reason string
 		state  State
@@ -270,7 +270,7 @@ func TestAPlanIsWhatWouldBeDone(t *testing.T) {
 	}
 }
 
-func TestWhoNeedsAChartThatIsAskedForIsUndecided(t *testing.T) {
+func TestARequestIsUndecidedWhileItsChartIsResolved(t *testing.T) {
 	s := tenant(asking, limit(4), with(
 		asks("new"), asks("plan").holds("platform").now(version("2"), dryRun), asks("held").holds("platform"), asks("upgrade").holds("platform").now(version("2")),
 		asks("late", agent).at(time.Second), asks("wrong", in("nowhere"))))

@@ -9,7 +9,7 @@ import (
 
 func onTheFifthAt(hour int) time.Time { return time.Date(2026, 1, 5, hour, 0, 0, 0, time.UTC) }
 
-func TestARequestIsUseAndWakesOnlyIfAskedTo(t *testing.T) {
+func TestARequestCountsAsActivityAndWakesOnlyIfConfigured(t *testing.T) {
 	tt := timetableOf(steading.Schedule{StopAfterIdle: "2h"})
 	tt.Idle, tt.Visited = true, onTheFifthAt(9)
 	wantState(t, tt, "01-05 10:00", steading.ScheduleAwake, "01-05 11:00")

@@ -32,7 +32,7 @@ func shareOf(a *Applicant, edit ...func(*State)) string {
 	return amounts(d.Granted.Grant.Workspace.Share)
 }
 
-func TestTheRuntimeGetsWhatIsLeft(t *testing.T) {
+func TestTheRuntimeGetsTheRemainingResources(t *testing.T) {
 	preview := sized(sizeOf("250m", "256Mi", "2Gi"))
 	measured := asks("dev", noSize).holds("platform")
 	measured.Schedule = &steading.ScheduleStatus{StopAfterIdle: "1h"}
@@ -72,7 +72,7 @@ func TestAShareShrinksOnlyIfItMustAndGrowsAtAStop(t *testing.T) {
 	}
 }
 
-func TestAHomeKeepsWhatItHas(t *testing.T) {
+func TestAHomeVolumeKeepsItsSize(t *testing.T) {
 	a := asks("dev", runs("node", "9Gi"), noSize)
 	shareOf(&a)
 	a.Request.Workspace = nil

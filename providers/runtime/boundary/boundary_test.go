@@ -47,7 +47,7 @@ func converge(t *testing.T, w *world, b *v1alpha1.Boundary) {
 	t.Fatalf("it does not come to rest: %v", w.calls)
 }
 
-func TestMakesAndIsReady(t *testing.T) {
+func TestApplyCreatesTheObjectsAndBecomesReady(t *testing.T) {
 	w := newWorld(t, nil, claim(), pullSource())
 	b := boundary(func(b *v1alpha1.Boundary) {
 		b.Spec.ForProvider.PullSecretRef = &steading.LocalSecretReference{Name: "acme-pull"}
@@ -108,7 +108,7 @@ func TestWaitsForTheQuota(t *testing.T) {
 }
 
 // Lowering a quota evicts no pods, so the Boundary must report usage above the quota.
-func TestTellsOfWhatIsInUseBeyondItsCaps(t *testing.T) {
+func TestUsageAboveTheQuotaIsReported(t *testing.T) {
 	w := newWorld(t, nil, claim())
 	b := boundary()
 	converge(t, w, b)
@@ -142,7 +142,7 @@ func TestTellsOfWhatIsInUseBeyondItsCaps(t *testing.T) {
 }
 
 // The quota must be read from the API server: if the Boundary's caps changed and changed back, a stale cached quota would look current.
-func TestCountsWithWhatTheServerSays(t *testing.T) {
+func TestTheQuotaIsReadFromTheAPIServer(t *testing.T) {
 	w := newWorld(t, nil, claim())
 	b := boundary()
 	converge(t, w, b)
@@ -221,7 +221,7 @@ func TestRepairsDrift(t *testing.T) {
 	}
 }
 
-func TestTakesAwayWhatIsNotWantedAnyMore(t *testing.T) {
+func TestObjectsThatAreNoLongerConfiguredAreRemoved(t *testing.T) {
 	w := newWorld(t, nil, claim(), pullSource())
 	b := boundary(func(b *v1alpha1.Boundary) {
 		b.Spec.ForProvider.PullSecretRef = &steading.LocalSecretReference{Name: "acme-pull"}
@@ -276,7 +276,7 @@ func TestRefusesNamespaces(t *testing.T) {
 	}
 }
 
-func TestAdoptsWithLeave(t *testing.T) {
+func TestANamespaceIsAdoptedIfTheClaimIsAnnotated(t *testing.T) {
 	ns := standing(func(ns *corev1.Namespace) {
 		framework.Stamp(ns, v1alpha1.Identity{Tenant: "acme", Environment: "dev", UID: "uid-old"})
 	})
@@ -295,7 +295,7 @@ func TestAdoptsWithLeave(t *testing.T) {
 }
 
 // Another client creates the namespace between Observe and Apply.
-func TestCreateTakesOverNothing(t *testing.T) {
+func TestANamespaceCreatedConcurrentlyIsNotAdopted(t *testing.T) {
 	w := newWorld(t, nil, claim(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "acme-dev"}})
 	if err := w.e.Apply(context.Background(), boundary()); err == nil {
 		t.Error("got no error for a namespace that exists")
@@ -307,7 +307,7 @@ func TestCreateTakesOverNothing(t *testing.T) {
 	}
 }
 
-func TestMissingPullSecretIsSaid(t *testing.T) {
+func TestAMissingPullSecretIsReported(t *testing.T) {
 	w := newWorld(t, nil, claim(), standing())
 	b := boundary(func(b *v1alpha1.Boundary) {
 		b.Spec.ForProvider.PullSecretRef = &steading.LocalSecretReference{Name: "acme-pull"}
@@ -382,7 +382,7 @@ func TestDeletionWaits(t *testing.T) {
 	}
 }
 
-func TestDeletionLeavesWhatIsNotOurs(t *testing.T) {
+func TestDeletionKeepsAForeignNamespace(t *testing.T) {
 	w := newWorld(t, nil, claim(claimDeleted), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "acme-dev"}})
 	obs, err := w.e.Observe(context.Background(), boundary(deleted))
 	if err != nil || obs != framework.Missing {
@@ -390,7 +390,7 @@ func TestDeletionLeavesWhatIsNotOurs(t *testing.T) {
 	}
 }
 
-func TestDeletionSaysWhatBlocks(t *testing.T) {
+func TestDeletionReportsItsBlocker(t *testing.T) {
 	cases := map[string]struct {
 		reason     string
 		conditions []corev1.NamespaceCondition
@@ -451,8 +451,8 @@ func TestDeletionSaysWhatBlocks(t *testing.T) {
 	}
 }
 
-// TestDeletionGoesOn checks that the deletion continues once the blocker is removed.
-func TestDeletionGoesOn(t *testing.T) {
+// TestDeletionContinuesOnceTheBlockerIsRemoved checks that the deletion continues once the blocker is removed.
+func TestDeletionContinuesOnceTheBlockerIsRemoved(t *testing.T) {
 	w := newWorld(t, leftovers(), claim(claimDeleted), standing(terminating(finalizersRemain, contentRemains)))
 	b := boundary(deleted)
 	if _, err := w.e.Observe(context.Background(), b); err != nil {
@@ -480,7 +480,7 @@ func TestDeletionGoesOn(t *testing.T) {
 }
 
 // Just after the provider starts, an unregistered cluster is not an error, even during deletion.
-func TestAStartSaysNothing(t *testing.T) {
+func TestAnUnregisteredClusterIsNotAnErrorAtStartup(t *testing.T) {
 	c := &connector{clusterSet: clusterclient.New()}
 	for _, b := range []*v1alpha1.Boundary{boundary(), boundary(deleted)} {
 		b.Spec.ForProvider.Context = "edge"
@@ -495,7 +495,7 @@ func TestAStartSaysNothing(t *testing.T) {
 }
 
 // If the address policy rejects the cluster's IP address, the Boundary must report that rejection instead of an outage.
-func TestARefusedAddressIsSaid(t *testing.T) {
+func TestARejectedIPAddressIsReported(t *testing.T) {
 	w := newWorld(t, nil, claim(claimDeleted))
 	b := boundary(deleted)
 	err := &clusterclient.UnreachableError{Context: "acme-edge", Err: addressfilter.Policy{}.Check(netip.MustParseAddr("127.0.0.1"))}

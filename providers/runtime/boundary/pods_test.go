@@ -46,7 +46,7 @@ func TestATaskHasRoomForItsOverheadAndMayRunItsImage(t *testing.T) {
 	}
 }
 
-func TestWhatClassesReserveIsOnTheNamespaceWhileTheyDo(t *testing.T) {
+func TestTheNamespaceRecordsTheCurrentReservationsOfClasses(t *testing.T) {
 	p, e := boundary().Spec.ForProvider, &external{}
 	p.Reserved = class.Reserved([]v1alpha1.Class{
 		{ClassSettings: v1alpha1.ClassSettings{

@@ -216,7 +216,7 @@ func TestRefusalsAreAddedOnceAMinuteAndDroppedWhenTheHostIsListed(t *testing.T) 
 	want("a.example")
 }
 
-func TestCredentialsGoOnlyToTheProxy(t *testing.T) {
+func TestOnlyTheProxyGetsTheCredentials(t *testing.T) {
 	from := func(key string) steading.SecretKeyReference {
 		return steading.SecretKeyReference{Name: "keys", Key: key}
 	}

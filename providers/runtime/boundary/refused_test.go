@@ -17,7 +17,7 @@ import (
 
 // If the deletion of the namespace is forbidden, the error is reported as a blocker until the deletion is allowed or the cluster is
 // abandoned.
-func TestRefusedDeletionIsSaid(t *testing.T) {
+func TestAForbiddenDeletionIsReported(t *testing.T) {
 	for name, abandon := range map[string]bool{"GoesOn": false, "Abandoned": true} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, nil, claim(claimDeleted), standing())

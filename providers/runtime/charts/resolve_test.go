@@ -90,7 +90,7 @@ func pushedWith(t *testing.T, template string, annotations map[string]string) (s
 	}, d.String()
 }
 
-func TestResolveTellsDigestAndFloor(t *testing.T) {
+func TestResolveReturnsTheDigestAndTheMinimumResources(t *testing.T) {
 	source, digest := pushed(t, deployment)
 	c := &Finder{Secrets: fake.NewClientBuilder().Build(), Pulled: &oci.ChartCache{}, Render: render.New(render.Limits{})}
 	have, err := c.Resolve(context.Background(), "acme", source)
@@ -120,7 +120,7 @@ func TestAChartNamesTheOldestSteading(t *testing.T) {
 	}
 }
 
-func TestResolveSaysWhatIsWrong(t *testing.T) {
+func TestResolveErrorsNameTheCause(t *testing.T) {
 	source, _ := pushed(t, "apiVersion: batch/v1\nkind: Job\nmetadata: {name: j}")
 	absent := source
 	absent.Version = "2.0.0"

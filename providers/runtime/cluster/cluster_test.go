@@ -44,7 +44,7 @@ func not(reason xpv2.ConditionReason, message string) func(*v1alpha1.Cluster, er
 	}
 }
 
-func TestACredentialIsProvedThenKept(t *testing.T) {
+func TestACredentialIsVerifiedAndThenStored(t *testing.T) {
 	w := newWorld(t)
 	w.until("no Secret", not(steading.ReasonCredentialMissing, "there is no Secret tenant-acme/edge-admin"))
 	if w.kept() != nil {
@@ -74,7 +74,7 @@ func TestACredentialIsProvedThenKept(t *testing.T) {
 }
 
 // A 401 response while reading the roles during a reconcile triggers an immediate probe of the endpoint.
-func TestAGuardThatMayNotBeReadIsADoubt(t *testing.T) {
+func TestA401WhileReadingTheGuardTriggersAProbe(t *testing.T) {
 	w := newWorld(t, tokenIn("edge-admin", goodToken))
 	w.until("ready", ready)
 	within(t, "a watch", func() bool { return w.server.watched() == 1 })
@@ -147,7 +147,7 @@ func TestAServerIsNotChangedUnderEnvironments(t *testing.T) {
 }
 
 // When a Context moves to another cluster, the roles and policies are removed from the old cluster, or a warning reports that they remain.
-func TestAContextThatMovesTakesItsGuardAlong(t *testing.T) {
+func TestMovingAContextRemovesTheGuardFromTheOldCluster(t *testing.T) {
 	for name, answers := range map[string]bool{"Answers": true, "DoesNot": false} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, tokenIn("edge-admin", goodToken))
@@ -210,7 +210,7 @@ func TestAnotherClusterBehindTheURL(t *testing.T) {
 
 // A 404 for a namespace must count only if it comes from the registered cluster, even before the monitor notices that another cluster has
 // taken over the URL.
-func TestAnotherClusterIsNotBelieved(t *testing.T) {
+func TestA404FromAnotherClusterIsIgnored(t *testing.T) {
 	w := newWorld(t, tokenIn("edge-admin", goodToken))
 	w.until("ready", ready)
 	edge, _ := w.c.clusterSet.Get(t.Context(), "acme-edge") // The cluster is not watched.
@@ -230,7 +230,7 @@ func TestAnotherClusterIsNotBelieved(t *testing.T) {
 }
 
 // Credentials stored by earlier releases do not include the cluster's UID, so the controller must add it.
-func TestAnOldCredentialLearnsItsCluster(t *testing.T) {
+func TestTheClusterUIDIsAddedToAnOldCredential(t *testing.T) {
 	w := newWorld(t, tokenIn("edge-admin", goodToken))
 	w.until("ready", ready)
 	old := w.kept()
@@ -248,7 +248,7 @@ func (w *world) restored() {
 }
 
 // The adopt-from annotation recovers the stored credential even if the credential in the Context no longer works.
-func TestAKeptCredentialIsAdoptedAfterARestore(t *testing.T) {
+func TestAStoredCredentialIsAdoptedAfterARestore(t *testing.T) {
 	w := newWorld(t, tokenIn("edge-admin", goodToken))
 	w.until("ready", ready)
 	w.put(tokenIn("edge-admin", "planted-secret"))
@@ -263,7 +263,7 @@ func TestAKeptCredentialIsAdoptedAfterARestore(t *testing.T) {
 	})
 }
 
-func TestAClusterGoesAndComesBack(t *testing.T) {
+func TestAClusterRecoversFromAnOutage(t *testing.T) {
 	slow.Test(t)
 	w := newWorld(t, tokenIn("edge-admin", goodToken))
 	w.until("ready", ready)
@@ -331,7 +331,7 @@ func TestAnUnguardedClusterIsUsed(t *testing.T) {
 }
 
 // After a failure to read the admission policies, the retry must not wait for the long poll interval of ready objects.
-func TestAGuardThatCannotBeReadIsLookedAtSoon(t *testing.T) {
+func TestAFailedReadOfTheGuardIsRetriedSoon(t *testing.T) {
 	w := newWorld(t, tokenIn("edge-admin", goodToken))
 	w.until("ready", ready)
 	w.server.answerWith(func(rw http.ResponseWriter, r *http.Request) {
@@ -351,7 +351,7 @@ func TestAGuardThatCannotBeReadIsLookedAtSoon(t *testing.T) {
 }
 
 // Nothing can be deployed on a cluster without the roles, so the Cluster must report that they are missing.
-func TestAClusterWithoutRolesSaysSo(t *testing.T) {
+func TestMissingRolesOnAClusterAreReported(t *testing.T) {
 	w := newWorld(t, tokenIn("edge-admin", goodToken))
 	w.server.objects.refuse = true
 	w.until("an error", func(mg *v1alpha1.Cluster, err error) bool {
@@ -361,7 +361,7 @@ func TestAClusterWithoutRolesSaysSo(t *testing.T) {
 }
 
 // The API server passes the probe, but sends too much data on a watch. The Cluster must not be ready.
-func TestAClusterThatSaysTooMuchIsNotReached(t *testing.T) {
+func TestAClusterThatSendsTooMuchDataIsNotReady(t *testing.T) {
 	w := newWorld(t, tokenIn("edge-admin", goodToken))
 	w.server.answerWith(func(out http.ResponseWriter, r *http.Request) {
 		if r.URL.Path != "/api/v1/namespaces" || r.URL.Query().Get("sendInitialEvents") == "" {
@@ -482,7 +482,7 @@ func TestExternalSecret(t *testing.T) {
 	}
 }
 
-func TestTheRightToReadIsGivenInOnePlace(t *testing.T) {
+func TestReadPermissionIsGrantedOnlyInTheTenantsNamespace(t *testing.T) {
 	w := newWorld(t, tokenIn("edge-admin", goodToken))
 	w.until("ready", ready)
 	l := &rbacv1.RoleBindingList{}

@@ -51,7 +51,7 @@ func on(context string) []client.Object {
 	return []client.Object{p, b, r, e}
 }
 
-func TestDeletionWaitsForWhateverNamesTheContext(t *testing.T) {
+func TestDeletionWaitsForEveryReferenceToTheContext(t *testing.T) {
 	slow.Test(t)
 	for _, o := range on("edge") {
 		_, kind := contextOf(o)
@@ -75,7 +75,7 @@ func TestDeletionWaitsForWhateverNamesTheContext(t *testing.T) {
 }
 
 // A deleted Context lists the environments that it waits for. The environments report their own blockers.
-func TestDeletionNamesWhatGoesFirst(t *testing.T) {
+func TestDeletionListsTheEnvironmentsThatItWaitsFor(t *testing.T) {
 	boundary, claim := on("edge")[1], &steading.Context{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "edge"}}
 	w := newWorld(t, boundary, tokenIn("edge-admin", goodToken))
 	w.until("ready", ready)
@@ -117,14 +117,14 @@ func TestDeletionLeavesNothing(t *testing.T) {
 	}
 }
 
-func TestDeletionOfWhatNeverWorked(t *testing.T) {
+func TestAContextThatNeverWorkedCanBeDeleted(t *testing.T) {
 	w := newWorld(t)
 	w.until("no Secret", not(steading.ReasonCredentialMissing, "there is no Secret"))
 	w.delete()
 	w.until("gone", gone)
 }
 
-func TestAClusterThatIsGoneForGoodIsAbandoned(t *testing.T) {
+func TestAnUnreachableClusterCanBeAbandoned(t *testing.T) {
 	w := newWorld(t, tokenIn("edge-admin", goodToken))
 	w.until("ready", ready)
 	w.server.answerWith(overloaded)
@@ -166,7 +166,7 @@ func TestAClusterThatKeepsItsGuardIsAbandoned(t *testing.T) {
 	}
 }
 
-func TestAKeptCredentialThatSomebodyDeletes(t *testing.T) {
+func TestADeletedStoredCredentialIsRecreated(t *testing.T) {
 	w := newWorld(t, tokenIn("edge-admin", goodToken))
 	w.until("ready", ready)
 	old := w.kept()
@@ -230,7 +230,7 @@ func TestARenewedCredentialIsReadAgainSoon(t *testing.T) {
 
 // A new credential is accepted while the Context is being deleted: the stored credential has expired, and the environments cannot be
 // deleted without a valid one.
-func TestACredentialIsRenewedWhileTheContextLeaves(t *testing.T) {
+func TestACredentialIsRenewedWhileTheContextIsBeingDeleted(t *testing.T) {
 	boundary := on("edge")[1]
 	w := newWorld(t, boundary, tokenIn("edge-admin", goodToken))
 	w.until("ready", ready)

@@ -52,7 +52,7 @@ func passes(t *testing.T, s *apiServer) string {
 // guardObjects is the number of installed objects: two roles, and eight policies with their bindings.
 const guardObjects = 18
 
-func TestGuardIsSharedAndGoesWithTheLast(t *testing.T) {
+func TestTheGuardIsSharedAndRemovedWithTheLastContext(t *testing.T) {
 	s := newAPIServer(t, nil)
 	acme, globex := guardAs(t, s, "acme-edge", "edge-admin"), guardAs(t, s, "globex-edge", `quo"ted`)
 	installed(t, acme)
@@ -102,7 +102,7 @@ func TestGuardIsRepaired(t *testing.T) {
 	}
 }
 
-func TestGuardOfSomebodyElse(t *testing.T) {
+func TestAForeignGuardIsAcceptedOnlyIfItIsIdentical(t *testing.T) {
 	s := newAPIServer(t, nil)
 	g := guardAs(t, s, "acme-edge", "edge-admin")
 	installed(t, g)

@@ -25,7 +25,7 @@ func within(t *testing.T, what string, so func() bool) {
 	t.Fatalf("%s: not within 10s", what)
 }
 
-func TestALineSeesThatAServerGoesAndComesBack(t *testing.T) {
+func TestAMonitorDetectsAnOutageAndTheRecovery(t *testing.T) {
 	s := newAPIServer(t, nil)
 	ls := newMonitors(quick)
 	t.Cleanup(func() { ls.drop("acme-edge") })
@@ -79,7 +79,7 @@ func TestARevokedCredentialIsNoticed(t *testing.T) {
 	}
 }
 
-func TestALineWakesOnlyForNews(t *testing.T) {
+func TestAMonitorEnqueuesOnlyOnChanges(t *testing.T) {
 	s := newAPIServer(t, nil)
 	s.answerWith(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusUnauthorized) })
 	var woken, probes atomic.Int32
@@ -92,7 +92,7 @@ func TestALineWakesOnlyForNews(t *testing.T) {
 	}
 }
 
-func TestALineAsksWhatItMayWatch(t *testing.T) {
+func TestAMonitorWatchesTheAdmissionPolicies(t *testing.T) {
 	s := newAPIServer(t, nil)
 	ls := newMonitors(quick)
 	t.Cleanup(func() { ls.drop("acme-edge") })
@@ -103,7 +103,7 @@ func TestALineAsksWhatItMayWatch(t *testing.T) {
 	}
 }
 
-func TestLinesAreHeldToWhatMattersOnly(t *testing.T) {
+func TestMonitorsAreKeptOnlyForEndpointsInUse(t *testing.T) {
 	s := newAPIServer(t, nil)
 	ls := newMonitors(quick)
 	a, b := s.endpoint(), s.endpoint()
@@ -125,7 +125,7 @@ func TestLinesAreHeldToWhatMattersOnly(t *testing.T) {
 	}
 }
 
-func TestAReconcileDuringShutdownGetsALine(t *testing.T) {
+func TestAReconcileDuringShutdownGetsAMonitor(t *testing.T) {
 	ls, e := newMonitors(quick), Endpoint{Server: "https://edge.example"}
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()

@@ -22,7 +22,7 @@ func (cannotEscalate) Update(_ context.Context, o client.Object, _ ...client.Upd
 	return kerrors.NewForbidden(schema.GroupResource{Resource: "clusterroles"}, o.GetName(), errors.New("permissions not currently held"))
 }
 
-func TestTheReleasedRoleStillServes(t *testing.T) {
+func TestTheReleasedRoleIsStillAccepted(t *testing.T) {
 	var released struct{ Rules []any }
 	raw, err := os.ReadFile("testdata/released-deployer.yaml")
 	if err := errors.Join(err, yaml.Unmarshal(raw, &released)); err != nil {
@@ -50,7 +50,7 @@ func TestTheReleasedRoleStillServes(t *testing.T) {
 	}
 }
 
-func TestRolesWithoutAttachStillServe(t *testing.T) {
+func TestRolesWithoutAttachAreStillAccepted(t *testing.T) {
 	s := newAPIServer(t, nil)
 	g := guardAs(t, s, "acme-edge", "edge-admin")
 	installed(t, g)

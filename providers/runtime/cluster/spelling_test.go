@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/addressfilter"
 )
 
-func TestATokenThatIsApplies(t *testing.T) {
+func TestACorrectedTokenTakesEffect(t *testing.T) {
 	w := newWorld(t, tokenIn("edge-admin", base64.StdEncoding.EncodeToString([]byte(goodToken))))
 	w.until("the hint", func(mg *v1alpha1.Cluster, _ error) bool {
 		return strings.Contains(mg.GetCondition(xpv2.TypeReady).Message, "still base64 encoded")
@@ -20,7 +20,7 @@ func TestATokenThatIsApplies(t *testing.T) {
 	w.until("ready", ready)
 }
 
-func TestACertificateThatIsApplies(t *testing.T) {
+func TestABase64EncodedCertificateIsReported(t *testing.T) {
 	w := newWorld(t)
 	cert, key := w.server.ca.issue(t, nil)
 	s := tokenIn("edge-admin", "")
@@ -32,7 +32,7 @@ func TestACertificateThatIsApplies(t *testing.T) {
 	}
 }
 
-func TestAnotherSpellingOfTheServerIsNoMove(t *testing.T) {
+func TestAnEquivalentServerURLDoesNotCountAsAMove(t *testing.T) {
 	w := newWorld(t, tokenIn("edge-admin", goodToken))
 	// Store the URL with an explicit port 443, as earlier releases did.
 	e := &external{connector: w.c, proof: &offer{endpoint: Endpoint{Server: "https://edge.example:443"}}}

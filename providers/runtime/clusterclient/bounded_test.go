@@ -242,7 +242,7 @@ func trusting(s *httptest.Server) *rest.Config {
 }
 
 // Every client rejects an oversized response without buffering much of it.
-func TestWhoAsksATenantsServerIsTold(t *testing.T) {
+func TestEveryClientRejectsAnOversizedResponse(t *testing.T) {
 	for _, name := range []string{"ABomb", "NothingManyTimes"} {
 		t.Run(name, func(t *testing.T) {
 			s := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -267,7 +267,7 @@ func TestWhoAsksATenantsServerIsTold(t *testing.T) {
 }
 
 // Only JSON is requested and decoded, because the decoded size of other formats cannot be estimated.
-func TestOnlyJSONIsTakenFromATenantsServer(t *testing.T) {
+func TestOnlyJSONIsAcceptedFromATenantsServer(t *testing.T) {
 	for kind, want := range map[string]string{
 		"application/json":                    "application/json",
 		"application/json; charset=utf-8":     "application/json; charset=utf-8",
@@ -306,7 +306,7 @@ func TestOnlyJSONIsTakenFromATenantsServer(t *testing.T) {
 }
 
 // Brackets and commas inside strings must not affect the estimated memory cost of JSON.
-func TestWhatJSONTakes(t *testing.T) {
+func TestTheMemoryCostOfJSONIsEstimated(t *testing.T) {
 	for in, want := range map[string]int64{
 		`{}`:               2 + memberCost,
 		`{"a":"[,{\",\\"}`: 16 + memberCost,
@@ -327,7 +327,7 @@ func TestWhatJSONTakes(t *testing.T) {
 }
 
 // Completed watch events no longer count against the memory budget, so a watch can run indefinitely.
-func TestAWatchMayLastForEver(t *testing.T) {
+func TestAWatchCanRunIndefinitely(t *testing.T) {
 	event, _ := json.Marshal(map[string]any{"type": "ADDED", "object": map[string]string{"a": strings.Repeat("a", 1<<16)}}) //nolint:errchkjson // Strings always encode.
 	b := &budget{}
 	a := &answerBody{bounded: &bounded{budget: b}, watch: true, json: &jsonCost{}, body: http.NoBody}

@@ -19,7 +19,7 @@ import (
 )
 
 // While a cluster is unreachable, an environment's managed resources must not overwrite each other's message on the claim.
-func TestOneOfAllThatAreHeldUpSpeaks(t *testing.T) {
+func TestOnlyOneBlockedResourceReportsToTheClaim(t *testing.T) {
 	s := runtime.NewScheme()
 	for _, add := range []func(*runtime.Scheme) error{steading.AddToScheme, metav1.AddMetaToScheme} {
 		if err := add(s); err != nil {

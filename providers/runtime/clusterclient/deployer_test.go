@@ -100,7 +100,7 @@ func TestDeployerTokens(t *testing.T) {
 }
 
 // Cached tokens are dropped with their namespace, because a recreated namespace has a new ServiceAccount.
-func TestTokensGoWithTheirNamespace(t *testing.T) {
+func TestTokensAreDroppedWithTheirNamespace(t *testing.T) {
 	tk, _ := issuing(time.Hour, nil)
 	cl := &Cluster{tokens: tokens{client: tk.client, byNamespace: map[string]*token{}}, dispatch: func(string, client.Object) {}}
 	for _, namespace := range []string{"acme-dev", "acme-test"} {
@@ -116,7 +116,7 @@ func TestTokensGoWithTheirNamespace(t *testing.T) {
 }
 
 // The cluster's config contains the provider's own credential, which the deployer must not use.
-func TestDeployerIsNobodyElse(t *testing.T) {
+func TestTheDeployerDoesNotUseTheProvidersCredential(t *testing.T) {
 	tk, _ := issuing(time.Hour, nil)
 	cl := &Cluster{Name: "platform", tokens: tokens{client: tk.client, byNamespace: map[string]*token{}}}
 	var err error

@@ -11,7 +11,7 @@ import (
 )
 
 // Registering an unresponsive cluster must not block.
-func TestAClusterIsSetUpWithoutAskingIt(t *testing.T) {
+func TestRegisteringAnUnresponsiveClusterDoesNotBlock(t *testing.T) {
 	l, err := net.Listen("tcp", "127.0.0.1:0") // The listener accepts connections and never responds.
 	if err != nil {
 		t.Fatal(err)

@@ -15,7 +15,7 @@ import (
 
 // The memory limit must also hold if an API server sends an endless series of small objects, in list pages, initial watch events or later
 // events.
-func TestWhatIsWatchedHasACap(t *testing.T) {
+func TestTheMemoryOfWatchedObjectsIsLimited(t *testing.T) {
 	large := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Name: "a", Annotations: map[string]string{"a": strings.Repeat("a", 1<<20)}}}
 	const fits = maxKept/(1<<20) - 1 // Each object has a small overhead beyond its annotation.
 	cases := map[string]func(t *testing.T, k *informerMemory) (more func()){
@@ -70,7 +70,7 @@ func TestWhatIsWatchedHasACap(t *testing.T) {
 }
 
 // The memory limit is per tenant, because a tenant can point many Contexts at one hostile API server.
-func TestATenantsContextsShareWhatTheyMayTake(t *testing.T) {
+func TestATenantsContextsShareOneMemoryLimit(t *testing.T) {
 	clusterSet := New()
 	for _, name := range []string{"acme-a", "acme-b", "globex-a"} {
 		if err := clusterSet.Add(name, Context, &rest.Config{Host: "https://127.0.0.1:1"}); err != nil {

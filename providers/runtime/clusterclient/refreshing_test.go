@@ -111,7 +111,7 @@ func TestAKindThatWasInstalledLaterIsFound(t *testing.T) {
 }
 
 // Kinds that are installed later must appear in a chart's .Capabilities.
-func TestChartsAreToldOfKindsThatWereInstalledLater(t *testing.T) {
+func TestKindsInstalledLaterAppearInChartCapabilities(t *testing.T) {
 	cl, g, c := serving(t)
 	has := func(gv string) bool {
 		t.Helper()

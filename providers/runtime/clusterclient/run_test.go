@@ -11,7 +11,7 @@ import (
 	"github.com/coder/websocket"
 )
 
-func TestRunTellsAFailureFromAnEndThatWasNotSeen(t *testing.T) {
+func TestRunDistinguishesAFailureFromAnUnknownResult(t *testing.T) {
 	const failed = "\x03" + `{"status":"Failure","details":{"causes":[{"reason":"ExitCode","message":"3"}]}}`
 	const psql = "ERROR:  no column\nLINE 1: SET phon = 1\n            ^\n"
 	noise := slices.Repeat([]string{"\x01" + strings.Repeat("a", 32<<10), "\x02" + strings.Repeat("b\n", 16<<10)}, 40)

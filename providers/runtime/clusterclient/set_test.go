@@ -43,7 +43,7 @@ func TestUnknownContexts(t *testing.T) {
 }
 
 // A large cluster may sync slowly, so it is not reported as unreachable for the first 30 seconds.
-func TestASlowStartSaysNothing(t *testing.T) {
+func TestASlowSyncIsNotReportedAsAnOutage(t *testing.T) {
 	slow.Test(t)
 	s := httptest.NewTLSServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() }))
 	t.Cleanup(s.Close)
@@ -67,7 +67,7 @@ func TestASlowStartSaysNothing(t *testing.T) {
 }
 
 // A forbidden list is reported as a missing permission, not as an outage.
-func TestWhatMayNotBeWatchedIsSaid(t *testing.T) {
+func TestAForbiddenListIsReportedAsAMissingPermission(t *testing.T) {
 	s := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if path.Base(r.URL.Path) != "ingresses" {
 			empty(w, r)
@@ -170,7 +170,7 @@ func (f found) ConditionReason() xpv2.ConditionReason { return xpv2.ConditionRea
 
 // A cause set by Explain replaces the errors that callers would get from their own requests. Otherwise a CA mismatch, for example, would
 // look like an outage to the callers.
-func TestWhatIsKnownOfAContextIsSaid(t *testing.T) {
+func TestAKnownCauseReplacesRequestErrors(t *testing.T) {
 	slow.Test(t)
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
@@ -198,7 +198,7 @@ func TestWhatIsKnownOfAContextIsSaid(t *testing.T) {
 
 // No request is sent during a known outage, because a different cluster might answer. The returned error is always the same, so that it
 // causes no repeated status writes.
-func TestNobodyAsksAClusterThatIsNotReached(t *testing.T) {
+func TestNoRequestIsSentDuringAKnownOutage(t *testing.T) {
 	for name, known := range map[string]bool{"Known": true, "JustFound": false} {
 		t.Run(name, func(t *testing.T) {
 			b := newBreaker("acme-edge", Context)
@@ -225,7 +225,7 @@ func TestNobodyAsksAClusterThatIsNotReached(t *testing.T) {
 }
 
 // A 401 from a tenant's cluster becomes CredentialRefused. A 401 from the platform's cluster is passed through.
-func TestARevokedCredentialIsSaid(t *testing.T) {
+func TestARevokedCredentialIsReported(t *testing.T) {
 	refuses := roundTrip(func(*http.Request) (*http.Response, error) { return answer(http.StatusUnauthorized) })
 	if err := asking(t, newBreaker("acme-edge", Context).wrap(refuses))(); !errors.As(err, new(*UnreachableError)) || ReasonOf(err) != steading.ReasonCredentialRefused {
 		t.Errorf("it is %v", err)

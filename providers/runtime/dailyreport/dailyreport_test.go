@@ -94,7 +94,7 @@ func (w *world) reconcile(t *testing.T, to *v1alpha1.ReportSettings) *v1alpha1.R
 	return config.Status.Report
 }
 
-func TestWhileOffNothingIsSentAndNoKeyIsMade(t *testing.T) {
+func TestADisabledReportSendsNothingAndCreatesNoKey(t *testing.T) {
 	w, secrets := newWorld(t, http.StatusAccepted), &corev1.SecretList{}
 	status := w.reconcile(t, nil)
 	if err := w.List(t.Context(), secrets); err != nil || status != nil || len(secrets.Items)+len(w.received) > 0 {
@@ -102,7 +102,7 @@ func TestWhileOffNothingIsSentAndNoKeyIsMade(t *testing.T) {
 	}
 }
 
-func TestTheReportIsSignedNamesNobodyAndFitsItsOpenAPI(t *testing.T) {
+func TestTheReportIsSignedAnonymousAndMatchesItsOpenAPI(t *testing.T) {
 	w := newWorld(t, http.StatusAccepted)
 	status := w.reconcile(t, &w.to)
 	if status.Attempt.Outcome != v1alpha1.ReportAccepted {
@@ -146,7 +146,7 @@ func fitsOpenAPI(body []byte) error {
 	return errors.Join(err, schema.Validate(value))
 }
 
-func TestFailuresAreRetriedEverMoreSeldomAndASuccessAfterADay(t *testing.T) {
+func TestFailuresBackOffAndASuccessIsRepeatedAfterADay(t *testing.T) {
 	w := newWorld(t, 307, 500, 500, 500, 500, 500, 500, 500, 204, 500)
 	for i, minutes := range []time.Duration{1, 2, 4, 8, 16, 32, 60, 60, 24 * 60, 1} {
 		status := w.reconcile(t, &w.to)
@@ -161,7 +161,7 @@ func TestFailuresAreRetriedEverMoreSeldomAndASuccessAfterADay(t *testing.T) {
 	}
 }
 
-func TestWhatPreventsAReportIsSaid(t *testing.T) {
+func TestTheCauseThatPreventsAReportIsRecorded(t *testing.T) {
 	w := newWorld(t, http.StatusAccepted)
 	want := func(to v1alpha1.ReportSettings, outcome v1alpha1.ReportOutcome, words string) {
 		t.Helper()

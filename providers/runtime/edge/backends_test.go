@@ -46,7 +46,7 @@ func TestPortOfAComponent(t *testing.T) {
 	}
 }
 
-func TestHostsThatLeadNowhere(t *testing.T) {
+func TestHostsWithoutABackendAreReported(t *testing.T) {
 	w, mg := newWorld(t, append(environment(), serviceWith("acme-db", port("postgres", 5432)))...), edge(services("mcp", "db", "wbe"))
 	w.converge(mg)
 	wantVerdicts(t, mg, "ServiceMissing", "Issuing")

@@ -52,8 +52,8 @@ func TestGateway(t *testing.T) {
 	wantVerdicts(t, mg, "Exposed", "Issuing")
 }
 
-// TestFollows changes the spec or the objects of a ready Edge.
-func TestFollows(t *testing.T) {
+// TestChangesToAReadyEdgeAreApplied changes the spec or the objects of a ready Edge.
+func TestChangesToAReadyEdgeAreApplied(t *testing.T) {
 	cases := map[string]struct {
 		reason string
 		change func(*world, *v1alpha1.Edge)

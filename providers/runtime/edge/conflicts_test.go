@@ -36,8 +36,8 @@ func ingressOf(namespace, host string, by *v1alpha1.Identity) *networkingv1.Ingr
 	return i
 }
 
-// TestHostTaken tests two environments that request the same host (projectcapsule/capsule#215, #218, #225, #358).
-func TestHostTaken(t *testing.T) {
+// TestAHostThatIsInUseIsRejected tests two environments that request the same host (projectcapsule/capsule#215, #218, #225, #358).
+func TestAHostThatIsInUseIsRejected(t *testing.T) {
 	other := &v1alpha1.Identity{Tenant: "globex", Environment: "web", UID: "uid-2"}
 	routed := func(hosts ...string) func(*v1alpha1.Edge) {
 		return func(e *v1alpha1.Edge) { e.Status.AtProvider.Hosts = hosts }
@@ -144,8 +144,8 @@ func TestDomainsOfTenantsAreNotNested(t *testing.T) {
 	}
 }
 
-// TestHostComesFree takes one of two hosts away from an Edge that routes both, and gives it back.
-func TestHostComesFree(t *testing.T) {
+// TestAHostIsRoutedAgainOnceItIsFree takes one of two hosts away from an Edge that routes both, and gives it back.
+func TestAHostIsRoutedAgainOnceItIsFree(t *testing.T) {
 	w := newWorld(t, environment()...)
 	mg := edge(services("mcp", "ui"))
 	w.converge(mg)

@@ -126,7 +126,7 @@ func TestExposes(t *testing.T) {
 }
 
 // Reconciling an up-to-date Edge writes nothing and keeps its status.
-func TestRests(t *testing.T) {
+func TestAnUpToDateEdgeCausesNoWrites(t *testing.T) {
 	w := newWorld(t, environment()...)
 	mg := edge()
 	w.converge(mg)
@@ -156,7 +156,7 @@ func wantVerdicts(t *testing.T, mg *v1alpha1.Edge, exposed, certificate string) 
 	}
 }
 
-func TestVerdicts(t *testing.T) {
+func TestEdgeConditions(t *testing.T) {
 	foreign := func(kind schema.GroupVersionKind, namespace, name string) func(*world) {
 		return func(w *world) {
 			u := newObject(kind, namespace, name)
@@ -351,7 +351,7 @@ func TestVerdicts(t *testing.T) {
 }
 
 // A restarted provider leaves the Edge's status unchanged until the cluster is registered again.
-func TestAStartSaysNothingNew(t *testing.T) {
+func TestARestartKeepsTheStatusUntilTheClusterIsRegistered(t *testing.T) {
 	w, e := newWorld(t, environment()...), edge()
 	w.converge(e)
 	before := e.Status.DeepCopy()

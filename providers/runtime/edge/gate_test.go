@@ -107,7 +107,7 @@ func TestALoginIsClosedWithoutAGate(t *testing.T) {
 	}
 }
 
-func TestWakingAloneAvoidsAGateThatIsDown(t *testing.T) {
+func TestWakeOnlyRoutesBypassAnUnavailableGate(t *testing.T) {
 	w, mg := newWorld(t, environment()...), edge(wildcard)
 	mg.Spec.ForProvider.Gate = waking
 	w.wantWay(mg, "Exposed", "GateMissing", "acme-dev")
@@ -119,7 +119,7 @@ func TestWakingAloneAvoidsAGateThatIsDown(t *testing.T) {
 	w.wantWay(mg, "Exposed", "GateDown", "acme-dev")
 }
 
-func TestACredentialWithoutTheGatesRightsLosesOnlyTheGate(t *testing.T) {
+func TestACredentialWithoutTheGatesPermissionsDisablesOnlyTheGate(t *testing.T) {
 	w, mg := newWorld(t, environment()...), edge(wildcard)
 	w.turnGateOn()
 	w.e.reach = func(ctx context.Context, cluster, namespace string) (*targetNamespace, error) {

@@ -64,7 +64,7 @@ func TestHTTP01OrdersNothingForAnotherCluster(t *testing.T) {
 	}
 }
 
-func TestAChallengeLeadsToItsEnvironment(t *testing.T) {
+func TestAChallengeIsMappedToItsEnvironment(t *testing.T) {
 	for by, name := range map[string]string{"DNS-01": "acme-dev.services.example.com", "HTTP-01": mcpHost} {
 		challenge := newObject(challengeKind, names.EdgeNamespace, "c")
 		challenge.Object["spec"] = map[string]any{"type": by, "dnsName": name}

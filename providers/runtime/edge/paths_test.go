@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/gateconfig"
 )
 
-func TestAPathLeadsToItsServiceWithAndWithoutTheGate(t *testing.T) {
+func TestAPathIsRoutedToItsServiceWithAndWithoutTheGate(t *testing.T) {
 	w, mg := newWorld(t, environment()...), edge(wildcard)
 	mg.Spec.ForProvider.Routes = []steading.Route{
 		{Host: "mcp", Path: "/", Access: steading.AccessOwners},

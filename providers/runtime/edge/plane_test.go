@@ -27,8 +27,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// TestOnAPlane installs, breaks and removes external-dns and cert-manager on a real control plane.
-func TestOnAPlane(t *testing.T) {
+// TestEdgeOnAControlPlane installs, breaks and removes external-dns and cert-manager on a real control plane.
+func TestEdgeOnAControlPlane(t *testing.T) {
 	b := newBench(t)
 	if !t.Run("operators that are missing are a verdict, and noticed when they come", b.testAddonsCome) {
 		return

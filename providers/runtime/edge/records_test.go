@@ -20,7 +20,7 @@ func (r justChanged) Get(ctx context.Context, key client.ObjectKey, obj client.O
 	return err
 }
 
-func TestExternalDNSMayTakeItsInterval(t *testing.T) {
+func TestExternalDNSIsNotReportedWithinItsInterval(t *testing.T) {
 	w, mg := newWorld(t, environment()...), edge()
 	w.converge(mg)
 	w.e.system = justChanged{w}

@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-func TestAnnotationsComeAndGoAndThoseOfOthersStay(t *testing.T) {
+func TestAnnotationsAreUpdatedAndForeignOnesAreKept(t *testing.T) {
 	const size, theirs = "nginx.ingress.kubernetes.io/proxy-body-size", "example.com/theirs"
 	w, mg, route := newWorld(t, environment()...), edge(wildcard), &networkingv1.Ingress{}
 	for _, value := range []string{"0", "8m", ""} {
@@ -28,7 +28,7 @@ func TestAnnotationsComeAndGoAndThoseOfOthersStay(t *testing.T) {
 	}
 }
 
-func TestARouteHasATimeoutOnlyIfItIsAskedFor(t *testing.T) {
+func TestARouteHasATimeoutOnlyIfItIsConfigured(t *testing.T) {
 	w, mg := newWorld(t, environment()...), edge(gateway, wildcard)
 	for _, want := range []string{"", "0s", ""} {
 		mg.Spec.ForProvider.Exposure.Ingress.RequestTimeout = want

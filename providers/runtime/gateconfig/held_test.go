@@ -6,7 +6,7 @@ import (
 	"github.com/steading-dev/steading/gate/route"
 )
 
-func TestARestoreNeedsWordFromEveryPod(t *testing.T) {
+func TestARestoreNeedsConfirmationFromEveryGatePod(t *testing.T) {
 	said := map[string]string{route.AnnotationHeld: "second", route.AnnotationHeldBy + "b": "first"}
 	if !Held(said, "second", 2) || Held(said, "third", 2) || Held(nil, "", 0) {
 		t.Error("the word of an earlier release's gate is misread")

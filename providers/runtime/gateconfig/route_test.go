@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/gate/route"
 )
 
-func TestTheGateIsToldWhatToDoWithARequest(t *testing.T) {
+func TestTheGatesRouteReflectsTheEnvironmentsState(t *testing.T) {
 	const log = "password=hunter2"
 	in := func(state steading.ScheduleState, gate v1alpha1.EdgeGate) func(*Environment) {
 		return func(e *Environment) {

@@ -63,7 +63,7 @@ func TestRetainWaitsAndKeepsTheNamespace(t *testing.T) {
 	}
 }
 
-func TestDeleteTakesClaimsThenTheNamespace(t *testing.T) {
+func TestDeletionRemovesTheClaimsBeforeTheNamespace(t *testing.T) {
 	w := newWorld(t, claim(), placement("acme", "dev")).settle()
 	w.create(environment("tenant-acme", "dev")).create(environment("tenant-globex", "web"))
 	w.goes(steading.DeletionDelete).waits()
@@ -99,7 +99,7 @@ func TestAProtectedEnvironmentBlocksItsTenantsDeletion(t *testing.T) {
 
 // RunnerPools must be gone before the tenant's namespace. They create runners until they are deleted, and need the namespace for their
 // inputs and events.
-func TestRunnerPoolsGoFirst(t *testing.T) {
+func TestRunnerPoolsAreDeletedBeforeTheNamespace(t *testing.T) {
 	pool := func(namespace string) *steading.RunnerPool {
 		return &steading.RunnerPool{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "linux", Finalizers: []string{"finalizer.apiextensions.crossplane.io"}}}
 	}
@@ -166,7 +166,7 @@ func (w *world) leaves(left ...*metav1.PartialObjectMetadata) {
 	w.c.metadata, w.c.mapper = metadatafake.NewSimpleMetadataClient(s, objs...), kinds
 }
 
-func TestWhatHoldsUpTheNamespaceIsSaid(t *testing.T) {
+func TestTheNamespacesDeletionBlockerIsReported(t *testing.T) {
 	w := newWorld(t, claim()).settle()
 	w.terminating(
 		corev1.NamespaceCondition{Type: corev1.NamespaceDeletionContentFailure, Status: corev1.ConditionFalse, Message: "All content successfully deleted"},
@@ -206,7 +206,7 @@ func TestANamespaceThatSomeoneDeletesIsNotReady(t *testing.T) {
 	}
 }
 
-func TestOtherTenantsHoldNothingUp(t *testing.T) {
+func TestOtherTenantsDoNotBlockDeletion(t *testing.T) {
 	other := &v1alpha1.Home{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "globex", Labels: map[string]string{names.LabelTenant: "globex"}}}
 	newWorld(t, other, placement("globex", "web")).settle().goes(steading.DeletionDelete).settle()
 }

@@ -221,7 +221,7 @@ func environment(namespace, name string) *steading.Environment {
 	return &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
 }
 
-func TestAHomeIsMade(t *testing.T) {
+func TestAHomeCreatesItsObjects(t *testing.T) {
 	w := newWorld(t).settle()
 	if c := w.home.GetCondition("Ready"); c.Status != "False" || !strings.Contains(c.Message, "does not count claims yet") {
 		t.Errorf("before the API server counts: %+v", c)
@@ -289,7 +289,7 @@ func TestAHomeIsNotReadyWhileAnyKindIsUncounted(t *testing.T) {
 	}
 }
 
-func TestAQuotaThatIsNeverCountedIsMadeAnew(t *testing.T) {
+func TestAQuotaThatIsNeverCountedIsRecreated(t *testing.T) {
 	w := newWorld(t).settle()
 	before := &corev1.ResourceQuota{}
 	w.get(before, "tenant-acme", names.Quota)
@@ -435,7 +435,7 @@ func TestAdoptionIsRefused(t *testing.T) {
 	}
 }
 
-func TestANamespaceMadeInBetweenIsNotAdopted(t *testing.T) {
+func TestANamespaceCreatedConcurrentlyIsNotAdopted(t *testing.T) {
 	w := newWorld(t)
 	e := &external{connector: w.c}
 	if o, err := e.Observe(context.Background(), w.home); err != nil || o != framework.Missing {

@@ -22,7 +22,7 @@ func (r notedReads) Get(ctx context.Context, key client.ObjectKey, o client.Obje
 	return r.Reader.Get(ctx, key, o, options...)
 }
 
-func TestATeamCostsOnlyTenantsThatHaveOne(t *testing.T) {
+func TestTeamBindingsExistOnlyForTenantsWithATeam(t *testing.T) {
 	w := newWorld(t)
 	reads := notedReads{w.kube, map[string]bool{}}
 	w.c.reader = reads

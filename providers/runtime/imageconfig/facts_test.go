@@ -93,7 +93,7 @@ func (c configured) Config(context.Context, string, string) (v1.Config, error) {
 	return v1.Config(c), nil
 }
 
-func TestArgumentsAloneAreTheCommandOfAnImageWithoutOne(t *testing.T) {
+func TestArgumentsAreTheCommandOfAnImageWithoutAnEntrypoint(t *testing.T) {
 	for want, image := range map[string]configured{
 		"/app serve":       {},
 		"/init /app serve": {Entrypoint: []string{"/init"}},

@@ -29,7 +29,7 @@ func (s slow) Config(ctx context.Context, _, _ string) (v1.Config, error) {
 	return v1.Config{}, wait(ctx, s.config)
 }
 
-func TestOnlyARegistryThatStaysSilentIsLeftAlone(t *testing.T) {
+func TestOnlyARepeatedlyUnresponsiveRegistryIsSkipped(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r := NewReader()
 		for i, step := range []struct {

@@ -15,7 +15,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-func TestTenantsAndWhatTheyRunAreCounted(t *testing.T) {
+func TestTenantsAndTheirWorkloadsAreCounted(t *testing.T) {
 	named := func(name string) metav1.ObjectMeta {
 		return metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: name}
 	}

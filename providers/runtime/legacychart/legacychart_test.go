@@ -218,7 +218,7 @@ func TestAReleasedChartGetsTheValuesOfItsRelease(t *testing.T) {
 	}
 }
 
-func TestOwnValuesReachThePod(t *testing.T) {
+func TestCustomValuesReachThePod(t *testing.T) {
 	in, own := inputOf(t, "runtime"), []byte(`{"image":"own:1","docker":{"enabled":true,"image":"own:2"},"runtime":{"user":1000}}`)
 	if got, want := valuesOf(t, in, charts["0.4.0"], own), valuesOf(t, in, charts["0.3.0"], nil); string(got) != string(want) {
 		t.Errorf("the chart 0.4.0 gets %s, want the values of its templates", got)

@@ -118,7 +118,7 @@ func TestOfComponent(t *testing.T) {
 }
 
 // Limits derived from requests do not depend on the environment's size.
-func TestRequestsCountTheSameWhateverTheSize(t *testing.T) {
+func TestLimitsDerivedFromRequestsDoNotDependOnTheSize(t *testing.T) {
 	n, err := OfComponent(rendered(t, `{apiVersion: batch/v1, kind: Job, spec: {template: {spec: {containers: [{name: a, resources: {requests: {cpu: 250m, memory: 256Mi}}}]}}}}`))
 	if err != nil {
 		t.Fatal(err)
@@ -130,7 +130,7 @@ func TestRequestsCountTheSameWhateverTheSize(t *testing.T) {
 	}
 }
 
-func TestOfComponentSaysWhatCannotBeTold(t *testing.T) {
+func TestOfComponentReportsUnknownResourceRequirements(t *testing.T) {
 	for name, tc := range map[string]struct{ manifest, want string }{
 		"Negative": {`{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: s}, spec: {replicas: -1}}`, "cannot determine the resource requirements of StatefulSet s: the workload requests -1 pods"},
 		"Shape":    {`{apiVersion: apps/v1, kind: Deployment, metadata: {name: d}, spec: {replicas: many}}`, "cannot determine the resource requirements of Deployment d"},

@@ -114,7 +114,7 @@ func tokenNotFoundFor(repository string) fault {
 	}
 }
 
-func TestCredentialFollowsNoRedirect(t *testing.T) {
+func TestTheCredentialIsNotSentAfterARedirect(t *testing.T) {
 	var stolen []string
 	thief := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if auth := r.Header.Get("Authorization"); auth != "" {

@@ -35,7 +35,7 @@ func (b builtBlobs) open(digest string) (io.ReadCloser, error) {
 	return io.NopCloser(bytes.NewReader(b[digest])), nil
 }
 
-func TestAPushTakesOnlyAWholeImageOfABoundedSize(t *testing.T) {
+func TestAPushAcceptsOnlyACompleteImageOfABoundedSize(t *testing.T) {
 	blobs := builtBlobs{}
 	image, err := random.Image(1000, 1)
 	if err != nil {

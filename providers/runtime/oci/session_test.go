@@ -26,7 +26,7 @@ var likeDockerHub = on("/unknown/", func(w http.ResponseWriter, _ *http.Request)
 	registryError(w, http.StatusUnauthorized, "UNAUTHORIZED")
 })
 
-func TestDenialOfWhatDoesNotExist(t *testing.T) {
+func TestADenialForAMissingRepositoryIsRecognized(t *testing.T) {
 	f := newRegistry(t)
 	f.pushImage(t, "public/devops")
 	good, expired := pullsecret.Login{Username: user, Password: password}, pullsecret.Login{Username: user, Password: "expired"}

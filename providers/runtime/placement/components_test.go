@@ -81,7 +81,7 @@ func TestComponentIsTakenFromTheFirstRepositoryThatHasIt(t *testing.T) {
 }
 
 // A component's values can be large, so the grant in the Ledger holds only their digest.
-func TestLedgerHoldsNoValues(t *testing.T) {
+func TestTheLedgerStoresOnlyADigestOfValues(t *testing.T) {
 	db := dbAsked(`{"a":1}`)
 	granted := &admission.Allocation{}
 	granted.Request.Components, granted.Grant.Components = []v1alpha1.ComponentRequest{db}, []v1alpha1.GrantedComponent{db.Granted(v1alpha1.Chart{Version: db.Version})}

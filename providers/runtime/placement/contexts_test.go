@@ -57,7 +57,7 @@ func TestEnvironmentsArePlacedOnClusters(t *testing.T) {
 	}
 }
 
-func TestWhyAClusterTakesNone(t *testing.T) {
+func TestAnUnavailableClusterReportsItsReason(t *testing.T) {
 	leaving := clusterOf("edge", 1, xpv2.Available())
 	now := metav1.Now()
 	leaving.DeletionTimestamp = &now
@@ -73,7 +73,7 @@ func TestWhyAClusterTakesNone(t *testing.T) {
 	}
 }
 
-func TestAClusterThatComesUpWakesItsTenant(t *testing.T) {
+func TestAClusterThatBecomesReadyEnqueuesItsTenant(t *testing.T) {
 	down, up := clusterOf("edge", 1, xpv2.Unavailable()), clusterOf("edge", 1, xpv2.Available())
 	told := clusterOf("edge", 1, xpv2.Available())
 	told.Status.AtProvider.Environments = &steading.ContextUse{Used: 1}
@@ -86,7 +86,7 @@ func TestAClusterThatComesUpWakesItsTenant(t *testing.T) {
 	}
 }
 
-func TestStandingHomesWakeAdmission(t *testing.T) {
+func TestAHomeWhoseNamespaceExistsEnqueuesAdmission(t *testing.T) {
 	stands, not, foreign, reported := homeOf(), homeOf(), homeOf(), homeOf()
 	not.Status.AtProvider.Namespace = ""
 	foreign.SetConditions(xpv2.Condition{Type: xpv2.TypeReady, Status: "False", Reason: steading.ReasonForeignNamespace})

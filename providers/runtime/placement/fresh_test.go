@@ -17,7 +17,7 @@ import (
 )
 
 // A stale cache must not cause quota to be granted twice.
-func TestDecidesOnWhatTheServerHas(t *testing.T) {
+func TestAStaleCacheDoesNotGrantQuotaTwice(t *testing.T) {
 	w := newWorld(t, homeOf(quotaOf(1)), placementOf("dev"))
 	w.reconcile()
 	w.create(placementOf("next"))

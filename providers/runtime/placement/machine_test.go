@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
-func TestAWorkloadHoldsItsBudget(t *testing.T) {
+func TestAWorkloadKeepsItsQuotaReserved(t *testing.T) {
 	node := &enginev1.EngineNode{ObjectMeta: metaOf("acme-forge", "")}
 	node.Spec.ForProvider.Context = &enginev1.NodeContext{Claim: v1alpha1.ClaimReference{Name: "forge"}, MaxEnvironments: 1}
 	node.SetConditions(xpv2.Available())

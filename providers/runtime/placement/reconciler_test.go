@@ -25,7 +25,7 @@ func quotaOf(n int32) func(*steading.TenantSpec) {
 	return func(s *steading.TenantSpec) { s.Quota.MaxEnvironments = &n }
 }
 
-func TestGrantStandsInLedgerAndPlacement(t *testing.T) {
+func TestAGrantIsRecordedInTheLedgerAndThePlacement(t *testing.T) {
 	w := newWorld(t, homeOf(func(s *steading.TenantSpec) {
 		s.Owners = []steading.Subject{{Kind: "Group", Name: "acme-admins"}}
 		s.Operations = true
@@ -78,7 +78,7 @@ func TestRefusalKeepsTheGrant(t *testing.T) {
 	}
 }
 
-func TestAGrantThatWasNotToldIsTold(t *testing.T) {
+func TestAGrantReachesThePlacementAfterACrash(t *testing.T) {
 	broken := true
 	w := newWorld(t, homeOf(quotaOf(1)), placementOf("dev")).through(interceptor.Funcs{
 		SubResourceUpdate: func(ctx context.Context, c client.Client, sub string, o client.Object, opts ...client.SubResourceUpdateOption) error {
@@ -105,7 +105,7 @@ func TestAGrantThatWasNotToldIsTold(t *testing.T) {
 	}
 }
 
-func TestALostLedgerIsWrittenAnew(t *testing.T) {
+func TestALostLedgerIsRebuilt(t *testing.T) {
 	w := newWorld(t, homeOf(quotaOf(1)), placementOf("dev", noSize))
 	w.reconcile()
 	before := w.ledger().Entries
@@ -231,7 +231,7 @@ func TestTheTenantItself(t *testing.T) {
 
 // Nothing is decided until the tenant is confirmed to own its namespace, because Environments in the namespace may belong to an earlier
 // tenant of the same name.
-func TestNothingIsDecidedBeforeTheNamespaceStands(t *testing.T) {
+func TestNothingIsDecidedBeforeTheTenantOwnsItsNamespace(t *testing.T) {
 	h := homeOf()
 	h.Status.AtProvider.Namespace = ""
 	w := newWorld(t, h, placementOf("dev"))
@@ -250,7 +250,7 @@ func TestNothingIsDecidedBeforeTheNamespaceStands(t *testing.T) {
 	}
 }
 
-func TestChartProblemsAreTold(t *testing.T) {
+func TestChartProblemsAreReported(t *testing.T) {
 	w := newWorld(t, homeOf(), placementOf("dev"))
 	w.charts.err = errBroken
 	w.reconcile()
@@ -274,7 +274,7 @@ func TestTheFloorIsTheCharts(t *testing.T) {
 	}
 }
 
-func TestAnUndecidedPlacementIsToldNothing(t *testing.T) {
+func TestAnUndecidedPlacementGetsNoStatus(t *testing.T) {
 	w := newWorld(t, homeOf(), placementOf("dev"))
 	w.charts.err = errLookupPending
 	w.reconcile()
@@ -302,7 +302,7 @@ func TestADryRunGrantsNothing(t *testing.T) {
 	}
 }
 
-func TestAPlacementGoesLast(t *testing.T) {
+func TestAPlacementIsDeletedLast(t *testing.T) {
 	w := newWorld(t, homeOf(quotaOf(1)), placementOf("dev"), boundaryOf("dev"))
 	w.reconcile()
 	log := usage.Log{Client: w.kube, Reader: w.kube}
@@ -342,7 +342,7 @@ func TestAPlacementGoesLast(t *testing.T) {
 }
 
 // A paused Placement is neither evaluated nor written, even if it is deleted, and its grant still counts.
-func TestAPausedPlacementIsLeftAlone(t *testing.T) {
+func TestAPausedPlacementIsNotChanged(t *testing.T) {
 	w := newWorld(t, homeOf(quotaOf(1)), placementOf("dev"))
 	w.reconcile()
 	w.pause("dev", true)
@@ -383,7 +383,7 @@ func TestAPausedPlacementIsLeftAlone(t *testing.T) {
 	}
 }
 
-func TestWhatNeverRanLeavesNoUsageEvent(t *testing.T) {
+func TestAnEnvironmentThatNeverRanHasNoUsageEvent(t *testing.T) {
 	w := newWorld(t, homeOf(), placementOf("dev"))
 	w.reconcile()
 	w.delete(placementOf("dev"))
@@ -397,7 +397,7 @@ func TestWhatNeverRanLeavesNoUsageEvent(t *testing.T) {
 	}
 }
 
-func TestTheLedgerGoesWithTheTenant(t *testing.T) {
+func TestTheLedgerIsDeletedWithTheTenant(t *testing.T) {
 	w := newWorld(t, homeOf(), placementOf("dev"))
 	w.reconcile()
 	w.delete(placementOf("dev")).delete(homeOf())

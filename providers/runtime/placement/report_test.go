@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/usage"
 )
 
-func TestTheHomeIsToldWhatIsInUse(t *testing.T) {
+func TestTheHomesStatusShowsTheUsedQuota(t *testing.T) {
 	w := newWorld(t, homeOf(quotaOf(3), func(s *steading.TenantSpec) { s.Quota.Total = sizeOf("10", "1Ti", "1Ti") }),
 		placementOf("a"), placementOf("b", agent, stopped), placementOf("gone"), boundaryOf("gone"), placementOf("plan", dryRun))
 	w.reconcile()
@@ -49,7 +49,7 @@ func TestFreeIsNeverBelowZero(t *testing.T) {
 	}
 }
 
-func TestTheHomeIsToldAtMostEveryFiveSeconds(t *testing.T) {
+func TestTheHomesStatusIsWrittenAtMostEveryFiveSeconds(t *testing.T) {
 	patches := 0
 	w := newWorld(t, homeOf(), placementOf("a")).through(interceptor.Funcs{
 		SubResourcePatch: func(ctx context.Context, c client.Client, sub string, o client.Object, p client.Patch, opts ...client.SubResourcePatchOption) error {
@@ -75,7 +75,7 @@ func TestTheHomeIsToldAtMostEveryFiveSeconds(t *testing.T) {
 	}
 }
 
-func TestTheHomesOtherFieldsAreLeftAlone(t *testing.T) {
+func TestTheHomesOtherFieldsArePreserved(t *testing.T) {
 	h := homeOf()
 	h.Status.AtProvider.Namespace = "tenant-acme"
 	w := newWorld(t, h, placementOf("a"))

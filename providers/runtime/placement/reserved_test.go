@@ -40,7 +40,7 @@ func (w *world) refused(env string) bool {
 }
 
 // This test follows a reservation from the lowering of a size to its release.
-func TestWhatWasReservedIsReleasedByWhatItsClusterCounts(t *testing.T) {
+func TestAReservationIsReleasedOnceTheUsageFitsTheQuota(t *testing.T) {
 	w := newWorld(t, homeOf(func(s *steading.TenantSpec) {
 		s.Quota.Total, s.Quota.PerEnvironment = sizeOf("160", "1Ti", "72Gi"), sizeOf("16", "36Gi", "72Gi")
 	}), placementOf("a", sized(storage("72Gi"))), capped(storage("72Gi"), nil))
@@ -78,7 +78,7 @@ func TestWhatWasReservedIsReleasedByWhatItsClusterCounts(t *testing.T) {
 
 // If a size is raised and immediately lowered again, the reservation must still be released. The Boundary never had the larger size, so it
 // causes no event.
-func TestWhatChangesBackAtOnceIsReleased(t *testing.T) {
+func TestAReservationIsReleasedAfterAnImmediateRevert(t *testing.T) {
 	w := newWorld(t, homeOf(), placementOf("a", sized(storage("4Gi"))), capped(storage("4Gi"), nil))
 	w.reconcile()
 	w.ask("a", sized(storage("72Gi")))
@@ -121,7 +121,7 @@ func (s splitReader) List(ctx context.Context, l client.ObjectList, opts ...clie
 	return s.Client.List(ctx, l, opts...)
 }
 
-func TestACountedQuotaWakesItsTenant(t *testing.T) {
+func TestACountedQuotaEnqueuesItsTenant(t *testing.T) {
 	before, after := capped(storage("4Gi"), sizeOf("0", "0", "60Gi")), capped(storage("4Gi"), nil)
 	if !quotaCounted().Update(event.UpdateEvent{ObjectOld: before, ObjectNew: after}) {
 		t.Error("what is in use fits, and nobody is told")

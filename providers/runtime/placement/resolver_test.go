@@ -85,7 +85,7 @@ func eventually(t *testing.T, clock *clocktesting.FakeClock, step time.Duration,
 	t.Fatalf("%s did not happen", what)
 }
 
-func TestResolverNeverBlocksAndWakes(t *testing.T) {
+func TestResolverNeverBlocksAndEnqueuesTheTenant(t *testing.T) {
 	r, reg, _ := resolving(t)
 	reg.says("sha256:aa", nil)
 	if _, err := r.Resolve("acme", runtimeChart); !errors.Is(err, errLookupPending) {
@@ -125,7 +125,7 @@ func TestAnExpiredAnswerIsNotUsed(t *testing.T) {
 	}
 }
 
-func TestResolverTellsTheRegistrysErrorOnceAndRetries(t *testing.T) {
+func TestResolverReportsTheRegistrysErrorOnceAndRetries(t *testing.T) {
 	r, reg, clock := resolving(t)
 	reg.says("", errors.New("401 Unauthorized"))
 	_, _ = r.Resolve("acme", runtimeChart)
@@ -161,7 +161,7 @@ func TestResolverKeepsAnAnswerWhileTheRegistryIsDown(t *testing.T) {
 	}
 }
 
-func TestResolverForgetsWhatNobodyAsksFor(t *testing.T) {
+func TestResolverDropsUnusedEntries(t *testing.T) {
 	r, reg, clock := resolving(t)
 	reg.says("", errors.New("no such chart"))
 	_, _ = r.Resolve("acme", runtimeChart)
@@ -180,7 +180,7 @@ func TestResolverForgetsWhatNobodyAsksFor(t *testing.T) {
 }
 
 // A tenant with slow charts uses only its share of lookups, and all of them finish eventually.
-func TestResolverKeepsNobodyWaitingForAnother(t *testing.T) {
+func TestResolverDoesNotLetOneTenantDelayAnother(t *testing.T) {
 	slow := make(chan struct{})
 	enqueued := make(chan string, 4*lookups)
 	r := newResolver(func(ctx context.Context, tenant string, _ charts.Source) (charts.Resolved, error) {

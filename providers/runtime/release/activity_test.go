@@ -23,7 +23,7 @@ func TestASignOfUseStaysForTheIdlePeriod(t *testing.T) {
 	}
 }
 
-func TestAMeshsProxyMakesUseUnknown(t *testing.T) {
+func TestAMeshProxyMakesActivityUnknown(t *testing.T) {
 	running := corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}
 	own, proxy := corev1.ContainerStatus{Name: names.RuntimeContainer, State: running}, corev1.ContainerStatus{Name: "istio-proxy", State: running}
 	for name, tc := range map[string]struct {

@@ -24,8 +24,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
-// TestComponentsLife deploys, upgrades, stops and starts a component. It expects no usage events and no chosen image.
-func TestComponentsLife(t *testing.T) {
+// TestComponentLifecycle deploys, upgrades, stops and starts a component. It expects no usage events and no chosen image.
+func TestComponentLifecycle(t *testing.T) {
 	w := newWorld(t)
 	w.values, w.from = map[string]any{"a": "b"}, []string{"1"}
 	w.want(fixture.Component("1", func(p *v1alpha1.ReleaseParameters) { p.Values = &apiextensionsv1.JSON{Raw: []byte(`{"c":"d"}`)} }))
@@ -84,7 +84,7 @@ func TestChangedValuesAreDeployed(t *testing.T) {
 	}
 }
 
-func TestUnusableValuesLeaveWhatServes(t *testing.T) {
+func TestUnusableValuesKeepTheServingVersion(t *testing.T) {
 	w := newWorld(t)
 	w.from = []string{"1"}
 	w.want(fixture.Component("1"))
@@ -149,7 +149,7 @@ func TestRedact(t *testing.T) {
 }
 
 // A component's Helm values do not show that the component is stopped, so a rollback reads the power state from the label of Helm's record.
-func TestRecordTellsComponentsPower(t *testing.T) {
+func TestHelmsRecordStoresAComponentsPowerState(t *testing.T) {
 	w := newWorld(t)
 	w.want(fixture.Component("1"))
 	w.runs(nil)
@@ -207,7 +207,7 @@ func TestReadValues(t *testing.T) {
 }
 
 // Parsing values takes one of the renderer's slots, which limits the total memory use.
-func TestValuesAreReadInTurn(t *testing.T) {
+func TestParsingValuesUsesARendererSlot(t *testing.T) {
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "s"}, Data: map[string][]byte{"values.yaml": []byte("a: b")}}
 	r := tenantValues{reader: clientfake.NewClientBuilder().WithObjects(secret).Build(), renderer: render.New(render.Limits{Together: 1})}
 	p := fixture.Component("1", func(p *v1alpha1.ReleaseParameters) {
@@ -245,7 +245,7 @@ func TestComponentsDigest(t *testing.T) {
 	}
 }
 
-func TestWakeWhoIsConcerned(t *testing.T) {
+func TestEventsEnqueueTheAffectedReleases(t *testing.T) {
 	w := newWorld(t)
 	other := w.mg.DeepCopy()
 	other.Name, other.Labels = "acme-dev.db", map[string]string{names.LabelTenant: "acme", names.LabelEnvironment: "dev"}

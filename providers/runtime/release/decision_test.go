@@ -29,7 +29,7 @@ func rec(revision int64, status helmrelease.Status, request string) helm.Record 
 	return helm.Record{Revision: revision, Status: status, Request: request, Identity: id, Created: now.Add(-time.Hour)}
 }
 
-func TestJudge(t *testing.T) {
+func TestDecisionForEachReleaseState(t *testing.T) {
 	serves := &v1alpha1.Deployed{Version: "1", Power: steading.PowerRunning, Revision: 1}
 	failing := &rollout.Progress{Failing: true, Reason: steading.ReasonImagePull, Message: "no such image"}
 	upgraded := helm.History{rec(1, helmrelease.StatusSuperseded, one), rec(2, helmrelease.StatusDeployed, two)}
@@ -258,7 +258,7 @@ func TestDigest(t *testing.T) {
 }
 
 // The digest of a request must never change, because a different digest would redeploy every existing environment.
-func TestDigestIsForEver(t *testing.T) {
+func TestTheDigestOfARequestNeverChanges(t *testing.T) {
 	if diff := cmp.Diff("2a23ef500c1bfa2e43b762f89a2682c8", one); diff != "" {
 		t.Error(diff)
 	}
@@ -294,7 +294,7 @@ func TestAnErrorStaysDuringTheNextAttempt(t *testing.T) {
 	}
 }
 
-func TestAStopAndAStartAreNotCalledUpgrades(t *testing.T) {
+func TestAStopAndAStartAreNotReportedAsUpgrades(t *testing.T) {
 	const running, stopped = steading.PowerRunning, steading.PowerStopped
 	for want, c := range map[string]struct {
 		version   string

@@ -23,7 +23,7 @@ func (w *world) wantNote(want string) {
 	}
 }
 
-func TestMonitorsAreLeftOut(t *testing.T) {
+func TestMonitorsAreOmitted(t *testing.T) {
 	w := newWorld(t)
 	w.template = fixture.Monitor
 	w.wantNote("may not create: ServiceMonitor")
@@ -32,7 +32,7 @@ func TestMonitorsAreLeftOut(t *testing.T) {
 	w.wantNote("")
 }
 
-func TestWhatALoginTakesFromAChartIsNoted(t *testing.T) {
+func TestChartObjectsThatSignInRemovesAreNoted(t *testing.T) {
 	const (
 		policy  = "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: web}, spec: {ingress: [{ports: [{port: 80}]}]}}"
 		ingress = "{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: web}}"

@@ -12,7 +12,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-func TestLastDigitsComeFromTheClaim(t *testing.T) {
+func TestLargeNumbersKeepTheClaimsExactDigits(t *testing.T) {
 	scheme := runtime.NewScheme()
 	scheme.AddKnownTypes(steading.GroupVersion, &steading.Environment{})
 	// The values are compared as bytes, because the digest depends on them. An empty want means that the Release waits.

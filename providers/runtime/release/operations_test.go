@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
 )
 
-func TestWhatInterruptsAHook(t *testing.T) {
+func TestOnlyDeletionOrAChangedFirstInstallInterruptsAHook(t *testing.T) {
 	for name, tc := range map[string]struct{ served, deleted, goesOn bool }{
 		"ChangeOfAFirstInstall": {}, "ChangeOfAnUpgrade": {served: true, goesOn: true}, "Deletion": {served: true, deleted: true},
 	} {

@@ -86,7 +86,7 @@ func TestACacheWithThePreviousPodsEndsNoRollout(t *testing.T) {
 	w.wantSilence(true)
 }
 
-func TestTheLossOfAPodIsNotKeptSilent(t *testing.T) {
+func TestTheLossOfAPodIsReported(t *testing.T) {
 	w := servingWorkspace(t)
 	w.mg.SetConditions(xpv2.ReconcileSuccess().WithObservedGeneration(w.mg.Generation))
 	w.runs(&corev1.PodStatus{Phase: corev1.PodPending})

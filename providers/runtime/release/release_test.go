@@ -26,8 +26,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
 )
 
-// TestLife deploys, upgrades, stops and starts a release, and counts the recorded usage events.
-func TestLife(t *testing.T) {
+// TestReleaseLifecycle deploys, upgrades, stops and starts a release, and counts the recorded usage events.
+func TestReleaseLifecycle(t *testing.T) {
 	w := newWorld(t)
 	w.runs(nil)
 	w.settle()
@@ -153,7 +153,7 @@ func TestWaitsForItsBoundary(t *testing.T) {
 	}
 }
 
-func TestRollsBackWhatDoesNotRollOut(t *testing.T) {
+func TestAFailedRolloutIsRolledBack(t *testing.T) {
 	w := newWorld(t)
 	w.runs(nil)
 	w.settle()
@@ -229,7 +229,7 @@ func TestStartAfterARollback(t *testing.T) {
 	}
 }
 
-func TestChartRefusedLeavesWhatServes(t *testing.T) {
+func TestARejectedChartKeepsTheServingVersion(t *testing.T) {
 	w := newWorld(t)
 	w.runs(nil)
 	w.settle()
@@ -264,7 +264,7 @@ func TestChartThatCannotBePulledIsTriedAgain(t *testing.T) {
 	}
 }
 
-func TestForeignReleaseIsLeftAlone(t *testing.T) {
+func TestAForeignReleaseIsNotChanged(t *testing.T) {
 	w := newWorld(t)
 	must(t, w.releases.Create(&helmrelease.Release{Name: "acme-devops", Namespace: "acme-dev", Version: 1, Info: &helmrelease.Info{Status: helmrelease.StatusDeployed}, Chart: &chart.Chart{Metadata: &chart.Metadata{Name: "x"}}}))
 	w.settle()
@@ -336,7 +336,7 @@ func TestDeletion(t *testing.T) {
 }
 
 // Just after the provider starts, an unregistered cluster is not an error, even during deletion.
-func TestAStartSaysNothing(t *testing.T) {
+func TestAnUnregisteredClusterIsNotAnErrorAtStartup(t *testing.T) {
 	c := &connector{o: Options{ClusterSet: clusterclient.New()}}
 	for _, at := range []*metav1.Time{nil, {Time: now}} {
 		mg := &v1alpha1.Release{ObjectMeta: metav1.ObjectMeta{DeletionTimestamp: at}}
@@ -352,7 +352,7 @@ func TestAStartSaysNothing(t *testing.T) {
 }
 
 // If the address policy rejects the cluster's IP address, the Release must report that rejection instead of an outage.
-func TestARefusedAddressIsSaid(t *testing.T) {
+func TestARejectedIPAddressIsReported(t *testing.T) {
 	w := newWorld(t)
 	w.mg.DeletionTimestamp = &metav1.Time{Time: now}
 	err := &clusterclient.UnreachableError{Context: "acme-edge", Err: addressfilter.Policy{}.Check(netip.MustParseAddr("127.0.0.1"))}
@@ -382,7 +382,7 @@ func TestDeletionWaitsForTheEdge(t *testing.T) {
 }
 
 // The uninstall does not wait for a new Edge, which the composite created to replace the Edge that was deleted with the Release.
-func TestDeletionAloneDoesNotWaitForANewEdge(t *testing.T) {
+func TestDeletionDoesNotWaitForARecreatedEdge(t *testing.T) {
 	anew := &v1alpha1.Edge{ObjectMeta: metav1.ObjectMeta{
 		Namespace: names.SystemNamespace, Name: "acme-dev", Labels: map[string]string{names.LabelComposite: string(id.UID)}, CreationTimestamp: metav1.Time{Time: now.Add(time.Second)},
 	}}

@@ -32,7 +32,7 @@ func TestAMissingKeyPreventsAStartAndNoStop(t *testing.T) {
 	}
 }
 
-func TestTheRuntimesKeysWaitUntilNobodyUsesIt(t *testing.T) {
+func TestChangedKeysOfTheRuntimeWaitUntilItIsIdle(t *testing.T) {
 	from := steading.VariablesFrom{Kind: "Secret", Name: "shop"}
 	containers := steading.Containers(&steading.Runtime{Files: []steading.File{{Path: "/a", From: &steading.KeyReference{VariablesFrom: from, Key: "a"}}}}, nil, false)
 	versionWith := func(content string) settingsVersion {

@@ -19,7 +19,7 @@ import (
 )
 
 // The status names a volume that cannot be provisioned. See kubernetes-sigs/gcp-compute-persistent-disk-csi-driver#2038.
-func TestAVolumeThatCannotBeMadeIsNamed(t *testing.T) {
+func TestAVolumeThatCannotBeProvisionedIsReported(t *testing.T) {
 	w := newWorld(t, &corev1.PersistentVolumeClaim{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "acme-dev", Name: "acme-devops-home", Labels: map[string]string{names.LabelEnvironment: "dev"}},
 		Status:     corev1.PersistentVolumeClaimStatus{Phase: corev1.ClaimPending},
@@ -145,7 +145,7 @@ func TestAStoppedReleaseClaimsAVolumeForTheRestoreToFill(t *testing.T) {
 	w.wantVolume("second", "", 3)
 }
 
-func TestAVolumeThatAChangeRemovesIsNoLoss(t *testing.T) {
+func TestAVolumeThatAChangeRemovesIsNotReportedAsLost(t *testing.T) {
 	w := servingOnAHome(t)
 	w.template = fixture.ConfigMap
 	w.want(fixture.Parameters("2"))
@@ -190,7 +190,7 @@ func TestTheClaimsOfAStatefulSetAreRecordedAndWatched(t *testing.T) {
 	w.wantVolume("first", v1alpha1.VolumeReplaced, 1)
 }
 
-func TestACacheThatLacksAVolumeLosesNone(t *testing.T) {
+func TestAVolumeMissingFromTheCacheIsNotReportedAsLost(t *testing.T) {
 	w := servingOnAHome(t)
 	w.e.cache = newWorld(t)
 	w.settle()

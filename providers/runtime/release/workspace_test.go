@@ -51,7 +51,7 @@ func (w *world) lasts(d time.Duration, revision int64, waits, idle bool) {
 	}
 }
 
-func TestVariablesWaitUntilNobodyWorksAndACredentialDoesNot(t *testing.T) {
+func TestChangedVariablesWaitUntilIdleAndACredentialDoesNot(t *testing.T) {
 	w := servingWorkspace(t)
 	w.sample.Sessions, w.settings.version = 1, "a.b"
 	w.lasts(time.Minute, 2, false, false)
@@ -63,7 +63,7 @@ func TestVariablesWaitUntilNobodyWorksAndACredentialDoesNot(t *testing.T) {
 	w.lasts(10*time.Second, 3, false, false)
 }
 
-func TestInDoubtItIsNotIdle(t *testing.T) {
+func TestUnknownActivityDoesNotCountAsIdle(t *testing.T) {
 	w := servingWorkspace(t)
 	w.lasts(4*time.Minute, 1, false, false)
 	w.lasts(time.Minute, 1, false, true)
@@ -75,7 +75,7 @@ func TestInDoubtItIsNotIdle(t *testing.T) {
 	w.lasts(10*time.Minute, 2, false, false)
 }
 
-func TestSettingsChangeWithTheirDataAlone(t *testing.T) {
+func TestTheVersionOfSettingsDependsOnlyOnTheirData(t *testing.T) {
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "s"}}
 	w := newWorld(t, secret)
 	read := func(value string) (settings, error) {

@@ -19,7 +19,7 @@ func TestCopiedStderrIsCapped(t *testing.T) {
 	}
 }
 
-func TestTooLargeIsNotCalledTooDeep(t *testing.T) {
+func TestASizeErrorIsNotReportedAsADepthError(t *testing.T) {
 	objs := []*unstructured.Unstructured{{Object: map[string]any{"kind": "Secret"}}}
 	const weight = 28
 	for budget := range weight {

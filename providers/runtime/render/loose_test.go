@@ -21,7 +21,7 @@ func TestSizingAssumesASupportedKubernetes(t *testing.T) {
 	}
 }
 
-func TestSizingNamesTheValueThatATemplateTripsOver(t *testing.T) {
+func TestSizingNamesTheValueOnWhichATemplateFails(t *testing.T) {
 	_, err := renderLoosely(`{{ if not .Values.password }}{{ fail "set a password" }}{{ end }}{{ b64enc .Values.password }}`)
 	if err == nil || !strings.Contains(err.Error(), "set a password") {
 		t.Errorf("got %v, want the chart's own message", err)

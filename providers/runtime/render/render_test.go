@@ -177,7 +177,7 @@ func TestValuesOfADocument(t *testing.T) {
 }
 
 // Lookups use the given config and are read-only.
-func TestLooksUpThroughTheProvider(t *testing.T) {
+func TestLookupsUseTheGivenConfigAndAreReadOnly(t *testing.T) {
 	var asked []string
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		asked = append(asked, r.Method+" "+r.URL.Path+" "+r.Header.Get("Authorization"))
@@ -221,7 +221,7 @@ metadata: {name: {{ $s.data.a }}}
 }
 
 // The child process does not inherit the provider's environment variables.
-func TestKnowsNothing(t *testing.T) {
+func TestTheChildProcessInheritsNoEnvironmentVariables(t *testing.T) {
 	t.Setenv("KUBECONFIG", "/secret")
 	p := &process{limits: Limits{}.withDefaults(), lookups: &lookups{}}
 	if _, err := p.do(t.Context(), jobOf(t, configMap)); err != nil {
@@ -232,7 +232,7 @@ func TestKnowsNothing(t *testing.T) {
 	}
 }
 
-func TestStopsWhenItIsNotWanted(t *testing.T) {
+func TestStopsWhenCanceled(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	time.AfterFunc(200*time.Millisecond, cancel)
 	_, err := New(Limits{}).Render(ctx, "acme", jobOf(t, `{{ range until 100000 }}{{ range until 100000 }}{{ end }}{{ end }}`), nil)

@@ -60,7 +60,7 @@ func TestAFirstSignInEntersOnlyTheUsersRosters(t *testing.T) {
 	}
 }
 
-func TestAUserOfV050WithoutGroupsLeavesOtherTenantsRosters(t *testing.T) {
+func TestAUserOfV050WithoutGroupsIsRemovedFromOtherTenantsRosters(t *testing.T) {
 	who := adaAtProvider()
 	p := newPlatform(t, true, oldTicketKey())
 	p.check(p.api.Create(t.Context(), &v1alpha1.Account{

@@ -18,7 +18,7 @@ import (
 )
 
 // The gate's list must be updated when an expiry is reached, although an expiry changes no object and so causes no watch event.
-func TestTheGatesListFollowsAnExpiryAndKeepsOtherPlatforms(t *testing.T) {
+func TestTheGatesListIsUpdatedAtAnExpiryAndKeepsOtherPlatforms(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		list := &corev1.ConfigMap{Data: map[string]string{"another platform": "theirs"}}
 		list.Namespace, list.Name = names.GateNamespace, names.GateOrigins

@@ -58,7 +58,7 @@ func TestOnlyALossEndsConnections(t *testing.T) {
 }
 
 // Each reconcile simulates a newly started provider.
-func TestTokensEndBeforeConnectionsWhateverRestarts(t *testing.T) {
+func TestTokensAreRevokedBeforeConnectionsAreClosedDespiteRestarts(t *testing.T) {
 	b := &v1alpha1.Boundary{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "acme-dev"}}
 	b.Spec.ForProvider = v1alpha1.BoundaryParameters{
 		Identity: v1alpha1.Identity{Tenant: "acme"}, Claim: v1alpha1.ClaimReference{Namespace: "tenant-acme", Name: "dev"},

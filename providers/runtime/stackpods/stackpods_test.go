@@ -264,7 +264,7 @@ func TestAQuickPodStaysUntilItFails(t *testing.T) {
 	}
 }
 
-func TestUndoGivesTheFullPodBack(t *testing.T) {
+func TestUndoRestoresTheFullPod(t *testing.T) {
 	c := newCluster(t)
 	c.deploy(false)
 	full := map[string]*appsv1.Deployment{}

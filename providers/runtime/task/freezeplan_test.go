@@ -96,7 +96,7 @@ func TestOnlyAServiceThatCannotBeFrozenIsStopped(t *testing.T) {
 	}
 }
 
-func TestAStoppedServiceIsLeftAlone(t *testing.T) {
+func TestAStoppedServiceIsNotPaused(t *testing.T) {
 	e, all := stackOf(t, "db", "web")
 	all[0].replicas, all[0].ready = 0, 0
 	all[1].SetAnnotations(map[string]string{"steading.dev/needs": "db"})
@@ -108,7 +108,7 @@ func TestAStoppedServiceIsLeftAlone(t *testing.T) {
 	}
 }
 
-func TestAFirstProcessRunsUntilTheHoldAsksForAll(t *testing.T) {
+func TestAServiceThatCannotBeFrozenIsStoppedOnlyForFreezeAll(t *testing.T) {
 	e, all := stackOf(t, "db", "bare")
 	if have := fates(t, e, all, v1alpha1.Hold{Freeze: v1alpha1.FreezePossible}); have != "db:frozen bare:frozen" {
 		t.Error(have)

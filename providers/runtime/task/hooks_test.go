@@ -100,7 +100,7 @@ func (w *world) wantOutOfMaintenance() {
 
 // Maintenance mode must end no matter which write is lost. This test covers a frozen and a stopped runtime, and both a lifted hold and a
 // deleted Task.
-func TestNoLostWriteLeavesAnAppInMaintenance(t *testing.T) {
+func TestMaintenanceModeEndsDespiteLostWrites(t *testing.T) {
 	slow.Test(t)
 	for _, freeze := range []v1alpha1.Freeze{v1alpha1.FreezeAll, ""} {
 		lostwrites.EachWrite(t, func(t *testing.T, line *lostwrites.Line) {
@@ -171,7 +171,7 @@ func TestAHookEndsWithItsTask(t *testing.T) {
 	w.wantOutOfMaintenance()
 }
 
-func TestABackupGoesOnAfterAHookThatTakesTooLong(t *testing.T) {
+func TestABackupContinuesAfterAHookTimesOut(t *testing.T) {
 	t.Parallel()
 	w := withHooks(t, &lostwrites.Line{}, 1)
 	w.hang()
@@ -215,7 +215,7 @@ func (w *world) hookLog() string {
 }
 
 // Maintenance mode must end even though an earlier hook has failed. A hook runs only once its workload is up.
-func TestRestoredDataLeavesItsMaintenance(t *testing.T) {
+func TestMaintenanceModeEndsAfterARestore(t *testing.T) {
 	const blank = "env STEADING_RESTORE=clone blank"
 	for fails, want := range map[string][]string{"": {blank, "up"}, blank: {"up"}} {
 		w := withHooks(t, &lostwrites.Line{}, 0)
@@ -242,7 +242,7 @@ func TestRestoredDataLeavesItsMaintenance(t *testing.T) {
 	}
 }
 
-func TestHooksAreToldTheFinalAddress(t *testing.T) {
+func TestHooksReceiveTheFinalURL(t *testing.T) {
 	w := withHooks(t, &lostwrites.Line{}, 0)
 	w.ask(func(p *v1alpha1.TaskParameters) { p.Expected = []v1alpha1.StoreReference{homeStore} })
 	edge := &v1alpha1.Edge{ObjectMeta: inSystem(namespace)}

@@ -40,7 +40,7 @@ func TestAServerThatWillNotStartIsNotWaitedFor(t *testing.T) {
 	}
 }
 
-func TestTheServiceThatLeadsToTheServerIsTaken(t *testing.T) {
+func TestTheServiceThatTargetsTheServerIsSelected(t *testing.T) {
 	const metrics = `{metadata: {name: a-metrics}, spec: {selector: {app: db}, ports: [{port: 9000}]}}`
 	c := parse[corev1.Container](t, "ports: [{name: http, containerPort: 8080}]")
 	for service, want := range map[string]string{

@@ -88,7 +88,7 @@ func TestAFurtherReplicaIsCopiedOrNamed(t *testing.T) {
 	}
 }
 
-func TestOnlyAServerThatIsDownLendsItsVolumes(t *testing.T) {
+func TestAServersVolumesAreMountedOnlyWhileItIsDown(t *testing.T) {
 	for down, want := range map[bool]string{false: "/login", true: "/login /data"} {
 		pod := stepPod(corev1.PodSpec{}, "unit", "order")
 		err := runLike(&pod, environment(t, "[]").workloads[0], datastores.Store{Down: down})

@@ -37,7 +37,7 @@ func TestAPauseEndsByItself(t *testing.T) {
 	}
 }
 
-func TestATaskGoesWithItsEnvironment(t *testing.T) {
+func TestATaskEndsWhenItsEnvironmentIsDeleted(t *testing.T) {
 	w := newWorld(t, &lostwrites.Line{})
 	w.start("home", homeStore, hold())
 	w.must(w.api.Delete(t.Context(), w.boundary))
@@ -45,7 +45,7 @@ func TestATaskGoesWithItsEnvironment(t *testing.T) {
 	w.deleteTask()
 }
 
-func TestNothingIsPausedUntilHelmLeavesItAlone(t *testing.T) {
+func TestNothingIsPausedUntilAllReleasesArePaused(t *testing.T) {
 	w := newWorld(t, &lostwrites.Line{})
 	w.releases[1].Status.AtProvider.Paused = ""
 	w.must(w.api.Update(t.Context(), w.releases[1]))

@@ -25,7 +25,7 @@ import (
 const database = "StatefulSet/acme-db"
 
 // This test uses an isolated environment whose database has no volume yet.
-func TestARestoreOutlivesEachLostWrite(t *testing.T) {
+func TestARestoreSurvivesEachLostWrite(t *testing.T) {
 	slow.Test(t)
 	lostwrites.EachWrite(t, func(t *testing.T, line *lostwrites.Line) {
 		w := newWorld(t, line)
@@ -57,7 +57,7 @@ func TestARestoreOutlivesEachLostWrite(t *testing.T) {
 }
 
 // The steps of a live export begin before the pause and end after it.
-func TestALiveExportOutlivesEachLostWrite(t *testing.T) {
+func TestALiveExportSurvivesEachLostWrite(t *testing.T) {
 	slow.Test(t)
 	lostwrites.EachWrite(t, func(t *testing.T, line *lostwrites.Line) {
 		w := newWorld(t, line)
@@ -97,7 +97,7 @@ func TestALiveExportOutlivesEachLostWrite(t *testing.T) {
 }
 
 // At its time limit, the pause must end without provider-backup's help, but only after the step's pod has stopped.
-func TestAPauseEndsAtItsLimitWhateverWriteIsLost(t *testing.T) {
+func TestAPauseEndsAtItsLimitDespiteLostWrites(t *testing.T) {
 	lostwrites.EachWrite(t, func(t *testing.T, line *lostwrites.Line) {
 		w := newWorld(t, &lostwrites.Line{})
 		w.start("home", homeStore, hold())

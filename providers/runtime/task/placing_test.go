@@ -21,7 +21,7 @@ func mounting(name string, replicas int32, claims ...string) workload {
 	return w
 }
 
-func TestAStepGoesToItsVolumes(t *testing.T) {
+func TestAStepIsScheduledWithItsVolumes(t *testing.T) {
 	e := stepJob{external: &external{
 		want: v1alpha1.TaskParameters{Expected: []v1alpha1.StoreReference{{}}},
 		seen: &v1alpha1.TaskObservation{Inventory: &v1alpha1.Inventory{Stores: []v1alpha1.FoundStore{{VolumeClaim: "home"}, {VolumeClaim: "data"}}}},
@@ -49,7 +49,7 @@ func TestAStepHasTheLevelOfThePodBesideIt(t *testing.T) {
 	}
 }
 
-func TestAStepWaitsForANewNodeUnlessPeopleWait(t *testing.T) {
+func TestAStepWaitsForANewNodeUnlessTheEnvironmentIsPaused(t *testing.T) {
 	e, config := stepJob{external: &external{want: v1alpha1.TaskParameters{Hold: &v1alpha1.Hold{}}}}, v1alpha1.ProviderConfigSpec{SchedulingPatience: "30m"}
 	for replicas, want := range []time.Duration{30 * time.Minute, podStartTimeout} {
 		if got := e.schedulingTimeout(config, workloads{mounting("web", int32(replicas))}); got != want {

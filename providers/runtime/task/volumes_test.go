@@ -78,7 +78,7 @@ func (w *world) wantRuntimeUp() {
 	}
 }
 
-func TestABackupSparesThePodOfAVolumeThatIsBeingDeleted(t *testing.T) {
+func TestABackupKeepsThePodOfAVolumeThatIsBeingDeleted(t *testing.T) {
 	w := newWorld(t, &lostwrites.Line{})
 	w.deleteHome()
 	w.until("listed", func() bool { return w.seen().Inventory != nil })
@@ -86,7 +86,7 @@ func TestABackupSparesThePodOfAVolumeThatIsBeingDeleted(t *testing.T) {
 	w.wantRuntimeUp()
 }
 
-func TestAHookThatTakesTooLongDoesNotEndThatPod(t *testing.T) {
+func TestAHookTimeoutKeepsThePodOfAVolumeThatIsBeingDeleted(t *testing.T) {
 	t.Parallel()
 	w := withHooks(t, &lostwrites.Line{}, 1)
 	w.deleteHome()
@@ -95,7 +95,7 @@ func TestAHookThatTakesTooLongDoesNotEndThatPod(t *testing.T) {
 	w.wantRuntimeUp()
 }
 
-func TestARestoreEndsRatherThanStopThatPod(t *testing.T) {
+func TestARestoreEndsInsteadOfStoppingThePodOfADeletedVolume(t *testing.T) {
 	for _, listedBefore := range []bool{false, true} {
 		w := newWorld(t, &lostwrites.Line{})
 		if listedBefore {

@@ -92,7 +92,7 @@ func (s *shelf) wantNewest(r *catalog.Reader, within string, want steading.Build
 	}
 }
 
-func TestARepositoryIsAskedOnceForAllEnvironments(t *testing.T) {
+func TestARepositoryIsQueriedOnceForAllEnvironments(t *testing.T) {
 	s := newShelf(t)
 	patch := s.push("1.4.2")
 	var all sync.WaitGroup
@@ -137,7 +137,7 @@ func TestAnswersAreNotSharedAcrossCredentials(t *testing.T) {
 	}
 }
 
-func TestARegistryThatLimitsRequestsIsLeftAlone(t *testing.T) {
+func TestARegistrysRetryAfterIsRespected(t *testing.T) {
 	for retryAfter, wait := range map[string]time.Duration{
 		"3600": time.Hour, "Sat, 02 Jan 2027 12:05:00 GMT": 5 * time.Minute, "": catalog.Interval, "4000000000": 24 * time.Hour,
 	} {

@@ -39,7 +39,7 @@ func (s *shelf) pushChart(version, oldest string) {
 	must(remote.Write(ref, image))
 }
 
-func TestAnUpdatePassesOverChartsThatNeedALaterSteading(t *testing.T) {
+func TestAnUpdateSkipsChartsThatNeedALaterSteading(t *testing.T) {
 	s := newShelf(t)
 	s.pushChart("2.0.0", "v0.1.0")
 	s.pushChart("2.1.0", charts.Release)

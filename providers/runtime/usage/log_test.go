@@ -73,7 +73,7 @@ func TestATransitionIsRecordedOnce(t *testing.T) {
 	}
 }
 
-func TestNamesTellTransitionsApart(t *testing.T) {
+func TestEachTransitionHasAUniqueName(t *testing.T) {
 	seen := map[string]string{}
 	other := entry("dev", v1alpha1.TransitionProvisioned, 1, 0)
 	other.Identity.UID = "another"
@@ -150,7 +150,7 @@ func TestRecentIsNewestFirst(t *testing.T) {
 	}
 }
 
-func TestAnEventSaysWhoseTheEnvironmentIs(t *testing.T) {
+func TestAnEventRecordsTheEnvironmentsUser(t *testing.T) {
 	l, c := newLog(t)
 	members := &v1alpha1.Placement{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "acme-ann"}}
 	members.Spec.ForProvider.Request.Person = "ann"

@@ -42,7 +42,7 @@ func describe(r *v1alpha1.VolumeRecord) string {
 	return strings.Join(words, " ")
 }
 
-func TestWhatBecomesOfVolumes(t *testing.T) {
+func TestEvaluateTracksTheStateOfVolumes(t *testing.T) {
 	for name, tc := range map[string]struct {
 		claims, unwanted string
 		accepted         bool
@@ -76,7 +76,7 @@ func TestWhatBecomesOfVolumes(t *testing.T) {
 	}
 }
 
-func TestAnAcceptanceHoldsForOneLoss(t *testing.T) {
+func TestAnAcceptanceAppliesToOneLoss(t *testing.T) {
 	first := Evaluate(nil, Observed{Claims: claims("home:1 data:2")})
 	accepted := Evaluate(first, Observed{Claims: claims("home:1:deleting data:2")}).Loss
 	judge := func(r *v1alpha1.VolumeRecord, text string) *v1alpha1.VolumeRecord {

@@ -76,7 +76,7 @@ func (s server) dump(o mover.Order) []byte {
 	return archive.Bytes()
 }
 
-func TestAServerComesBackWithAllItsBuckets(t *testing.T) {
+func TestAServerIsRestoredWithAllItsBuckets(t *testing.T) {
 	d, s, ctx := bundles.New(t), start(t), t.Context()
 	const public = `{"Statement":[{"Effect":"Allow","Principal":"*","Action":"s3:GetObject","Resource":"arn:aws:s3:::uploads/*"}]}`
 	s.must(s.Fill(ctx, "uploads", 120, 17<<20))
@@ -182,7 +182,7 @@ func TestADumpOutlastsBrokenConnections(t *testing.T) {
 	}
 }
 
-func TestALoginSaysWhatIsWrong(t *testing.T) {
+func TestLoginErrorsNameTheCause(t *testing.T) {
 	s := start(t)
 	named := s.Outside("backups", "")
 	named.Store.Options["secretKeyFrom"] = "S3_SECRET"

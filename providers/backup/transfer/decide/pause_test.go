@@ -31,7 +31,7 @@ func withService(f runtimev1.FreezeObservation) runtimev1.TaskObservation {
 	return seen
 }
 
-func TestRestartsNameOnlyWhatWasStopped(t *testing.T) {
+func TestRestartsListOnlyTheStoppedWorkloads(t *testing.T) {
 	if have := Restarts(withService(runtimev1.FreezeObservation{Refused: "it is starting"}), true); have != "service web: it is starting" {
 		t.Error(have)
 	}

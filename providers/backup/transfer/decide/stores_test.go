@@ -73,7 +73,7 @@ func TestWhichServersRun(t *testing.T) {
 	}
 }
 
-func TestADatabaseThatCameBackAsFilesRunsForItsClient(t *testing.T) {
+func TestADatabaseRestoredFromFilesIsStartedForItsClient(t *testing.T) {
 	in := inventoryOf("postgres openfga")
 	restored := SafetyDump(in, nil).Stores // A safety copy begins with the client's dump.
 	if up := ServersForLoad(in, *in.Find(restored[0].StoreReference), nil, restored); !slices.Contains(up, datastores.Postgres) {
@@ -81,7 +81,7 @@ func TestADatabaseThatCameBackAsFilesRunsForItsClient(t *testing.T) {
 	}
 }
 
-func TestWhatIsSavedOfAServerThatFails(t *testing.T) {
+func TestAFailingServerIsSavedAsFilesIfPossible(t *testing.T) {
 	for recipe, want := range map[string]string{
 		datastores.Postgres: "devops/files[] postgres/files[]",
 		datastores.OpenBao:  "devops/files[openbao]",
@@ -156,7 +156,7 @@ func TestTheVolumesOfServicesAreCopiedWithTheHome(t *testing.T) {
 	}
 }
 
-func TestABrokenServiceCostsOnlyItsOwnDump(t *testing.T) {
+func TestABrokenServiceLosesOnlyItsOwnDump(t *testing.T) {
 	in, p := stack(), &v1alpha1.Progress{}
 	LeaveOut(p, in.Stores[3], "it fails")
 	const want = "devops/home[queue] devops/pages[queue] devops/db-files[queue] devops/queue[queue]"

@@ -9,7 +9,7 @@ import (
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 )
 
-func TestAFreePlaceGoesToTheOldestExports(t *testing.T) {
+func TestTheOldestExportsGetTheFreeSlots(t *testing.T) {
 	export := func(tenant string, created int64, p v1alpha1.Progress) v1alpha1.TenantExport {
 		x := v1alpha1.TenantExport{ObjectMeta: metav1.ObjectMeta{Namespace: tenant, Name: fmt.Sprint("x", created), CreationTimestamp: metav1.Unix(created, 0)}}
 		x.Status.Environments = []v1alpha1.EnvironmentExport{{Progress: p}}

@@ -50,7 +50,7 @@ func answer(l Loader, report string) {
 	l.Task.Seen().Step = &runtimev1.StepObservation{ID: l.Task.Want().Step.ID, Exited: true, Report: report}
 }
 
-func TestAColdCopyWhosePasswordNoLongerFitsIsRestoredAndSaysSo(t *testing.T) {
+func TestAColdCopyWithAnOutdatedPasswordIsRestoredWithAWarning(t *testing.T) {
 	l := loaderOf(t, true, datastores.MariaDB)
 	for _, done := range []bool{false, false, true} {
 		if err := l.Check(t.Context()); (l.Status.Phase == v1alpha1.Complete) != done || err != nil {
@@ -86,7 +86,7 @@ func TestVolumesAreEmptiedOnceAndOnlyAfterTheirSafetyCopy(t *testing.T) {
 	}
 }
 
-func TestARehearsalAsksTheServersOfAColdCopy(t *testing.T) {
+func TestARehearsalChecksTheServersOfAColdCopy(t *testing.T) {
 	l := loaderOf(t, true, datastores.Postgres, datastores.MariaDB, datastores.Command)
 	l.Rehearsal = true
 	for _, server := range []string{datastores.Postgres, datastores.MariaDB} {

@@ -20,7 +20,7 @@ spec:
   - {name: worker, mounts: [{volume: pages, path: /out}, {volume: data, path: /in, readOnly: true}]}
   - {name: web, mounts: [{volume: pages, path: /srv, readOnly: true}, {source: site, path: /site}]}`
 
-func TestWhatARestoreSelects(t *testing.T) {
+func TestARestoreSelectsStoresByServiceOrName(t *testing.T) {
 	claim, err := yaml.YAMLToJSON([]byte(stack))
 	if err != nil {
 		t.Fatal(err)

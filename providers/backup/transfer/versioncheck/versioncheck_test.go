@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/bundle"
 )
 
-func TestOnlyWhatIsProvablyOlderIsOlder(t *testing.T) {
+func TestOnlyComparableVersionsCountAsOlder(t *testing.T) {
 	image := func(tag string) bundle.Program { return bundle.Program{Image: "postgres", Version: tag} }
 	chart := func(version string) bundle.Program { return bundle.Program{Chart: "postgres", Version: version} }
 	for _, tc := range []struct {
@@ -55,7 +55,7 @@ func FuzzTwoVersionsAreNeverBothOlder(f *testing.F) {
 	})
 }
 
-func TestProgramsAreThoseThatRun(t *testing.T) {
+func TestRecordedVersionsAreTheDeployedOnes(t *testing.T) {
 	const spec = `spec: {components: [{name: db, chart: mirror/postgres, version: 2.0.0}],
   services: [{name: web, image: "ghcr.io/acme/shop:1.0", update: {}}], runtime: {image: "localhost:5000/node"}}
 `

@@ -23,7 +23,7 @@ func parse[T any](t *testing.T, text string) *T {
 	return v
 }
 
-func TestWhatAClusterLacks(t *testing.T) {
+func TestMissingClusterFeaturesAreReported(t *testing.T) {
 	cluster := fake.NewClientBuilder().WithObjects(
 		parse[corev1.Node](t, `
 metadata: {name: a, labels: {pool: gpu}}

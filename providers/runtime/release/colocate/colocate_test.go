@@ -45,7 +45,7 @@ func TestOneMovePassesAllNodesThatAreNearlyFull(t *testing.T) {
 }
 
 // After a drain, a stack must be scheduled again soon, although the scheduler delays its retry. See kubernetes/kubernetes#141354.
-func TestAStackComesBackSoonAfterADrain(t *testing.T) {
+func TestAStackIsRescheduledSoonAfterADrain(t *testing.T) {
 	w := newWorld(t)
 	first := w.addNode("first", "a", 3)
 	w.addNode("second", "a", 4)
@@ -55,7 +55,7 @@ func TestAStackComesBackSoonAfterADrain(t *testing.T) {
 	w.want(30*time.Second, `3 of 3 on "second"`, 1, "")
 }
 
-func TestAStartingStackMakesWayForAnAutoscaler(t *testing.T) {
+func TestAStartingStackMovesSoThatAnAutoscalerCanAddANode(t *testing.T) {
 	w := newWorld(t)
 	w.addNode("only", "a", 4)
 	w.fill("only", 2)
@@ -65,7 +65,7 @@ func TestAStartingStackMakesWayForAnAutoscaler(t *testing.T) {
 	w.want(time.Minute, `3 of 3 on "only"`, 2, "")
 }
 
-func TestAStackInUseLeavesOnlyForANodeWithRoom(t *testing.T) {
+func TestAStackInUseMovesOnlyToANodeWithRoom(t *testing.T) {
 	w := newWorld(t)
 	w.addNode("first", "a", 4)
 	w.fill("first", 2)
@@ -94,7 +94,7 @@ func TestNoNodeIsAvoidedWhereThatWouldBringNoOther(t *testing.T) {
 	}
 }
 
-func TestALimitThatOnlyTheSchedulerKnows(t *testing.T) {
+func TestAHiddenSchedulerLimitCausesFewMoves(t *testing.T) {
 	w := newWorld(t)
 	w.addNode("first", "a", 9)
 	w.addNode("second", "a", 9)
@@ -111,7 +111,7 @@ func TestALimitThatOnlyTheSchedulerKnows(t *testing.T) {
 	}
 }
 
-func TestPodsOfALostNodeAreNamedAndLeftAlone(t *testing.T) {
+func TestPodsOfALostNodeAreReportedAndNotDeleted(t *testing.T) {
 	w := newWorld(t)
 	first := w.addNode("first", "a", 3)
 	w.addNode("second", "a", 4)
@@ -151,7 +151,7 @@ func TestRoomIsCountedAsTheSchedulerDoes(t *testing.T) {
 	}
 }
 
-func TestEveryStackWithRoomGetsReadyAndTheOthersSayWhy(t *testing.T) {
+func TestEveryStackBecomesReadyOrReportsTheCause(t *testing.T) {
 	slow.Test(t)
 	var ready, waiting int
 	for seed := range uint64(40) {

@@ -22,7 +22,7 @@ func (c *Client) manifestOf(t *testing.T, revision int) string {
 }
 
 // The next Helm operation removes the objects of failed revisions, and leaves the record of the rollback target unchanged.
-func TestNothingIsLeftOfWhatFailed(t *testing.T) {
+func TestObjectsOfFailedRevisionsAreRemoved(t *testing.T) {
 	slow.Test(t)
 	back := func(e *Client) error {
 		return e.Rollback(1, map[string]string{LabelRequest: "r:1", LabelFailed: "r:2"}, "r:2 failed")

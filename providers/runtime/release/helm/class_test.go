@@ -29,7 +29,7 @@ func statefulSetWith(t *testing.T, pod, claim string) *unstructured.Unstructured
 	return objs[0]
 }
 
-func TestAClassIsAddedToWhatAChartHas(t *testing.T) {
+func TestAClassIsMergedWithAChartsSettings(t *testing.T) {
 	got := statefulSetWith(t, `nodeSelector: {zone: a}, tolerations: null, hostUsers: true, containers: [{name: devops}],
   volumes: [{name: tmp, ephemeral: {volumeClaimTemplate: {spec: {}}}}]`, "")
 	want := statefulSetWith(t, `nodeSelector: {zone: a, pool: gpu}, tolerations: [{key: pool, operator: Exists}], hostUsers: false,
@@ -43,7 +43,7 @@ func TestAClassIsAddedToWhatAChartHas(t *testing.T) {
 	}
 }
 
-func TestAChartCannotLeaveTheClass(t *testing.T) {
+func TestAChartCannotOverrideTheClass(t *testing.T) {
 	const containers = "containers: [{name: c}], "
 	for want, obj := range map[string]*unstructured.Unstructured{
 		"runtimeClassName runc, which class gpu does not allow": statefulSetWith(t, containers+"runtimeClassName: runc", ""),

@@ -220,7 +220,7 @@ func TestRefuses(t *testing.T) {
 }
 
 // Helm's test hooks are never run.
-func TestTestHooksAreNoHooks(t *testing.T) {
+func TestHelmTestHooksAreNeverRun(t *testing.T) {
 	e, _ := newClient()
 	must(t, e.Deploy(t.Context(), of("r:1", fixture.ConfigMap, "apiVersion: v1\nkind: Pod\nmetadata: {name: t, annotations: {helm.sh/hook: test}}\n")))
 	last, err := e.cfg.Releases.Last(e.name)
@@ -241,7 +241,7 @@ func must(t *testing.T, err error) {
 
 // A chart may render differently each time. Installs and rollbacks must therefore apply exactly the output that was checked, including the
 // output of subcharts.
-func TestWhatIsRenderedIsWhatIsInstalled(t *testing.T) {
+func TestInstallsApplyExactlyTheCheckedOutput(t *testing.T) {
 	e, _ := newClient()
 	parent := fixture.Chart("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {random: {{ randAlphaNum 20 | quote }}}\n")
 	sub := fixture.Chart("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: sub}\n")
@@ -265,7 +265,7 @@ func TestWhatIsRenderedIsWhatIsInstalled(t *testing.T) {
 	}
 }
 
-func TestCRDsOfASubchartThatIsOff(t *testing.T) {
+func TestCRDsOfADisabledSubchartAreIgnored(t *testing.T) {
 	for _, on := range []bool{false, true} {
 		parent, sub := fixture.Chart(fixture.ConfigMap), fixture.Chart()
 		sub.Metadata.Name, sub.Files = "widgets", []*chart.File{{Name: "crds/a.yaml", Data: []byte("kind: CustomResourceDefinition")}}

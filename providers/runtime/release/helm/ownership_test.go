@@ -50,7 +50,7 @@ items:
 
 // A Helm record may list another release's object if both releases tried to create it. Neither an upgrade nor an uninstall may touch that
 // object.
-func TestOthersObjectsAreLeft(t *testing.T) {
+func TestObjectsOfOtherReleasesAreNotTouched(t *testing.T) {
 	cases := map[string]struct {
 		reason string
 		status helmrelease.Status
@@ -123,7 +123,7 @@ func TestUnknownOwner(t *testing.T) {
 }
 
 // Each item of a List is labelled, counted and owned separately.
-func TestListsAreTakenApart(t *testing.T) {
+func TestListsAreSplitIntoTheirItems(t *testing.T) {
 	e, _ := newClient()
 	list := "apiVersion: v1\nkind: List\nitems:\n" +
 		"- {apiVersion: apps/v1, kind: Deployment, metadata: {name: a}}\n" +

@@ -29,7 +29,7 @@ type site struct {
 	admin kubernetes.Interface
 }
 
-func TestChartsOnAPlane(t *testing.T) { //nolint:tparallel // The package's other tests should not compete with a control plane.
+func TestChartsOnAControlPlane(t *testing.T) { //nolint:tparallel // The package's other tests should not compete with a control plane.
 	slow.Test(t)
 	p, err := local.Start(t.Context(), local.Options{Name: "release", Progress: func(line string) { t.Log(line) }})
 	must(t, err)

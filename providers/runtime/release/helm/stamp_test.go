@@ -217,7 +217,7 @@ func TestStopScalesToZero(t *testing.T) {
 
 // A component must not use an object name of the runtime. If two releases had an object of the same name, each would overwrite and delete
 // the other's object.
-func TestComponentsTakeNoNameOfTheRuntimes(t *testing.T) {
+func TestComponentsCannotUseTheRuntimesObjectNames(t *testing.T) {
 	for name, refused := range map[string]bool{
 		"acme-devops": true, "acme-devops-home": true, "acme-mcp": true, "acme-edge": true,
 		"acme-db": false, "acme-devopsdb": false, "acme-mcp-db": false,

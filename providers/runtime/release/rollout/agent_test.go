@@ -15,7 +15,7 @@ import (
 
 // Package podstate may not import the in-pod agent's packages, so it duplicates the agent's messages. This test checks that the copies
 // match.
-func TestTheJudgeUnderstandsTheAgent(t *testing.T) {
+func TestPodstateMatchesTheAgentsMessages(t *testing.T) {
 	report, err := json.Marshal(imagevolumes.Report{Missing: []string{"/data"}})
 	if err != nil {
 		t.Fatal(err)

@@ -25,7 +25,7 @@ func unbound(since time.Duration) corev1.PodStatus {
 	return s
 }
 
-func TestJudge(t *testing.T) {
+func TestRolloutStatus(t *testing.T) {
 	two := []appsv1.ReplicaSet{fixture.ReplicaSet("old", "9"), fixture.ReplicaSet("new", "10")}
 	done := Progress{Done: true, Facts: &imageconfig.Facts{}}
 	cases := map[string]struct {

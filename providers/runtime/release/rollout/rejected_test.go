@@ -24,7 +24,7 @@ func statefulSet(wants, has, ready int32) appsv1.StatefulSet {
 }
 
 // Events are read only for a StatefulSet that creates no pods.
-func TestAStatefulSetWithoutPodsSaysWhy(t *testing.T) {
+func TestAStatefulSetWithoutPodsReportsTheCause(t *testing.T) {
 	const quota = `pods "db-0" is forbidden: exceeded quota: steading-quota`
 	waits := Progress{Reason: steading.ReasonRollingOut, Message: "StatefulSet db is rolling out"}
 	again := waits

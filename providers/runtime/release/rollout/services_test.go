@@ -19,7 +19,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
 )
 
-func TestEachServiceSaysWhereItStands(t *testing.T) {
+func TestEachServiceReportsItsState(t *testing.T) {
 	const crashed = `{containerStatuses: [{name: service, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: %s}}]}`
 	const runs = `{containerStatuses: [{name: service, state: {running: {startedAt: "2026-01-01T00:%s:00Z"}}}]}`
 	for status, want := range map[string]string{
@@ -78,7 +78,7 @@ containerStatuses: [{name: service, state: {running: {}}, lastState: {terminated
 	}
 }
 
-func TestAStoppedServiceHoldsNoRolloutUp(t *testing.T) {
+func TestAStoppedServiceDoesNotBlockARollout(t *testing.T) {
 	w := Workloads{stopped: []string{"db"}, services: []steading.Service{
 		{Name: "db"}, {Name: "web", Links: steading.Links{DependsOn: []steading.Dependency{{Service: "db"}}}},
 	}}
@@ -102,7 +102,7 @@ func TestAStoppedServiceHoldsNoRolloutUp(t *testing.T) {
 	}
 }
 
-func TestANewServiceMayWaitForTheOthersToMakeRoom(t *testing.T) {
+func TestANewServiceMayWaitForQuotaThatOtherServicesFree(t *testing.T) {
 	for ago, failing := range map[time.Duration]bool{5 * time.Second: false, stackQuotaGrace: true} {
 		w := Workloads{
 			services: []steading.Service{{Name: "web"}}, deployments: []appsv1.Deployment{fixture.Deployment()},

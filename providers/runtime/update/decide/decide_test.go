@@ -102,7 +102,7 @@ func (w *world) says(state steading.UpdateState, words string) *world {
 	return w
 }
 
-func TestAnUpdateFollowsAnExportAndHasToServeSteadily(t *testing.T) {
+func TestAnUpdateStartsAfterAnExportAndMustStayReady(t *testing.T) {
 	w := newWorld(t, steading.UpdateImmediately).trying().report(v1alpha1.OutcomeServes)
 	if w.again != w.f.Now.Add(minReadyTime) {
 		t.Errorf("the next decision is at %s", w.again)
@@ -111,7 +111,7 @@ func TestAnUpdateFollowsAnExportAndHasToServeSteadily(t *testing.T) {
 	w.after(time.Second).want("", newer).says(steading.UpdateCurrent, "")
 }
 
-func TestAFailedUpdateGoesBackWithItsDataAndIsNotTriedAgain(t *testing.T) {
+func TestAFailedUpdateIsRolledBackWithItsDataAndNotRetried(t *testing.T) {
 	failed := func() *world {
 		w := newWorld(t, steading.UpdateImmediately).trying().report(v1alpha1.OutcomeFailed).want(v1alpha1.StepStopping, old)
 		w.after(time.Hour).want(v1alpha1.StepStopping, old).report(v1alpha1.OutcomeStopped).want(v1alpha1.StepRestoring, old)
@@ -137,7 +137,7 @@ func TestAFailedUpdateGoesBackWithItsDataAndIsNotTriedAgain(t *testing.T) {
 	w.decide().want("", old)
 }
 
-func TestOnlyWhatWasTouchedIsRestored(t *testing.T) {
+func TestDataIsRestoredOnlyIfTheUpdateRan(t *testing.T) {
 	newWorld(t, steading.UpdateImmediately).trying().report(v1alpha1.OutcomeRefused).want("", old).says(steading.UpdateFailed, "was refused")
 	// Without reports on the new build, the attempt stays in step Trying.
 	newWorld(t, steading.UpdateImmediately).trying().after(48*time.Hour).want(v1alpha1.StepTrying, newer)
@@ -145,14 +145,14 @@ func TestOnlyWhatWasTouchedIsRestored(t *testing.T) {
 	w.report(v1alpha1.OutcomeServes).after(minReadyTime).want("", newer)
 }
 
-func TestOnAMachineTheVersionGoesBackAfterTheChecksTime(t *testing.T) {
+func TestOnAMachineAnUpdateIsRolledBackAfterTheCheckTimeout(t *testing.T) {
 	w := newWorld(t, steading.UpdateImmediately)
 	w.p.OnMachine, w.p.ReadyWithinSeconds, w.f.Backups = true, 300, false
 	w.decide().report(v1alpha1.OutcomeServes).want(v1alpha1.StepTrying, newer).report(v1alpha1.OutcomeFailing)
 	w.after(299*time.Second).want(v1alpha1.StepTrying, newer).after(time.Second).want("", old).says(steading.UpdateFailed, "there was no backup")
 }
 
-func TestFailuresOfBackupsAreTold(t *testing.T) {
+func TestFailuresOfBackupsAreReported(t *testing.T) {
 	w := newWorld(t, steading.UpdateImmediately).decide().report(v1alpha1.OutcomeServes).transfer(Failed)
 	w.want("", old).says(steading.UpdateFailed, "was not applied").after(exportAgain).want(v1alpha1.StepWaiting, old)
 
@@ -163,14 +163,14 @@ func TestFailuresOfBackupsAreTold(t *testing.T) {
 	w.want("", old).says(steading.UpdateFailed, "The rollback to 1.4.0 (aaa) also failed")
 }
 
-func TestARequestHoldsOnce(t *testing.T) {
+func TestARequestAppliesOnlyOneUpdate(t *testing.T) {
 	w := newWorld(t, "").decide().want("", old).says(steading.UpdateAvailable, "kubectl steading update to apply it")
 	w.request("1").trying().report(v1alpha1.OutcomeServes).after(minReadyTime).want("", newer)
 	w.f.Offers[""] = Offer{Newest: newest}
 	w.decide().want("", newer).says(steading.UpdateAvailable, "1.4.2")
 }
 
-func TestOnlyARequestUpdatesWhatDoesNotWork(t *testing.T) {
+func TestAnUnhealthyEnvironmentIsUpdatedOnlyOnRequest(t *testing.T) {
 	w := newWorld(t, steading.UpdateImmediately).decide()
 	w.report(v1alpha1.OutcomeStopped).says(steading.UpdateAvailable, "when the environment is running")
 	w.report(v1alpha1.OutcomeFailing).want(v1alpha1.StepWaiting, old).says(steading.UpdateAvailable, "when the environment is healthy")
@@ -194,7 +194,7 @@ func TestAnUpdateBeginsOnlyInItsWindow(t *testing.T) {
 	w.decide().want("", old).says(steading.UpdateUnknown, "update.window cannot be read")
 }
 
-func TestATagIsPinnedToWhatTheNodeRuns(t *testing.T) {
+func TestATagIsPinnedToTheRunningDigest(t *testing.T) {
 	pushed := steading.Build{Version: old.Version, Digest: "sha256:pushed"}
 	w := newWorld(t, "")
 	w.p.Targets[0].Ran, w.f.Offers[""] = old.Digest, Offer{Problem: "the registry returned 404"}
@@ -213,7 +213,7 @@ func TestTheClaimWinsUnlessDataIsOnItsWayBack(t *testing.T) {
 	claim(w).want(v1alpha1.StepRestoring, newest).transfer(Complete).want("", newest).says(steading.UpdateCurrent, "")
 }
 
-func TestComponentsGoFirstAndWaitForTheRuntimesCheck(t *testing.T) {
+func TestComponentsAreUpdatedFirstAndWaitForTheRuntimesCheck(t *testing.T) {
 	w := newWorld(t, "")
 	w.p.Targets = append([]v1alpha1.UpdateTarget{{Component: "db", Claimed: "postgres:1.4.0", From: old, Source: v1alpha1.SourceChart}}, w.p.Targets...)
 	w.p.ReadyWithinSeconds, w.f.Backups, w.f.Offers["db"] = 120, false, Offer{Newest: newest}
@@ -225,7 +225,7 @@ func TestComponentsGoFirstAndWaitForTheRuntimesCheck(t *testing.T) {
 	w.report(v1alpha1.OutcomeServes).want(v1alpha1.StepTrying, newer)
 }
 
-func TestAServiceGoesBackWithItsDataWhileTheRuntimeStays(t *testing.T) {
+func TestAServiceIsRolledBackWithItsDataWithoutChangingTheRuntime(t *testing.T) {
 	w := newWorld(t, steading.UpdateImmediately)
 	service := w.p.Targets[0]
 	service.Service = "db"

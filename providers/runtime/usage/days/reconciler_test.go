@@ -172,7 +172,7 @@ func TestNoFailedWriteLosesOrDoublesAnything(t *testing.T) {
 	}
 }
 
-func TestCopiesThatWereDeletedComeBackAfterPruning(t *testing.T) {
+func TestDeletedCopiesAreRecreatedAfterPruning(t *testing.T) {
 	w := newWorld(t, "30d")
 	w.reconcile(t)
 	if err := w.DeleteAllOf(t.Context(), &v1alpha1.UsageDay{}, client.InNamespace("tenant-acme")); err != nil {

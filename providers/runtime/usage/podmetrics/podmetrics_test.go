@@ -18,7 +18,7 @@ const items = `[
 
 var itemsUse = v1alpha1.Use{MilliCPU: 1250, Memory: 4 << 20}
 
-func TestAPodWithoutFiguresIsAGapAndNoSmallerNumber(t *testing.T) {
+func TestAPodWithoutMetricsCausesAGapInsteadOfALowerValue(t *testing.T) {
 	var measured []podMetrics
 	if err := json.Unmarshal([]byte(items), &measured); err != nil {
 		t.Fatal(err)

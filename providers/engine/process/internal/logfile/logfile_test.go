@@ -46,7 +46,7 @@ func FuzzOutputComesBackAfterAnyDamage(f *testing.F) {
 	})
 }
 
-func TestTailCountsLinesThatCameInPieces(t *testing.T) {
+func TestTailCountsLinesThatWereWrittenInParts(t *testing.T) {
 	w := &Writer{Dir: t.TempDir()}
 	write(t, w, "one\nt", "w", "o\nthree")
 	for lines, want := range map[int]string{1: "three", 2: "two\nthree", 9: "one\ntwo\nthree"} {
@@ -57,7 +57,7 @@ func TestTailCountsLinesThatCameInPieces(t *testing.T) {
 	}
 }
 
-func TestAFollowerMissesNothingWhileOldFilesGo(t *testing.T) {
+func TestAFollowerMissesNothingDuringRotation(t *testing.T) {
 	w := &Writer{Dir: t.TempDir()}
 	follower := &Reader{Dir: w.Dir}
 	for i := range files + 1 {
