@@ -45,7 +45,7 @@ func take(t *testing.T, changes files, ports Ports) Sample {
 	return s
 }
 
-func TestWhatCountsAsUse(t *testing.T) {
+func TestSessionsAndConnectionsCountAsActivity(t *testing.T) {
 	for name, tc := range map[string]struct {
 		changes    files
 		healthPort uint64
@@ -77,7 +77,7 @@ func TestAnUnreadableProcIsNotIdle(t *testing.T) {
 	}
 }
 
-func TestThePlatformsOwnWorkIsNoUse(t *testing.T) {
+func TestPlatformProcessesDoNotCountAsActivity(t *testing.T) {
 	named := func(name string, parent, terminal, ticks int) string {
 		return strings.Replace(process(parent, terminal, ticks), "a b", name, 1)
 	}

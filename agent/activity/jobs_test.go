@@ -18,7 +18,7 @@ func counters(written int) string {
 	return fmt.Sprintf("rchar: 9\nwchar: %d\nsyscr: 0\nsyscw: 0\nread_bytes: 0\nwrite_bytes: 0\ncancelled_write_bytes: 0\n", written)
 }
 
-func TestAJobIsUseWhileItWrites(t *testing.T) {
+func TestJobCountsAsActivityWhileItWrites(t *testing.T) {
 	sample := func(server, job int) Sample {
 		return take(t, files{"2/io": counters(server), "5/stat": process(1, 0, 0), "5/environ": marked, "5/io": counters(job)}, Ports{})
 	}
@@ -29,7 +29,7 @@ func TestAJobIsUseWhileItWrites(t *testing.T) {
 	}
 }
 
-func TestADetachedTerminalIsUseWhileItShowsSomething(t *testing.T) {
+func TestDetachedTerminalCountsAsActivityWhileItPrints(t *testing.T) {
 	sample := func(at int64) Sample {
 		dir := t.TempDir()
 		all := fstest.MapFS{
@@ -55,7 +55,7 @@ func TestADetachedTerminalIsUseWhileItShowsSomething(t *testing.T) {
 	}
 }
 
-func TestJobsAreWhatPeopleHaveStarted(t *testing.T) {
+func TestJobsListsTheCommandsThatUsersStarted(t *testing.T) {
 	root, proc := t.TempDir(), fstest.MapFS{}
 	for pid, p := range []struct {
 		parent             int

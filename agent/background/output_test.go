@@ -7,7 +7,7 @@ import (
 	"unicode/utf8"
 )
 
-func TestALongOutputKeepsItsEndsAndSaysHowMuchIsMissing(t *testing.T) {
+func TestLongOutputKeepsHeadAndTailAndReportsTheGap(t *testing.T) {
 	o := &Output{}
 	_, _ = o.Write([]byte("first"))
 	for range 1000 {

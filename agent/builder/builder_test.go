@@ -63,7 +63,7 @@ func TestAJobHasItsSecretsOnlyWhileItRuns(t *testing.T) {
 	}
 }
 
-func TestAFailedJobSaysWhichLimitItMet(t *testing.T) {
+func TestFailedJobReportsTheExceededLimit(t *testing.T) {
 	for script, want := range map[string]Limit{
 		"true": "",
 		"echo oom_kill 1 >$CGROUPS/memory.events": Memory,
@@ -76,7 +76,7 @@ func TestAFailedJobSaysWhichLimitItMet(t *testing.T) {
 	}
 }
 
-func TestAJobEndsWithItsClient(t *testing.T) {
+func TestJobStopsWhenItsClientDisconnects(t *testing.T) {
 	conn, ended := connect(t, newPod(t, "buildctl", "echo begun; exec sleep 9999"), Run)
 	_, closed := io.Pipe()
 	must(t, closed.Close())

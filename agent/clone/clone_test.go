@@ -56,7 +56,7 @@ func TestClone(t *testing.T) {
 	})
 }
 
-func TestThePasswordIsForItsServerOnly(t *testing.T) {
+func TestPasswordIsSentOnlyToItsServer(t *testing.T) {
 	keys := t.TempDir()
 	githost.Write(t, keys, keyPassword, "token")
 	githost.Write(t, keys, keyURL, "https://Git.Example:443/shop")

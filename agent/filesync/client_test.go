@@ -13,7 +13,7 @@ import (
 	"time"
 )
 
-func TestASilentConnectionEndsAfterTheTimeout(t *testing.T) {
+func TestSilentConnectionTimesOut(t *testing.T) {
 	for name, other := range map[string]func(net.Conn){
 		"that swallows requests": func(c net.Conn) { _, _ = io.Copy(io.Discard, c) },
 		"that takes nothing":     func(net.Conn) {},
@@ -33,7 +33,7 @@ func TestASilentConnectionEndsAfterTheTimeout(t *testing.T) {
 	}
 }
 
-func TestAWaitForTheLockIsNoSilence(t *testing.T) {
+func TestWaitingForTheLockDoesNotTimeOut(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		near, far := net.Pipe()
 		s := &server{out: compressing(far), keepsAlive: true}
@@ -55,7 +55,7 @@ func TestAWaitForTheLockIsNoSilence(t *testing.T) {
 	})
 }
 
-func TestACheckLearnsOfAnotherRecord(t *testing.T) {
+func TestCheckReloadsAChangedRecord(t *testing.T) {
 	volume := t.TempDir()
 	near, far := net.Pipe()
 	ended := make(chan error)

@@ -61,7 +61,7 @@ func throughLink(e *encoder) {
 	putFile("up/file")(e)
 }
 
-func TestAPathStaysOnTheVolume(t *testing.T) {
+func TestPathsCannotEscapeTheVolume(t *testing.T) {
 	for _, name := range []string{"../../file", "/file", "a//b", "", "."} {
 		if _, err := serve(t, requests(putFile(name))); err == nil || !strings.Contains(err.Error(), "not a relative path") {
 			t.Errorf("%q: got %v", name, err)
@@ -73,7 +73,7 @@ func TestAPathStaysOnTheVolume(t *testing.T) {
 	}
 }
 
-func TestAFileThatIsCutOffDoesNotAppear(t *testing.T) {
+func TestTruncatedUploadCreatesNoFile(t *testing.T) {
 	raw := requests(putFile("file"))
 	for length := range len(raw) - 2 {
 		volume, _ := serve(t, raw[:length])

@@ -99,7 +99,7 @@ func startShells(t *testing.T) (finish func()) {
 	}
 }
 
-func TestShellsAndStoppedJobsAreAsBefore(t *testing.T) {
+func TestFreezePreservesShellsAndStoppedJobs(t *testing.T) {
 	if !inContainer(t) {
 		return
 	}

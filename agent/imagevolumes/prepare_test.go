@@ -95,7 +95,7 @@ func below(dir string, f files) files {
 	return all
 }
 
-func TestTheHomeFollowsTheImageWhereNobodyChangedIt(t *testing.T) {
+func TestUnchangedHomeFilesAreUpdatedFromTheImage(t *testing.T) {
 	j := newJob(t, "/home/dev")
 	home := j.at(homeFolder)
 	first := files{
@@ -154,7 +154,7 @@ func TestAVolumeMovesIntoAHomeThatMovesAboveIt(t *testing.T) {
 	}
 }
 
-func TestFilesThatAreNoLongerMountedAreSaid(t *testing.T) {
+func TestFilesThatAreNoLongerMountedAreReported(t *testing.T) {
 	j := newJob(t, "", "/data")
 	start(t, j, files{"data/rows": "1"})
 	files{"notes": "mine"}.write(t, j.at(homeFolder))
@@ -179,7 +179,7 @@ func TestAVolumeThatThePodDoesNotMountStopsTheStart(t *testing.T) {
 	wantFiles(t, j.Volume, files{})
 }
 
-func TestWhatDoesNotFitBlocksOnlyANewVolume(t *testing.T) {
+func TestOversizedImageFilesFailOnlyANewVolume(t *testing.T) {
 	big := strings.Repeat("x", 2*mebi)
 	for name, image := range map[string]files{"home": {"app/big": big}, "volume": {"data/big": big}} {
 		t.Run(name, func(t *testing.T) {
@@ -202,7 +202,7 @@ func TestWhatDoesNotFitBlocksOnlyANewVolume(t *testing.T) {
 	}
 }
 
-func TestTheFolderThatIsNotKeptIsNamed(t *testing.T) {
+func TestNonPersistentDirectoryIsReported(t *testing.T) {
 	image := t.TempDir()
 	files{"root/": "", "home/dev/": "", "app/": ""}.write(t, image)
 	root, dev := Account{"root", "/root"}, Account{"dev", "/home/dev"}
@@ -226,7 +226,7 @@ func TestTheFolderThatIsNotKeptIsNamed(t *testing.T) {
 }
 
 // sshd rejects the keys in a home that other users can write to.
-func TestTheHomeBelongsToItsUserAlone(t *testing.T) {
+func TestHomeIsOwnedOnlyByItsUser(t *testing.T) {
 	j := newJob(t, "/home/dev")
 	if volume := os.Getenv("VOLUME_OF_ROOT"); volume != "" {
 		j.Volume = volume
@@ -256,7 +256,7 @@ func TestAUserTakesOverAHomeThatRootOwns(t *testing.T) {
 	program, err := os.ReadFile("/proc/self/exe")
 	check(t, err)
 	check(t, os.WriteFile(volume+"/test", program, 0o755))
-	cmd := exec.Command(volume+"/test", "-test.run=^TestTheHomeBelongsToItsUserAlone$")
+	cmd := exec.Command(volume+"/test", "-test.run=^TestHomeIsOwnedOnlyByItsUser$")
 	cmd.Dir, cmd.Env = volume, []string{"VOLUME_OF_ROOT=" + volume}
 	cmd.SysProcAttr = &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: 1000, Gid: 1000}}
 	if out, err := cmd.CombinedOutput(); err != nil {
@@ -291,7 +291,7 @@ func FuzzAVolumeStaysInItsFolder(f *testing.F) {
 	})
 }
 
-func TestAnAccountsHomeIsKeptBesideTheHomeAndFollowsTheImage(t *testing.T) {
+func TestAccountHomeIsPersistedAndUpdatedFromTheImage(t *testing.T) {
 	j := newJob(t, "/workspaces")
 	j.Account, j.KeepAccount = Account{Name: "ada", Home: "/home/ada"}, true
 	if report := start(t, j, files{"home/ada/.profile": "1"}); !slices.Equal(report.Missing, []string{"/home/ada"}) {

@@ -63,7 +63,7 @@ func TestACheckGetsItsTimeoutAndReportsExceedingIt(t *testing.T) {
 	}
 }
 
-func TestWhichAnswersPass(t *testing.T) {
+func TestHTTPAndPortProbeResults(t *testing.T) {
 	mux := http.NewServeMux()
 	mux.HandleFunc("/ok", func(http.ResponseWriter, *http.Request) {})
 	for from, to := range map[string]string{"/moved": "/ok", "/lost": "/nothing", "/login": "http://login.invalid/", "/circle": "/circle"} {

@@ -48,7 +48,7 @@ func (z zone) LookupSRV(ctx context.Context, _, _, name string) (string, []*net.
 	return "", records, err
 }
 
-func TestAServiceWaitsForHealthBeforeItAsksForTheName(t *testing.T) {
+func TestServiceWaitsForHealthBeforeResolvingTheHostname(t *testing.T) {
 	var asked []string
 	z := zone{names: map[string]string{"db.ns.": "10.0.0.1"}}
 	z.asked = func(name string) {
@@ -62,7 +62,7 @@ func TestAServiceWaitsForHealthBeforeItAsksForTheName(t *testing.T) {
 	}
 }
 
-func TestNamesAreThoseOfTheOwnNamespace(t *testing.T) {
+func TestDNSSuffixComesFromTheNamespaceSearchDomain(t *testing.T) {
 	for settings, want := range map[string]string{
 		"nameserver 10.0.0.10\nsearch acme-dev.svc.cluster.local svc.cluster.local corp.example\n": ".acme-dev.svc.cluster.local.",
 		"search corp.example\n": "", "search\n": "",
@@ -86,7 +86,7 @@ func TestAliasesFollowTheirServiceAndOutlastItsAbsence(t *testing.T) {
 	}
 }
 
-func TestAServiceStartsWithTheAliasesOfWhatItAwaited(t *testing.T) {
+func TestServiceStartsWithTheAliasesOfItsDependencies(t *testing.T) {
 	z, answers := zone{names: map[string]string{}}, []string{"10.0.0.1", "", "10.0.0.1"}
 	z.asked = func(name string) { z.names[name], answers = answers[0], answers[1:] }
 	pod := Pod{DNS: DNS{Resolver: z}, Log: io.Discard, Hosts: Hosts{Kubelet: os.DevNull, Own: filepath.Join(t.TempDir(), "hosts")}}
@@ -97,7 +97,7 @@ func TestAServiceStartsWithTheAliasesOfWhatItAwaited(t *testing.T) {
 	}
 }
 
-func TestALocalPortCarriesBothHalves(t *testing.T) {
+func TestLocalPortForwardsAHalfClose(t *testing.T) {
 	server, err := net.Listen("tcp", "127.0.0.1:0")
 	check(t, err)
 	defer server.Close() //nolint:errcheck // A test.
@@ -121,7 +121,7 @@ func TestALocalPortCarriesBothHalves(t *testing.T) {
 	}
 }
 
-func TestATaskRunsUntilItSucceedsAndAgainForAReason(t *testing.T) {
+func TestCompletedTaskRerunsOnlyAfterAChangeOrDataLoss(t *testing.T) {
 	folder := t.TempDir()
 	check(t, os.WriteFile(filepath.Join(folder, "done"), []byte("a"), 0o600)) // The format of an earlier agent.
 	for _, step := range []struct {
@@ -177,7 +177,7 @@ func TestAHoldLastsWhileACommandRuns(t *testing.T) {
 	check(t, patient.Await(over))
 }
 
-func TestAFollowerWaitsUntilTheNameLeadsToTheNewPod(t *testing.T) {
+func TestDependentWaitsUntilDNSResolvesToTheNewPod(t *testing.T) {
 	z, lookups := zone{names: map[string]string{"app": "10.0.0.1", "healthy": "10.0.0.2", "10.0.0.2.pod": "10.0.0.2"}}, 0
 	z.asked = func(name string) {
 		if name == "app" {
@@ -192,7 +192,7 @@ func TestAFollowerWaitsUntilTheNameLeadsToTheNewPod(t *testing.T) {
 	}
 }
 
-func TestACheckNamesOnlyListedVariables(t *testing.T) {
+func TestProbeCommandExpandsOnlyListedVariables(t *testing.T) {
 	t.Setenv(ExpandVariable, "A")
 	t.Setenv("A", "$(A) secret")
 	t.Setenv("B", "other")

@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/test/needs"
 )
 
-func TestTheCallerIsGitsAuthorUnlessTheEnvironmentHasOne(t *testing.T) {
+func TestGitAuthorDefaultsToTheCaller(t *testing.T) {
 	needs.Program(t, "git")
 	dir := t.TempDir()
 	system, global := filepath.Join(dir, "system"), filepath.Join(dir, "global")
@@ -31,7 +31,7 @@ func TestTheCallerIsGitsAuthorUnlessTheEnvironmentHasOne(t *testing.T) {
 	}
 }
 
-func TestALoginKeepsTheProfilesPathInFrontAndSaysWhatAStopHasEnded(t *testing.T) {
+func TestLoginKeepsProfilePathFirstAndListsTerminatedProcesses(t *testing.T) {
 	a, client := startSSHD(t, heartbeat)
 	must(t, os.WriteFile(filepath.Join(a.dir, ".profile"), []byte("export PATH=/venv/bin:/usr/bin:/bin HISTFILE=\n"), 0o600))
 	must(t, userprocs.Note(a.dir, []string{"make\x1b[2Jtest"}, time.Unix(0, 0)))

@@ -188,7 +188,7 @@ func TestBytesArriveWholeInBothDirections(t *testing.T) {
 	eventually(t, "the agent exits", a.hasExited)
 }
 
-func TestASlowReaderGetsTheEnd(t *testing.T) {
+func TestSlowReaderReceivesAllOutput(t *testing.T) {
 	const size = 2<<20 + 50000 // Exceeds SSH's window by less than the pipe's buffer.
 	a, got, read := startAgent(t, heartbeat), 0, make(chan struct{})
 	c := script(fmt.Sprintf("echo $$ >pid; exec head -c %d /dev/zero", size))
@@ -206,7 +206,7 @@ func TestASlowReaderGetsTheEnd(t *testing.T) {
 	}
 }
 
-func TestHowACommandEnds(t *testing.T) {
+func TestCommandExitCodesAndErrors(t *testing.T) {
 	broken := errors.New("broken")
 	for name, tc := range map[string]struct {
 		change func(*Command)
@@ -247,7 +247,7 @@ func TestACommandThatCannotStartHasDockersExitCode(t *testing.T) {
 	}
 }
 
-func TestACutUploadIsNoEndOfInput(t *testing.T) {
+func TestInterruptedUploadIsNotEOF(t *testing.T) {
 	a, c := startAgent(t, heartbeat), script(`echo $$ >pid; cat >part; echo >whole`)
 	input, typed := io.Pipe()
 	c.Stdin = input
@@ -265,7 +265,7 @@ func TestACutUploadIsNoEndOfInput(t *testing.T) {
 	}
 }
 
-func TestASilentCallerIsHungUpOn(t *testing.T) {
+func TestSilentClientIsDisconnected(t *testing.T) {
 	slow.Test(t)
 	a := startAgent(t, 500*time.Millisecond) // The client's heartbeat is far slower.
 	done := a.begin(t.Context(), script(`trap 'echo hang-up >got' HUP; sleep 600 & wait`))
@@ -276,7 +276,7 @@ func TestASilentCallerIsHungUpOn(t *testing.T) {
 	}
 }
 
-func TestARevokedConnectionIsHungUpOn(t *testing.T) {
+func TestRevokedConnectionIsClosed(t *testing.T) {
 	a := startAgent(t, heartbeat)
 	done := a.begin(t.Context(), script(`trap 'echo hang-up >got' HUP; sh -c 'echo >began; exec sleep 600' & wait`))
 	a.file(t, "began")
@@ -297,7 +297,7 @@ func (a *agent) shell(ctx context.Context) (keys func(string), out *screen, size
 	return func(line string) { _, _ = io.WriteString(typed, line+"\n") }, out, sizes, done
 }
 
-func TestATerminal(t *testing.T) {
+func TestTerminalResizesAndDeliversAllOutput(t *testing.T) {
 	a := startAgent(t, heartbeat)
 	keys, out, sizes, done := a.shell(t.Context())
 	keys(`echo $TERM $(stty size); until [ "$(stty size)" != "24 80" ]; do sleep 0.01; done; stty size`)
@@ -312,7 +312,7 @@ func TestATerminal(t *testing.T) {
 	out.shows(t, "29999\r\n30000\r\n")
 }
 
-func TestAHangUpSparesWhatWasDetached(t *testing.T) {
+func TestHangUpKeepsDetachedProcesses(t *testing.T) {
 	a := startAgent(t, heartbeat)
 	ctx, leave := context.WithCancel(t.Context())
 	keys, _, _, done := a.shell(ctx)
@@ -350,7 +350,7 @@ func TestAStopDeliversTheLastOutput(t *testing.T) {
 	eventually(t, "the agent exits, though an orphan has the pipes", a.hasExited)
 }
 
-func TestAReaderThatStallsDoesNotHoldAStopUp(t *testing.T) {
+func TestStalledReaderDoesNotDelayAStop(t *testing.T) {
 	a, read := startAgent(t, heartbeat), make(chan struct{})
 	c := script(fmt.Sprintf("head -c %d /dev/zero; echo $$ >pid", 2<<20+50000))
 	c.Stdout = writer(func(p []byte) (int, error) {

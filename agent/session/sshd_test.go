@@ -48,7 +48,7 @@ func newSession(t *testing.T, client *ssh.Client) *ssh.Session {
 	return s
 }
 
-func TestCommandsShareAConnectionAndEndAlone(t *testing.T) {
+func TestCommandsShareAConnectionAndExitIndependently(t *testing.T) {
 	a, client := startSSHD(t, heartbeat)
 	ctx, leave := context.WithCancel(t.Context())
 	go Run(ctx, client, script("echo $$ >pid; exec sleep 600")) //nolint:errcheck // The test cancels the command.
@@ -92,7 +92,7 @@ func TestALoginShellOnATerminal(t *testing.T) {
 	out.shows(t, "50 132")
 }
 
-func TestAConnectionIsUseOnlyWhileItCarriesSomething(t *testing.T) {
+func TestConnectionCountsAsActivityOnlyWithTraffic(t *testing.T) {
 	slow.Test(t)
 	// The delay before the agent renames itself is longer than the connection's idle timeout. If the connection is still open after the
 	// rename, the agent's keep-alives have kept it open.
@@ -104,7 +104,7 @@ func TestAConnectionIsUseOnlyWhileItCarriesSomething(t *testing.T) {
 	}
 }
 
-func TestAnOpenConnectionDoesNotHoldAStopUp(t *testing.T) {
+func TestOpenConnectionDoesNotDelayAStop(t *testing.T) {
 	a, client := startSSHD(t, heartbeat)
 	newSession(t, client)
 	must(t, a.Process.Signal(syscall.SIGTERM))
@@ -122,7 +122,7 @@ func TestWithoutAShellOnlyPlainWordsRun(t *testing.T) {
 	}
 }
 
-func TestAServiceAccountGetsAShell(t *testing.T) {
+func TestAccountWithoutALoginShellGetsAShell(t *testing.T) {
 	a := findAccount("root:x:0:0:root:/root:/bin/bash\nwww:x:33:33::/var/www:/bin/false\n", 33)
 	if shell := firstShell(a.shell, "", "/bin/sh"); a.name != "www" || a.home != "/var/www" || shell != "/bin/sh" {
 		t.Errorf("got %+v and %q", a, shell)
