@@ -11,7 +11,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-func TestTheLoginFindsAHostsEnvironmentByItsName(t *testing.T) {
+func TestLoginServiceFindsAnEnvironmentByHostname(t *testing.T) {
 	store := func(objects ...string) cache.Store {
 		s := cache.NewStore(cache.MetaNamespaceKeyFunc)
 		for _, text := range objects {

@@ -12,7 +12,7 @@ import (
 	"google.golang.org/grpc/test/bufconn"
 )
 
-func TestAHealthCheckAsksAPodsAddress(t *testing.T) {
+func TestHealthCheckUsesThePodIP(t *testing.T) {
 	for address, want := range map[string]int{
 		"http://10.0.0.7/": http.StatusOK, "http://10.0.0.7:8080/": http.StatusOK, "http://[fd00::7]/": http.StatusOK,
 		"http://10.0.0.7/other": http.StatusNotFound, "http://web.example.com/": http.StatusNotFound,
@@ -25,7 +25,7 @@ func TestAHealthCheckAsksAPodsAddress(t *testing.T) {
 	}
 }
 
-func TestAServerThatEndsKeepsNoConnection(t *testing.T) {
+func TestShutdownDisablesKeepAlive(t *testing.T) {
 	ctx, end := context.WithCancel(t.Context())
 	end()
 	w := httptest.NewRecorder()
@@ -35,7 +35,7 @@ func TestAServerThatEndsKeepsNoConnection(t *testing.T) {
 	}
 }
 
-func TestAServerThatEndsAcceptsLateConnections(t *testing.T) {
+func TestShutdownAcceptsLateConnections(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const late, drain = 10 * time.Second, 25 * time.Second
 		ctx, end := context.WithCancel(t.Context())

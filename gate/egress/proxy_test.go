@@ -139,7 +139,7 @@ func TestAPrivateAddressIsRefusedUnlessItIsAllowed(t *testing.T) {
 	want(t, strings.Join(w.refused(), ","), "allowed.example:443 PrivateAddress 1")
 }
 
-func TestAPortOfItsOwnLeadsToOneHostAndPassesOnAHalfClose(t *testing.T) {
+func TestDedicatedPortForwardsToOneHostWithHalfClose(t *testing.T) {
 	w := newWorld(t)
 	w.echo("git.example", 22)
 	w.echo("s3.example", 443)

@@ -17,7 +17,7 @@ func (w *world) inviteBrowser() answer {
 	return w.post(signinproto.InvitationLink(w.login, w.team.invite(ada, time.Hour, false)))
 }
 
-func TestAnInvitationReturnsToTheURLThatTheBrowserAskedFor(t *testing.T) {
+func TestInvitationRedirectsToTheRequestedURL(t *testing.T) {
 	for name, change := range map[string]func(*Options){"with a provider": asIs, "without": withoutProvider} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, change)
@@ -31,7 +31,7 @@ func TestAnInvitationReturnsToTheURLThatTheBrowserAskedFor(t *testing.T) {
 	}
 }
 
-func TestAnInvitationReturnsToNoOtherHost(t *testing.T) {
+func TestInvitationDoesNotRedirectToOtherHosts(t *testing.T) {
 	w := newWorld(t, withoutProvider)
 	at, _ := url.Parse(w.login)
 	foreign := attempt{purpose: forEnvironment, back: "https://example.org/", client: browser}
@@ -54,7 +54,7 @@ func TestABrowserSignsInASecondDeviceOnce(t *testing.T) {
 	phone.want(phone.get(w.login), "You are signed in")
 }
 
-func TestAUserOfTheProviderSignsOutWithoutAQuestion(t *testing.T) {
+func TestOIDCUserSignsOutWithoutConfirmation(t *testing.T) {
 	w := newWorld(t, asIs)
 	w.want(w.submit(w.get(w.login+httpproto.LoginSignInPath)), "You are signed in")
 	listed := len(credentialcheck.Sessions(w.team.Account(jane), time.Now()))
@@ -85,7 +85,7 @@ func TestAnOutageOfTheAPIServerSignsNobodyOut(t *testing.T) {
 	w.want(w.get(w.login), "You are signed in")
 }
 
-func TestTheKeyOutlivesAnOutageButNotItsDeletion(t *testing.T) {
+func TestCachedKeySurvivesAnOutageButNotItsDeletion(t *testing.T) {
 	m := &team{}
 	s := &sealer{platform: oneHost{m}}
 	for _, step := range []struct {

@@ -117,7 +117,7 @@ func (u *user) submit(form answer) answer {
 
 var browser = ticket.Digest("browser")
 
-func TestALoginEndsWithATicketForThePathThatWasAskedFor(t *testing.T) {
+func TestLoginIssuesATicketForTheRequestedPath(t *testing.T) {
 	u := start(t, func(*Options) {})
 	first, second := u.begin("https://"+host+"/a%2Fb//c?d=1;e", browser), u.begin("https://"+host+"/second-tab", browser)
 	for path, form := range map[string]answer{"/a%2Fb//c?d=1;e": first, "/second-tab": second} {
@@ -134,7 +134,7 @@ func TestALoginEndsWithATicketForThePathThatWasAskedFor(t *testing.T) {
 	}
 }
 
-func TestGroupsThatTheIDTokenLacksComeFromUserInfo(t *testing.T) {
+func TestGroupsMissingFromTheIDTokenComeFromUserInfo(t *testing.T) {
 	for claim, want := range map[string][]string{oidc.UserInfoGroups: {"oidc:team"}, "nowhere": nil} {
 		u := start(t, func(o *Options) { o.Claims.Groups = claim })
 		a := u.submit(u.begin("https://"+host, browser))
@@ -149,7 +149,7 @@ func TestGroupsThatTheIDTokenLacksComeFromUserInfo(t *testing.T) {
 	}
 }
 
-func TestTheWayBackLeadsOnlyToAnExposedHost(t *testing.T) {
+func TestReturnURLMustBeAnExposedHost(t *testing.T) {
 	u := start(t, func(*Options) {})
 	for _, back := range []string{
 		"", "/", "https://example.org/", "//" + host, "http://" + host, "https://" + host + ":8443/", "https://" + host + ".example.org/",
@@ -204,7 +204,7 @@ func TestFailuresAreExplained(t *testing.T) {
 	}
 }
 
-func TestNamesAreThoseOfTheAPIServer(t *testing.T) {
+func TestNamesMatchTheAPIServersNames(t *testing.T) {
 	type token = map[string]any
 	for name, tc := range map[string]struct {
 		claims Claims

@@ -352,7 +352,7 @@ func TestAGrantLastsWhileTheProviderAcceptsItsUser(t *testing.T) {
 }
 
 // The tools keep the Agent of a session's first request, and use it after the client has refreshed its token.
-func TestAnAgentsSourceOutlivesItsTokenButNotItsGrant(t *testing.T) {
+func TestAgentSessionSurvivesTokenExpiryButNotRevocation(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		account := &v1alpha1.Account{ObjectMeta: metav1.ObjectMeta{UID: "uid"}, Spec: v1alpha1.AccountSpec{User: jane}}
 		account.Status.Sessions = []v1alpha1.AccountSession{{ID: "grant", Type: v1alpha1.SessionAgent}}

@@ -75,7 +75,7 @@ func TestUserInfoOnlyAddsMissingClaims(t *testing.T) {
 	}
 }
 
-func TestANameThatOnlyUserInfoHas(t *testing.T) {
+func TestUserNameCanComeFromUserInfo(t *testing.T) {
 	named := func(o *Options) { o.Claims.Username = oidc.UserInfoName }
 	w := newWorld(t, named)
 	begun := w.ask(signinproto.BeginPath, w.code(), "")

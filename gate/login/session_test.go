@@ -174,7 +174,7 @@ func (u *user) code() signinproto.Request {
 	return signinproto.Request{Code: words[len(words)-1], Verifier: verifier}
 }
 
-func TestATerminalIsRenewedWhileTheProviderAgrees(t *testing.T) {
+func TestCLISessionIsRenewedWhileTheProviderAcceptsIt(t *testing.T) {
 	w := newWorld(t, asIs)
 	code := w.code()
 	a := w.ask(signinproto.BeginPath, code, "")
@@ -204,7 +204,7 @@ func TestATerminalIsRenewedWhileTheProviderAgrees(t *testing.T) {
 	renew("your session has ended: run kubectl steading login http://login.localhost")
 }
 
-func TestLogoutEndsEveryCopyOfOneSession(t *testing.T) {
+func TestLogoutRevokesEveryCopyOfOneSession(t *testing.T) {
 	for name, change := range map[string]func(*Options){"accounts": asIs, "trusted": func(o *Options) { o.APIServer.TrustsProvider = true }} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, change)
@@ -227,7 +227,7 @@ func TestAnAPIServerThatTrustsTheProviderGetsItsToken(t *testing.T) {
 	}
 }
 
-func TestANameStaysWithItsFirstPerson(t *testing.T) {
+func TestUserNameStaysBoundToItsFirstIdentity(t *testing.T) {
 	w := newWorld(t, asIs)
 	if a := w.submit(w.begin("https://"+host, browser)); a.to == "" || w.team.accounts[jane].Spec.Provider.Subject != "jane" {
 		t.Fatalf("the first sign-in ends with %+v", a)
@@ -238,7 +238,7 @@ func TestANameStaysWithItsFirstPerson(t *testing.T) {
 	w.want(w.submit(w.get(w.login+httpproto.LoginSignInPath)), "belongs to an invitation, or to another account")
 }
 
-func TestASignInForAURLPutsARecoveredAccountInUse(t *testing.T) {
+func TestURLSignInActivatesARecoveredAccount(t *testing.T) {
 	w := newWorld(t, asIs)
 	w.submit(w.begin("https://"+host, browser))
 	recovered := &v1alpha1.Account{Spec: w.team.accounts[jane].Spec}
@@ -249,7 +249,7 @@ func TestASignInForAURLPutsARecoveredAccountInUse(t *testing.T) {
 	}
 }
 
-func TestAStrangerGetsATicketAndNoAccount(t *testing.T) {
+func TestUserWithoutATenantGetsATicketButNoAccount(t *testing.T) {
 	w := newWorld(t, asIs)
 	w.users["jane"] = []string{"private"}
 	w.ask(signinproto.BeginPath, w.code(), "add the user "+jane)
@@ -294,7 +294,7 @@ func TestAnInvitationForCIWorksUntilItExpires(t *testing.T) {
 	w.ask(signinproto.TokenPath, session, "has expired")
 }
 
-func TestAnInvitedBrowserOpensAddressesAndSignsATerminalIn(t *testing.T) {
+func TestInvitedBrowserOpensURLsAndSignsInTheCLI(t *testing.T) {
 	w := newWorld(t, withoutProvider)
 	link := signinproto.InvitationLink(w.login, w.team.invite(ada, time.Hour, false))
 	if a := w.post(link, "Sec-Fetch-Site", "same-site"); a.status != http.StatusForbidden {

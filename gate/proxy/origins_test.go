@@ -17,7 +17,7 @@ func originsWith(ids ...string) route.Origins {
 	return route.DecodeOrigins(map[string]string{"platform": route.EncodeOrigins(ids)})
 }
 
-func TestWhichOriginsAreAccepted(t *testing.T) {
+func TestPassIsValidatedAgainstTheListedOrigins(t *testing.T) {
 	now, earlier := time.Now().Unix(), time.Now().Add(-time.Hour).Unix()
 	for name, tc := range map[string]struct {
 		user    string
@@ -44,7 +44,7 @@ func TestWhichOriginsAreAccepted(t *testing.T) {
 }
 
 // The test's request waits for the environment to start, so it stays open until its origin is revoked.
-func TestAnOpenRequestEndsWithItsOrigin(t *testing.T) {
+func TestOpenRequestIsRejectedWhenItsOriginIsRevoked(t *testing.T) {
 	for revokedAfter, want := range map[time.Duration]time.Duration{time.Second: originGrace, 10 * time.Minute: 10 * time.Minute} {
 		synctest.Test(t, func(t *testing.T) {
 			w := &world{T: t, gate: New(Options{Hold: time.Hour, Log: slog.New(slog.DiscardHandler)})}

@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/gate/ticket"
 )
 
-func TestStrangersReachAndWakeNothing(t *testing.T) {
+func TestUnauthorizedRequestsDoNotReachOrStartTheApp(t *testing.T) {
 	w := newWorld(t, nil, 0)
 	w.set(func(r *route.Route) { r.State, r.Message = route.Asleep, "private" })
 	for _, path := range []string{"/", httpproto.WaitPath, httpproto.Reserved + "x"} {
@@ -37,7 +37,7 @@ func TestStrangersReachAndWakeNothing(t *testing.T) {
 	w.wantUntouched()
 }
 
-func TestWhoIsLetIn(t *testing.T) {
+func TestAccessRulesAdmitTheRightUsers(t *testing.T) {
 	w := newWorld(t, nil, 0)
 	for _, tc := range []struct {
 		access route.Access
@@ -59,7 +59,7 @@ func TestWhoIsLetIn(t *testing.T) {
 	}
 }
 
-func TestTheAppLearnsTheUserAndNoSecret(t *testing.T) {
+func TestAppReceivesTheUserButNoCredentials(t *testing.T) {
 	w := newWorld(t, nil, 0)
 	forged := []string{
 		httpproto.HeaderUser, "forged", "x_forwarded_user", "forged", "X-Forwarded.Email", "forged", "X-Forwarded-Groups", "forged",
@@ -101,7 +101,7 @@ func TestCookiesBelongToOneHostAndNoAppSetsThem(t *testing.T) {
 	}
 }
 
-func TestPassesOpenNothingElse(t *testing.T) {
+func TestInvalidOrForeignPassesAreRejected(t *testing.T) {
 	w := newWorld(t, nil, 0)
 	cookie := w.cookie()
 	w.get(web, "/", cookie).want(http.StatusOK, "app") // The gate now remembers the session as verified.

@@ -51,7 +51,7 @@ func (w *world) changeRoutes() {
 	w.set(func(r *route.Route) { r.Hosts, r.Message, r.Owners.Groups = []route.Host{{Name: web}}, "changed", nil })
 }
 
-func TestAWebSocketOutlivesRoutesButNotItsOwner(t *testing.T) {
+func TestWebSocketSurvivesRouteChangesButNotRevocation(t *testing.T) {
 	w := newWorld(t, echoMessages, 0)
 	echo, cookie := w.dialWebSocket(), w.cookie()
 	w.changeRoutes()

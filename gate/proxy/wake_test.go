@@ -29,7 +29,7 @@ func closedPort(t *testing.T) string {
 	return fmt.Sprint("127.0.0.1:", port)
 }
 
-func TestTwoHundredRequestsAskForOneStartAndEachIsSentOnce(t *testing.T) {
+func TestConcurrentRequestsTriggerOneStartAndAreForwardedOnce(t *testing.T) {
 	const requests = 200
 	w := newWorld(t, nil, time.Hour)
 	w.set(func(r *route.Route) { r.State = route.Asleep })
@@ -72,7 +72,7 @@ func TestARequestThatTheAppDroppedIsNotSentAgain(t *testing.T) {
 	}
 }
 
-func TestHeldRequestsEndWithTheCause(t *testing.T) {
+func TestHeldRequestsFailWithTheCause(t *testing.T) {
 	w := newWorld(t, nil, 50*time.Millisecond)
 	_, port, _ := net.SplitHostPort(w.backend)
 	w.set(func(r *route.Route) { r.Hosts[0].Backends = []string{"localhost:" + port} }) // The gate does not resolve hostnames.
@@ -104,7 +104,7 @@ func TestTooManyHeldRequestsAreRefusedAtOnce(t *testing.T) {
 	w.wantMetric("held", w.gate.metrics.held, 0)
 }
 
-func TestTheWaitingPageLearnsOfProgress(t *testing.T) {
+func TestWaitingPageReceivesProgress(t *testing.T) {
 	w := newWorld(t, nil, 0)
 	w.mu.Lock()
 	w.broken = 1
@@ -125,7 +125,7 @@ func TestTheWaitingPageLearnsOfProgress(t *testing.T) {
 	(<-news).want(http.StatusOK, "")
 }
 
-func TestUseIsReportedAtMostOnceInAPeriod(t *testing.T) {
+func TestActivityIsReportedAtMostOncePerPeriod(t *testing.T) {
 	e, now := newEnvironment("acme-dev"), time.Now()
 	e.replace(route.Route{State: route.Running, ReportSeconds: 60})
 	want := func(at time.Duration, reported bool) {

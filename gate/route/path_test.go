@@ -50,7 +50,7 @@ var spellings = map[string]string{
 	"*":                         "web SignedIn",
 }
 
-func TestAPathChoosesItsBackendAndAccess(t *testing.T) {
+func TestPathSelectsBackendAndAccess(t *testing.T) {
 	for spelling, want := range spellings {
 		p, _ := shop().Match("web", spelling)
 		if got := p.Backends[0] + " " + string(p.Access); got != want || p.Wake != (p.Access != AccessPublic) {
