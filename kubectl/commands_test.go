@@ -26,7 +26,7 @@ func TestEachCommandHasExamplesWhoseFlagsExist(t *testing.T) {
 	}
 }
 
-func TestMistakesSayWhatToDo(t *testing.T) {
+func TestUsageErrorsIncludeARemedy(t *testing.T) {
 	const create = "create acme/shop --dry-run=client --image nginx "
 	for line, want := range map[string]string{
 		"stauts":                      "Did you mean this?",

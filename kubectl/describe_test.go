@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-func TestARefusalEndsWithWhatToDo(t *testing.T) {
+func TestRefusalIncludesARemedy(t *testing.T) {
 	const rbac = `User "vic" cannot patch resource "environments" in API group "steading.dev" in the namespace `
 	for name, tc := range map[string]struct{ cause, ending string }{
 		"RoleInATenant": {rbac + `"tenant-acme"`, "tenant acme that allows this. Ask one of its owners to do it, or ask an operator for another role."},

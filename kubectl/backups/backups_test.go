@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-func TestADownloadOutlastsBrokenConnections(t *testing.T) {
+func TestDownloadSurvivesBrokenConnections(t *testing.T) {
 	content := bytes.Repeat([]byte("0123456789"), 1000)
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		var offset int

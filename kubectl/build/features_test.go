@@ -21,7 +21,7 @@ case "$OLD $*" in
 esac
 `
 
-func TestFeaturesAreBuiltForTheNodesAndAddNoFile(t *testing.T) {
+func TestFeaturesAreBuiltForTheNodePlatformWithoutAddingALockFile(t *testing.T) {
 	programs := t.TempDir()
 	must(0, os.WriteFile(filepath.Join(programs, "devcontainer"), []byte(standInCLI), 0o755))
 	t.Setenv("PATH", programs)

@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/agent/filesync"
 )
 
-func TestTheBuilderGetsWhatDockerWouldAndOnlyOnce(t *testing.T) {
+func TestBuilderReceivesDockersBuildContextIncrementally(t *testing.T) {
 	folder := write(t, t.TempDir(), "Dockerfile", "FROM a", ".dockerignore", "logs\n!logs/kept", "logs/a", "", "logs/kept", "", "src/a", "1", "src/b", "1")
 	volume := t.TempDir()
 	step := func(wantSent int, want ...string) {

@@ -41,7 +41,7 @@ func write(t *testing.T, folder string, files ...string) string {
 	return folder
 }
 
-func TestTheTagFollowsWhatDockerWouldSend(t *testing.T) {
+func TestTagDependsOnlyOnTheBuildContext(t *testing.T) {
 	project := func() string {
 		return write(t, t.TempDir(), "Dockerfile", "FROM a", "main.js", "1", ".dockerignore",
 			"\ufeff# a comment\r\nnode_modules\r\n**/*.log\r\nDockerfile\r\nnotes\r\n!notes/*/keep.md\r\n", "notes/a/keep.md", "1", "src/a.js", "1")
@@ -68,7 +68,7 @@ func TestTheTagFollowsWhatDockerWouldSend(t *testing.T) {
 	}
 }
 
-func TestACopyLeavesOutWhatIsPrivate(t *testing.T) {
+func TestCopyExcludesPrivateFiles(t *testing.T) {
 	folder := write(t, t.TempDir(), ".gitignore", "*.pem\ndist\n", "a.js", "", "key.pem", "", "dist/b.js", "", ".env", "", "web/.env", "", "cache/c", "")
 	names := func(c Copy) string {
 		var all []string
@@ -87,7 +87,7 @@ func TestACopyLeavesOutWhatIsPrivate(t *testing.T) {
 	}
 }
 
-func TestWhatTheRegistryHasNeedsNoDocker(t *testing.T) {
+func TestImageInTheRegistryNeedsNoDocker(t *testing.T) {
 	server := httptest.NewServer(registry.New(registry.Logger(log.New(io.Discard, "", 0))))
 	defer server.Close()
 	t.Setenv("PATH", t.TempDir())

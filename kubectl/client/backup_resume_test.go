@@ -50,7 +50,7 @@ func TestABackupWaitsForTheEndOfItsOwnPause(t *testing.T) {
 	}
 }
 
-func TestABackupOutlastsItsTimeout(t *testing.T) {
+func TestBackupContinuesAfterTheWaitTimesOut(t *testing.T) {
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		_, _ = fmt.Fprint(w, `{"status": {"environments": [{"phase": "Running"}]}}`)
 	}))

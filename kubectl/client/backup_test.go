@@ -100,7 +100,7 @@ func TestTheNewestGoodBackupIsChosen(t *testing.T) {
 	}
 }
 
-func TestACopyRunsAndBelongsToNobody(t *testing.T) {
+func TestCloneRunsAndDropsItsSourcesOwnership(t *testing.T) {
 	c := platformWith(t, export("first", 1, func(e *backupv1.EnvironmentExport) {
 		e.Claim = fmt.Sprintf(`{apiVersion: steading.dev/v1alpha1, kind: Environment, spec: {type: runtime, version: "1", state: Stopped},
 metadata: {name: dev, labels: {team: shop, %s: a, app.kubernetes.io/instance: b}, annotations: {%s: c}}}`, names.LabelAgent, names.AnnotationAdoptFrom)
@@ -118,7 +118,7 @@ metadata: {name: dev, labels: {team: shop, %s: a, app.kubernetes.io/instance: b}
 	}
 }
 
-func TestACopyStaysInItsProject(t *testing.T) {
+func TestCloneKeepsItsProject(t *testing.T) {
 	source := &steading.Environment{}
 	source.UID, source.Annotations = "1", map[string]string{names.AnnotationProject: "shop", names.AnnotationSendIgnored: "true", names.AnnotationUpBy: "ada"}
 	e, err := claimOfCopy(source, Backup{}, "copy")

@@ -42,7 +42,7 @@ func FuzzNamesAreSafeInPathsAndSelectors(f *testing.F) {
 	})
 }
 
-func TestANameOfTwoTenantsIsNotGuessed(t *testing.T) {
+func TestNameThatExistsInTwoTenantsIsAmbiguous(t *testing.T) {
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		answer := `{"items": [{"metadata": {"namespace": "tenant-a", "name": "web"}}, {"metadata": {"namespace": "tenant-b", "name": "web"}}]}`
 		if r.Method == http.MethodPost {

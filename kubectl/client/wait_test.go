@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-func TestAWaitEndsWithItsCause(t *testing.T) {
+func TestWaitReturnsItsErrorOrTimeout(t *testing.T) {
 	for name, tc := range map[string]struct {
 		timeout, doneAfter time.Duration
 		err, want          error

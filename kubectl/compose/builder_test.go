@@ -53,14 +53,14 @@ func TestOnlyASyncedMountHidesTheImage(t *testing.T) {
 	}
 }
 
-func TestThePathOfAnSSHKeyHidesNoVerdict(t *testing.T) {
+func TestSSHKeyPathDoesNotHideOtherFindings(t *testing.T) {
 	p := load(t, files{"Dockerfile": "", "compose.yaml": `services: {web: {build: {context: ., ssh: [default=/key], tags: [a]}, dns: [192.0.2.1]}}`}.write(t))
 	stack := Translate(p, Options{Tenant: "acme", Name: "shop"})
 	stack.want(t, Changed, "web build: the key tags has no effect")
 	stack.want(t, Changed, "web dns: has no effect")
 }
 
-func TestABuildsSecretWithoutItsVariableIsNamed(t *testing.T) {
+func TestBuildSecretWithAnUnsetVariableIsReported(t *testing.T) {
 	p := load(t, files{"Dockerfile": "", "compose.yaml": "services: {web: {build: {context: ., secrets: [npm]}}}\nsecrets: {npm: {environment: NEVER_SET}}"}.write(t))
 	Translate(p, Options{Tenant: "acme", Name: "shop"}).want(t, Changed, "web build: the secret npm is left out, since the variable NEVER_SET is not set")
 }

@@ -32,14 +32,14 @@ func loadConfined(t *testing.T, text string, passed bool) *Project {
 	return p
 }
 
-func TestAConfinedBaseBehindAProfileGetsNoSSH(t *testing.T) {
+func TestConfinedBaseImageInAProfileGetsNoSSHAgent(t *testing.T) {
 	p := loadConfined(t, "services: {web: {image: base}, base: {image: base, profiles: [build], build: {context: ., ssh: [default]}}}", false)
 	if keys := p.BuildOf("web").SSH; len(keys) > 0 {
 		t.Errorf("the build gets %v", keys)
 	}
 }
 
-func TestTheJobsEnvFileAlsoReplacesThatOfAHook(t *testing.T) {
+func TestCIEnvFileAlsoReplacesAHooksEnvFile(t *testing.T) {
 	p := loadConfined(t, "services: {web: {image: a, env_file: .env, pre_start: [{command: a}]}}", true)
 	if got := p.Services["web"].PreStart[0].Environment.ToMapping()["TOKEN"]; got != "of-job" {
 		t.Errorf("the hook gets %q: %v", got, p.envFileErrors)

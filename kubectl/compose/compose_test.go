@@ -131,7 +131,7 @@ secrets:
 	".env":                  "TAG=1\nNAME=\"the shop\"\n", "site.conf": "listen 80", "password.txt": "hunter2",
 }
 
-func TestAUsualStack(t *testing.T) {
+func TestTypicalStackIsTranslated(t *testing.T) {
 	s := translate(t, shop)
 	s.wantSpec(t, `
 services:
@@ -173,7 +173,7 @@ volumes: [{name: db, size: 10Gi}, {name: uploads}]
 	s.want(t, Kept, "web deploy", "web init", "web depends_on", "root_db volumes")
 }
 
-func TestTheSameFilesGiveTheSameBytesInAnyFolder(t *testing.T) {
+func TestTranslationIsIdenticalInAnyDirectory(t *testing.T) {
 	beside := maps.Clone(shop)
 	beside["compose.override.yaml"] = `services: {web: {volumes: [../data:/data, "${PWD}/logs:/logs"]}}`
 	checkout := func() *Stack {
@@ -189,7 +189,7 @@ func TestTheSameFilesGiveTheSameBytesInAnyFolder(t *testing.T) {
 	}
 }
 
-func TestFilesAsWindowsSavesThemGiveTheSameClaim(t *testing.T) {
+func TestWindowsFileEncodingGivesTheSameClaim(t *testing.T) {
 	saved := maps.Clone(shop)
 	for _, name := range []string{"compose.yaml", "compose.override.yaml", ".env"} {
 		saved[name] = "\uFEFF" + strings.ReplaceAll(shop[name], "\n", "\r\n")
@@ -315,7 +315,7 @@ func TestNothingOutsideTheRepositoryIsSent(t *testing.T) {
 	}
 }
 
-func TestAllRefusalsComeAtOnce(t *testing.T) {
+func TestAllRefusedKeysAreReportedTogether(t *testing.T) {
 	translate(t, files{"compose.yaml": `
 services:
   a: {image: x, privileged: true, network_mode: host, pid: host, cap_add: [NET_ADMIN, CHOWN], devices: [/dev/fuse]}
@@ -369,7 +369,7 @@ func TestEachStatedLimitIsExact(t *testing.T) {
 	}
 }
 
-func TestAnchorsThatMultiplyAreRefused(t *testing.T) {
+func TestExponentialYAMLAnchorsAreRejected(t *testing.T) {
 	text := "services: {a: {image: x}}\nx-0: &a0 [x]\n"
 	for i := range 12 {
 		text += fmt.Sprintf("x-%d: &a%[1]d [%s]\n", i+1, strings.Repeat(fmt.Sprintf("*a%d, ", i), 10)) //nolint:perfsprint // A short loop.
@@ -379,7 +379,7 @@ func TestAnchorsThatMultiplyAreRefused(t *testing.T) {
 	}
 }
 
-func TestNumbersAnchorsAndQuotesMeanWhatTheyDoToDocker(t *testing.T) {
+func TestNumbersAnchorsAndQuotesAreParsedAsByDocker(t *testing.T) {
 	translate(t, files{
 		"docker-compose.yml": `version: "3.8"
 x-base: &base {image: x, environment: &env {A: 1, B: true}}
@@ -447,7 +447,7 @@ expose: {services: [port-3000]}
 	}
 }
 
-func TestOnlyAnOfficialDatabaseGetsItsCommandForANamedUser(t *testing.T) {
+func TestNamedUserAddsTheDefaultCommandOnlyToOfficialDatabaseImages(t *testing.T) {
 	translate(t, files{"compose.yaml": `
 services:
   a: {image: postgres, user: postgres}
@@ -469,7 +469,7 @@ func TestOnlyHTTPIsExposed(t *testing.T) {
 	Translate(p, Options{Expose: []string{"root_db", "schema", "wbe"}}).want(t, Refused, "only HTTP", "no such port", `no service "wbe"`)
 }
 
-func TestAChangedValueGetsAKeyBesideTheOld(t *testing.T) {
+func TestChangedValueGetsANewSecretKey(t *testing.T) {
 	edited := maps.Clone(shop)
 	edited[".env"] = "TAG=1\nNAME=another"
 	first, second, third := translate(t, shop), translate(t, edited), translate(t, edited)
@@ -489,7 +489,7 @@ func TestAChangedValueGetsAKeyBesideTheOld(t *testing.T) {
 	}
 }
 
-func TestEveryKeyOfTheSpecificationHasAVerdict(t *testing.T) {
+func TestEveryKeyOfTheSpecificationIsClassified(t *testing.T) {
 	var specification struct {
 		Definitions map[string]struct{ Properties map[string]any } `json:"$defs"`
 	}
@@ -544,14 +544,14 @@ func asJSON(t *testing.T, value any) string {
 	return string(text)
 }
 
-func TestAMigrationFromADatabasesImageIsNoDatabase(t *testing.T) {
+func TestMigrationWithADatabaseImageIsNotADatabase(t *testing.T) {
 	s := translate(t, files{"compose.yaml": "services: {migrate: {image: postgres:17, command: psql}}"})
 	if got := s.Spec.Services[0]; !got.Once || got.Share != "" || len(got.Ports) > 0 {
 		t.Errorf("once is %t, with the share %q and the ports %v", got.Once, got.Share, got.Ports)
 	}
 }
 
-func TestAMistakeIsNamedWithItsFile(t *testing.T) {
+func TestErrorsNameTheComposeFile(t *testing.T) {
 	for override, want := range map[string]string{
 		"services: {web: {enviroment: {}}}": "compose.override.yaml: services.web.enviroment is not a valid compose file key", //nolint:misspell // The mistake.
 		"services:\n\tweb: {}":              "compose.override.yaml: yaml: ",

@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-func TestTheCommandOfAnImageInACloudsRegistryIsWrittenOut(t *testing.T) {
+func TestCommandOfACloudRegistryImageIsCopiedIntoTheClaim(t *testing.T) {
 	inspect := func(name string) (Image, bool) {
 		image, ok := map[string]Image{
 			"both": {Entrypoint: []string{"enter"}, Cmd: []string{"serve"}}, "cmd": {Cmd: []string{"serve"}}, "entry": {Entrypoint: []string{"enter"}},

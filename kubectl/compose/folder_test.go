@@ -91,7 +91,7 @@ func TestABindThatBecameAVolumeStaysThatVolume(t *testing.T) {
 	}
 }
 
-func TestDevelopWatchSendsFilesAmongTheImages(t *testing.T) {
+func TestDevelopWatchSyncsOverTheImagesFiles(t *testing.T) {
 	_, s := synced(t, files{
 		"Dockerfile": "", ".dockerignore": "src/tmp\ndist", "src/a.js": "", "conf/a": "", "site.conf": "", "package.json": "", "public/a": "", "compose.yaml": `
 services:
@@ -126,14 +126,14 @@ services:
 	}
 }
 
-func TestAWrongListOfWhatToLeaveOutIsRefused(t *testing.T) {
+func TestInvalidIgnoreListIsRejected(t *testing.T) {
 	for extension, phrase := range map[string]string{"{ignores: [a]}": "write it as", "{ignore: ['[']}": "a pattern is invalid", "{size: big}": "with a unit"} {
 		_, s := synced(t, files{"compose.yaml": "services: {app: {image: app, volumes: ['.:/app']}}\nx-steading: " + extension})
 		s.want(t, Refused, phrase)
 	}
 }
 
-func TestAWatchSyncsToAVolumeWithoutAName(t *testing.T) {
+func TestWatchSyncsToAnAnonymousVolume(t *testing.T) {
 	dir := files{"src/main": "", "compose.yaml": `services:
   app: {image: app, volumes: [/data], develop: {watch: [{action: sync+exec, path: src, target: /data, exec: {command: reload}}]}}`}.write(t)
 	with := func(b Binding) *Stack {

@@ -8,7 +8,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-func TestAKeyIsKeptOnlyIfAllBelowItHasItsEffect(t *testing.T) {
+func TestKeyIsReportedAsKeptOnlyIfAllItsSubkeysWork(t *testing.T) {
 	const others = "\n  b: {image: x}\n  c: {image: x}\nvolumes: {plain: {}, shared: {name: all}, marked: {labels: [a=b]}}"
 	for keys, want := range map[string]string{
 		"build: {context: ., platforms: [linux/arm64]}":                  "build: the key platforms has no effect; the image is built for the nodes",

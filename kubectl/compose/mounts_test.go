@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-func TestAVolumeWithoutANameKeepsDataWhereNoFolderIsSent(t *testing.T) {
+func TestAnonymousVolumeKeepsDataWithoutSync(t *testing.T) {
 	p := load(t, files{"compose.yaml": `
 services:
   web: {image: php, volumes: [".:/build", /build/uploads, /build/client/node_modules, /build/vendor]}
@@ -27,7 +27,7 @@ services:
 	}
 }
 
-func TestAProxyOnDockersSocketIsToldWhatRoutesInstead(t *testing.T) {
+func TestProxyOnTheDockerSocketGetsRoutingAdvice(t *testing.T) {
 	translate(t, files{"compose.yaml": `
 services:
   proxy: {image: "traefik:3", volumes: ["/var/run/docker.sock:/var/run/docker.sock:ro"]}
@@ -35,7 +35,7 @@ services:
 `}).want(t, Refused, "--route web/api=api", "logs volumes: /var/run/docker.sock belongs to the host, which environments may not access: remove the mount")
 }
 
-func TestOnWindowsAScriptThatGoesAlongIsExecutable(t *testing.T) {
+func TestMountedScriptIsExecutableOnWindows(t *testing.T) {
 	p := load(t, files{"seed.sh": "#!/bin/sh", "compose.yaml": `services: {db: {image: db, volumes: ["./seed.sh:/seed.sh"]}}`}.write(t))
 	for system, want := range map[string]bool{"windows": true, "linux": false} {
 		p.system = system

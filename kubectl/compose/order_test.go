@@ -9,7 +9,7 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 )
 
-func TestWhichServicesMayFinish(t *testing.T) {
+func TestRestartPolicyDeterminesWhetherAServiceMayExit(t *testing.T) {
 	for keys, want := range map[string]bool{
 		"image: x": true, `image: x, restart: "no"`: true, "image: x, restart: 'on-failure:3'": true,
 		"image: x, restart: always, deploy: {restart_policy: {condition: none}}": true,
@@ -40,7 +40,7 @@ func TestAJobGetsTheRetriesThatDockerGivesIt(t *testing.T) {
 	translate(t, files{"compose.yaml": "services: {a: {image: x, restart: 'on-failure:often'}}"}).want(t, Refused, "write it as on-failure:3")
 }
 
-func TestWhoRestartsWithAServiceThatItDependsOn(t *testing.T) {
+func TestDependentsThatRestartWithTheirDependency(t *testing.T) {
 	s := Translate(load(t, files{"compose.yaml": `services:
   app: {image: x}
   migrate: {image: x, depends_on: [app]}
@@ -62,7 +62,7 @@ func TestWhoRestartsWithAServiceThatItDependsOn(t *testing.T) {
 	}
 }
 
-func TestAnImagesCheckCompletesTheFiles(t *testing.T) {
+func TestImageHealthCheckFillsInTheComposeHealthCheck(t *testing.T) {
 	inspect := func(image string) (Image, bool) {
 		if image == "unasked" {
 			t.Error("the registry was asked without need")
@@ -83,7 +83,7 @@ func TestAnImagesCheckCompletesTheFiles(t *testing.T) {
 	}
 }
 
-func TestDockersResolverIsNamedWithItsFile(t *testing.T) {
+func TestFilesThatUseDockersResolverAreReported(t *testing.T) {
 	s := translate(t, files{
 		"compose.yaml": `services:
   a: {image: x, volumes: ["./nginx:/etc/nginx/conf.d", "./quiet.conf:/quiet.conf"], configs: [inline]}

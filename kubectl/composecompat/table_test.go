@@ -63,7 +63,7 @@ func spellings(f composecompat.Flag) (all []string) {
 	return all
 }
 
-func TestEachRowIsTrue(t *testing.T) {
+func TestEachTableRowMatchesThePlugin(t *testing.T) {
 	plugintest.InFolderWith(t, map[string]string{"compose.yaml": "services: {web: {image: web}}"})
 	for _, r := range composecompat.Table() {
 		command := r.Command
@@ -98,7 +98,7 @@ func wantAdvice(t *testing.T, line string, r composecompat.Row) {
 	}
 }
 
-func TestWordsThatMeanSomethingElse(t *testing.T) {
+func TestDockerComposeSyntaxGetsAdvice(t *testing.T) {
 	plugintest.InFolderWith(t, map[string]string{"compose.yaml": "services: {web: {image: web}}"})
 	for line, want := range map[string]string{
 		"create":         "For a compose file, run up",

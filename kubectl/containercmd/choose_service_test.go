@@ -19,7 +19,7 @@ func environment(t *testing.T, spec string) *steading.Environment {
 	return &steading.Environment{Spec: decode[steading.EnvironmentSpec](t, spec)}
 }
 
-func TestTheServiceThatIsEntered(t *testing.T) {
+func TestServiceSelectionByNameAndByDefault(t *testing.T) {
 	for _, c := range []struct{ spec, asked, want string }{
 		{stack, "Root_DB", "<root-db>"},
 		{stack, "", "name one of its services: web, root-db, seed"},
@@ -64,7 +64,7 @@ func TestOpenReachesEveryPortOfAService(t *testing.T) {
 	}
 }
 
-func TestOpenTellsAWebServerFromADatabase(t *testing.T) {
+func TestOpenDistinguishesWebServersFromDatabases(t *testing.T) {
 	env := environment(t, `services: [{name: db, ports: [5432]}, {name: seed, once: true, ports: [9200]}, {name: web, ports: [8000]}]`)
 	if got := firstService(env); got != "web" {
 		t.Errorf("the default is %s, want web", got)
@@ -74,7 +74,7 @@ func TestOpenTellsAWebServerFromADatabase(t *testing.T) {
 	}
 }
 
-func TestAServiceAloneLeadsToItsEnvironment(t *testing.T) {
+func TestBareServiceNameSuggestsItsEnvironment(t *testing.T) {
 	shop, plain := environment(t, stack), environment(t, `version: "1"`)
 	shop.Namespace, shop.Name = "tenant-acme", "shop"
 	for service, want := range map[string]string{"web": "kubectl steading logs acme/shop web", "cache": ""} {

@@ -28,7 +28,7 @@ func decode[T any](t *testing.T, text string) (object T) {
 	return object
 }
 
-func TestTheDefaultOfOpen(t *testing.T) {
+func TestDefaultServiceOfOpen(t *testing.T) {
 	for spec, want := range map[string]string{
 		`{}`: "mcp",
 		`{services: [{name: db, ports: [1], stores: [{}]}, {name: web, ports: [2]}]}`: "web",
@@ -54,7 +54,7 @@ func TestPortsOfAService(t *testing.T) {
 	}
 }
 
-func TestThePodThatServesComesFirst(t *testing.T) {
+func TestServingPodIsPreferred(t *testing.T) {
 	pods := decode[[]corev1.Pod](t, `
 - {metadata: {name: leaving, deletionTimestamp: "2030-01-01T00:00:00Z"}, status: &ready {conditions: [{type: Ready, status: "True"}]}}
 - {metadata: {name: hook, ownerReferences: [{kind: Job, controller: true}]}, status: *ready}
@@ -68,7 +68,7 @@ func TestThePodThatServesComesFirst(t *testing.T) {
 	}
 }
 
-func TestAKubeconfigRepeatsTheLoginButNoSecret(t *testing.T) {
+func TestKubeconfigRepeatsLoginFlagsButNoToken(t *testing.T) {
 	flags := pflag.NewFlagSet("", pflag.ContinueOnError)
 	client.New(flags)
 	parsed := flags.Parse(strings.Fields("--kubeconfig mine --as erin --as-group a,b --as-group c"))
@@ -105,7 +105,7 @@ func TestACommandsExitCodeIsPassedOn(t *testing.T) {
 	}
 }
 
-func TestTheLogIsOfWhatHoldsTheRuntimeUp(t *testing.T) {
+func TestLogsSelectsTheContainerThatBlocksTheRuntime(t *testing.T) {
 	for clone, want := range map[string]string{
 		`state: {running: {}}`: "clone",
 		`state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1}}`: "clone",

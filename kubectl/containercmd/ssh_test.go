@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-func TestHostsNameEnvironments(t *testing.T) {
+func TestSSHHostnamesMapToEnvironments(t *testing.T) {
 	for host, want := range map[string]string{
 		"pool.shop.steading": "environment/pool/shop", "shop.test": "environment/shop", "globex/shop": "globex/shop", "a.b.c.d": "a.b.c.d",
 		"environment.steading.dev/shop": "environment.steading.dev/shop",
@@ -42,7 +42,7 @@ func TestArgumentsOfCp(t *testing.T) {
 	}
 }
 
-func TestOnlyAnUnbrokenSeriesOfAttemptsIsReconnecting(t *testing.T) {
+func TestOnlyContinuousAttemptsCountAsReconnecting(t *testing.T) {
 	c, stopped := contact(filepath.Join(t.TempDir(), "ssh", "uid")), time.Now()
 	for _, step := range []struct {
 		what      string
@@ -60,7 +60,7 @@ func TestOnlyAnUnbrokenSeriesOfAttemptsIsReconnecting(t *testing.T) {
 	}
 }
 
-func TestAFolderStaysText(t *testing.T) {
+func TestFolderURIEscapesThePath(t *testing.T) {
 	if got := folderURI("a.b.steading", `/c d/&e+"?#`); got != "vscode-remote://ssh-remote+a.b.steading/c%20d/%26e%2B%22%3F%23" {
 		t.Errorf("got %s", got)
 	}

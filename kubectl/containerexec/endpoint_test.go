@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-func TestAPodThatServesNoSSHSaysWhatToDo(t *testing.T) {
+func TestPodWithoutSSHReportsARemedy(t *testing.T) {
 	v, p := &client.Target{Env: &steading.Environment{}}, Pod{Pod: &corev1.Pod{}}
 	p.Spec.Containers = []corev1.Container{{Name: "a"}}
 	p.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: "a", State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}}}

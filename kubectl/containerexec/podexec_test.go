@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-func TestAProxyThatRefusesSPDYIsAskedForAWebSocket(t *testing.T) {
+func TestExecFallsBackToWebSocketIfSPDYIsRefused(t *testing.T) {
 	asked := make(chan string, 2)
 	proxy := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		asked <- r.Header.Get("Upgrade")

@@ -23,7 +23,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-func TestAConnectionEndsWithItsUsersAccess(t *testing.T) {
+func TestConnectionClosesWhenAccessIsRevoked(t *testing.T) {
 	const viewer = "create:accessrequests use:memberships"
 	for name, tc := range map[string]struct {
 		rights, person string

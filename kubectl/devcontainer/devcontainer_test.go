@@ -67,7 +67,7 @@ func wantIn(t *testing.T, text string, wanted ...string) {
 	}
 }
 
-func TestAFileAsPeopleSaveIt(t *testing.T) {
+func TestFileWithCommentsBOMAndVariablesIsTranslated(t *testing.T) {
 	t.Setenv("NPM", "hidden-1")
 	folder := repository(t, "https://me:hidden-2@git.example.com/acme/shop.git", fileName, "\ufeff// Shop\r\n"+`{
 		"image": "node:${localEnv:UNSET_VERSION:22}", /* old: "node:20" */
@@ -94,7 +94,7 @@ func TestAFileAsPeopleSaveIt(t *testing.T) {
 	}
 }
 
-func TestWhoseTheRuntimeIs(t *testing.T) {
+func TestRuntimeUserSelection(t *testing.T) {
 	const (
 		built   = `"build": {"dockerfile": "Dockerfile"}`
 		stacked = `"dockerComposeFile": "compose.yaml", "service": "app"`
@@ -170,7 +170,7 @@ func TestTheCommandsRunInAShell(t *testing.T) {
 	}
 }
 
-func TestWhereTheSourceIs(t *testing.T) {
+func TestSourceDirectorySelection(t *testing.T) {
 	const (
 		mounted = `"image": "a", "workspaceMount": "source=${localWorkspaceFolder},target=/app,type=bind", "workspaceFolder": "/app/web"`
 		stacked = `"dockerComposeFile": "compose.yaml", "service": "app", "workspaceFolder": `
@@ -220,13 +220,13 @@ func TestNoValueOfDotEnvIsInTheRuntime(t *testing.T) {
 	}
 }
 
-func TestAllRefusalsComeAtOnce(t *testing.T) {
+func TestAllRefusedKeysAreReportedTogether(t *testing.T) {
 	_, stack := translate(t, repository(t, "git@git.example.com:acme/shop.git", fileName,
 		`{"image": "a", "privileged": true, "runArgs": ["--device", "/dev/kvm"], "containerEnv": {"a b": ""}}`))
 	wantIn(t, fmt.Sprint(stack.Report.With(compose.Refused)), "--repository-secret", "privileged", "--device", `"a b"`)
 }
 
-func TestABadFileSaysWhatIsWrong(t *testing.T) {
+func TestInvalidFileReportsTheCause(t *testing.T) {
 	for text, want := range map[string]string{
 		"":                                     "line 2",
 		"{\n\"image\": \"a\"\n\"name\": 1}":    "line 3",

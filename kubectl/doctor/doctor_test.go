@@ -63,7 +63,7 @@ func onEKS(annotation, drivers, nodes string) answers {
 	}
 }
 
-func TestEachLackIsNamedWithItsRemedy(t *testing.T) {
+func TestEachMissingRequirementIsReportedWithItsRemedy(t *testing.T) {
 	fit := answers{
 		"/version": "gitVersion: v1.34.3-eks-1", deployments: crossplane("2.4.1", "1"), daemonSets: daemons("kube-proxy", "cilium"), pods: "items: []",
 		classes: "items: [{metadata: {name: gp3, annotations: {storageclass.kubernetes.io/is-default-class: 'true'}}}]",

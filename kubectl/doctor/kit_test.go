@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/trace"
 )
 
-func TestTheAgeOfTheRecoveryKitIsJudged(t *testing.T) {
+func TestRecoveryKitAgeIsEvaluated(t *testing.T) {
 	in := func(hours int) string {
 		return "'" + time.Now().Add(time.Duration(hours)*time.Hour).UTC().Format(time.RFC3339) + "'"
 	}

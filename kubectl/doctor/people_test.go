@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/trace"
 )
 
-func TestANameThatIsNotOnePersonIsFound(t *testing.T) {
+func TestSharedUserNameIsReported(t *testing.T) {
 	const role = "arn:aws:sts::111122223333:assumed-role/developers/"
 	for user, want := range map[string]trace.State{
 		role + "EKSGetTokenAuth": trace.Waiting, role + "botocore-session-1767000000": trace.Waiting, role + "1767000000123456789": trace.Waiting,

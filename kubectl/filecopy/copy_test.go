@@ -120,7 +120,7 @@ func (c cutOnWrite) create(name string, flags int) (io.WriteCloser, error) {
 	}{cutting{f, c.cut}, f}, err
 }
 
-func TestACutDownloadLeavesNoFile(t *testing.T) {
+func TestInterruptedDownloadLeavesNoFile(t *testing.T) {
 	t.Chdir(t.TempDir())
 	sh(t, "truncate -s 100M big")
 	from := serve(t)

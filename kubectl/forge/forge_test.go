@@ -104,7 +104,7 @@ func useAll(t *testing.T, f *fakeForge, p *PullRequest) {
 	}
 }
 
-func TestOneCommentAndAStatus(t *testing.T) {
+func TestCommentAndCommitStatusesAreWritten(t *testing.T) {
 	for lab, want := range map[bool]string{false: "pending success failure error", true: "running success failed canceled"} {
 		f, p := newFakeForge(t, lab)
 		useAll(t, f, p)
@@ -114,7 +114,7 @@ func TestOneCommentAndAStatus(t *testing.T) {
 	}
 }
 
-func TestARefusalNamesTheRights(t *testing.T) {
+func TestRefusalNamesTheMissingPermissions(t *testing.T) {
 	_, p := newFakeForge(t, true)
 	p.token = "expired"
 	if _, err := p.State(t.Context()); err == nil || !strings.Contains(err.Error(), "401 Unauthorized (Bad credentials): give the job a token that has the role") {

@@ -26,7 +26,7 @@ func object(text string) map[string]any {
 	return fields
 }
 
-func TestOnlyChangesOfWhatGitSetsAreUndone(t *testing.T) {
+func TestOnlyChangesToFieldsFromGitAreUndone(t *testing.T) {
 	const (
 		before = `{"spec": {"state": "Running", "users": [{"name": "ben"}]}}`
 		owned  = `{"f:spec": {"f:users": {"k:{\"name\":\"ben\"}": {".": {}, "f:name": {}}}}}`

@@ -91,7 +91,7 @@ func TestFailedChecksAreReportedTogether(t *testing.T) {
 	at.want(t, first+" --dry-run --skip-check dns,storage", "!error")
 }
 
-func TestOnlyAPlatformThatHasWorkedGetsWarnings(t *testing.T) {
+func TestFailedChecksAreWarningsOnlyOnAWorkingPlatform(t *testing.T) {
 	at, values := installed(t).with(newEKS, answers{dnsRecord: ""}), k3s.values(t, first)
 	failed := at.with(answers{ourRelease: revision{version: "0.5.0", values: values, status: release.StatusFailed}.list(t)})
 	settings := answers{"/apis/runtime.steading.dev/v1alpha1/clusterproviderconfigs": "items: [{spec: {runtimeChart: {version: 0.4.0}}}]"}

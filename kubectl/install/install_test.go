@@ -97,7 +97,7 @@ settings:
 	}
 }
 
-func TestValuesFollowTheCluster(t *testing.T) {
+func TestHelmValuesAreDerivedFromTheCluster(t *testing.T) {
 	const gateway = "items: [{metadata: {namespace: g, name: public}, spec: {listeners: [{protocol: HTTPS, hostname: '*.dev.example.com'}]}, status: {addresses: [{value: 203.0.113.7}]}}]"
 	provider := " --client-id c --client-secret-file " + file(t, "s") + " --issuer "
 	for name, tc := range map[string]struct {
@@ -134,7 +134,7 @@ func TestValuesFollowTheCluster(t *testing.T) {
 	}
 }
 
-func TestASecondRunDoesWhatIsLeft(t *testing.T) {
+func TestSecondRunCompletesTheRemainingSteps(t *testing.T) {
 	t.Setenv("AWS_ACCESS_KEY_ID", "id")
 	t.Setenv("AWS_SECRET_ACCESS_KEY", "key")
 	t.Setenv("AWS_SESSION_TOKEN", "")
@@ -174,13 +174,13 @@ func TestAnUpgradeAddsNothingToWhatHelmHasInstalled(t *testing.T) {
 	}
 }
 
-func TestPeopleGetTheNamesOfTheLogin(t *testing.T) {
+func TestSubjectsGetTheLoginServicesPrefix(t *testing.T) {
 	const people = " --print tenant --owner login:ada@example.com --member group:dev"
 	k3s.want(t, first+people, "kind: User name: login:ada@example.com", "kind: Group name: login:dev")
 	k3s.want(t, "install --tenant acme"+people, "kind: Group name: dev")
 }
 
-func TestTheSessionOfARoleIsNotMadeAnOperator(t *testing.T) {
+func TestSharedAWSRoleSessionDoesNotBecomeAnOperator(t *testing.T) {
 	as := func(session, groups string) answers {
 		return k3s.with(answers{whoami: "status: {userInfo: {username: 'arn:aws:sts::1:assumed-role/admin/" + session + "', groups: ['system:authenticated', " + groups + "]}}"})
 	}
@@ -192,7 +192,7 @@ func TestTheSessionOfARoleIsNotMadeAnOperator(t *testing.T) {
 	as("EKSGetTokenAuth", "'steading:operators'").want(t, plan, "!error", "!Operators")
 }
 
-func TestWhatIsInTheWayIsNamedBeforeAnyChange(t *testing.T) {
+func TestConflictsAreReportedBeforeAnyChange(t *testing.T) {
 	t.Setenv("AWS_ACCESS_KEY_ID", "")
 	t.Setenv("PATH", "")
 	theirs := answers{
@@ -229,7 +229,7 @@ func TestWhatIsInTheWayIsNamedBeforeAnyChange(t *testing.T) {
 	}
 }
 
-func TestUninstallPlansOnlyWhatIsOurs(t *testing.T) {
+func TestUninstallPlansOnlySteadingsObjects(t *testing.T) {
 	const providers, line = "/apis/pkg.crossplane.io/v1/providers", "uninstall --dry-run"
 	at := installed(t).with(answers{
 		"/apis/pkg.crossplane.io/v1/functions": "items: [{spec: {package: 'r.io/s/function-steading:v0.5.0'}}]",
@@ -246,7 +246,7 @@ func TestUninstallPlansOnlyWhatIsOurs(t *testing.T) {
 		want(t, "uninstall --yes", "nothing was changed", "kubectl steading delete acme/shop")
 }
 
-func TestOnlyARefusedPacketProvesThePolicy(t *testing.T) {
+func TestNetworkProbePassesOnlyIfTheConnectionIsBlocked(t *testing.T) {
 	ended := func(name string, code int32, message string) []corev1.ContainerStatus {
 		return []corev1.ContainerStatus{{Name: name, State: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{ExitCode: code, Message: message}}}}
 	}

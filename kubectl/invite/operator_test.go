@@ -101,7 +101,7 @@ func (o *operator) account(name string) *v1alpha1.Account {
 	return o.accounts[names.Account(names.AccountUser(name))]
 }
 
-func TestACIInvitationOpensOneTenant(t *testing.T) {
+func TestCIInvitationIsLimitedToOneTenant(t *testing.T) {
 	o := newOperator(t)
 	o.want("previews --tenant acme --ci", true, "member of acme.")
 	first := o.account("previews").Spec.Invitation.Digest

@@ -8,7 +8,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-func TestAnUpdateTellsWhatBecameOfEachPart(t *testing.T) {
+func TestUpdateReportsTheResultOfEachPart(t *testing.T) {
 	part := func(version string, state steading.UpdateState) *steading.UpdatesStatus {
 		return &steading.UpdatesStatus{Parts: []steading.PartUpdate{{Component: "db", Build: steading.Build{Version: version}, State: state, Message: "why"}}}
 	}

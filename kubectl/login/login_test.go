@@ -179,7 +179,7 @@ func TestLoginAndLogoutLeaveTheOtherContexts(t *testing.T) {
 	}
 }
 
-func TestLogoutKeepsASessionThatItCannotEnd(t *testing.T) {
+func TestLogoutKeepsASessionThatItCannotRevoke(t *testing.T) {
 	l := newLaptop(t)
 	file := l.signIn()
 	l.login.Close()
@@ -206,7 +206,7 @@ func TestAnInvitationIsNotSpentOnABrokenKubeconfig(t *testing.T) {
 	}
 }
 
-func TestCommandsSideBySideRenewOnce(t *testing.T) {
+func TestConcurrentCommandsRenewOnce(t *testing.T) {
 	l := newLaptop(t)
 	file := l.signIn()
 	l.expire(file)
@@ -262,7 +262,7 @@ func TestAddresses(t *testing.T) {
 	}
 }
 
-func TestAPastedInvitation(t *testing.T) {
+func TestPastedInvitationLinkIsParsed(t *testing.T) {
 	code := rand.Text()
 	link := signinproto.InvitationLink("https://login.example.com", code)
 	byZsh := strings.NewReplacer("?", `\?`, "=", `\=`).Replace(link)
@@ -278,7 +278,7 @@ func TestAPastedInvitation(t *testing.T) {
 	}
 }
 
-func TestAnInvitedPersonIsNotSignedOutUnasked(t *testing.T) {
+func TestLogoutOfAnInvitedUserNeedsConfirmation(t *testing.T) {
 	l := newLaptop(t)
 	file := l.signIn()
 	s, err := file.Read()
@@ -291,7 +291,7 @@ func TestAnInvitedPersonIsNotSignedOutUnasked(t *testing.T) {
 	l.check((&Logout{Streams: quiet, Caller: l.caller(), Yes: true}).Run(t.Context()))
 }
 
-func TestWithoutASession(t *testing.T) {
+func TestCommandsWithoutASessionReportIt(t *testing.T) {
 	l := newLaptop(t)
 	l.check(l.signIn().Remove())
 	if err := (&WhoAmI{Streams: quiet, Caller: l.caller()}).Run(t.Context()); err == nil || !strings.Contains(err.Error(), "a new invitation") {
@@ -317,7 +317,7 @@ func FuzzOnlyLocalhostLacksTLS(f *testing.F) {
 	})
 }
 
-func TestAnInvitedPersonWaitsForHerRoles(t *testing.T) {
+func TestInvitedUserWaitsForRoles(t *testing.T) {
 	l := newLaptop(t)
 	l.refusals = 3
 	l.signIn()

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-func TestThePartsOfAFileAreTheFile(t *testing.T) {
+func TestFileReadInChunksIsComplete(t *testing.T) {
 	for file, binary := range map[string]bool{"": false, "a" + strings.Repeat("🙂", maxRead): false, strings.Repeat("\x00\xf0", maxRead): true} {
 		var got []byte
 		for offset, more := int64(0), true; more; {

@@ -50,7 +50,7 @@ echo '* filter=job' >.gitattributes
 commit
 `
 
-func TestAPullRequestGivesOnlySource(t *testing.T) {
+func TestPullRequestProvidesOnlySourceFiles(t *testing.T) {
 	f := newFakeForge(t)
 	t.Setenv("PRIVATE", jobFile(t, "key", "STOLEN=private"))
 	state := forge.State{Head: f.run(history)}

@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-func TestACauseHasTheEndOfTheOutputAndNoSecret(t *testing.T) {
+func TestCauseContainsTheLastOutputAndNoSecret(t *testing.T) {
 	t.Setenv("DB_PASSWORD", "hunter2")
 	t.Setenv("DEPLOY_TOKEN", "first half\nsecond half")
 	log := newTail(io.Discard)

@@ -12,7 +12,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-func TestAJobRetriesOnlyWhatHasFailed(t *testing.T) {
+func TestJobRetriesOnlyFailedServices(t *testing.T) {
 	for name, tc := range map[string]struct {
 		phase   steading.EnvironmentPhase
 		reason  xpv2.ConditionReason

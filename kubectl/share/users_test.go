@@ -6,7 +6,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-func TestStrangers(t *testing.T) {
+func TestUsersWithoutASufficientRoleAreDetected(t *testing.T) {
 	for name, tc := range map[string]struct {
 		membersKind, user string
 		may               steading.Permission
@@ -25,7 +25,7 @@ func TestStrangers(t *testing.T) {
 	}
 }
 
-func TestOnlyANameOfNobodyElseGetsThePrefix(t *testing.T) {
+func TestOnlyAnUnambiguousNameGetsTheLoginPrefix(t *testing.T) {
 	for name, tc := range map[string]struct {
 		owner       steading.Subject
 		people      steading.People
@@ -48,7 +48,7 @@ func TestOnlyANameOfNobodyElseGetsThePrefix(t *testing.T) {
 	}
 }
 
-func TestASharingEndsByTheNameAsWrittenFirst(t *testing.T) {
+func TestEndingASharePrefersTheExactName(t *testing.T) {
 	people := steading.People{SharedWith: []steading.Colleague{{Kind: "User", Name: "login:ben"}, {Kind: "User", Name: "ben"}}}
 	end := &Share{Users: []string{"ben"}}
 	if err := end.edit(&people); err != nil || len(people.SharedWith) != 1 || people.SharedWith[0].Name != "login:ben" {

@@ -40,7 +40,7 @@ func TestWindowsGetsOnlyWhatEditorsCanRead(t *testing.T) {
 	}
 }
 
-func TestTheSectionsOfAnEarlierReleaseAreMended(t *testing.T) {
+func TestSectionsOfAnEarlierReleaseAreFixed(t *testing.T) {
 	c, err := At(filepath.Join(t.TempDir(), "config"))
 	must(t, err)
 	const earlier = `Host *.steading '!*"*'` + "\n" +
@@ -57,7 +57,7 @@ func TestTheSectionsOfAnEarlierReleaseAreMended(t *testing.T) {
 	}
 }
 
-func TestAHostMayComeWithTheShellsQuotes(t *testing.T) {
+func TestQuotedHostnameIsAccepted(t *testing.T) {
 	for argument, want := range map[string]string{"'a.b.steading'": "a.b.steading", "a.b.steading": "a.b.steading", "'": "'", "'a": "'a"} {
 		if got := HostOf(argument); got != want {
 			t.Errorf("%s: got %s", argument, got)

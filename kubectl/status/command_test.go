@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/internal/plugintest"
 )
 
-func TestAWatchOutlastsAnOutageAndFailsOnADeletion(t *testing.T) {
+func TestWatchSurvivesAnOutageAndFailsOnADeletion(t *testing.T) {
 	var (
 		reads        atomic.Int32
 		deletionSeen atomic.Bool

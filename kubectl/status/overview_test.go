@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/trace"
 )
 
-func TestTheOverviewCountsWhatItLeavesOut(t *testing.T) {
+func TestOverviewCountsOmittedEntries(t *testing.T) {
 	e := &steading.Environment{}
 	entries := slices.Repeat([]entry{{Summary: trace.Summarize(e), claim: e}}, maxRows+5)
 	out := &strings.Builder{}

@@ -46,7 +46,7 @@ func changedEnvironment(t *testing.T, answers bool) string {
 	return server.URL
 }
 
-func TestWhyRightAfterAChange(t *testing.T) {
+func TestWhyWaitsForTheLastChangeToBeProcessed(t *testing.T) {
 	for _, tc := range []struct {
 		answers bool
 		timeout time.Duration

@@ -48,7 +48,7 @@ func TestAFetchedFileStaysInTheEnvironmentWhenGitIgnoresItLater(t *testing.T) {
 	want(t, "there", read(t, w.there)["uploads/a"], "photo")
 }
 
-func TestWhatAColleagueHasFetchedOutlivesTheOwnersNextSync(t *testing.T) {
+func TestFilesFetchedByAColleagueSurviveTheOwnersNextSync(t *testing.T) {
 	w, colleague := newWorld(t, nil), newWorld(t, nil)
 	w.send()
 	write(t, w.there, map[string]string{"report": "1"})
@@ -103,7 +103,7 @@ func TestAWatchWithAnOlderScanLeavesFetchedFilesAlone(t *testing.T) {
 	want(t, "sent or removed", append(r.Sent, r.Removed...), nil)
 }
 
-func TestOnlyHarmlessFilesThatGitWouldTrackComeBackUnasked(t *testing.T) {
+func TestOnlyHarmlessUnignoredFilesAreFetchedWithoutAPrompt(t *testing.T) {
 	outside := t.TempDir()
 	w := newWorld(t, map[string]string{".gitignore": "*.pyc\ncache/\n", "lock": "1", "both": "1", "gone": "1", "settings.ini": "1", "base.yml": "services: {}"})
 	w.Read = []string{filepath.Join(w.here, "settings.ini")}
@@ -130,7 +130,7 @@ func TestOnlyHarmlessFilesThatGitWouldTrackComeBackUnasked(t *testing.T) {
 	want(t, "a file that is sent again", read(t, w.there)["gone"], "1")
 }
 
-func TestScriptsAndDeletionsShareOneQuestion(t *testing.T) {
+func TestScriptsAndDeletionsShareOnePrompt(t *testing.T) {
 	withEachAgent(t, map[string]string{"run": "#!1", "views/posts/index": "1", "views/home": "1", "edited": "1"}, func(t *testing.T, w *world) {
 		write(t, w.there, map[string]string{"run": "#!2"})
 		write(t, w.here, map[string]string{"edited": "mine"})
@@ -155,7 +155,7 @@ func TestScriptsAndDeletionsShareOneQuestion(t *testing.T) {
 	})
 }
 
-func TestAnEditDuringTheQuestionIsKept(t *testing.T) {
+func TestEditDuringThePromptIsKept(t *testing.T) {
 	w := newWorld(t, map[string]string{"run": "#!1", "gone": "1"})
 	w.send()
 	write(t, w.there, map[string]string{"run": "#!2"})
@@ -167,7 +167,7 @@ func TestAnEditDuringTheQuestionIsKept(t *testing.T) {
 	want(t, "outcomes", outcomes, map[string]error{"run": ErrEditedHere, "gone": ErrEditedHere})
 }
 
-func TestWhatAGeneratorHasMadeGoesAgainWithoutASyncInBetween(t *testing.T) {
+func TestDeletionOfAFetchedFileIsFetchedWithoutASync(t *testing.T) {
 	w := newWorld(t, nil)
 	w.send()
 	write(t, w.there, map[string]string{"views/posts/index": "1"})

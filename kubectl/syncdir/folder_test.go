@@ -41,7 +41,7 @@ func modeOf(t *testing.T, file string) os.FileMode {
 	return info.Mode().Perm()
 }
 
-func TestWhatIsLeftOutIsNamed(t *testing.T) {
+func TestExcludedPathsAreReported(t *testing.T) {
 	w := newWorld(t, map[string]string{
 		".gitignore": "vendor\n.env\n*.pyc\n.aws\n", "app.py": "", "only/app.pyc": "", "vendor/lib.php": "", "vendor/.ssh/id": "", ".env": "",
 		".aws/credentials": "", "main.tfstate": "", "node_modules/a.js": "", "pg/PG_VERSION": "", "tmp/a": "", "tmp/keep": "", "out": "-> /etc",
@@ -68,7 +68,7 @@ func TestWhatIsLeftOutIsNamed(t *testing.T) {
 	want(t, "taken back", filesOf(t, w.there), sent)
 }
 
-func TestKeysStayBehindUnlessGitTracksThem(t *testing.T) {
+func TestKeysAreExcludedUnlessGitTracksThem(t *testing.T) {
 	w := newWorld(t, map[string]string{
 		".npmrc": "token", "deploy/id_ed25519": "", "infra/terraform.tfstate": "", "web/.npmrc": "registry", ".docker/Dockerfile": "", ".docker/config.json": "",
 	})
@@ -98,7 +98,7 @@ func TestAMountedGitDirectoryIsNotSent(t *testing.T) {
 	}
 }
 
-func TestAnAgeIdentityStaysBehindAndACertificatesKeyIsNamed(t *testing.T) {
+func TestAgeIdentityIsExcludedAndATLSKeyIsReported(t *testing.T) {
 	const private = "-----BEGIN EC PRIVATE KEY-----\n"
 	w := newWorld(t, map[string]string{
 		"kit.key": "# created\nAGE-SECRET-KEY-1", "id_dsa": "", "tls.key": private, "tracked.pem": private, "ca.pem": "-----BEGIN CERTIFICATE-----",
@@ -128,7 +128,7 @@ func selected(t *testing.T, s Selection) (names, keys []string) {
 	return names, keys
 }
 
-func TestASelectionTakesIgnoredFilesOnlyIfAskedOrIfThereAreNoOthers(t *testing.T) {
+func TestSelectionIncludesIgnoredFilesOnlyOnRequestOrWithoutOthers(t *testing.T) {
 	w := newWorld(t, map[string]string{
 		".gitignore": "*.pem\ndist/*\n", "tls/a.pem": "", "tls/a/b": "", "tls/a-b": "", "dist/app.js": "", "dist/.keep": "", "dist/.aws/config": "",
 	})
@@ -150,7 +150,7 @@ func TestASelectionTakesIgnoredFilesOnlyIfAskedOrIfThereAreNoOthers(t *testing.T
 	}
 }
 
-func TestAnIgnoredNameWithAnAccentStaysBehindWhereGitComposesIt(t *testing.T) {
+func TestIgnoredNameIsExcludedWithPrecomposedUnicode(t *testing.T) {
 	w := newWorld(t, map[string]string{".gitignore": "*.sql", "donne\u0301es.sql": ""})
 	w.git("config", "core.precomposeUnicode", "true")
 	git, err := exec.LookPath("git")
@@ -175,7 +175,7 @@ func TestModesComeFromGitWhereEveryFileIsExecutable(t *testing.T) {
 	want(t, "fetched", w.fetch(FetchOptions{}), map[string]error{"package.json": nil, "tool.bin": ErrSensitive})
 }
 
-func TestWhatAnotherSourceSendsIsNotCalledLeftOut(t *testing.T) {
+func TestFilesOfAnotherSourceAreNotReportedAsExcluded(t *testing.T) {
 	w := newWorld(t, map[string]string{"assets/draft": "1"})
 	w.Add(Source{Local: filepath.Join(w.here, "assets"), To: "services/worker", OverImage: true, Hidden: []string{"services/worker/draft"}})
 	want(t, "left out", w.scan().Left, map[Reason][]string{Git: {".git"}})
@@ -189,7 +189,7 @@ func TestAMountThatNamesAnIgnoredKeySendsIt(t *testing.T) {
 	want(t, "left out", w.scan().Left, map[Reason][]string{Git: {".git"}})
 }
 
-func TestNothingIsSentWhileGitCannotTellWhatItIgnores(t *testing.T) {
+func TestNothingIsSentIfGitCannotListIgnoredFiles(t *testing.T) {
 	w := newWorld(t, nil)
 	must(t, os.WriteFile(filepath.Join(w.here, ".git", "index"), []byte("damaged"), 0o600))
 	if _, err := w.Scan(t.Context()); err == nil || !strings.Contains(err.Error(), "cannot list the git-ignored files") {
@@ -208,7 +208,7 @@ func TestASourceThatBecomesALinkIsNotFollowed(t *testing.T) {
 	}
 }
 
-func TestEveryUserMayWriteAndModesOfProgramsHold(t *testing.T) {
+func TestSyncedFilesAreWritableAndKeepModesSetRemotely(t *testing.T) {
 	w := newWorld(t, map[string]string{"src/a": "1", "run": "#!", "my.cnf": "", "key": "1"})
 	w.send()
 	must(t, os.Chmod(filepath.Join(w.there, "key"), 0o600))
@@ -219,7 +219,7 @@ func TestEveryUserMayWriteAndModesOfProgramsHold(t *testing.T) {
 	}
 }
 
-func TestGitTellsExecutablesAndLinksWhereFilesCannot(t *testing.T) {
+func TestGitIndexProvidesModesIfTheFileSystemHasNone(t *testing.T) {
 	w := newWorld(t, map[string]string{"tool.bin": "#!", "link": "-> tool.bin"})
 	w.git("add", "--all")
 	must(t, errors.Join(os.Remove(filepath.Join(w.here, "link")), os.Chmod(filepath.Join(w.here, "tool.bin"), 0o644)))
@@ -265,7 +265,7 @@ func TestServicesStartOnlyAfterTheWholeFirstCopyAndRestartForTheirOwnFiles(t *te
 	}
 }
 
-func TestDifferencesAreKnownUntilARoundSettlesThem(t *testing.T) {
+func TestDifferencesAreReportedUntilTheyAreSynced(t *testing.T) {
 	w := newWorld(t, map[string]string{"same": "1", "both": "1", "theirs": "1", "old/file": "1"})
 	w.send()
 	write(t, w.there, map[string]string{"both": "2", "theirs": "2"})

@@ -33,7 +33,7 @@ type day struct {
 	shadowed map[string]string
 }
 
-func TestAfterRandomEditsAndCutsTheTreesAreEqualAndNothingMadeInsideIsGone(t *testing.T) {
+func TestRandomEditsAndDisconnectsConvergeAndKeepRemoteFiles(t *testing.T) {
 	slow.Test(t)
 	for seed := range uint64(4) {
 		t.Run(strconv.FormatUint(seed, 10), func(t *testing.T) {

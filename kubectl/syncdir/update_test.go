@@ -33,7 +33,7 @@ func (w *world) update(names ...string) Result {
 	return r
 }
 
-func TestAnEditLooksOnlyAtItsFilesAndAScanFindsTheRest(t *testing.T) {
+func TestEditChecksOnlyItsFilesAndAScanFindsTheRest(t *testing.T) {
 	w := newWorld(t, map[string]string{"edited": "1", "removed": "1", "missed": "1"})
 	w.send()
 	write(t, w.here, map[string]string{"edited": "22", "new": "22", "missed": "22"})
@@ -113,7 +113,7 @@ func TestAnEditInANewFolderEndsTheWait(t *testing.T) {
 	}
 }
 
-func TestARoutineScanGivesWayToEditsButNotForEver(t *testing.T) {
+func TestRoutineScanYieldsToEditsButIsNotStarved(t *testing.T) {
 	w := newWorld(t, map[string]string{"a": "1"})
 	n := NewNotifier(w.here)
 	defer n.Close()
@@ -135,7 +135,7 @@ func TestARoutineScanGivesWayToEditsButNotForEver(t *testing.T) {
 	must(t, err)
 }
 
-func TestTheWaitRestsAgainAfterAFolderWithFoldersWasRenamed(t *testing.T) {
+func TestNotifierWatchesRenamedNestedDirectoriesOnce(t *testing.T) {
 	w := newWorld(t, map[string]string{"old/inner/a": "1"})
 	n := NewNotifier(w.here)
 	defer n.Close()

@@ -16,7 +16,7 @@ func (k keys) Read(p []byte) (int, error) {
 	return copy(p, <-k.typed), nil
 }
 
-func TestAnAnswerReachesTheQuestionAndNotTheCommandBeforeIt(t *testing.T) {
+func TestInputReachesThePromptAndNotThePreviousCommand(t *testing.T) {
 	in := keys{make(chan struct{}), make(chan string, 1)}
 	lent, takeBack := Lend(in)
 	go io.Copy(io.Discard, lent) //nolint:errcheck // This simulates client-go, whose copy of the input never returns.

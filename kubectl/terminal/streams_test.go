@@ -18,7 +18,7 @@ func TestOnlyYesConfirms(t *testing.T) {
 	}
 }
 
-func TestAnInterruptEndsAQuestion(t *testing.T) {
+func TestInterruptCancelsAPrompt(t *testing.T) {
 	ctx, interrupt := context.WithCancel(t.Context())
 	interrupt()
 	silent, keyboard := io.Pipe()

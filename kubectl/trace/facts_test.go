@@ -8,7 +8,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-func TestRoutesFollowTheirAddress(t *testing.T) {
+func TestRoutesAreListedAfterTheirURL(t *testing.T) {
 	var e steading.Environment
 	e.Spec.Expose.Routes = []steading.Route{{Host: "web", Path: "/api", Service: "api:8080"}, {Host: "admin", Access: steading.AccessOwners}}
 	e.Status.Addresses = []steading.Address{

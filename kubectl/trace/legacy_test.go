@@ -8,7 +8,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-func TestAPlansVerdictIsItsFieldOrTheTextOfAnEarlierPlatform(t *testing.T) {
+func TestPlanResultComesFromItsFieldOrFromLegacyText(t *testing.T) {
 	refused := &steading.PlanVerdict{Reason: "ImageDenied", Message: "not on the list (of images): choose another"}
 	for name, tc := range map[string]struct {
 		status steading.EnvironmentStatus

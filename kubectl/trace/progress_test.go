@@ -13,7 +13,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-func TestThePodsShowHowFarADeploymentIs(t *testing.T) {
+func TestDeploymentProgressComesFromThePods(t *testing.T) {
 	starting := func(service string) *corev1.Pod {
 		return &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Labels: map[string]string{names.LabelService: service}}}
 	}

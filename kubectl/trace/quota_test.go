@@ -7,7 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 )
 
-func TestUse(t *testing.T) {
+func TestQuotaUsageFormatting(t *testing.T) {
 	for _, tc := range []struct{ used, limit, want string }{
 		{"20608Mi", "368640Mi", "20.1Gi of 360Gi, 5%, 339.9Gi free"},
 		{"8250m", "9", "8.25 of 9, 91%, 750m free"},

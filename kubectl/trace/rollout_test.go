@@ -9,7 +9,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-func TestAFoldedClaimWaitsForAdmissionUntilItIsPlaced(t *testing.T) {
+func TestPendingClaimReportsAdmissionInsteadOfRollout(t *testing.T) {
 	for phase, want := range map[steading.EnvironmentPhase]xpv2.ConditionReason{
 		steading.EnvironmentPending:      steading.ReasonPendingDecision,
 		steading.EnvironmentProvisioning: steading.ReasonRollingOut,

@@ -28,7 +28,7 @@ func TestTheCauseIsTheServiceThatOthersWaitFor(t *testing.T) {
 	}
 }
 
-func TestAServicesPodSaysWhatHoldsItUp(t *testing.T) {
+func TestServicePodReportsWhatBlocksIt(t *testing.T) {
 	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "db-1", Labels: map[string]string{names.LabelService: "db"}}}
 	pod.Status.Phase = corev1.PodPending
 	r := &chainBuilder{Chain: Chain{Events: []Event{{Object: "Pod/db-1", Reason: "Pulling", Message: `Pulling image "postgres:17"`}}}}
@@ -65,7 +65,7 @@ func TestACheckFailsTheWaitOnceItsTimeIsUp(t *testing.T) {
 	}
 }
 
-func TestAFunctionThatIsAwayRefusesNothing(t *testing.T) {
+func TestUnavailableFunctionIsNotARefusal(t *testing.T) {
 	for _, admitted := range []xpv2.Condition{
 		{Type: steading.ConditionAdmitted, Status: corev1.ConditionUnknown, Reason: "FatalError"},
 		{Type: steading.ConditionAdmitted, Status: corev1.ConditionFalse, Reason: steading.ReasonBelowFloor},

@@ -75,7 +75,7 @@ func TestWhyNamesARefusedChangeAndItsRemedyOnce(t *testing.T) {
 	}
 }
 
-func TestALostHomeIsSaidOnce(t *testing.T) {
+func TestLostHomeIsReportedOnce(t *testing.T) {
 	const lost = "the machine has lost the files"
 	e := &steading.Environment{Status: steading.EnvironmentStatus{Phase: steading.EnvironmentFailed, Message: lost}}
 	e.Status.SetConditions(xpv2.Condition{Type: steading.ConditionDataKept, Status: "False", Message: lost})

@@ -7,7 +7,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/trace"
 )
 
-func TestAFailureFromBeforeTheWaitIsNoProgress(t *testing.T) {
+func TestEarlierFailureIsNotShownAsProgress(t *testing.T) {
 	with := func(state trace.State) *trace.Chain {
 		web := trace.Part{Kind: trace.KindService, Name: "web", State: state, Message: "it keeps crashing"}
 		c := &trace.Chain{Summary: trace.Summary{Phase: "Provisioning", State: trace.Waiting}, Root: trace.Part{Parts: []trace.Part{web}}}

@@ -140,7 +140,7 @@ func TestHosted(t *testing.T) {
 	}
 }
 
-func TestALoadedPageFollowsARemovalAtOnce(t *testing.T) {
+func TestLoadedViewReflectsARemovedRoleImmediately(t *testing.T) {
 	p := &platform{}
 	api := httptest.NewServer(p)
 	t.Cleanup(api.Close)
@@ -172,7 +172,7 @@ func TestLateUsageIsNoError(t *testing.T) {
 	}
 }
 
-func TestTheHostedPageHasLimits(t *testing.T) {
+func TestHostedUIEnforcesLimits(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		following := 0
 		vs := &visitors{sessions: map[string]*visitor{}, follow: func(*client.Client) (http.Handler, func()) {
@@ -217,7 +217,7 @@ func TestTheHostedPageHasLimits(t *testing.T) {
 	})
 }
 
-func TestPeopleShareAClaimThatBothHaveRead(t *testing.T) {
+func TestIdenticalClaimsShareACacheEntry(t *testing.T) {
 	var d claimCache
 	text := func(phase string) []byte {
 		return fmt.Appendf(nil, `{"metadata": {"name": "shop"}, "status": {"phase": %q}}`, phase)

@@ -174,7 +174,7 @@ func TestAnImageIsShownByItsOwnName(t *testing.T) {
 	}
 }
 
-func TestNamesKeepTheirPrefixWhereItTellsTwoUsersApart(t *testing.T) {
+func TestNamesKeepTheirPrefixIfItDistinguishesUsers(t *testing.T) {
 	const text, want = "User login:mia, User login:ben, User mia", "User login:mia, User ben, User mia"
 	if got := usernamesIn(teamSnapshot("mia", audience{})).ShortIn(text); got != want {
 		t.Errorf("got %q, want %q", got, want)

@@ -8,7 +8,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/internal/plugintest"
 )
 
-func TestAComposeFileUsesAddressesAndFlagsRoutePaths(t *testing.T) {
+func TestComposeFileUsesURLVariablesAndFlagsAddRoutes(t *testing.T) {
 	plugintest.InFolderWith(t, map[string]string{"compose.yaml": `
 services:
   web: {image: web, ports: ["80"], environment: {API: "${STEADING_URL_MY_API:-http://localhost:81}/v1"}}
@@ -30,7 +30,7 @@ services:
 	}
 }
 
-func TestTheFirstUpSaysThatAnAddressWillBePublic(t *testing.T) {
+func TestFirstUpWarnsThatAURLWillBePublic(t *testing.T) {
 	s := newClaimStore(t)
 	if err := os.WriteFile("compose.yaml", []byte("{name: shop, services: {web: {image: x, command: [x], entrypoint: [x], ports: ['80']}}}"), 0o600); err != nil {
 		t.Fatal(err)

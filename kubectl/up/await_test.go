@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/trace"
 )
 
-func TestNoHoldOfARunOutlivesAStop(t *testing.T) {
+func TestStopClearsTheHoldsOfRun(t *testing.T) {
 	for power, stays := range map[steading.Power]bool{steading.PowerRunning: true, steading.PowerStopped: false} {
 		e := &steading.Environment{}
 		e.Annotations = map[string]string{names.AnnotationHoldOf("web"): time.Now().Format(time.RFC3339)}
@@ -23,7 +23,7 @@ func TestNoHoldOfARunOutlivesAStop(t *testing.T) {
 	}
 }
 
-func TestAFailureIsExplainedInTheWordsOfTheFiles(t *testing.T) {
+func TestFailureIsExplainedInTermsOfTheProjectFiles(t *testing.T) {
 	e := &steading.Environment{
 		Spec:   steading.EnvironmentSpec{Runtime: &steading.Runtime{Setup: make([]steading.SetupStep, 1)}},
 		Status: steading.EnvironmentStatus{Rollback: &steading.Rollback{Reason: "CheckFailing"}},
@@ -44,7 +44,7 @@ func TestAFailureIsExplainedInTheWordsOfTheFiles(t *testing.T) {
 	}
 }
 
-func TestOnlyAFailedChangeIsSaidToBeRolledBack(t *testing.T) {
+func TestRollbackIsAnnouncedOnlyForAFailedChange(t *testing.T) {
 	of := func(image, deployed string) *steading.Environment {
 		return &steading.Environment{
 			Spec: steading.EnvironmentSpec{Services: []steading.Service{{Name: "app", Image: image}}}, Status: steading.EnvironmentStatus{DeployedVersion: deployed},

@@ -7,7 +7,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-func TestImagesAreForTheNodesThatMayRunThem(t *testing.T) {
+func TestBuildPlatformsMatchTheEligibleNodes(t *testing.T) {
 	known := []steading.ContextArchitectures{
 		{Context: "platform", Names: []string{"amd64"}}, {Context: "edge", Names: []string{"arm64"}}, {Context: "lab", Names: []string{"s390x"}},
 	}

@@ -69,7 +69,7 @@ func TestOnlyANewEnvironmentGetsCopiedData(t *testing.T) {
 	}
 }
 
-func TestThePlatformIsAskedOnlyAboutNewImages(t *testing.T) {
+func TestOnlyNewImagesAreCheckedWithThePlatform(t *testing.T) {
 	plugintest.InFolderWith(t, map[string]string{"compose.yaml": "services: {a: {image: old, privileged: true}}"})
 	var asked atomic.Int32
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -88,7 +88,7 @@ func TestThePlatformIsAskedOnlyAboutNewImages(t *testing.T) {
 	}
 }
 
-func TestUpSaysWhatIsWrong(t *testing.T) {
+func TestUpReportsInvalidInput(t *testing.T) {
 	plugintest.InFolderWith(t, map[string]string{
 		"compose.yaml": "services: {web: {image: x}}",
 		"host.yaml":    "services: {web: {image: x, privileged: true, pid: host}}",
@@ -138,7 +138,7 @@ func TestTheExampleOfPreviews(t *testing.T) {
 	}
 }
 
-func TestADevContainerComesAfterAComposeFile(t *testing.T) {
+func TestComposeFileTakesPrecedenceOverADevContainer(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write := func(name, text string) {
 		if err := os.WriteFile(filepath.Clean(name), []byte(text), 0o600); err != nil {
@@ -189,7 +189,7 @@ func shopPlatform(t *testing.T, by string) (flags string) {
 
 const shopFile = "{name: shop, services: {web: {image: web}, root_db: {image: db}, shop: {image: namesake, profiles: [never]}}}"
 
-func TestAFailedUpPrintsTheLastLinesOfWhatFailed(t *testing.T) {
+func TestFailedUpPrintsTheFailedContainersLog(t *testing.T) {
 	plugintest.InFolderWith(t, map[string]string{"compose.yaml": shopFile})
 	out, code := plugintest.Execute(t.Context(), t, "up --timeout 2m"+shopPlatform(t, "ada"))
 	if code != 1 || !strings.Contains(out, "The last log lines of web:\n| said by web \\x1b[2J\n") {
@@ -225,7 +225,7 @@ func TestCommandsInTheProjectsFolderNeedNoEnvironment(t *testing.T) {
 	}
 }
 
-func TestOnesOwnEnvironmentIsFoundAmongSeveralTenants(t *testing.T) {
+func TestCallersEnvironmentIsFoundAmongSeveralTenants(t *testing.T) {
 	plugintest.InFolderWith(t, map[string]string{"compose.yaml": shopFile})
 	for by, want := range map[string]string{"ada": "acme/shop has no copy", "bob": "the tenant is ambiguous"} {
 		if out, _ := plugintest.Execute(t.Context(), t, "sync"+strings.TrimPrefix(shopPlatform(t, by), " -n tenant-acme")); !strings.Contains(out, want) {

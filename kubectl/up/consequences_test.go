@@ -7,7 +7,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-func TestUpNamesTheServicesThatComeGoAndRestart(t *testing.T) {
+func TestUpListsAddedRemovedAndRestartedServices(t *testing.T) {
 	stored, e := &steading.Environment{}, &steading.Environment{}
 	stored.UID, stored.Status.Power = "1", steading.PowerRunning
 	stored.Spec.Services = []steading.Service{{Name: "db"}, {Name: "web", Image: "web:1"}, {Name: "old"}}

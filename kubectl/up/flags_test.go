@@ -175,7 +175,7 @@ func isListedWithoutEffect(command, flag string) bool {
 	})
 }
 
-func TestEachAcceptedCommandOfComposeHasItsFlagsTried(t *testing.T) {
+func TestFlagsOfEachSupportedComposeCommandAreTested(t *testing.T) {
 	seen := map[string]bool{composecompat.Any: true}
 	for _, row := range composecompat.Table() {
 		if _, tried := composeCommands[row.Command]; !seen[row.Command] && row.Verdict != composecompat.Refused && !tried {

@@ -193,7 +193,7 @@ func TestNoDepsStartsOnlyTheNamedServices(t *testing.T) {
 	}
 }
 
-func TestAnUnchangedServiceOfAnEarlierReleaseGetsItsLimitLater(t *testing.T) {
+func TestRetryLimitIsPostponedForAServiceOfAnEarlierRelease(t *testing.T) {
 	c := newJobsCluster(t)
 	limited := func() string {
 		var all strings.Builder
@@ -354,7 +354,7 @@ func TestAnAttachedUpPrintsTheLogOfAContainerThatWasReplacedAtOnce(t *testing.T)
 	c.wantExit("up --exit-code-from tests", 3, "tests | output of tests")
 }
 
-func TestTheShellOffersTheServicesOfTheProject(t *testing.T) {
+func TestShellCompletionOffersTheProjectsServices(t *testing.T) {
 	c := newJobsCluster(t)
 	c.write(map[string]string{"other.yaml": "services: {second: {image: app, env_file: missing.env}}"})
 	for line, want := range map[string]string{"exec se": "seed\n", "run -f other.yaml se": "second\n"} {

@@ -9,7 +9,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-func TestMergedStreamsAreReportedOnlyIfTheCommandsOwnAreApart(t *testing.T) {
+func TestMergedStreamsAreReportedOnlyIfStdoutAndStderrDiffer(t *testing.T) {
 	for errName, want := range map[string]bool{"out": false, "err": true} {
 		dir := t.TempDir()
 		create := func(name string) *os.File {

@@ -80,7 +80,7 @@ func (p *team) run(t *testing.T, line string) (output, writes string) {
 	return output, writes
 }
 
-func TestUpPutsNoSecretIntoAnotherPersonsEnvironment(t *testing.T) {
+func TestUpPutsNoSecretIntoAnotherUsersEnvironment(t *testing.T) {
 	invited := func(e *steading.Environment) {
 		e.Spec.SharedWith = []steading.Colleague{{Kind: "User", Name: "ada", May: steading.MayWork}}
 	}
@@ -115,7 +115,7 @@ func TestAMembersPrintedManifestNamesThatMember(t *testing.T) {
 	}
 }
 
-func TestHandOverLeavesToGitWhatComesFromThere(t *testing.T) {
+func TestHandOverRejectsAClaimFromGitUnlessForced(t *testing.T) {
 	p := &team{environments: []*steading.Environment{stackOf("", "shop", func(e *steading.Environment) { e.Annotations[gitops.ArgoCDTrackingID] = "a" })}}
 	if out, writes := p.run(t, "hand-over shop --to cy"); !strings.Contains(out, "set spec.person in git") || writes != "" {
 		t.Errorf("it prints %s and writes %s", out, writes)

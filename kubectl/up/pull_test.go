@@ -39,7 +39,7 @@ func pushChecked(t *testing.T) (host, digest string) {
 	return host, sum.String()
 }
 
-func TestWhatUpTakesFromRegistriesAndFromTheStoredClaim(t *testing.T) {
+func TestUpUsesRegistryMetadataAndKeepsStoredImageSettings(t *testing.T) {
 	host, digest := pushChecked(t)
 	image, old := host+"/app:main", "sha256:"+strings.Repeat("0", 64)
 	stored := `{"metadata": {"name": "shop", "namespace": "tenant-acme", "uid": "1"}, "status": {"power": "Running"}, "spec": {"type": "runtime", "services": [

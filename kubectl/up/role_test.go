@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/internal/plugintest"
 )
 
-func TestAnOwnersFirstUpAsksNothingAboutMembers(t *testing.T) {
+func TestOwnersFirstUpSendsNoMembershipRequest(t *testing.T) {
 	plugintest.InFolderWith(t, map[string]string{"compose.yaml": "name: shop\nservices: {web: {image: x}}"})
 	for _, line := range []string{"up", "up shop"} {
 		var asked []string

@@ -54,14 +54,14 @@ func (s *site) wantHere(files map[string]string) {
 	}
 }
 
-func TestWithoutATerminalACommandsFilesAreOnlyNamed(t *testing.T) {
+func TestChangedFilesAreOnlyListedWithoutATerminal(t *testing.T) {
 	s, cmd := generated(t)
 	s.generate(cmd)
 	s.wantHere(map[string]string{"routes": "1", "old": "1", "db/migration": ""})
 	s.prints("Created in the environment: .gitignore, db/migration, master.key\nChanged in the environment: routes, version\n")
 }
 
-func TestRequestedFilesComeBackUnlessTheyNeedAQuestion(t *testing.T) {
+func TestRequestedFilesAreFetchedUnlessTheyNeedConfirmation(t *testing.T) {
 	s, cmd := generated(t)
 	cmd.Back = new(true)
 	s.generate(cmd)
@@ -80,7 +80,7 @@ func TestRequestedFilesComeBackUnlessTheyNeedAQuestion(t *testing.T) {
 	s.wantHere(map[string]string{"upload": "earlier", "old": "1", ".gitignore": "master.key", "master.key": "secret"})
 }
 
-func TestAtATerminalAllComesBackAfterOneQuestion(t *testing.T) {
+func TestAllFilesAreFetchedAfterOnePromptOnATerminal(t *testing.T) {
 	s, cmd := generated(t)
 	keyboard, tty := s.openTerminal()
 	cmd.In, cmd.Err = tty, tty
@@ -99,7 +99,7 @@ func TestAtATerminalAllComesBackAfterOneQuestion(t *testing.T) {
 	}
 }
 
-func TestFilesComeBackFromAServiceBehindAProfile(t *testing.T) {
+func TestFilesAreFetchedFromAServiceInAProfile(t *testing.T) {
 	s := newSite(t, map[string]string{"compose.yaml": `services: {web: {image: x, volumes: [".:/app"], profiles: [tools]}, db: {image: x}}`})
 	t.Setenv("COMPOSE_PROFILES", "tools")
 	o, _ := s.up(t.Context())
@@ -126,7 +126,7 @@ func (s *site) openTerminal() (keyboard, tty *os.File) {
 	return keyboard, tty
 }
 
-func TestARequestForFilesThatCannotComeBackRunsNothing(t *testing.T) {
+func TestCommandDoesNotRunIfRequestedFilesCannotBeFetched(t *testing.T) {
 	s := newSite(t, map[string]string{"compose.yaml": "services: {web: {image: x, develop: {watch: [{action: sync, path: src, target: /src}]}}}", "src/a": "1"})
 	o, _ := s.up(t.Context())
 	o.close()

@@ -41,7 +41,7 @@ func TestAServicesNameNeverReachesAColleaguesEnvironment(t *testing.T) {
 	s.want("start web", "shop: db web worker web: (app)", "web may be a service of this project")
 }
 
-func TestAnEnvironmentOfOnesOwnGoesBeforeAService(t *testing.T) {
+func TestCallersEnvironmentTakesPrecedenceOverAService(t *testing.T) {
 	s := newClaimStore(t)
 	s.add("web", "ada")
 	s.want("up", "shop: db web worker web: app")
@@ -75,7 +75,7 @@ func TestTheCheckoutRemembersItsEnvironment(t *testing.T) {
 	s.want("stop", "shop: (db)")
 }
 
-func TestSomeServicesGoUpAndDown(t *testing.T) {
+func TestUpAndDownOfSelectedServices(t *testing.T) {
 	s := newClaimStore(t)
 	s.want("up web", "shop: db web")
 	if volumes := s.claims["shop"].Spec.Volumes; len(volumes) != 1 {
@@ -114,7 +114,7 @@ func TestUpOfOneServiceLeavesTheOthersAsTheyAre(t *testing.T) {
 	}
 }
 
-func TestADryRunDescribesTheRealUpOrSaysHowItDiffers(t *testing.T) {
+func TestDryRunMatchesTheRealUpOrReportsTheDifferences(t *testing.T) {
 	plugintest.InFolderWith(t, map[string]string{"compose.yaml": `services:
   web: {image: app, volumes: [".:/app"], develop: {watch: [{action: restart, path: compose.yaml}]}}`})
 	const line = "up acme/shop --dry-run=client --registry example.com/acme --platform linux/amd64"

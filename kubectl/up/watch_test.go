@@ -102,7 +102,7 @@ const rebuildingFile = `services:
 
 var rebuildingProject = map[string]string{"compose.yaml": rebuildingFile, "src/code": "one", "web/package.json": "{}", "web/Dockerfile": "FROM a", "client/Dockerfile": "FROM a"}
 
-func TestARebuildHoldsNoEditBack(t *testing.T) {
+func TestRebuildDoesNotDelayEdits(t *testing.T) {
 	s := newSite(t, rebuildingProject)
 	s.images = map[string]string{"web": "web", "client": "client"}
 	s.startWatch(func(w *watch) {

@@ -58,7 +58,7 @@ func FuzzAPeriodLiesInThePast(f *testing.F) {
 	})
 }
 
-func TestNamesStayTextInASpreadsheet(t *testing.T) {
+func TestCSVEscapesNamesForSpreadsheets(t *testing.T) {
 	for _, name := range []string{"=1+1", "+1", "-1", "@a", "\t=1", "007", "1e5", "1e-5", "3-4", "dec-1", "1-march", "sept2", "5pm", "true"} {
 		if have := text(name); !strings.HasPrefix(have, "'") {
 			t.Errorf("%q is written as %q", name, have)
@@ -71,7 +71,7 @@ func TestNamesStayTextInASpreadsheet(t *testing.T) {
 	}
 }
 
-func TestCSVHasAFigureOrNothingUnderEachName(t *testing.T) {
+func TestCSVColumnsHoldANumberOrAreEmpty(t *testing.T) {
 	gpu := usage.Hours{Running: 2, CPU: 1.0 / 3600, Unmeasured: 2, Extended: map[string]float64{"nvidia.com/gpu": 4}}
 	s := Statement{Period: Period{now, now}, Tenants: []*usage.Tenant{{Name: "007", Hours: gpu, Environments: []*usage.Environment{
 		{Name: "dark", Hours: gpu}, {Name: "dev", Deleted: now, Used: &usage.Used{PeakMemory: 1.5}},
@@ -114,7 +114,7 @@ func TestAnAdoptedNamespaceBringsNoUsageOfTheEarlierTenant(t *testing.T) {
 	}
 }
 
-func TestPoolsStandBesideEnvironmentsAndChangeNoRowOfTheirs(t *testing.T) {
+func TestPoolsAreListedWithoutChangingEnvironmentRows(t *testing.T) {
 	dev := &usage.Environment{Name: "dev", Person: "ann", Deleted: now, Hours: usage.Hours{Stopped: 1}}
 	s := Statement{Period: Period{now, now}, People: People{"acme/dev": "bob"}, Tenants: []*usage.Tenant{
 		{Name: "acme", UID: "a", Environments: []*usage.Environment{dev}},

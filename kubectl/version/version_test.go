@@ -32,7 +32,7 @@ func FuzzNewest(f *testing.F) {
 }
 
 // Only a partially upgraded platform is tested here. The suites that run a whole platform cover the healthy case.
-func TestAHalfUpgradedPlatformSaysWhatDiffers(t *testing.T) {
+func TestPartlyUpgradedPlatformReportsTheDifferences(t *testing.T) {
 	feed := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path != "/releases" {
 			w.WriteHeader(http.StatusForbidden)

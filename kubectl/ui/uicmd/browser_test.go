@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-func TestOnlyItsOwnerReadsTheRedirect(t *testing.T) {
+func TestRedirectFileIsReadableOnlyByItsOwner(t *testing.T) {
 	if runtime.GOOS == "windows" {
 		t.Skip("Windows has no modes, and gives each user a temporary folder")
 	}
