@@ -55,7 +55,8 @@ func Open(ctx context.Context, o Options) (*Cache, error) {
 	if c.dir, err = CacheDir("tools"); err != nil {
 		return nil, err
 	}
-	if c.goVersion, err = runGo(ctx, c.root, "env", "GOVERSION", "GOOS", "GOARCH"); err != nil {
+	c.goVersion, err = runGo(ctx, c.root, "env", "GOVERSION", "GOOS", "GOARCH")
+	if err != nil {
 		return nil, err
 	}
 	return c, nil
