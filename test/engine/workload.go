@@ -133,7 +133,7 @@ func testWorkloadsAreConfined(t *testing.T) {
 
 func testMistakesAreRefused(t *testing.T) {
 	scheme, everywhere, slow, small := newNode("a"), newNode("b"), newWorkload("none", "c"), newWorkload("none", "d")
-	scheme.Spec.ForProvider.Endpoint, everywhere.Spec.ForProvider.Address = "ssh://forge.example.com", "0.0.0.0"
+	scheme.Spec.ForProvider.Endpoint, everywhere.Spec.ForProvider.Address = "https://forge.example.com", "0.0.0.0"
 	slow.Spec.ForProvider.Resources, small.Spec.ForProvider.Resources = size("0", "1Gi"), size("1", "512m")
 	for want, o := range map[string]client.Object{"one of these forms": scheme, "one IP address": everywhere, "from 10m": slow, "from 6Mi": small} {
 		if err := suite.Admin.Create(t.Context(), o, client.DryRunAll); !strings.Contains(fmt.Sprint(err), want) {
