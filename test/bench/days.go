@@ -195,6 +195,7 @@ func (a *application) raceOnDay(ctx context.Context, day int) (r figures.Race, e
 	r.Restic, err = a.cost(func() error {
 		return a.restic(ctx, "restic backup volume; "+a.client("pg_dump")+"-Fc -Z0 | restic backup --stdin")
 	})
+	say("restic took %d bytes", r.Restic.Bytes)
 	return r, err
 }
 
