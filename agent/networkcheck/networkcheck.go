@@ -48,7 +48,7 @@ func check(ctx context.Context, reaches func(port int) bool) error {
 		switch {
 		case !reaches(dnsPort):
 		// Try twice, so that one lost packet does not pass for a policy.
-		case reaches(names.EgressCheckPort), reaches(names.EgressCheckPort):
+		case reaches(names.EgressCheckPort), reaches(names.EgressCheckPort): //nolint:gocritic // Each call is a new attempt.
 			if openSince.IsZero() {
 				openSince = time.Now()
 			}

@@ -15,11 +15,11 @@ import (
 const probingVariable = "STEADING_TEST_PROBE"
 
 func TestProbeNamesTheObstacle(t *testing.T) {
+	t.Parallel()
 	if os.Getenv(probingVariable) != "" {
 		fmt.Println("result:", Probe(t.Context()))
 		return
 	}
-	t.Parallel()
 	slow.Test(t)
 	needs.Root(t, "create a node's namespaces")
 	needs.Program(t, "ip")
