@@ -14,7 +14,13 @@
 Creating: {external: true, class: wait, routine: true}
 Waiting: {external: true, class: wait}
 Pulling: {external: true, class: wait}
-FatalError: {external: true, class: wait} # Crossplane sets it, with the status Unknown, until the function responds again.
+FatalError: # Crossplane sets it, with the status Unknown, until the function responds again.
+  external: true
+  class: wait
+  except:
+    argocd:
+      class: failure
+      why: No change is applied while the function fails, and the claim's other conditions still describe an earlier state.
 Deleting:
   external: true
   class: wait
