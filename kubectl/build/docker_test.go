@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/test/hosts"
 )
 
-func TestWithDocker(t *testing.T) {
+func TestImagesAreBuiltAndPushedWithDocker(t *testing.T) {
 	progress := func(line string) { t.Log(line) }
 	host := must(hosts.StartDocker(t.Context(), progress))
 	t.Cleanup(func() { must(0, host.Stop()) })

@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/test/databases"
 )
 
-func TestWhatIsReadEqualsDockerComposeConfig(t *testing.T) {
+func TestTheLoadedProjectEqualsDockerComposeConfig(t *testing.T) {
 	program := databases.Conda(t, "docker-compose") + "docker-compose"
 	with := func(more files) files {
 		all := maps.Clone(shop)

@@ -17,7 +17,7 @@ var (
 	flagLine    = regexp.MustCompile(`(?m)^  (?:(-\w), |    )(--[\w-]+)`)
 )
 
-func TestTheTableHasAllThatTheRealHelpShows(t *testing.T) {
+func TestTheTableListsEveryCommandAndFlagOfDockerCompose(t *testing.T) {
 	program := databases.Conda(t, "docker-compose=5.5.1") + "docker-compose"
 	help := func(args ...string) string {
 		out, err := exec.Command(program, append(args, "--help")...).CombinedOutput()

@@ -85,7 +85,7 @@ func decode(t *testing.T, text []byte) any {
 	return value
 }
 
-func TestGitHubDescribesEachRequest(t *testing.T) {
+func TestRequestsMatchGitHubsOpenAPIDescription(t *testing.T) {
 	dir := t.TempDir()
 	archive := strings.TrimSpace(string(output(t, dir, "npm", "pack", "--silent", gitHubDescription)))
 	d := openAPI{decode(t, output(t, dir, "tar", "-xzOf", archive, "package/generated/api.github.com.json"))}
@@ -170,7 +170,7 @@ func (c goClient) schema(name string, depth int) map[string]any {
 	return map[string]any{"properties": properties, "items": map[string]any{"properties": properties}}
 }
 
-func TestGitLabsClientSendsEachRequest(t *testing.T) {
+func TestRequestsMatchGitLabsGoClient(t *testing.T) {
 	c, d := readClient(t), openAPI{}
 	const notes = "/projects/{}/merge_requests/{}/notes"
 	calls := map[string]struct{ function, options, answer string }{

@@ -14,7 +14,7 @@ import (
 )
 
 // VS Code and VSCodium read the SSH configuration with the npm library ssh-config, which rejects a whole file if it cannot parse one line.
-func TestTheEditorsLibraryReadsTheHostsOfEachSystem(t *testing.T) {
+func TestVSCodesParserReadsTheConfigOfEachOperatingSystem(t *testing.T) {
 	const host = "globex.shop.steading"
 	installed := databases.Npm(t, "testdata/editor")
 	for _, h := range laptops {

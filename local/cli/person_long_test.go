@@ -25,7 +25,7 @@ spec: {type: runtime, version: 1.4.2, size: {cpu: 1m, memory: 1Mi, storage: 1Mi}
 
 // This test covers a platform's whole lifecycle as a user sees it: it fails with a reported reason, is fixed, is found to be running
 // already, crashes, and is removed.
-func TestPlatformOfAPerson(t *testing.T) {
+func TestLifecycleOfALocalPlatform(t *testing.T) {
 	c, broken := newCommand(t), filepath.Join(t.TempDir(), "broken.yaml")
 	if err := os.WriteFile(broken, []byte(brokenExample), 0o600); err != nil {
 		t.Fatal(err)

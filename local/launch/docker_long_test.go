@@ -70,7 +70,7 @@ func TestAUserOfDockerFollowsTheTutorial(t *testing.T) {
 	}
 }
 
-func TestItCompilesOnMacOS(t *testing.T) {
+func TestTheLauncherCompilesForMacOS(t *testing.T) {
 	output(t, "env", "GOOS=darwin", "GOARCH=arm64", "go", "build", "-o", os.DevNull, "../cmd/launch")
 }
 

@@ -16,7 +16,7 @@ const withSudoers = `mount -t tmpfs -o mode=755 tmpfs /etc/sudoers.d
 echo 'ada ALL=(root) NOPASSWD: ALL' >/etc/sudoers.d/ada
 `
 
-func TestAUserAgreesToSudo(t *testing.T) {
+func TestMakeUpUsesSudoAfterConfirmation(t *testing.T) {
 	ada := newPerson(t)
 	programs := map[string]string{"/usr/bin/sudo": "sudo", "/usr/bin/script": "bsdutils", "/usr/bin/curl": "curl"}
 	must(t, local.InstallPrograms(t.Context(), func(line string) { t.Log(line) }, t.Name(), programs))

@@ -15,7 +15,7 @@ import (
 // Two copies of this source tree in different directories, each built with its own Go build cache, must produce the same packages. One
 // build uses the user's cache, which may contain results from other copies of the tree. The other build starts with an empty cache, and
 // takes about 8 minutes per architecture on two cores.
-func TestTwoClonesMakeTheSamePackages(t *testing.T) {
+func TestTwoClonesBuildIdenticalPackages(t *testing.T) {
 	build := func(where string) map[string]string {
 		dir := filepath.Join(t.TempDir(), where)
 		copyTree(t, dir)

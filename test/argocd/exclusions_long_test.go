@@ -19,9 +19,9 @@ type exclusion struct {
 	Kinds     []string `json:"kinds"`
 }
 
-// TestExclusionsKeepArgoCDsOwn checks that Steading's resource exclusions include Argo CD's default exclusions, because configuring
+// TestExclusionsIncludeArgoCDDefaults checks that Steading's resource exclusions include Argo CD's default exclusions, because configuring
 // exclusions replaces the defaults.
-func TestExclusionsKeepArgoCDsOwn(t *testing.T) {
+func TestExclusionsIncludeArgoCDDefaults(t *testing.T) {
 	tools, err := local.BuildTools(t.Context(), func(line string) { t.Log(line) }, local.ArgoCD)
 	if err != nil {
 		t.Fatal(err)

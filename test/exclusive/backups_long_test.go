@@ -11,4 +11,4 @@ import (
 
 func TestLongBackups(t *testing.T) { harness.InTurn(t, backups.LongExclusive) }
 
-func TestDrill(t *testing.T) { harness.InTurn(t, backups.LongDrill) }
+func TestDisasterRecoveryDrill(t *testing.T) { harness.InTurn(t, backups.LongDrill) }

@@ -9,10 +9,10 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-func TestLongFaultsEarlyAtHome(t *testing.T) { harness.InTurn(t, faults.LongEarlyAtHome) }
+func TestFaultsWithEarlySeedsOnThePlatform(t *testing.T) { harness.InTurn(t, faults.LongEarlyAtHome) }
 
-func TestLongFaultsLateAtHome(t *testing.T) { harness.InTurn(t, faults.LongLateAtHome) }
+func TestFaultsWithLateSeedsOnThePlatform(t *testing.T) { harness.InTurn(t, faults.LongLateAtHome) }
 
-func TestLongFaultsEarlyOnAContext(t *testing.T) { harness.InTurn(t, faults.LongEarlyOnAContext) }
+func TestFaultsWithEarlySeedsOnAContext(t *testing.T) { harness.InTurn(t, faults.LongEarlyOnAContext) }
 
-func TestLongFaultsLateOnAContext(t *testing.T) { harness.InTurn(t, faults.LongLateOnAContext) }
+func TestFaultsWithLateSeedsOnAContext(t *testing.T) { harness.InTurn(t, faults.LongLateOnAContext) }

@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/test/runners"
 )
 
-func TestRareInTurn(t *testing.T) {
+func TestRareExclusiveScenarios(t *testing.T) {
 	harness.InTurn(t, acceptance.LongExclusive, crossplane.LongExclusive, runners.LongExclusive, page.LongExclusive)
 }
 
@@ -21,4 +21,4 @@ func TestExternalSecrets(t *testing.T) { harness.InTurn(t, acceptance.ExternalSe
 
 func TestPrometheus(t *testing.T) { harness.InTurn(t, backups.LongPrometheus) }
 
-func TestExtending(t *testing.T) { harness.InTurn(t, crossplane.Extending) }
+func TestExtendingWithACustomClaim(t *testing.T) { harness.InTurn(t, crossplane.Extending) }

@@ -16,8 +16,8 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/api"
 )
 
-// TestEachScopeServesARunnersLife runs a runner's lifecycle in each scope, with the minimal token that the documentation specifies.
-func TestEachScopeServesARunnersLife(t *testing.T) {
+// TestRunnerLifecycleInEachScope runs a runner's lifecycle in each scope, with the minimal token that the documentation specifies.
+func TestRunnerLifecycleInEachScope(t *testing.T) {
 	_, err := server.NewRepository(t.Context(), "scopes")
 	must(t, err)
 	for right, scope := range map[string]api.Scope{
@@ -59,7 +59,7 @@ func TestEachScopeServesARunnersLife(t *testing.T) {
 	}
 }
 
-func TestMistakesSayWhatToChange(t *testing.T) {
+func TestConfigurationErrorsNameTheRemedy(t *testing.T) {
 	good := config(t, api.Organization(gitea.Organization), "write:organization")
 	for name, tc := range map[string]struct {
 		spoil func(*api.Config)

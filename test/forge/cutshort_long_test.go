@@ -47,7 +47,7 @@ func (j pausedJob) resume() {
 }
 
 // The behavior tested here is the reason why a pool watches registrations, and stops a runner whose registration is gone.
-func TestCutShortByASecondPushARunnerOnlyLosesItsRegistration(t *testing.T) {
+func TestInterruptedJobLosesOnlyItsRunnersRegistration(t *testing.T) {
 	t.Parallel()
 	job := pausedJob{t, t.TempDir()}
 	repository, c := push(t, "cancelled", job.workflow())
@@ -64,7 +64,7 @@ func TestCutShortByASecondPushARunnerOnlyLosesItsRegistration(t *testing.T) {
 	job.waitFor("published")
 }
 
-func TestCutShortByItsTimeoutAJobIsReportedAndTheNextIsQueued(t *testing.T) {
+func TestInterruptedJobFailsAtItsTimeoutAndTheNextIsQueued(t *testing.T) {
 	t.Parallel()
 	repository, c := push(t, "timeout", pausedJob{t, t.TempDir()}.workflow())
 	must(t, boot(t, c, func(c *v1alpha1.RunnerConfig) { c.JobTimeoutSeconds = 15 }).Wait())
@@ -73,7 +73,7 @@ func TestCutShortByItsTimeoutAJobIsReportedAndTheNextIsQueued(t *testing.T) {
 }
 
 // With its default settings, the runner would make its last attempt after 56 seconds, which is shorter than the outage.
-func TestCutShortByAnOutageOfSeventySecondsAJobIsGreen(t *testing.T) {
+func TestInterruptedServerGetsTheJobsResultAfterSeventySeconds(t *testing.T) {
 	t.Parallel()
 	job := pausedJob{t, t.TempDir()}
 	repository, c := push(t, "outage", job.workflow())

@@ -15,7 +15,7 @@ import (
 
 const install = "kubectl steading install --yes --zone " + zone + " --tenant acme"
 
-func TestAnEmptyClusterGetsAPlatformAndLosesIt(t *testing.T) {
+func TestInstallAndUninstallOnAnEmptyCluster(t *testing.T) {
 	c := newCluster(t)
 	c.startTraefik(t)
 
@@ -34,7 +34,7 @@ func TestAnEmptyClusterGetsAPlatformAndLosesIt(t *testing.T) {
 	c.wantUninstall(t)
 }
 
-func TestCertificatesComeByHTTP01(t *testing.T) {
+func TestCertificatesAreIssuedWithHTTP01(t *testing.T) {
 	c := newCluster(t)
 	c.startWithCertificates(t)
 	c.run(t, install+c.flags, "✓ https://mcp.", "✓ https://login."+zone)

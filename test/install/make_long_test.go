@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/local"
 )
 
-func TestMakeInstallsAClone(t *testing.T) {
+func TestMakeInstallInstallsFromSource(t *testing.T) {
 	c := newClusterWith(t, oldestHelm, func(context.Context, *local.Registry, func(string)) error { return nil })
 	clone, err := local.ModuleDir(t.Context())
 	must(t, err)

@@ -14,8 +14,8 @@ import (
 	"github.com/steading-dev/steading/test/remoteaccess"
 )
 
-// testEnter reaches the daemon over SSH, so that every kind of stream passes through the tunnel.
-func testEnter(t *testing.T) {
+// testEnteringAnEnvironment reaches the daemon over SSH, so that every kind of stream passes through the tunnel.
+func testEnteringAnEnvironment(t *testing.T) {
 	w := emptyWorld(t, "enter", steading.TenantSpec{
 		Owners: []steading.Subject{{Kind: "User", Name: "erin"}}, Members: []steading.Subject{{Kind: "Group", Name: "developers"}},
 	})

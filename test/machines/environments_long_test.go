@@ -42,7 +42,7 @@ func testHours(t *testing.T) {
 	equal(t, "left on the host after the tenant", onHost(t, e), 0)
 }
 
-func testMistakes(t *testing.T) {
+func testInvalidClaims(t *testing.T) {
 	w := newWorld(t, "mistakes", steading.TenantSpec{})
 	e := w.environment("dev")
 	good := e.Spec.DeepCopy()
@@ -86,7 +86,7 @@ func testMistakes(t *testing.T) {
 	says(t, e, steading.EnvironmentFailed, "check that the image contains the executable named in spec.runtime.command")
 }
 
-func testOrphans(t *testing.T) {
+func testOrphansAreReaped(t *testing.T) {
 	e := newWorld(t, "orphans", steading.TenantSpec{}).shell("shell")
 	r := e.Spec.Runtime
 	r.Command, r.StopTimeoutSeconds, r.ShmSize = []string{"sleep", "100000"}, patient, new(resource.MustParse("96Mi"))

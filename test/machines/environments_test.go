@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-func testLife(t *testing.T) {
+func testLifecycle(t *testing.T) {
 	w := newWorld(t, "life", steading.TenantSpec{})
 	e, secret := w.environment("dev"), &corev1.Secret{ObjectMeta: w.named("settings"), StringData: map[string]string{"A": "secret", "B": "secret"}}
 	r := e.Spec.Runtime

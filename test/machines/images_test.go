@@ -32,7 +32,7 @@ func testStop(t *testing.T) {
 	equal(t, "the machine restarts it again", inspect(t, e).HostConfig.RestartPolicy.IsUnlessStopped(), true)
 }
 
-func testData(t *testing.T) {
+func testDataPersists(t *testing.T) {
 	w := newWorld(t, "data", steading.TenantSpec{})
 	e, plain := w.shell("dev-1"), w.shell("dev-1")
 	e.Spec.Runtime.Home, plain.Name = &steading.HomeVolume{Path: "/home/dev"}, "plain"

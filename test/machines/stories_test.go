@@ -16,7 +16,8 @@ func TestStories(t *testing.T) {
 	allowImages(t)
 	harness.InTurn(t, engine.Exclusive, harness.Stories{testOutage})
 	harness.Together(t, harness.Stories{
-		testLife, testAJobRunsOnADockerHost, testEnter, testCredentials, testIsolation, testData, testReady, testStop, testSetup, testDefaultImage,
+		testLifecycle, testAJobRunsOnADockerHost, testEnteringAnEnvironment, testCredentials, testIsolation, testDataPersists, testReady,
+		testStop, testSetup, testDefaultImage,
 	}, engine.Shared)
 }
 

@@ -8,7 +8,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// TestRights runs after all end-to-end tests, because its file's name sorts last.
-func TestRights(t *testing.T) {
+// TestPermissionsMatchTheTable runs after all end-to-end tests, because its file's name sorts last.
+func TestPermissionsMatchTheTable(t *testing.T) {
 	harness.WantRightsUsed(t, suite.WantRightsKept(t), "test/machines")
 }

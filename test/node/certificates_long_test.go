@@ -22,9 +22,9 @@ import (
 	"github.com/steading-dev/steading/test/oidc"
 )
 
-// TestCertificatesAndNames changes the platform's settings, so it runs alone. Its other steps run during the minutes that it waits for the
+// TestCertificatesAndDNSRecords changes the platform's settings, so it runs alone. Its other steps run during the minutes that it waits for the
 // first certificate to be renewed.
-func TestCertificatesAndNames(t *testing.T) {
+func TestCertificatesAndDNSRecords(t *testing.T) {
 	beginLong(t)
 	c := newCompany(t)
 	suite.NewTenant(t, "tls", steading.TenantSpec{Owners: []steading.Subject{{Kind: "User", Name: "jane@example.com"}}})

@@ -86,7 +86,7 @@ func TestADevContainer(t *testing.T) {
 }
 
 // The user's home, the workspace and the results of the lifecycle commands must survive a stop, even after the user has been changed.
-func TestADevContainersStopIsNoRebuild(t *testing.T) {
+func TestADevContainerKeepsItsFilesAfterAStop(t *testing.T) {
 	beginLong(t)
 	suite.NewTenant(t, "devstop", steading.TenantSpec{Owners: []steading.Subject{{Kind: "User", Name: "devin"}}})
 	host, owner := githost.Start(t, suite.Plane.Address()), suite.PluginUser(t, "devin")

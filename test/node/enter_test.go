@@ -26,8 +26,8 @@ func guest(t *testing.T) *steading.Runtime {
 	return &steading.Runtime{Image: image, Ports: []steading.Port{{Name: "web", Port: 8080}}}
 }
 
-// testOwnersGetIn checks that owners and operators can use exec, logs, open, ssh and cp.
-func testOwnersGetIn(t *testing.T) {
+// testOwnersEnterEnvironments checks that owners and operators can use exec, logs, open, ssh and cp.
+func testOwnersEnterEnvironments(t *testing.T) {
 	tenant := suite.NewTenant(t, "enter", steading.TenantSpec{
 		Owners: []steading.Subject{{Kind: "User", Name: "erin"}, {Kind: "User", Name: "leo"}}, Members: []steading.Subject{{Kind: "User", Name: "mia"}},
 	})

@@ -20,8 +20,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// TestEveryJobRunsOnceThroughKills kills the provider and the control plane while a burst of CI jobs runs.
-func TestEveryJobRunsOnceThroughKills(t *testing.T) {
+// TestEveryJobRunsOnceDespiteKills kills the provider and the control plane while a burst of CI jobs runs.
+func TestEveryJobRunsOnceDespiteKills(t *testing.T) {
 	beginLong(t)
 	w := newRunners(t, "burst", burst{jobs: 150, max: 25})
 	w.wantEachJobRunOnce(func() { w.killMeanwhile(12) })

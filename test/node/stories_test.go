@@ -15,13 +15,13 @@ import (
 // only a small one.
 func TestStories(t *testing.T) {
 	harness.Together(t, harness.Stories{
-		testTutorial, testFirstSteps, testNetworkPolicies, testFailuresAndRollback, testLoginAndWaking, testCodingAgent, testOwnersGetIn,
-		testMakeForge, testJobsRunOnce, testCodeAndSecret, testSetUp, testWorkInTheDefaultRuntime, testTasks, testPackages,
+		testTutorial, testFirstSteps, testNetworkPolicies, testFailuresAndRollback, testLoginAndWaking, testCodingAgent, testOwnersEnterEnvironments,
+		testMakeForge, testJobsRunOnce, testPrivateRepositoryAndSecret, testSetUp, testWorkInTheDefaultRuntime, testTasks, testPackages,
 	})
 }
 
-// TestPowerUsedIsWithinTheTable checks the requests of the end-to-end tests, so it runs after them.
-func TestPowerUsedIsWithinTheTable(t *testing.T) { wantPowerWithinTheTable(t) }
+// TestUsedPermissionsAreWithinTheTable checks the requests of the end-to-end tests, so it runs after them.
+func TestUsedPermissionsAreWithinTheTable(t *testing.T) { wantPowerWithinTheTable(t) }
 
 // wantPowerWithinTheTable expects the roles in cluster/install to be sufficient for all requests of Steading's ServiceAccounts. The check
 // is needed because Crossplane's RBAC manager grants them more when they are installed as packages.
@@ -35,9 +35,9 @@ func wantPowerWithinTheTable(t *testing.T) {
 	}
 }
 
-// TestNobodyIsAdministrator checks that no account is an administrator when Crossplane, its RBAC manager and everything else are installed
-// from charts and packages.
-func TestNobodyIsAdministrator(t *testing.T) {
+// TestNoServiceAccountIsClusterAdmin checks that no account is an administrator when Crossplane, its RBAC manager and everything else are
+// installed from charts and packages.
+func TestNoServiceAccountIsClusterAdmin(t *testing.T) {
 	rbacaudit.WantNoAdministrator(t, suite.Admin)
 	rbacaudit.WantNoAdministratorUsed(t, rbacaudit.Requests(t, suite.Plane.AuditLog()))
 }

@@ -23,9 +23,9 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// TestAddresses tests environments' URLs through Traefik. It changes the platform's settings, so it runs alone. Each step depends on the
-// earlier steps.
-func TestAddresses(t *testing.T) {
+// TestURLsThroughTraefik tests environments' URLs through Traefik. It changes the platform's settings, so it runs alone. Each step depends
+// on the earlier steps.
+func TestURLsThroughTraefik(t *testing.T) {
 	beginLong(t)
 	traefik := suite.StartTraefik(t)
 	suite.Configure(t, func(c *runtimev1.ProviderConfigSpec) {

@@ -15,9 +15,9 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// TestIncidents deletes an environment's volumes, its namespace and its Environment claim. Each time, the data must be recovered or its
-// loss reported.
-func TestIncidents(t *testing.T) {
+// TestLostVolumesAreReportedAndRecovered deletes an environment's volumes, its namespace and its Environment claim. Each time, the data must
+// be recovered or its loss reported.
+func TestLostVolumesAreReportedAndRecovered(t *testing.T) {
 	beginLong(t)
 	const tenant = "mishap"
 	s, owner := newShop(t, tenant), suite.PluginUser(t, "unlucky")

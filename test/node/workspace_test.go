@@ -29,8 +29,8 @@ func webRuntime(t *testing.T) *steading.Runtime {
 	return &steading.Runtime{Image: pushDebian(t), Command: []string{"perl", "-e", webServer}, Ports: []steading.Port{{Name: "web", Port: 3000}}}
 }
 
-// testCodeAndSecret runs an ordinary image on a private repository, with variables from a Secret.
-func testCodeAndSecret(t *testing.T) {
+// testPrivateRepositoryAndSecret runs an ordinary image on a private repository, with variables from a Secret.
+func testPrivateRepositoryAndSecret(t *testing.T) {
 	suite.NewTenant(t, "own", steading.TenantSpec{})
 	e := small("own", "site", webRuntime(t))
 	s := newSite(t, e, "wrong")

@@ -54,8 +54,8 @@ type company struct {
 	address string
 }
 
-// testAColleagueGetsIn uses one browser tab, so its subtests run in order.
-func testAColleagueGetsIn(t *testing.T) {
+// testAColleagueSignsIn uses one browser tab, so its subtests run in order.
+func testAColleagueSignsIn(t *testing.T) {
 	c := newCompany(t)
 	for _, part := range []struct {
 		name string

@@ -33,8 +33,8 @@ type team struct {
 	shop   *steading.Environment
 }
 
-// testHosted uses one browser tab, so its subtests run in order.
-func testHosted(t *testing.T) {
+// testHostedWebUI uses one browser tab, so its subtests run in order.
+func testHostedWebUI(t *testing.T) {
 	s := newTeam(t)
 	t.Run("ANewcomerFindsTheWayIn", s.newcomer)
 	t.Run("AMemberStopsAndStarts", s.member)

@@ -17,8 +17,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// testPage uses one browser tab, so its subtests run in order.
-func testPage(t *testing.T) {
+// testWebUI uses one browser tab, so its subtests run in order.
+func testWebUI(t *testing.T) {
 	suite.Clear(t)
 	v := visitAs(t, browser.Start(t), "steading:operators")
 	v.open(t, "")
@@ -171,7 +171,7 @@ func (v visit) screens(t *testing.T) {
 	v.Wait(t, red+" < 50")
 }
 
-func testThePageOutlivesTheAPIServer(t *testing.T) {
+func testTheWebUISurvivesAnAPIServerOutage(t *testing.T) {
 	suite.NewTenant(t, "patient", steading.TenantSpec{})
 	suite.Create(t, harness.Environment("patient", "web"))
 	v := visitAs(t, browser.Start(t), "steading:operators")

@@ -8,13 +8,13 @@ var suite = harness.Current
 
 // Exclusive lists the end-to-end tests that need exclusive use of the platform.
 var Exclusive = harness.Stories{
-	testPage,
+	testWebUI,
 	testSignIn,
-	testHosted,
-	testAColleagueGetsIn,
+	testHostedWebUI,
+	testAColleagueSignsIn,
 }
 
 // LongExclusive lists the less frequently run end-to-end tests that need exclusive use of the platform.
 var LongExclusive = harness.Stories{
-	testThePageOutlivesTheAPIServer,
+	testTheWebUISurvivesAnAPIServerOutage,
 }

@@ -36,7 +36,7 @@ func TestOnlyPinnedHostKeysAreTrusted(t *testing.T) {
 	must(t, connect(t, o).Ping(t.Context()))
 }
 
-func TestAFailedLoginSaysWhatToDo(t *testing.T) {
+func TestAFailedLoginReportsTheRemedy(t *testing.T) {
 	refused(t, connect(t, options("visitor")).Ping(t.Context()), engine.ErrUnsupported, "sudo without a password")
 	o := options("admin")
 	o.Shims = t.TempDir()
@@ -47,7 +47,7 @@ func TestAFailedLoginSaysWhatToDo(t *testing.T) {
 	refused(t, connect(t, o).Ping(t.Context()), sshlogin.ErrRejected, "authorized_keys of user admin")
 }
 
-func TestPreflightListsAllThatIsMissing(t *testing.T) {
+func TestPreflightListsAllMissingRequirements(t *testing.T) {
 	// Set up a directory on an overlay filesystem, which cannot serve as the upper directory of another overlay.
 	shell(t, "mkdir /home/l /home/u /home/w /home/m; mount -t overlay o -o lowerdir=/home/l,upperdir=/home/u,workdir=/home/w /home/m; "+
 		"ln -s /var/lib/steading/bin /home/m; mv /usr/bin/slirp4netns /home")
@@ -58,7 +58,7 @@ func TestPreflightListsAllThatIsMissing(t *testing.T) {
 }
 
 // This is a regression test for projecteru2/core#670, in which eight followed logs used up all of sshd's sessions.
-func TestStreamsHoldUpNoOtherCall(t *testing.T) {
+func TestStreamsDoNotBlockOtherCalls(t *testing.T) {
 	w := start(t, sleeper())
 	_, unread, err := node.CopyFrom(t.Context(), w.id, guest.Path)
 	must(t, err)

@@ -125,7 +125,7 @@ func TestBundlesArePulledAndPushed(t *testing.T) {
 	contains(t, w.read("/first")+w.read("/second")+w.read("/data/private"), "onetwo", engine.ErrNotFound.Error())
 }
 
-func TestAMovedTagLeavesWorkloadsTheirFiles(t *testing.T) {
+func TestAMovedTagDoesNotChangeTheFilesOfWorkloads(t *testing.T) {
 	moving := registry.Host() + "/moving:1"
 	must(t, push(moving, empty.Image, layer("moving", "old")))
 	old := filesOf(t, moving, nil)
@@ -139,7 +139,7 @@ func TestAMovedTagLeavesWorkloadsTheirFiles(t *testing.T) {
 	}
 }
 
-func TestPullsNeedTheLoginAndTheRightContent(t *testing.T) {
+func TestPullsRequireCredentialsAndAMatchingDigest(t *testing.T) {
 	content := layer("file", "right")
 	digest, err := content.Digest()
 	must(t, errors.Join(err, push(registry.Host()+"/private:1", empty.Image, content)))
@@ -168,7 +168,7 @@ func TestPullsNeedTheLoginAndTheRightContent(t *testing.T) {
 	await(t, "the failed pull has left nothing", func() bool { return shell(t, "ls /var/lib/steading/partial") == "" })
 }
 
-func TestAStalledPullEndsWithItsContext(t *testing.T) {
+func TestAStalledPullIsCancelledWithItsContext(t *testing.T) {
 	content := layer("file", "stalled")
 	digest, err := content.Digest()
 	must(t, errors.Join(err, push(registry.Host()+"/stalled:1", empty.Image, content)))
@@ -192,7 +192,7 @@ func TestAStalledPullEndsWithItsContext(t *testing.T) {
 	await(t, "the pull has left nothing", func() bool { return shell(t, "ls /var/lib/steading/partial") == "" })
 }
 
-func TestAnImagesVolumesAreKeptAndALostOneShows(t *testing.T) {
+func TestImageVolumesPersistAndALostVolumeIsReported(t *testing.T) {
 	ctx, with := t.Context(), registry.Host()+"/volumes:1"
 	base, err := mutate.Config(empty.Image, v1.Config{
 		Cmd: []string{"/none"}, Volumes: map[string]struct{}{"/data": {}, "/home/db": {}, "/sys/fs/cgroup": {}},

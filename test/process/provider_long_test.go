@@ -66,7 +66,7 @@ func newWorkload(name, on, image string) *v1alpha1.Workload {
 	return w
 }
 
-func TestThroughTheProvider(t *testing.T) {
+func TestTheProviderRunsWorkloadsOnBareMachinesAndYavirt(t *testing.T) {
 	config, loopback := &v1alpha1.ClusterProviderConfig{ObjectMeta: metav1.ObjectMeta{Name: names.DefaultProviderConfig}}, []string{"127.0.0.1/32"}
 	config.Spec.AllowedEndpoints, config.Spec.PlaintextEndpoints, config.Spec.Process.PlainHTTPRegistries = loopback, loopback, []string{registry.Host()}
 	must(t, suite.Admin.Create(t.Context(), config))

@@ -22,7 +22,7 @@ func TestConformance(t *testing.T) {
 	})
 }
 
-func TestWhatTheMachineShowsOfAWorkload(t *testing.T) {
+func TestTheSystemdUnitHasTheLimitsAndHidesVariables(t *testing.T) {
 	spec := sleeper()
 	spec.Group, spec.Env, spec.Volumes = "ci-large", map[string]string{"TOKEN": "hunter2"}, map[string]string{"data": "/data"}
 	w := start(t, spec)
@@ -103,7 +103,7 @@ func TestAWorkloadHasItsOwnProcessesFilesAndNetwork(t *testing.T) {
 	contains(t, shell(t, "cat /home/shown/file '/home/a b:%n/file'"), "shown\nkept")
 }
 
-func TestAnOperatorCanOpenTheHost(t *testing.T) {
+func TestRawAndPrivilegedWorkloadsCanAccessTheHost(t *testing.T) {
 	raw := start(t, engine.Spec{Image: image, Args: []string{"read", "/etc/hostname"}, Raw: true, User: "visitor", Once: true})
 	contains(t, raw.output(), "machine")
 	refused(t, node.Commit(t.Context(), raw.id, []string{"raw"}), engine.ErrNotImplemented)
@@ -123,7 +123,7 @@ func TestRunningOutOfMemoryIsReported(t *testing.T) {
 	}
 }
 
-func TestChangesOnTheMachineAreSeen(t *testing.T) {
+func TestChangesOnTheMachineAreDetected(t *testing.T) {
 	w := start(t, sleeper())
 	shell(t, "systemctl kill --kill-who=main -s KILL "+w.unit())
 	await(t, "systemd restarts it", func() bool { seen := w.inspect(); return seen.Restarts == 1 && seen.State == engine.Running })
@@ -139,7 +139,7 @@ func TestChangesOnTheMachineAreSeen(t *testing.T) {
 	await(t, "the watch reports that it has stopped", func() bool { return reported.Load() && w.inspect().State == engine.Stopped })
 }
 
-func TestOneOfManyCreatesWins(t *testing.T) {
+func TestOnlyOneConcurrentCreateSucceeds(t *testing.T) {
 	ref, created := newRef(), atomic.Int32{}
 	var calls sync.WaitGroup
 	for range 8 {
@@ -157,7 +157,7 @@ func TestOneOfManyCreatesWins(t *testing.T) {
 	must(t, node.Remove(t.Context(), ref, engine.RemoveOptions{}))
 }
 
-func TestCreatesAndRemovalsTakeTurns(t *testing.T) {
+func TestConcurrentCreatesAndRemovalsAreSerialized(t *testing.T) {
 	w := create(t, sleeper())
 	var calls sync.WaitGroup
 	for range 8 {
@@ -186,14 +186,14 @@ func TestABusyOverlayIsReplacedByAFreshOne(t *testing.T) {
 	must(t, unread.Close())
 }
 
-func TestCallsGoOnWhenSystemdAndItsBusRestart(t *testing.T) {
+func TestCallsWorkAfterSystemdAndDBusRestart(t *testing.T) {
 	w := start(t, sleeper())
 	shell(t, "systemctl daemon-reexec; systemctl restart dbus")
 	await(t, "it is resized", func() bool { return node.SetLimits(t.Context(), w.id, engine.Limits{Tasks: 77}) == nil })
 	contains(t, w.run("limits"), "max 77")
 }
 
-func TestAReplacementHasItsOwnLimits(t *testing.T) {
+func TestAReplacedWorkloadDoesNotInheritLimits(t *testing.T) {
 	w := start(t, sleeper())
 	must(t, node.SetLimits(t.Context(), w.id, engine.Limits{Tasks: 77}))
 	must(t, node.Remove(t.Context(), w.ref, engine.RemoveOptions{Force: true}))
@@ -202,7 +202,7 @@ func TestAReplacementHasItsOwnLimits(t *testing.T) {
 	contains(t, w.run("limits"), "100000 134217728 256")
 }
 
-func TestAnotherRootLeavesAWorkloadAlone(t *testing.T) {
+func TestAChangedRootDirectoryDoesNotAffectWorkloads(t *testing.T) {
 	shell(t, "mkdir /home/other; ln -s /var/lib/steading/bin /home/other")
 	o := options("root")
 	o.Root = "/home/other"
@@ -247,7 +247,7 @@ func TestBadArgumentsAreRefused(t *testing.T) {
 }
 
 // A systemd unit can be restarted externally: Ubuntu's needrestart restarts the services that use an updated library.
-func TestARestartedUnitRepeatsNoSingleRun(t *testing.T) {
+func TestARestartedUnitDoesNotRepeatARunOnceWorkload(t *testing.T) {
 	shell(t, "mkdir -p /etc/needrestart/conf.d")
 	spec := sleeper()
 	spec.Once = true

@@ -97,7 +97,7 @@ kubectl steading create globex/shop --image $HOST/local/busybox:1 --cpu 200m --m
   --dry-run=client -o yaml -- sleep 100000 >shop.yaml
 kubectl apply -k .`
 
-func TestTheFilesOfAReleaseAreEnough(t *testing.T) {
+func TestInstallAndUpgradeFromReleaseFilesOnly(t *testing.T) {
 	if err := local.CanRunNode(t.Context(), func(line string) { t.Log(line) }); err != nil {
 		needs.Missing(t, "%v", err)
 	}

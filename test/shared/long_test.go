@@ -11,11 +11,11 @@ import (
 	"github.com/steading-dev/steading/test/runners"
 )
 
-func TestRareTogether(t *testing.T) {
+func TestRareSharedScenarios(t *testing.T) {
 	harness.Together(t, acceptance.Long, runners.Long, kubectl.Long)
 }
 
-// TestRivals runs here because the providers of test/exclusive hold no lease.
-func TestRivals(t *testing.T) {
+// TestConcurrentAdmission runs here because the providers of test/exclusive hold no lease.
+func TestConcurrentAdmission(t *testing.T) {
 	harness.InTurn(t, acceptance.Rivals)
 }

@@ -9,7 +9,7 @@ import (
 
 // The tests in this file run after all end-to-end tests, because the file's name sorts last.
 
-func TestRights(t *testing.T) {
+func TestPermissionsMatchTheTable(t *testing.T) {
 	harness.WantRightsUsed(t, harness.Current.WantRightsKept(t), "test/shared")
 }
 

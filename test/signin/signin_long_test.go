@@ -35,7 +35,7 @@ type mode struct {
 	userPrefix, groupsPrefix string
 }
 
-func TestDexWithThePlatformsTokens(t *testing.T) {
+func TestDexWithTokensIssuedByThePlatform(t *testing.T) {
 	testDex(t, mode{tenant: "issued", client: otherClient, userPrefix: names.AccountPrefix, groupsPrefix: names.AccountPrefix})
 }
 

@@ -4,6 +4,6 @@ package placement
 
 import "testing"
 
-func TestTwoWritersInManyMoreStories(t *testing.T) {
+func TestTwoWritersStayWithinTheQuotaInManyRandomRuns(t *testing.T) {
 	playStories(t, storiesOfCI, 2000)
 }

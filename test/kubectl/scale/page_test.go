@@ -14,9 +14,9 @@ import (
 	"github.com/steading-dev/steading/test/browser"
 )
 
-// TestPage measures the time from the command's start until a running browser shows the list. It checks the command's memory, but only logs
-// the times, because other tests share the machine.
-func TestPage(t *testing.T) {
+// TestWebUIWithAThousandEnvironments measures the time from the command's start until a running browser shows the list. It checks the
+// command's memory, but only logs the times, because other tests share the machine.
+func TestWebUIWithAThousandEnvironments(t *testing.T) {
 	b := browser.Start(t)
 	b.Screen(t, 1280, 800, "light")
 	var times []time.Duration

@@ -9,8 +9,8 @@ import (
 	"time"
 )
 
-// TestStatus only logs the times and does not check them, because other tests share the machine.
-func TestStatus(t *testing.T) {
+// TestStatusWithAThousandEnvironments only logs the times and does not check them, because other tests share the machine.
+func TestStatusWithAThousandEnvironments(t *testing.T) {
 	for line, want := range map[string]string{
 		"status":              "and 980 Running",
 		"status tenant/team3": "and 80 Running",

@@ -8,8 +8,8 @@ import (
 	"github.com/steading-dev/steading/test/bundles"
 )
 
-// TestManyObjectsAndALargeOneComeBackInLittleMemory runs the real mover binary, as backup pods do.
-func TestManyObjectsAndALargeOneComeBackInLittleMemory(t *testing.T) {
+// TestManyObjectsAndALargeObjectAreRestoredWithLittleMemory runs the real mover binary, as backup pods do.
+func TestManyObjectsAndALargeObjectAreRestoredWithLittleMemory(t *testing.T) {
 	d, from, to, ctx := bundles.New(t), start(t), start(t), t.Context()
 	program, err := bundles.BuildProgram(ctx, t.TempDir())
 	from.must(err)

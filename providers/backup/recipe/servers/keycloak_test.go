@@ -33,7 +33,7 @@ func shopRealm() keycloak.Realm {
 	return realm
 }
 
-func TestKeycloakStandIn(t *testing.T) {
+func TestKeycloakRecipeAgainstAFake(t *testing.T) {
 	fake := &keycloak.Server{Password: "a&b=c", Realm: shopRealm()}
 	fake.Realm.SMTP["password"] = "never given out"
 	server, ca := httptest.NewTLSServer(fake), t.TempDir()+"/ca"

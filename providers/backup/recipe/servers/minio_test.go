@@ -122,8 +122,8 @@ func wantError(t *testing.T, err error, words string) {
 	}
 }
 
-// TestMinIOWithTheRulesOfAWS runs against MinIO, a second real S3 server, which enforces the documented access policy itself.
-func TestMinIOWithTheRulesOfAWS(t *testing.T) {
+// TestBackupsWorkOnMinIOWithAWSRestrictions runs against MinIO, a second real S3 server, which enforces the documented access policy itself.
+func TestBackupsWorkOnMinIOWithAWSRestrictions(t *testing.T) {
 	s, o, ctx := startMinIO(t), fileOrder(t), t.Context()
 	t.Run("the documented policy is enough", func(t *testing.T) {
 		d, _ := s.behind(t, s3rules.Rules{}, nil)

@@ -54,7 +54,7 @@ func holders(t *testing.T, dir string) (found []string) {
 	return slices.Compact(found)
 }
 
-func TestTheManualsHookLeavesNoPersonalData(t *testing.T) {
+func TestTheDocumentedHookRemovesAllPersonalData(t *testing.T) {
 	s := databases.Postgres(t)
 	c := newComponent(bundles.New(t), datastores.Postgres, s.Host, s.Env...)
 	s.SQL(t, "app", `CREATE TABLE customers (id serial PRIMARY KEY, name text, email text UNIQUE, phone text);

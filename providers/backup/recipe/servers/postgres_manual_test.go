@@ -73,7 +73,7 @@ func volumeAt(d *bundles.Destination, dir string) component {
 	return c
 }
 
-func testDeltaByHand(t *testing.T, db component, server *databases.Server) {
+func testManualDeltaExtraction(t *testing.T, db component, server *databases.Server) {
 	b := twoBackups(t, db, func() { server.SQL(t, "app", "CREATE TABLE news AS SELECT 'in-the-delta' AS item") })
 	dir, script := extractByHand(t, db, b, "postgres/db_data.tar.gz.age")
 	if dump := read(t, dir+"/dump.tar"); !strings.Contains(script, "dump complete") || !strings.Contains(dump, "in-the-delta") || !strings.Contains(dump, "🐘") {

@@ -109,7 +109,7 @@ func TestPostgres(t *testing.T) {
 		from.wantLockReported(t, old, "app", "BEGIN; REFRESH MATERIALIZED VIEW totals; SELECT pg_sleep(600)", held, "totals")
 		old.SQL(t, "app", release)
 	})
-	t.Run("age and rdiff open a delta", func(t *testing.T) { testDeltaByHand(t, from, old) })
+	t.Run("age and rdiff open a delta", func(t *testing.T) { testManualDeltaExtraction(t, from, old) })
 	t.Run("a masked seed has no original value", func(t *testing.T) { testMaskedSeed(t, d, old) })
 	t.Run("an older image is refused without a server", func(t *testing.T) {
 		older := t.TempDir()

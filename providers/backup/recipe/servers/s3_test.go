@@ -11,8 +11,8 @@ import (
 	"github.com/steading-dev/steading/test/bundles"
 )
 
-// TestMinIOComesBackIntoANewServer uses the variables of the new server's container, as a clone does.
-func TestMinIOComesBackIntoANewServer(t *testing.T) {
+// TestMinIOIsRestoredIntoANewServer uses the variables of the new server's container, as a clone does.
+func TestMinIOIsRestoredIntoANewServer(t *testing.T) {
 	d, ctx := bundles.New(t), t.Context()
 	start := func() (*bundles.Objects, bundles.Runner) {
 		s := startMinIO(t)

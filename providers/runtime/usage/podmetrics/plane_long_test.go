@@ -69,7 +69,7 @@ func withMetrics(t *testing.T, admin client.Client, cfg *rest.Config, status *at
 	return &rest.Config{Host: server.URL, TLSClientConfig: rest.TLSClientConfig{CAData: authority}}
 }
 
-func TestAClusterIsMeasuredAsEachEnvironmentsDeployer(t *testing.T) {
+func TestPodMetricsAreReadWithEachEnvironmentsServiceAccount(t *testing.T) {
 	plane, err := local.Start(t.Context(), local.Options{Name: "podmetrics"})
 	must(t, err)
 	t.Cleanup(func() { _ = plane.Stop() })
