@@ -49,7 +49,7 @@ func superviseForEver(dir string) {
 	select {}
 }
 
-func TestNothingIsLeftAfterSIGKILLOfTheSupervisor(t *testing.T) {
+func TestChildrenExitWhenTheSupervisorIsKilled(t *testing.T) {
 	cmd := exec.Command(os.Args[0])
 	cmd.Env = append(os.Environ(), asSupervisor+"="+t.TempDir())
 	out, err := cmd.StdoutPipe()

@@ -42,7 +42,7 @@ func TestBuilderRequiresAUserAndAllowsNoOtherWorkload(t *testing.T) {
 
 // spec.builds must be atomic, so that builds: {} stays a valid setting. Crossplane copies a claim by server-side apply, which turns a
 // non-atomic object into null when the object loses its last field.
-func TestBuildsCanLoseItsLastField(t *testing.T) {
+func TestTheBuildsFieldIsAtomic(t *testing.T) {
 	builds := checkers(t)["Tenant"].schema.Properties["spec"].Properties["builds"]
 	if builds.XMapType == nil || *builds.XMapType != "atomic" {
 		t.Error("spec.builds is not atomic")

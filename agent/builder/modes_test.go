@@ -10,7 +10,7 @@ import (
 	"testing"
 )
 
-func TestAJobSetsItsModesAndResetsEarlierOnes(t *testing.T) {
+func TestAJobAppliesItsFileModesAndResetsEarlierModes(t *testing.T) {
 	p := newPod(t, "buildctl", `echo $(stat -c %a context/uploads context/locked context/locked/run)
 		for a; do case $a in --metadata-file=*) echo '{"containerimage.digest": "sha256:a"}' >"${a#*=}";; esac; done`)
 	for _, name := range []string{"uploads/a", "locked/run"} {

@@ -5,8 +5,9 @@ import (
 	"testing"
 )
 
-// FuzzAnAddressIsNoOption checks that neither the URL nor its host looks like an option, because git and ssh receive both as arguments.
-func FuzzAnAddressIsNoOption(f *testing.F) {
+// FuzzAURLCannotBeReadAsACommandLineOption checks that neither the URL nor its host looks like an option, because git and ssh receive both
+// as arguments.
+func FuzzAURLCannotBeReadAsACommandLineOption(f *testing.F) {
 	for _, seed := range []string{"https://Git.Example:443/a%20b/", "git@host:a/b.git", "ssh://-oProxyCommand=x/a", "a@b:-c", "https://u:p@h/a"} {
 		f.Add(seed)
 	}

@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/test/needs"
 )
 
-func TestAUserGetsThePipesOfItsStreamsAndNoOtherFile(t *testing.T) {
+func TestChownStreamsChangesOnlyPipes(t *testing.T) {
 	needs.Root(t, "change a file's owner")
 	const uid = 33
 	_, pipe, noPipe := os.Pipe()

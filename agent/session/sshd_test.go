@@ -129,7 +129,7 @@ func TestAccountWithoutALoginShellGetsAShell(t *testing.T) {
 	}
 }
 
-func FuzzWhatCallersAndImagesSay(f *testing.F) {
+func FuzzTerminalModesAndPasswdFiles(f *testing.F) {
 	for _, seed := range []string{"", "\x35\x00\x00\x00\x01\x00", "\x01\x00", "\xa0\x00\x00\x00\x00", "a:x:0:0::/:/bin/sh\n::0"} {
 		f.Add(seed)
 	}

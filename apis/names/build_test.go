@@ -8,7 +8,7 @@ import (
 	"github.com/distribution/reference"
 )
 
-func TestBuildersHaveTheirOwnNames(t *testing.T) {
+func TestBuilderAndRepositoryNamesAreUnique(t *testing.T) {
 	builders, repositories := map[string]bool{}, map[string]bool{BuiltImage("example.com/acme", "acme", "devops"): true}
 	scoped := regexp.MustCompile(`^([a-z0-9]+(-[a-z0-9]+)*)?$`)
 	for _, person := range []string{"ada@example.com", "ada@example.org", "oidc:Ada", "system:serviceaccount:ci:x", "日本", strings.Repeat("a-", 200)} {

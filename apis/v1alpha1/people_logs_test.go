@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-func TestLogsGrantNothingElse(t *testing.T) {
+func TestTheLogsPermissionGrantsNoOtherAccess(t *testing.T) {
 	p := People{Person: "ci", SharedWith: []Colleague{MembersReadLogs()}}
 	who := &Requester{User: "ada", Groups: []string{"system:authenticated"}}
 	if err := p.CheckLogs("shop", who); err != nil {

@@ -9,7 +9,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-func TestAPlanReportsTheURLsOfItsSubject(t *testing.T) {
+func TestAPlanReportsTheURLsOfThePlannedEnvironment(t *testing.T) {
 	spec := running()
 	spec.State = steading.StatePlanned
 	spec.Expose = mcp()

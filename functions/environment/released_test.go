@@ -12,9 +12,9 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// TestReleasedClaimsGiveTheSameObjects compares the output with the objects that commit 5527fdf composed. The golden file is never
+// TestClaimsOfAnEarlierReleaseComposeTheSameObjects compares the output with the objects that commit 5527fdf composed. The golden file is never
 // regenerated, because a difference would change environments whose claims have not changed.
-func TestReleasedClaimsGiveTheSameObjects(t *testing.T) {
+func TestClaimsOfAnEarlierReleaseComposeTheSameObjects(t *testing.T) {
 	got := strings.Builder{}
 	for _, claim := range []string{
 		`{type: local-agent}`,

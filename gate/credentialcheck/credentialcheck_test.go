@@ -32,7 +32,7 @@ func TestARevokedSessionOfV050NeverBecomesValidAgain(t *testing.T) {
 	}
 }
 
-func TestTheListIsBoundedAndLinksRevokeNoSession(t *testing.T) {
+func TestTheSessionListIsBoundedAndLinksDoNotEvictSessions(t *testing.T) {
 	a, now := accepted(), time.Now()
 	for i := range 3 * MaxSessions {
 		Add(&a.Status, v1alpha1.AccountSession{ID: strconv.Itoa(i), Type: v1alpha1.SessionTerminal}, now)

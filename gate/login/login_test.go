@@ -226,7 +226,7 @@ func TestNamesMatchTheAPIServersNames(t *testing.T) {
 	}
 }
 
-func FuzzAnAttemptSurvivesItsCookie(f *testing.F) {
+func FuzzTheSignInCookieRoundTrips(f *testing.F) {
 	for _, seed := range []string{"", "a.b", "a.b.c.!", attempt{forEnvironment, "https://" + host + "/a.b", browser, "verifier"}.String()} {
 		f.Add(seed)
 	}

@@ -329,7 +329,7 @@ func TestInvitedBrowserOpensURLsAndSignsInTheCLI(t *testing.T) {
 	second.want(second.begin("https://"+host, browser), "not signed in")
 }
 
-func FuzzTheWayBackToThePageStaysOnItsHost(f *testing.F) {
+func FuzzTheReturnPathStaysOnTheWebUIsHost(f *testing.F) {
 	for _, seed := range []string{"", "/a?b=c", "//example.org", "/\\example.org", "/\t/example.org", "https://example.org"} {
 		f.Add(seed)
 	}

@@ -186,7 +186,7 @@ func TestOtherEnvironmentsCannotUseASession(t *testing.T) {
 	w.wantUntouched()
 }
 
-func FuzzTheWayBackStaysOnTheHost(f *testing.F) {
+func FuzzTheReturnPathStaysOnTheHost(f *testing.F) {
 	for _, seed := range []string{"/", "//example.org", "/\\example.org", "@example.org", ".example.org", "https://example.org", ":1@x", ""} {
 		f.Add(seed)
 	}

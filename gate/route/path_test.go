@@ -88,7 +88,7 @@ func replacing(pattern, with string) func(string) string {
 	return func(p string) string { return matcher.ReplaceAllString(p, with) }
 }
 
-func FuzzNoSpellingLeavesAPublicPath(f *testing.F) {
+func FuzzPathTraversalCannotEscapeAPublicPath(f *testing.F) {
 	for spelling := range spellings {
 		f.Add(spelling, []byte{0, 0, 1, 2, 3, 4, 5, 6, 7})
 	}

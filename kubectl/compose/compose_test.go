@@ -512,7 +512,7 @@ func TestEveryKeyOfTheSpecificationIsClassified(t *testing.T) {
 	}
 }
 
-func FuzzWhatIsNotRefusedFitsTheClaim(f *testing.F) {
+func FuzzAcceptedServicesAreValidInAClaim(f *testing.F) {
 	f.Add("A_b", "/data", "${X:-'}", "1k")
 	f.Add("9", "/a:b", "\x00", "-1")
 	f.Add(strings.Repeat("x", 80), "/", "$(a)", "9999999t")

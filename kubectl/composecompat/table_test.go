@@ -37,7 +37,7 @@ func wantInTable(t *testing.T, offered []string) {
 	}
 }
 
-func TestTheTableHasAllOfDockerCompose(t *testing.T) {
+func TestTheTableCoversTheRecordedHelpOfDockerCompose(t *testing.T) {
 	text, err := os.ReadFile("testdata/compose-5.5.1.txt")
 	if err != nil {
 		t.Fatal(err)

@@ -151,7 +151,7 @@ func (f faulty) open(string) (io.ReadCloser, error) {
 	return io.NopCloser(rand.Reader), nil
 }
 
-func TestAFaultySourceHarmsNothing(t *testing.T) {
+func TestAFaultySourceLeavesTheDestinationUnchanged(t *testing.T) {
 	t.Chdir(t.TempDir())
 	sh(t, "mkdir src there; echo new >src/file; echo old >there/file")
 	for _, to := range []Side{Local{}, serve(t)} {

@@ -54,7 +54,7 @@ func TestFindJob(t *testing.T) {
 	}
 }
 
-func FuzzAnAddressNamesItself(f *testing.F) {
+func FuzzPullRequestURLsRoundTrip(f *testing.F) {
 	for _, seed := range []string{"https://github.com/a/b/pull/7", "http://c/x/a/b/pulls/1/files", "https://lab/a/b/c/-/merge_requests/2", "https://u:p@c/a/b/pull/1"} {
 		f.Add(seed)
 	}

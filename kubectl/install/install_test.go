@@ -67,7 +67,7 @@ func installed(t *testing.T) answers {
 	})
 }
 
-func TestANewServerGetsEverything(t *testing.T) {
+func TestThePlanForANewServerInstallsAllComponents(t *testing.T) {
 	k3s.want(t, first+" --dry-run",
 		"*.dev.example.com must point to IngressClass traefik, which is at 203.0.113.10", "uses Let's Encrypt", "off: pass --bucket", "--builds",
 		"1. Install crossplane 2.4.3", "2. Install cert-manager", "3. Install steading 0.5.0 from oci://ghcr.io/steading-dev/charts/steading",
@@ -162,7 +162,7 @@ func TestSecondRunCompletesTheRemainingSteps(t *testing.T) {
 	at.want(t, "install --https wildcard --print values", "wildcardCertificate: true", "!loginIssuer", "!tlsSecretName")
 }
 
-func TestAnUpgradeAddsNothingToWhatHelmHasInstalled(t *testing.T) {
+func TestAnUpgradeAddsNoDefaultsToAHelmInstallation(t *testing.T) {
 	const values = `{packages: {install: true}, login: {url: "https://sso.example.com", issuer: i, clientID: c, clientSecretName: s},
  settings: {runtime: {platformCluster: {exposure: {zone: example.com, ingress: {addresses: [192.0.2.1], className: traefik}}}}}}`
 	at := k3s.with(answers{ourRelease: revision{version: "0.4.0", values: values}.list(t), anyCrossplane: "items: [{}]"})

@@ -198,7 +198,7 @@ func TestACodeCanBePasted(t *testing.T) {
 	l.check((&Login{Streams: streams, Caller: l.caller(), Address: l.address()}).Run(t.Context()))
 }
 
-func TestAnInvitationIsNotSpentOnABrokenKubeconfig(t *testing.T) {
+func TestABrokenKubeconfigDoesNotConsumeTheInvitation(t *testing.T) {
 	l := newLaptop(t)
 	l.check(os.WriteFile(l.kubeconfig, []byte("{"), 0o600))
 	if err := (&Login{Streams: quiet, Caller: l.caller(), Address: signinproto.InvitationLink(l.address(), "right")}).Run(t.Context()); err == nil || l.answered > 0 {
@@ -303,7 +303,7 @@ func TestCommandsWithoutASessionReportIt(t *testing.T) {
 	}
 }
 
-func FuzzOnlyLocalhostLacksTLS(f *testing.F) {
+func FuzzOnlyLocalhostMayUsePlainHTTP(f *testing.F) {
 	for _, seed := range []string{"example.com", "http://localhost.example.com", "http://a.localhost:1/invitation?code=a", "localhost@example.com", "[::1]"} {
 		f.Add(seed)
 	}

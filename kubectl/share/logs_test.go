@@ -11,7 +11,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-func TestLogsWithMembersKeepsWhatIsShared(t *testing.T) {
+func TestLogsWithMembersKeepsAnExistingShare(t *testing.T) {
 	var p steading.People
 	LogsWithMembers(&p)
 	if len(p.SharedWith) != 1 || p.SharedWith[0] != steading.MembersReadLogs() {

@@ -80,7 +80,7 @@ func TestFetchingChangesNoFileInTheEnvironment(t *testing.T) {
 	})
 }
 
-func TestAnEditOfAFetchedFileIsNoConflict(t *testing.T) {
+func TestEditingAFetchedFileDoesNotCauseAConflict(t *testing.T) {
 	withEachAgent(t, map[string]string{"db/first": "1"}, func(t *testing.T, w *world) {
 		write(t, w.there, map[string]string{"db/first": "2", "db/new/second": "2"})
 		w.fetch(FetchOptions{})

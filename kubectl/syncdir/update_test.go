@@ -57,7 +57,7 @@ func TestAnEditComparesAllFilesAfterSomebodyElseHasSent(t *testing.T) {
 	want(t, "sent", r.Sent, []string{"project/edited", "project/other"})
 }
 
-func TestAnUpdateFindsWhatAScanFinds(t *testing.T) {
+func TestAnIncrementalUpdateMatchesAFullScan(t *testing.T) {
 	slow.Test(t)
 	names := []string{"a", "src/b", "src/c.log", "src/.npmrc", "src/listed", "src/hidden", "src/.gitignore", "src/new/d", "src/PG_VERSION", "src", "link"}
 	contents := []string{"1", "22", "#!", "b", "-> a"}

@@ -71,7 +71,7 @@ func TestTheServiceWithoutANodeIsNamed(t *testing.T) {
 	}
 }
 
-func TestADeploymentSettlesOnceOnlyItsConditionsLag(t *testing.T) {
+func TestSettlesIsTrueIfOnlyTheConditionsLagBehind(t *testing.T) {
 	const starting, running = steading.ServiceStarting, steading.ServiceRunning
 	for name, tc := range map[string]struct {
 		phase           steading.EnvironmentPhase

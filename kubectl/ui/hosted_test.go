@@ -164,7 +164,7 @@ func TestLoadedViewReflectsARemovedRoleImmediately(t *testing.T) {
 	}
 }
 
-func TestLateUsageIsNoError(t *testing.T) {
+func TestAUsageTimeoutIsShownAsASlowResponse(t *testing.T) {
 	var page strings.Builder
 	late := &usageView{Err: fmt.Errorf("get: %w", context.DeadlineExceeded)}
 	if err := parseTemplates("").ExecuteTemplate(&page, "usage.html", scoped{Value: late}); err != nil || !strings.Contains(page.String(), "slow to respond") {

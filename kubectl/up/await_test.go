@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/trace"
 )
 
-func TestStopClearsTheHoldsOfRun(t *testing.T) {
+func TestAStoppedEnvironmentLosesTheHoldAnnotationsOfRun(t *testing.T) {
 	for power, stays := range map[steading.Power]bool{steading.PowerRunning: true, steading.PowerStopped: false} {
 		e := &steading.Environment{}
 		e.Annotations = map[string]string{names.AnnotationHoldOf("web"): time.Now().Format(time.RFC3339)}

@@ -28,7 +28,7 @@ func (s *claimStore) wantHold(flags, service, services string) {
 	}
 }
 
-func TestRunAddsWhatItNeedsAndStartsNoMore(t *testing.T) {
+func TestRunStartsOnlyTheDependenciesOfItsService(t *testing.T) {
 	s := newClaimStore(t)
 	s.add("web", "bob")
 	s.wantHold("--rm --no-deps", "web", "shop: (db) (web) web: app")

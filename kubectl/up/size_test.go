@@ -6,7 +6,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-func TestAGuessedSizeStaysWithinTheTenantsLargest(t *testing.T) {
+func TestTheDefaultSizeStaysWithinTheTenantsLimit(t *testing.T) {
 	spec := &steading.EnvironmentSpec{Services: []steading.Service{{Name: "db"}, {Name: "web"}, {Name: "worker"}}}
 	for name, tc := range map[string]struct{ largest, want *steading.Resources }{
 		"Unknown":      {nil, steading.MustResources("3", "3Gi", "5Gi")},

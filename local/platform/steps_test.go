@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/local/console"
 )
 
-func TestTheFirstLinkNeedsOnlyHelloAndItsTenant(t *testing.T) {
+func TestTheFirstURLNeedsOnlyTheHelloExampleAndItsTenant(t *testing.T) {
 	others, err := objectsOf("../../cluster/examples")
 	if err != nil {
 		t.Fatal(err)

@@ -12,9 +12,9 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// testAContextThatIsGoneForGood checks that the resources on an unreachable cluster are retained, and reported as such, until an operator
+// testALostContextCanBeAbandoned checks that the resources on an unreachable cluster are retained, and reported as such, until an operator
 // abandons them.
-func testAContextThatIsGoneForGood(t *testing.T) {
+func testALostContextCanBeAbandoned(t *testing.T) {
 	suite.NewTenant(t, "lost", steading.TenantSpec{})
 	c := suite.EdgeContext("lost", "edge", harness.BySecret("edge-admin"))
 	suite.Create(t, harness.TokenSecret("lost", "edge-admin", suite.EdgeToken(t, "lost-admin")), c)

@@ -128,9 +128,10 @@ var (
 	}
 )
 
-// testRoomForOne checks that exactly one of several concurrently created environments is admitted, and that the others report by how much
-// they exceed the limit. This must also hold when the provider is killed during admission, and when two providers run admission.
-func testRoomForOne(t *testing.T) {
+// testOnlyOneConcurrentClaimIsAdmitted checks that exactly one of several concurrently created environments is admitted, and that the others
+// report by how much they exceed the limit. This must also hold when the provider is killed during admission, and when two providers run
+// admission.
+func testOnlyOneConcurrentClaimIsAdmitted(t *testing.T) {
 	const tenant = "roomforone"
 	room := countOf(tenant)
 	room.prepare(t, tenant)
@@ -139,8 +140,8 @@ func testRoomForOne(t *testing.T) {
 	}
 }
 
-// testRoomForOneOfMany combines each kind of limit with each disturbance twice. It needs a provider that holds a lease.
-func testRoomForOneOfMany(t *testing.T) {
+// testConcurrentAdmissionWithEachLimitAndFault combines each kind of limit with each disturbance twice. It needs a provider that holds a lease.
+func testConcurrentAdmissionWithEachLimitAndFault(t *testing.T) {
 	rooms := map[string]scarcity{}
 	for name, of := range map[string]func(tenant string) scarcity{"count": countOf, "budget": budgetOf, "places": placesOf} {
 		tenant := "roomfor" + name

@@ -28,10 +28,10 @@ metadata: {name: shared}
 data: {of: {{ .Release.Name | quote }}}
 `
 
-// testComponentsOfOneObject checks that when the charts of two components create an object with the same name, the first component owns the
-// object. The second component reports the conflict, however far its installation got. Removing the second component leaves the object
-// intact.
-func testComponentsOfOneObject(t *testing.T) {
+// testComponentsConflictOverAnObject checks that when the charts of two components create an object with the same name, the first component
+// owns the object. The second component reports the conflict, however far its installation got. Removing the second component leaves the
+// object intact.
+func testComponentsConflictOverAnObject(t *testing.T) {
 	pushComponent(t, "sharing", "1.0.0", sharedTemplate)
 	suite.NewTenant(t, "compshare", steading.TenantSpec{})
 	e := harness.Environment("compshare", "dev")

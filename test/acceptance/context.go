@@ -61,8 +61,8 @@ func testEnvironmentOnAContext(t *testing.T) {
 	suite.WantNotGuardedFor(t, "ctx-edge")
 }
 
-// testContextSaysWhatIsWrong checks that each misconfiguration of a context has its own reason, and that no environment is placed.
-func testContextSaysWhatIsWrong(t *testing.T) {
+// testContextReportsEachMisconfiguration checks that each misconfiguration of a context has its own reason, and that no environment is placed.
+func testContextReportsEachMisconfiguration(t *testing.T) {
 	suite.NewTenant(t, "wrong", steading.TenantSpec{})
 	suite.Create(t, harness.TokenSecret("wrong", "good", suite.EdgeToken(t, "wrong-admin")), harness.TokenSecret("wrong", "bad", "no-token"),
 		&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-wrong", Name: "kubeconfig"}, StringData: map[string]string{"kubeconfig": "apiVersion: v1"}})
@@ -125,8 +125,8 @@ func testTenantDeletedAtOnce(t *testing.T) {
 	}
 }
 
-// testContextComesAndGoes checks that a cluster's outage and its recovery are both detected without polling.
-func testContextComesAndGoes(t *testing.T) {
+// testContextOutageAndRecovery checks that a cluster's outage and its recovery are both detected without polling.
+func testContextOutageAndRecovery(t *testing.T) {
 	suite.NewTenant(t, "comes", steading.TenantSpec{})
 	c := suite.EdgeContext("comes", "edge", harness.BySecret("edge-admin"))
 	suite.Create(t, harness.TokenSecret("comes", "edge-admin", suite.EdgeToken(t, "comes-admin")), c)

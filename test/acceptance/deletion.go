@@ -22,9 +22,9 @@ import (
 // held is a finalizer that only the test removes.
 const held = "example.com/held"
 
-// testDeletionSaysWhatBlocksIt checks that the claim names whatever blocks the deletion of its namespace, and that the deletion continues
+// testDeletionReportsItsBlocker checks that the claim names whatever blocks the deletion of its namespace, and that the deletion continues
 // as soon as the blocker is removed.
-func testDeletionSaysWhatBlocksIt(t *testing.T) {
+func testDeletionReportsItsBlocker(t *testing.T) {
 	suite.NewTenant(t, "blocked", steading.TenantSpec{})
 	cases := map[string]struct {
 		reason string

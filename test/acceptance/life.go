@@ -21,9 +21,9 @@ type life struct {
 	usage []runtimev1.Transition
 }
 
-// testLife covers the main use case: an environment runs in a namespace with a quota, applies each change with one Helm action, and leaves
-// only its usage record behind.
-func testLife(t *testing.T) {
+// testEnvironmentLifecycle covers the main use case: an environment runs in a namespace with a quota, applies each change with one Helm
+// action, and leaves only its usage record behind.
+func testEnvironmentLifecycle(t *testing.T) {
 	l := &life{e: harness.Environment("life", "dev")}
 	l.tenant = suite.NewTenant(t, "life", steading.TenantSpec{Owners: []steading.Subject{{Kind: "Group", Name: "life-owners"}}})
 	for _, step := range []func(*testing.T){l.create, l.stop, l.start, l.upgradeAndResize, l.askForTooMuch, l.delete} {

@@ -17,9 +17,9 @@ import (
 	"github.com/steading-dev/steading/test/timeout"
 )
 
-// testReadyDoesNotGoBack is a regression test for crossplane#7062. It creates many environments at once, and observes every version of
-// their composites, because claims copy their status from composites.
-func testReadyDoesNotGoBack(t *testing.T) {
+// testConditionsDoNotFlapDuringABurst is a regression test for crossplane#7062. It creates many environments at once, and observes every
+// version of their composites, because claims copy their status from composites.
+func testConditionsDoNotFlapDuringABurst(t *testing.T) {
 	const burst = 12
 	suite.NewTenant(t, "once", steading.TenantSpec{Quota: steading.Quota{
 		MaxEnvironments: new(int32(burst)), PerEnvironment: steading.MustResources("8", "20Gi", "40Gi"), Total: steading.MustResources("96", "240Gi", "480Gi"),

@@ -67,9 +67,9 @@ func testColumns(t *testing.T) {
 	})
 }
 
-// testEventsOfALife checks that each transition produces exactly one event on the claim. It must run alone: Crossplane writes events
-// sequentially, and takes minutes to catch up when many environments are created and deleted.
-func testEventsOfALife(t *testing.T) {
+// testEachTransitionRecordsOneEvent checks that each transition produces exactly one event on the claim. It must run alone: Crossplane
+// writes events sequentially, and takes minutes to catch up when many environments are created and deleted.
+func testEachTransitionRecordsOneEvent(t *testing.T) {
 	suite.PlayFailures(t)
 	x := suite.NewTenant(t, "told", steading.TenantSpec{})
 	wantEvent(t, x, "TenantReady", "owners may apply Contexts and Environments in namespace tenant-told")

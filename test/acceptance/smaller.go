@@ -12,9 +12,9 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// testWhatIsInUseIsNotFree shrinks an environment that still has a PersistentVolumeClaim from when it was larger. That storage must be
+// testStorageInUseCountsAfterAShrink shrinks an environment that still has a PersistentVolumeClaim from when it was larger. That storage must be
 // unavailable to other environments until the PersistentVolumeClaim is deleted, and available immediately afterwards.
-func testWhatIsInUseIsNotFree(t *testing.T) {
+func testStorageInUseCountsAfterAShrink(t *testing.T) {
 	suite.NewTenant(t, "smaller", steading.TenantSpec{Quota: steading.Quota{Total: steading.MustResources("160", "360Gi", "72Gi")}})
 	a := harness.Environment("smaller", "a")
 	a.Spec.Size = steading.MustResources("8", "20Gi", "64Gi")

@@ -6,7 +6,7 @@ var suite = harness.Current
 
 // Claims lists the end-to-end tests of make test: one each for Environment, Context and Tenant.
 var Claims = harness.Stories{
-	testLife,
+	testEnvironmentLifecycle,
 	testEnvironmentOnAContext,
 	testTenantDeleted,
 }
@@ -14,13 +14,13 @@ var Claims = harness.Stories{
 // Shared lists the end-to-end tests that run in parallel with others, the longest first.
 var Shared = harness.Stories{
 	testIdle,
-	testWorkspacesTakeTurns,
+	testAStoppedEnvironmentReleasesItsQuota,
 	testWorkspaceOfTheExample,
 	testComponent,
 	testCommonChart,
 	testComponentRollbackLeavesNothing,
 	testServicesOfTheExample,
-	testDeletionSaysWhatBlocksIt,
+	testDeletionReportsItsBlocker,
 	testOwnersChange,
 	testQuotaRaised,
 	testQuotaExceeded,
@@ -28,31 +28,31 @@ var Shared = harness.Stories{
 
 // Exclusive lists the end-to-end tests that need exclusive use of the platform.
 var Exclusive = harness.Stories{
-	testEventsOfALife,
+	testEachTransitionRecordsOneEvent,
 	testUpdates,
 	testUnschedulable,
 	testGPUs,
 	testStackFindsANodeWithRoom,
 	testEnvironmentExposed,
 	testAContextGetsAGate,
-	testRoomForOne,
+	testOnlyOneConcurrentClaimIsAdmitted,
 }
 
 // Long lists the less frequently run end-to-end tests that run in parallel with others.
 var Long = harness.Stories{
-	testReadyDoesNotGoBack,
+	testConditionsDoNotFlapDuringABurst,
 	testDeletionAtEveryStage,
 	testColumns,
 	testPlanned,
 	testQuotaLowered,
-	testWhatIsInUseIsNotFree,
+	testStorageInUseCountsAfterAShrink,
 	testWholeNumbersReachTheChartAsWritten,
 	testComponentsStopAndStart,
 	testComponentsRefused,
-	testComponentsOfOneObject,
+	testComponentsConflictOverAnObject,
 	testComponentUpgradeRollsBack,
 	testStatefulSetOverQuota,
-	testContextSaysWhatIsWrong,
+	testContextReportsEachMisconfiguration,
 	testTenantRetained,
 	testTenantDeletedAtOnce,
 	testBoundaryDeletedAlone,
@@ -67,8 +67,8 @@ var LongExclusive = harness.Stories{
 	testClassOnAContext,
 	testWithoutAClass,
 	testAllowedImagesForAllPods,
-	testContextComesAndGoes,
-	testAContextThatIsGoneForGood,
+	testContextOutageAndRecovery,
+	testALostContextCanBeAbandoned,
 }
 
 // ExternalSecrets lists the External Secrets test, which needs exclusive use of the platform. It is a separate list because the External
@@ -76,4 +76,4 @@ var LongExclusive = harness.Stories{
 var ExternalSecrets = harness.Stories{testContextByExternalSecret}
 
 // Rivals is the long admission test. It needs exclusive use of the platform, and a provider that holds a lease.
-var Rivals = harness.Stories{testRoomForOneOfMany}
+var Rivals = harness.Stories{testConcurrentAdmissionWithEachLimitAndFault}

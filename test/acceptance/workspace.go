@@ -91,9 +91,9 @@ func testWorkspaceOfTheExample(t *testing.T) {
 	harness.WantNothingOwned(t, suite.Plane.Config(), uid)
 }
 
-// testWorkspacesTakeTurns runs two environments with a budget for one. The first environment releases the budget outside its scheduled
-// hours, and regains the budget when the second environment expires.
-func testWorkspacesTakeTurns(t *testing.T) {
+// testAStoppedEnvironmentReleasesItsQuota runs two environments with a budget for one. The first environment releases the budget outside its
+// scheduled hours, and regains the budget when the second environment expires.
+func testAStoppedEnvironmentReleasesItsQuota(t *testing.T) {
 	suite.NewTenant(t, "turns", steading.TenantSpec{
 		Quota:        steading.Quota{Total: steading.MustResources("250m", "1Gi", "9Gi")},
 		Environments: &steading.EnvironmentPolicy{WhileStopped: steading.StoppedGiveBack},

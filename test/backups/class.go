@@ -14,9 +14,9 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// testStepsKeepToTheClass checks that the pods of backup steps comply with the environment's class. The cluster would reject a pod without
+// testBackupPodsUseTheClass checks that the pods of backup steps comply with the environment's class. The cluster would reject a pod without
 // the class, or with an image that is not allowed.
-func testStepsKeepToTheClass(t *testing.T) {
+func testBackupPodsUseTheClass(t *testing.T) {
 	w := newWorldAlone(t, "boxedstep")
 	suite.Create(t, &nodev1.RuntimeClass{
 		ObjectMeta: metav1.ObjectMeta{Name: "step-sandbox"}, Handler: "runsc",

@@ -33,7 +33,7 @@ metadata: {name: {{ .Release.Name }} }
 spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
 `
 
-func testGeneratedKeysComeBack(t *testing.T) {
+func testGeneratedKeysAreRestored(t *testing.T) {
 	w := newWorld(t, "keys")
 	withUser := func(e *steading.Environment, user string) *steading.Environment {
 		e.Spec.Components = []steading.Component{{Name: "locker", Chart: "locker", Version: "1.0.0", Values: &extv1.JSON{Raw: []byte(`{"user":"` + user + `"}`)}}}
@@ -73,9 +73,9 @@ func testGeneratedKeysComeBack(t *testing.T) {
 	}
 }
 
-// testFailedDumpIsCopiedCold checks the fallback to a cold copy, with a database server that looks healthy until the dump reaches its
+// testFailedDumpFallsBackToFiles checks the fallback to a cold copy, with a database server that looks healthy until the dump reaches its
 // damaged data.
-func testFailedDumpIsCopiedCold(t *testing.T) {
+func testFailedDumpFallsBackToFiles(t *testing.T) {
 	w := newWorld(t, "sick")
 	e := w.newEnvironment(t)
 	must(t, os.Remove(w.files(t, e)[1]))

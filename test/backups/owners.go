@@ -83,7 +83,7 @@ func testOwnerRestoresAComponentAndUndoesIt(t *testing.T) {
 	w.wantData(t, e, "two")
 }
 
-func testOwnKeysAloneOpenABundle(t *testing.T) {
+func testAPrivateBackupNeedsItsOwnersKey(t *testing.T) {
 	w := newWorld(t, "ownkeys")
 	e, dir := w.newEnvironment(t), t.TempDir()
 	me, right, wrong := NewOwner(t, suite, w.tenant), filepath.Join(dir, "right"), filepath.Join(dir, "wrong")

@@ -97,7 +97,7 @@ func testPausesEnd(t *testing.T) {
 	w.Await(t, next, backupv1.Complete)
 }
 
-func testInterruptedRestoreSavesAgain(t *testing.T) {
+func testInterruptedRestoreTakesANewSafetyCopy(t *testing.T) {
 	w := newWorld(t, "twice")
 	e, _ := w.exported(t)
 	w.stalled.Store(e.Status.Namespace, mover.Restore)

@@ -120,7 +120,7 @@ func testDataMovesBetweenClusters(t *testing.T) {
 	w.wantData(t, far, "one")
 }
 
-func testStoppedIsCopiedCold(t *testing.T) {
+func testStoppedEnvironmentIsCopiedAsFiles(t *testing.T) {
 	w := newWorld(t, "cold")
 	e, _ := w.exported(t)
 	w.write(t, e, "two")
@@ -161,7 +161,7 @@ func testDamagedBundleIsRefused(t *testing.T) {
 	wantIgnoredScheduleReported(t, e)
 }
 
-func testFailureSaysWhatIsOld(t *testing.T) {
+func testFailedRestoreReportsEachStore(t *testing.T) {
 	w := newWorld(t, "fail")
 	e, export := w.exported(t)
 	w.write(t, e, "two")

@@ -71,9 +71,9 @@ func listAll(ctx context.Context, where client.ListOption, kinds ...string) (tex
 	return text, nil
 }
 
-// testOwnerLearnsNothing collects the data available to an environment's pods during an export and a restore, and checks what access to the
-// bucket it gives.
-func testOwnerLearnsNothing(t *testing.T) {
+// testBackupPodsExposeNoCredentials collects the data available to an environment's pods during an export and a restore, and checks what
+// access to the bucket it gives.
+func testBackupPodsExposeNoCredentials(t *testing.T) {
 	w := newWorld(t, "watched")
 	sightings := make(chan sighting, 100)
 	w.watched.Store("watched-dev", sightings)

@@ -7,7 +7,7 @@ var suite = harness.Current
 // Shared lists the end-to-end tests that run in parallel with others.
 var Shared = harness.Stories{
 	testRoundTrip,
-	testOwnerLearnsNothing,
+	testBackupPodsExposeNoCredentials,
 	testOnlyChangesAreStored,
 	testOwnerRestoresAndClones,
 	testDataMovesBetweenClusters,
@@ -23,18 +23,18 @@ var Exclusive = harness.Stories{
 // LongShared lists the slow, less frequently run end-to-end tests that run in parallel with others.
 var LongShared = harness.Stories{
 	testScheduleAndRetention,
-	testStoppedIsCopiedCold,
-	testFailureSaysWhatIsOld,
+	testStoppedEnvironmentIsCopiedAsFiles,
+	testFailedRestoreReportsEachStore,
 	testMistakesAreExplained,
-	testGeneratedKeysComeBack,
+	testGeneratedKeysAreRestored,
 	testOriginWithoutStatusKeepsTheData,
-	testFailedDumpIsCopiedCold,
+	testFailedDumpFallsBackToFiles,
 	testRunningStepGetsNewURLs,
 	testOperatorAdoptsBundles,
-	testInterruptedRestoreSavesAgain,
+	testInterruptedRestoreTakesANewSafetyCopy,
 	testOtherStoresLoseNothing,
 	testOwnerRestoresAComponentAndUndoesIt,
-	testOwnKeysAloneOpenABundle,
+	testAPrivateBackupNeedsItsOwnersKey,
 	testKeptVolumesAreFoundAndPurged,
 	testDeletionWaitsForItsExport,
 	testExpiredEnvironmentIsCloned,
@@ -47,7 +47,7 @@ var LongShared = harness.Stories{
 var LongExclusive = harness.Stories{
 	testProvidersDieAtEveryStep, // This test runs first, because a restarted provider reconciles all environments.
 	testPausesEnd,
-	testStepsKeepToTheClass,
+	testBackupPodsUseTheClass,
 	testKeysRotate,
 }
 

@@ -25,9 +25,9 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// testOlderDefinitionHolds checks that an outdated CRD pauses the function and the provider for a running environment. The environment must
-// resume automatically once the CRD is current again.
-func testOlderDefinitionHolds(t *testing.T) {
+// testOutdatedCRDPausesReconciliation checks that an outdated CRD pauses the function and the provider for a running environment. The
+// environment must resume automatically once the CRD is current again.
+func testOutdatedCRDPausesReconciliation(t *testing.T) {
 	suite.NewTenant(t, "older", steading.TenantSpec{})
 	e := harness.Environment("older", "dev")
 	suite.Create(t, e)
@@ -71,10 +71,10 @@ func testOlderDefinitionHolds(t *testing.T) {
 	}
 }
 
-// testOlderXRDHolds checks that an outdated XRD pauses the composition of its claims. The claim and the composite are missing the same
-// field, which must be reported only once. The test removes a field that only the function writes, because Crossplane rejects a missing
-// field that the claim sets before it calls any function.
-func testOlderXRDHolds(t *testing.T) {
+// testOutdatedXRDPausesComposition checks that an outdated XRD pauses the composition of its claims. The claim and the composite are missing
+// the same field, which must be reported only once. The test removes a field that only the function writes, because Crossplane rejects a
+// missing field that the claim sets before it calls any function.
+func testOutdatedXRDPausesComposition(t *testing.T) {
 	suite.NewTenant(t, "oldxrd", steading.TenantSpec{})
 	e := harness.Environment("oldxrd", "dev")
 	suite.Create(t, e)
@@ -106,8 +106,8 @@ func testOlderXRDHolds(t *testing.T) {
 	suite.WaitFor(t, e, "said to be current", saysDefinitions("Current", ""))
 }
 
-// testMissingDefinitionHolds checks that a missing definition pauses only the component that writes its kind.
-func testMissingDefinitionHolds(t *testing.T) {
+// testMissingCRDPausesOnlyItsWriter checks that a missing definition pauses only the component that writes its kind.
+func testMissingCRDPausesOnlyItsWriter(t *testing.T) {
 	suite.NewTenant(t, "missing", steading.TenantSpec{})
 	const name = "usageevents.runtime.steading.dev"
 	mend := neglect(t, described(managedDefinitionKind, name))
@@ -127,9 +127,9 @@ func testMissingDefinitionHolds(t *testing.T) {
 	suite.WaitFor(t, e, "said to be current", saysDefinitions("Current", ""))
 }
 
-// testOlderDefinitionHoldsDeletion checks that an outdated definition pauses a claim's deletion, and that the claim reports this although
+// testOutdatedCRDPausesDeletion checks that an outdated definition pauses a claim's deletion, and that the claim reports this although
 // no function runs for it anymore.
-func testOlderDefinitionHoldsDeletion(t *testing.T) {
+func testOutdatedCRDPausesDeletion(t *testing.T) {
 	suite.NewTenant(t, "olddel", steading.TenantSpec{})
 	e := harness.Environment("olddel", "dev")
 	suite.Create(t, e)
@@ -159,9 +159,9 @@ func testOlderDefinitionHoldsDeletion(t *testing.T) {
 	suite.WantGone(t, e)
 }
 
-// testOlderDefinitionOfConfigs checks that an outdated CRD of a provider's ProviderConfigs pauses all of the provider's work, and that the
-// ProviderConfigs report this too.
-func testOlderDefinitionOfConfigs(t *testing.T) {
+// testOutdatedConfigCRDPausesTheProvider checks that an outdated CRD of a provider's ProviderConfigs pauses all of the provider's work, and
+// that the ProviderConfigs report this too.
+func testOutdatedConfigCRDPausesTheProvider(t *testing.T) {
 	// Register a cleanup that restores the config. Writing the config's condition drops allowedTargets, which later tests need for the edge
 	// cluster.
 	suite.Configure(t, func(*runtimev1.ProviderConfigSpec) {})

@@ -11,15 +11,15 @@ var Shared = harness.Stories{
 
 // Exclusive lists the end-to-end tests that need exclusive use of the platform.
 var Exclusive = harness.Stories{
-	testOlderDefinitionHolds,
+	testOutdatedCRDPausesReconciliation,
 }
 
 // LongExclusive lists the less frequently run end-to-end tests that need exclusive use of the platform.
 var LongExclusive = harness.Stories{
-	testOlderXRDHolds,
-	testMissingDefinitionHolds,
-	testOlderDefinitionHoldsDeletion,
-	testOlderDefinitionOfConfigs,
+	testOutdatedXRDPausesComposition,
+	testMissingCRDPausesOnlyItsWriter,
+	testOutdatedCRDPausesDeletion,
+	testOutdatedConfigCRDPausesTheProvider,
 }
 
 // Extending lists the test that runs a community function and a community provider. It is a separate list because they take minutes to

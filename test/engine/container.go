@@ -22,7 +22,7 @@ func secretWith(name, key, value string) *corev1.Secret {
 	return &corev1.Secret{ObjectMeta: named(name), Data: map[string][]byte{key: []byte(value)}}
 }
 
-func testAContainerIsFurnished(t *testing.T) {
+func testAContainerGetsItsFilesVariablesAndVolumes(t *testing.T) {
 	w, key := newWorkload(connect(t, "furnish").Name, "web"), &v1alpha1.SecretKey{Name: "token", Key: "TOKEN"}
 	p := &w.Spec.ForProvider
 	p.User, p.WorkingDir, p.Command, p.TTY = "1000:1001", "/home/dev", []string{"/opt/tools/copy"}, true
@@ -63,7 +63,7 @@ func testAContainerIsFurnished(t *testing.T) {
 	}
 }
 
-func testOperatorsOpenTheHost(t *testing.T) {
+func testOperatorsCanGrantHostAccess(t *testing.T) {
 	n := newNode("open")
 	n.SetProviderConfigReference(configure(t, "open", v1alpha1.ProviderConfigSpec{
 		StopTimeoutSeconds: new(int32(0)),
@@ -98,7 +98,7 @@ func testOperatorsOpenTheHost(t *testing.T) {
 	equal(t, "privileged", inspect(t, w).HostConfig.Privileged, true)
 }
 
-func testATakenPortIsExchanged(t *testing.T) {
+func testAPortInUseIsReplaced(t *testing.T) {
 	w := newWorkload(connect(t, "port").Name, "web")
 	taken := deploy(t, "port", "first").Status.AtProvider.Ports
 	w.Annotations = map[string]string{meta.AnnotationKeyReconciliationPaused: "true"}

@@ -78,7 +78,7 @@ func testEachKindOfConfigAllowsEndpoints(t *testing.T) {
 	}
 }
 
-func testADryRunTakesEachKind(t *testing.T) {
+func testMockNodesSupportEachKind(t *testing.T) {
 	mockGroup(t, "power", 1)
 	w := inGroup("power", "web", "1")
 	w.Spec.ForProvider.EnvFrom = []v1alpha1.EnvSource{{Kind: "ConfigMap", Name: "power"}}

@@ -25,8 +25,8 @@ func Use(h *hosts.Docker, client *moby.Client, guestImage string) {
 
 // Shared lists the end-to-end tests that run in parallel with others.
 var Shared = harness.Stories{
-	testLifeOfAWorkload,
-	testAContainerIsFurnished,
+	testWorkloadLifecycle,
+	testAContainerGetsItsFilesVariablesAndVolumes,
 	testChangesOnTheHostAreUndone,
 	testFailuresAreExplained,
 	testWorkloadsAreConfined,
@@ -34,10 +34,10 @@ var Shared = harness.Stories{
 	testUsageIsServedAsMetrics,
 	testExecutions,
 	testAnOperatorEntersAWorkload,
-	testOperatorsOpenTheHost,
+	testOperatorsCanGrantHostAccess,
 	testANodeFollowsItsCredentials,
 	testEachKindOfConfigAllowsEndpoints,
-	testADryRunTakesEachKind,
+	testMockNodesSupportEachKind,
 	testOperatorsNodesNeedNoTLS,
 	testAGroupOvercommitsOnlyIfAsked,
 	testDrainAndReplace,
@@ -55,7 +55,7 @@ var Exclusive = harness.Stories{
 // Long lists the less frequently run end-to-end tests that run in parallel with others.
 var Long = harness.Stories{
 	testAnOperatorCopiesFilesAndReadsLogs,
-	testATakenPortIsExchanged,
+	testAPortInUseIsReplaced,
 	testAContainerGetsItsNetworkBack,
 	testATenantsWorkloadRunsOnce,
 	testEveryVolumeOfAnImageIsKept,

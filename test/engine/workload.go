@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-func testLifeOfAWorkload(t *testing.T) {
+func testWorkloadLifecycle(t *testing.T) {
 	const text = "a b=$(c) 'd'\n\"é\""
 	w := newWorkload("life", "web")
 	w.Spec.ForProvider.Args, w.Spec.ForProvider.Env = []string{text, "--x"}, []v1alpha1.EnvVar{{Name: "TEXT", Value: text}}

@@ -21,14 +21,16 @@ var atHome = story{
 	live:       liveAtHome,
 }
 
-// testAtHome uses one seed, which the long tests do not use.
-func testAtHome(t *testing.T) {
+// testOnThePlatform uses one seed, which the long tests do not use.
+func testOnThePlatform(t *testing.T) {
 	runAtHome(t, "faults", choice{seed: allSeeds, at: []int{20, 4, 5, 3, 4}})
 }
 
-func testEarlySeedsAtHome(t *testing.T) { runAtHome(t, "faultsearly", atHome.row(0, allSeeds/2)...) }
+func testEarlySeedsOnThePlatform(t *testing.T) {
+	runAtHome(t, "faultsearly", atHome.row(0, allSeeds/2)...)
+}
 
-func testLateSeedsAtHome(t *testing.T) {
+func testLateSeedsOnThePlatform(t *testing.T) {
 	runAtHome(t, "faultslate", atHome.row(allSeeds/2, allSeeds/2)...)
 }
 

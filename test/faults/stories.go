@@ -7,13 +7,13 @@ var suite = harness.Current
 // Exclusive lists the end-to-end tests that need exclusive use of the platform.
 var Exclusive = harness.Stories{
 	testOnAContext,
-	testAtHome,
+	testOnThePlatform,
 }
 
 // The long tests need exclusive use of the platform. Each list has half the seeds of one scenario.
 var (
-	LongEarlyAtHome     = harness.Stories{testEarlySeedsAtHome}
-	LongLateAtHome      = harness.Stories{testLateSeedsAtHome}
+	LongEarlyAtHome     = harness.Stories{testEarlySeedsOnThePlatform}
+	LongLateAtHome      = harness.Stories{testLateSeedsOnThePlatform}
 	LongEarlyOnAContext = harness.Stories{testEarlySeedsOnAContext}
 	LongLateOnAContext  = harness.Stories{testLateSeedsOnAContext}
 )

@@ -8,7 +8,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-func testAWatchIsAboutTheLastChange(t *testing.T) {
+func testAWatchReportsTheLatestChange(t *testing.T) {
 	owner, e := newTenant(t, "changes", steading.TenantSpec{}), harness.Environment("changes", "web")
 	owner.Want(t, "create web --image nginx:1 --memory 512Mi", 0, "created")
 	change := func(image, cpu string) {

@@ -62,6 +62,6 @@ func podsOf(t *testing.T, namespace string) map[types.UID]string {
 	return pods
 }
 
-func testAnOwnerSeesThatThePluginFits(t *testing.T) {
+func testVersionReportsACompatiblePlugin(t *testing.T) {
 	newTenant(t, "fits", steading.TenantSpec{}).Want(t, "version", 0, "Kubernetes v1.", "✓ Definitions", "✓ Plugin", "- Packages", "not configured a release feed")
 }

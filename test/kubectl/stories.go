@@ -16,7 +16,7 @@ var Shared = harness.Stories{
 	testConnect,
 	testUsageIsSummedForOwnersAndOperators,
 	testTheReportCanBeReadBeforeAndAfterItIsSent,
-	testAnOwnerSeesThatThePluginFits,
+	testVersionReportsACompatiblePlugin,
 }
 
 // Exclusive lists the end-to-end tests that need exclusive use of the platform.
@@ -26,5 +26,5 @@ var Exclusive = harness.Stories{
 
 // Long lists the less frequently run end-to-end tests that run in parallel with others.
 var Long = harness.Stories{
-	testAWatchIsAboutTheLastChange,
+	testAWatchReportsTheLatestChange,
 }

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-func TestEveryRareUseNamesAReasonAndItsTests(t *testing.T) {
+func TestEachRarelyUsedPermissionHasAReasonAndTests(t *testing.T) {
 	for _, r := range ReadTable(t, TableFile) {
 		for _, x := range r.Rare {
 			files, err := filepath.Glob(filepath.Join("../..", x.Tests, "*.go"))

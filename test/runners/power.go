@@ -10,8 +10,8 @@ import (
 	"github.com/steading-dev/steading/test/rbacaudit"
 )
 
-// testLifeOfAPool uses the verbs that the permissions table lists for every pool of pods.
-func testLifeOfAPool(t *testing.T) {
+// testPoolLifecycle uses the verbs that the permissions table lists for every pool of pods.
+func testPoolLifecycle(t *testing.T) {
 	w := newWorld(t, "power")
 	w.queue(t, 3, "")
 	p := w.pool(2)

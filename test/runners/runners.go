@@ -130,8 +130,8 @@ func (w *world) wantHistory(t *testing.T, pool string, records int) {
 	})
 }
 
-// testTheTokenStaysWhereItIs checks that the API token is in no object of the job namespace, and in no RunnerInstance.
-func testTheTokenStaysWhereItIs(t *testing.T) {
+// testTheAPITokenIsNotExposedToJobs checks that the API token is in no object of the job namespace, and in no RunnerInstance.
+func testTheAPITokenIsNotExposedToJobs(t *testing.T) {
 	w := newWorld(t, "secretive")
 	w.queue(t, 1, "sleep: 10s") // Long enough to see the credential, which is deleted with the job.
 	suite.Create(t, w.pool(1))
@@ -182,9 +182,9 @@ func (w *world) wantCredential(ctx context.Context, t *testing.T) error {
 	return nil
 }
 
-// testANamespaceHasToBeGiven checks that nothing is created until the operator labels the namespace, and that the claim reports the missing
+// testAJobNamespaceMustBeLabeled checks that nothing is created until the operator labels the namespace, and that the claim reports the missing
 // label. Once the label is set, the pool proceeds.
-func testANamespaceHasToBeGiven(t *testing.T) {
+func testAJobNamespaceMustBeLabeled(t *testing.T) {
 	w := newWorld(t, "given")
 	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: w.namespace()}}
 	harness.Change(t, suite, ns, func(ns *corev1.Namespace) { delete(ns.Labels, names.LabelRunnersFor) })
@@ -298,8 +298,8 @@ func testACancelledJobIsStopped(t *testing.T) {
 	}
 }
 
-// testAPoolIsDeletedWhateverIsGone checks that a pool can be deleted regardless of what was deleted before it.
-func testAPoolIsDeletedWhateverIsGone(t *testing.T) {
+// testAPoolIsDeletedDespiteMissingDependencies checks that a pool can be deleted regardless of what was deleted before it.
+func testAPoolIsDeletedDespiteMissingDependencies(t *testing.T) {
 	cases := map[string]struct {
 		reason string
 		lose   func(t *testing.T, w *world)
@@ -341,9 +341,9 @@ func oneSpare(p *steading.RunnerPool) error {
 	return nil
 }
 
-// testAServerThatIsDownDecidesNothing checks that no runner is created or evaluated while Forgejo returns errors, and that the claim
+// testAServerOutageChangesNoRunner checks that no runner is created or evaluated while Forgejo returns errors, and that the claim
 // reports the errors.
-func testAServerThatIsDownDecidesNothing(t *testing.T) {
+func testAServerOutageChangesNoRunner(t *testing.T) {
 	w := newWorld(t, "down")
 	p := w.pool(2)
 	p.Spec.MinRunners = 1
@@ -367,8 +367,8 @@ func testAServerThatIsDownDecidesNothing(t *testing.T) {
 	w.waitJobs(t)
 }
 
-// testASuspendedPoolMakesNone checks that a suspended pool retires its spare runner, and holds a job back until it is resumed.
-func testASuspendedPoolMakesNone(t *testing.T) {
+// testASuspendedPoolCreatesNoRunners checks that a suspended pool retires its spare runner, and holds a job back until it is resumed.
+func testASuspendedPoolCreatesNoRunners(t *testing.T) {
 	w := newWorld(t, "rests")
 	p := w.pool(2)
 	p.Spec.MinRunners = 1

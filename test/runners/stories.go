@@ -6,31 +6,31 @@ var suite = harness.Current
 
 // Claims lists the end-to-end test of make test for RunnerPool.
 var Claims = harness.Stories{
-	testLifeOfAPool,
+	testPoolLifecycle,
 }
 
 // Shared lists the end-to-end tests that run in parallel with others.
 var Shared = harness.Stories{
 	testEveryJobGetsARunnerOfItsOwn,
 	testAJobRunsInAMachineOnce,
-	testTheTokenStaysWhereItIs,
-	testADeletedTenantTakesItsPools,
+	testTheAPITokenIsNotExposedToJobs,
+	testDeletingATenantDeletesItsPools,
 }
 
 // Long lists the less frequently run end-to-end tests that run in parallel with others.
 var Long = harness.Stories{
-	testANamespaceHasToBeGiven,
+	testAJobNamespaceMustBeLabeled,
 	testAnImageThatCannotBePulledFreesItsSlot,
 	testDeletingARecordKillsItsRunner,
 	testACancelledJobIsStopped,
-	testAPoolIsDeletedWhateverIsGone,
-	testAServerThatIsDownDecidesNothing,
-	testASuspendedPoolMakesNone,
+	testAPoolIsDeletedDespiteMissingDependencies,
+	testAServerOutageChangesNoRunner,
+	testASuspendedPoolCreatesNoRunners,
 	testTargetedRunnersWaitForTheirTurn,
 	testARetainedTenantWaitsForItsPools,
 	testAMachineThatDoesNotRunFreesItsSlot,
 	testAMachineThatStaysOnIsHalted,
-	testAMachineLostWithAJobIsNoSecondChance,
+	testAMachineThatDiesDuringAJobCountsAsLost,
 	testAFieldThatKubeVirtDoesNotKnowIsNamed,
 	testADeletedPoolWaitsForItsMachines,
 	testAQuotaThatRefusesPodsIsNamed,
@@ -38,5 +38,5 @@ var Long = harness.Stories{
 
 // LongExclusive lists the less frequently run end-to-end tests that need exclusive use of the platform.
 var LongExclusive = harness.Stories{
-	testKubeVirtComesLater,
+	testAPoolWaitsUntilKubeVirtIsInstalled,
 }

@@ -20,7 +20,7 @@ func (w *world) usedPool(t *testing.T) *steading.RunnerPool {
 	return pool
 }
 
-func testADeletedTenantTakesItsPools(t *testing.T) {
+func testDeletingATenantDeletesItsPools(t *testing.T) {
 	w := newWorld(t, "leaving")
 	pool, tenant := w.usedPool(t), harness.Tenant(w.tenant, steading.TenantSpec{})
 	suite.Delete(t, tenant)

@@ -18,10 +18,10 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// testKubeVirtComesLater checks that without KubeVirt, a pool of virtual machines creates and registers nothing, and reports what is
-// missing. The pool must proceed once KubeVirt is installed, although it polls Forgejo only once an hour. The test needs a platform without
-// KubeVirt.
-func testKubeVirtComesLater(t *testing.T) {
+// testAPoolWaitsUntilKubeVirtIsInstalled checks that without KubeVirt, a pool of virtual machines creates and registers nothing, and reports
+// what is missing. The pool must proceed once KubeVirt is installed, although it polls Forgejo only once an hour. The test needs a platform
+// without KubeVirt.
+func testAPoolWaitsUntilKubeVirtIsInstalled(t *testing.T) {
 	w := newWorld(t, "later")
 	w.queue(t, 1, "")
 	p := w.machinePool(1, "")
@@ -157,9 +157,9 @@ func testAMachineThatStaysOnIsHalted(t *testing.T) {
 	wantUsed(t, "virtualmachines", "create", "delete", "get", "patch")
 }
 
-// testAMachineLostWithAJobIsNoSecondChance covers a kernel panic in the guest, and a deleted instance, which KubeVirt restarts. In both
+// testAMachineThatDiesDuringAJobCountsAsLost covers a kernel panic in the guest, and a deleted instance, which KubeVirt restarts. In both
 // cases the runner has already taken its job, and must count as lost.
-func testAMachineLostWithAJobIsNoSecondChance(t *testing.T) {
+func testAMachineThatDiesDuringAJobCountsAsLost(t *testing.T) {
 	cases := map[string]struct {
 		lose  func(t *testing.T, c *cloud, w *world)
 		fault kubevirt.FaultKind

@@ -73,9 +73,9 @@ func testHostileComponents(t *testing.T) {
 	suite.Delete(t, e) // Otherwise its charts would be retried indefinitely.
 }
 
-// testChartsThatExhaust checks that charts which consume unlimited memory or time are terminated with an explanation, and neither kill the
-// provider nor delay another tenant.
-func testChartsThatExhaust(t *testing.T) {
+// testChartsCannotExhaustTheProvider checks that charts which consume unlimited memory or time are terminated with an explanation, and
+// neither kill the provider nor delay another tenant.
+func testChartsCannotExhaustTheProvider(t *testing.T) {
 	suite.NewTenant(t, "exhausts", steading.TenantSpec{})
 	suite.NewTenant(t, "besides", steading.TenantSpec{})
 	cases := map[string]struct{ template, says string }{

@@ -14,9 +14,10 @@ func allowTargets(t *testing.T, cidrs ...string) {
 	suite.Configure(t, func(s *runtimev1.ProviderConfigSpec) { s.AllowedTargets = cidrs })
 }
 
-// testContextsReachNoInsides checks that only the operator's list of allowed IP ranges keeps a context from using a loopback address, which
-// is where the edge cluster runs. The tests of providers/internal/addressfilter cover the other IP addresses and their notations.
-func testContextsReachNoInsides(t *testing.T) {
+// testContextsCannotUseInternalAddresses checks that only the operator's list of allowed IP ranges keeps a context from using a loopback
+// address, which is where the edge cluster runs. The tests of providers/internal/addressfilter cover the other IP addresses and their
+// notations.
+func testContextsCannotUseInternalAddresses(t *testing.T) {
 	tenant := suite.NewTenant(t, "insides", steading.TenantSpec{})
 	allowTargets(t)
 	suite.Create(t, registered(t, "insides")...)

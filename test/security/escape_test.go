@@ -17,7 +17,7 @@ var notOnTenants = []string{
 	"refuse-others-environments", "refuse-others-requests", "refuse-others-secrets", "refuse-deleting-tenant-namespaces",
 }
 
-func TestEveryPolicyOnTenantsHasAnAttempt(t *testing.T) {
+func TestEveryPolicyThatRestrictsTenantsIsTested(t *testing.T) {
 	tried := map[string]bool{}
 	for _, a := range attempts() {
 		if len(a.by) > 0 && a.last() != rbac {

@@ -19,9 +19,9 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// testNamespaceIsHeldInAsDocumented checks that an environment's namespace contains exactly the objects in docs/examples/isolation.yaml,
+// testNamespaceIsIsolatedAsDocumented checks that an environment's namespace contains exactly the objects in docs/examples/isolation.yaml,
 // and that the API server enforces them.
-func testNamespaceIsHeldInAsDocumented(t *testing.T) {
+func testNamespaceIsIsolatedAsDocumented(t *testing.T) {
 	suite.NewTenant(t, "bound", steading.TenantSpec{Docker: steading.DockerAllowed})
 	e, docker := harness.Environment("bound", "dev"), harness.Environment("bound", "docker")
 	docker.Spec.Docker.Enabled, docker.Spec.Size = true, steading.MustResources("16", "36864Mi", "72Gi")

@@ -7,8 +7,8 @@ import (
 	"github.com/steading-dev/steading/test/rbacaudit"
 )
 
-// testLeastPower runs the whole lifecycle of tenants, and expects each verb of the permissions table to be used, except the rare ones.
-func testLeastPower(t *testing.T) {
+// testLeastPrivilege runs the whole lifecycle of tenants, and expects each verb of the permissions table to be used, except the rare ones.
+func testLeastPrivilege(t *testing.T) {
 	bound := live(t)
 	table, used := rbacaudit.ReadTable(t, rbacaudit.TableFile), suite.WantRightsKept(t)
 	// Count the verb bind as used if its roles were bound. It never appears in the audit log, because the API server checks it within the

@@ -35,13 +35,14 @@ func testRoles(t *testing.T) {
 	t.Run("sharing, handing over and leaving", c.leave)
 }
 
-// testRolesOneTurnOn and testRolesTwoTurnsOn test each role with the two sign-in methods that testRoles does not use for it.
-func testRolesOneTurnOn(t *testing.T) {
+// testRolesWithTheSecondSignInMethod and testRolesWithTheThirdSignInMethod test each role with the two sign-in methods that testRoles does
+// not use for it.
+func testRolesWithTheSecondSignInMethod(t *testing.T) {
 	c := newCrew(t, 1)
 	c.wantTable(t, c.ways())
 }
 
-func testRolesTwoTurnsOn(t *testing.T) {
+func testRolesWithTheThirdSignInMethod(t *testing.T) {
 	c := newCrew(t, 2)
 	c.wantTable(t, c.ways())
 }

@@ -10,12 +10,12 @@ var Shared = harness.Stories{
 	testVisitorsStayInTheirEnvironment,
 	testHostileComponents,
 	testComponentValuesStaySecret,
-	testNamespaceIsHeldInAsDocumented,
+	testNamespaceIsIsolatedAsDocumented,
 }
 
 // Exclusive lists the end-to-end tests that change the platform's configuration.
 var Exclusive = harness.Stories{
-	testContextsReachNoInsides,
+	testContextsCannotUseInternalAddresses,
 	testSecretsStaySecret,
 	testGate,
 	testRoles,
@@ -23,11 +23,11 @@ var Exclusive = harness.Stories{
 
 // LongExclusive lists the longer end-to-end tests that need exclusive use of the platform.
 var LongExclusive = harness.Stories{
-	testChartsThatExhaust,
+	testChartsCannotExhaustTheProvider,
 	testHostileCharts,
 	testChartsLookUpAsTheirDeployer,
-	testLeastPower,
-	testRolesOneTurnOn,
-	testRolesTwoTurnsOn,
+	testLeastPrivilege,
+	testRolesWithTheSecondSignInMethod,
+	testRolesWithTheThirdSignInMethod,
 	testEscapeLayerByLayer,
 }

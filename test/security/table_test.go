@@ -30,7 +30,7 @@ const tableFile = "testdata/power.yaml"
 
 // tableHead is the explanatory header of the table file.
 const tableHead = `# What every ServiceAccount of Steading may do, derived from cluster/install/base and login. After a change there, write it anew with
-# go test ./test/security -update. The long story security.LeastPower lives a tenant's whole life, and fails for every verb that
+# go test ./test/security -update. The long story security.LeastPrivilege lives a tenant's whole life, and fails for every verb that
 # it did not use, unless the verb stands under "rare". That part is written by hand: why that life does not use the verb, and the
 # folder whose tests use or need it. test/shared and test/machines fail for every verb that names them and that they did not use.
 `

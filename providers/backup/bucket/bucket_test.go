@@ -84,7 +84,7 @@ func TestObjects(t *testing.T) {
 	}
 }
 
-func TestURLsAreGoodForOneObject(t *testing.T) {
+func TestAPresignedURLIsValidForOnlyOneObject(t *testing.T) {
 	b, ctx := bundles.New(t).Bucket, t.Context()
 	id := must(b.Begin(ctx, "mine.age"))
 	upload := must(b.PresignParts(ctx, "mine.age", id, 0, time.Hour))
@@ -124,7 +124,7 @@ func TestAbandonedUploadsAreAborted(t *testing.T) {
 	}
 }
 
-func TestOrdersFitIntoASecretAtAnySize(t *testing.T) {
+func TestTheMoversOrderFitsIntoASecretForAnyUploadSize(t *testing.T) {
 	d := bundles.New(t)
 	for _, size := range []int64{1 << 30, 123 << 30, 5 << 40} {
 		u := must(d.Bucket.PresignParts(t.Context(), "x.age", "id", size, time.Hour))

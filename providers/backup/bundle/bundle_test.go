@@ -173,7 +173,7 @@ func TestBadBundlesAreRefused(t *testing.T) {
 	}
 }
 
-func TestAForeignHeaderIsNeverSealed(t *testing.T) {
+func TestSealRejectsAFileFromAnotherBundle(t *testing.T) {
 	f := newFixture()
 	removed(manifestFile)(f)
 	foreign := f.files[Key(otherID, home)]

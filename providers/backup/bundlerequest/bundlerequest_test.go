@@ -120,7 +120,7 @@ func TestAListingComesFromTheNewestBackupThatHasThePath(t *testing.T) {
 	}
 }
 
-func TestAFailureIsTheAnswer(t *testing.T) {
+func TestAFailedRequestReportsItsCauseInTheStatus(t *testing.T) {
 	for want, spec := range map[string]v1alpha1.BundleRequestSpec{
 		"there is no such bundle":                            {From: steading.BackupSource{Export: "frist"}},
 		"has no none; all earlier backups were searched too": {Selection: v1alpha1.Selection{Path: "none"}},

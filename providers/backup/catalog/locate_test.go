@@ -39,7 +39,7 @@ func TestPathsAreFoundOnTheirVolume(t *testing.T) {
 	}
 }
 
-func FuzzPlacesStayOnTheVolume(f *testing.F) {
+func FuzzSelectedPathsStayInsideTheVolume(f *testing.F) {
 	for _, seed := range []string{"a", "/", "../../..", "~/../x", "/var//lib/./x", "/home/node/..", "~a"} {
 		f.Add(seed)
 	}

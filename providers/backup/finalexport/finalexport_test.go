@@ -153,7 +153,7 @@ func TestAFurtherRemovalNeedsItsOwnExport(t *testing.T) {
 	}
 }
 
-func TestAnIncompleteBundleOutlivesTheNextTry(t *testing.T) {
+func TestAnIncompleteBackupIsKeptWhenTheExportIsRetried(t *testing.T) {
 	w := newWorld(t, &lostwrites.Line{})
 	w.report(v1alpha1.Progress{Phase: v1alpha1.Failed})
 	first := w.after(0)[0]

@@ -33,7 +33,7 @@ func answering(t *testing.T, replies map[string]string) string {
 	return listener.Addr().String()
 }
 
-func TestAServerWithSearchIndexesIsCopiedIfItSaves(t *testing.T) {
+func TestAPersistentRedisWithSearchIndexesIsNotDumped(t *testing.T) {
 	const (
 		list, save, appendOnly = "FT._LIST", "CONFIG GET save", "CONFIG GET appendonly"
 		index                  = "*1\r\n+products\r\n"

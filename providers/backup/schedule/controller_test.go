@@ -132,7 +132,7 @@ func TestEachNightHasOneExportAndTheOldestExpire(t *testing.T) {
 	}
 }
 
-func TestAnExportWithoutItsBundleDisplacesNone(t *testing.T) {
+func TestALostBackupDoesNotCountForRetention(t *testing.T) {
 	w := newWorld(t)
 	w.night()
 	w.must(bundle.Delete(t.Context(), w.catalog.Bucket, w.night().Status.Environments[0].Bundle))

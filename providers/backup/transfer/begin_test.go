@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/test/faults/lostwrites"
 )
 
-func TestAForgottenRestoreDoesNotBegin(t *testing.T) {
+func TestARestoreThatHasWaitedTooLongDoesNotStart(t *testing.T) {
 	for after, want := range map[time.Duration]xpv2.ConditionReason{5 * time.Hour: steading.ReasonNoDestination, 7 * time.Hour: steading.ReasonWindowMissed} {
 		w := newWorld(t, &lostwrites.Line{})
 		w.must(w.api.Delete(t.Context(), w.config()))

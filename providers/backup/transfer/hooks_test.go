@@ -163,7 +163,7 @@ func TestACloneRunsEachHookOnceDespiteLostWrites(t *testing.T) {
 	})
 }
 
-func TestAFailedHookFailsTheRestoreAndKeepsACloneShut(t *testing.T) {
+func TestAFailedHookFailsTheRestoreAndKeepsACloneStopped(t *testing.T) {
 	first := firstExport(t)
 	const failed = "HookFailed: hook afterRestore of db failed: exit code 1"
 	prepare := func() *world {

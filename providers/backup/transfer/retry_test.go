@@ -46,7 +46,7 @@ func TestAFailedCloneStartsAgainOnceItsClaimHasChanged(t *testing.T) {
 	}
 }
 
-func TestRemovingAFailedHookOpensNoClone(t *testing.T) {
+func TestRemovingAFailedHookDoesNotStartTheClone(t *testing.T) {
 	w := exported(t, &lostwrites.Line{}, firstExport(t))
 	origin := w.failedClone("a")
 	change(w, w.claim, func(e *steading.Environment) { e.Spec.Components[0].Hooks = nil })

@@ -58,7 +58,7 @@ func TestNothingIsReplacedAfterAFailedSafetyCopy(t *testing.T) {
 	w.wantObjects("late")
 }
 
-func TestAFailureWithoutASafetyCopyOffersNone(t *testing.T) {
+func TestAFailedRestoreReportsThatThereIsNoSafetyCopy(t *testing.T) {
 	w := exported(t, &lostwrites.Line{}, firstExport(t))
 	w.runtime.fails["Restore postgres db/rows"] = mover.Report{Reason: mover.CommandFailed, Changed: true}
 	w.want(w.restoreFrom("undo", steading.BackupSource{SkipSafetyCopy: true}).Progress, v1alpha1.Failed, "db/rows may be incomplete; there is no safety copy")

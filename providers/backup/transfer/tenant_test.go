@@ -48,7 +48,7 @@ func (w *world) moveToOwnBucket() {
 	})
 }
 
-func TestEarlierBundlesAreFoundWhereTheyAre(t *testing.T) {
+func TestBundlesAreFoundInATenantsPreviousBucket(t *testing.T) {
 	w := newWorld(t, &lostwrites.Line{})
 	first := w.export("first")
 	before := w.bucket.Objects()
@@ -127,7 +127,7 @@ func TestARestoreOfAllEnvironmentsListsTheSkippedOnes(t *testing.T) {
 	}
 }
 
-func TestEachEnvironmentOfAllGetsItsSafetyCopy(t *testing.T) {
+func TestARestoreOfAllEnvironmentsTakesASafetyCopyOfEach(t *testing.T) {
 	w := exported(t, &lostwrites.Line{}, exportedThree(t))
 	w.addEnvironment("gone")
 	w.addEnvironment("web")

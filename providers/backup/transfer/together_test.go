@@ -44,7 +44,7 @@ func TestTheVolumesOfAStackAreRestoredSideBySide(t *testing.T) {
 	w.want(restore.Status.Progress, v1alpha1.Complete)
 }
 
-func TestACloneStartsNoPodBeforeThoseOfItsVolumes(t *testing.T) {
+func TestACloneSkipsTheBucketConnectionTest(t *testing.T) {
 	w := withStack(t)
 	origin := w.newOrigin()
 	w.finish(origin, &origin.Status.AtProvider.Phase)

@@ -205,7 +205,7 @@ func TestAnEndedTaskIsRetriedDependingOnItsReason(t *testing.T) {
 	}
 }
 
-func TestAnInterruptedRestoreSavesAgain(t *testing.T) {
+func TestAnInterruptedRestoreTakesANewSafetyCopy(t *testing.T) {
 	w := exported(t, &lostwrites.Line{}, firstExport(t))
 	restore := w.newRestore("undo", "first")
 	w.stall(restore, "Restore volume devops/home", "restoring", &restore.Status.Message)
@@ -231,7 +231,7 @@ func TestAFailedRestoreReportsTheStateOfEachStore(t *testing.T) {
 	w.wantData("two")
 }
 
-func TestANewEnvironmentFailsWithItsCheck(t *testing.T) {
+func TestACloneFailsIfAStoresCheckFails(t *testing.T) {
 	w := exported(t, &lostwrites.Line{}, firstExport(t))
 	w.runtime.fails["Check postgres db/rows"] = mover.Report{Reason: mover.CommandFailed, Message: "no rows"}
 	origin := w.newOrigin()
@@ -257,7 +257,7 @@ func TestVolumesAreCopiedIfNoDumpIsPossible(t *testing.T) {
 	}
 }
 
-func TestWhenADifferenceIsStored(t *testing.T) {
+func TestWhenABackupIsIncremental(t *testing.T) {
 	first := firstExport(t)
 	for name, tc := range map[string]struct {
 		before     func(*world)

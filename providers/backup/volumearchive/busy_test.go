@@ -76,7 +76,7 @@ func (a *busyArchive) change() {
 const linkedListing = `find . -mindepth 1 -printf '%p %y %m %T@ %l\n' | sort; find . -type f -exec cksum {} + | sort
 find . -type f -printf '%p %i\n' | sort | awk '{ if (!($2 in n)) n[$2] = NR; print $1, n[$2] }'`
 
-func TestEveryRestoreIsTheStateAtThePause(t *testing.T) { //nolint:tparallel // onDisk sets an environment variable.
+func TestARestoreYieldsTheFilesAsTheyWereAtThePause(t *testing.T) { //nolint:tparallel // onDisk sets an environment variable.
 	slow.Test(t)
 	onDisk(t)
 	for seed := range uint64(6) {

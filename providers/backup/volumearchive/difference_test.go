@@ -52,7 +52,7 @@ mv swap1 swap0; mv swap2 swap1; mv swap0 swap2; chmod 604 chmod
 chmod u+w read-only; echo new >read-only/new; chmod u-w read-only
 long=$(printf %0200d 0); echo more >"$long/$long/more"; echo end >>sparse`
 
-func TestADifferenceRestoresTheLaterState(t *testing.T) {
+func TestAnIncrementalArchiveRestoresTheLaterState(t *testing.T) {
 	onDisk(t)
 	from, to, byTar := tempDir(t), tempDir(t), tempDir(t)
 	sh(t, from, before)
@@ -108,7 +108,7 @@ func TestOtherExclusionsReachEveryFolder(t *testing.T) {
 }
 
 // A second write to a mapped page does not update ctime, unless the page was flushed in between.
-func TestAWriteThroughMemoryIsNoticed(t *testing.T) {
+func TestAWriteToAMemoryMappedFileIsDetected(t *testing.T) {
 	onDisk(t)
 	from, to := tempDir(t), tempDir(t)
 	check(t, os.WriteFile(from+"/mapped", []byte("0"), 0o600))
@@ -126,7 +126,7 @@ func TestAWriteThroughMemoryIsNoticed(t *testing.T) {
 	}
 }
 
-func TestWhenADifferenceIsWorthwhile(t *testing.T) {
+func TestWhenAnIncrementalArchiveIsWorthwhile(t *testing.T) {
 	onDisk(t)
 	for change, want := range map[string]bool{"echo x >>1": true, "touch 1 2 3": false, "rm 1 2 3": false, "cat 1 2 3 >5": false} {
 		dir := t.TempDir()
@@ -165,7 +165,7 @@ func inNamespaces(t *testing.T) bool {
 	return false
 }
 
-func TestADifferenceFitsWhereItsVolumeDid(t *testing.T) {
+func TestAnIncrementalRestoreNeedsNoExtraSpace(t *testing.T) {
 	onDisk(t)
 	if !inNamespaces(t) {
 		return

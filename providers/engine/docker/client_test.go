@@ -65,7 +65,7 @@ func TestAnAnswerIsBounded(t *testing.T) {
 	}
 }
 
-func TestAPullFailsWithinItsStream(t *testing.T) {
+func TestAnErrorInThePullStreamFailsThePull(t *testing.T) {
 	e, _ := daemon(t, func(w http.ResponseWriter, _ *http.Request) {
 		_, _ = io.WriteString(w, `{"status":"Pulling"}{"errorDetail":{"message":"no space left"}}`)
 	})
@@ -98,7 +98,7 @@ func FuzzSplit(f *testing.F) {
 	})
 }
 
-func TestAnUntrustedAnswerHasFewValues(t *testing.T) {
+func TestAnUntrustedResponseWithTooManyJSONValuesIsRejected(t *testing.T) {
 	many := strings.Repeat("{},", 2*maxUntrustedValues)
 	for answer, refused := range map[string]bool{`[{"Id":"\\"},` + many + `{}]`: true, `[{"Id":"\"` + many + `"}]`: false} {
 		trusted, _ := daemon(t, func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, answer) })

@@ -10,7 +10,7 @@ import (
 
 func key(i int) client.ObjectKey { return client.ObjectKey{Name: strconv.Itoa(i)} }
 
-func TestRoomIsGrantedOnce(t *testing.T) {
+func TestConcurrentPlacementsDoNotExceedTheCapacity(t *testing.T) {
 	l := New(func(string) {})
 	var wg sync.WaitGroup
 	for i := range 100 {

@@ -25,7 +25,7 @@ func (o *occupied) FindUID(context.Context, string, string) (string, error) {
 	return "earlier", nil
 }
 
-func TestADeletionAdoptsNothing(t *testing.T) {
+func TestADeletedWorkloadDoesNotAdoptAContainer(t *testing.T) {
 	w, on := &v1alpha1.Workload{}, &occupied{}
 	w.Spec.ForProvider.Environment = &v1alpha1.WorkloadEnvironment{}
 	if state, err := (&external{engine: on}).inspectDeleted(t.Context(), w); state != framework.Missing || err != nil || on.searched {

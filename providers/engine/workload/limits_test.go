@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-func TestSharesAndRatesChangeInPlace(t *testing.T) {
+func TestCPUWeightAndIOLimitsChangeInPlace(t *testing.T) {
 	w := &v1alpha1.Workload{}
 	w.Spec.ForProvider.State = v1alpha1.WorkloadRunning
 	before := wantedBy(w)

@@ -350,8 +350,8 @@ func TestErrGoneIsReturnedOnlyIfTheAPIReportsIt(t *testing.T) {
 	}
 }
 
-// TestRepositoryIsNotItsRunner checks that a missing repository is not reported as a missing runner.
-func TestRepositoryIsNotItsRunner(t *testing.T) {
+// TestAMissingRepositoryIsNotReportedAsAMissingRunner checks that a missing repository is not reported as a missing runner.
+func TestAMissingRepositoryIsNotReportedAsAMissingRunner(t *testing.T) {
 	w := newWorld(t)
 	c := w.client(t, api.Repository("acme", "web"), "ann", "write:repository")
 	r, err := c.Register(t.Context(), "one", "")
@@ -424,7 +424,7 @@ func TestErrorsStateTheCauseAndTheRemedy(t *testing.T) {
 	}
 }
 
-func TestPermissionIsTheCalls(t *testing.T) {
+func TestAForbiddenCallNamesTheRequiredPermission(t *testing.T) {
 	w := newWorld(t)
 	c := w.client(t, api.Organization("acme"), "ann", "read:organization")
 	if _, err := c.Runners(t.Context(), account()); err != nil {
@@ -468,7 +468,7 @@ func TestRegistrationWhoseAnswerIsLost(t *testing.T) {
 	}
 }
 
-func TestEphemeralIsReadBack(t *testing.T) {
+func TestARunnerRegisteredAsPersistentIsNotReportedAsEphemeral(t *testing.T) {
 	w := newWorld(t)
 	c := w.admin(t)
 	must(t, w.SetFault(forgejo.Fault{Route: forgejo.RouteRegister, Kind: forgejo.FaultIgnoreEphemeral}))

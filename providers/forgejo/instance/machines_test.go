@@ -103,8 +103,8 @@ func TestAMachineThatFinishedStaysOff(t *testing.T) {
 	}
 }
 
-// TestAGuestThatCrashesReportedNothing covers both a failed and a deleted machine.
-func TestAGuestThatCrashesReportedNothing(t *testing.T) {
+// TestACrashedGuestCountsAsRunnerExited covers both a failed and a deleted machine.
+func TestACrashedGuestCountsAsRunnerExited(t *testing.T) {
 	for name, crash := range map[string]func(*world){
 		"Failed":   func(w *world) { w.guest(kubevirtv1.Failed) },
 		"Deleted":  func(w *world) { must(w.t, w.Delete(w.t.Context(), w.vm())) },

@@ -60,9 +60,9 @@ func TestOnlyFailedRunnersIncreaseTheBackoff(t *testing.T) {
 	}
 }
 
-// TestABurstDoublesOnce checks that a burst of runners doubles the delay once, regardless of how many fail, their order, and any loss of
-// state. A runner that was created after a failure was known doubles it again.
-func TestABurstDoublesOnce(t *testing.T) {
+// TestAFailedBurstDoublesTheBackoffOnce checks that a burst of runners doubles the delay once, regardless of how many fail, their order, and
+// any loss of state. A runner that was created after a failure was known doubles it again.
+func TestAFailedBurstDoublesTheBackoffOnce(t *testing.T) {
 	for seed := range uint64(200) {
 		rnd := rand.New(rand.NewPCG(seed, 3))
 		var (
@@ -118,9 +118,9 @@ func TestABurstDoublesOnce(t *testing.T) {
 	}
 }
 
-// TestACountIsReadBack checks that the backoff is recovered from the last counted RunnerInstance, if the provider exited before it wrote
-// the status.
-func TestACountIsReadBack(t *testing.T) {
+// TestTheBackoffIsRecoveredFromTheLastCountedRunner checks that the backoff is recovered from the last counted RunnerInstance, if the
+// provider exited before it wrote the status.
+func TestTheBackoffIsRecoveredFromTheLastCountedRunner(t *testing.T) {
 	written := Backoff{Verdicts: 7, Failures: 2, Next: epoch}
 	counted := instance("acme-linux-0", ended(forgejov1.RunnerExited, 0))
 	last := written.count(&counted, 30*time.Second)

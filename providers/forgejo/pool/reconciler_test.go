@@ -46,8 +46,8 @@ func TestAQueuedJobGetsARunner(t *testing.T) {
 	}
 }
 
-// TestRunnersThatTheCacheDoesNotShow checks that runners that are missing from the cache are not created again.
-func TestRunnersThatTheCacheDoesNotShow(t *testing.T) {
+// TestRunnersMissingFromTheCacheAreNotCreatedAgain checks that runners that are missing from the cache are not created again.
+func TestRunnersMissingFromTheCacheAreNotCreatedAgain(t *testing.T) {
 	w := newWorld(t)
 	w.through(interceptor.Funcs{List: func(ctx context.Context, c client.WithWatch, l client.ObjectList, opts ...client.ListOption) error {
 		if _, ok := l.(*forgejov1.RunnerInstanceList); ok {
@@ -285,9 +285,9 @@ func TestSixFailedRunnersCauseABackoff(t *testing.T) {
 	}
 }
 
-// TestABurstThatFailsWaitsOnce checks that five runners that were created together and fail one by one cause the same delay as one runner,
-// also across a restart.
-func TestABurstThatFailsWaitsOnce(t *testing.T) {
+// TestAFailedBurstCausesTheSameDelayAsOneFailure checks that five runners that were created together and fail one by one cause the same
+// delay as one runner, also across a restart.
+func TestAFailedBurstCausesTheSameDelayAsOneFailure(t *testing.T) {
 	w := newWorld(t)
 	w.queue(5)
 	w.poll()
@@ -1070,8 +1070,8 @@ func TestAnUnchangedStatusIsRarelyWritten(t *testing.T) {
 	}
 }
 
-// TestAChangeUnderneathLosesNoStatus changes the pool between the reconcile's read and its write, as a new composition does.
-func TestAChangeUnderneathLosesNoStatus(t *testing.T) {
+// TestTheStatusIsWrittenDespiteAConcurrentChange changes the pool between the reconcile's read and its write, as a new composition does.
+func TestTheStatusIsWrittenDespiteAConcurrentChange(t *testing.T) {
 	w := newWorld(t)
 	changes := 0
 	w.through(interceptor.Funcs{SubResourceUpdate: func(ctx context.Context, c client.Client, sub string, o client.Object, opts ...client.SubResourceUpdateOption) error {

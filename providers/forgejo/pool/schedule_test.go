@@ -8,7 +8,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-func TestMinimumByTheSchedule(t *testing.T) {
+func TestTheScheduleSetsTheMinimumOfRunners(t *testing.T) {
 	at := func(text string) time.Time {
 		tm, err := time.Parse(time.RFC3339, text)
 		if err != nil {
@@ -73,7 +73,7 @@ func TestInvalidSchedulesAreRejectedWithTheCause(t *testing.T) {
 	}
 }
 
-func TestABadWindowStopsOnlyItself(t *testing.T) {
+func TestAnInvalidScheduleEntryDoesNotAffectTheOthers(t *testing.T) {
 	w := newWorld(t, func(s *steading.RunnerPoolSpec) {
 		s.Schedule = []steading.ScheduledMinimum{
 			{Start: "at eight", DurationSeconds: 60, MinRunners: 5},

@@ -168,8 +168,8 @@ func marshal(t *testing.T, o any) string {
 	return string(b)
 }
 
-// TestTheCredentialIsKnownAgain checks that a Secret created before a crash identifies its registration.
-func TestTheCredentialIsKnownAgain(t *testing.T) {
+// TestACredentialSecretIdentifiesItsRegistration checks that a Secret created before a crash identifies its registration.
+func TestACredentialSecretIdentifiesItsRegistration(t *testing.T) {
 	mg := instance(t, pod(t, plainPod))
 	s := Credentials(mg, sample)
 	got, ok := RegistrationOf(instance(t), s)

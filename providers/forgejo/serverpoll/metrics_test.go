@@ -11,9 +11,9 @@ import (
 	"github.com/steading-dev/steading/test/fakes/forgejo"
 )
 
-// TestPollAgeGrowsByItself checks that the metric reveals a server that is no longer polled or does not respond, without any code setting
-// it. The metric has only a pool's labels.
-func TestPollAgeGrowsByItself(t *testing.T) {
+// TestPollAgeGrowsWithoutASuccessfulPoll checks that the metric reveals a server that is no longer polled or does not respond, without any
+// code setting it. The metric has only a pool's labels.
+func TestPollAgeGrowsWithoutASuccessfulPoll(t *testing.T) {
 	w := newWorld(t, "127.0.0.0/8")
 	pool := client.ObjectKey{Namespace: names.SystemNamespace, Name: "acme-linux"}
 	s := w.session()

@@ -119,9 +119,9 @@ func TestAFailedPollEnqueuesNoRunner(t *testing.T) {
 	}
 }
 
-// TestAFaultIsOneMessage checks that one fault gives the same message in every failed poll, because reporting depends on a change of the
-// message.
-func TestAFaultIsOneMessage(t *testing.T) {
+// TestTheSameFaultGivesTheSameMessageInEveryPoll checks that one fault gives the same message in every failed poll, because reporting
+// depends on a change of the message.
+func TestTheSameFaultGivesTheSameMessageInEveryPoll(t *testing.T) {
 	w := newWorld(t, loopback)
 	s := w.session()
 	s.Subscribe(linux, 30*time.Second)
@@ -139,9 +139,9 @@ func TestAFaultIsOneMessage(t *testing.T) {
 	}
 }
 
-// TestATokenThatNeverWorkedReplacesNoneThatDid checks that the pool uses the new token and reports its rejection, while existing runners
+// TestARejectedTokenDoesNotReplaceAWorkingToken checks that the pool uses the new token and reports its rejection, while existing runners
 // use the previous token until a new one works.
-func TestATokenThatNeverWorkedReplacesNoneThatDid(t *testing.T) {
+func TestARejectedTokenDoesNotReplaceAWorkingToken(t *testing.T) {
 	w := newWorld(t, loopback)
 	good := w.session()
 	good.Subscribe(linux, 30*time.Second)
@@ -512,9 +512,9 @@ func TestANameThatDoesNotResolve(t *testing.T) {
 	}
 }
 
-// TestAServerIsOneHoweverItIsWritten checks that different spellings of a URL name the same server, except for the case of the path, which
+// TestEquivalentURLsShareASession checks that different spellings of a URL name the same server, except for the case of the path, which
 // the server interprets.
-func TestAServerIsOneHoweverItIsWritten(t *testing.T) {
+func TestEquivalentURLsShareASession(t *testing.T) {
 	org := steading.ForgejoScope{Organization: "acme"}
 	cases := map[string]struct {
 		url   string

@@ -8,7 +8,7 @@ import (
 
 // Different spellings of a URL must identify the same server. Pools that treated one server as two would each create a runner for every
 // job.
-func TestOneServerInEverySpelling(t *testing.T) {
+func TestSameIgnoresDefaultPortsAndTrailingDots(t *testing.T) {
 	plain := steading.ForgeOf(steading.ForgejoServer{URL: "https://git.example.com", Scope: steading.ForgejoScope{Organization: "acme"}}, nil)
 	for url, want := range map[string]bool{
 		"https://git.example.com:443/": true, "https://Git.Example.com.": true, "https://git.example.com.:443": true,

@@ -137,8 +137,8 @@ func TestAPIServerOnAnotherPort(t *testing.T) {
 	}
 }
 
-// TestEnginesShowTheReportedFaults checks that the models reproduce the reported faults with a naive policy.
-func TestEnginesShowTheReportedFaults(t *testing.T) {
+// TestModelsOfNetworkPluginsReproduceKnownFaults checks that the models reproduce the reported faults with a naive policy.
+func TestModelsOfNetworkPluginsReproduceKnownFaults(t *testing.T) {
 	var obvious []rule
 	if err := yaml.UnmarshalStrict([]byte(`
 - to: [namespaceSelector: {}, ipBlock: {cidr: 0.0.0.0/0, except: [169.254.0.0/16]}, ipBlock: {cidr: "::/0", except: ["fe80::/10"]}]

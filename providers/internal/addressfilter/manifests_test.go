@@ -15,8 +15,8 @@ import (
 
 var update = flag.Bool("update", false, "write the egress of the providers' network policies anew")
 
-// TestProvidersReachNoMoreThanPods checks the manifests of the providers' own network policies, which cannot share code with Egress.
-func TestProvidersReachNoMoreThanPods(t *testing.T) {
+// TestProvidersHaveTheSameEgressRulesAsPods checks the manifests of the providers' own network policies, which cannot share code with Egress.
+func TestProvidersHaveTheSameEgressRulesAsPods(t *testing.T) {
 	for _, file := range providerPolicies(t) {
 		if diff := cmp.Diff(Egress(), egressIn(t, file)); diff != "" {
 			t.Errorf("%s, which -update writes: -want, +got:\n%s", file, diff)

@@ -8,7 +8,7 @@ import (
 	"k8s.io/client-go/util/cert"
 )
 
-func TestNothingInABundleIsSkipped(t *testing.T) {
+func TestParseRejectsABundleWithAnyInvalidEntry(t *testing.T) {
 	good, key, err := cert.GenerateSelfSignedCertKey("example.com", nil, nil) // A certificate and its CA.
 	if err != nil {
 		t.Fatal(err)

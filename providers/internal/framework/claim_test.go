@@ -216,7 +216,7 @@ func TestAClaimStaysBlockedWhenAnotherResourceIsDeleted(t *testing.T) {
 	}
 }
 
-func TestAClaimThatLivesKeepsItsStatus(t *testing.T) {
+func TestAClaimThatIsNotBeingDeletedKeepsItsStatus(t *testing.T) {
 	r, c, events := reporter(t, interceptor.Funcs{}, living())
 	before := read(t, c).ResourceVersion
 	if err := r.Blocked(context.Background(), dev, steading.ReasonNamespaceBlocked, "held"); err != nil {
@@ -300,7 +300,7 @@ func TestOperatorsAnnotations(t *testing.T) {
 	}
 }
 
-func TestClaimOfARunnerPoolIsReportedTo(t *testing.T) {
+func TestEventsAreRecordedOnARunnerPoolClaim(t *testing.T) {
 	pool := &steading.RunnerPool{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "linux"}}
 	r, _, events := reporter(t, interceptor.Funcs{}, pool)
 	r.Event(context.Background(), RunnerPoolClaim(v1alpha1.ClaimReference{Namespace: "tenant-acme", Name: "linux"}),

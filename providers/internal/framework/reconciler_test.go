@@ -121,7 +121,7 @@ func TestReconcile(t *testing.T) {
 	}
 }
 
-func TestSilenceHidesNoFailureAndNoRecovery(t *testing.T) {
+func TestASilentReconcileStillWritesFailuresAndRecoveries(t *testing.T) {
 	b, writes := managedBoundary("acme-dev", func(b *v1alpha1.Boundary) {
 		b.Generation = 2
 		b.SetConditions(xpv2.ReconcileSuccess().WithObservedGeneration(1))
@@ -148,8 +148,8 @@ func TestFinalizerAndUsageAreWrittenBeforeCreation(t *testing.T) {
 	}
 }
 
-// TestDeletionNeedsNoUsage checks that a deletion creates no usage, which a terminating namespace would reject.
-func TestDeletionNeedsNoUsage(t *testing.T) {
+// TestDeletionDoesNotCreateAProviderConfigUsage checks that a deletion creates no usage, which a terminating namespace would reject.
+func TestDeletionDoesNotCreateAProviderConfigUsage(t *testing.T) {
 	b := managedBoundary("acme-dev", func(b *v1alpha1.Boundary) { b.DeletionTimestamp = new(metav1.Now()) })
 	c := kube(t, interceptor.Funcs{Create: func(context.Context, client.WithWatch, client.Object, ...client.CreateOption) error {
 		return errors.New("namespace is being terminated")

@@ -29,7 +29,7 @@ var spellings = map[string]string{
 	"0 0 7 * *":       "Sat",
 }
 
-func TestDaysInEverySpelling(t *testing.T) {
+func TestEveryNotationOfWeekdaysIsParsed(t *testing.T) {
 	for start, want := range spellings {
 		w, err := Parse(steading.Window{Start: start, DurationSeconds: 60})
 		if err != nil {

@@ -21,7 +21,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-func TestThePermissionLogsOpensOnlyLogs(t *testing.T) {
+func TestTheLogsPermissionAllowsOnlyLogRequests(t *testing.T) {
 	e := &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "shop"}}
 	e.Spec.SharedWith = []steading.Colleague{steading.MembersReadLogs()}
 	home := &v1alpha1.Home{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: names.Home("acme")}}
@@ -121,7 +121,7 @@ func TestLogReader(t *testing.T) {
 	}
 }
 
-func TestAnAnswerHasTheEndOfALongLog(t *testing.T) {
+func TestALongLogIsTruncatedToItsEnd(t *testing.T) {
 	wide := strings.Repeat("w", maxLogBytes)
 	for name, tc := range map[string]struct{ log, want string }{
 		"empty":          {"", ""},

@@ -106,7 +106,7 @@ func (a Applicant) at(d time.Duration) Applicant { a.Claimed = epoch.Add(d); ret
 
 func full(n int32) *int32 { return &n }
 
-func TestDecideOnOne(t *testing.T) {
+func TestDecideForASingleEnvironment(t *testing.T) {
 	type want struct {
 		context string
 		why     steading.PlacementReason

@@ -65,7 +65,7 @@ func TestTheSplitOfTheSize(t *testing.T) {
 	}
 }
 
-func TestNoSplitExceedsTheRoom(t *testing.T) {
+func TestASplitNeverExceedsTheAvailableResources(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
 	for range 5000 {
 		takers, room := make([]participant, 1+r.IntN(8)), r.Int64N(8000)

@@ -71,7 +71,7 @@ func TestApplyCreatesTheObjectsAndBecomesReady(t *testing.T) {
 
 // The namespace must reject a container limit of zero, which means unlimited. It must also limit the number of pods, because even tiny pods
 // use up a node's pod slots.
-func TestNothingRunsUncounted(t *testing.T) {
+func TestTheNamespaceRejectsZeroLimitsAndLimitsThePodCount(t *testing.T) {
 	p := boundary().Spec.ForProvider
 	for _, l := range limits(p).Spec.Limits {
 		if l.Min.Cpu().IsZero() || l.Min.Memory().IsZero() {

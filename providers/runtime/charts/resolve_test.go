@@ -105,7 +105,7 @@ func TestResolveReturnsTheDigestAndTheMinimumResources(t *testing.T) {
 	}
 }
 
-func TestAChartNamesTheOldestSteading(t *testing.T) {
+func TestAChartsMinimumSteadingVersionIsEnforced(t *testing.T) {
 	c := &Finder{Secrets: fake.NewClientBuilder().Build(), Pulled: &oci.ChartCache{}, Render: render.New(render.Limits{})}
 	for oldest, want := range map[string]string{
 		Release: "", "0.1": "", "v99.1.0": "needs Steading v99.1.0 or later, but the platform runs " + Release, "soon": `is "soon", which is not a version`,

@@ -149,7 +149,7 @@ func TestOnlyTheRulesOfAPolicyAreCompared(t *testing.T) {
 	}
 }
 
-func TestAnnotationsOfGuardsFit(t *testing.T) {
+func TestGuardAnnotationKeysStayWithinTheLengthLimit(t *testing.T) {
 	key := names.AnnotationGuards + names.Context(strings.Repeat("t", 20), strings.Repeat("c", 42))
 	if _, name, _ := strings.Cut(key, "/"); len(name) > 63 {
 		t.Errorf("%s has a name of %d characters", key, len(name))

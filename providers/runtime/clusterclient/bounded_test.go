@@ -177,7 +177,7 @@ func growth(t *testing.T) func() uint64 {
 
 // A tenant's API server must not exhaust the memory of the shared provider. The watches on that cluster stop with an explanatory error, and
 // restart after a pause.
-func TestATenantsServerExhaustsNothing(t *testing.T) {
+func TestATenantsServerCannotExhaustTheProvidersMemory(t *testing.T) {
 	slow.Test(t)
 	for name, tc := range hostile {
 		t.Run(name, func(t *testing.T) {

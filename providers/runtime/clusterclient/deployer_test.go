@@ -299,7 +299,7 @@ func deploys(t *testing.T, s *httptest.Server, dial func(context.Context, string
 }
 
 // The deployers' shared transport still rejects redirects, checks IP addresses and limits memory.
-func TestDeployersAreKeptFromElsewhere(t *testing.T) {
+func TestTheDeployerTransportRejectsRedirectsAndBlockedAddresses(t *testing.T) {
 	for name, tc := range map[string]struct {
 		answer http.HandlerFunc
 		policy addressfilter.Policy

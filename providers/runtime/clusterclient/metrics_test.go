@@ -11,7 +11,7 @@ import (
 )
 
 // The breaker of a replaced or removed cluster is no longer counted, even with requests in flight.
-func TestOpenBreakersAreThoseOfTheClustersThatThereAre(t *testing.T) {
+func TestBreakersOfRemovedClustersAreNotCounted(t *testing.T) {
 	fails := roundTrip(func(*http.Request) (*http.Response, error) { return nil, errors.New("connection refused") })
 	clusterSet := New()
 	add := func(name string, kind Kind) {

@@ -125,7 +125,7 @@ func TestWhyAClusterIsNotReached(t *testing.T) {
 }
 
 // A rejected IP address is reported while the breaker is open, and cleared by a success or a different error.
-func TestARefusalIsForgotten(t *testing.T) {
+func TestARejectedAddressIsClearedByALaterResponse(t *testing.T) {
 	refused := addressfilter.Policy{}.Check(netip.MustParseAddr("127.0.0.1"))
 	var err error
 	b := newBreaker("acme-edge", Context)

@@ -246,7 +246,7 @@ func TestDeletion(t *testing.T) {
 }
 
 // A provider that starts after the deletion's timeout still tries to clean up before it creates an EdgeRemainder.
-func TestDeletionSeenLate(t *testing.T) {
+func TestCleanupIsAttemptedEvenAfterTheDeletionTimeout(t *testing.T) {
 	w, mg := stands(t)
 	deletedAt(now.Add(-time.Hour))(mg)
 	w.notYet = true

@@ -54,7 +54,7 @@ func TestTheGatesRouteReflectsTheEnvironmentsState(t *testing.T) {
 	}
 }
 
-func TestAddressesStayClosedUntilTheWorkloadsAreBack(t *testing.T) {
+func TestURLsStayBlockedUntilTheWorkloadsResume(t *testing.T) {
 	task := &v1alpha1.Task{ObjectMeta: metav1.ObjectMeta{UID: "task"}}
 	want := func(when, id string) {
 		t.Helper()

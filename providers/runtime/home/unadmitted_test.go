@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-func TestOneMembersRefusedClaimsUseUpNobodysRoom(t *testing.T) {
+func TestAMembersRefusedClaimsDoNotUseUpTheObjectQuota(t *testing.T) {
 	w := newWorld(t).settle()
 	var made []*v1alpha1.Placement
 	add := func(n int, tenant, person string, seen v1alpha1.PlacementObservation) {

@@ -18,7 +18,7 @@ import (
 
 // Two reconcilers with stale views, as after a lost lease, must never exceed the quota. Before any API call, one of these may happen at
 // random: the other reconciler runs, environments change, or the call fails. The Ledger is checked at every call.
-func TestTwoWritersNeverGrantMoreThanThereIs(t *testing.T) {
+func TestTwoWritersNeverExceedTheQuota(t *testing.T) {
 	slow.Test(t)
 	playStories(t, 0, storiesOfCI)
 }

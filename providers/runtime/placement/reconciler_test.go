@@ -170,7 +170,7 @@ func TestAChangedPlacementIsDecidedOnAgain(t *testing.T) {
 	}
 }
 
-func TestOneOfManyGetsTheLastPlace(t *testing.T) {
+func TestOnlyTheOldestClaimGetsTheLastSlot(t *testing.T) {
 	w := newWorld(t, homeOf(quotaOf(1)))
 	for i, env := range []string{"a", "b", "c", "d", "e", "f", "g", "h", "i", "j"} {
 		w.create(placementOf(env), claimOf(env, -time.Duration(i)*time.Second))
@@ -186,7 +186,7 @@ func TestOneOfManyGetsTheLastPlace(t *testing.T) {
 	}
 }
 
-func TestTheTenantItself(t *testing.T) {
+func TestATenantThatIsNotReadyGetsNoGrant(t *testing.T) {
 	cases := map[string]struct {
 		reason  string
 		prepare func(*world)
@@ -265,7 +265,7 @@ func TestChartProblemsAreReported(t *testing.T) {
 	}
 }
 
-func TestTheFloorIsTheCharts(t *testing.T) {
+func TestTheMinimumSizeComesFromTheChart(t *testing.T) {
 	w := newWorld(t, homeOf(), placementOf("dev", sized(sizeOf("3", "16Gi", "2Gi"))))
 	w.reconcile()
 	want := "cpu 3 is below the 4 that the runtime needs, 1 short: raise spec.size.cpu"

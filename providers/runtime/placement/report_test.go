@@ -34,7 +34,7 @@ func TestTheHomesStatusShowsTheUsedQuota(t *testing.T) {
 	}
 }
 
-func TestFreeIsNeverBelowZero(t *testing.T) {
+func TestFreeQuotaIsNeverNegative(t *testing.T) {
 	w := newWorld(t, homeOf(), placementOf("a"))
 	w.reconcile()
 	h := w.home()

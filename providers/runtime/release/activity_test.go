@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-func TestASignOfUseStaysForTheIdlePeriod(t *testing.T) {
+func TestActivityIsReportedForOneIdlePeriod(t *testing.T) {
 	seen, start := sightings{}, time.Now()
 	seen.note(activity.Use{Sessions: true, CPU: true}, start)
 	seen.note(activity.Use{CPU: true}, start.Add(30*time.Minute))

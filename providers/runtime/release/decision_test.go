@@ -196,7 +196,7 @@ func TestDecisionForEachReleaseState(t *testing.T) {
 }
 
 // Once a rollback succeeds, the status message no longer mentions that an earlier attempt of the rollback failed.
-func TestRollbackThatWorkedAtLast(t *testing.T) {
+func TestASuccessfulRollbackClearsTheEarlierRollbackError(t *testing.T) {
 	cause := steading.Rollback{Reason: "ImagePull", Message: "no such image"}
 	v := observation{
 		parameters: fixture.Parameters("2"), usable: true, now: now, rollout: &rollout.Progress{Done: true},

@@ -46,7 +46,7 @@ func TestOnlyDeletionOrAChangedFirstInstallInterruptsAHook(t *testing.T) {
 }
 
 // A broken connection during an upgrade causes no rollback, because it does not mean that the new version is bad.
-func TestALostRequestRollsNothingBack(t *testing.T) {
+func TestABrokenConnectionDoesNotCauseARollback(t *testing.T) {
 	lost := &url.Error{Op: "Patch", URL: "https://127.0.0.1/", Err: errors.New("stream error")}
 	cases := map[string]struct {
 		reason   string

@@ -57,7 +57,7 @@ func (w *world) wantSilence(silent bool) {
 	}
 }
 
-func TestAChangeIsReportedOnceItEndsLastsOrFails(t *testing.T) {
+func TestAChangeIsReportedWhenItFinishesFailsOrTakesLong(t *testing.T) {
 	crashing := corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "CrashLoopBackOff"}}
 	for want, happen := range map[v1alpha1.ReleaseState]func(*world){
 		v1alpha1.ReleaseDeployed:   func(w *world) { w.runs(nil) },
@@ -80,7 +80,7 @@ func TestAChangeIsReportedOnceItEndsLastsOrFails(t *testing.T) {
 	}
 }
 
-func TestACacheWithThePreviousPodsEndsNoRollout(t *testing.T) {
+func TestStalePodsInTheCacheDoNotCompleteARollout(t *testing.T) {
 	w := changed(t)
 	w.e.cache = servingWorkspace(t)
 	w.wantSilence(true)

@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/stackpods"
 )
 
-func TestAMissingKeyPreventsAStartAndNoStop(t *testing.T) {
+func TestAMissingSecretKeyBlocksAStartButNotAStop(t *testing.T) {
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "shop"}, Data: map[string][]byte{"a": []byte("1")}}
 	from := func(key string) *steading.KeyReference {
 		return &steading.KeyReference{VariablesFrom: steading.VariablesFrom{Kind: "Secret", Name: "shop"}, Key: key}

@@ -15,7 +15,7 @@ import (
 )
 
 // These are the digests that commit 5527fdf computed. Different digests would redeploy every environment.
-func TestReleasedDigestsStay(t *testing.T) {
+func TestDigestsOfAnEarlierReleaseAreUnchanged(t *testing.T) {
 	for want, got := range map[string]string{
 		"2a23ef500c1bfa2e43b762f89a2682c8": digest(fixture.Parameters("1"), settings{}.version.from()...),
 		"35532c507087a7b4ed9b7582e4717803": digest(fixture.Parameters("1", fixture.Stopped, func(p *v1alpha1.ReleaseParameters) { p.Docker, p.Registry = true, &steading.Registry{Prefix: "r/acme"} })),

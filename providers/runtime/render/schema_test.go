@@ -32,7 +32,7 @@ var schemas = map[string]struct{ schema, refusal string }{
 	"Broken":         {schema: `{"type": 7}`, refusal: "not valid against metaschema"},
 }
 
-func TestSchemasLoadNothing(t *testing.T) {
+func TestSchemasCannotLoadExternalDocuments(t *testing.T) {
 	const other = `{"const": "private", "definitions": {"x": {"const": "private"}}}`
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		t.Errorf("%s was fetched", r.URL)
@@ -90,8 +90,9 @@ func FuzzConfinedSchemasAreSelfContained(f *testing.F) {
 	})
 }
 
-// TestProcessOpensNothing checks that the child process can open no file or URL, whatever a later version of Helm may try to load.
-func TestProcessOpensNothing(t *testing.T) {
+// TestTheChildProcessCannotOpenFilesOrSockets checks that the child process can open no file or URL, whatever a later version of Helm may
+// try to load.
+func TestTheChildProcessCannotOpenFilesOrSockets(t *testing.T) {
 	const inside = "RENDER_TEST_INSIDE"
 	if os.Getenv(inside) == "" {
 		cmd := exec.Command(executable, "-test.run=^"+t.Name()+"$")

@@ -35,7 +35,7 @@ func parse(text string) v1alpha1.Roster {
 	return v1alpha1.Roster{Owners: v1alpha1.Principals(parts[0]), Members: v1alpha1.Principals(parts[1]), Workers: v1alpha1.Principals(parts[2])}
 }
 
-func TestOnlyALossEndsConnections(t *testing.T) {
+func TestOnlyALossOfAccessClosesConnections(t *testing.T) {
 	for name, tc := range map[string]struct {
 		before, now string
 		lost        bool

@@ -34,7 +34,7 @@ func built(t *testing.T, in Input) Values {
 	return v
 }
 
-func TestAStoppedServiceLosesItsPodAndReplacesNone(t *testing.T) {
+func TestStoppingAServiceDoesNotReplaceOtherPods(t *testing.T) {
 	in := withProxies()
 	before := built(t, in).Workloads
 	in.Restarts.Stopped = []string{"app"}
@@ -105,7 +105,7 @@ func TestAFollowerWaitsForTheNewestPodOfAServiceWithACheck(t *testing.T) {
 	t.Errorf("no host leads there: %+v", v.Stack.Hosts)
 }
 
-func TestTheAgentWaitsForTheEndOfACommandUnlessThatHasToBeFirst(t *testing.T) {
+func TestTheAgentWrapsACommandUnlessItMustBePID1(t *testing.T) {
 	for command, want := range map[string]bool{"flyway": true, "/init": false} {
 		in := withProxies()
 		in.Workspace.Stack.Services[3].Restart = steading.RestartOnFailure

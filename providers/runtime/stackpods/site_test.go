@@ -12,7 +12,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-func TestEveryPodHasTheSitesLevelAndRequests(t *testing.T) {
+func TestEveryPodHasTheConfiguredSELinuxLevelAndRequests(t *testing.T) {
 	in, size := shop(), steading.MustResources("2", "4Gi", "1Gi")
 	in.Workspace.Share = *size
 	in.Workspace.Stack.Shares = []v1alpha1.GrantedService{{Name: "db", CPU: size.CPU, Memory: size.Memory}, {Name: "migrate", CPU: size.CPU, Memory: size.Memory}}

@@ -218,7 +218,7 @@ func TestWhichStartsAreQuick(t *testing.T) {
 	}
 }
 
-func TestALastingObstacleIsNamed(t *testing.T) {
+func TestTheReasonForRepeatedFullStartsIsReported(t *testing.T) {
 	for want, before := range map[string]func(*cluster){
 		"":                 func(*cluster) {},
 		"different images": func(c *cluster) { c.ran = digestB },

@@ -261,7 +261,7 @@ func TestHooksReceiveTheFinalURL(t *testing.T) {
 	}
 }
 
-func TestHooksThatFitNoContainerHaveAProblem(t *testing.T) {
+func TestHooksWithoutAMatchingContainerAreReported(t *testing.T) {
 	of := func(name, component string) workload {
 		w := workload{kind: "Deployment", Object: &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: name, Labels: map[string]string{names.LabelComponent: component}}}}
 		w.template.Spec.Containers = []corev1.Container{{Name: "main"}}

@@ -58,7 +58,7 @@ func TestNothingIsPausedUntilAllReleasesArePaused(t *testing.T) {
 	}
 }
 
-func TestAStepKeepsToItsBoundary(t *testing.T) {
+func TestAStepUsesTheClassAndIsolationOfItsBoundary(t *testing.T) {
 	w := newWorld(t, &lostwrites.Line{})
 	w.boundary.Spec.ForProvider.Network = &steading.Network{Isolated: true}
 	w.boundary.Spec.ForProvider.Class = &v1alpha1.GrantedClass{ClassSettings: v1alpha1.ClassSettings{RuntimeClassName: "sandbox"}}

@@ -42,7 +42,7 @@ func TestAStepIsScheduledWithItsVolumes(t *testing.T) {
 }
 
 // A step's pod must have the same SELinux level as the pod whose volumes it mounts. See bottlerocket-os/bottlerocket#2417.
-func TestAStepHasTheLevelOfThePodBesideIt(t *testing.T) {
+func TestAStepHasTheSELinuxLevelOfItsWorkload(t *testing.T) {
 	like := corev1.PodSpec{SecurityContext: &corev1.PodSecurityContext{FSGroup: new(int64(1)), SELinuxOptions: &corev1.SELinuxOptions{Level: "s0:c1,c2"}}}
 	if got := stepPod(like, "unit", "order").SecurityContext; got.SELinuxOptions.Level != "s0:c1,c2" || got.FSGroup != nil {
 		t.Errorf("got %v", got)

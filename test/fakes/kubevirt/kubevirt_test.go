@@ -339,8 +339,8 @@ func TestAHeldInstanceKeepsItsMachine(t *testing.T) {
 	w.until("it is gone", func() bool { return w.vm() == nil && w.vmi() == nil })
 }
 
-// TestAGraceLetsAGuestPowerOff checks that a grace period lets a guest power off, and so succeed.
-func TestAGraceLetsAGuestPowerOff(t *testing.T) {
+// TestAGracePeriodLetsAGuestPowerOff checks that a grace period lets a guest power off, and so succeed.
+func TestAGracePeriodLetsAGuestPowerOff(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	w.register()

@@ -87,7 +87,7 @@ func do(t *testing.T, c *http.Client, p *Proxy, method, path, body string) (stri
 	return res.Header.Get("Authorization-Was"), res.Body.Close()
 }
 
-func TestPassesEverythingOn(t *testing.T) {
+func TestAllRequestsAreForwarded(t *testing.T) {
 	s, p, c := start(t)
 	p.Record()
 	for _, r := range [][3]string{

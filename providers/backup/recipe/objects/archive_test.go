@@ -14,8 +14,8 @@ import (
 	"github.com/steading-dev/steading/providers/backup/bundle"
 )
 
-// FuzzEachKeyComesBackAndStaysInTheArchive covers keys that AWS accepts, but servers backed by a file system do not.
-func FuzzEachKeyComesBackAndStaysInTheArchive(f *testing.F) {
+// FuzzObjectKeysRoundTripAsSafePaths covers keys that AWS accepts, but servers backed by a file system do not.
+func FuzzObjectKeysRoundTripAsSafePaths(f *testing.F) {
 	for _, keys := range []string{
 		"a|a-b|a/b|a/b/c|ab/c", "|/|//|/lead|a//b|dir/|dir/file", ".|..|../up|a/../b|./here", "nul\x00|line\n", strings.Repeat("n", 1024), "odd_keys/x",
 	} {

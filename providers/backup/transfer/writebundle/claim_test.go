@@ -9,7 +9,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-func TestASavedClaimKeepsItsProjectAndNoToolsMark(t *testing.T) {
+func TestASavedClaimKeepsItsProjectButDropsToolAnnotations(t *testing.T) {
 	want := map[string]string{"example.com/team": "web", names.AnnotationProject: "shop", names.AnnotationSendIgnored: "true"}
 	all := map[string]string{names.AnnotationAcceptLoss: "lost-1", names.AnnotationUpBy: "bob", "argocd.argoproj.io/tracking-id": "shop"}
 	maps.Copy(all, want)

@@ -25,7 +25,7 @@ func (w *world) want(after time.Duration, placed string, moves int, problem stri
 }
 
 // A single move must exclude all nodes that are too full for the stack. See kubernetes/autoscaler#5238.
-func TestOneMovePassesAllNodesThatAreNearlyFull(t *testing.T) {
+func TestASingleMoveExcludesAllNearlyFullNodes(t *testing.T) {
 	w := newWorld(t)
 	for i := range 5 {
 		w.addNode(strconv.Itoa(i), "a", 2)
@@ -77,7 +77,7 @@ func TestAStackInUseMovesOnlyToANodeWithRoom(t *testing.T) {
 	w.want(time.Minute, `3 of 3 on "second"`, 1, "")
 }
 
-func TestNoNodeIsAvoidedWhereThatWouldBringNoOther(t *testing.T) {
+func TestAStackIsNotMovedIfNoNodeWouldBeAdded(t *testing.T) {
 	for name, prepare := range map[string]func(*world){
 		"TooSmall": func(w *world) { w.addNode("only", "a", 2) },
 		"Karpenter": func(w *world) {

@@ -8,7 +8,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
-func TestBehindALoginAChartOpensNothing(t *testing.T) {
+func TestAChartCannotBypassSignIn(t *testing.T) {
 	const (
 		policy  = "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: "
 		own     = "{from: [{podSelector: {}}]}"

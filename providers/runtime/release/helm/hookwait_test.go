@@ -19,7 +19,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
 )
 
-func TestLastWordsFromTheLog(t *testing.T) {
+func TestAFailedHookReportsTheEndOfItsLog(t *testing.T) {
 	const ended = ": container c ended with exit code 1"
 	pod := fixture.Pod("job", corev1.PodStatus{ContainerStatuses: []corev1.ContainerStatus{{
 		Name: "c", State: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{ExitCode: 1}},

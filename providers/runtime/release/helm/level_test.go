@@ -9,7 +9,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-func TestAComponentsPodsShareTheLevelUnlessTheirChartHasOne(t *testing.T) {
+func TestComponentsShareTheSELinuxLevelUnlessTheirChartSetsOne(t *testing.T) {
 	const own = "securityContext: {seLinuxOptions: {level: 's0:c7'}}"
 	for _, tc := range []struct{ kind, pod, want string }{
 		{"StatefulSet", "securityContext: null, containers: [{name: c}]", "s0:c1,c2"},
@@ -26,7 +26,7 @@ func TestAComponentsPodsShareTheLevelUnlessTheirChartHasOne(t *testing.T) {
 	}
 }
 
-func TestAComponentThatRunsGetsTheLevelWithItsNextStop(t *testing.T) {
+func TestARunningComponentGetsTheSELinuxLevelAtItsNextStop(t *testing.T) {
 	const deployment = "{apiVersion: apps/v1, kind: Deployment, metadata: {name: a}, spec: {template: {spec: {containers: [{name: c}]}}}}"
 	c, _ := newClient()
 	for i, step := range []struct {

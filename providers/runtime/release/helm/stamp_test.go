@@ -160,7 +160,7 @@ spec:
 
 // Volumes such as NFS are rejected, although Pod Security's baseline level allows them. They would use the node's access and bypass
 // PersistentVolumeClaims.
-func TestPodsMountNoStorageServer(t *testing.T) {
+func TestPodsCannotUseRestrictedVolumeTypes(t *testing.T) {
 	const (
 		nfs   = "volumes: [{name: all, nfs: {server: 10.0.0.7, path: /}}]"
 		claim = "volumes: [{name: a}, {name: own, persistentVolumeClaim: {claimName: own}}]"
@@ -241,7 +241,7 @@ func TestComponentsCannotUseTheRuntimesObjectNames(t *testing.T) {
 	}
 }
 
-func TestOnlyComponentsAreStoppedByTheirObjects(t *testing.T) {
+func TestTheStampMarksOnlyComponentsAsStopped(t *testing.T) {
 	if s := stampOf(fixture.Component("1", fixture.Stopped), nil); !s.stopped || s.component != "db" {
 		t.Errorf("a stopped component has stamp %+v", s)
 	}

@@ -52,7 +52,7 @@ func TestRecordsAreLimitedInSize(t *testing.T) {
 }
 
 // A large number of forged records must not exhaust the provider's memory.
-func TestRecordsAreFew(t *testing.T) {
+func TestTooManyReleaseRecordsAreRejected(t *testing.T) {
 	cs := fake.NewClientset()
 	cs.PrependReactor("list", "secrets", func(a clienttesting.Action) (bool, runtime.Object, error) {
 		l := &corev1.SecretList{}
@@ -70,7 +70,7 @@ func TestRecordsAreFew(t *testing.T) {
 }
 
 // Genuine records fit within the limits.
-func TestRecordsOfHelmPass(t *testing.T) {
+func TestGenuineReleaseRecordsFitTheLimits(t *testing.T) {
 	records := recordsIn(fake.NewClientset().CoreV1().Secrets("acme-dev"))
 	for revision := range historyMax + 1 {
 		r := &helmrelease.Release{Name: "acme-devops", Namespace: "acme-dev", Version: revision + 1, Info: &helmrelease.Info{Status: helmrelease.StatusDeployed}, Manifest: strings.Repeat("a: b\n", 1<<18)}

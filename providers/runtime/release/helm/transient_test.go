@@ -12,7 +12,7 @@ import (
 )
 
 // A transient request failure must be recognized as such, although Helm flattens request errors to text.
-func TestHelmsTextHidesNoLostRequest(t *testing.T) {
+func TestTransientFailuresAreRecognizedInHelmsErrors(t *testing.T) {
 	cases := map[string]struct {
 		reason string
 		serve  http.HandlerFunc

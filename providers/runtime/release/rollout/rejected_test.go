@@ -58,7 +58,7 @@ func TestAStatefulSetWithoutPodsReportsTheCause(t *testing.T) {
 }
 
 // The message of the latest rejection since the revision was deployed is used, without the StatefulSet controller's prefix.
-func TestRejectionIsTheLatest(t *testing.T) {
+func TestTheLatestRejectionIsReported(t *testing.T) {
 	said := func(name, message string, ago time.Duration) *corev1.Event {
 		return &corev1.Event{
 			ObjectMeta: metav1.ObjectMeta{Namespace: "acme-dev", Name: name}, Reason: "FailedCreate", Message: message, LastTimestamp: metav1.NewTime(now.Add(-ago)),

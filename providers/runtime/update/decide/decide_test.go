@@ -203,7 +203,7 @@ func TestATagIsPinnedToTheRunningDigest(t *testing.T) {
 	w.decide().want("", old).says(steading.UpdateAvailable, "1.4.0 (pushed)")
 }
 
-func TestTheClaimWinsUnlessDataIsOnItsWayBack(t *testing.T) {
+func TestAChangedClaimAbortsAnUpdateButNotARunningRestore(t *testing.T) {
 	claim := func(w *world) *world {
 		w.p.Targets[0].Claimed, w.p.Targets[0].From, w.f.Offers[""] = "shop:1.4.2", newest, Offer{Newest: newest}
 		return w.decide()

@@ -146,7 +146,7 @@ func TestIdleEnvironmentsCauseNoWriteOnAnyDay(t *testing.T) {
 	}
 }
 
-func TestNoFailedWriteLosesOrDoublesAnything(t *testing.T) {
+func TestAFailedWriteNeitherLosesNorDuplicatesUsage(t *testing.T) {
 	for failAt := 1; ; failAt++ {
 		w := newWorld(t, "30d")
 		w.failAt = failAt
