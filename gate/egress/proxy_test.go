@@ -351,7 +351,7 @@ func TestConnectionsBeyondTheLimitAreClosed(t *testing.T) {
 
 func TestAParentProxyGetsOnlyAllowedHosts(t *testing.T) {
 	w := newWorld(t)
-	parent := w.place("parent.corp", "10.9.0.1", 3128)
+	parent := w.place("parent.proxies.svc.corp.test", "10.9.0.1", 3128)
 	go func() {
 		for conn, err := parent.Accept(); err == nil; conn, err = parent.Accept() {
 			request := must(http.ReadRequest(bufio.NewReader(conn)))
@@ -361,7 +361,7 @@ func TestAParentProxyGetsOnlyAllowedHosts(t *testing.T) {
 	}()
 	w.echo("direct.example", 22)
 	w.place("private.example", "10.1.0.1", 22)
-	config := egressproto.Config{Parent: "http://parent.corp:3128", NoProxy: []string{"direct.example"}}
+	config := egressproto.Config{Parent: "http://parent.proxies.svc:3128", NoProxy: []string{"direct.example"}}
 	for i, name := range []string{"unresolved.example", "direct.example", "private.example"} {
 		config.Hosts = append(config.Hosts, egressproto.Host{Name: name, Ports: map[int32]int32{22: int32(20000 + i)}})
 	}
@@ -369,6 +369,20 @@ func TestAParentProxyGetsOnlyAllowedHosts(t *testing.T) {
 	for i, greeting := range []string{"CONNECT unresolved.example:22\n", "direct.example\n", ""} {
 		if got, _ := bufio.NewReader(w.connect(int32(20000 + i))).ReadString('\n'); got != greeting {
 			t.Errorf("got %q, want %q", got, greeting)
+		}
+	}
+}
+
+func TestOnlyAStoreIsResolvedWithTheSearchList(t *testing.T) {
+	w := newWorld(t)
+	w.echo("minio.storage.svc.corp.test", 9000)
+	at := func(port int32) []egressproto.Host {
+		return []egressproto.Host{{Name: "minio.storage.svc", Ports: map[int32]int32{9000: port}}}
+	}
+	w.load(egressproto.Config{Hosts: at(20000), Stores: at(26000)})
+	for port, greeting := range map[int32]string{20000: "", 26000: "minio.storage.svc.corp.test\n"} {
+		if got, _ := bufio.NewReader(w.connect(port)).ReadString('\n'); got != greeting {
+			t.Errorf("port %d: got %q, want %q", port, got, greeting)
 		}
 	}
 }

@@ -30,7 +30,7 @@ type Network struct {
 	Queries net.PacketConn
 	// ClusterDNS is the host and port of the cluster's name server, and Domain is the cluster's domain.
 	ClusterDNS, Domain string
-	// Lookup resolves an allowed host.
+	// Lookup resolves a name. It uses the search list unless the name ends with a dot.
 	Lookup func(ctx context.Context, host string) ([]netip.Addr, error)
 	// Dial opens a TCP connection.
 	Dial func(ctx context.Context, to netip.AddrPort) (net.Conn, error)
@@ -45,7 +45,7 @@ func PodNetwork(ctx context.Context) (Network, error) {
 			return new(net.ListenConfig).Listen(ctx, "tcp", fmt.Sprint(":", port))
 		},
 		Lookup: func(ctx context.Context, host string) ([]netip.Addr, error) {
-			return net.DefaultResolver.LookupNetIP(ctx, "ip", host+".") // The dot skips the search list.
+			return net.DefaultResolver.LookupNetIP(ctx, "ip", host)
 		},
 		Dial: func(ctx context.Context, to netip.AddrPort) (net.Conn, error) {
 			return new(net.Dialer).DialContext(ctx, "tcp", to.String())

@@ -72,7 +72,11 @@ func (p *proxy) dial(ctx context.Context, u *upstream) error {
 	if err != nil {
 		return err
 	}
-	found, err := p.lookup(ctx, u.to.name)
+	name := u.to.name
+	if !u.to.store { // Skip the search list, so that a listed name never stands for a Service. A store may be a Service.
+		name += "."
+	}
+	found, err := p.lookup(ctx, name)
 	// The pod's own addresses are excluded, because no network policy applies to them.
 	permitted := slices.DeleteFunc(found, func(a netip.Addr) bool { return !current.permits(u.to, a) || slices.Contains(p.network.Own, a) })
 	switch {

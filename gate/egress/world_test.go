@@ -16,6 +16,7 @@ import (
 	"net/http"
 	"net/netip"
 	"slices"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -105,7 +106,11 @@ func (w *world) listen(_ context.Context, port int32) (net.Listener, error) {
 func (w *world) lookup(_ context.Context, host string) ([]netip.Addr, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
+	host, absolute := strings.CutSuffix(host, ".")
 	w.queried = append(w.queried, host)
+	if !absolute && strings.HasSuffix(host, ".svc") { // This simulates the search list.
+		host += ".corp.test"
+	}
 	if address, found := w.names[host]; found {
 		return []netip.Addr{address}, nil
 	}

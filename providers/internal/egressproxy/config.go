@@ -11,6 +11,7 @@ import (
 	"encoding/pem"
 	"fmt"
 	"net/netip"
+	"slices"
 	"time"
 
 	networkingv1 "k8s.io/api/networking/v1"
@@ -19,13 +20,14 @@ import (
 	"github.com/steading-dev/steading/gate/egressproto"
 	"github.com/steading-dev/steading/internal/allowlist"
 	"github.com/steading-dev/steading/providers/internal/addressfilter"
+	"github.com/steading-dev/steading/providers/internal/proxyenv"
 )
 
 // config returns the proxy's configuration and its encoding. addresses holds the IP address of each Service, by name.
 func (p Proxy) config(addresses map[string]netip.Addr, ca string) (egressproto.Config, []byte, error) {
 	c := egressproto.Config{
 		Audit: p.Network.Egress.Mode == steading.EgressAudit, Address: addresses[p.Name], Namespaces: []string{p.ClientNamespace},
-		CA: ca, Parent: p.Outbound.Proxy, NoProxy: p.Outbound.NoProxy, Roots: p.Outbound.CABundle,
+		CA: ca, Parent: p.Outbound.Proxy, NoProxy: slices.Concat(proxyenv.ClusterDomains, p.Outbound.NoProxy), Roots: p.Outbound.CABundle,
 	}
 	for _, r := range p.hostRoutes() {
 		credential, has := p.Credentials[r.Name]

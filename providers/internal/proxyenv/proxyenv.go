@@ -28,8 +28,11 @@ const (
 // pip, Node, and AWS's tools.
 var trusting = []string{"SSL_CERT_FILE", "CURL_CA_BUNDLE", "GIT_SSL_CAINFO", "REQUESTS_CA_BUNDLE", "NODE_EXTRA_CA_CERTS", "AWS_CA_BUNDLE"}
 
+// ClusterDomains lists the suffixes of Services' names, which always bypass the proxy.
+var ClusterDomains = []string{".svc", ".cluster.local"}
+
 // alwaysDirect lists the hosts that always bypass the proxy. The kubelet expands $(KUBERNETES_SERVICE_HOST) to the API server's IP address.
-var alwaysDirect = []string{"localhost", "127.0.0.1", "::1", ".svc", ".cluster.local", "$(KUBERNETES_SERVICE_HOST)"}
+var alwaysDirect = slices.Concat([]string{"localhost", "127.0.0.1", "::1"}, ClusterDomains, []string{"$(KUBERNETES_SERVICE_HOST)"})
 
 // Bundle returns a PEM bundle with the given certificates and Mozilla's roots. The roots are included because most of the variables in
 // [trusting] replace an image's own roots. Bundle omits blocks that are not valid certificates, because OpenSSL would reject the whole
