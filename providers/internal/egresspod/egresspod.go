@@ -3,6 +3,7 @@
 package egresspod
 
 import (
+	"cmp"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
@@ -25,7 +26,7 @@ type Settings struct {
 }
 
 // AddTo makes the proxy the pod's name server, and adds an init container that runs before all others. That container waits for the proxy,
-// and fails unless the pod's network policy is enforced. AddTo replaces the result of an earlier call.
+// and fails unless the pod's network policy is enforced. AddTo also drops the capability NET_RAW, and replaces the result of an earlier call.
 func (s Settings) AddTo(pod *corev1.PodSpec) {
 	if s.Nameserver == "" || len(pod.Containers) == 0 {
 		return
@@ -37,7 +38,23 @@ func (s Settings) AddTo(pod *corev1.PodSpec) {
 		Options:     []corev1.PodDNSConfigOption{{Name: "ndots", Value: new("5")}},
 	}
 	others := slices.DeleteFunc(slices.Clone(pod.InitContainers), func(c corev1.Container) bool { return c.Name == names.NetworkCheckContainer })
-	pod.InitContainers = slices.Insert(others, 0, s.check(slices.Concat(pod.Containers[:1], others)))
+	pod.InitContainers = withoutRawSockets(slices.Insert(others, 0, s.check(slices.Concat(pod.Containers[:1], others))))
+	pod.Containers = withoutRawSockets(pod.Containers)
+}
+
+// withoutRawSockets returns a copy of the containers without NET_RAW, which most container runtimes grant by default. A raw socket can
+// forge the source address, by which some network plugins select the policy for a packet.
+func withoutRawSockets(containers []corev1.Container) []corev1.Container {
+	all := slices.Clone(containers)
+	for i := range all {
+		security := cmp.Or(all[i].SecurityContext.DeepCopy(), &corev1.SecurityContext{})
+		security.Capabilities = cmp.Or(security.Capabilities, &corev1.Capabilities{})
+		if dropped := security.Capabilities.Drop; !slices.Contains(dropped, "ALL") && !slices.Contains(dropped, "NET_RAW") {
+			security.Capabilities.Drop = append(dropped, "NET_RAW")
+		}
+		all[i].SecurityContext = security
+	}
+	return all
 }
 
 // check returns the init container. It has the resources of the pod's largest container, so that the pod needs no additional quota.

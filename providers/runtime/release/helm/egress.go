@@ -3,6 +3,7 @@ package helm
 import (
 	"crypto/sha256"
 	"fmt"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -48,5 +49,13 @@ func (s stamp) connectToProxy(obj *unstructured.Unstructured) error {
 		}
 	}
 	pod["initContainers"], pod["dnsPolicy"], pod["dnsConfig"] = first, set["dnsPolicy"], set["dnsConfig"]
+	for _, list := range []string{"initContainers", "containers"} {
+		for _, c := range mapsAt(pod, list) {
+			i := slices.IndexFunc(mapsAt(set, list), func(typed map[string]any) bool { return typed["name"] == c["name"] })
+			if i >= 0 { // The API server rejects a container without a name.
+				c["securityContext"] = mapsAt(set, list)[i]["securityContext"]
+			}
+		}
+	}
 	return nil
 }

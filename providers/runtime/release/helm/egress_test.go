@@ -1,6 +1,7 @@
 package helm
 
 import (
+	"fmt"
 	"testing"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -39,5 +40,10 @@ spec:
 	check := pod.InitContainers[0]
 	if len(pod.InitContainers) != 2 || check.Name != names.NetworkCheckContainer || check.Image != "agent" || check.Resources.Limits.Memory().String() != "1Gi" {
 		t.Errorf("the init containers are %+v", pod.InitContainers)
+	}
+	for _, c := range []corev1.Container{pod.InitContainers[1], pod.Containers[0]} {
+		if got := fmt.Sprint(c.SecurityContext.Capabilities.Drop); got != "[NET_RAW]" {
+			t.Errorf("container %s drops %s", c.Name, got)
+		}
 	}
 }
