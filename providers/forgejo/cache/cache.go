@@ -9,6 +9,8 @@ import (
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
+	"slices"
+	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	appsv1 "k8s.io/api/apps/v1"
@@ -61,6 +63,22 @@ func (c Cache) Ensure(ctx context.Context, config v1alpha1.RunnerConfig) (ready 
 	server, err := c.put(ctx, deployment, inputs...)
 	d, ok := server.(*appsv1.Deployment)
 	return ok && d.Status.AvailableReplicas > 0, err
+}
+
+// terminationTimeout is how long a deleted pod of the server counts as running. A pod on a failed node is never removed.
+const terminationTimeout = time.Minute
+
+// IsRestricted reports whether the server runs, or may start, with the label that exempts it from the job namespace's network policy.
+func (c Cache) IsRestricted(ctx context.Context, now time.Time) (bool, error) {
+	d, found, err := ensure.Find(ctx, c.Uncached, &appsv1.Deployment{ObjectMeta: c.meta()})
+	if err != nil || found && d.Spec.Template.Labels[names.LabelRestricted] != "" {
+		return found, err
+	}
+	pods := &corev1.PodList{}
+	err = c.Uncached.List(ctx, pods, client.InNamespace(c.Namespace), client.MatchingLabels{names.LabelRunnerCache: c.Pool.Name, names.LabelRestricted: c.Pool.Name})
+	return slices.ContainsFunc(pods.Items, func(pod corev1.Pod) bool {
+		return pod.DeletionTimestamp == nil || now.Sub(pod.DeletionTimestamp.Time) < terminationTimeout
+	}), errors.Wrap(err, "cannot list the pods of the cache server")
 }
 
 // Remove deletes the cache with its entries.

@@ -44,6 +44,12 @@ func (p *reconciliation) ensureCache(ctx context.Context, config forgejov1.Runne
 	if last.ready && alike(*last.config, config) && p.now.Sub(last.at) < cacheTrusted {
 		return nil
 	}
+	if p.restriction != nil { // No other policy selects the cache server of a restricted pool.
+		if err := p.restriction.ensurePolicy(ctx); err != nil {
+			p.again = dryRunRetry
+			return refusal(steading.ReasonGuardRailsNotWritten, errors.Wrap(err, "cannot restrict the network of the pool's cache"))
+		}
+	}
 	p.memory.cached[config.JobNamespace] = true
 	ready, err := p.cacheIn(config.JobNamespace).Ensure(ctx, config)
 	*last = cacheCheck{config: &config, ready: ready, at: p.now}

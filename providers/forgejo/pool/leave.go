@@ -40,6 +40,9 @@ func (p *reconciliation) leave(ctx context.Context) (reconcile.Result, error) {
 	if err := errors.Join(p.sweepCaches(ctx), p.sweepRestrictions(ctx)); err != nil {
 		return reconcile.Result{}, errors.Join(err, p.blocked(ctx, steading.ReasonGuardRailsNotWritten, err.Error()))
 	}
+	if len(p.memory.restricted) > 0 { // The cache server is still terminating.
+		return reconcile.Result{RequeueAfter: time.Second}, nil
+	}
 	if err := p.policies.Release(ctx, p.pool); err != nil {
 		return reconcile.Result{}, errors.Join(errors.Wrap(err, "cannot remove the quota and policies from the job namespace"), p.blocked(ctx, steading.ReasonGuardRailsNotWritten, err.Error()))
 	}

@@ -74,8 +74,8 @@ func (p *reconciliation) readRestriction(ctx context.Context, config *forgejov1.
 		for i := range n.Egress.Hosts {
 			n.Egress.Hosts[i].Credential = nil // Only the Tenant's default can have one.
 		}
-		r.proxy.Hosts = allowlist.AllowTrusted(allowlist.ParseServer(settings.Forge().URL), n)
 	}
+	r.proxy.Hosts = allowlist.AllowTrusted(allowlist.ParseServer(settings.Forge().URL), n)
 	r.proxy.Network, r.proxy.Class = *n, p.namespace.class
 	if config != nil {
 		config.Restriction = new(p.memory.restriction.pods)
@@ -154,11 +154,7 @@ func (r *restriction) enforce(ctx context.Context, config *forgejov1.RunnerConfi
 
 // verify brings the objects up to date, and records the result.
 func (r *restriction) verify(ctx context.Context, last *restrictionCheck) error {
-	changes, err := ensure.Diff(ctx, r.uncached, r.policy())
-	if err == nil {
-		err = ensure.Force(ctx, r.client, names.ProviderForgejo, changes...)
-	}
-	if err != nil {
+	if err := r.ensurePolicy(ctx); err != nil {
 		return err
 	}
 	list := r.proxy.Network.Egress
@@ -193,6 +189,14 @@ func (r *restriction) verify(ctx context.Context, last *restrictionCheck) error 
 	return nil
 }
 
+func (r *restriction) ensurePolicy(ctx context.Context) error {
+	changes, err := ensure.Diff(ctx, r.uncached, r.policy())
+	if err != nil {
+		return err
+	}
+	return ensure.Force(ctx, r.client, names.ProviderForgejo, changes...)
+}
+
 // policy returns the NetworkPolicy of the pool's runners and its cache server. The job namespace's own policy does not select these pods.
 func (r *restriction) policy() *networkingv1.NetworkPolicy {
 	rules := addressfilter.IsolatedEgress(r.proxy.Network.Allow)
@@ -215,7 +219,7 @@ func jobsPolicy(proxy egressproxy.Proxy) *networkingv1.NetworkPolicy {
 	}
 }
 
-// sweepRestrictions removes the proxies and network policies that neither the pool's settings nor a live runner need.
+// sweepRestrictions removes the proxies and network policies that neither the pool's settings, a live runner nor a cache server need.
 func (p *reconciliation) sweepRestrictions(ctx context.Context) error {
 	var errs []error
 	for namespace := range p.memory.restricted {
@@ -223,6 +227,9 @@ func (p *reconciliation) sweepRestrictions(ctx context.Context) error {
 		var err error
 		if !needsProxy && p.memory.proxied[namespace] {
 			err = p.proxyIn(namespace).Remove(ctx, p.proxyCluster())
+		}
+		if !needsPolicy && err == nil {
+			needsPolicy, err = p.cacheIn(namespace).IsRestricted(ctx, p.now)
 		}
 		if !needsPolicy && err == nil {
 			err = client.IgnoreNotFound(p.client.Delete(ctx, jobsPolicy(p.proxyIn(namespace))))

@@ -8,6 +8,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	networkingv1 "k8s.io/api/networking/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/steading-dev/steading/apis/names"
@@ -21,13 +22,19 @@ func (w *world) setTenantNetwork(text string) {
 	}))
 }
 
+func (w *world) networkPolicies() []networkingv1.NetworkPolicy {
+	w.t.Helper()
+	l := &networkingv1.NetworkPolicyList{}
+	w.must(w.kube.List(w.t.Context(), l))
+	return l.Items
+}
+
 // restrictionObjects returns the number of network policies and Deployments.
 func (w *world) restrictionObjects() int {
 	w.t.Helper()
-	policies, deployments := &networkingv1.NetworkPolicyList{}, &appsv1.DeploymentList{}
-	w.must(w.kube.List(w.t.Context(), policies))
+	deployments := &appsv1.DeploymentList{}
 	w.must(w.kube.List(w.t.Context(), deployments))
-	return len(policies.Items) + len(deployments.Items)
+	return len(w.networkPolicies()) + len(deployments.Items)
 }
 
 func TestAPoolWithoutNetworkSettingsIsNotRestricted(t *testing.T) {
@@ -46,6 +53,43 @@ func TestATenantsDefaultIsolatesItsPools(t *testing.T) {
 	w.poll()
 	if r := w.have(1)[0].Spec.ForProvider.Config.Restriction; r == nil || w.restrictionObjects() != 1 {
 		t.Errorf("the restriction is %+v, with %d objects", r, w.restrictionObjects())
+	}
+	if rules := fmt.Sprint(w.networkPolicies()[0].Spec.Egress); !strings.Contains(rules, "127.0.0.1/32") {
+		t.Errorf("the runners cannot reach their server: %s", rules)
+	}
+}
+
+func TestARestrictedCacheServerAlwaysHasANetworkPolicy(t *testing.T) {
+	w := newWorld(t, func(s *steading.RunnerPoolSpec) {
+		s.Pod.Cache = &steading.RunnerCache{Size: resource.MustParse("1Gi")}
+		s.Pod.Docker = &steading.RunnerDocker{}
+		s.Pod.Template.Raw = []byte(`{"spec": {"containers": [{"name": "job", "image": "node"}]}}`)
+	})
+	want := func(when string, policies int) {
+		t.Helper()
+		w.reconcile()
+		if got := len(w.networkPolicies()); got != policies {
+			t.Fatalf("%s: got %d network policies, want %d", when, got, policies)
+		}
+	}
+	w.setTenantNetwork(`{"default": {"isolated": true}, "required": true}`)
+	w.poll()
+	want("while the pool creates no runners", 1)
+
+	w.edit(func(s *steading.RunnerPoolSpec) { s.Suspend = true })
+	w.must(w.kube.Delete(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "tenant-acme"}}))
+	want("after the restriction of a suspended pool is lifted", 1)
+
+	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{
+		Namespace: "acme-ci", Name: "cache", Labels: map[string]string{names.LabelRunnerCache: "acme-linux", names.LabelRestricted: "acme-linux"},
+	}}
+	w.must(w.kube.Create(t.Context(), pod))
+	w.must(w.kube.Delete(t.Context(), w.get()))
+	want("while the server of a deleted pool terminates", 1)
+	w.must(w.kube.Delete(t.Context(), pod))
+	want("after the server has exited", 0)
+	if !w.isGone() {
+		t.Error("the pool still exists")
 	}
 }
 
