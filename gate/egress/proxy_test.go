@@ -74,7 +74,8 @@ func TestTheServerNameOrTheHostHeaderSelectsTheHost(t *testing.T) {
 	if slices.Contains(w.queries(), "unlisted.example") {
 		t.Error("the proxy has looked up an unlisted host")
 	}
-	want(t, get(c, "http://"+names.EgressReportHost), `"host":"unlisted.example"`)
+	report, _ := egressproto.FetchReport(t.Context(), func(context.Context, string, string) (net.Conn, error) { return w.connect(egressproto.HTTPPort), nil })
+	want(t, fmt.Sprint(report.Refusals), "unlisted.example")
 }
 
 func TestEachRequestOfAConnectionIsChecked(t *testing.T) {

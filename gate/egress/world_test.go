@@ -1,6 +1,7 @@
 package egress
 
 import (
+	"cmp"
 	"context"
 	"crypto/ecdsa"
 	"crypto/elliptic"
@@ -153,6 +154,7 @@ func (w *world) startClusterDNS() string {
 
 func (w *world) encode(c egressproto.Config) []byte {
 	c.Address, c.Namespaces, c.CA, c.Roots = serviceIP, []string{"acme-dev"}, w.proxyCA, string(w.hostCA.PEM())
+	c.Version = cmp.Or(c.Version, "test")
 	c.Networks = append(c.Networks, egressproto.Network{Prefix: public})
 	return must(json.Marshal(c))
 }

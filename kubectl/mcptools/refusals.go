@@ -3,26 +3,15 @@ package mcptools
 import (
 	"context"
 	"fmt"
-	"io"
-	"net"
-	"net/http"
 	"slices"
 	"strings"
 	"sync"
-	"time"
 
-	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/gate/egressproto"
 	"github.com/steading-dev/steading/internal/allowlist"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/trace"
-)
-
-const (
-	// reportTimeout is how long a command's result waits for the egress proxy's report.
-	reportTimeout = 2 * time.Second
-	maxReport     = 64 << 10
 )
 
 // A refusalLog remembers which refusals of an egress proxy the coding agent has received.
@@ -37,28 +26,11 @@ func (c *connection) newRefusals(ctx context.Context, e *steading.Environment) s
 	if e.Status.Egress == nil {
 		return ""
 	}
-	report, found := fetchReport(ctx, c.DialContext)
+	report, found := egressproto.FetchReport(ctx, c.DialContext) // The container can forge the report, so FetchReport cleans it.
 	if !found || report.Audit {
 		return ""
 	}
 	return describeRefusals(client.NameOf(e), c.refusals.update(report.Refusals))
-}
-
-// fetchReport reads the proxy's report through the container. The container can forge it, so [egressproto.LastReport] cleans it.
-func fetchReport(ctx context.Context, dial func(context.Context, string, string) (net.Conn, error)) (egressproto.Report, bool) {
-	ctx, cancel := context.WithTimeout(ctx, reportTimeout)
-	defer cancel()
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+names.EgressReportHost+"./", nil)
-	if err != nil {
-		return egressproto.Report{}, false
-	}
-	response, err := (&http.Transport{DialContext: dial, DisableKeepAlives: true, MaxResponseHeaderBytes: maxReport}).RoundTrip(request)
-	if err != nil {
-		return egressproto.Report{}, false
-	}
-	defer response.Body.Close()                                     //nolint:errcheck // A close error does not matter after reading.
-	body, _ := io.ReadAll(io.LimitReader(response.Body, maxReport)) // An incomplete report is not valid JSON.
-	return egressproto.LastReport(body)
 }
 
 // update records a proxy's current refusals, and returns those that are new or have recurred.

@@ -8,6 +8,8 @@ import (
 	"net/http/httptest"
 	"strings"
 	"testing"
+
+	"github.com/steading-dev/steading/gate/egressproto"
 )
 
 func TestEachRefusalIsReportedOnceAndAsText(t *testing.T) {
@@ -29,7 +31,7 @@ func TestEachRefusalIsReportedOnceAndAsText(t *testing.T) {
 		{"a.test; rm x", 1, "refused a.test??rm?x (not in the allowlist). You cannot change the allowlist."},
 	} {
 		reports <- fmt.Sprintf(`{"version":"v","refusals":[{"host":%q,"count":%d,"reason":"NotListed","lastAt":"2027-01-31T18:00:00Z"}]}`, step.host, step.count)
-		report, found := fetchReport(t.Context(), dial)
+		report, found := egressproto.FetchReport(t.Context(), dial)
 		got := describeRefusals("acme/box", log.update(report.Refusals))
 		if !found || !strings.HasSuffix(got, step.want) || (got == "") != (step.want == "") {
 			t.Errorf("%+v: got %q", step, got)

@@ -86,8 +86,7 @@ func (s *State) observePods(ctx context.Context, d *appsv1.Deployment, version s
 // read returns a pod's last report, and whether the pod has loaded a version of the configuration. A pod whose report is unavailable counts as
 // up to date, because it loads the Secret by itself within about a minute.
 func (s *State) read(ctx context.Context, pod *corev1.Pod, version string) (egressproto.Report, bool) {
-	text, _ := s.cluster.Report(ctx, pod)
-	report, found := egressproto.LastReport(text)
+	report, found := s.cluster.Report(ctx, pod)
 	if !found {
 		return report, s.cluster.Now.Sub(pod.CreationTimestamp.Time) > silentStart
 	}

@@ -26,8 +26,8 @@ type Cluster struct {
 	// Client writes the proxy's objects, and Reader reads them without a cache.
 	Client client.Client
 	Reader client.Reader
-	// Report returns text that ends with a pod's last report. It is [RequestReport], or a result of [LogOf].
-	Report func(ctx context.Context, pod *corev1.Pod) ([]byte, error)
+	// Report is [RequestReport], or a result of [LogOf].
+	Report ReportFunc
 	// FieldOwner is the provider's name for server-side apply.
 	FieldOwner string
 	Now        time.Time

@@ -61,7 +61,7 @@ type external struct {
 	metadata metadata.Interface
 	mapper   deletionblockers.ResourceMapper
 	deployer func(ctx context.Context, namespace string) (*rest.Config, error)
-	proxyLog func(context.Context, *corev1.Pod) ([]byte, error)
+	proxyLog egressproxy.ReportFunc
 
 	// Observe sets the following fields for Apply and Delete.
 	namespace *corev1.Namespace

@@ -56,7 +56,7 @@ func newProxyWorld(t *testing.T, hosts ...steading.AllowedHost) *proxyWorld {
 		},
 	})
 	w.e.configs = w
-	w.e.proxyLog = func(context.Context, *corev1.Pod) ([]byte, error) { return json.Marshal(w.report) }
+	w.e.proxyLog = func(context.Context, *corev1.Pod) (egressproto.Report, bool) { return w.report, w.report.Version != "" }
 	ended, cancel := context.WithCancel(t.Context())
 	cancel()
 	w.e.credentials = hostCredentials{
