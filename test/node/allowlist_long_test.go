@@ -40,6 +40,9 @@ spec:
       containers: [{name: sleeper, image: %q, command: [sleep, 1d], resources: {limits: {cpu: 100m, memory: 64Mi}, requests: {cpu: 5m}}}]
 `
 
+// silentURLs respond after a long silence: through a plain connection, a tunnel and an inspected connection.
+const silentURLs = "http://web.allowed.test/silent https://web.allowed.test/silent https://api.models.test/silent"
+
 // A sandbox is an environment with an allowlist, next to a simulated internet.
 type sandbox struct {
 	*steading.Environment
@@ -58,14 +61,17 @@ func TestAllowlists(t *testing.T) {
 	s.internet.forward(22, startSSH(t))
 	harness.PushChart(t, suite.Registry.Host()+"/sandbox/sleeper", "sleeper", "1.0.0", fmt.Sprintf(sleeper, s.busybox))
 	suite.Configure(t, func(c *runtimev1.ProviderConfigSpec) {
-		c.Outbound.CABundle = ca
+		c.Outbound = steading.Outbound{CABundle: ca}
 		c.Components = append([]runtimev1.ComponentRepository{{Prefix: suite.Registry.Host() + "/sandbox"}}, c.Components...)
 	})
 	s.create(t, image)
 
+	s.want(t, "for url in "+silentURLs+"; do curl -sS $url >>/tmp/silent 2>&1 & done; echo started", "started")
 	t.Run("clients reach the listed hosts", s.testClients)
+	t.Run("package managers work with the presets", s.testPresets)
 	t.Run("everything else is refused", s.testRefusals)
 	t.Run("credentials stay outside", s.testCredentials)
+	t.Run("silent connections stay open", s.testSilence)
 	t.Run("the list changes without a restart", s.testEditing)
 	t.Run("backups reach the bucket", s.testBackups)
 	t.Run("without enforcement it does not start", s.testEnforcement)
@@ -148,11 +154,11 @@ func (s *sandbox) testClients(t *testing.T) {
 		"curl -sS http://api:8080/":                   "neighbour",
 		"cd $STEADING_REPOSITORY; git pull; cat page": "Already up to date.\ncloned",
 		"ssh-keyscan -t ed25519 git.forge.test":       "git.forge.test ssh-ed25519",
-		`python3 -c "from urllib.request import *; print(urlopen('` + page + `').read())"`:                                                          "web.allowed.test",
-		`node -e "fetch('` + page + `').then(r => r.text()).then(console.log)"`:                                                                     "web.allowed.test",
-		"cd /tmp; node $NPM install --no-audit --no-update-notifier --registry https://npm.allowed.test left":                                       "added 1 package",
-		"cd /tmp; python3 $(echo /usr/share/python-wheels/pip-*)/pip download --disable-pip-version-check -i https://pypi.allowed.test/simple left": "Successfully downloaded left",
-		"GOPATH=/tmp/go GOSUMDB=off GOPROXY=https://go.allowed.test go mod download -json left.test/left@v1.0.0":                                    `"Sum": "h1:`,
+		`python3 -c "from urllib.request import *; print(urlopen('` + page + `').read())"`: "web.allowed.test",
+		`node -e "fetch('` + page + `').then(r => r.text()).then(console.log)"`:            "web.allowed.test",
+		"$JAVA_HOME/bin/java -Xshare:off -cp $JAVA_HOME Fetch " + page:                     "web.allowed.test",
+		"musl-fetch web.allowed.test 80":                                                   "\r\n\r\nweb.allowed.test",
+		"musl-fetch api 8080":                                                              "neighbour",
 		// The server name decides, whichever address of the proxy the client uses.
 		"curl -sS --connect-to ::other.allowed.test: " + page: "web.allowed.test",
 	} {
@@ -163,6 +169,33 @@ func (s *sandbox) testClients(t *testing.T) {
 		wantIn(t, s.Status.Namespace, "deployment/"+workload, "wget -qO- http://web.unlisted.test/", "bad address")
 	}
 	s.owner.Want(t, "run boxed/dev api -- wget -qO- http://web.allowed.test/", 0, "web.allowed.test")
+}
+
+// testPresets allows the simulated internet's network for a while, because a preset has no field "at". Names still resolve only to the proxy.
+func (s *sandbox) testPresets(t *testing.T) {
+	set := func(presets []steading.EgressPreset, allow ...steading.Destination) {
+		harness.Change(t, &suite, s.Environment, func(e *steading.Environment) {
+			e.Spec.Network.Egress.Presets = presets
+			e.Spec.Network.Allow = allow
+		})
+	}
+	const resolves = "nslookup -type=a pypi.org. >/dev/null; echo $?"
+	set([]steading.EgressPreset{"github", "go", "npm", "pypi"}, steading.Destination{CIDR: internetNetwork})
+	wantOutput(t, s.Environment, resolves, "0")
+	for script, want := range map[string]string{
+		"git clone -q https://git:" + githost.Token + "@github.com/shop clone; cat clone/page; rm -rf clone":      "cloned",
+		"node $NPM install --no-audit --no-update-notifier left":                                                  "added 1 package",
+		"python3 $(echo /usr/share/python-wheels/pip-*)/pip download --disable-pip-version-check left":            "Successfully downloaded left",
+		"GOPATH=/tmp/go GOSUMDB=off GOPROXY=https://proxy.golang.org go mod download -json left.test/left@v1.0.0": `"Sum": "h1:`,
+	} {
+		s.want(t, "cd /tmp; "+script, want)
+	}
+	set(nil)
+	wantOutput(t, s.Environment, resolves, "1")
+}
+
+func (s *sandbox) testSilence(t *testing.T) {
+	wantOutput(t, s.Environment, "grep -o -e web.allowed.test -e api.models.test -e 'curl.*' /tmp/silent | sort", "api.models.test web.allowed.test web.allowed.test")
 }
 
 func (s *sandbox) testRefusals(t *testing.T) {
@@ -177,7 +210,11 @@ func (s *sandbox) testRefusals(t *testing.T) {
 		"curl -sS --connect-to ::web.allowed.test: https://web.unlisted.test/":                   "access denied",
 		"curl -sSk https://$(awk '/nameserver/ {print $2}' /etc/resolv.conf)/":                   "access denied",
 		"curl -sS -H 'Host: web.unlisted.test' http://web.allowed.test/":                         "is not in the allowlist",
-		"curl -sS http://private.later.test/":                                                    "PrivateAddress",
+		"musl-fetch web.unlisted.test 80":                                                        "Name does not resolve",
+		"curl -sS -6 https://web.allowed.test/":                                                  "Could not resolve host",
+		// NET_RAW is capability 13.
+		"echo raw=$((0x$(awk '/CapBnd/ {print $2}' /proc/self/status) >> 13 & 1))": "raw=0",
+		"curl -sS http://private.later.test/":                                      "PrivateAddress",
 	} {
 		s.want(t, script, want)
 	}
@@ -396,7 +433,8 @@ func (s *sandbox) testRunners(t *testing.T) {
 	}
 	harness.Change(t, &suite, pool, func(p *steading.RunnerPool) { p.Spec.Network = allowing(onInternet("web.later.test")) })
 	w.wait("the changed list applies to the running job", func(ctx context.Context) error {
-		if err := suite.Reload(ctx, pool); err != nil || !slices.ContainsFunc(pool.Status.Egress.Refusals, func(r steading.RefusedHost) bool { return r.Host == "web.unlisted.test" }) {
+		unlisted := func(r steading.RefusedHost) bool { return r.Host == "web.unlisted.test" }
+		if err := suite.Reload(ctx, pool); err != nil || pool.Status.Egress == nil || !slices.ContainsFunc(pool.Status.Egress.Refusals, unlisted) {
 			return fmt.Errorf("the status is %+v: %w", pool.Status.Egress, err)
 		}
 		in := &steading.Environment{Status: steading.EnvironmentStatus{Namespace: w.jobs}}

@@ -22,6 +22,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/google/go-containerregistry/pkg/v1/mutate"
 
@@ -30,8 +31,11 @@ import (
 	"github.com/steading-dev/steading/test/testca"
 )
 
-// serveHosts serves the hosts of the simulated internet on ports 80 and 443, and returns their CA. Each registry has the same layout as
-// the registry of its preset. Every other host returns its name, and "with the key N" if the request has a key of the form secret-N.
+// silence is how long a host waits before it responds to the path /silent. It exceeds all timeouts of the egress proxy.
+const silence = 100 * time.Second
+
+// serveHosts serves the hosts of the simulated internet on ports 80 and 443, and returns their CA. Git hosts and registries have one
+// repository or package. Every other host returns its name, and "with the key N" if the request has a key of the form secret-N.
 func serveHosts(t *testing.T, w *internet) string {
 	t.Helper()
 	git := githost.Start(t, "127.0.0.1")
@@ -43,7 +47,11 @@ func serveHosts(t *testing.T, w *internet) string {
 
 	mux := http.NewServeMux()
 	mux.Handle("git.forge.test/", toGit)
+	mux.Handle("github.com/", toGit)
 	mux.HandleFunc("/", func(rw http.ResponseWriter, r *http.Request) {
+		if r.URL.Path == "/silent" {
+			time.Sleep(silence)
+		}
 		_, _ = io.WriteString(rw, r.Host)
 		if key, found := strings.CutPrefix(r.Header.Get("X-Api-Key"), "secret-"); found {
 			_, _ = io.WriteString(rw, " with the key "+key)
@@ -54,7 +62,7 @@ func serveHosts(t *testing.T, w *internet) string {
 	}
 	ca, err := testca.New("internet")
 	must(t, err)
-	certificate, err := ca.Server("*.allowed.test", "*.forge.test", "*.unlisted.test", "*.models.test", "*.later.test")
+	certificate, err := ca.Server(append([]string{"*.allowed.test", "*.forge.test", "*.unlisted.test", "*.models.test", "*.later.test"}, presetHosts...)...)
 	must(t, err)
 	server := &http.Server{Handler: mux, TLSConfig: &tls.Config{Certificates: []tls.Certificate{certificate}}, ErrorLog: log.New(io.Discard, "", 0)}
 	plain, secured := w.listen(80), w.listen(443)
@@ -87,16 +95,16 @@ func packageFiles(t *testing.T) map[string]string {
 	_, err := io.WriteString(archive, manifest)
 	must(t, errors.Join(err, archive.Close(), compressed.Close()))
 	return map[string]string{
-		"npm.allowed.test/left": `{"name": "left", "dist-tags": {"latest": "1.0.0"}, "versions": {"1.0.0": {"name": "left", "version": "1.0.0",
-			"dist": {"tarball": "https://npm.allowed.test/left.tgz"}}}}`,
-		"npm.allowed.test/left.tgz":      tarball.String(),
-		"pypi.allowed.test/simple/left/": `<!DOCTYPE html><a href="https://files.allowed.test/` + wheel + `">` + wheel + `</a>`,
-		"files.allowed.test/" + wheel: zipped(map[string]string{
+		"registry.npmjs.org/left": `{"name": "left", "dist-tags": {"latest": "1.0.0"}, "versions": {"1.0.0": {"name": "left", "version": "1.0.0",
+			"dist": {"tarball": "https://registry.npmjs.org/left.tgz"}}}}`,
+		"registry.npmjs.org/left.tgz": tarball.String(),
+		"pypi.org/simple/left/":       `<!DOCTYPE html><a href="https://files.pythonhosted.org/` + wheel + `">` + wheel + `</a>`,
+		"files.pythonhosted.org/" + wheel: zipped(map[string]string{
 			"left-1.0.dist-info/METADATA": "Metadata-Version: 2.1\nName: left\nVersion: 1.0\n", "left-1.0.dist-info/WHEEL": "Wheel-Version: 1.0\n",
 		}),
-		"go.allowed.test/left.test/left/@v/v1.0.0.info": `{"Version": "v1.0.0"}`,
-		"go.allowed.test/left.test/left/@v/v1.0.0.mod":  module,
-		"go.allowed.test/left.test/left/@v/v1.0.0.zip":  zipped(map[string]string{"left.test/left@v1.0.0/go.mod": module}),
+		"proxy.golang.org/left.test/left/@v/v1.0.0.info": `{"Version": "v1.0.0"}`,
+		"proxy.golang.org/left.test/left/@v/v1.0.0.mod":  module,
+		"proxy.golang.org/left.test/left/@v/v1.0.0.zip":  zipped(map[string]string{"left.test/left@v1.0.0/go.mod": module}),
 	}
 }
 
@@ -138,27 +146,40 @@ func startSSH(t *testing.T) string {
 	return address
 }
 
-// pushClients pushes an image with curl, git, ssh-keyscan, Python with pip, Node with npm, and the go command.
+// pushClients pushes an image with curl, git, ssh-keyscan, Python with pip, Node with npm, the go command, and the clients in
+// testdata/clients for Java and musl.
 func pushClients(t *testing.T) string {
 	t.Helper()
 	databases.Install(t, map[string]string{
 		"/usr/bin/git": "git", "/usr/bin/curl": "curl", "/usr/bin/python3": "python3", "/usr/share/python-wheels": "python3-pip-whl",
-		"/usr/bin/ssh-keyscan": "openssh-client",
+		"/usr/bin/ssh-keyscan": "openssh-client", "/usr/bin/jlink": "default-jdk-headless", "/usr/bin/musl-gcc": "musl-tools",
 	})
+	built := t.TempDir()
+	for _, line := range [][]string{
+		{"jlink", "--add-modules", "java.base,jdk.crypto.ec", "--output", built + "/java"},
+		{"javac", "-d", built + "/java", "testdata/clients/Fetch.java"},
+		{"musl-gcc", "-static", "-o", built + "/musl-fetch", "testdata/clients/fetch.c"},
+	} {
+		if out, err := exec.Command(line[0], line[1:]...).CombinedOutput(); err != nil {
+			t.Fatalf("%s: %v: %s", line, err, out)
+		}
+	}
 	out, err := exec.Command("go", "env", "GOROOT").Output()
 	must(t, err)
 	node, image, goRoot := databases.Conda(t, "nodejs=24"), suite.Registry.Host()+"/library/clients:2", strings.TrimSpace(string(out))
 	npm := filepath.Join(node, "../lib/node_modules/npm")
 	layer := layerOf(t, node+"node", npm, "/usr/bin/curl", "/usr/bin/git", "/usr/lib/git-core/git-remote-https", "/usr/bin/ssh-keyscan",
-		"/usr/bin/python3", "/usr/lib/python3.11", "/usr/share/python-wheels")
-	goLayer := tarLayer(t, func(w *tar.Writer) { // The go command is static, and ldd fails for such a file.
-		content, err := os.ReadFile(goRoot + "/bin/go")
-		must(t, errors.Join(err, w.WriteHeader(&tar.Header{Name: "usr/bin/go", Mode: 0o755, Size: int64(len(content))})))
-		_, err = w.Write(content)
-		must(t, err)
+		"/usr/bin/python3", "/usr/lib/python3.11", "/usr/share/python-wheels", built+"/java")
+	staticLayer := tarLayer(t, func(w *tar.Writer) { // ldd fails for static binaries.
+		for _, file := range []string{goRoot + "/bin/go", built + "/musl-fetch"} {
+			content, err := os.ReadFile(file)
+			must(t, errors.Join(err, w.WriteHeader(&tar.Header{Name: "usr/bin/" + filepath.Base(file), Mode: 0o755, Size: int64(len(content))})))
+			_, err = w.Write(content)
+			must(t, err)
+		}
 	})
-	base := busyboxWith(t, layer, "PATH=/usr/bin:/bin:"+node, fmt.Sprintf("NPM=%s/bin/npm-cli.js", npm), "GOROOT=/usr")
-	all, err := mutate.AppendLayers(base, goLayer)
+	base := busyboxWith(t, layer, "PATH=/usr/bin:/bin:"+node, fmt.Sprintf("NPM=%s/bin/npm-cli.js", npm), "GOROOT=/usr", "JAVA_HOME="+built+"/java")
+	all, err := mutate.AppendLayers(base, staticLayer)
 	must(t, err)
 	pushImage(t, image, all)
 	return image

@@ -30,8 +30,11 @@ import (
 // The simulated internet has one host, in a network that is reserved for documentation (RFC 5737).
 const internetNetwork, internetGateway, internetHost = "203.0.113.0/24", "203.0.113.1", "203.0.113.10"
 
+// presetHosts are the hosts of presets that the simulated internet serves.
+var presetHosts = []string{"files.pythonhosted.org", "github.com", "proxy.golang.org", "pypi.org", "registry.npmjs.org"}
+
 // An internet is a network namespace that is linked to the node. While it exists, the node has no other route to the outside, and the
-// cluster's DNS forwards to its name server, for which every name below .test has the address internetHost.
+// cluster's DNS forwards to its name server, for which presetHosts and every name below .test have the address internetHost.
 type internet struct {
 	t *testing.T
 	// pid is the process that holds the namespace.
@@ -116,7 +119,7 @@ func (w *internet) serveDNS() {
 		w.mu.Lock()
 		w.queried = append(w.queried, strings.ToLower(question.Name))
 		w.mu.Unlock()
-		if !strings.HasSuffix(question.Name, ".test.") {
+		if name := strings.TrimSuffix(question.Name, "."); !strings.HasSuffix(name, ".test") && !slices.Contains(presetHosts, name) {
 			reply.Rcode = dns.RcodeNameError
 		} else if question.Qtype == dns.TypeA {
 			reply.Answer = []dns.RR{&dns.A{Hdr: dns.RR_Header{Name: question.Name, Rrtype: dns.TypeA, Class: dns.ClassINET, Ttl: 5}, A: net.ParseIP(internetHost)}}
