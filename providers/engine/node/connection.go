@@ -25,10 +25,11 @@ const (
 // A connection holds a node's engine and its last connection error. While the node is unreachable, callers get that error immediately,
 // instead of each waiting for a timeout.
 type connection struct {
-	engine  engine.Engine
-	digest  [sha256.Size]byte
-	close   context.CancelFunc
-	failure atomic.Pointer[error]
+	engine   engine.Engine
+	endpoint string
+	digest   [sha256.Size]byte
+	close    context.CancelFunc
+	failure  atomic.Pointer[error]
 }
 
 func (c *connection) get() (engine.Engine, error) {

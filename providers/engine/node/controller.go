@@ -103,8 +103,8 @@ func (e *external) Observe(ctx context.Context, n *v1alpha1.EngineNode) (_ frame
 		if err != nil {
 			e.RequeueAfter(pingInterval)
 		}
-	case errors.Is(err, errCredential), errors.Is(err, engine.ErrUnsupported):
-		e.engines.forget(n.Name)
+	case errors.Is(err, errCredential), errors.Is(err, engine.ErrHostKey), errors.Is(err, engine.ErrUnsupported):
+		e.engines.forget(n.Name) // The open connection uses a credential or a host key that the spec no longer has.
 	default:
 		return framework.Unknown, err
 	}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/engine/v1alpha1"
 	"github.com/steading-dev/steading/providers/engine"
+	"github.com/steading-dev/steading/providers/engine/mock"
 )
 
 func TestANewEndpointMustBelongToTheSameMachine(t *testing.T) {
@@ -37,6 +38,19 @@ func TestANewEndpointMustBelongToTheSameMachine(t *testing.T) {
 		}
 		if _, err := (&Engines{}).Open(t.Context(), n); !errors.Is(err, errUnverified) {
 			t.Errorf("%s: the relay gets %v", name, err)
+		}
+	}
+}
+
+func TestWorkloadsDoNotUseTheConnectionToARevertedEndpoint(t *testing.T) {
+	const verified, mistyped = "ssh://192.0.2.1", "ssh://192.0.2.11"
+	n := &v1alpha1.EngineNode{}
+	n.Spec.ForProvider.Endpoint = verified
+	n.Status.AtProvider.Endpoint = verified
+	for endpoint, want := range map[string]error{verified: nil, mistyped: errUnverified} {
+		engines := &Engines{open: map[string]*connection{n.Name: {engine: mock.New(nil), endpoint: endpoint}}}
+		if _, err := engines.Of(t.Context(), n); !errors.Is(err, want) {
+			t.Errorf("with a connection to %s: got %v, want %v", endpoint, err, want)
 		}
 	}
 }

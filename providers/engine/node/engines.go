@@ -58,6 +58,9 @@ func (e *Engines) Of(ctx context.Context, n *v1alpha1.EngineNode) (_ engine.Engi
 			return nil, err
 		}
 	}
+	if c.endpoint != n.Spec.ForProvider.Endpoint { // The controller is still checking another endpoint, which may be another machine.
+		return nil, errUnverified
+	}
 	return c.get()
 }
 
@@ -82,7 +85,7 @@ func (e *Engines) refresh(ctx context.Context, n *v1alpha1.EngineNode) (*connect
 		old.close()
 	}
 	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
-	c := &connection{engine: opened, digest: a.digest(), close: cancel}
+	c := &connection{engine: opened, endpoint: n.Spec.ForProvider.Endpoint, digest: a.digest(), close: cancel}
 	e.open[name] = c
 	go c.follow(ctx, func() {
 		e.nodes.Enqueue(name)
