@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"crypto/x509"
 	"io"
 	"net/http"
 	"slices"
@@ -71,6 +72,22 @@ func TestACredentialIsVerifiedAndThenStored(t *testing.T) {
 		t.Errorf("%d guard objects", n)
 	}
 	notIn(t, describe(mg)+w.recordedEvents(), goodToken)
+}
+
+func TestAnExpiringCertificateIsReportedUntilItIsReplaced(t *testing.T) {
+	w := newWorld(t)
+	for _, step := range []struct {
+		days    int
+		warning bool
+	}{{29, true}, {31, false}} {
+		secret := tokenIn("edge-admin", "")
+		cert, key := w.server.ca.issue(t, func(c *x509.Certificate) { c.NotAfter = time.Now().AddDate(0, 0, step.days) })
+		secret.Data = map[string][]byte{corev1.TLSCertKey: cert, corev1.TLSPrivateKeyKey: key}
+		w.put(secret)
+		w.until("ready, with a warning only in the last 30 days", func(mg *v1alpha1.Cluster, err error) bool {
+			return ready(mg, err) && strings.HasPrefix(mg.Status.AtProvider.CredentialWarning, "the client certificate is valid only until") == step.warning
+		})
+	}
 }
 
 // A 401 response while reading the roles during a reconcile triggers an immediate probe of the endpoint.
