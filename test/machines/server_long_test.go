@@ -4,11 +4,15 @@ package machines
 
 import (
 	"context"
+	"crypto/x509"
+	"encoding/pem"
 	"fmt"
 	"net"
-	"strings"
+	"slices"
 	"testing"
+	"time"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"github.com/google/go-containerregistry/pkg/name"
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 	"github.com/google/go-containerregistry/pkg/v1/mutate"
@@ -17,6 +21,7 @@ import (
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/test/harness"
+	"github.com/steading-dev/steading/test/testca"
 )
 
 // testNewAddress changes the endpoint and the IP address of a Context with a running environment (portainer/portainer#7939).
@@ -42,6 +47,49 @@ func testNewAddress(t *testing.T) {
 		until(t, e, "is published on "+address, func() bool { return harness.Ready(e) && e.Status.Address == net.JoinHostPort(address, port) })
 	}
 	equal(t, "the home", ask(t, e, "/read?/home/steading/note"), process)
+}
+
+// testReplacedHostKey checks that a host key stops being trusted as soon as it is removed, even if its replacement is not a valid key.
+func testReplacedHostKey(t *testing.T) {
+	const otherKey = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIDtqJ7zOtqQtYqOo0CpvDXNlMhV3HeJDpjrASKGLWdop"
+	w := emptyWorld(t, "rekeyed", steading.TenantSpec{Owners: []steading.Subject{{Kind: "User", Name: "rita"}}})
+	w.useSSH(overSSH.HostKey)
+	e, owner := w.environment("dev"), suite.PluginUser(t, "rita")
+	suite.Create(t, w.secret, w.forge, e)
+	powered(t, e, steading.PowerRunning)
+	for key, message := range map[string]string{otherKey: "the node presented", "SHA256:fingerprint": "hostKeys[0] is not a public key"} {
+		harness.Change(t, suite, w.forge, func(*steading.Context) { w.useSSH(key) })
+		w.says(t, steading.ContextUnreachable, message)
+		owner.Want(t, "logs dev", 1, message)
+		owner.Want(t, "why context/forge", 0, message)
+		harness.Change(t, suite, w.forge, func(*steading.Context) { w.useSSH(overSSH.HostKey) })
+		w.says(t, steading.ContextRunning, "")
+	}
+	says(t, e, steading.EnvironmentRunning, "")
+}
+
+// testExpiringCertificate adds a CA that expires in ten days to a Context's credential. The CA that expires last counts for the warning.
+func testExpiringCertificate(t *testing.T) {
+	w := newWorld(t, "expiring", steading.TenantSpec{})
+	ca, err := testca.New("expiring")
+	must(t, err)
+	der, err := ca.Sign(&x509.Certificate{NotAfter: time.Now().AddDate(0, 0, 10)}, ca.Certificate().PublicKey)
+	must(t, err)
+	for _, step := range []struct {
+		added   []byte
+		warning string
+		reason  xpv2.ConditionReason
+	}{
+		{pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der}), "the CA certificate is valid only until", steading.ReasonCredentialExpiring},
+		{nil, "", steading.ReasonCurrent},
+	} {
+		harness.Change(t, suite, w.secret, func(s *corev1.Secret) { s.Data["ca.crt"] = slices.Concat(host.Credentials["ca.crt"], step.added) })
+		w.says(t, steading.ContextRunning, step.warning)
+		until(t, w.forge, "is ready, with the reason "+string(step.reason), func() bool {
+			s := w.forge.Status
+			return s.GetCondition(steading.ConditionCredentialCurrent).Reason == step.reason && s.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue
+		})
+	}
 }
 
 // pushVersion pushes a shell image whose variable VERSION has the given value, and returns its digest.
@@ -104,19 +152,4 @@ func testLargerThanTheMachine(t *testing.T) {
 	e.Spec.Size = steading.MustResources("1", "100Ti", "1Gi")
 	suite.Create(t, e)
 	has(t, e, steading.ConditionAdmitted, steading.ReasonOverMachineSize, "exceeds the "+w.forge.Status.Memory.String())
-}
-
-// testOutOfMemory lets each run last for more than ten seconds, so that docker restarts the container without a backoff.
-func testOutOfMemory(t *testing.T) {
-	e := newWorld(t, "memory", steading.TenantSpec{}).shell("shell")
-	e.Spec.Size = steading.MustResources("500m", "48Mi", "1Gi")
-	e.Spec.Runtime.Command = []string{"sh", "-c", "sleep 15; exec dd if=/dev/zero of=/dev/null bs=200M count=1"}
-	suite.Create(t, e)
-	until(t, e, "reports the kill", func() bool {
-		if strings.Contains(e.Status.Message, "was restarted") {
-			t.Fatalf("the message does not name the cause: %s", e.Status.Message)
-		}
-		return strings.Contains(e.Status.Message, "ran out of memory")
-	})
-	suite.Delete(t, e)
 }

@@ -14,8 +14,8 @@ func TestLongStories(t *testing.T) {
 	allowImages(t)
 	harness.InTurn(t, engine.LongExclusive, harness.Stories{testProvidersRestartDuringAnOutage, testPruned})
 	harness.Together(t, harness.Stories{
-		testInvalidClaims, testCommands, testHours, testOrphansAreReaped, testResize, testNewAddress, testTagsAndOldImages,
-		testLargerThanTheMachine, testOutOfMemory,
+		testInvalidClaims, testCommands, testHours, testOrphansAreReaped, testResize, testNewAddress, testReplacedHostKey,
+		testExpiringCertificate, testTagsAndOldImages, testLargerThanTheMachine, testOutOfMemory,
 	}, engine.Long)
 }
 

@@ -15,10 +15,14 @@ import (
 func TestStories(t *testing.T) {
 	allowImages(t)
 	harness.InTurn(t, engine.Exclusive, harness.Stories{testOutage})
-	harness.Together(t, harness.Stories{
+	stories := harness.Stories{
 		testLifecycle, testAJobRunsOnADockerHost, testEnteringAnEnvironment, testCredentials, testIsolation, testDataPersists, testReady,
 		testStop, testSetup, testDefaultImage,
-	}, engine.Shared)
+	}
+	if *docker26 { // Docker 26 reports the kill differently. With other versions, this is a long test.
+		stories = append(stories, testOutOfMemory)
+	}
+	harness.Together(t, stories, engine.Shared)
 }
 
 // allowImages pushes the images of environments, and allows them until the test ends.

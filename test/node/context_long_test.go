@@ -42,7 +42,7 @@ func TestAStackOnAContext(t *testing.T) {
 	p := newSyncedProject(t, "rented")
 	registerServer(t, "rented")
 	p.write(map[string]string{"compose.yaml": strings.ReplaceAll(stackOnAContext, "IMAGE", suite.Registry.Host()+"/local/busybox:1"), "site/page": "one"})
-	p.run("up --on server --cpu 1 --memory 512Mi --storage 5Gi --expose web --access Owners --timeout 15m", "✓ web Running")
+	p.run("up --on server --cpu 1 --memory 512Mi --storage 6Gi --expose web --access Owners --timeout 15m", "✓ web Running")
 	a := &address{e: harness.Environment("rented", "shop")}
 	a.awaitGate(t)
 	at, err := url.Parse(a.e.Status.URL)
