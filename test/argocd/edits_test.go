@@ -69,6 +69,17 @@ func says(kind, status, reason, message string) edit {
 	}
 }
 
+// functionFails resets the function's conditions, as Crossplane does after a failed call of the function.
+func functionFails(u *unstructured.Unstructured) {
+	for _, c := range conditions(u) {
+		fields, _ := c.(map[string]any)
+		kind, _ := fields["type"].(string)
+		if !slices.Contains([]string{"Synced", "Ready", "Responsive"}, kind) {
+			says(kind, "Unknown", "FatalError", "fatal")(u)
+		}
+	}
+}
+
 // silent is an edit that removes a condition.
 func silent(kind string) edit {
 	return func(u *unstructured.Unstructured) {

@@ -31,7 +31,7 @@ func TestAChangedClaimIsProgressingUntilItsGenerationIsReported(t *testing.T) {
 		"fix after a crash": with(seen["environment-crash"], reported, restamped, field("", "status", "message")),
 		"rolling out":       with(seen["environment-coming"], reported, restamped, field("installing", "status", "message")),
 		"crash":             with(seen["environment-crash"], reported),
-		"failing function":  with(ready["Environment"], reported, restamped, says("Deployed", "Unknown", "FatalError", "fatal")),
+		"failing function":  with(ready["Environment"], reported, restamped, functionFails),
 		"composite":         with(seen["xenvironment-plan"], reported, restamped),
 		"reported":          with(seen["environment-plan"], restamped, reported),
 	}
@@ -48,4 +48,13 @@ func TestAChangedClaimIsProgressingUntilItsGenerationIsReported(t *testing.T) {
 		wants[kind] = health{progressing, applying}
 	}
 	check(t, objects, wants)
+}
+
+// The function stops setting Restored once spec.from is removed, and Crossplane never removes a condition.
+func TestAClaimRecoversFromAFailureOfTheFunctionDespiteAnObsoleteCondition(t *testing.T) {
+	recovered := with(load(t, "ready")["Environment"], reported, says("Restored", "Unknown", "FatalError", "fatal"))
+	check(t,
+		map[string]*unstructured.Unstructured{"recovered": recovered, "changed": with(recovered, restamped)},
+		map[string]health{"recovered": {healthy, "Running"}, "changed": {progressing, "applying the latest change"}},
+	)
 }

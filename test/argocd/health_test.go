@@ -48,7 +48,7 @@ func TestHealthOfWhatIsReconciled(t *testing.T) {
 		"paused and said":             {[]edit{says("Synced", "False", "ReconcilePaused", "")}, health{suspended, "paused"}},
 		"paused, changed":             {[]edit{pausedBy, changed}, health{suspended, "paused"}},
 		"out of date, needs software": {[]edit{says("DefinitionsCurrent", "False", "DefinitionsOutdated", "apply the new")}, health{degraded, "apply the new"}},
-		"its function failed":         {[]edit{says("Deployed", "Unknown", "FatalError", "fatal")}, health{degraded, "fatal"}},
+		"its function failed":         {[]edit{says("Deployed", "True", "Deployed", ""), functionFails}, health{degraded, "fatal"}},
 	}
 	objects := load(t, "ready")
 	asked := map[string]*unstructured.Unstructured{}

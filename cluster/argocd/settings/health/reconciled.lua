@@ -23,9 +23,20 @@ local aside = {
 local apart = { Paused = true, Synced = true, Ready = true, DeletionBlocked = true }
 
 local meta, spec, status = obj.metadata, obj.spec or {}, obj.status or {}
-local conditions = {}
+
+-- While the composition function fails, Crossplane sets all of the function's conditions to Unknown, with the reason FatalError. A
+-- condition that the function no longer sets keeps that reason for good, so the script ignores it once the function has responded again.
+local ofCrossplane = { Synced = true, Ready = true, Responsive = true }
+local responded = false
 for _, c in ipairs(status.conditions or {}) do
-  conditions[c.type] = c
+  responded = responded or c.reason ~= "FatalError" and not ofCrossplane[c.type]
+end
+local listed, conditions = {}, {}
+for _, c in ipairs(status.conditions or {}) do
+  if not (responded and c.status == "Unknown" and c.reason == "FatalError") then
+    listed[#listed + 1] = c
+    conditions[c.type] = c
+  end
 end
 local synced, ready = conditions.Synced, conditions.Ready
 
@@ -76,7 +87,7 @@ end
 -- Returns the first unmet condition. A failure takes precedence over a temporary wait.
 local function problem(which)
   local passing
-  for _, c in ipairs(status.conditions or {}) do
+  for _, c in ipairs(listed) do
     if lacks(c, which) then
       if not waiting[c.reason] then
         return c
@@ -90,7 +101,7 @@ end
 -- Lists every failure once, so that the user does not discover the next failure only after fixing the first.
 local function faults()
   local words, told = {}, {}
-  for _, c in ipairs(status.conditions or {}) do
+  for _, c in ipairs(listed) do
     local word = said(c)
     if lacks(c, false) and not waiting[c.reason] and current(c) and not told[word] then
       words[#words + 1], told[word] = word, true
@@ -131,7 +142,7 @@ end
 -- whether they apply. A composite reports its claim's generation, which cannot be compared with its own.
 local claims = { Context = true, Environment = true, RunnerPool = true, Tenant = true }
 if claims[obj.kind] and status.observedGeneration ~= nil and status.observedGeneration < meta.generation then
-  for _, c in ipairs(status.conditions) do
+  for _, c in ipairs(listed) do
     -- While the function fails or the CRDs are outdated, no change can be applied.
     if c.reason == "FatalError" or c.type == "DefinitionsCurrent" and c.status == "False" and not waiting[c.reason] then
       return is("Degraded", said(c))
