@@ -18,8 +18,8 @@ spec:
     kind: Environment
     inProgress: &unbound "!has(spec.resourceRef)"
     failed: >-
-      has(status.phase) && (status.phase == 'Failed' || has(status.rollback))
-      && has(status.conditions) && status.conditions.exists(c, c.type == 'Ready' && c.status == 'False')
+      has(status.phase) && has(status.conditions) && status.conditions.exists(c, c.type == 'Ready' && c.status == 'False')
+      && (status.phase == 'Failed' || has(status.rollback) || status.conditions.exists(c, c.type == 'Deployed' && c.reason == 'UpdateFailed'))
     current: &ready has(status.conditions) && status.conditions.exists(c, c.type == 'Ready' && c.status == 'True')
   - apiVersion: steading.dev/v1alpha1
     kind: Tenant

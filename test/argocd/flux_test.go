@@ -91,6 +91,11 @@ func TestFluxWaitsUntilAClaimRunsItsCurrentSpec(t *testing.T) {
 	}
 	want("crashing", with(seen["environment-crash"], reported), status.FailedStatus)
 	want("fixed after a crash", with(seen["environment-crash"], reported, restamped), status.InProgressStatus)
+	upgrading := with(ready["Environment"], reported, says("Ready", "False", "Waiting", ""))
+	want("waiting for a backup", with(upgrading, says("Deployed", "False", "Updating", "")), status.InProgressStatus)
+	want("rolled back with its data", with(upgrading, says("Deployed", "False", "UpdateFailed", "")), status.FailedStatus)
+	want("unchanged while the function fails", with(ready["Environment"], reported, functionFails), status.CurrentStatus)
+	want("changed while the function fails", with(ready["Environment"], reported, restamped, functionFails), status.InProgressStatus)
 	want("refused", with(seen["environment-small"], reported), status.InProgressStatus)
 	want("suspended", with(seen["runnerpool-suspended"], reported), status.CurrentStatus)
 }
