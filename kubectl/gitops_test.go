@@ -97,8 +97,10 @@ func TestWritesToClaimsFromGitAreRejectedOrWarnedAbout(t *testing.T) {
 			if got != want {
 				t.Errorf("%q under %q: want %s, but it exits with %d, writes %v and prints:\n%s", line, tool, want, code, s.writes, output)
 			}
+			// Flux keeps only the fields of a manager whose name does not start with kubectl.
+			mustBeKept := tool == gitops.ArgoCD || tool == gitops.Flux && want == written
 			for _, write := range s.writes {
-				if strings.HasPrefix(write, http.MethodPatch) && strings.HasSuffix(write, gitops.FieldManager) != (tool != gitops.None) {
+				if strings.HasPrefix(write, http.MethodPatch) && strings.HasSuffix(write, " steading-plugin") != mustBeKept {
 					t.Errorf("%q under %q has the wrong field manager: %s", line, tool, write)
 				}
 			}

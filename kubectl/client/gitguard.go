@@ -74,7 +74,7 @@ func (c *Client) patchManaged(ctx context.Context, ref Ref, claim *managedClaim,
 	if err := gitops.CheckUpdate(claim, before, after); err != nil && !c.overridesGit.Load() {
 		return fmt.Errorf("cannot change %s: %w", ref.Name, err)
 	}
-	ref.fieldManager = gitops.FieldManager
+	ref.fieldManager = gitops.FieldManager(claim, before, after)
 	if err := c.do(ctx, http.MethodPatch, ref, patch, nil); err != nil {
 		return err
 	}

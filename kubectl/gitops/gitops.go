@@ -28,10 +28,16 @@ const (
 // fluxReconcile is the annotation or label that excludes an object from Flux's reconciliation if its value is "disabled".
 const fluxReconcile = "kustomize.toolkit.fluxcd.io/reconcile"
 
-// FieldManager is the field manager of writes to a claim that git manages. Flux removes the fields of every manager whose name starts with
-// "kubectl", which includes the plugin's default name. Other claims keep that default, so that Flux takes over all fields when it adopts
-// one of them.
-const FieldManager = "steading-plugin"
+// The field managers of writes to a claim that git manages. Flux takes over the fields of every manager whose name starts with "kubectl",
+// and removes those that are not in git. Other claims keep the plugin's default name, which has that prefix, so that Flux takes over all
+// fields when it adopts one of them.
+const (
+	// keptManager owns the fields that remain after a sync.
+	keptManager = "steading-plugin"
+	// overrideManager owns the fields that a write has taken from Flux, until Flux takes them back. Without a separate manager, a second
+	// change of such a field would look like a change of a field that git does not set.
+	overrideManager = "kubectl-steading-override"
+)
 
 // managers maps the field managers of the tools to the tools.
 var managers = map[string]Tool{"argocd-controller": ArgoCD, "kustomize-controller": Flux, "helm-controller": Flux}
@@ -58,6 +64,14 @@ func ToolOf(claim metav1.Object) Tool {
 		}
 	}
 	return None
+}
+
+// FieldManager returns the field manager for a change of a claim that git manages. before and after are decoded JSON of the claim.
+func FieldManager(claim metav1.Object, before, after map[string]any) string {
+	if ToolOf(claim) == Flux && len(Undone(claim, before, after)) > 0 {
+		return overrideManager
+	}
+	return keptManager
 }
 
 // IsMark reports whether a tool adds an annotation or a label with this key. A copy of a claim must not have such a key.

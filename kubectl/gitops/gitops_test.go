@@ -56,6 +56,20 @@ func TestOnlyChangesToFieldsFromGitAreUndone(t *testing.T) {
 	}
 }
 
+// The API server transfers a changed field to the manager of the change. The revocation of a second member must still get a warning.
+func TestSecondChangeBeforeASyncOfFluxIsUndoneToo(t *testing.T) {
+	both, one, none := object(`{"spec": {"members": ["ben", "cy"]}}`), object(`{"spec": {"members": ["cy"]}}`), object(`{"spec": {}}`)
+	manager := FieldManager(applied("kustomize-controller", `{"f:spec": {"f:members": {}, "f:owners": {}}}`), both, one)
+
+	claim := applied("kustomize-controller", `{"f:spec": {"f:owners": {}}}`)
+	claim.ManagedFields = append(claim.ManagedFields, metav1.ManagedFieldsEntry{
+		Manager: manager, Operation: metav1.ManagedFieldsOperationUpdate, FieldsV1: metav1.NewFieldsV1(`{"f:spec": {"f:members": {}}}`),
+	})
+	if got := fmt.Sprint(Undone(claim, one, none)); got != "[remove spec.members]" {
+		t.Errorf("got %s", got)
+	}
+}
+
 // FuzzUndone checks that no annotation or field set, which a user can write, makes an unchanged claim count as changed.
 func FuzzUndone(f *testing.F) {
 	f.Add(`{"f:a": {"k:{\"n\":1}": {}, "v:2": {}, "k:": 3}}`, `{"a": [{"n": 1}, 2]}`)

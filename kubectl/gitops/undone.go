@@ -42,14 +42,37 @@ func Undone(claim metav1.Object, before, after map[string]any) []Change {
 	if tool == None {
 		return nil
 	}
-	for _, entry := range claim.GetManagedFields() {
-		if managers[entry.Manager] == tool && entry.Operation == metav1.ManagedFieldsOperationApply && entry.FieldsV1 != nil {
-			return undoneByServerSideApply("", decode(entry.FieldsV1.GetRawBytes()), before, after)
-		}
+	if owned := appliedFields(claim, tool); len(owned) > 0 {
+		return undoneByServerSideApply("", owned, before, after)
 	}
 	// With client-side apply, managedFields also attributes the defaulted fields to Argo CD. Only the last-applied annotation shows which
 	// fields the manifest contained.
 	return undoneByClientSideApply("", decode([]byte(claim.GetAnnotations()[corev1.LastAppliedConfigAnnotation])), before, after)
+}
+
+// appliedFields returns the fields that the next server-side apply of a tool would set, in the format of managedFields.
+func appliedFields(claim metav1.Object, tool Tool) map[string]any {
+	owned := map[string]any{}
+	for _, entry := range claim.GetManagedFields() {
+		isApplied := managers[entry.Manager] == tool && entry.Operation == metav1.ManagedFieldsOperationApply
+		if (isApplied || tool == Flux && entry.Manager == overrideManager) && entry.FieldsV1 != nil {
+			owned = union(owned, decode(entry.FieldsV1.GetRawBytes()))
+		}
+	}
+	return owned
+}
+
+// union adds the members of a field set to another field set, and returns that set.
+func union(set map[string]any, other any) map[string]any {
+	members, _ := other.(map[string]any)
+	for key, member := range members {
+		below, isPresent := set[key].(map[string]any)
+		if !isPresent {
+			below = map[string]any{}
+		}
+		set[key] = union(below, member)
+	}
+	return set
 }
 
 // undoneByClientSideApply returns the changes of the values in a manifest. A client-side apply replaces a custom resource's lists as a
