@@ -13,8 +13,10 @@ import (
 	"sync"
 
 	"github.com/compose-spec/compose-go/v2/cli"
+	"github.com/compose-spec/compose-go/v2/consts"
 	"github.com/compose-spec/compose-go/v2/types"
 	"github.com/sirupsen/logrus"
+	"sigs.k8s.io/yaml"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/syncdir"
@@ -36,6 +38,9 @@ type Source struct {
 	Profiles []string
 	// EnvFiles provide the variables for interpolation. Default: COMPOSE_ENV_FILES, or .env.
 	EnvFiles []string
+	// DefaultName is the project's name if neither the files nor COMPOSE_PROJECT_NAME specify one. Default: the name of the project
+	// directory.
+	DefaultName string
 	// Checkout is set in a CI job. Files must then be set too.
 	Checkout *Checkout
 	// ForGit loads the project for [Project.SplitForGit]. It is the record of the last split, which is empty the first time.
@@ -161,7 +166,20 @@ func (s Source) options(more ...cli.ProjectOptionsFn) (*cli.ProjectOptions, erro
 	if err != nil {
 		return nil, err
 	}
-	return options, checkFiles(options.ConfigPaths)
+	err = checkFiles(options.ConfigPaths)
+	if err == nil && s.DefaultName != "" && options.Environment[consts.ComposeProjectName] == "" && !slices.ContainsFunc(options.ConfigPaths, namesProject) {
+		options.Name = s.DefaultName
+	}
+	return options, err
+}
+
+// namesProject reports whether a compose file has the top-level key "name". The loader reports a file that cannot be read.
+func namesProject(path string) bool {
+	var top struct {
+		Name string `json:"name"`
+	}
+	content, err := os.ReadFile(path) //nolint:gosec // The user's own file.
+	return err == nil && yaml.Unmarshal(content, &top) == nil && top.Name != ""
 }
 
 func (s Source) envFilesOrDefault() []string {

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
 	"time"
 
@@ -36,7 +37,7 @@ type Export struct {
 
 // Run writes or checks the manifest.
 func (o *Export) Run(ctx context.Context) error {
-	if o.File == "" || o.File == "-" {
+	if slices.Contains([]string{"", "-", "yaml", "json"}, o.File) { // In other commands, -o selects a format.
 		return terminal.UsageError("specify the manifest's file, as in -o deploy/shop.yaml: the file also stores the settings for the next run")
 	}
 	committed, err := readGitManifest(o.File)
@@ -81,6 +82,9 @@ func (o *Export) newPlanner(ctx context.Context, committed gitManifest) (*planne
 	inputs, err := committed.secretInputs()
 	if err != nil {
 		return nil, err
+	}
+	if committed.claim != nil { // Another checkout, such as one in CI, may be in a directory with another name.
+		o.Files.Compose.DefaultName = committed.claim.Annotations[names.AnnotationProject]
 	}
 	files := o.Files
 	files.Compose.ForGit = inputs

@@ -53,7 +53,11 @@ func (o *Export) checkName(committed *steading.Environment) error {
 // stored returns the environment on the cluster, or an empty one without a UID.
 func (o *Export) stored(ctx context.Context, p *project.Project) (*steading.Environment, error) {
 	if o.Offline {
-		return o.Caller.NewEnvironment(ctx, cmp.Or(o.Name, names.ComposeEnvironment(p.Name)))
+		e, err := o.Caller.NewEnvironment(ctx, cmp.Or(o.Name, names.ComposeEnvironment(p.Name)))
+		if err != nil && !strings.Contains(o.Name, "/") {
+			return nil, fmt.Errorf("cannot determine the environment's tenant (%w): specify TENANT/NAME", err)
+		}
+		return e, err
 	}
 	e, err := project.Target{Project: p.Name, Folder: p.Folder, Name: o.Name}.Lookup(ctx, o.Caller)
 	switch {

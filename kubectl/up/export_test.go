@@ -9,6 +9,7 @@ import (
 	"net/http/httptest"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -116,6 +117,21 @@ services:
 	if requests := c.takeRequests(); len(requests) > 0 {
 		t.Errorf("the command contacted the cluster although the manifest exists: %q", requests)
 	}
+}
+
+func TestManifestIsUpToDateInACheckoutWithAnotherName(t *testing.T) {
+	const services = "services: {web: {image: x, environment: ['PROJECT=${COMPOSE_PROJECT_NAME}']}}"
+	c := newCheckout(t, map[string]string{"compose.yaml": services})
+	c.wantExit(writeManifest, 0)
+	clone := filepath.Join(t.TempDir(), "workspace")
+	if err := os.CopyFS(clone, os.DirFS(".")); err != nil {
+		t.Fatal(err)
+	}
+	t.Chdir(clone)
+	c.wantExit(checkManifest, 0, "is up to date")
+
+	c.write(map[string]string{"compose.yaml": "name: renamed\n" + services})
+	c.wantExit(checkManifest, 1, "project: renamed")
 }
 
 var uncommitted = map[string]string{
@@ -278,6 +294,7 @@ func TestManifestRejectsBadInputAndKeepsTheFile(t *testing.T) {
 	t.Setenv("FLAGS", "--one --two")
 	for line, want := range map[string]string{
 		"manifest":                               "specify the manifest's file",
+		"manifest acme/shop -o yaml":             "specify the manifest's file",
 		"manifest -o other.yaml":                 "contains Service web",
 		"manifest -o compose.yaml":               "contains something else",
 		"manifest acme/other -o " + manifestFile: "is the manifest of acme/shop",
