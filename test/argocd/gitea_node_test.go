@@ -146,10 +146,3 @@ func execute(t *testing.T, dir, program string, args ...string) string {
 	}
 	return string(out)
 }
-
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}

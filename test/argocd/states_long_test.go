@@ -73,25 +73,36 @@ func startSimulated(t *testing.T) *harness.Suite {
 	return &harness.Suite{Platform: p, Admin: admin}
 }
 
-// upgrade simulates what an upgrade of the packages does to a claim. The stored status has no observedGeneration, as under v0.6.0, the
-// function restarts, and a new composition revision increments the claim's generation.
+// upgrade simulates what an upgrade of the packages does to a claim. The stored status has no observedGeneration, as under v0.6.0, a call
+// of the function fails, and a new composition revision increments the claim's generation.
 func upgrade(t *testing.T, s *subject) {
 	t.Helper()
-	ctx, admin, claim := t.Context(), s.suite.Admin, s.claims.last()
-	xr := &unstructured.Unstructured{}
-	xr.SetGroupVersionKind(steading.GroupVersion.WithKind(steading.XEnvironmentKind))
-	xr.SetName(text(claim, "spec", "resourceRef", "name"))
+	ctx, admin, supervisor := t.Context(), s.suite.Admin, s.suite.Plane.Supervisor
+	must(t, supervisor.Stop(platform.Function))
+	// Crossplane waits two minutes for a stopped function, so the test writes the result of the failed call itself.
+	harness.Eventually(t, "the composite has the status of a failed call", func(ctx context.Context) error {
+		xr := &unstructured.Unstructured{}
+		xr.SetGroupVersionKind(steading.GroupVersion.WithKind(steading.XEnvironmentKind))
+		err := admin.Get(ctx, client.ObjectKey{Name: text(s.claims.last(), "spec", "resourceRef", "name")}, xr)
+		if err != nil {
+			return err
+		}
+		unstructured.RemoveNestedField(xr.Object, "status", "observedGeneration")
+		functionFails(xr)
+		return admin.Status().Update(ctx, xr)
+	})
+	harness.Eventually(t, "Argo CD reports the failed call", func(context.Context) error {
+		state := assess(t, []*unstructured.Unstructured{s.claims.last()})[0]
+		if !slices.Equal(state.failedFor, []string{"Argo CD"}) {
+			return errors.New(state.String())
+		}
+		return nil
+	})
 	composition := &unstructured.Unstructured{}
 	composition.SetGroupVersionKind(xpv1.CompositionGroupVersionKind)
 	composition.SetName("environment")
-	err := errors.Join(
-		s.suite.Plane.Supervisor.Kill(platform.Function),
-		admin.Status().Patch(ctx, xr, client.RawPatch(types.MergePatchType, []byte(`{"status": {"observedGeneration": null}}`))),
-		admin.Patch(ctx, composition, client.RawPatch(types.MergePatchType, []byte(`{"metadata": {"labels": {"example.com/release": "next"}}}`))),
-	)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, admin.Patch(ctx, composition, client.RawPatch(types.MergePatchType, []byte(`{"metadata": {"labels": {"example.com/release": "next"}}}`))))
+	must(t, supervisor.Resume(ctx, platform.Function))
 }
 
 // openCircuitBreaker changes an annotation until Crossplane's circuit breaker opens for the claim's composite.
@@ -178,7 +189,9 @@ func (s *subject) apply(t *testing.T, name string, change func(), wantHealthy bo
 			return errors.New("the generation has not changed")
 		}
 		last := states[len(states)-1]
-		if wantHealthy && len(last.healthyFor) == len(readers) || !wantHealthy && slices.Contains(last.failedFor, "Argo CD") {
+		observed, _, _ := unstructured.NestedInt64(last.claim.Object, "status", "observedGeneration")
+		hasResult := wantHealthy && len(last.healthyFor) == len(readers) || !wantHealthy && slices.Contains(last.failedFor, "Argo CD")
+		if hasResult && observed == last.claim.GetGeneration() {
 			return nil
 		}
 		return errors.New(last.String())

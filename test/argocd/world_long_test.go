@@ -200,3 +200,10 @@ func edgeToken(t *testing.T, edge *local.Plane) string {
 	}
 	return string(b)
 }
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
