@@ -9,6 +9,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/providers/internal/datastores"
 	"github.com/steading-dev/steading/test/faults/lostwrites"
@@ -46,6 +47,26 @@ func TestDumpIsADeltaUntilDamageIsFound(t *testing.T) {
 				t.Errorf("the next backup is %+v", third)
 			}
 		})
+	}
+}
+
+func TestLostIndexCausesAFullCopy(t *testing.T) {
+	w := newWorld(t, &lostwrites.Line{})
+	w.runtime.deltas = true
+	// A store without a volume is dumped first, so no other pod starts together with the home's pod.
+	w.runtime.further = []runtimev1.FoundStore{{
+		StoreReference: runtimev1.StoreReference{Component: "cache", Name: "keys", Kind: datastores.Postgres},
+		Declaration:    steading.Store{Name: "keys", Recipe: datastores.Postgres}, Host: "cache", Workload: "StatefulSet/cache",
+	}}
+	w.runtime.data["cache"] = "one"
+	first := w.exportLater("first").Bundle
+	for _, file := range []string{dumpFile, "/volumes/devops_home.tar.gz.age"} {
+		w.spoil(first+bundle.IndexPath(file), func([]byte) []byte { return []byte("not an age file") })
+	}
+	second := w.exportLater("second")
+	based := slices.DeleteFunc(slices.Clone(second.Stores), func(s v1alpha1.StoreProgress) bool { return s.Base == "" })
+	if !second.Good() || second.Attempts != 1 || len(based) != 1 || based[0].Component != "cache" {
+		t.Errorf("the second backup is %+v", second)
 	}
 }
 

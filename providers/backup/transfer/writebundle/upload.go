@@ -163,12 +163,18 @@ func (u upload) since(ctx context.Context) (*mover.Download, error) {
 		url, err := u.Catalog.Bucket.PresignGet(ctx, u.indexKey(), u.Task.URLTTL())
 		return &mover.Download{URL: url, FileKey: key, Size: s.Index.Size, SHA256: s.Index.SHA256}, err
 	case s.Base != "":
-		b, full, err := baseOf(ctx, u.Catalog, s)
-		if err != nil {
-			return nil, err
+		index, err := u.indexOfBase(ctx)
+		if !bundle.Lost(err) { // Only a backup reads an index, so nothing else detects its loss. The mover then takes a full copy.
+			return index, err
 		}
-		return u.Link(ctx, b, *full.Index)
-	default:
-		return nil, nil //nolint:nilnil // nil means that the store has no earlier index.
 	}
+	return nil, nil //nolint:nilnil // nil means that the store has no earlier index.
+}
+
+func (u upload) indexOfBase(ctx context.Context) (*mover.Download, error) {
+	b, full, err := baseOf(ctx, u.Catalog, u.store)
+	if err != nil {
+		return nil, err
+	}
+	return u.Link(ctx, b, *full.Index)
 }
