@@ -21,14 +21,21 @@ func (a Artifact) Patched() delta.Result {
 	return delta.Result{Size: a.DataSize, SHA256: a.PatchedSHA256}
 }
 
-// Patch is like [delta.Patch], but reports an invalid delta as [BundleDamaged], and also closes the delta's reader.
-func Patch(stored io.ReadCloser, openBase func() (io.ReadCloser, error), want delta.Result) io.ReadCloser {
-	return patchedReader{patched: delta.Patch(stored, openBase, want), stored: stored}
+// Patch is like [delta.Patch], but reports an invalid delta as [BundleDamaged], and also closes the delta's reader. Reads fail once ctx is
+// done, because a short delta can repeat a part of its base for a long time without reading from the bucket.
+func Patch(ctx context.Context, stored io.ReadCloser, openBase func() (io.ReadCloser, error), want delta.Result) io.ReadCloser {
+	return patchedReader{patched: delta.Patch(stored, openBase, want), stored: stored, cancelled: func() error { return context.Cause(ctx) }}
 }
 
-type patchedReader struct{ patched, stored io.ReadCloser }
+type patchedReader struct {
+	patched, stored io.ReadCloser
+	cancelled       func() error
+}
 
 func (p patchedReader) Read(b []byte) (int, error) {
+	if err := p.cancelled(); err != nil {
+		return 0, err
+	}
 	n, err := p.patched.Read(b)
 	if errors.Is(err, delta.ErrInvalid) {
 		err = refuse(BundleDamaged, "%v", err)

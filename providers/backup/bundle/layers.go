@@ -158,7 +158,7 @@ func (b *Bundle) Content(ctx context.Context, layer Artifact) (io.ReadCloser, er
 	if err != nil || !layer.IsDelta() {
 		return stored, err
 	}
-	return Patch(stored, func() (io.ReadCloser, error) { return b.storedContent(ctx, *layer.Base) }, layer.Patched()), nil
+	return Patch(ctx, stored, func() (io.ReadCloser, error) { return b.storedContent(ctx, *layer.Base) }, layer.Patched()), nil
 }
 
 func (b *Bundle) storedContent(ctx context.Context, layer Artifact) (io.ReadCloser, error) {

@@ -215,7 +215,7 @@ func (u *Mover) open(ctx context.Context, b bucket, d *Download) (io.ReadCloser,
 		return nil, err
 	}
 	if d.Patched != nil {
-		data = bundle.Patch(data, func() (io.ReadCloser, error) { return u.openStored(ctx, b, u.Order.Base) }, *d.Patched)
+		data = bundle.Patch(ctx, data, func() (io.ReadCloser, error) { return u.openStored(ctx, b, u.Order.Base) }, *d.Patched)
 	}
 	return artifact{io.TeeReader(data, &u.dataSize), data.Close}, nil
 }
