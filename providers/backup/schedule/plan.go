@@ -18,6 +18,7 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/bundle"
+	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/providers/backup/policy"
 	"github.com/steading-dev/steading/providers/backup/transfer/failure"
 	"github.com/steading-dev/steading/providers/internal/datastores"
@@ -201,6 +202,13 @@ func (r record) flaw() string {
 	return ptr.Deref(r.defect(), runtimev1.Omission{}).Reason
 }
 
+// hasDumps reports whether the bundle's databases were dumped. It is false if a locked database was copied as files, because the next
+// bundle with that database's dump would appear to have shrunk.
+func (r record) hasDumps() bool {
+	locked := slices.ContainsFunc(r.NotIncluded, func(o runtimev1.Omission) bool { return o.Reason == mover.DatabaseLocked })
+	return !locked && slices.ContainsFunc(r.Stores, func(s v1alpha1.StoreProgress) bool { return s.Kind != datastores.Volume })
+}
+
 // expired returns the records that retention deletes, and the environments whose bundles have shrunk. Retention is applied separately to
 // bundles with database dumps and to bundles with only volume copies, because they differ greatly in size. It is also applied separately
 // for each kind of flaw, so that flawed bundles do not displace better ones.
@@ -223,8 +231,7 @@ func expired(settings steading.TenantBackup, records []record) (gone []record, s
 				gone = append(gone, r)
 			}
 		case !twice:
-			dumps := slices.ContainsFunc(r.Stores, func(s v1alpha1.StoreProgress) bool { return s.Kind != datastores.Volume })
-			of := series{r.Name, r.flaw(), r.UID, dumps}
+			of := series{r.Name, r.flaw(), r.UID, r.hasDumps()}
 			byBundle[r.Bundle], all[of] = r, append(all[of], policy.Backup{
 				ID: r.Bundle, Time: r.begun(), Size: cmp.Or(r.WholeSize, r.Size), Scheduled: true, Verified: r.VerifiedAt != nil,
 				SizeAccepted: r.export.Annotations[names.AnnotationSizeAccepted] == "true",

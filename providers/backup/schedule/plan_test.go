@@ -15,6 +15,7 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/catalog"
+	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/providers/internal/datastores"
 )
 
@@ -47,6 +48,10 @@ func onMachine(e *v1alpha1.EnvironmentExport) {
 }
 func dumped(e *v1alpha1.EnvironmentExport) {
 	e.Stores = []v1alpha1.StoreProgress{{StoreReference: runtimev1.StoreReference{Kind: datastores.Postgres}}}
+}
+
+func locked(e *v1alpha1.EnvironmentExport) {
+	e.NotIncluded = []runtimev1.Omission{{Reason: mover.DatabaseLocked}}
 }
 
 func hookFailed(e *v1alpha1.EnvironmentExport) {
@@ -159,6 +164,7 @@ func TestRetentionSelectsTheExportsThatExpire(t *testing.T) {
 		"nor the base of a base":                {exports: exports{nightly(1), nightly(2, since("1")), nightly(3, since("2"))}},
 		"but a base after its differences":      {exports: exports{nightly(1), nightly(2, since("1")), nightly(3)}, gone: "2 1"},
 		"a dump may be smaller than a volume":   {exports: exports{nightly(1), nightly(2, small, dumped), nightly(3, small, dumped)}, gone: "2"},
+		"or than a locked database's files":     {exports: exports{nightly(1, small, dumped), nightly(2, dumped, locked), nightly(3, small, dumped)}, gone: "1"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			gone, shrunk := expired(steading.TenantBackup{Keep: &steading.Retention{Last: 1}}, recordsOf(tc.exports))
