@@ -4,6 +4,9 @@ package servers
 
 import (
 	"net"
+	"os"
+	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -51,4 +54,51 @@ func TestMySQL(t *testing.T) {
 		wantSame(t, "what a restored user reads by its role", "7\n", shell(t, server.Env,
 			`MYSQL_PWD=his-password mysql --no-defaults --default-character-set=utf8mb4 -h 127.0.0.1 -P `+port+` -u "Jürgen's" -BNe 'TABLE annex.items'`))
 	})
+	t.Run("a dump does not wait for a lock", func(t *testing.T) {
+		const holder = "FROM information_schema.processlist WHERE state = 'User sleep'"
+		c.wantLockReported(t, server, "shop", "LOCK TABLES noise WRITE; SELECT SLEEP(600)", "SELECT count(*) "+holder, "`noise`")
+		server.SQL(t, "shop", "KILL "+server.SQL(t, "shop", "SELECT id "+holder))
+	})
+	t.Run("a failed statement does not prevent other tables from loading", func(t *testing.T) {
+		// The constraint holds only in the time zone of the INSERT, and a dump is loaded in UTC.
+		server.SQL(t, "mysql", `CREATE DATABASE aaa; CREATE TABLE aaa.checked (at timestamp CHECK (HOUR(at) = 12)); CREATE TABLE aaa.later AS SELECT 1 AS n;
+			SET time_zone = '+05:00'; INSERT INTO aaa.checked VALUES ('2020-01-01 12:00:00')`)
+		r := bundles.ReportOf(c.try(t, c.dump(t)))
+		if !r.Incomplete || !strings.Contains(r.Message, "in database `aaa`, 1 statements failed") || !strings.Contains(r.Message, "checked") {
+			t.Errorf("got %+v", r)
+		}
+		wantSame(t, "the next table", "1", server.SQL(t, "aaa", "SELECT n FROM later"))
+		server.SQL(t, "mysql", "DROP DATABASE aaa")
+		wantSame(t, "the server's state", want, server.SQL(t, "shop", mySQLState))
+	})
+	t.Run("a masked seed has no original value", func(t *testing.T) { testMaskedMySQLSeed(t, d, server) })
+}
+
+// testMaskedMySQLSeed fills a seed as the manual describes. The source has a trigger and a function of a user that the other servers do
+// not have.
+func testMaskedMySQLSeed(t *testing.T, d *bundles.Destination, source *databases.Server) {
+	scratch, seed, dir := databases.MySQL(t), databases.MySQL(t), t.TempDir()
+	source.SQL(t, "mysql", `DROP DATABASE shop; CREATE DATABASE shop; USE shop;
+		CREATE USER source IDENTIFIED BY 'secret'; GRANT SELECT, SHOW VIEW, TRIGGER, SHOW_ROUTINE ON *.* TO source;
+		CREATE TABLE customers AS SELECT 1 AS id, '`+original+`' AS email;
+		CREATE DEFINER = source TRIGGER lowercase BEFORE UPDATE ON customers FOR EACH ROW SET NEW.email = LOWER(NEW.email);
+		CREATE DEFINER = source FUNCTION answer() RETURNS int DETERMINISTIC RETURN 42`)
+	write := func(name, content string) { check(t, os.WriteFile(filepath.Join(dir, name), []byte(content), 0o600)) }
+	options := func(s *databases.Server) string {
+		return "[client]\nhost=" + strings.Replace(s.Host, ":", "\nport=", 1) + "\n"
+	}
+	container := func(name string, s *databases.Server) string {
+		check(t, os.Mkdir(filepath.Join(dir, name), 0o700))
+		write(name+"/my.cnf", options(s))
+		return name + "=MYSQL_HOME=" + filepath.Join(dir, name) + " " + strings.Join(s.Env, " ")
+	}
+	write("source.cnf", options(source)+"user=source\npassword=secret\n")
+	write("mask.sql", "UPDATE customers SET email = CONCAT('user', id, '@example.org')")
+	env := append(slices.Clone(scratch.Env), container("SEED", seed), container("SCRATCH", scratch))
+	preamble, _, _ := strings.Cut(manualScript(t, "use/seeds.md", "pg_dump"), "echo")
+	bash(t, env, dir, fakePlugin+preamble+manualScript(t, "use/seeds.md", "mysqldump"))
+
+	wantSame(t, "the function's result", "42", seed.SQL(t, "shop", "SELECT answer()"))
+	seed.SQL(t, "shop", "FLUSH TABLES customers FOR EXPORT")
+	wantMaskedClone(t, d, seed.SQL(t, "shop", "SELECT @@datadir"))
 }

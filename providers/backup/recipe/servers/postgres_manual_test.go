@@ -99,9 +99,24 @@ const fakePlugin = `kubectl() {
 }
 `
 
+// original is an email address in the source of a seed, and masked is its replacement.
+const original, masked = "ann@private.example", "user1@example.org"
+
+// wantMaskedClone restores a backup of a seed's data directory, and expects to find only the masked value in the files.
+func wantMaskedClone(t *testing.T, d *bundles.Destination, seed string) {
+	t.Helper()
+	clone := volumeAt(d, t.TempDir())
+	check(t, clone.try(t, volumeAt(d, seed).dump(t)))
+	filesWith := func(value string) string {
+		return shell(t, clone.env, "grep -rlF "+value+" "+clone.order.Dir+" || true")
+	}
+	if leaked := filesWith(original); leaked != "" || filesWith(masked) == "" {
+		t.Errorf("the clone must have only the masked value, but these files have the original: %s", leaked)
+	}
+}
+
 // testMaskedSeed fills a seed as the manual describes. The source is a database of the scratch server.
 func testMaskedSeed(t *testing.T, d *bundles.Destination, scratch *databases.Server) {
-	const original, masked = "ann@private.example", "user1@example.org"
 	seed, dir := databases.Postgres(t), t.TempDir()
 	scratch.SQL(t, "app", "CREATE DATABASE production")
 	defer scratch.SQL(t, "app", "DROP DATABASE production")
@@ -112,14 +127,7 @@ func testMaskedSeed(t *testing.T, d *bundles.Destination, scratch *databases.Ser
 	defer scratch.SQL(t, "app", "DROP DATABASE shop")
 
 	seed.SQL(t, "app", "CHECKPOINT")
-	clone := volumeAt(d, t.TempDir())
-	check(t, clone.try(t, volumeAt(d, seed.SQL(t, "app", "SHOW data_directory")).dump(t)))
-	filesWith := func(value string) string {
-		return shell(t, clone.env, "grep -rlF "+value+" "+clone.order.Dir+" || true")
-	}
-	if leaked := filesWith(original); leaked != "" || filesWith(masked) == "" {
-		t.Errorf("the clone must have only the masked value, but these files have the original: %s", leaked)
-	}
+	wantMaskedClone(t, d, seed.SQL(t, "app", "SHOW data_directory"))
 	scratch.SQL(t, "app", "CHECKPOINT")
 	table := scratch.SQL(t, "shop", "SELECT current_setting('data_directory') || '/' || pg_relation_filepath('customers')")
 	if !strings.Contains(read(t, table), original) {

@@ -3,9 +3,12 @@
 package servers
 
 import (
+	"errors"
+	"fmt"
 	"strings"
 	"testing"
 
+	"github.com/steading-dev/steading/providers/backup/recipe"
 	"github.com/steading-dev/steading/providers/internal/datastores"
 	"github.com/steading-dev/steading/test/bundles"
 	"github.com/steading-dev/steading/test/databases"
@@ -55,6 +58,20 @@ func TestValkey(t *testing.T) {
 		byHand.env = fresh.ClientEnv
 		byHand.byHand(t, b, "gzip -d | valkey-cli -h 127.0.0.1 -p $PORT --pipe")
 		wantSame(t, "the server's state", old.SQL(t, "0", state), fresh.SQL(t, "0", state))
+	})
+	t.Run("an unparsable value does not prevent other keys from loading", func(t *testing.T) {
+		// The second value has an unknown type, followed by a valid format version. Its checksum is not checked.
+		fresh.SQL(t, "0", "DEBUG SET-SKIP-CHECKSUM-VALIDATION 1")
+		const selectFirst = "*2\r\n$6\r\nSELECT\r\n$1\r\n0\r\n"
+		const set = "*3\r\n$3\r\nSET\r\n$1\r\n%s\r\n$1\r\n1\r\n"
+		const unparsable = "*4\r\n$7\r\nRESTORE\r\n$1\r\nb\r\n$1\r\n0\r\n$11\r\n\x60\x09\x00checksum\r\n"
+		r, err := recipe.For(recipe.Target{Store: to.order.Store, Host: fresh.Host, Env: fresh.Env})
+		check(t, err)
+		err = r.Restore(t.Context(), strings.NewReader(fmt.Sprintf(selectFirst+set+unparsable+set, "a", "c")))
+		if !errors.Is(err, recipe.ErrIncomplete) || !strings.Contains(err.Error(), "1 keys are missing") {
+			t.Errorf("got %v", err)
+		}
+		wantSame(t, "the other keys", "2", fresh.SQL(t, "0", "EXISTS a c"))
 	})
 	t.Run("a refusal quotes no value", func(t *testing.T) {
 		fresh.SQL(t, "0", "CONFIG SET maxmemory 8mb")
