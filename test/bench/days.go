@@ -222,8 +222,8 @@ func (a *application) clone(ctx context.Context, d *figures.Days) error {
 	return cmp.Or(err, a.shell(ctx, "diff -rq volume first; rm -r first second database"))
 }
 
-// backUpHugeFile measures the mover's memory, which depends on the number of chunks. The file repeats one pattern, so that it is
-// compressed quickly.
+// backUpHugeFile measures the mover's memory, which depends on the number of chunks. The file begins with random data, which fills
+// the buffers of the upload. The rest repeats one pattern, so that the backup needs little disk space.
 func (a *application) backUpHugeFile(ctx context.Context, d *figures.Days) error {
 	say("backing up a file of %d GiB", d.HugeGiB)
 	pattern := make([]byte, 24<<10)
@@ -231,7 +231,7 @@ func (a *application) backUpHugeFile(ctx context.Context, d *figures.Days) error
 	if err := os.WriteFile(a.dir+"/pattern", []byte(strings.Repeat(string(pattern), 64<<20/len(pattern)+1)), 0o600); err != nil {
 		return err
 	}
-	if err := a.shell(ctx, `mkdir huge; for _ in $(seq "$0"); do cat pattern; done >huge/file`, strconv.Itoa(d.HugeGiB*16)); err != nil {
+	if err := a.shell(ctx, `mkdir huge; { cat volume/large; for _ in $(seq "$0"); do cat pattern; done; } >huge/file`, strconv.Itoa(d.HugeGiB*16)); err != nil {
 		return err
 	}
 	order := a.volumeOrder("huge")

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"encoding/binary"
@@ -22,7 +21,7 @@ const filesInFolder = 100
 
 // besideRestic backs up the same files with the mover and with restic, to the same S3 server.
 func (c *copier) besideRestic(ctx context.Context, o backupsOptions) (*figures.Restic, error) {
-	r, size := &figures.Restic{Files: o.Files, LargeMiB: max(1, o.MiB/4)}, o.MiB<<20/o.Files
+	r, size := &figures.Restic{Files: o.Files}, o.MiB<<20/o.Files
 	write := func(files, every int) func() error {
 		return func() (err error) {
 			for i := 0; i < files && err == nil; i += every {
@@ -46,7 +45,6 @@ func (c *copier) besideRestic(ctx context.Context, o backupsOptions) (*figures.R
 			return err
 		}
 	}
-	large := c.dir + "/volume/large"
 	for _, step := range []struct {
 		what string
 		do   func() error
@@ -55,8 +53,6 @@ func (c *copier) besideRestic(ctx context.Context, o backupsOptions) (*figures.R
 		{"all files", backUp(&r.First, true, write(o.Files, 1))},
 		{"a hundredth changed", backUp(&r.Second, false, write(o.Files, 100))},
 		{"the restore", func() error { return c.raceBack(ctx, &r.Restore, last) }},
-		{"a large file", backUp(&figures.Race{}, true, func() error { return writeMixed(large, r.LargeMiB<<20, true) })},
-		{"changed in place", backUp(&r.Large, false, func() error { return changePages(large, r.LargeMiB<<20) })},
 	} {
 		say("beside restic: %s", step.what)
 		if err := step.do(); err != nil {
@@ -78,18 +74,6 @@ func writeMixed(name string, size int, random bool) error {
 		}
 	}
 	return errors.Join(os.MkdirAll(filepath.Dir(name), 0o700), os.WriteFile(name, content[:size], 0o600))
-}
-
-// changePages overwrites 1% of a file, in ten places.
-func changePages(name string, size int) error {
-	file, err := os.OpenFile(name, os.O_WRONLY, 0) //nolint:gosec // Our own file.
-	if err != nil {
-		return err
-	}
-	for place := 0; place < 10 && err == nil; place++ {
-		_, err = file.WriteAt(bytes.Repeat([]byte("changed\n"), size/8000), int64(place*(size/10)))
-	}
-	return errors.Join(err, file.Close())
 }
 
 func (c *copier) volumeOrder(dir string) mover.Order {

@@ -37,9 +37,6 @@ type Restic struct {
 	Restore Race `json:"restore"`
 	// TenthSeconds is the duration of the mover's first backup of a tenth of the files.
 	TenthSeconds float64 `json:"tenthSeconds"`
-	// Large is the second backup of one file of LargeMiB, after 1% of the file was changed in place.
-	LargeMiB int  `json:"largeMiB"`
-	Large    Race `json:"large"`
 }
 
 // A Race holds the cost of the same work for the mover and for restic.
@@ -126,10 +123,6 @@ func (b *Backups) details(t *strings.Builder) {
 	}
 	t.WriteString("\n## Backups\n")
 	b.circumstances(t, fmt.Sprintf("%d, each with Steading and with the baseline", b.Pairs))
-	if r := b.Restic; r != nil {
-		fmt.Fprintf(t, "\nAfter a change to 1%% of a file of %d MiB, the ratio to restic is\n%s for time, and %s for bytes.\n",
-			r.LargeMiB, r.Large.times(), r.Large.sizes())
-	}
 	b.Days.details(t)
 	if b.Rclone != nil {
 		t.WriteString("\n### Bucket backups compared with rclone\n")
