@@ -22,16 +22,21 @@ type server struct {
 	workload  workload
 	container corev1.Container
 	store     datastores.Store
-	// isClient is true if the container mounts none of the store's volumes. Another container of its pod is then the server.
-	isClient bool
+	// selected are the container's mounts of the store's volumes.
+	selected []corev1.VolumeMount
 }
+
+// isClient reports whether the container mounts none of the store's volumes. Another container of its pod is then the server.
+func (s server) isClient() bool { return len(s.selected) == 0 }
 
 // declareDump adds a store to the inventory, and marks the volumes that its dump covers. If one of those volumes may have other files, the
 // dump covers none of them, because a database cannot be restored from only some of its volumes.
 func (in contents) declareDump(found *v1alpha1.Inventory, declared v1alpha1.FoundStore, s server) {
 	var shared string
 	volumes := selectedVolumes(found, declared, s.workload)
-	s.isClient = !slices.ContainsFunc(volumes, func(v *v1alpha1.FoundStore) bool { return s.mounts(v.VolumeClaim) })
+	s.selected = slices.DeleteFunc(slices.Clone(s.container.VolumeMounts), func(m corev1.VolumeMount) bool {
+		return !slices.ContainsFunc(volumes, func(v *v1alpha1.FoundStore) bool { return m.Name == s.workload.volumeOf(v.VolumeClaim) })
+	})
 	volumes = slices.DeleteFunc(volumes, func(v *v1alpha1.FoundStore) bool { return !in.holdsData(s, v.VolumeClaim) })
 	for _, v := range volumes {
 		declared.Capacity += v.Capacity
@@ -82,7 +87,7 @@ func (in contents) holdsData(s server, claim string) bool {
 	if s.store.Down { // The store's commands mount only the first replica's volumes.
 		return s.mounts(claim) && !s.workload.ofFurtherReplica(claim)
 	}
-	return s.mounts(claim) || s.isClient || in.otherWriter(s, claim) == ""
+	return s.mounts(claim) || s.isClient() || in.otherWriter(s, claim) == ""
 }
 
 func (s server) mounts(claim string) bool {
@@ -107,7 +112,7 @@ func (in contents) otherWriter(s server, claim string) string {
 	for _, w := range in.workloads {
 		for _, c := range in.userContainers(w, w.ref() == s.workload.ref()) {
 			switch {
-			case !writes(c, w.volumeOf(claim)), w.ref() == s.workload.ref() && (c.Name == s.container.Name || s.isClient):
+			case !writes(c, w.volumeOf(claim)), w.ref() == s.workload.ref() && (c.Name == s.container.Name || s.isClient()):
 			case w.isService():
 				return "service " + w.service()
 			default:
@@ -144,8 +149,10 @@ func writes(c corev1.Container, volume string) bool {
 func (s server) isOutsideData(m corev1.VolumeMount) bool {
 	data := datastores.TraitsOf(s.store.Recipe).Data
 	switch {
-	case data == "", within(m.MountPath, data):
+	case data == "", isUsualPlace(m, data):
 		return false
+	case within(m.MountPath, data): // An example is /var/lib/postgresql/backups.
+		return slices.ContainsFunc(s.selected, func(other corev1.VolumeMount) bool { return isUsualPlace(other, data) })
 	case within(data, m.MountPath):
 		return true
 	}
@@ -155,6 +162,11 @@ func (s server) isOutsideData(m corev1.VolumeMount) bool {
 		}
 		return len(s.store.Volumes) == 0 && within(other.MountPath, data)
 	})
+}
+
+// isUsualPlace reports whether a mount is the database's directory, or its subdirectory "data", which PostgreSQL's image uses.
+func isUsualPlace(m corev1.VolumeMount, data string) bool {
+	return path.Clean(m.MountPath) == data || within(m.MountPath, path.Join(data, "data"))
 }
 
 func within(name, dir string) bool {

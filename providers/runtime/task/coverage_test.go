@@ -45,6 +45,10 @@ func randomStack(random *rand.Rand) v1alpha1.Stack {
 		for j := range random.IntN(3) {
 			other := mount(fmt.Sprint("/files", j))
 			other.ReadOnly = random.IntN(3) == 0
+			if len(s.Stores) > 0 && random.IntN(4) == 0 { // The plugin adds a volume below the database's directory to the store.
+				other.Path = fmt.Sprint(datastores.TraitsOf(s.Stores[0].Recipe).Data, "/exports", j)
+				s.Stores[0].Volumes = append(s.Stores[0].Volumes, other.Volume)
+			}
 			s.Mounts = append(s.Mounts, other)
 		}
 		stack.Services = append(stack.Services, s)
@@ -71,7 +75,10 @@ func namespaceOf(t *testing.T, stack v1alpha1.Stack) contents {
 	}
 	for _, s := range stack.Services {
 		for _, store := range s.Stores {
-			store.Volumes = []string{names.PodVolume(store.Volumes[0])}
+			store.Volumes = slices.Clone(store.Volumes)
+			for i, v := range store.Volumes {
+				store.Volumes[i] = names.PodVolume(v)
+			}
 			store.Service, store.Workload, store.Container = names.ServiceHost(s.Name), names.ServiceWorkload("acme", s.Name), names.ServiceContainer
 			in.components[0].declared = append(in.components[0].declared, datastores.Store(store))
 		}
