@@ -1,6 +1,8 @@
 package containercmd
 
 import (
+	"errors"
+	"fmt"
 	"io"
 	"slices"
 	"strings"
@@ -10,6 +12,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/project"
 )
 
@@ -30,17 +33,20 @@ func stopAtArguments(cmd *cobra.Command) { cmd.Flags().SetInterspersed(false) }
 
 // parseCommandLine parses the remaining words of a command line, beginning with its first argument.
 func parseCommandLine(cmd *cobra.Command, c *client.Client, files *project.Files, words []string) (l commandLine, err error) {
+	var unread error
 	for len(words) > 0 && cmd.ArgsLenAtDash() < 0 {
-		if len(l.args) == 1 {
-			l.project = projectWithCommand(cmd, c, files, l.args[0], words)
-		}
-		if l.project != nil {
-			break
+		if len(l.args) == 1 && !strings.Contains(l.args[0], "/") {
+			var p *project.Project
+			p, unread = files.Read(cmd.Context())
+			if unread == nil && isServiceWithCommand(cmd, c, p, l.args[0], words) {
+				l.project = p
+				break
+			}
 		}
 		l.args = append(l.args, words[0])
 		words, err = resumeParsing(cmd, words[1:])
 		if err != nil {
-			return l, err
+			return l, explainUnread(err, l.args[0], unread)
 		}
 	}
 	l.command = words
@@ -61,27 +67,30 @@ func resumeParsing(cmd *cobra.Command, words []string) ([]string, error) {
 	return cmd.Flags().Args(), nil
 }
 
-// projectWithCommand returns the project if first is one of its services and rest is a command. It returns nil otherwise.
+// explainUnread adds the error from reading the project to the error about a flag. The flag may belong to a command that follows a service.
+func explainUnread(err error, first string, unread error) error {
+	if unread == nil || errors.Is(unread, compose.ErrNoFile) || errors.Is(err, pflag.ErrHelp) {
+		return err
+	}
+	return fmt.Errorf("%w\nIf %s is a service, correct the project's files: %w", err, first, unread)
+}
+
+// isServiceWithCommand reports whether first is a service of the project, and rest is a command.
 //
 // An environment can have the same name as a service. If the words also fit the form ENVIRONMENT SERVICE, that form takes precedence.
-func projectWithCommand(cmd *cobra.Command, c *client.Client, files *project.Files, first string, rest []string) *project.Project {
-	if strings.Contains(first, "/") {
-		return nil
+func isServiceWithCommand(cmd *cobra.Command, c *client.Client, p *project.Project, first string, rest []string) bool {
+	if !p.Has(first) {
+		return false
 	}
-	p, err := files.Read(cmd.Context())
-	if err != nil || !p.Has(first) {
-		return nil
-	}
-	flags, hasDash := cutAtDash(rest[1:])
+	words, hasDash := cutAtDash(rest[1:])
+	flags, fits := flagsIn(cmd.Flags(), words)
 	switch {
-	case !areFlags(cmd.Flags(), flags):
-		return p
-	case len(flags) > 0 && (hasDash || p.Has(rest[0]) || rest[0] == names.RuntimeContainer):
-		return nil // Do not query the cluster yet, because these flags may select another one.
-	case hasNamesake(cmd, c, p, first, rest[0]):
-		return nil
+	case !fits:
+		return true
+	case selectsCluster(cmd, flags) && (hasDash || p.Has(rest[0]) || rest[0] == names.RuntimeContainer):
+		return false // The environment cannot be looked up before these flags are set.
 	default:
-		return p
+		return !hasNamesake(cmd, c, p, first, rest[0])
 	}
 }
 
@@ -92,12 +101,29 @@ func cutAtDash(words []string) (before []string, found bool) {
 	return words, false
 }
 
-// areFlags reports whether words consist only of the given flags and their values. It does not set the flags.
-func areFlags(flags *pflag.FlagSet, words []string) bool {
+// flagsIn returns the value of each flag in words by its name, without setting the flags. It also reports whether words consist only of the
+// given flags and their values.
+func flagsIn(known *pflag.FlagSet, words []string) (values map[string]string, only bool) {
 	trial := pflag.NewFlagSet("", pflag.ContinueOnError)
 	trial.SetOutput(io.Discard)
-	trial.AddFlagSet(flags)
-	return trial.ParseAll(words, func(*pflag.Flag, string) error { return nil }) == nil && trial.NArg() == 0
+	trial.AddFlagSet(known)
+	values = map[string]string{}
+	err := trial.ParseAll(words, func(f *pflag.Flag, value string) error {
+		values[f.Name] = value
+		return nil
+	})
+	return values, err == nil && trial.NArg() == 0
+}
+
+// selectsCluster reports whether flags include one of kubectl's flags, which select the cluster, the namespace or the user. It ignores a
+// --server that is a bare word, because that belongs to a command such as "nginx -s reload".
+func selectsCluster(cmd *cobra.Command, flags map[string]string) bool {
+	for name, value := range flags {
+		if cmd.Root().PersistentFlags().Lookup(name) != nil && (name != "server" || strings.ContainsAny(value, ".:")) {
+			return true
+		}
+	}
+	return false
 }
 
 // hasNamesake reports whether name, which is a service of the project, refers to an environment of the user that has the given service.

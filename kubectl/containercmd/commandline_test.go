@@ -53,6 +53,10 @@ func TestACommandFollowsAServiceWithoutADash(t *testing.T) {
 		"web npm test -- --watch":      "[web] [npm test -- --watch]",
 		"shop bash":                    "[shop] [bash]",
 		"shop web --port 80":           "[shop] [web --port 80]",
+		// The command has the name of a service, or flags that exec has too.
+		"web web -t":           "[web] [web -t]",
+		"web web -s reload":    "[web] [web -s reload]",
+		"web jest -t -- login": "[web] [jest -t -- login]",
 		// These lines keep the meaning that they had before commands could follow without a dash.
 		"":                    "[] []",
 		"-- ls -t":            "[] [ls -t]",
@@ -61,7 +65,9 @@ func TestACommandFollowsAServiceWithoutADash(t *testing.T) {
 		"shop web":            "[shop web] []",
 		"shop web -- ls":      "[shop web] [ls]",
 		"shop web -t":         "[shop web] [] tty",
-		"shop db -t -- ls":    "[shop db] [ls] tty",
+		"shop web -t -- ls":   "[shop web] [ls] tty",
+		"web db -n b -- ls":   "[web db] [ls]",
+		"web web -s a:6443":   "[web web] []",
 		"dev web -t -- ls -l": "[dev web] [ls -l] tty",
 		"acme/web ls":         "[acme/web ls] []",
 		"dev web ls -l":       "unknown shorthand flag: 'l' in -l",

@@ -76,16 +76,16 @@ func named(ctx context.Context, c *client.Client, args []string) (Subject, error
 }
 
 // namedWithout resolves the arguments when the project in the current directory could not be read. The last parameter is the error from
-// reading the project. If a compose file exists, a single argument may be one of its services, so the returned error then includes the
+// reading the project. If a compose file exists, the first argument may be one of its services, so the returned error then includes the
 // read error.
 func namedWithout(ctx context.Context, c *client.Client, args []string, unread error) (Subject, error) {
 	s, err := named(ctx, c, args)
 	switch {
-	case errors.Is(unread, compose.ErrNoFile), len(args) > 1:
+	case errors.Is(unread, compose.ErrNoFile):
 		return s, err
 	case errors.As(err, new(*client.NotFoundError)):
-		return Subject{}, fmt.Errorf("%w\nIf you meant an environment: %w", UnreadError{unread}, err)
-	case err == nil && c.Colleague(ctx, s.Environment) != "":
+		return s, fmt.Errorf("%w\nIf you meant an environment: %w", UnreadError{unread}, err)
+	case err == nil && len(args) == 1 && c.Colleague(ctx, s.Environment) != "":
 		return Subject{}, fmt.Errorf("%s may be a service of this project, but the project's files cannot be read. Correct them, or write %s if you mean the environment: %w",
 			args[0], client.NameOf(s.Environment), unread)
 	default:

@@ -225,6 +225,16 @@ func TestCommandsInTheProjectsFolderNeedNoEnvironment(t *testing.T) {
 	}
 }
 
+func TestACommandWithoutADashReportsAnUnreadableComposeFile(t *testing.T) {
+	plugintest.InFolderWith(t, map[string]string{"compose.yaml": "services: {web: [}"})
+	platform := shopPlatform(t, "ada")
+	for _, command := range []string{" ls", " ls -l"} {
+		if out, code := plugintest.Execute(t.Context(), t, "exec web"+platform+command); code != 1 || !strings.Contains(out, "compose.yaml") {
+			t.Errorf("exec web%s exited with %d, and printed:\n%s", command, code, out)
+		}
+	}
+}
+
 func TestCallersEnvironmentIsFoundAmongSeveralTenants(t *testing.T) {
 	plugintest.InFolderWith(t, map[string]string{"compose.yaml": shopFile})
 	for by, want := range map[string]string{"ada": "acme/shop has no copy", "bob": "the tenant is ambiguous"} {
