@@ -26,6 +26,12 @@ var composePhrases = []string{
 	"Raise the memory of service", "Raise the mem_limit of service",
 	"request less in spec.services and spec.volumes", "request less in the compose file",
 	"spec.runtime.home.size", "--home-size",
+	"Raise the named field of spec.size. To run the default image with a smaller size, set spec.runtime to {}.",
+	"Run up with a larger --cpu, --memory or --storage, or request less in the compose file.",
+	"Lower the named field of spec.size", "Run up with a smaller --cpu, --memory or --storage",
+	"Raise spec.size as the message suggests", "Raise the size as the message suggests",
+	"add capacity to the cluster, or lower spec.size", "add capacity to the cluster, or lower --cpu or --memory",
+	"Correct what the message names in spec.services", "Correct what the message names in the compose file",
 }
 
 // composeFields pairs the fields that messages combine with other words with their equivalents.
@@ -37,7 +43,7 @@ var composeFields = []string{
 var (
 	composeTerms = strings.NewReplacer(slices.Concat(composePhrases, composeFields)...)
 	// bothForms matches the advice that is given both for a claim and for a compose file. Its groups are the parts for the compose file.
-	bothForms = regexp.MustCompile(`(set )"memory: \S+ for \S+ in spec\.services, or ("mem_limit: \S+)|spec\.size\.\w+ \(the plugin's (--\w+)\)`)
+	bothForms = regexp.MustCompile(`(set )"memory: \S+ for \S+ in spec\.services, or ("mem_limit: \S+)|spec\.size\.\w+ \((?:the plugin's )?(--\w+)\)`)
 	// volumeAdvice matches admission's advice on how to need less storage.
 	volumeAdvice = regexp.MustCompile(`The environment has \d+ volumes?, and a volume without a size takes .* for each new volume`)
 )

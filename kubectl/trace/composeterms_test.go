@@ -19,6 +19,7 @@ func TestAComposeProjectsFailuresNameItsKeys(t *testing.T) {
 		`set "memory: 128Mi" for db in spec.services, or "mem_limit: 128m" in its compose file`: `set "mem_limit: 128m" in its compose file`,
 		"Lower spec.size. Then retry":                              "Lower spec.size. Then retry",
 		"set spec.size.cpu (the plugin's --cpu) below the default": "set --cpu below the default",
+		"Raise spec.size.storage (--storage), or delete":           "Raise --storage, or delete",
 		"the home volume (2Gi) and spec.volumes (5Gi) need, 1Gi short: raise spec.size.storage. The environment has 2 volumes, and a volume without a size " +
 			"takes 2Gi; to need less storage, set a smaller spec.volumes[].size for each new volume": "the home volume (2Gi) and the volumes (5Gi) need, " +
 			"1Gi short: raise --storage. The volumes are data (2Gi), the project directory (3Gi). To need less storage, set",
@@ -34,17 +35,29 @@ func TestAComposeProjectsFailuresNameItsKeys(t *testing.T) {
 	}
 }
 
+func TestTheAdviceForAComposeProjectNamesNoFieldOfItsClaim(t *testing.T) {
+	e := &steading.Environment{Spec: steading.EnvironmentSpec{Services: []steading.Service{{Name: "db"}}}}
+	e.Annotations = map[string]string{names.AnnotationProject: "shop"}
+	for reason, entry := range manual() {
+		advice := InUserTerms(e, strings.ReplaceAll(entry.Do, "`", ""))
+		if strings.Contains(advice, "spec.size") || strings.Contains(advice, "spec.services") || strings.Contains(advice, "spec.volumes") {
+			t.Errorf("%s: update composePhrases for %q", reason, advice)
+		}
+	}
+}
+
 func TestThePlatformStillUsesEachRewordedPhrase(t *testing.T) {
 	var sources strings.Builder
 	for _, file := range []string{
 		"providers/runtime/release/rollout/services.go", "providers/runtime/release/rollout/runtime.go", "providers/runtime/admission/admit.go",
 		"providers/runtime/admission/workspace.go", "agent/probe/probe.go", "agent/process/init.go", "docs/remedy.go", "kubectl/trace/advice.go",
+		"docs/reasons.yaml",
 	} {
 		content, err := os.ReadFile("../../" + file)
 		if err != nil {
 			t.Fatal(err)
 		}
-		sources.Write(content)
+		sources.WriteString(strings.ReplaceAll(string(content), "`", ""))
 	}
 	for i := 0; i < len(composePhrases); i += 2 {
 		if !strings.Contains(sources.String(), composePhrases[i]) {
